@@ -5,8 +5,8 @@ use netsplit_sim::footprint::Footprint;
 use netsplit_sim::note::Note;
 
 /// The properties found broken so far, by position.
-#[derive(Clone, Copy, Debug, Default, Footprint)]
-pub(crate) struct Broken(u16);
+#[derive(Clone, Debug, Default, Footprint)]
+pub(crate) struct Broken(Vec<u16>);
 
 impl Broken {
     /// Takes reports for the step that was just looked at.
@@ -23,9 +23,8 @@ pub(crate) struct Report<'a> {
 
 impl Report<'_> {
     pub(crate) fn violated(&mut self, property: u16, note: Note) {
-        let bit = 1 << property;
-        if self.broken.0 & bit == 0 {
-            self.broken.0 |= bit;
+        if !self.broken.0.contains(&property) {
+            self.broken.0.push(property);
             self.found.push(Violation { property, note });
         }
     }

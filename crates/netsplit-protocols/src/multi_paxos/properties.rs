@@ -77,7 +77,7 @@ impl Properties<MultiPaxos> for PaxosProperties {
 
     fn after_step(&mut self, world: &World<MultiPaxos>, touched: Option<NodeId>, found: &mut Vec<Violation>) {
         let Some(id) = touched.filter(|id| !id.is_client()) else { return };
-        let mut broken = self.broken;
+        let mut broken = std::mem::take(&mut self.broken);
         let mut report = broken.report(found);
         self.check_promise(id, world.durable(id), &mut report);
         self.check_overwritten(id, world.disk(id), world.durable(id), &mut report);
