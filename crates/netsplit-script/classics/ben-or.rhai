@@ -100,11 +100,11 @@ fn on_silence() {
 
 // Two servers decide differently.
 fn never_two_decisions(nodes) {
-    let decided = nodes.filter(|node| node.role == "done").map(|node| node.vote);
+    let decided = nodes.map(|| if this.role == "done" { this.vote });
     decided.contains(0) && decided.contains(1)
 }
 
 // What is decided was the first vote of some server.
 fn always_a_first_vote(nodes) {
-    nodes.all(|node| node.role != "done" || node.vote in FIRST_VOTES)
+    nodes.all(|| this.role != "done" || this.vote in FIRST_VOTES)
 }

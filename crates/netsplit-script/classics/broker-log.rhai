@@ -104,7 +104,7 @@ fn commit() {
 
 // What a client was told is in the log of the leader.
 fn always_in_the_log_of_the_leader(nodes) {
-    let chosen = nodes.filter(|node| node.id == 1).map(|node| node.leader);
-    let leader = nodes.find(|node| chosen.contains(node.id));
-    leader == () || nodes.all(|node| node.told == () || leader.log.contains(node.told))
+    let leader = nodes.find_map(|| if this.id == 1 { this.leader });
+    let log = nodes.find_map(|| if this.id == leader { this.log });
+    log == () || nodes.all(|| this.told == () || this.told in log)
 }

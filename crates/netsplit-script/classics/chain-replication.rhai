@@ -105,6 +105,11 @@ fn on_chain(from, m) {
 
 // Whatever was acknowledged is on every server of the chain.
 fn never_missing_on_a_server(nodes) {
-    let chain = nodes.filter(|node| node.role != "master" && node.role != "new");
-    nodes.some(|other| chain.some(|node| node.epoch == other.epoch && node.last < other.acked))
+    for one in 0..nodes.len() {
+        if nodes[one].role == "master" || nodes[one].role == "new" { continue; }
+        for other in 0..nodes.len() {
+            if nodes[one].last < nodes[other].acked && nodes[one].epoch == nodes[other].epoch { return true; }
+        }
+    }
+    false
 }

@@ -66,12 +66,12 @@ fn on_ask(from, m) {
 
 // One commits where another aborts.
 fn never_decided_differently(nodes) {
+    let first = [];
     for node in nodes {
-        for other in nodes {
-            for number in 0..min(node.decided.len(), other.decided.len()) {
-                let both = [node.decided[number], other.decided[number]];
-                if both == [true, false] { return true; }
-            }
+        first.pad(node.decided.len(), ());
+        for (commits, number) in node.decided {
+            if first[number] == () { first[number] = commits; }
+            else if commits != () && commits != first[number] { return true; }
         }
     }
     false

@@ -113,8 +113,8 @@ fn deliver(length) {
 
 // Servers deliver the same transactions in the same order.
 fn always_one_order(nodes) {
+    let orders = nodes.map(|| this.history.extract(0, this.delivered));
     let most = [];
-    for one in nodes { if one.delivered > most.len() { most = one.history.extract(0, one.delivered); } }
-    for one in nodes { if one.history.extract(0, one.delivered) != most.extract(0, one.delivered) { return false; } }
-    true
+    for one in orders { if one.len() > most.len() { most = one; } }
+    orders.all(|| this == most.extract(0, this.len()))
 }

@@ -6,7 +6,7 @@ use std::mem::size_of;
 use netsplit_sim::encode::{Encode, Encoder};
 use netsplit_sim::footprint::Footprint;
 use netsplit_words::say;
-use rhai::Dynamic;
+use rhai::{Array, Dynamic, DynamicReadLock, ImmutableString, Map};
 
 /// A plain value. It holds no function and shares nothing, so that a copy is a copy and equal values have equal digests.
 #[derive(Clone, Debug, Default)]
@@ -18,7 +18,7 @@ const MOST: usize = 65_536;
 impl Data {
     /// An empty map, in which a server's state begins.
     pub fn map() -> Self {
-        Self(Dynamic::from_map(rhai::Map::new()))
+        Self(Dynamic::from_map(Map::new()))
     }
 
     /// Takes a value of a script, unless it holds something that is no plain data, or too much; then the reason.
@@ -43,6 +43,11 @@ impl Data {
     /// What a map holds under this name.
     pub fn get(&self, name: &str) -> Option<Self> {
         self.0.as_map_ref().ok()?.get(name).cloned().map(Self)
+    }
+
+    /// Whether a map holds this value under this name.
+    pub fn has(&self, name: &str, value: &Self) -> bool {
+        self.0.as_map_ref().is_ok_and(|map| map.get(name).is_some_and(|held| equal(held, &value.0)))
     }
 
     /// Sets what a map holds under this name.
@@ -196,11 +201,37 @@ fn heap(value: &Dynamic) -> usize {
     }
 }
 
-/// Two values are equal if their digests are.
 impl PartialEq for Data {
     fn eq(&self, other: &Self) -> bool {
-        self.digest() == other.digest()
+        equal(&self.0, &other.0)
     }
+}
+
+/// Whether no script can tell two plain values apart. The language lets it put a tag on any value.
+fn equal(one: &Dynamic, other: &Dynamic) -> bool {
+    if one.tag() != other.tag() {
+        false
+    } else if one.is_int() {
+        one.as_int() == other.as_int()
+    } else if let Some((one, other)) = both::<ImmutableString>(one, other) {
+        one.ptr_eq(&other) || *one == *other
+    } else if let Some((one, other)) = both::<Array>(one, other) {
+        one.len() == other.len() && one.iter().zip(other.iter()).all(|(one, other)| equal(one, other))
+    } else if let Some((one, other)) = both::<Map>(one, other) {
+        one.len() == other.len()
+            && one.iter().zip(other.iter()).all(|(one, other)| one.0 == other.0 && equal(one.1, other.1))
+    } else {
+        one.type_id() == other.type_id()
+            && one.as_bool() == other.as_bool()
+            && one.as_char() == other.as_char()
+    }
+}
+
+fn both<'a, T: Clone + 'static>(
+    one: &'a Dynamic,
+    other: &'a Dynamic,
+) -> Option<(DynamicReadLock<'a, T>, DynamicReadLock<'a, T>)> {
+    Some((one.read_lock()?, other.read_lock()?))
 }
 
 /// As people write it: `[1, 2]`, `term 3, vote 2`.
@@ -247,6 +278,36 @@ mod tests {
         assert_eq!(one.to_string(), "a x, b [1, 2], c –");
         assert_eq!(one, other);
         assert_ne!(one, data(r#"#{ a: "x", b: [12], c: () }"#).expect("plain"));
+    }
+
+    #[test]
+    fn values_are_equal_only_if_nothing_tells_them_apart() {
+        let texts = [
+            "()",
+            "0",
+            "1",
+            "let x = 1; x.tag = 2; x",
+            "true",
+            "false",
+            "'a'",
+            "'b'",
+            "`a`",
+            "`b`",
+            "[]",
+            "[0]",
+            "[1]",
+            "[0, 1]",
+            "#{}",
+            "#{ a: 0 }",
+            "#{ a: 1 }",
+            "#{ b: 0 }",
+            "#{ a: 0, b: 0 }",
+        ];
+        for one in texts {
+            for other in texts {
+                assert_eq!(data(one) == data(other), one == other, "{one} and {other}");
+            }
+        }
     }
 
     #[test]

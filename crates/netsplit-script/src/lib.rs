@@ -35,6 +35,7 @@
 
 pub mod classics;
 pub mod data;
+mod equality;
 pub mod functions;
 pub mod lines;
 pub mod mistake;

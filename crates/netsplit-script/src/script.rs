@@ -13,6 +13,7 @@ use netsplit_words::say;
 use rhai::{AST, CallFnOptions, Dynamic, Engine, FuncArgs, INT, Map, Position, Scope};
 
 use crate::data::Data;
+use crate::equality;
 use crate::functions::{self, Running, number_of};
 use crate::lines;
 use crate::mistake::Mistake;
@@ -109,11 +110,11 @@ impl Script {
     }
 
     /// Whether a property is as expected now; `nodes` are the states of all servers that run, each with its number as `id`.
-    pub fn holds(&self, property: usize, nodes: &Data) -> Result<bool, Mistake> {
+    pub fn holds(&self, property: usize, nodes: Data) -> Result<bool, Mistake> {
         let property = &self.names.properties[property];
         self.running.borrow_mut().turn = None;
         let mut nothing = Dynamic::UNIT;
-        let found = self.call(&self.engine, &property.function, (nodes.value().clone(),), &mut nothing)?;
+        let found = self.call(&self.engine, &property.function, (nodes.into_value(),), &mut nothing)?;
         found.as_bool().map(|found| found != (property.expected == Expected::Never)).map_err(|kind| {
             let name = &property.function;
             Mistake::at(Position::NONE, say!("{name} must say true or false, not {kind}", name, kind))
@@ -139,9 +140,8 @@ impl Script {
         running.turn = None;
         let done =
             Done { effects: std::mem::take(&mut running.effects), drew: std::mem::take(&mut running.drew) };
-        let kept = Data::new(this);
         // After a mistake one can look at what the server knew.
-        *state = kept.clone().unwrap_or_default();
+        let kept = Data::new(this).map(|kept| *state = kept);
         let _what_it_returns = ended?;
         kept.map_err(|what| self.in_function(function, Mistake::at(Position::NONE, what)))?;
         Ok(done)
@@ -188,6 +188,7 @@ fn language(running: &Rc<RefCell<Running>>) -> Engine {
         .disable_symbol("eval")
         .on_print(|_| {})
         .on_debug(|_, _, _| {});
+    equality::register(&mut engine);
     functions::register(&mut engine, running);
     engine
 }

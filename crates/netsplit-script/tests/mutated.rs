@@ -93,7 +93,10 @@ fn run(script: &Script) -> usize {
         ended += usize::from(done.is_ok());
     }
     let nodes: Data = [state].into_iter().collect();
-    ended + (0..script.names().properties.len()).filter(|place| script.holds(*place, &nodes).is_ok()).count()
+    ended
+        + (0..script.names().properties.len())
+            .filter(|place| script.holds(*place, nodes.clone()).is_ok())
+            .count()
 }
 
 #[test]

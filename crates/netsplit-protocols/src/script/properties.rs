@@ -1,5 +1,7 @@
 //! What a text says must always or never be, checked after every event.
 
+use std::rc::Rc;
+
 use netsplit_script::Data;
 use netsplit_script::property::Expected;
 use netsplit_sim::time::SimTime;
@@ -14,6 +16,8 @@ pub struct ScriptProperties {
     broken: Broken,
     /// Since when each property has not held; what must be again and again is broken if that is long ago.
     missing: Vec<Option<SimTime>>,
+    /// The state of each server when the text was last asked. Most events change none, and asking takes longer than any handler.
+    asked_about: Vec<Option<Rc<Data>>>,
 }
 
 /// What must be again and again may be false for so long.
@@ -24,7 +28,11 @@ const NO_MISTAKE: u16 = 0;
 
 impl Properties<Scripted> for ScriptProperties {
     fn new(config: &Config, _topology: Topology) -> Self {
-        Self { broken: Broken::default(), missing: vec![None; config.script.names().properties.len()] }
+        Self {
+            broken: Broken::default(),
+            missing: vec![None; config.script.names().properties.len()],
+            asked_about: Vec::new(),
+        }
     }
 
     fn after_step(&mut self, world: &World<Scripted>, touched: Option<NodeId>, found: &mut Vec<Violation>) {
@@ -38,33 +46,38 @@ impl Properties<Scripted> for ScriptProperties {
         if names.properties.is_empty() {
             return;
         }
-        let nodes = states(world);
-        for (place, (property, missing)) in (0..).zip(names.properties.iter().zip(&mut self.missing)) {
-            match script.holds(usize::from(place), &nodes) {
-                Ok(true) => *missing = None,
-                Ok(false)
-                    if property.expected == Expected::Eventually
-                        && world.now().since(*missing.get_or_insert(world.now())) < PATIENCE => {}
-                Ok(false) => {
-                    let rule = (rules::ALL.len() + names.sentences.len()) as u16 + place;
-                    report.violated(NO_MISTAKE + 1 + place, Note::new(rule, [node(id)]));
+        let states = || world.topology().servers().map(|id| world.server(id).map(|server| &server.state));
+        let before = self.asked_about.iter().map(|state| state.as_ref().map(Rc::as_ptr));
+        if !states().map(|state| state.map(Rc::as_ptr)).eq(before) {
+            self.asked_about = states().map(Option::<&_>::cloned).collect();
+            for (place, missing) in self.missing.iter_mut().enumerate() {
+                match script.holds(place, numbered(&self.asked_about)) {
+                    Ok(true) => *missing = None,
+                    Ok(false) => *missing = missing.or(Some(world.now())),
+                    Err(mistake) => {
+                        let note = Note::new(rules::MISTAKE, [node(id), u64::from(mistake.line)]);
+                        report.violated(NO_MISTAKE, note);
+                    }
                 }
-                Err(mistake) => {
-                    let note = Note::new(rules::MISTAKE, [node(id), u64::from(mistake.line)]);
-                    report.violated(NO_MISTAKE, note);
-                }
+            }
+        }
+        for (place, (property, missing)) in (0..).zip(names.properties.iter().zip(&self.missing)) {
+            let is_too_long =
+                |since| property.expected != Expected::Eventually || world.now().since(since) >= PATIENCE;
+            if missing.is_some_and(is_too_long) {
+                let rule = (rules::ALL.len() + names.sentences.len()) as u16 + place;
+                report.violated(NO_MISTAKE + 1 + place, Note::new(rule, [node(id)]));
             }
         }
     }
 }
 
 /// The states of all servers that run, each with its number.
-fn states(world: &World<Scripted>) -> Data {
-    let running = world.topology().servers().filter_map(|id| Some((id, world.server(id)?)));
-    let numbered = running.map(|(id, server)| {
-        let mut state = server.state.clone();
-        state.set("id", Data::from(i64::from(id.index()) + 1));
-        state
+fn numbered(states: &[Option<Rc<Data>>]) -> Data {
+    let running = (1..).zip(states).filter_map(|(number, state)| {
+        let mut state = Data::clone(state.as_ref()?);
+        state.set("id", Data::from(number));
+        Some(state)
     });
-    numbered.collect()
+    running.collect()
 }

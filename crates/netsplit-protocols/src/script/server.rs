@@ -1,5 +1,7 @@
 //! A server that runs a script.
 
+use std::rc::Rc;
+
 use netsplit_script::functions::index_of;
 use netsplit_script::script::Done;
 use netsplit_script::turn::{Reply, Request};
@@ -16,8 +18,8 @@ use crate::kit::prelude::*;
 /// What a server knows.
 #[derive(Clone, Debug, Encode, Footprint)]
 pub struct Machine {
-    /// What its handlers see as `this`.
-    pub(super) state: Data,
+    /// What its handlers see as `this`. It is replaced only by a handler that changes it.
+    pub(super) state: Rc<Data>,
     /// Timers that start again whenever they end.
     again: BTreeMap<u8, SimDuration>,
     /// Line and column of the mistake after which it does nothing any more.
@@ -43,7 +45,8 @@ impl Server<Scripted> for Machine {
         for (field, value) in &ctx.disk().0 {
             state.set(&ctx.config.script.names().on_disk[usize::from(*field)], value.clone());
         }
-        let mut machine = Self { state, again: BTreeMap::new(), stopped: None, why: Data::default() };
+        let mut machine =
+            Self { state: Rc::new(state), again: BTreeMap::new(), stopped: None, why: Data::default() };
         machine.run(ctx, Script::start);
         if ctx.config.script.names().expects_again() {
             ctx.set_timer(look(ctx), LOOKS_EVERY);
@@ -100,7 +103,12 @@ impl Machine {
             under_way: ctx.under_way(),
             draw: ctx.next_draw(0),
         };
-        match handler(&ctx.config.script, &mut self.state, turn) {
+        let mut state = Data::clone(&self.state);
+        let ended = handler(&ctx.config.script, &mut state, turn);
+        if state != *self.state {
+            self.state = Rc::new(state);
+        }
+        match ended {
             Ok(done) => {
                 if done.drew {
                     let _used = ctx.draw(0);
@@ -119,8 +127,8 @@ impl Machine {
     /// Writes down what has changed of what survives a crash.
     fn keep(&self, ctx: &mut Context<'_>) {
         for (field, name) in (0..).zip(&ctx.config.script.names().on_disk) {
-            if let Some(value) = self.state.get(name)
-                && ctx.disk().0.get(&field) != Some(&value)
+            if !ctx.disk().0.get(&field).is_some_and(|kept| self.state.has(name, kept))
+                && let Some(value) = self.state.get(name)
             {
                 ctx.persist((field, value));
             }

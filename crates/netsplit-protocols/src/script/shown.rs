@@ -38,7 +38,7 @@ impl Describe for Scripted {
         disk: Images<'_, Self>,
         window: Window,
     ) -> NodeView {
-        let state = up.map_or_else(|| on_disk(config, disk.live), |machine| machine.state.clone());
+        let state = up.map_or_else(|| on_disk(config, disk.live), |machine| Data::clone(&machine.state));
         let names = &config.script.names().fields;
         let known =
             || names.iter().filter(|name| *name != ROLE).filter_map(|name| Some((name, state.get(name)?)));

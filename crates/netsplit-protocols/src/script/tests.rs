@@ -167,3 +167,19 @@ fn a_server_that_says_nothing_of_itself_is_a_server() {
     lab.pass(ms(10));
     assert_eq!((lab.are("holder"), lab.are("server")), (vec![n(1)], vec![n(2)]));
 }
+
+#[test]
+fn each_of_a_hundred_properties_can_break() {
+    let properties: String =
+        (0..100).map(|number| format!("fn never_{number}(nodes) {{ true }}\n")).collect();
+    assert_eq!(lab(3, &[CLOCK, &properties].concat()).pass(ms(100)).broken().len(), 100);
+}
+
+#[test]
+fn a_crash_is_noticed_by_properties_though_no_state_changes() {
+    let text =
+        r#"fn start() { every(10, "idle"); } fn on_idle() {} fn always_three(nodes) { nodes.len() == 3 }"#;
+    let mut lab = lab(3, text);
+    assert!(lab.pass(ms(100)).broken().is_empty());
+    assert_eq!(lab.crash(n(2), CrashKind::KeepWritten).pass(ms(20)).broken(), ["always-three"].into());
+}

@@ -109,7 +109,7 @@ fn properties_look_at_all_servers() {
         ("Never two leaders", "Two leaders would decide different things.")
     );
     let nodes = |text: &str| Data::new(Engine::new().eval(text).expect("a value")).expect("plain");
-    let of = |text: &str| script.holds(0, &nodes(text)).expect("it can be judged");
+    let of = |text: &str| script.holds(0, nodes(text)).expect("it can be judged");
     assert!(of(r#"[#{ role: "leader" }, #{ role: "" }]"#));
     assert!(!of(r#"[#{ role: "leader" }, #{ role: "leader" }]"#));
 }
