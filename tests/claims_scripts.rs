@@ -1,7 +1,10 @@
 //! The classics that promise something keep it, whatever happens of the kinds that they bear.
 
+use netsplit_scenarios::open::open;
 use netsplit_scenarios::profile::FaultKind::{self, Crash, Cut, Loss, OneWayCut, Pause, Reordering};
 use netsplit_scenarios::run_record::RunRecord;
+use netsplit_sim::conditions::Condition;
+use netsplit_sim::conditions::system_model::{Delivery, Failures, SystemModel, Timing};
 use netsplit_sim::describe::ParamValue;
 use netsplit_sim::run::Run;
 use netsplit_sim::time::SimTime;
@@ -13,21 +16,37 @@ const UNTIL: SimTime = SimTime::from_millis(5_000);
 
 const ANY: &[FaultKind] = &[Crash, Pause, Cut, OneWayCut, Loss, Reordering];
 
+fn trial(name: &str, faults: &[FaultKind], seed: u64) -> RunRecord {
+    let fixed = [("code", ParamValue::Name(name.to_owned()))];
+    let mut record = Trials { protocol: "script", fixed: &fixed, faults, names_replicas: false }.trial(seed);
+    record.scenario.until = UNTIL;
+    record
+}
+
+/// Holds a text to its claims under these faults.
+fn bears(name: &str, faults: &[FaultKind], claims: Claims) {
+    hold(name, SEEDS, |seed| trial(name, faults, seed), claims);
+}
+
+/// The same of one that needs timeouts that are never wrong, and servers that stay down.
+fn bears_when_synchronous(name: &str, faults: &[FaultKind], claims: Claims) {
+    let model = SystemModel {
+        timing: Some(Timing::Synchronous),
+        delivery: Some(Delivery::Reliable),
+        failures: Some(Failures::CrashStop),
+        ..SystemModel::default()
+    };
+    let in_model = |seed| {
+        let mut record = trial(name, faults, seed);
+        record.scenario.nodes = record.scenario.nodes.max(4);
+        record.set_condition(Condition::Model(model));
+        record
+    };
+    hold(name, SEEDS, in_model, claims);
+}
+
 /// What a run has to keep.
 type Claims = fn(&RunRecord, &dyn Run) -> Result<(), Broken>;
-
-/// Texts with the faults that they bear and what holds then.
-const PROMISES: &[(&str, &[FaultKind], Claims)] = &[
-    ("broker-log", ANY, keeps_properties),
-    ("broker-log", &[Crash, Loss, Reordering], is_one_object),
-    ("chain-replication", ANY, is_one_object),
-    ("lease-lock", ANY, keeps_properties),
-    ("paxos", ANY, keeps_properties),
-    ("ben-or", ANY, keeps_properties),
-    ("zab", ANY, is_one_object),
-    ("two-phase-commit", ANY, keeps_properties),
-    ("three-phase-commit", &[Crash, Reordering], keeps_properties),
-];
 
 fn keeps_properties(_: &RunRecord, run: &dyn Run) -> Result<(), Broken> {
     properties_hold(run)
@@ -40,15 +59,96 @@ fn is_one_object(record: &RunRecord, run: &dyn Run) -> Result<(), Broken> {
 }
 
 #[test]
-fn texts_keep_their_promises() {
-    for &(name, faults, claims) in PROMISES {
-        let fixed = [("code", ParamValue::Name(name.to_owned()))];
-        let trials = Trials { protocol: "script", fixed: &fixed, faults, names_replicas: false };
-        let trial = |seed| {
-            let mut record = trials.trial(seed);
-            record.scenario.until = UNTIL;
-            record
-        };
-        hold(name, SEEDS, trial, claims);
+fn paxos_chooses_one_value() {
+    bears("paxos", ANY, keeps_properties);
+}
+
+#[test]
+fn ben_or_decides_one_value() {
+    bears("ben-or", ANY, keeps_properties);
+}
+
+#[test]
+fn zab_is_linearizable() {
+    bears("zab", ANY, is_one_object);
+}
+
+#[test]
+fn loyal_generals_obey_one_order() {
+    bears_when_synchronous("byzantine-generals", &[Reordering], keeps_properties);
+}
+
+#[test]
+fn the_bully_leads_alone() {
+    bears_when_synchronous("bully-election", &[Crash], keeps_properties);
+}
+
+#[test]
+fn the_ring_elects_the_highest() {
+    bears("ring-election", &[Pause, Cut, OneWayCut, Loss, Reordering], keeps_properties);
+}
+
+#[test]
+fn fencing_tokens_keep_an_earlier_lease_out() {
+    bears("lease-lock", ANY, keeps_properties);
+}
+
+#[test]
+fn chain_replication_is_linearizable() {
+    bears("chain-replication", ANY, is_one_object);
+}
+
+#[test]
+fn primary_backup_is_linearizable() {
+    bears_when_synchronous("primary-backup", &[Crash], is_one_object);
+}
+
+#[test]
+fn a_broker_keeps_what_it_acknowledged() {
+    bears("broker-log", ANY, keeps_properties);
+}
+
+#[test]
+fn a_broker_is_linearizable_without_walls_and_pauses() {
+    bears("broker-log", &[Crash, Loss, Reordering], is_one_object);
+}
+
+#[test]
+fn two_phase_commit_decides_alike() {
+    bears("two-phase-commit", ANY, keeps_properties);
+}
+
+#[test]
+fn three_phase_commit_decides_alike_whoever_crashes() {
+    bears("three-phase-commit", &[Crash], keeps_properties);
+}
+
+/// Its card asks for timeouts that are never wrong. These two of 100,000 runs show that it takes no wall to make them so.
+#[test]
+fn three_phase_commit_decides_both_if_messages_take_longer_than_its_timeouts() {
+    for seed in [16_418, 72_770] {
+        let mut run = open(&trial("three-phase-commit", &[Crash, Reordering], seed)).expect("it opens");
+        run.seek(UNTIL).expect("it runs");
+        assert!(properties_hold(&*run).is_err_and(|broken| broken.starts_with("never-decided-differently")));
     }
+}
+
+/// That a visitor sees what is cancelled later is what a saga does not rule out.
+#[test]
+fn a_saga_books_all_or_nothing_in_the_end() {
+    let long = |seed| {
+        let mut record = trial("saga", ANY, seed);
+        record.scenario.nodes = record.scenario.nodes.max(4);
+        record.scenario.until = SimTime::from_millis(10_000);
+        record
+    };
+    hold("saga", SEEDS, long, |_, run| {
+        let mut broken = run
+            .violations()
+            .iter()
+            .map(|(_, found)| run.about().properties[usize::from(found.property)].name);
+        broken
+            .find(|name| *name != "never-seen-and-then-cancelled")
+            .map_or(Ok(()), |name| Err(name.to_owned()))
+    });
 }
