@@ -152,8 +152,12 @@ fn marks(run: &dyn Run, window: Window, spacing: f64) -> Vec<MarkPicture> {
         let x = window.x(moment.time);
         match shown.last_mut().filter(|last| x - last.x < spacing) {
             Some(last) => join(last, moment, mark),
-            None => shown.push(MarkPicture { x, mark, moment, count: 1, label: label(mark, moment, 1) }),
+            None => shown.push(MarkPicture { x, mark, moment, count: 1, label: String::new() }),
         }
+    }
+    // Only now: an hour has tens of thousands of marks, and a few dozen are shown.
+    for one in &mut shown {
+        one.label = label(one.mark, one.moment, one.count);
     }
     shown
 }
@@ -174,7 +178,6 @@ fn join(shown: &mut MarkPicture, moment: Moment, mark: Mark) {
     if gravity(mark) > gravity(shown.mark) {
         (shown.mark, shown.moment) = (mark, moment);
     }
-    shown.label = label(shown.mark, shown.moment, shown.count);
 }
 
 fn label(mark: Mark, moment: Moment, count: u32) -> String {
