@@ -239,6 +239,21 @@ prop_compose! {
 
 proptest! {
     #[test]
+    fn staleness_is_what_its_definition_says_in_any_order_of_rows(
+        writes in prop::collection::vec((0..4_i64, 0..40_u64, 0..10_u64), 0..12), value in 0..4_i64, called in 0..60_u64,
+    ) {
+        let of_version = |acknowledged: u64| {
+            let newer = writes.iter().filter(|(_, at, takes)| *at > acknowledged && at + takes < called);
+            (newer.clone().count() as u64, newer.map(|(_, at, takes)| called - at - takes).max().unwrap_or(0))
+        };
+        let writers = writes.iter().filter(|(written, at, _)| *written == value && *at <= called + 1);
+        let defined = writers.map(|(_, at, takes)| of_version(at + takes)).min();
+        let rows = (1..).zip(&writes).map(|(process, &(value, at, takes))| write(process, value, at, at + takes));
+        let rows = rows.chain([read(0, Value::Number(value), called, called + 1)]).collect();
+        prop_assert_eq!(stale(rows), Vec::from_iter(defined));
+    }
+
+    #[test]
     fn measures_of_shards_add_up_to_the_measure_of_all(
         operations in prop::collection::vec(any_operation(), 0..60), split in 0..60_usize,
     ) {

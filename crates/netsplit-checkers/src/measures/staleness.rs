@@ -33,19 +33,28 @@ struct Version<'a> {
     acknowledged: Option<Time>,
 }
 
+/// The writes of a key in two orders, so that a read need not look at all of them.
+#[derive(Default)]
+struct Versions<'a> {
+    by_value: Vec<Version<'a>>,
+    /// When each was acknowledged, and when it had been called.
+    by_acknowledgement: Vec<(Time, Time)>,
+}
+
 impl Stale {
     /// Every read that returned something known, in the order of the rows. A read of a value that nobody
     /// wrote is left out: it is no staleness but a violation of every consistency model.
     pub fn reads(history: &History) -> Vec<Self> {
         let versions = versions_of(history);
         let reads = history.operations().iter().enumerate();
-        reads.filter_map(|(row, operation)| of_read(row, operation, versions.get(&operation.key))).collect()
+        let none = Versions::default();
+        reads.filter_map(|(row, read)| of_read(row, read, versions.get(&read.key).unwrap_or(&none))).collect()
     }
 }
 
 /// The writes of each key, each with the value that it leaves.
-fn versions_of(history: &History) -> BTreeMap<Key, Vec<Version<'_>>> {
-    let mut versions = BTreeMap::<Key, Vec<Version<'_>>>::new();
+fn versions_of(history: &History) -> BTreeMap<Key, Versions<'_>> {
+    let mut versions = BTreeMap::<Key, Versions<'_>>::new();
     for operation in history.operations() {
         let (Request::Write(value) | Request::Cas { new: value, .. }) = &operation.request else { continue };
         let acknowledged = match &operation.returned {
@@ -53,33 +62,33 @@ fn versions_of(history: &History) -> BTreeMap<Key, Vec<Version<'_>>> {
             Some((at, Outcome::Ok(_))) => Some(*at),
             _ => None,
         };
-        versions.entry(operation.key).or_default().push(Version {
-            value,
-            called: operation.called,
-            acknowledged,
-        });
+        let (of_key, called) = (versions.entry(operation.key).or_default(), operation.called);
+        of_key.by_value.push(Version { value, called, acknowledged });
+        of_key.by_acknowledgement.extend(acknowledged.map(|at| (at, called)));
+    }
+    for of_key in versions.values_mut() {
+        of_key.by_value.sort_unstable_by_key(|version| version.value);
+        of_key.by_acknowledgement.sort_unstable();
     }
     versions
 }
 
-fn of_read(row: Row, read: &Operation, versions: Option<&Vec<Version<'_>>>) -> Option<Stale> {
+fn of_read(row: Row, read: &Operation, versions: &Versions<'_>) -> Option<Stale> {
     let (Request::Read, Some((returned, Outcome::Ok(Some(value))))) = (&read.request, &read.returned) else {
         return None;
     };
-    let versions = versions.map_or(&[][..], Vec::as_slice);
     // Of siblings the freshest counts, and of several writes of one value too.
-    let stale = candidates(value, versions, *returned)
-        .into_iter()
-        .map(|acknowledged| staleness(read.called, acknowledged, versions))
-        .min()?;
+    let freshest = candidates(value, &versions.by_value, *returned).into_iter().max()?;
+    let stale = staleness(read.called, freshest, &versions.by_acknowledgement);
     Some(Stale { read: row, versions: stale.0, time: stale.1 })
 }
 
-/// Since when each version that the read may have returned was acknowledged; `Some(None)` is the initial
-/// value, which is older than anything.
+/// Since when each version that the read may have returned was acknowledged.
 fn candidates(value: &Value, versions: &[Version<'_>], returned: Time) -> Vec<Acknowledged> {
     let written = |value: &Value| {
-        let writers = versions.iter().filter(|version| version.value == value && version.called <= returned);
+        let from = versions.partition_point(|version| version.value < value);
+        let writers = versions[from..].iter().take_while(|version| version.value == value);
+        let writers = writers.filter(|version| version.called <= returned);
         writers.map(|version| version.acknowledged.map_or(Acknowledged::Never, Acknowledged::At)).collect()
     };
     match value {
@@ -96,8 +105,8 @@ fn candidates(value: &Value, versions: &[Version<'_>], returned: Time) -> Vec<Ac
     }
 }
 
-/// Since when a version counts.
-#[derive(Clone, Copy, PartialEq, Eq)]
+/// Since when a version counts; the later, the fresher.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 enum Acknowledged {
     Initially,
     At(Time),
@@ -105,16 +114,12 @@ enum Acknowledged {
 }
 
 /// (k, t) of a version that a read called at `called` returned.
-fn staleness(called: Time, version: Acknowledged, versions: &[Version<'_>]) -> (u64, Span) {
-    let newer = |other: &&Version<'_>| match version {
-        Acknowledged::Initially => true,
-        Acknowledged::At(at) => other.called > at,
-        Acknowledged::Never => false,
-    };
-    let superseded = versions.iter().filter(newer).filter_map(|other| other.acknowledged);
-    let superseded: Vec<Time> = superseded.filter(|at| *at < called).collect();
-    let since = superseded.iter().min().map_or(called, |first| *first);
-    (superseded.len() as u64, Span(called.0 - since.0))
+fn staleness(called: Time, version: Acknowledged, writes: &[(Time, Time)]) -> (u64, Span) {
+    let is_later = |time: &Time| Acknowledged::At(*time) > version;
+    let from = writes.partition_point(|(at, _)| !is_later(at));
+    let between = writes[from..].iter().take_while(|(at, _)| *at < called);
+    let mut newer = between.filter(|(_, began)| is_later(began));
+    newer.next().map_or((0, Span(0)), |(since, _)| (1 + newer.count() as u64, Span(called.0 - since.0)))
 }
 
 impl Default for Staleness {
