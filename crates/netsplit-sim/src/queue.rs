@@ -71,13 +71,12 @@ impl Entry {
 
     /// Whether it comes up before the other; equal keys are refused when they do.
     fn is_before(self, other: Self) -> bool {
-        let (left, right) = (self.place(), other.place());
-        left < right || (left == right && self.copy < other.copy)
-    }
-
-    /// Time and order as one number, which takes one comparison.
-    fn place(self) -> u128 {
-        u128::from(self.time.0) << 64 | u128::from(self.order)
+        // Times are rarely equal, and WebAssembly has no comparison of 128 bits.
+        if self.time == other.time {
+            (self.order, self.copy) < (other.order, other.copy)
+        } else {
+            self.time < other.time
+        }
     }
 }
 

@@ -183,7 +183,7 @@ impl dyn Run + '_ {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Limits {
     /// Steps from one keyframe to the next, as long as the budget allows. Later only narrower budgets
-    /// widen it.
+    /// widen it; and one of 1,024 or more doubles, up to 4,096, whenever there are more than 256 keyframes.
     pub stride: u64,
     /// Bytes of keyframes: beyond, every second one is dropped, and in the end the oldest but the first.
     pub keyframe_bytes: usize,

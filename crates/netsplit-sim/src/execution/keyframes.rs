@@ -15,6 +15,11 @@ use crate::world::World;
 /// Keyframes never lie further apart than this, unless they are given up altogether.
 const WIDEST: u64 = 32_768;
 
+/// More keyframes than this are thinned out within any budget, so that memory stops growing early,
+const PLENTY: usize = 256;
+/// but only up to a stride whose replay nobody notices.
+const UNNOTICED: u64 = 4_096;
+
 /// Everything that moves with the cursor. A clone shares what has not changed since.
 pub(super) struct State<P: Protocol, O> {
     pub(super) world: World<P>,
@@ -140,7 +145,7 @@ impl<P: Protocol, O: Properties<P>> Keyframes<P, O> {
     }
 
     fn keep_budget(&mut self) {
-        while self.bytes() > self.budget {
+        while self.bytes() > self.budget || self.are_plenty() {
             if self.stride * 2 <= WIDEST {
                 self.stride *= 2;
                 self.kept.retain(|kept| kept.frame.state.step().0 % self.stride == 0);
@@ -151,6 +156,11 @@ impl<P: Protocol, O: Properties<P>> Keyframes<P, O> {
             }
             self.weigh();
         }
+    }
+
+    /// Whoever has asked for a stride below the usual one keeps it.
+    fn are_plenty(&self) -> bool {
+        self.kept.len() > PLENTY && (Limits::default().stride..=UNNOTICED / 2).contains(&self.stride)
     }
 
     /// What a keyframe shared with one that is gone is its own now.

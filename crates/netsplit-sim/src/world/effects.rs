@@ -40,7 +40,11 @@ impl<P: Protocol> World<P> {
         for send in effects.sends.drain(..) {
             self.send_or_hold_back(id, send, report);
         }
-        report.notes.append(&mut effects.notes);
+        if report.notes.is_empty() {
+            mem::swap(&mut report.notes, &mut effects.notes);
+        } else {
+            report.notes.append(&mut effects.notes);
+        }
         if let Some(outcome) = effects.outcome.take() {
             self.end_operation(id, outcome, report);
         }

@@ -36,6 +36,15 @@ fn the_stride_doubles_when_the_budget_is_reached_and_never_exceeds_it() {
 }
 
 #[test]
+fn a_long_run_thins_its_keyframes_out_though_the_budget_has_room() {
+    let roomy = Limits { keyframe_bytes: usize::MAX, ..Limits::default() };
+    assert_eq!(
+        [20, 30, 60, 120].map(|minutes| watched(minutes, roomy).memory().stride),
+        [1_024, 2_048, 4_096, 4_096]
+    );
+}
+
+#[test]
 fn where_nothing_fits_the_oldest_keyframes_go_and_the_run_says_so() {
     let memory = watched(10, Limits { keyframe_bytes: 1, ..Limits::default() }).memory();
     assert_eq!((memory.keyframes, memory.stride), (2, 32_768), "the start and the latest");

@@ -147,9 +147,9 @@ impl Page {
     }
 }
 
-/// Most steps tell nothing of most kinds, and copying nothing is a call, too.
+/// One by one: a step tells a row or two, and in a browser copying a slice is a call out of the module.
 fn add<T: Copy>(rows: &mut Vec<T>, told: &[T]) {
-    if !told.is_empty() {
-        rows.extend_from_slice(told);
+    for row in told {
+        rows.push(*row);
     }
 }
