@@ -56,8 +56,9 @@ struct UnderWay {
 const STEPS: u64 = 512;
 
 impl Judge {
-    /// Asks about these claims, the most important first.
+    /// Asks about these claims, the most important first, and gives up the search for any other.
     pub fn ask(&mut self, asked: Vec<Consistency>) {
+        self.under_way.take_if(|under_way| !asked.contains(&under_way.what));
         self.asked = asked;
     }
 

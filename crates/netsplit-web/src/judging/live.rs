@@ -24,7 +24,7 @@ pub struct Live {
 
 /// A history is taken in as a whole, which takes time in proportion to its length, and an hour of play has tens of
 /// thousands of operations. So while a run plays, a frame goes by in between for each so many of them.
-const PER_FRAME: usize = 2_000;
+const PER_FRAME: usize = 400;
 
 /// What the history up to the cursor was made of.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

@@ -227,8 +227,7 @@ fn behind_a_long_run_that_plays_the_verdict_stays_a_few_frames() {
         run.history().len() - known
     };
     assert_eq!(follow(&mut model, 400_000, true), 0);
-    let behind: Vec<usize> =
-        (1..=4).map(|second| follow(&mut model, 400_000 + second * 1_000, true)).collect();
+    let behind: Vec<usize> = (1..=18).map(|frame| follow(&mut model, 400_000 + frame * 500, true)).collect();
     assert!(behind[0] > 0 && behind.contains(&0), "{behind:?}");
     follow(&mut model, 410_000, true);
     assert_eq!(follow(&mut model, 411_000, false), 0, "a run that rests is known to its cursor");
