@@ -193,9 +193,11 @@ fn frame_loop(handle: &AppHandle, ctx: &Context<App>, due: Rc<Cell<f64>>) -> Fra
             handle.paint(Redraw::Canvas);
             return Again::Yes;
         }
-        handle.paint(Redraw::Everything);
         if shown.replace(revision) != revision || due.get() <= now || !is_gliding {
+            // Which ends with painting, still in this frame.
             link.send_message(Wake::Moved(effects));
+        } else {
+            handle.paint(Redraw::Everything);
         }
         if effects.frames { Again::Yes } else { Again::No }
     })

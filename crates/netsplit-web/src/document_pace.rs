@@ -2,8 +2,8 @@
 
 use crate::stage_contract::Redraw;
 
-/// Between two changes, in milliseconds: three frames at 60 a second, less what they vary by.
-const SHORTEST_MS: f64 = 45.0;
+/// Between two changes, in milliseconds: seven frames at 60 a second, less what they vary by.
+const SHORTEST_MS: f64 = 110.0;
 /// Above this the page would seem to hang.
 const LONGEST_MS: f64 = 240.0;
 /// A frame that comes so much later than usual was dropped before.
@@ -65,8 +65,8 @@ mod tests {
     }
 
     #[test]
-    fn a_machine_that_follows_changes_the_document_with_every_third_frame() {
-        assert_eq!(changes(1_000.0 / 60.0, 0.0), 200);
+    fn a_machine_that_follows_changes_the_document_with_every_seventh_frame() {
+        assert_eq!(changes(1_000.0 / 60.0, 0.0), 86);
     }
 
     #[test]
@@ -77,6 +77,6 @@ mod tests {
 
     #[test]
     fn a_slow_screen_is_no_slow_machine() {
-        assert_eq!(changes(1_000.0 / 30.0, 0.0), 150);
+        assert_eq!(changes(1_000.0 / 30.0, 0.0), 75);
     }
 }
