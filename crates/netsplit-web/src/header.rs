@@ -23,6 +23,9 @@ pub fn header(app: &AppHandle, model: &Model) -> Html {
     };
     let settings = ui.shown_beside() == Some(Panel::Settings);
     let locked = model.closed(Lock::Scenario);
+    let protocol = session.run().about().title;
+    let title = language::of_document(&session.scenario().title);
+    let title = if title.is_empty() { protocol } else { title };
     html! {
         <header class="bar">
             <span class="brand">{ "Netsplit" }</span>
@@ -35,9 +38,11 @@ pub fn header(app: &AppHandle, model: &Model) -> Html {
                     title={locked}
                     onclick={app.sends(Msg::OpenDialog(Dialog::Gallery))}
                 >
-                    <span class="protocol">{ session.run().about().title }</span>
-                    <span class="sep protocol" aria-hidden="true">{ "›" }</span>
-                    <span class="where">{ language::of_document(&session.scenario().title) }</span>
+                    if title != protocol {
+                        <span class="protocol">{ protocol }</span>
+                        <span class="sep protocol" aria-hidden="true">{ "›" }</span>
+                    }
+                    <span class="where">{ title }</span>
                     // Where a phone has no room for the title, this says what the button opens.
                     <span class="opens">{ say!("Lessons") }</span>
                     { Icon::Down.draw() }
