@@ -1,4 +1,4 @@
-//! What the page holds after it has played an hour of virtual time.
+//! What the page holds after it has played an hour of virtual time, and whether it stood still meanwhile.
 
 use std::time::{Duration, Instant};
 
@@ -10,7 +10,11 @@ use super::{cluster, keep, metric};
 use crate::harness::{Page, tell};
 
 /// Gets hold of the module's memory, which the page keeps to itself. A part that is loaded late shares it.
+/// Notes the longest of the tasks that browsers call long, which are those above 50 ms.
 const WATCH: &str = "
+  new PerformanceObserver((tasks) => {
+    for (const task of tasks.getEntries()) window.longest_task = Math.max(window.longest_task, task.duration);
+  }).observe({ type: 'longtask' });
   for (const name of ['instantiate', 'instantiateStreaming']) {
     const real = WebAssembly[name].bind(WebAssembly);
     WebAssembly[name] = async (...given) => {
@@ -32,10 +36,12 @@ async fn an_hour_of_virtual_time() {
         page.dev_tools("Page.addScriptToEvaluateOnNewDocument", json!({ "source": WATCH })).await;
         page.go(&format!("?play=1&speed=100{}", cluster::five())).await;
         let before = held(&page).await;
+        page.script("window.longest_task = 0;").await;
         let begun = Instant::now();
         while page.moment().await.time_ns < HOUR_NS && begun.elapsed() < LONGEST {
             sleep(Duration::from_millis(500)).await;
         }
+        let longest = page.look("window.longest_task").await.as_f64().expect("milliseconds");
         page.pause().await;
         let (moment, after) = (page.moment().await, held(&page).await);
         keep(
@@ -46,6 +52,7 @@ async fn an_hour_of_virtual_time() {
                 Row::new("memory, 5 nodes, at first: script heap", "MB", vec![before.1]),
                 Row::new("memory, 5 nodes, after an hour: module", "MB", vec![after.0]),
                 Row::new("memory, 5 nodes, after an hour: script heap", "MB", vec![after.1]),
+                Row::new("longest task above 50 ms, 5 nodes, an hour at ×100", "ms", vec![longest]),
             ],
             "page",
         );

@@ -144,7 +144,8 @@ fn page(workspace: &Workspace, rows: &Rows) -> Result<()> {
 /// Runs measurements of the end-to-end tests, one after another, on the pages of a folder.
 fn in_browser(workspace: &Workspace, rows: &Rows, pages: &Path, which: &[&str], place: &str) -> Result<()> {
     let mut test = shell::command(workspace, "cargo")?;
-    test.args("test --package netsplit-tests --features bench,e2e --test e2e".split(' '));
+    // As part of the workspace, so that they share what the tests have built.
+    test.args("test --workspace --features netsplit-tests/bench,netsplit-tests/e2e --test e2e".split(' '));
     test.arg("--").args(which).arg("--test-threads=1");
     test.env("NETSPLIT_DIST", pages);
     test.env("NETSPLIT_BENCH_ROWS", rows.path());
