@@ -3,7 +3,7 @@
 use netsplit_scenarios::code;
 use netsplit_scenarios::gallery::gallery;
 use netsplit_scenarios::profile::FaultKind::{self, Crash, Cut, Duplication, Loss, OneWayCut, Pause};
-use netsplit_scenarios::promises::{PROMISES, promises};
+use netsplit_scenarios::promises::{PROMISES, Promise, promises};
 use netsplit_scenarios::registry;
 use netsplit_scenarios::run_record::RunRecord;
 use netsplit_sim::conditions::Condition;
@@ -13,8 +13,11 @@ use netsplit_sim::conditions::system_model::SystemModel;
 use netsplit_sim::describe::ParamValue;
 use netsplit_sim::id::NodeId;
 use netsplit_sim::latency::Delay;
+use netsplit_sim::run::{Run, Status};
 use netsplit_sim::time::{SimDuration, SimTime};
-use netsplit_tests::claims::{Trials, hold, linearizable, properties_hold};
+use netsplit_tests::claims::{
+    CALM, END, SETTLED, Trials, hold, is_answered, linearizable, properties_hold, replicas_equal,
+};
 
 const SEEDS: u64 = 100;
 /// Of these a run takes those that its model allows.
@@ -31,7 +34,10 @@ fn trial(maker: &str, seed: u64) -> RunRecord {
     let faults = if matches!(maker, "snapshot" | "byzantine-generals") { &FAULTS[1..] } else { FAULTS };
     let mut record = Trials { protocol, fixed: &fixed, faults, names_replicas: false }.trial(seed);
     let scenario = &mut record.scenario;
-    scenario.params.retain(|name, _| fixed.iter().any(|(kept, _)| kept == name));
+    // What clients ask for was drawn to fit the kind of object.
+    scenario.params.retain(|name, _| {
+        matches!(name.as_str(), "reconcile" | "data_type") || fixed.iter().any(|(kept, _)| kept == name)
+    });
     scenario.rollouts.clear();
     scenario.nodes = scenario.nodes.max(4);
     scenario.network.link.fifo = maker == "snapshot";
@@ -39,25 +45,82 @@ fn trial(maker: &str, seed: u64) -> RunRecord {
     record
 }
 
+/// The same in the weakest model of a promise.
+fn in_model(promise: &Promise, maker: &str, seed: u64) -> RunRecord {
+    let (timing, delivery, failures) = promise.needs;
+    let mut record = trial(maker, seed);
+    record.set_condition(Condition::Model(SystemModel {
+        timing: Some(timing),
+        delivery: Some(delivery),
+        failures: Some(failures),
+        stable_from: CALM,
+    }));
+    record
+}
+
 #[test]
 fn no_property_breaks_in_the_weakest_model_in_which_safety_is_promised() {
     for promise in PROMISES.iter().filter(|promise| promise.is_safety) {
-        let (timing, delivery, failures) = promise.needs;
-        let model = SystemModel {
-            timing: Some(timing),
-            delivery: Some(delivery),
-            failures: Some(failures),
-            ..SystemModel::default()
-        };
         for maker in promise.of.split(' ') {
-            let in_model = |seed| {
-                let mut record = trial(maker, seed);
-                record.set_condition(Condition::Model(model));
+            let trial = |seed| in_model(promise, maker, seed);
+            hold(&maker.replace('/', "-"), SEEDS, trial, |_, run| properties_hold(run));
+        }
+    }
+}
+
+#[test]
+fn what_is_promised_to_happen_does_in_the_weakest_model_once_faults_have_ended() {
+    // What gossip promises holds on average, which its own tests compare with the paper.
+    for promise in PROMISES.iter().filter(|promise| !promise.is_safety && promise.of != "gossip") {
+        for maker in promise.of.split(' ') {
+            let long = |seed| {
+                let mut record = in_model(promise, maker, seed);
+                record.scenario.until = END;
+                // Only these send a lost request again by themselves.
+                if !matches!(maker, "raft" | "multi-paxos" | "pbft") {
+                    let timeout = Some(SimDuration::from_millis(300));
+                    for client in record.scenario.setup().topology().clients() {
+                        let policy = RetryPolicy { timeout, retries: 3, ..RetryPolicy::none(client) };
+                        record.set_condition(Condition::Retries(policy));
+                    }
+                }
                 record
             };
-
-            hold(&maker.replace('/', "-"), SEEDS, in_model, |_, run| properties_hold(run));
+            hold(&maker.replace('/', "-"), SEEDS, long, |_, run| {
+                has_happened(maker, run).then_some(()).ok_or_else(|| promise.sentence.to_owned())
+            });
         }
+    }
+}
+
+/// Whether a run has come to what its protocol promises.
+fn has_happened(maker: &str, run: &dyn Run) -> bool {
+    let (up, down): (Vec<_>, Vec<_>) = run.topology().servers().partition(|id| run.status(*id) == Status::Up);
+    let is_in_the_end = |id: &NodeId, name: &str| {
+        let roles = run.roles(*id);
+        let from = roles.partition_point(|(moment, _)| moment.time < SETTLED).saturating_sub(1);
+        roles[from..].iter().any(|(_, role)| run.about().roles[usize::from(*role)].name == name)
+    };
+    let field = |id: NodeId, name: &str| {
+        run.node(id).fields.into_iter().find(|field| field.name == name).expect("the text has it").value
+    };
+    // Links go on losing messages, so a single request may time out.
+    let all_are_served = || {
+        let late = run.history().iter().filter(|row| row.invoked.time >= SETTLED);
+        run.topology().clients().all(|id| late.clone().any(|row| row.client == id && is_answered(row)))
+    };
+    match maker {
+        "paxos" => up.iter().all(|id| is_in_the_end(id, "knows")),
+        "ben-or" => up.len() <= down.len() || up.iter().all(|id| is_in_the_end(id, "done")),
+        "two-phase-commit" | "three-phase-commit" => up.iter().all(|id| is_in_the_end(id, "idle")),
+        // No more than ten trips can begin while there are faults, and none before the last has ended.
+        "saga" => field(up[0], "trip").parse().is_ok_and(|trip: u32| trip > 10),
+        "heartbeats" => up
+            .iter()
+            .map(|id| field(*id, "suspects"))
+            .all(|suspects| down.iter().all(|id| suspects.contains(&(id.index() + 1).to_string()))),
+        "register/ap" => all_are_served() && replicas_equal(run).is_ok(),
+        _ => all_are_served(),
     }
 }
 
