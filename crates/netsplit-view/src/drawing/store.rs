@@ -55,7 +55,8 @@ fn fitted(label: &str, width: f64) -> (String, bool) {
     const EPOCH: f64 = 5.0;
     let (room, length) = (width - FRAME, label.chars().count() as f64);
     // A number that is cut short would read as another number.
-    if label.len() > 1 && length * DIGIT > room && label.bytes().all(|byte| byte.is_ascii_digit()) {
+    if label.len() > 1 && length * DIGIT > room && label.chars().all(|one| one.is_ascii_digit() || one == '…')
+    {
         return ("…".to_owned(), false);
     }
     (label.chars().take((room / LETTER).max(1.0) as usize).collect(), length * LETTER + EPOCH <= room)
@@ -76,6 +77,9 @@ mod tests {
 
     #[test]
     fn a_number_shows_whole_or_not_at_all() {
-        assert_eq!(["7", "17", "175", "noop"].map(|label| fitted(label, 22.0).0), ["7", "17", "…", "no"]);
+        assert_eq!(
+            ["7", "17", "175", "…74", "noop"].map(|label| fitted(label, 22.0).0),
+            ["7", "17", "…", "…", "no"]
+        );
     }
 }
