@@ -16,7 +16,7 @@ pub struct ScriptProperties {
     broken: Broken,
     /// Since when each property has not held; what must be again and again is broken if that is long ago.
     missing: Vec<Option<SimTime>>,
-    /// The state of each server when the text was last asked. Most events change none, and asking takes longer than any handler.
+    /// The state of each server when the text was last asked. Many events change none, and asking is slow.
     asked_about: Vec<Option<Rc<Data>>>,
 }
 

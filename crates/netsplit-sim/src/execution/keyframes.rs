@@ -15,7 +15,7 @@ use crate::world::World;
 /// Keyframes never lie further apart than this, unless they are given up altogether.
 const WIDEST: u64 = 32_768;
 
-/// More keyframes than this are thinned out within any budget, so that memory stops growing early,
+/// More keyframes than this are thinned out within any budget, so that long runs take less memory,
 const PLENTY: usize = 256;
 /// but only up to a stride whose replay nobody notices.
 const UNNOTICED: u64 = 4_096;
