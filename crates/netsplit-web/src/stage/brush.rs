@@ -1,6 +1,7 @@
 //! What is drawn on every frame, past the component tree: messages on the canvas, and timer arcs.
 
 use std::f64::consts::FRAC_PI_4;
+use std::mem;
 use std::rc::Rc;
 
 use netsplit_sim::id::NodeId;
@@ -31,6 +32,10 @@ pub struct Brush {
     flights: Option<Flights>,
     dim: Rc<Dim>,
     dots: Vec<Dot>,
+    /// Those of the frame before.
+    earlier_dots: Vec<Dot>,
+    /// Pixels of the screen per pixel of the page when the dots were drawn; none once they are to look otherwise.
+    drawn_at_ratio: Option<f64>,
     arcs: Vec<Arc>,
     discs: Discs,
 }
@@ -57,6 +62,8 @@ impl Brush {
             flights: None,
             dim: Rc::default(),
             dots: Vec::new(),
+            earlier_dots: Vec::new(),
+            drawn_at_ratio: None,
             arcs: Vec::new(),
             discs: Discs::default(),
         }
@@ -67,11 +74,13 @@ impl Brush {
         let context = canvas.get_context("2d").ok().flatten();
         let context = context.and_then(|context| context.dyn_into().ok());
         self.canvas = context.map(|context| (canvas, context));
+        self.drawn_at_ratio = None;
     }
 
     /// From now on this is to be drawn.
     pub fn set(&mut self, shown: &Shown, board: Board, motion: Motion) {
         self.flights = None;
+        self.drawn_at_ratio = None;
         self.dim = shown.dim.clone();
         self.scene = (*shown.scene).clone();
         self.board = board;
@@ -91,14 +100,20 @@ impl Brush {
         let Some(root) = document.document_element() else { return };
         if self.colours.refresh(&root) {
             self.discs.clear();
+            self.drawn_at_ratio = None;
         }
         let now = run.now();
         if redraw == Redraw::Everything {
             self.turn_arcs(now);
         }
         let flights = self.flights.get_or_insert_with(|| Flights::new(run, &self.scene));
+        mem::swap(&mut self.dots, &mut self.earlier_dots);
         flights.dots(run, &self.scene, now, self.motion, &mut self.dots);
-        self.draw_dots();
+        let ratio = window().map_or(1.0, |window| window.device_pixel_ratio()).clamp(1.0, 3.0);
+        // A canvas that was touched is copied to the screen as a whole, even if it is empty.
+        if self.drawn_at_ratio.replace(ratio) != Some(ratio) || self.dots != self.earlier_dots {
+            self.draw_dots(ratio);
+        }
     }
 
     fn turn_arcs(&mut self, now: SimTime) {
@@ -120,9 +135,8 @@ impl Brush {
         }
     }
 
-    fn draw_dots(&mut self) {
+    fn draw_dots(&mut self, ratio: f64) {
         let Some((canvas, context)) = &self.canvas else { return };
-        let ratio = window().map_or(1.0, |window| window.device_pixel_ratio()).clamp(1.0, 3.0);
         fit(canvas, &self.board, ratio);
         // These transformations cannot fail with finite numbers.
         let _ = context.set_transform(ratio, 0.0, 0.0, ratio, 0.0, 0.0);
