@@ -189,7 +189,7 @@ fn label(mark: Mark, moment: Moment, count: u32) -> String {
     }
 }
 
-fn bands(run: &dyn Run, window: Window) -> Vec<Band> {
+pub(crate) fn bands(run: &dyn Run, window: Window) -> Vec<Band> {
     let mut bands: Vec<Band> = faults(run).into_iter().map(|fault| band(window, fault)).collect();
     bands.retain(|band| band.to_x >= 0.0 && band.from_x <= 1_000.0);
     bands

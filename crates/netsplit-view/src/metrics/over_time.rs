@@ -77,7 +77,7 @@ impl TimeAxis {
     /// The axis of a run up to its cursor.
     pub fn of(run: &dyn Run) -> Self {
         let window = Window { from: SimTime::ZERO, to: run.now().max(SimTime(1)) };
-        let bands = timeline::timeline(run, window, 0.0).bands.into_iter();
+        let bands = timeline::bands(run, window).into_iter();
         Self::over(window, bands.filter(|band| matches!(band.kind, BandKind::Wall(_))).collect())
     }
 
