@@ -10,13 +10,17 @@ use crate::button::{Look, button};
 use crate::msg::{Choices, Msg, Selection};
 use crate::tone;
 
-/// How many entries stand side by side.
-const WIDTH: u64 = 24;
+/// How many entries of a log of this length stand side by side: long numbers make wide columns.
+const fn width(last: u64) -> u64 {
+    if last < 1_000 { 24 } else { 16 }
+}
 
 /// The log table.
 pub(super) fn log(props: &DetailsProps) -> Html {
-    let table =
-        props.app.read(|model| log_table(model.session().run(), props.choices.log_from, WIDTH as usize));
+    let table = props.app.read(|model| {
+        let table = |width: u64| log_table(model.session().run(), props.choices.log_from, width as usize);
+        table(width(table(1).last))
+    });
     if table.rows.is_empty() {
         return store::store(props);
     }
@@ -54,7 +58,8 @@ fn windows(props: &DetailsProps, table: &LogTable) -> Html {
     let (Some(from), Some(to)) = (table.columns.first(), table.columns.last()) else {
         return Html::default();
     };
-    if table.last <= WIDTH {
+    let width = width(table.last);
+    if table.last <= width {
         return Html::default();
     }
     let go = |words, log_from| {
@@ -63,8 +68,8 @@ fn windows(props: &DetailsProps, table: &LogTable) -> Html {
     html! {
         <>
             <span class="soft">{ say!("Entries {from} to {to} of {last}", from, to, last = table.last) }</span>
-            { go(say!("Earlier"), Some(from.saturating_sub(WIDTH).max(1))) }
-            { go(say!("Later"), Some(from + WIDTH)) }
+            { go(say!("Earlier"), Some(from.saturating_sub(width).max(1))) }
+            { go(say!("Later"), Some(from + width)) }
             { go(say!("Follow the end"), None) }
         </>
     }
