@@ -2,7 +2,7 @@
 
 use serde_json::{Value, json};
 
-use crate::harness::{Page, tell};
+use crate::harness::{Page, link, tell};
 
 #[tokio::test]
 async fn while_paused_no_frame_is_asked_for() {
@@ -28,6 +28,44 @@ async fn frames_in_a_second(page: &Page) -> u64 {
         )
         .await;
     asked.as_u64().expect("a count")
+}
+
+#[tokio::test]
+async fn the_canvas_is_painted_only_while_messages_move() {
+    tell("canvas-at-rest", async |story| {
+        // For a thousand seconds of this speed no timer fires, and as long a message is under way.
+        let slow = link::fragment(&json!({
+            "schema": 1,
+            "clients": [],
+            "until": 60_000_000_000_u64,
+            "network": { "link": { "delay": { "constant": 10_000_000_000_u64 } } },
+            "params": { "election_timeout_min": 10_000_000_000_u64, "election_timeout_max": 11_000_000_000_u64 },
+        }));
+        let page = story.open(&format!("?play=1&speed=0.01{slow}&t=1")).await;
+        let empty = paintings_in_sixty_frames(&page).await;
+        assert!(empty < 10, "without a message it is painted {empty} times");
+        page.visit("about:blank").await;
+        page.go(&format!("?play=1&speed=0.01{slow}&t=12000000")).await;
+        let moving = paintings_in_sixty_frames(&page).await;
+        assert!(moving > 50, "with messages it is painted {moving} times");
+    })
+    .await;
+}
+
+async fn paintings_in_sixty_frames(page: &Page) -> u64 {
+    page.until("it plays", "isPlaying()").await;
+    let paintings = page
+        .script_later(
+            "const done = arguments[0];
+             const context = document.querySelector('.stage-canvas').getContext('2d');
+             const clear = context.clearRect;
+             let [paintings, frames] = [0, 0];
+             context.clearRect = (...area) => { paintings += 1; clear.apply(context, area); };
+             const wait = () => (frames++ < 60 ? requestAnimationFrame(wait) : done(paintings));
+             wait();",
+        )
+        .await;
+    paintings.as_u64().expect("a count")
 }
 
 #[tokio::test]
