@@ -26,8 +26,8 @@ pub fn history(run: &dyn Run, by: Step) -> Option<History> {
     if run.memory().operations_forgotten > 0 {
         return None;
     }
-    let rows = run.history().iter().filter(|row| row.invoked.step <= by);
-    let operations = rows.map(|row| operation(row, by)).collect();
+    let invoked = run.history().partition_point(|row| row.invoked.step <= by);
+    let operations = run.history()[..invoked].iter().map(|row| operation(row, by)).collect();
     Some(History::new(operations).expect("the kernel gives a client one operation at a time"))
 }
 
@@ -35,7 +35,10 @@ pub fn history(run: &dyn Run, by: Step) -> Option<History> {
 /// remembers.
 pub fn sessions(run: &dyn Run) -> Sessions {
     let client = |row: &OpRow| (Process(row.process.0), Session(u32::from(row.client.index())));
-    Sessions(run.history().iter().map(client).collect())
+    // To collect would first copy and sort a pair for every operation.
+    let mut sessions = BTreeMap::new();
+    sessions.extend(run.history().iter().map(client));
+    Sessions(sessions)
 }
 
 /// The model of what a scenario's protocol stores under a key, with these parameters.

@@ -112,6 +112,9 @@ impl<T: Clone> CowVec<T> {
                 Rc::make_mut(&mut self.chunks)[at] = Rc::clone(theirs);
             }
         }
+        if same_chunk(&self.last, &other.last) {
+            self.last = Rc::clone(&other.last);
+        }
     }
 }
 
@@ -144,6 +147,19 @@ mod tests {
         assert_eq!(items(&right), kept);
         let beside = right.heap(Some(&left));
         assert!((900 * 4..3_000 * 4).contains(&beside), "{beside} of {alone} bytes are its own");
+    }
+
+    #[test]
+    fn equal_vectors_share_their_ends_too_until_one_grows() {
+        let (mut left, mut right) = (CowVec::default(), CowVec::default());
+        for item in 0..CHUNK as u32 + 5 {
+            left.push(item);
+            right.push(item);
+        }
+        right.share_with(&left, |a, b| a == b);
+        assert_eq!(right.last.heap(Some(&left.last)), 0);
+        right.push(99);
+        assert_eq!((left.last(), right.last()), (Some(&36), Some(&99)));
     }
 
     proptest! {

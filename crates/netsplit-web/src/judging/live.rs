@@ -83,6 +83,8 @@ impl Live {
         if self.here.as_ref().is_some_and(|(before, _)| *before == seen) {
             return false;
         }
+        // First, so that the next one can have its memory.
+        self.here = None;
         let history = judge::history(run, step).map(Arc::new);
         self.here =
             history.map(|history| (seen, Here { print, step, history, sessions: judge::sessions(run) }));
