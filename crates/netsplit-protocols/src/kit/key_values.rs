@@ -26,10 +26,10 @@ impl KeyValues {
     /// Returns what was read, or is stored now; nothing if another value was found than the expected one, or if the
     /// operation is none on a key with a value.
     pub(crate) fn execute(&mut self, operation: &Operation) -> Option<Value> {
-        let found = self.get(operation.key);
+        let found = || self.get(operation.key);
         match operation.function {
-            Function::Read => return Some(found),
-            Function::Cas if found != operation.expected => return None,
+            Function::Read => return Some(found()),
+            Function::Cas if found() != operation.expected => return None,
             Function::Add | Function::Remove => return None,
             Function::Cas | Function::Write => {}
         }

@@ -3,7 +3,7 @@
 use std::mem;
 use std::rc::Rc;
 
-use crate::context::{Effects, Send};
+use crate::context::Send;
 use crate::event::{Fate, StepReport};
 use crate::id::{Link, NodeId, Step, TimerName};
 use crate::protocol::{Message, Protocol};
@@ -27,28 +27,38 @@ pub(super) struct TimerStart {
 impl<P: Protocol> World<P> {
     /// Carries out what the handler at `id` just recorded, and leaves the buffer empty.
     pub(super) fn carry_out(&mut self, id: NodeId, report: &mut StepReport) {
-        let mut effects = mem::take(&mut self.effects);
-        for (name, after) in effects.timers.drain(..) {
-            match after {
-                Some(after) => self.set_timer(id, name, after),
-                None => self.cancel_timer(id, name),
+        // List by list: most are empty, and in a browser to move all at once is a call out of the module.
+        if !self.effects.timers.is_empty() {
+            self.change_timers(id);
+        }
+        if !id.is_client() && !self.effects.writes.is_empty() {
+            self.issue_writes(id);
+        }
+        if !self.effects.sends.is_empty() {
+            let mut sends = mem::take(&mut self.effects.sends);
+            for send in sends.drain(..) {
+                self.send_or_hold_back(id, send, report);
             }
-        }
-        if !id.is_client() {
-            self.issue_writes(id, &mut effects);
-        }
-        for send in effects.sends.drain(..) {
-            self.send_or_hold_back(id, send, report);
+            self.effects.sends = sends;
         }
         if report.notes.is_empty() {
-            mem::swap(&mut report.notes, &mut effects.notes);
+            mem::swap(&mut report.notes, &mut self.effects.notes);
         } else {
-            report.notes.append(&mut effects.notes);
+            report.notes.append(&mut self.effects.notes);
         }
-        if let Some(outcome) = effects.outcome.take() {
+        if let Some(outcome) = self.effects.outcome.take() {
             self.end_operation(id, outcome, report);
         }
-        self.effects = effects;
+    }
+
+    fn change_timers(&mut self, id: NodeId) {
+        for at in 0..self.effects.timers.len() {
+            match self.effects.timers[at] {
+                (name, Some(after)) => self.set_timer(id, name, after),
+                (name, None) => self.cancel_timer(id, name),
+            }
+        }
+        self.effects.timers.clear();
     }
 
     fn set_timer(&mut self, id: NodeId, name: TimerName, after: SimDuration) {
@@ -91,13 +101,10 @@ impl<P: Protocol> World<P> {
         }
     }
 
-    fn issue_writes(&mut self, id: NodeId, effects: &mut Effects<P>) {
-        if effects.writes.is_empty() {
-            return;
-        }
+    fn issue_writes(&mut self, id: NodeId) {
         let disk = &mut Rc::make_mut(&mut self.servers[usize::from(id.index())]).disk;
-        disk.issued += effects.writes.len() as u64;
-        disk.unsynced.extend(effects.writes.drain(..));
+        disk.issued += self.effects.writes.len() as u64;
+        disk.unsynced.extend(self.effects.writes.drain(..));
         self.begin_sync(id);
     }
 
