@@ -22,7 +22,7 @@ cargo xtask <command>
   pictures [--built]         take the picture and the tour of the README from the page, into www/screenshots/
 
 Steps of test: format clippy scripts native doc wasm page e2e firefox size.
-Parts of bench: native wasm page.
+Parts of bench: native wasm page, and only if named: hour (plays for a real hour).
 ";
 
 const DEFAULT_PORT: u16 = 8080;

@@ -1,5 +1,6 @@
 //! Clusters to be looked at: five nodes, fifty, and fifty with two thousand messages under way.
 
+use netsplit_scenarios::registry;
 use serde_json::{Value, json};
 
 use crate::harness::link;
@@ -13,6 +14,11 @@ pub fn five() -> String {
         "start": 500_000_000, "think": { "constant": 200_000_000 }, "keys": 3, "reads": 300_000, "count": 1_000_000,
     } } });
     opened(&json!({ "nodes": 5, "clients": [client, client] }), 2)
+}
+
+/// Five servers whom nobody asks.
+pub fn idle() -> String {
+    opened(&json!({ "nodes": 5, "clients": [] }), 2)
 }
 
 /// Fifty servers.
@@ -36,6 +42,8 @@ pub fn crowded() -> String {
 fn opened(document: &Value, seconds: u64) -> String {
     let mut document = document.clone();
     document["schema"] = 1.into();
+    // Or a notice that the run may differ takes room from the stage.
+    document["behaviour"] = registry::behaviour("raft").into();
     document["until"] = UNTIL.into();
     format!("{}&t={}", link::fragment(&document), seconds * 1_000_000)
 }

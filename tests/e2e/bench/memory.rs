@@ -1,19 +1,21 @@
-//! What the page holds after it has played an hour of virtual time, and whether it stood still meanwhile.
+//! What the page holds while it plays an hour, and whether it stands still meanwhile.
 
-use std::time::{Duration, Instant};
+use std::time::Duration;
 
 use netsplit_tests::bench::Row;
 use serde_json::json;
 use tokio::time::sleep;
 
 use super::{cluster, keep, metric};
-use crate::harness::{Page, tell};
+use crate::harness::{Page, Story, tell, tell_within};
 
 /// Gets hold of the module's memory, which the page keeps to itself. A part that is loaded late shares it.
-/// Notes the longest of the tasks that browsers call long, which are those above 50 ms.
+/// Notes the tasks that browsers call long, which are those above 50 ms.
 const WATCH: &str = "
   new PerformanceObserver((tasks) => {
-    for (const task of tasks.getEntries()) window.longest_task = Math.max(window.longest_task, task.duration);
+    for (const task of tasks.getEntries()) {
+      if (task.startTime >= window.watched_since) window.long_tasks.push(task.duration);
+    }
   }).observe({ type: 'longtask' });
   for (const name of ['instantiate', 'instantiateStreaming']) {
     const real = WebAssembly[name].bind(WebAssembly);
@@ -24,40 +26,66 @@ const WATCH: &str = "
     };
   }";
 
-const HOUR_NS: u64 = 3_600_000_000_000;
-/// An hour at a hundred times life takes 36 s; a machine that cannot keep up gets no longer than this.
-const LONGEST: Duration = Duration::from_secs(100);
+const HOUR: Duration = Duration::from_secs(3_600);
+/// When memory is looked at, by quarters of the hour.
+const QUARTERS: [&str; 5] =
+    ["at first", "after 15 minutes", "after 30 minutes", "after 45 minutes", "after an hour"];
 
 #[tokio::test]
 async fn an_hour_of_virtual_time() {
     tell("bench-memory", async |story| {
-        let page = story.fresh().await;
-        page.dev_tools("Performance.enable", json!({})).await;
-        page.dev_tools("Page.addScriptToEvaluateOnNewDocument", json!({ "source": WATCH })).await;
-        page.go(&format!("?play=1&speed=100{}", cluster::five())).await;
-        let before = held(&page).await;
-        page.script("window.longest_task = 0;").await;
-        let begun = Instant::now();
-        while page.moment().await.time_ns < HOUR_NS && begun.elapsed() < LONGEST {
-            sleep(Duration::from_millis(500)).await;
-        }
-        let longest = page.look("window.longest_task").await.as_f64().expect("milliseconds");
-        page.pause().await;
-        let (moment, after) = (page.moment().await, held(&page).await);
-        keep(
-            &[
-                Row::new("memory, 5 nodes: virtual time played", "s", vec![moment.time_ns as f64 / 1e9]),
-                Row::new("memory, 5 nodes: events", "events", vec![moment.step as f64]),
-                Row::new("memory, 5 nodes, at first: module", "MB", vec![before.0]),
-                Row::new("memory, 5 nodes, at first: script heap", "MB", vec![before.1]),
-                Row::new("memory, 5 nodes, after an hour: module", "MB", vec![after.0]),
-                Row::new("memory, 5 nodes, after an hour: script heap", "MB", vec![after.1]),
-                Row::new("longest task above 50 ms, 5 nodes, an hour at ×100", "ms", vec![longest]),
-            ],
-            "page",
-        );
+        keep(&play_an_hour(story, "5 nodes", &cluster::five(), 100).await, "page");
     })
     .await;
+}
+
+/// What grows here is not the history of clients, nor the log of their commands.
+#[tokio::test]
+async fn an_hour_without_clients() {
+    tell("bench-memory-idle", async |story| {
+        keep(&play_an_hour(story, "5 nodes, no clients", &cluster::idle(), 100).await, "page");
+    })
+    .await;
+}
+
+/// A hundred times as many frames: this finds what each of them leaves behind.
+#[tokio::test]
+async fn an_hour_of_real_time() {
+    tell_within(2 * HOUR, "bench-hour", async |story| {
+        keep(&play_an_hour(story, "5 nodes", &cluster::five(), 1).await, "page, real time");
+    })
+    .await;
+}
+
+async fn play_an_hour(story: &Story, name: &str, fragment: &str, speed: u32) -> Vec<Row> {
+    let page = story.fresh().await;
+    page.dev_tools("Performance.enable", json!({})).await;
+    page.dev_tools("Page.addScriptToEvaluateOnNewDocument", json!({ "source": WATCH })).await;
+    page.go(&format!("?play=1&speed={speed}{fragment}")).await;
+    let (mut rows, mut long_tasks) = (Vec::new(), Vec::new());
+    for (quarter, when) in (0..).zip(QUARTERS) {
+        // To open the page, and to collect its garbage by force, is no part of playing.
+        page.script("window.long_tasks = []; window.watched_since = performance.now();").await;
+        while Duration::from_nanos(page.moment().await.time_ns) < HOUR * quarter / 4 {
+            sleep(Duration::from_millis(500)).await;
+        }
+        let tasks = page.look("window.long_tasks").await;
+        long_tasks.extend(serde_json::from_value::<Vec<f64>>(tasks).expect("milliseconds"));
+        let (module, heap) = held(&page).await;
+        rows.push(Row::new(format!("memory, {name}, {when}: module"), "MB", vec![module]));
+        rows.push(Row::new(format!("memory, {name}, {when}: script heap"), "MB", vec![heap]));
+    }
+    let longest = long_tasks.iter().copied().fold(0.0, f64::max);
+    rows.extend([
+        Row::new(format!("memory, {name}: events"), "events", vec![page.moment().await.step as f64]),
+        Row::new(
+            format!("tasks above 50 ms, {name}, an hour at ×{speed}"),
+            "tasks",
+            vec![long_tasks.len() as f64],
+        ),
+        Row::new(format!("longest task above 50 ms, {name}, an hour at ×{speed}"), "ms", vec![longest]),
+    ]);
+    rows
 }
 
 /// Megabytes of the module's memory and of the script heap, after the garbage is gone.

@@ -20,4 +20,6 @@ pub use page::{Moment, Page};
 pub use server::{address, dist};
 pub use site::Site;
 pub use stage::{Person, Sides};
+#[cfg(feature = "bench")]
+pub use story::tell_within;
 pub use story::{Story, tell};

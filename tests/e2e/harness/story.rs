@@ -28,6 +28,11 @@ pub struct Story {
 /// Tells a story. If it fails, pictures of its pages lie in `target/e2e/<name>.png`; it fails, too, if a
 /// console was told of an error.
 pub async fn tell(name: &'static str, plot: impl AsyncFnOnce(&Story) + 'static) {
+    tell_within(LONGEST, name, plot).await;
+}
+
+/// The same, of a story that may take this long.
+pub async fn tell_within(longest: Duration, name: &'static str, plot: impl AsyncFnOnce(&Story) + 'static) {
     let story = Rc::new(Story {
         name,
         drivers: RefCell::default(),
@@ -36,7 +41,7 @@ pub async fn tell(name: &'static str, plot: impl AsyncFnOnce(&Story) + 'static) 
     });
     let told = Rc::clone(&story);
     // A task of its own, so that a panic comes back here before it ends the test.
-    let telling = async move { spawn_local(async move { timeout(LONGEST, plot(&told)).await }).await };
+    let telling = async move { spawn_local(async move { timeout(longest, plot(&told)).await }).await };
     let outcome = LocalSet::new().run_until(telling).await;
     let errors = story.console_errors().await;
     if !matches!(outcome, Ok(Ok(()))) || !errors.is_empty() {
@@ -46,7 +51,7 @@ pub async fn tell(name: &'static str, plot: impl AsyncFnOnce(&Story) + 'static) 
     drop(story);
     match outcome {
         Err(panic) => resume_unwind(panic.into_panic()),
-        Ok(in_time) => assert!(in_time.is_ok(), "the story did not end within {LONGEST:?}"),
+        Ok(in_time) => assert!(in_time.is_ok(), "the story did not end within {longest:?}"),
     }
     assert!(errors.is_empty(), "the console was told of errors: {errors:#?}");
 }

@@ -30,10 +30,15 @@ pub(crate) enum Part {
     Native,
     Wasm,
     Page,
+    Hour,
 }
 
-/// In the order in which they run.
-pub(crate) const ALL: [Part; 3] = [Part::Native, Part::Wasm, Part::Page];
+const ALL: [Part; 4] = [Part::Native, Part::Wasm, Part::Page, Part::Hour];
+/// Those that take minutes, in the order in which they run.
+const USUAL: [Part; 3] = [Part::Native, Part::Wasm, Part::Page];
+
+/// The measurement of [`Part::Hour`].
+const HOUR: &str = "bench::memory::an_hour_of_real_time";
 
 /// What a release of the page and a browser to measure it in need.
 const NEEDS: [Need; 3] = [Need::WasmTarget, Need::NpmPackages, Need::Browser];
@@ -41,14 +46,14 @@ const NEEDS: [Need; 3] = [Need::WasmTarget, Need::NpmPackages, Need::Browser];
 /// The file with everything measured, relative to the root.
 const RESULT: &str = "target/bench.json";
 
-/// The parts with these names; no name means all.
+/// The parts with these names; no name means the usual ones.
 pub(crate) fn select(names: &[String]) -> Result<Vec<Part>> {
     let parts = names.iter().map(|name| match ALL.into_iter().find(|part| part.name() == name) {
         Some(part) => Ok(part),
         None => bail!("bench has no part `{name}`; its parts are {}", ALL.map(Part::name).join(", ")),
     });
     let parts = parts.collect::<Result<Vec<_>>>()?;
-    Ok(if parts.is_empty() { ALL.to_vec() } else { parts })
+    Ok(if parts.is_empty() { USUAL.to_vec() } else { parts })
 }
 
 impl Part {
@@ -57,6 +62,7 @@ impl Part {
             Part::Native => "native",
             Part::Wasm => "wasm",
             Part::Page => "page",
+            Part::Hour => "hour",
         }
     }
 
@@ -64,7 +70,8 @@ impl Part {
         match self {
             Part::Native => native(workspace, rows),
             Part::Wasm => module::measure(workspace, rows),
-            Part::Page => page(workspace, rows),
+            Part::Page => page(workspace, rows, &["bench::", "--skip", "bench::kernel", "--skip", HOUR]),
+            Part::Hour => page(workspace, rows, &[HOUR]),
         }
     }
 }
@@ -135,10 +142,10 @@ fn native(workspace: &Workspace, rows: &Rows) -> Result<()> {
     Ok(())
 }
 
-/// Everything but the kernel's module, on the release page.
-fn page(workspace: &Workspace, rows: &Rows) -> Result<()> {
+/// These measurements, on the release page.
+fn page(workspace: &Workspace, rows: &Rows, which: &[&str]) -> Result<()> {
     bundle::build(workspace, Build::Release)?;
-    in_browser(workspace, rows, &workspace.dist(), &["bench::", "--skip", "bench::kernel"], "page")
+    in_browser(workspace, rows, &workspace.dist(), which, "page")
 }
 
 /// Runs measurements of the end-to-end tests, one after another, on the pages of a folder.
@@ -156,11 +163,12 @@ fn in_browser(workspace: &Workspace, rows: &Rows, pages: &Path, which: &[&str], 
 
 #[cfg(test)]
 mod tests {
-    use super::{ALL, Part, select};
+    use super::{Part, select};
 
     #[test]
-    fn no_name_selects_every_part_and_an_unknown_one_is_refused() {
-        assert_eq!(select(&[]).unwrap(), ALL);
+    fn no_name_selects_every_part_but_the_hour_and_an_unknown_one_is_refused() {
+        assert_eq!(select(&[]).unwrap(), [Part::Native, Part::Wasm, Part::Page]);
+        assert_eq!(select(&["hour".to_owned()]).unwrap(), [Part::Hour]);
         assert_eq!(select(&["page".to_owned()]).unwrap(), [Part::Page]);
         assert!(select(&["speed".to_owned()]).unwrap_err().to_string().contains("native, wasm, page"));
     }
