@@ -22,8 +22,9 @@ pub struct Findings {
 
 /// So many answers are kept,
 const MOST: usize = 256;
-/// with so many rows: the answer about a long history names them all.
-const MOST_ROWS: usize = 500_000;
+/// with so many rows: the answer about a long history names them all. Those about the latest history always are, or
+/// they would be searched for again and again.
+const MOST_ROWS: usize = 100_000;
 
 impl Findings {
     /// What is known of a history; `is_past` says whether a history as it was after some step is a past of it.
@@ -53,9 +54,9 @@ impl Findings {
             let rows = found.verdict.order().0.len();
             let fits = rows <= room;
             room = room.saturating_sub(rows);
-            fits
+            fits || found.print == print
         });
-        let kept = kept.count().max(1);
+        let kept = kept.count();
         self.found.drain(..self.found.len() - kept);
     }
 }
@@ -118,5 +119,7 @@ mod tests {
         let order = Order(vec![0; 2 * MOST_ROWS]);
         findings.keep(LINEARIZABLE, HistoryFingerprint::from(6), Step(6), Verdict::Ok(order));
         assert_eq!([5, 6].map(|print| of(&findings, LINEARIZABLE, print)), [None, Some("ok")]);
+        findings.keep(Consistency::Causal, HistoryFingerprint::from(6), Step(6), violation());
+        assert_eq!(of(&findings, LINEARIZABLE, 6), Some("ok"), "answers about one history stay together");
     }
 }
