@@ -6,7 +6,6 @@ mod pair;
 mod render;
 
 use std::cell::{Cell, RefCell};
-use std::rc::Rc;
 
 use yew::prelude::{Component, Context, Html};
 
@@ -34,6 +33,8 @@ pub struct App {
     frames: FrameLoop,
     address: AddressBar,
     throttle: RenderThrottle,
+    /// What is painted once the page is rendered.
+    redraw: Redraw,
     said: Announcement,
     visit: Option<HostSession>,
     /// How often something was to be opened: what arrives after something newer is not wanted any more.
@@ -50,6 +51,8 @@ pub enum Wake {
     Open(u32, Msg),
     /// A frame has moved the cursor.
     Moved(Effects),
+    /// A frame is the drawer's alone.
+    Drawer,
     /// Enough time has passed since something was said.
     Say,
     /// Something of the page around this one.
@@ -82,9 +85,10 @@ impl Component for App {
         let link = ctx.link().clone();
         let throttle = RenderThrottle::default();
         let app = Self {
-            frames: frame_loop(&handle, ctx, throttle.due()),
+            frames: frame_loop(&handle, ctx, &throttle),
             address: AddressBar::new(embedded),
             throttle,
+            redraw: Redraw::Everything,
             said: Announcement {
                 sentence: (0, String::new()),
                 at: 0.0,
@@ -107,6 +111,7 @@ impl Component for App {
     }
 
     fn update(&mut self, ctx: &Context<Self>, wake: Wake) -> bool {
+        self.redraw = if matches!(wake, Wake::Drawer) { Redraw::Canvas } else { Redraw::Everything };
         match wake {
             Wake::Do(Msg::Open(_, Origin::Address)) => match self.address.changed() {
                 Some(fragment) => self.open(ctx, fragment, Origin::Address),
@@ -124,6 +129,10 @@ impl Component for App {
             Wake::Open(number, _) if number < self.openings => return false,
             Wake::Do(msg) | Wake::Open(_, msg) => self.ask(msg),
             Wake::Moved(effects) => self.perform(effects),
+            Wake::Drawer => {
+                self.throttle.show_drawer();
+                return true;
+            }
             Wake::Say => {}
             Wake::HostSession(visited) => self.visited(visited),
         }
@@ -144,7 +153,7 @@ impl Component for App {
             self.handle.read(|model| language::of_document(&model.session().scenario().title).to_owned());
         browser::set_title(&title);
         browser::show_dialog();
-        self.handle.paint(Redraw::Everything);
+        self.handle.paint(self.redraw);
         if first {
             self.visit = self.handle.read(|model| {
                 let embedded = model.options().embed;
@@ -180,7 +189,8 @@ fn opened(document: Option<String>, options: Options, still: bool) -> Model {
 }
 
 /// Moves the cursor, and wakes the page if the run has changed, or if somebody still shows an older one.
-fn frame_loop(handle: &AppHandle, ctx: &Context<App>, due: Rc<Cell<f64>>) -> FrameLoop {
+fn frame_loop(handle: &AppHandle, ctx: &Context<App>, throttle: &RenderThrottle) -> FrameLoop {
+    let (due, drawer_due) = (throttle.due(), throttle.drawer_due());
     let (handle, link) = (handle.clone(), ctx.link().clone());
     let (pace, shown) = (RefCell::new(DocumentPace::default()), Cell::new(0));
     FrameLoop::new(move |elapsed| {
@@ -190,10 +200,14 @@ fn frame_loop(handle: &AppHandle, ctx: &Context<App>, due: Rc<Cell<f64>>) -> Fra
         let is_gliding = effects == Effects::moving();
         let redraw = pace.borrow_mut().next(now, elapsed);
         if is_gliding && redraw == Redraw::Canvas {
-            handle.paint(Redraw::Canvas);
+            if drawer_due.get() <= now {
+                link.send_message(Wake::Drawer);
+            } else {
+                handle.paint(Redraw::Canvas);
+            }
             return Again::Yes;
         }
-        if shown.replace(revision) != revision || due.get() <= now || !is_gliding {
+        if shown.replace(revision) != revision || due.get().min(drawer_due.get()) <= now || !is_gliding {
             // Which ends with painting, still in this frame.
             link.send_message(Wake::Moved(effects));
         } else {

@@ -1,5 +1,5 @@
 //! Who looks at the run when: while it plays, parts with much text are drawn anew only so often, and never
-//! two of them in one frame.
+//! two of them in one frame. The drawer, which costs more than the stage, does not share a frame with that either.
 
 use std::cell::Cell;
 use std::rc::Rc;
@@ -22,7 +22,14 @@ pub struct RenderThrottle {
     /// In the order of [`PartRevisions`].
     parts: [Part; 4],
     due: Rc<Cell<f64>>,
+    stage: u64,
+    /// What the drawer is drawn from: a little behind its turn.
+    drawer: u64,
+    drawer_due: Rc<Cell<f64>>,
 }
+
+/// So many milliseconds after its turn the drawer is drawn: halfway to the next change of the stage.
+const DRAWER_DELAY_MS: f64 = 40.0;
 
 struct Part {
     shows: u64,
@@ -49,15 +56,43 @@ impl Default for RenderThrottle {
         let panel = || Part::every(200.0);
         // Words are there for those who ask for them, and nobody reads them as fast as they change.
         let words = Part::every(1_000.0);
-        Self { parts: [panel(), panel(), panel(), words], due: Rc::new(Cell::new(f64::INFINITY)) }
+        let never = || Rc::new(Cell::new(f64::INFINITY));
+        Self {
+            parts: [panel(), panel(), panel(), words],
+            due: never(),
+            stage: 0,
+            drawer: 0,
+            drawer_due: never(),
+        }
     }
 }
 
 impl RenderThrottle {
     /// What each part shows.
     pub fn turns(&self) -> PartRevisions {
-        let [transport, drawer, side, words] = self.parts.each_ref().map(|part| part.shows);
-        PartRevisions { transport, drawer, side, words }
+        let [transport, _, side, words] = self.parts.each_ref().map(|part| part.shows);
+        PartRevisions { transport, drawer: self.drawer, side, words }
+    }
+
+    /// What the stage shows.
+    pub fn stage(&self) -> u64 {
+        self.stage
+    }
+
+    /// When the drawer wants a frame of its own: never, if it shows what it saw at its turn.
+    pub fn drawer_due(&self) -> Rc<Cell<f64>> {
+        Rc::clone(&self.drawer_due)
+    }
+
+    /// The drawer shows what it saw at its turn.
+    pub fn show_drawer(&mut self) {
+        self.drawer = self.seen_by_drawer();
+        self.drawer_due.set(f64::INFINITY);
+    }
+
+    fn seen_by_drawer(&self) -> u64 {
+        let [_, drawer, ..] = &self.parts;
+        drawer.shows
     }
 
     /// When the next turn is, though nothing may have happened since: never, if every part shows the last revision.
@@ -77,6 +112,13 @@ impl RenderThrottle {
         }
         let waiting = late.iter().filter(|part| part.shows != revision);
         self.due.set(waiting.map(|part| part.next).fold(f64::INFINITY, f64::min));
+        self.stage = revision;
+        // A machine may be too slow to have a frame in between.
+        if !playing || self.drawer_due.get().is_finite() {
+            self.show_drawer();
+        } else if self.drawer != self.seen_by_drawer() {
+            self.drawer_due.set(now + DRAWER_DELAY_MS);
+        }
     }
 }
 
@@ -103,11 +145,29 @@ mod tests {
         let seen: Vec<usize> = (0..5)
             .map(|frame| {
                 throttle.look(7, true, 1_000.0 + 16.0 * f64::from(frame));
+                throttle.show_drawer();
                 shown(&throttle).iter().filter(|part| **part == 7).count()
             })
             .collect();
         assert_eq!(seen, [1, 2, 3, 4, 4]);
         assert_eq!(throttle.due().get(), f64::INFINITY);
+    }
+
+    #[test]
+    fn the_drawer_follows_in_a_frame_of_its_own_or_else_with_the_next_look() {
+        for has_a_frame in [true, false] {
+            let mut throttle = RenderThrottle::default();
+            throttle.look(1, true, 1_000.0);
+            throttle.look(2, true, 1_100.0);
+            assert_eq!((throttle.stage(), throttle.turns().drawer), (2, 0));
+            assert_eq!(throttle.drawer_due().get(), 1_140.0);
+            if has_a_frame {
+                throttle.show_drawer();
+            } else {
+                throttle.look(3, true, 1_200.0);
+            }
+            assert_eq!((throttle.turns().drawer, throttle.drawer_due().get()), (2, f64::INFINITY));
+        }
     }
 
     #[test]

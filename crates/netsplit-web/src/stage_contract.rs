@@ -30,7 +30,7 @@ struct Slot {
 type Paint = dyn Fn(&Model, Redraw);
 
 /// What a frame draws anew. A change anywhere in the document makes the browser lay it out and paint it, so that all
-/// such changes come together, in every third frame or so.
+/// such changes come together, in every seventh frame or so.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Redraw {
     /// What glides on a canvas.

@@ -74,7 +74,7 @@ impl App {
         StageProps {
             app: self.handle.clone(),
             side: Side::First,
-            revision: model.revision(),
+            revision: self.throttle.stage(),
             selection: ui.selection,
             tool: ui.tool,
             playing: playback.playing(),
