@@ -33,7 +33,7 @@ async fn frames_in_a_second(page: &Page) -> u64 {
 #[tokio::test]
 async fn the_canvas_is_painted_only_while_messages_move() {
     tell("canvas-at-rest", async |story| {
-        // For a thousand seconds of this speed no timer fires, and as long a message is under way.
+        // Timers and messages take so long that no event falls into the frames that are counted.
         let slow = link::fragment(&json!({
             "schema": 1,
             "clients": [],

@@ -1,5 +1,6 @@
-//! Who looks at the run when: while it plays, parts with much text are drawn anew only so often, and never
-//! two of them in one frame. The drawer, which costs more than the stage, does not share a frame with that either.
+//! Who looks at the run when: while it plays, parts with much text are drawn anew only so often, and in turn.
+//! The drawer costs more than the stage, so it gets a frame of its own. If the next look comes before that frame,
+//! it is drawn together with whoever looks then.
 
 use std::cell::Cell;
 use std::rc::Rc;
@@ -28,7 +29,7 @@ pub struct RenderThrottle {
     drawer_due: Rc<Cell<f64>>,
 }
 
-/// So many milliseconds after its turn the drawer is drawn: halfway to the next change of the stage.
+/// So many milliseconds after its turn the drawer is drawn: between two changes of the stage.
 const DRAWER_DELAY_MS: f64 = 40.0;
 
 struct Part {

@@ -22,8 +22,8 @@ pub struct Findings {
 
 /// So many answers are kept,
 const MOST: usize = 256;
-/// with so many rows: the answer about a long history names them all. Those about the latest history always are, or
-/// they would be searched for again and again.
+/// with so many rows: the answer about a long history names them all. The newest answers are kept beyond that if
+/// they are about one history, or they would be searched for again and again.
 const MOST_ROWS: usize = 100_000;
 
 impl Findings {

@@ -83,7 +83,7 @@ impl Live {
         if self.here.as_ref().is_some_and(|(before, _)| *before == seen) {
             return false;
         }
-        // First, so that the next one can have its memory.
+        // The old history goes first, so that the new one can use its memory.
         self.here = None;
         let history = judge::history(run, step).map(Arc::new);
         self.here =
