@@ -5,18 +5,19 @@ mod listeners;
 mod pair;
 mod render;
 
-use std::cell::{Cell, RefCell};
+use std::cell::RefCell;
+use std::rc::Rc;
 
 use yew::prelude::{Component, Context, Html};
 
 use crate::address::{self, AddressBar};
 use crate::browser;
 use crate::delayed_task::DelayedTask;
-use crate::document_pace::DocumentPace;
 use crate::embed::host_session::{HostSession, HostSessionEvent};
 use crate::embed::inline;
 use crate::engine;
 use crate::frame::{self, Again, FrameLoop};
+use crate::frame_schedule::{Frame, FrameSchedule};
 use crate::language;
 use crate::model::{self, Address, Effects, Model};
 use crate::msg::{Msg, Origin};
@@ -25,14 +26,12 @@ use crate::options::{Options, Theme};
 use crate::stage_contract::{AppHandle, Painter, Redraw};
 use crate::transport;
 
-use crate::render_throttle::RenderThrottle;
-
 /// The page.
 pub struct App {
     handle: AppHandle,
     frames: FrameLoop,
     address: AddressBar,
-    throttle: RenderThrottle,
+    schedule: Rc<RefCell<FrameSchedule>>,
     /// What is painted once the page is rendered.
     redraw: Redraw,
     said: Announcement,
@@ -83,11 +82,11 @@ impl Component for App {
         let model = opened(inline.text, options, still);
         let handle = AppHandle::new(model, ctx.link().callback(Wake::Do));
         let link = ctx.link().clone();
-        let throttle = RenderThrottle::default();
+        let schedule = Rc::default();
         let app = Self {
-            frames: frame_loop(&handle, ctx, &throttle),
+            frames: frame_loop(&handle, ctx, Rc::clone(&schedule)),
             address: AddressBar::new(embedded),
-            throttle,
+            schedule,
             redraw: Redraw::Everything,
             said: Announcement {
                 sentence: (0, String::new()),
@@ -129,10 +128,7 @@ impl Component for App {
             Wake::Open(number, _) if number < self.openings => return false,
             Wake::Do(msg) | Wake::Open(_, msg) => self.ask(msg),
             Wake::Moved(effects) => self.perform(effects),
-            Wake::Drawer => {
-                self.throttle.show_drawer();
-                return true;
-            }
+            Wake::Drawer => return true,
             Wake::Say => {}
             Wake::HostSession(visited) => self.visited(visited),
         }
@@ -189,29 +185,20 @@ fn opened(document: Option<String>, options: Options, still: bool) -> Model {
 }
 
 /// Moves the cursor, and wakes the page if the run has changed, or if somebody still shows an older one.
-fn frame_loop(handle: &AppHandle, ctx: &Context<App>, throttle: &RenderThrottle) -> FrameLoop {
-    let (due, drawer_due) = (throttle.due(), throttle.drawer_due());
+fn frame_loop(handle: &AppHandle, ctx: &Context<App>, schedule: Rc<RefCell<FrameSchedule>>) -> FrameLoop {
     let (handle, link) = (handle.clone(), ctx.link().clone());
-    let (pace, shown) = (RefCell::new(DocumentPace::default()), Cell::new(0));
     FrameLoop::new(move |elapsed| {
         let now = frame::clock();
         let (effects, revision) =
             handle.write(|model| (model.tick(elapsed, &frame::clock), model.revision()));
-        let is_gliding = effects == Effects::moving();
-        let redraw = pace.borrow_mut().next(now, elapsed);
-        if is_gliding && redraw == Redraw::Canvas {
-            if drawer_due.get() <= now {
-                link.send_message(Wake::Drawer);
-            } else {
-                handle.paint(Redraw::Canvas);
-            }
-            return Again::Yes;
-        }
-        if shown.replace(revision) != revision || due.get().min(drawer_due.get()) <= now || !is_gliding {
-            // Which ends with painting, still in this frame.
-            link.send_message(Wake::Moved(effects));
-        } else {
-            handle.paint(Redraw::Everything);
+        let frame = (effects == Effects::moving()).then(|| schedule.borrow_mut().next(now, elapsed));
+        let is_behind = schedule.borrow().is_behind(revision, now);
+        // A message ends with painting, still in this frame.
+        match frame {
+            Some(Frame::Canvas) => handle.paint(Redraw::Canvas),
+            Some(Frame::Drawer) => link.send_message(Wake::Drawer),
+            Some(Frame::Stage) if !is_behind => handle.paint(Redraw::Everything),
+            Some(Frame::Stage) | None => link.send_message(Wake::Moved(effects)),
         }
         if effects.frames { Again::Yes } else { Again::No }
     })
@@ -300,6 +287,6 @@ impl App {
 
     fn look_again(&mut self) {
         let (revision, playing) = self.handle.read(|model| (model.revision(), model.playback().playing()));
-        self.throttle.look(revision, playing, frame::clock());
+        self.schedule.borrow_mut().look(revision, playing, frame::clock());
     }
 }

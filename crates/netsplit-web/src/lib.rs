@@ -6,7 +6,7 @@
 //! | what the address asks for, and shows | [`options`], [`address`] |
 //! | which language is spoken | [`language`] |
 //! | a page inside another one | [`embed`] |
-//! | real time, long work between frames, and which part is drawn when | [`frame`], [`slices`], [`render_throttle`] |
+//! | real time, long work between frames, and which part is drawn when | [`frame`], [`slices`], [`frame_schedule`] |
 //! | the page, and who is given what | [`app`] |
 //! | what the shell and the stage agree on | [`stage_contract`], [`stage`] |
 //! | parts of the shell | [`header`], [`seed`], [`notices`], [`transport`], [`panel`], [`dialog`] |
@@ -29,11 +29,11 @@ pub mod copying;
 pub mod decimal;
 pub mod delayed_task;
 pub mod dialog;
-pub mod document_pace;
 pub mod drawing;
 pub mod embed;
 pub mod engine;
 pub mod frame;
+pub mod frame_schedule;
 pub mod header;
 pub mod history;
 pub mod icon;
@@ -53,7 +53,6 @@ pub mod parameter;
 pub mod picture;
 pub mod playback;
 pub mod popover;
-pub mod render_throttle;
 pub mod seed;
 pub mod session;
 pub mod slices;

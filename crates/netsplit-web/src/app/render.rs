@@ -7,6 +7,7 @@ use yew::prelude::{Html, classes, html};
 use super::{App, pair};
 use crate::dialog;
 use crate::embed;
+use crate::frame_schedule::PartRevisions;
 use crate::header::header;
 use crate::model::{Model, Ui};
 use crate::msg::Popover;
@@ -20,6 +21,10 @@ use crate::transport::{Transport, TransportProps};
 impl App {
     pub(super) fn draw(&self) -> Html {
         self.handle.read(|model| self.draw_model(model))
+    }
+
+    fn revisions(&self) -> PartRevisions {
+        self.schedule.borrow().revisions()
     }
 
     fn draw_model(&self, model: &Model) -> Html {
@@ -49,7 +54,7 @@ impl App {
                     if options.controls != Controls::None {
                         <Transport ..self.transport_props(model) />
                     }
-                    <Details turns={self.throttle.turns()} of={self.details_props(model)} />
+                    <Details turns={self.revisions()} of={self.details_props(model)} />
                 </div>
                 { self.spoken(ui) }
                 { dialog::open(ui, &stage) }
@@ -74,7 +79,7 @@ impl App {
         StageProps {
             app: self.handle.clone(),
             side: Side::First,
-            revision: self.throttle.stage(),
+            revision: self.revisions().stage,
             selection: ui.selection,
             tool: ui.tool,
             playing: playback.playing(),
@@ -87,7 +92,7 @@ impl App {
         let (ui, playback) = (model.ui(), model.playback());
         TransportProps {
             app: self.handle.clone(),
-            revision: self.throttle.turns().transport,
+            revision: self.revisions().transport,
             playing: playback.playing(),
             speed: playback.pace(),
             skip_quiet: playback.skip_quiet,

@@ -25,6 +25,7 @@ use netsplit_words::say;
 use yew::prelude::{Html, Properties, classes, component, html};
 
 use crate::button::icon_button;
+use crate::frame_schedule::PartRevisions;
 use crate::history::HistoryPanel;
 use crate::icon::Icon;
 use crate::lesson::panel::LessonPanel;
@@ -34,7 +35,6 @@ use crate::model::diagram::Diagram;
 use crate::model::history_view::Looking;
 use crate::msg::{Choices, Dialog, Msg, Panel, Selection};
 use crate::options::Panels;
-use crate::render_throttle::PartRevisions;
 use crate::spacetime::{self, SpaceTimePanel};
 use crate::stage_contract::AppHandle;
 use crate::text_view::text_view;
