@@ -38,7 +38,7 @@ pub fn verdict(names: &dyn Names, what: Consistency, history: &History, verdict:
 }
 
 /// That nothing contradicts a claim, with how many operations were answered and how many were not.
-fn none_so_far(what: Consistency, counts: (usize, usize)) -> String {
+pub fn none_so_far(what: Consistency, counts: (usize, usize)) -> String {
     let noun = noun(what);
     match (what, counts) {
         (_, (0, _)) => told(NOTHING).to_owned(),

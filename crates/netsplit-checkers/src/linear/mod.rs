@@ -4,6 +4,7 @@
 //! is hard does not hide what another one shows at once.
 
 pub(crate) mod dropping;
+mod incremental;
 mod key;
 mod machine;
 mod memo;
@@ -23,6 +24,7 @@ use crate::history::{History, Key, Row};
 use crate::model::Model;
 use crate::search::{Budget, Search};
 use crate::verdict::{Order, Spent, Stopped, Verdict};
+pub use incremental::Incremental;
 use key::KeySearch;
 use proof::Proof;
 use timeline::{Stage, Timeline};

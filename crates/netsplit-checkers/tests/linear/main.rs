@@ -3,6 +3,7 @@
 mod brute;
 mod enumerated;
 mod generated;
+mod incremental;
 mod rules;
 mod slices;
 mod small;
