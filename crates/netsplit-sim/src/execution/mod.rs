@@ -97,7 +97,7 @@ impl<P: Describe, O: Properties<P>> Execution<P, O> {
         let topology = world.topology();
         let watch = O::new(world.config(), topology);
         let about = P::about_of(world.config());
-        let mut log = Log::new(about, topology, &report, limits.log_bytes);
+        let mut log = Log::new(about, topology, &report, limits.log_bytes, world.setup().until);
         for id in topology.servers() {
             log.record_role(id, P::role(world.config_of(id), world.server(id)));
         }

@@ -4,6 +4,7 @@
 
 mod page;
 mod pages;
+mod tail;
 
 use std::rc::Rc;
 
@@ -14,9 +15,11 @@ use crate::id::{NodeId, Step, Topology};
 use crate::intervention::Scheduled;
 use crate::note::Note;
 use crate::run::{Applied, Marked, Memory};
+use crate::time::SimTime;
 
 use page::Page;
 use pages::Pages;
+use tail::Tail;
 
 /// More operations than this are not kept, nor twice as many marks: the oldest are forgotten.
 const MOST_ROWS: usize = 131_072;
@@ -37,55 +40,25 @@ pub(super) struct Log {
     deferred: Tail<Deferred>,
 }
 
-/// The last rows of many, shared between clones until one of them changes.
-#[derive(Clone, Debug)]
-struct Tail<T> {
-    rows: Rc<Vec<T>>,
-    /// How many rows before them were forgotten.
-    forgotten: u64,
-    most: usize,
-}
-
-impl<T: Clone> Tail<T> {
-    fn new(most: usize) -> Self {
-        Self { rows: Rc::default(), forgotten: 0, most }
-    }
-
-    fn push(&mut self, row: T) {
-        let rows = Rc::make_mut(&mut self.rows);
-        if rows.len() == self.most {
-            rows.drain(..self.most / 8);
-            self.forgotten += self.most as u64 / 8;
-        }
-        if rows.len() == rows.capacity() {
-            // Doubling would leave a long run with twice the memory that it needs.
-            rows.reserve_exact(64 + rows.len() / 8);
-        }
-        rows.push(row);
-    }
-
-    fn retain(&mut self, wanted: impl Fn(&T) -> bool) {
-        Rc::make_mut(&mut self.rows).retain(wanted);
-    }
-
-    fn bytes(&self) -> usize {
-        self.rows.capacity() * size_of::<T>()
-    }
-}
-
 impl Log {
     /// Knows the boot only.
-    pub(super) fn new(about: &About, topology: Topology, boot: &StepReport, budget: usize) -> Self {
+    pub(super) fn new(
+        about: &About,
+        topology: Topology,
+        boot: &StepReport,
+        budget: usize,
+        until: SimTime,
+    ) -> Self {
         let mut log = Self {
             pages: Pages::new(boot, budget),
             known: Moment::default(),
-            marks: Tail::new(2 * MOST_ROWS),
+            marks: Tail::new(2 * MOST_ROWS, until),
             outcomes: Vec::new(),
             roles: vec![Vec::new(); usize::from(topology.servers)],
             sent_by_kind: vec![0; about.messages.len()],
             violations: Vec::new(),
-            history: Tail::new(MOST_ROWS),
-            deferred: Tail::new(MOST_ROWS),
+            history: Tail::new(MOST_ROWS, until),
+            deferred: Tail::new(MOST_ROWS, until),
         };
         log.record_rows(about, boot, Moment::default());
         log
@@ -111,12 +84,12 @@ impl Log {
         if let EventKind::Intervene { index, refused } = event.kind {
             self.outcomes.push(Applied { moment, refused });
             if refused.is_none() && script[index as usize].what.condition().is_none() {
-                self.marks.push(Marked { moment, mark: Mark::Fault, node });
+                self.marks.push(Marked { moment, mark: Mark::Fault, node }, moment.time);
             }
         }
         self.record_rows(about, report, moment);
         for &violation in found {
-            self.marks.push(Marked { moment, mark: Mark::Violation, node });
+            self.marks.push(Marked { moment, mark: Mark::Violation, node }, moment.time);
             self.violations.push((moment, violation));
         }
         true
@@ -129,7 +102,7 @@ impl Log {
         let node = report.event.and_then(|event| event.kind.node());
         for note in &report.notes {
             if let Some(mark) = about.rules[usize::from(note.rule)].mark {
-                self.marks.push(Marked { moment, mark, node });
+                self.marks.push(Marked { moment, mark, node }, moment.time);
             }
         }
         for change in &report.history {
@@ -145,9 +118,9 @@ impl Log {
                 }
                 let invoked = moment;
                 let row = OpRow { process, client, operation, invoked, received: None, returned: None };
-                self.history.push(row);
+                self.history.push(row, moment.time);
             }
-            HistoryChange::Deferred(deferred) => self.deferred.push(deferred),
+            HistoryChange::Deferred(deferred) => self.deferred.push(deferred, moment.time),
             HistoryChange::Received { row, sent } => {
                 let Some(row) = self.operation_mut(row) else { return };
                 if row.received.is_none() && sent >= row.invoked.step {
@@ -155,7 +128,7 @@ impl Log {
                 }
             }
             HistoryChange::Returned { row, outcome } => {
-                self.marks.push(Marked { moment, mark: Mark::Client, node });
+                self.marks.push(Marked { moment, mark: Mark::Client, node }, moment.time);
                 if let Some(row) = self.operation_mut(row) {
                     row.returned = Some((moment, outcome));
                 }
