@@ -62,7 +62,8 @@ pub fn differing(replicas: &Replicas) -> Vec<u32> {
     replicas.iter().filter(|(_, held)| differs(held)).map(|(key, _)| *key).collect()
 }
 
-fn operation(row: &OpRow, by: Step) -> Operation {
+/// One operation of a [`history`], as far as it is known after `by`.
+pub fn operation(row: &OpRow, by: Step) -> Operation {
     let asked = &row.operation;
     let returned = row.returned_by(by);
     Operation {

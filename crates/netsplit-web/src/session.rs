@@ -2,6 +2,7 @@
 //! links, and what can be undone.
 
 mod branch;
+mod budget;
 mod counterpart;
 mod linking;
 mod naming;

@@ -39,28 +39,30 @@ pub fn claims(run: &dyn Run, account: &Account, what: Consistency, standing: Sta
     [verdict(account, what, standing)].into_iter().chain(replicas).chain(losses).collect()
 }
 
+/// The same of a long history in which nothing is wrong, by how many operations were answered and how many were not.
+pub fn claims_without_violation(run: &dyn Run, what: Consistency, counts: (usize, usize)) -> Vec<Chip> {
+    [plain(Mood::Good, &words::none_so_far(what, counts))].into_iter().chain(replicas(run)).collect()
+}
+
 /// The verdict.
 pub fn verdict(account: &Account, what: Consistency, standing: Standing<'_>) -> Chip {
-    let plain = |mood, text: String| Chip {
-        mood,
-        text: format::capital(&text),
-        moment: None,
-        meaning: say!("What the clients saw up to this moment. The tab History shows the details.")
-            .to_owned(),
-        history: true,
-    };
     match standing {
-        Standing::Nothing => plain(Mood::Waiting, told(words::NOTHING).to_owned()),
-        Standing::Checking => plain(Mood::Waiting, words::checking(account, account.until)),
+        Standing::Nothing => plain(Mood::Waiting, told(words::NOTHING)),
+        Standing::Checking => plain(Mood::Waiting, &words::checking(account, account.until)),
         Standing::Known(Verdict::Violation(witness)) => {
             let text = broken(what, witness, account.time(since(account, witness.stuck)));
             Chip { text, ..violation(account, witness) }
         }
         Standing::Known(known) => {
             let mood = if matches!(known, Verdict::Ok(_)) { Mood::Good } else { Mood::Waiting };
-            plain(mood, words::verdict(account, what, &account.history, known))
+            plain(mood, &words::verdict(account, what, &account.history, known))
         }
     }
+}
+
+fn plain(mood: Mood, text: &str) -> Chip {
+    let meaning = say!("What the clients saw up to this moment. The tab History shows the details.");
+    Chip { mood, text: format::capital(text), moment: None, meaning: meaning.to_owned(), history: true }
 }
 
 /// What is broken and since when. A read that breaks regularity is wrong by itself, so it says how.

@@ -26,6 +26,11 @@ const MOST: usize = 256;
 /// they are about one history, or they would be searched for again and again.
 const MOST_ROWS: usize = 100_000;
 
+/// Whether it is a violation that nothing later can mend. Only these two claims are closed under prefixes.
+pub(super) fn lasts(what: Consistency, verdict: &Verdict) -> bool {
+    matches!(what, Consistency::Linearizable(_) | Consistency::Regular(_)) && verdict.witness().is_some()
+}
+
 impl Findings {
     /// What is known of a history; `is_past` says whether a history as it was after some step is a past of it.
     pub fn of(
@@ -37,10 +42,7 @@ impl Findings {
         let own = || self.found.iter().filter(|found| found.what == what);
         let same = own().rev().find(|found| found.print == print);
         let found = same.or_else(|| {
-            // Only these two are closed under prefixes: what comes later never mends them.
-            let closed = matches!(what, Consistency::Linearizable(_) | Consistency::Regular(_));
-            let lasts = |found: &&Found| closed && found.verdict.witness().is_some();
-            own().filter(lasts).find(|found| is_past(found.step, found.print))
+            own().filter(|found| lasts(what, &found.verdict)).find(|found| is_past(found.step, found.print))
         });
         found.map(|found| &found.verdict)
     }

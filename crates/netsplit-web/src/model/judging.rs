@@ -6,7 +6,6 @@ use netsplit_checkers::verdict::Consistency;
 use netsplit_scenarios::judge;
 use netsplit_sim::history::Moment;
 use netsplit_sim::id::Step;
-use netsplit_view::history::claims;
 use netsplit_view::verdict::Chip;
 use netsplit_words::say;
 
@@ -43,8 +42,7 @@ impl Model {
         if run.topology().clients == 0 {
             return Vec::new();
         }
-        let Some((what, account)) = live.asked().first().zip(live.account(run)) else { return Vec::new() };
-        claims::claims(run, &account, *what, live.standing(run, *what))
+        live.claims(run)
     }
 
     /// Searches for a part of a frame. Says whether something is still to be found.

@@ -8,17 +8,15 @@ use netsplit_scenarios::run_record::RunRecord;
 use netsplit_scenarios::sketch::Sketch;
 use netsplit_sim::id::Step;
 use netsplit_sim::intervention::{BadIntervention, Intervention};
-use netsplit_sim::run::{Limits, Progress, Run, Stopped};
+use netsplit_sim::run::{Progress, Run, Stopped};
 use netsplit_sim::time::SimTime;
 use netsplit_view::outcome::{Outcome, outcome};
+
+use super::budget::{self, IDLE};
 
 /// Names a branch, also after it was deleted and brought back.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub struct BranchId(pub u32);
-
-/// What a branch keeps while another is shown: with a dozen of them the page stays below what one run of
-/// a million events takes. A replay brings back what was forgotten.
-const IDLE: Limits = Limits { stride: 1_024, keyframe_bytes: 3 << 20, log_bytes: 2 << 20 };
 
 /// Where a branch left another.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -120,13 +118,24 @@ impl Branch {
 
     /// Runs on towards a place, over at most `budget` events.
     pub fn run_towards(&mut self, place: Place, budget: u32) -> Result<Progress, Stopped> {
+        let before = self.run.step();
         let progress = match place {
             Place::At(time) => self.run.run_until(time.min(self.run.until()), budget),
             Place::After(step) => self.run.run_to_step(step, budget),
             Place::Within(time, step) => self.run_within(time, step, budget),
         };
         self.note_furthest();
+        if before.0 / budget::STEPS != self.run.step().0 / budget::STEPS {
+            self.keep_budget();
+        }
         progress
+    }
+
+    fn keep_budget(&mut self) {
+        let memory = self.run.memory();
+        if memory.limits != IDLE {
+            self.run.limit(budget::shown(&memory));
+        }
     }
 
     fn run_within(&mut self, time: SimTime, step: Step, budget: u32) -> Result<Progress, Stopped> {
@@ -188,7 +197,7 @@ impl Branch {
 
     /// It is shown from now on, and may keep as much as one run may.
     pub(super) fn enter(&mut self) {
-        self.run.limit(Limits::default());
+        self.run.limit(budget::shown(&self.run.memory()));
     }
 
     /// It is not shown, and its cursor stays.

@@ -2,6 +2,7 @@
 
 use netsplit_checkers::model::Model as Objects;
 use netsplit_checkers::verdict::Consistency;
+use netsplit_scenarios::document::Speed;
 use netsplit_sim::id::{NodeId, Step};
 use netsplit_sim::intervention::{CrashKind, Intervention};
 use netsplit_sim::time::SimTime;
@@ -211,6 +212,62 @@ const BUSY: &str = r#"{
     ]
 }"#;
 
+/// Plays for so many frames at ×1, and gives after each what the stage claims and how long a history was last taken in.
+fn play(model: &mut Model, frames: usize) -> Vec<(Chip, usize)> {
+    let frame = |_| {
+        model.tick(16.0, &|| 0.0);
+        let taken_in = model.live(Side::First).here().map_or(0, |here| here.history.operations().len());
+        (chip(model, Side::First), taken_in)
+    };
+    (0..frames).map(frame).collect()
+}
+
+fn playing(document: &str, from: SimTime) -> Model {
+    let mut model = page(STALE);
+    model.update(Msg::OpenDocument { text: document.to_owned(), fragment: "#".to_owned() });
+    seek(&mut model, from);
+    model.update(Msg::Speed(Speed(1_000_000)));
+    model.update(Msg::TogglePlay);
+    model
+}
+
+#[test]
+fn a_long_history_that_plays_on_is_not_taken_in_again_and_has_the_verdict_of_the_whole() {
+    let mut model = playing(BUSY, SimTime::from_millis(60_000));
+    let frames = play(&mut model, 2_000);
+    let (first, last) = (&frames[0], &frames[frames.len() - 1]);
+    assert!(frames.iter().all(|(claim, taken_in)| claim.mood == Mood::Good && *taken_in == first.1));
+    assert!(model.session().run().history().len() > first.1 + 300);
+    let mut whole = Live::default();
+    whole.ask(model.live(Side::First).asked().to_vec());
+    whole.follow(model.session().run(), false, &|| true);
+    assert_eq!(whole.claims(model.session().run())[0], last.0);
+}
+
+/// After a minute a wall cuts off the leader, which answers reads from its own store, with a client who only reads.
+const STALE_AFTER_A_MINUTE: &str = r#"{
+    "schema": 1, "nodes": 5, "seed": "11", "until": "600s", "params": { "read_mode": "local" },
+    "clients": [
+        { "home": "n1", "roaming": false,
+          "workload": { "closed": { "start": "1s", "think": { "constant": "100ms" }, "keys": 1, "reads": 1000000, "count": 9999 } } },
+        { "home": "n3",
+          "workload": { "closed": { "start": "1s", "think": { "constant": "100ms" }, "keys": 1, "reads": 0, "count": 9999 } } }
+    ],
+    "script": [{ "at": "60s", "do": { "wall": { "id": 1, "cuts": ["n1,n5,c1|n2,n3,n4,c2"] } } }]
+}"#;
+
+#[test]
+fn a_violation_late_in_a_long_history_is_told_while_it_plays_and_stays() {
+    let mut model = playing(STALE_AFTER_A_MINUTE, SimTime::from_millis(55_000));
+    let frames = play(&mut model, 1_000);
+    assert!(frames[0].0.mood == Mood::Good && frames[0].1 > 400, "{:?}", frames[0]);
+    let since = frames.iter().position(|(claim, _)| claim.mood == Mood::Bad).expect("a read is stale");
+    assert!(frames[since..].iter().all(|frame| *frame == frames[since]), "nothing is taken in after it");
+    model.update(Msg::TogglePlay);
+    settle(&mut model);
+    assert_eq!(chip(&model, Side::First), frames[since].0);
+}
+
 #[test]
 fn behind_a_long_run_that_plays_the_verdict_stays_a_few_frames() {
     let mut model = page(STALE);
@@ -231,4 +288,17 @@ fn behind_a_long_run_that_plays_the_verdict_stays_a_few_frames() {
     assert!(behind[0] > 0 && behind.contains(&0), "{behind:?}");
     follow(&mut model, 410_000, true);
     assert_eq!(follow(&mut model, 411_000, false), 0, "a run that rests is known to its cursor");
+}
+
+#[test]
+fn what_operations_and_keyframes_take_of_a_long_run_events_give_up() {
+    let mut model = playing(&BUSY.replace("600s", "3600s").replace("9999", "99999"), SimTime(0));
+    let kept = [900_000, 2_700_000].map(|at| {
+        seek(&mut model, SimTime::from_millis(at));
+        let memory = model.session().run().memory();
+        (memory.row_bytes + memory.keyframe_bytes, memory.log_bytes)
+    });
+    let [(few, events_then), (many, events_now)] = kept;
+    assert!(many > few + (1 << 20), "{kept:?}");
+    assert!((many + events_now).abs_diff(few + events_then) < 1 << 19, "{kept:?}");
 }
