@@ -22,7 +22,7 @@ pub(super) fn write(workspace: &Workspace, module: &Path, staging: &Path) -> Res
     let page =
         html::replace_each(&index, "<script data-trunk", "</script>", |element| assets.script(element))?;
     let page = html::replace_each(&page, "<link data-trunk", ">", |element| assets.link(element))?;
-    let page = html::append_to_head(&page, &preloads(&module::name(module)?))?;
+    let page = with_preloads(&page, &module::name(module)?)?;
     fs::write(staging.join(INDEX), page).with_context(|| format!("could not write {INDEX}"))
 }
 
@@ -85,12 +85,18 @@ fn start_script(name: &str) -> String {
     )
 }
 
-/// Lets a browser fetch the script and the module at once.
-fn preloads(name: &str) -> String {
-    format!(
-        "<link rel=\"modulepreload\" href=\"./{name}.js\" crossorigin=\"anonymous\">\n\
-         <link rel=\"preload\" href=\"./{name}_bg.wasm\" crossorigin=\"anonymous\" as=\"fetch\" type=\"application/wasm\">\n"
-    )
+/// Lets a browser fetch style, script and module at once. They stand before the first script, which blocks: behind it,
+/// Chromium asked for them only once that had arrived, a round trip later.
+fn with_preloads(page: &str, name: &str) -> Result<String> {
+    let style = page.find("<link rel=\"stylesheet\"").context("index.html has no style sheet")?;
+    let style = html::attribute(&page[style..], "href")?;
+    let (before, after) = page.split_at(page.find("<script").context("index.html has no script")?);
+    Ok(format!(
+        "{before}<link rel=\"preload\" href=\"{style}\" as=\"style\">\n\
+         <link rel=\"modulepreload\" href=\"./{name}.js\" crossorigin=\"anonymous\">\n\
+         <link rel=\"preload\" href=\"./{name}_bg.wasm\" crossorigin=\"anonymous\" as=\"fetch\" type=\"application/wasm\">\n\
+         {after}"
+    ))
 }
 
 #[cfg(test)]
@@ -98,7 +104,7 @@ mod tests {
     use std::path::{Path, PathBuf};
     use std::{env, fs, process};
 
-    use super::Assets;
+    use super::{Assets, with_preloads};
     use crate::workspace::Workspace;
 
     /// What an element becomes, and the folder with what it names.
@@ -126,6 +132,17 @@ mod tests {
         let (link, staging) = bundled("copy", "<link data-trunk rel=\"copy-dir\" href=\"www/icons\">");
         assert_eq!(link.unwrap(), "");
         assert!(staging.join("icons/icon.svg").is_file());
+    }
+
+    #[test]
+    fn the_first_load_is_asked_for_before_the_script_that_blocks() {
+        let page = "<script src=\"./boot.js\"></script><link rel=\"stylesheet\" href=\"./look.css\">";
+        let hastened = with_preloads(page, "app").unwrap();
+        let before = hastened.strip_suffix(page).unwrap();
+        assert!(
+            ["./look.css", "./app.js", "./app_bg.wasm"].iter().all(|file| before.contains(file)),
+            "{before}"
+        );
     }
 
     #[test]
