@@ -324,7 +324,7 @@ fn influence(run: &dyn Run, cone: &Cone) -> TablePicture {
 
 fn wall(run: &dyn Run, scene: &Scene, id: WallId) -> Inspector {
     let Some((_, cuts)) = run.walls().into_iter().find(|(standing, _)| *standing == id) else {
-        return gone(say!("The wall no longer stands."));
+        return gone(say!("The wall does not stand at this moment."));
     };
     let mut fields = vec![plain(
         say!("cuts"),
