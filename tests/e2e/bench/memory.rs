@@ -70,7 +70,13 @@ async fn play_an_hour(story: &Story, name: &str, fragment: &str, speed: u32) -> 
             sleep(Duration::from_millis(500)).await;
         }
         let tasks = page.look("window.long_tasks").await;
-        long_tasks.extend(serde_json::from_value::<Vec<f64>>(tasks).expect("milliseconds"));
+        let tasks: Vec<f64> = serde_json::from_value(tasks).expect("milliseconds");
+        if quarter > 0 {
+            // Those of a long run become more with every quarter; those of a busy machine do not.
+            let what = format!("tasks above 50 ms, {name} at ×{speed}, quarter {quarter}");
+            rows.push(Row::new(what, "tasks", vec![tasks.len() as f64]));
+        }
+        long_tasks.extend(tasks);
         let (module, heap) = held(&page).await;
         rows.push(Row::new(format!("memory, {name}, {when}: module"), "MB", vec![module]));
         rows.push(Row::new(format!("memory, {name}, {when}: script heap"), "MB", vec![heap]));
@@ -78,11 +84,6 @@ async fn play_an_hour(story: &Story, name: &str, fragment: &str, speed: u32) -> 
     let longest = long_tasks.iter().copied().fold(0.0, f64::max);
     rows.extend([
         Row::new(format!("memory, {name}: events"), "events", vec![page.moment().await.step as f64]),
-        Row::new(
-            format!("tasks above 50 ms, {name}, an hour at ×{speed}"),
-            "tasks",
-            vec![long_tasks.len() as f64],
-        ),
         Row::new(format!("longest task above 50 ms, {name}, an hour at ×{speed}"), "ms", vec![longest]),
     ]);
     rows
