@@ -72,6 +72,16 @@ pub fn Stage(props: &StageProps) -> Html {
     stage(props, &controller, &shown, &look, canvas)
 }
 
+/// One reading of the run, equal only to itself. How far a comparison of the contents gets depends on when the first
+/// frames come, so it may need code that the first load lacks.
+struct Reading(Rc<Shown>);
+
+impl PartialEq for Reading {
+    fn eq(&self, other: &Self) -> bool {
+        Rc::ptr_eq(&self.0, &other.0)
+    }
+}
+
 /// What draws on every frame; it is told whenever something else is to be drawn.
 #[hook]
 fn use_brush(
@@ -81,7 +91,7 @@ fn use_brush(
     board: Board,
     motion: Motion,
 ) -> Rc<RefCell<Brush>> {
-    let (app, side, revision) = (&props.app, props.side, props.revision);
+    let (app, side) = (&props.app, props.side);
     let brush = use_mut_ref(|| Brush::new((*shown.scene).clone(), board));
     {
         let (app, canvas, brush) = (app.clone(), canvas.clone(), brush.clone());
@@ -96,10 +106,10 @@ fn use_brush(
         });
     }
     {
-        let (app, shown, brush) = (app.clone(), shown.clone(), brush.clone());
-        use_effect_with((revision, shown.scene.clone(), shown.dim.clone(), board, motion), move |_| {
+        let (app, brush) = (app.clone(), brush.clone());
+        use_effect_with(Reading(shown.clone()), move |Reading(shown)| {
             let mut brush = brush.borrow_mut();
-            brush.set(&shown, board, motion);
+            brush.set(shown, board, motion);
             app.read(|model| brush.paint(model.side(side).run(), Redraw::Everything));
         });
     }
