@@ -43,7 +43,8 @@ async fn the_canvas_is_painted_only_while_messages_move() {
         }));
         let page = story.open(&format!("?play=1&speed=0.01{slow}&t=1")).await;
         let empty = paintings_in_sixty_frames(&page).await;
-        assert!(empty < 10, "without a message it is painted {empty} times");
+        // The stage may change nine times a second, and sixty frames take a busy machine several seconds.
+        assert!(empty < 30, "without a message it is painted {empty} times");
         page.visit("about:blank").await;
         page.go(&format!("?play=1&speed=0.01{slow}&t=12000000")).await;
         let moving = paintings_in_sixty_frames(&page).await;
