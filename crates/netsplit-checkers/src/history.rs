@@ -90,6 +90,13 @@ pub struct Operation {
     pub returned: Option<(Time, Outcome)>,
 }
 
+impl Operation {
+    /// Whether its process knows how it ended.
+    pub(crate) fn is_answered(&self) -> bool {
+        matches!(self.returned, Some((_, Outcome::Ok(_) | Outcome::Fail)))
+    }
+}
+
 /// Position of an operation in its history: a history keeps the order in which it was given, so this names
 /// the same operation for whoever made it.
 pub type Row = usize;

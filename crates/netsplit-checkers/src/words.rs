@@ -110,10 +110,8 @@ pub fn noun(what: Consistency) -> &'static str {
 
 /// How many operations were answered, be it that they failed, and how many were not.
 pub fn counts(history: &History) -> (usize, usize) {
-    let answered =
-        |operation: &&Operation| matches!(operation.returned, Some((_, Outcome::Ok(_) | Outcome::Fail)));
     let all = history.operations().len();
-    let answered = history.operations().iter().filter(answered).count();
+    let answered = history.operations().iter().filter(|operation| operation.is_answered()).count();
     (answered, all - answered)
 }
 

@@ -71,7 +71,7 @@ impl Incremental {
 
     /// How many operations were answered and how many were not, as [`counts`](crate::words::counts) tells it.
     pub fn counts(&self) -> (usize, usize) {
-        let answered = self.answered + self.open.iter().filter(|(_, open)| is_answered(open)).count();
+        let answered = self.answered + self.open.iter().filter(|(_, open)| open.is_answered()).count();
         (answered, self.len - answered)
     }
 
@@ -120,7 +120,7 @@ impl Incremental {
             }
         }
         self.answered +=
-            operations.iter().zip(&stays).filter(|(each, stays)| !**stays && is_answered(each)).count();
+            operations.iter().zip(&stays).filter(|(each, stays)| !**stays && each.is_answered()).count();
         Some((0..operations.len()).filter(|place| stays[*place]).collect())
     }
 
@@ -133,10 +133,6 @@ impl Incremental {
         *state = state.after(&operation.request, answer)?;
         Some(())
     }
-}
-
-fn is_answered(operation: &Operation) -> bool {
-    matches!(operation.returned, Some((_, Outcome::Ok(_) | Outcome::Fail)))
 }
 
 /// What brings an empty object into this state, if it is not there.
