@@ -289,16 +289,3 @@ fn behind_a_long_run_that_plays_the_verdict_stays_a_few_frames() {
     follow(&mut model, 410_000, true);
     assert_eq!(follow(&mut model, 411_000, false), 0, "a run that rests is known to its cursor");
 }
-
-#[test]
-fn what_operations_and_keyframes_take_of_a_long_run_events_give_up() {
-    let mut model = playing(&BUSY.replace("600s", "3600s").replace("9999", "99999"), SimTime(0));
-    let kept = [900_000, 2_700_000].map(|at| {
-        seek(&mut model, SimTime::from_millis(at));
-        let memory = model.session().run().memory();
-        (memory.row_bytes + memory.keyframe_bytes, memory.log_bytes)
-    });
-    let [(few, events_then), (many, events_now)] = kept;
-    assert!(many > few + (1 << 20), "{kept:?}");
-    assert!((many + events_now).abs_diff(few + events_then) < 1 << 19, "{kept:?}");
-}

@@ -12,6 +12,7 @@ mod judging;
 mod knobs;
 mod lessons;
 mod locking;
+mod memory;
 mod setting_up;
 mod stories;
 mod time_machine;
