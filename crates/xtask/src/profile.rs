@@ -164,6 +164,8 @@ impl Browser {
                 "--no-sandbox",
                 "--disable-gpu",
                 "--no-first-run",
+                // Two pages of its own, for the address bar, which it would load beside ours.
+                "--disable-features=WebUIOmniboxPopup,WebUIOmniboxAimPopup",
                 "--window-size=2000,1200",
             ])
             .arg(format!("--user-data-dir={}", profile.display()))

@@ -187,6 +187,9 @@ fn of_chromium(preferences: Value) -> Value {
         "--disable-component-update",
         "--disable-sync",
         "--disable-quic",
+        // Two pages of its own, for the address bar: they cost more than all the rest of its start, and take a core from
+        // the first seconds of ours.
+        "--disable-features=WebUIOmniboxPopup,WebUIOmniboxAimPopup",
         // So that a size means the same on every machine.
         "--hide-scrollbars",
         "--force-device-scale-factor=1",
