@@ -4,6 +4,7 @@
 use std::fmt::Write;
 use std::path::Path;
 use std::process::Command;
+use std::sync::LazyLock;
 use std::{env, fs};
 
 use netsplit_scenarios::gallery::gallery;
@@ -25,6 +26,9 @@ fn runs() -> impl Iterator<Item = (&'static str, u64, Box<dyn Run>)> {
     })
 }
 
+/// The lines of the golden file, as this process sees them.
+static DIGESTS: LazyLock<String> = LazyLock::new(digests);
+
 fn digests() -> String {
     let mut text = String::new();
     for (path, seed, mut run) in runs() {
@@ -40,9 +44,9 @@ fn golden_file() -> std::path::PathBuf {
 
 #[test]
 fn every_scenario_has_its_golden_digest_under_twenty_seeds() {
-    let seen = digests();
+    let seen = &*DIGESTS;
     if env::var_os("UPDATE_GOLDEN").is_some() {
-        fs::write(golden_file(), &seen).expect("the golden file can be written");
+        fs::write(golden_file(), seen).expect("the golden file can be written");
     }
     let golden = fs::read_to_string(golden_file()).expect("the golden file is committed");
     let differing: Vec<_> =
@@ -106,5 +110,5 @@ fn another_process_sees_the_same_digests() {
         .output()
         .expect("the test runs once more");
     let other = String::from_utf8(output.stdout).expect("digests are text");
-    assert!(other.contains(&digests()), "the other process printed:\n{other}");
+    assert!(other.contains(&*DIGESTS), "the other process printed:\n{other}");
 }

@@ -90,7 +90,7 @@ impl Page {
 
     fn remove_each(&mut self, opening: &str, closing: &str) {
         let removed = self.replace_each(opening, closing, |_| Ok(String::new()));
-        debug_assert!(removed.is_ok(), "what puts nothing there cannot fail");
+        assert!(removed.is_ok(), "what puts nothing there cannot fail");
     }
 
     fn replace_each(
