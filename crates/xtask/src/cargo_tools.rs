@@ -4,8 +4,8 @@ use std::fs;
 
 use anyhow::{Context, Result};
 
-use crate::shell;
 use crate::workspace::Workspace;
+use crate::{conda, shell};
 
 /// A program that `cargo install` builds.
 pub(crate) struct CargoTool {
@@ -68,6 +68,12 @@ impl CargoTool {
         let answer = shell::probe(question.arg("--version"));
         let version = answer.as_deref().and_then(|line| line.split_whitespace().nth(1));
         Ok(version == Some(&self.version))
+    }
+
+    /// For a tool that conda-forge has by the same name.
+    pub(crate) fn fetch_or_install(&self, workspace: &Workspace) -> Result<()> {
+        conda::try_install(workspace, self.package, &self.version)?;
+        if self.is_installed(workspace)? { Ok(()) } else { self.install(workspace) }
     }
 
     pub(crate) fn install(&self, workspace: &Workspace) -> Result<()> {

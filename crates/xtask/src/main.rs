@@ -8,6 +8,7 @@ mod arguments;
 mod bench;
 mod bundle;
 mod cargo_tools;
+mod conda;
 mod counts;
 mod courses;
 mod csp;

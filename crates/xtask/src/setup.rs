@@ -18,16 +18,29 @@ pub(crate) enum Need {
     WasmBindgen,
     Trunk,
     Browser,
-    /// With its driver.
     Firefox,
+    Geckodriver,
     NpmPackages,
     PythonPackages,
 }
 
-use Need::{Browser, Clippy, Firefox, NpmPackages, PythonPackages, Rustfmt, Trunk, WasmBindgen, WasmTarget};
+use Need::{
+    Browser, Clippy, Firefox, Geckodriver, NpmPackages, PythonPackages, Rustfmt, Trunk, WasmBindgen,
+    WasmTarget,
+};
 
-pub(crate) const EVERYTHING: [Need; 9] =
-    [Rustfmt, Clippy, WasmTarget, WasmBindgen, Browser, Firefox, NpmPackages, PythonPackages, Trunk];
+pub(crate) const EVERYTHING: [Need; 10] = [
+    Rustfmt,
+    Clippy,
+    WasmTarget,
+    WasmBindgen,
+    Browser,
+    Firefox,
+    Geckodriver,
+    NpmPackages,
+    PythonPackages,
+    Trunk,
+];
 
 /// Whether things that are already there are mentioned.
 #[derive(Clone, Copy, PartialEq)]
@@ -80,7 +93,8 @@ impl Need {
             WasmBindgen => "wasm-bindgen, runs tests inside a browser (a minute or two, once)",
             Trunk => "Trunk, reloads the page when its source changes (several minutes, once)",
             Browser => "Chromium and its driver, which the browser tests steer",
-            Firefox => "Firefox and its driver, in which some of the tests run (a minute, once)",
+            Firefox => "Firefox, in which some of the tests run",
+            Geckodriver => "geckodriver, which steers Firefox (without micromamba a few minutes, once)",
             NpmPackages => {
                 "npm packages: wasm-opt and esbuild for the release, Biome and TypeScript to check scripts, axe-core for accessibility tests, reveal.js"
             }
@@ -88,14 +102,15 @@ impl Need {
         }
     }
 
-    /// Whether it is built from source.
+    /// Whether it may have to be built from source.
     fn is_compiled(self) -> bool {
-        matches!(self, WasmBindgen | Firefox | Trunk)
+        matches!(self, WasmBindgen | Geckodriver | Trunk)
     }
 
     /// A second browser is tested where there is one or where it can be had without asking anybody.
     fn can_be_spared(self, workspace: &Workspace) -> Result<bool> {
-        Ok(self == Firefox && !debian::has_firefox(workspace) && !debian::can_install(workspace)?)
+        let is_of_firefox = matches!(self, Firefox | Geckodriver);
+        Ok(is_of_firefox && !debian::has_firefox(workspace) && !debian::can_install(workspace)?)
     }
 
     fn is_met(self, workspace: &Workspace) -> Result<bool> {
@@ -105,9 +120,8 @@ impl Need {
             WasmTarget => rust::has_wasm_target(workspace)?,
             WasmBindgen | Trunk => self.tool(workspace)?.is_installed(workspace)?,
             Browser => debian::has_browser(workspace),
-            Firefox => {
-                debian::has_firefox(workspace) && cargo_tools::geckodriver().is_installed(workspace)?
-            }
+            Firefox => debian::has_firefox(workspace),
+            Geckodriver => cargo_tools::geckodriver().is_installed(workspace)?,
             NpmPackages => npm::has_packages(workspace)?,
             PythonPackages => python::has_packages(workspace),
         })
@@ -120,12 +134,8 @@ impl Need {
             WasmTarget => rust::add(workspace, "target", rust::WASM_TARGET),
             WasmBindgen | Trunk => self.tool(workspace)?.install(workspace),
             Browser => debian::install(workspace, &["chromium", "chromium-driver"]),
-            Firefox => {
-                if !debian::has_firefox(workspace) {
-                    debian::install(workspace, &["firefox-esr"])?;
-                }
-                cargo_tools::geckodriver().install(workspace)
-            }
+            Firefox => debian::install(workspace, &["firefox-esr"]),
+            Geckodriver => cargo_tools::geckodriver().fetch_or_install(workspace),
             NpmPackages => npm::install(workspace),
             PythonPackages => python::install(workspace),
         }

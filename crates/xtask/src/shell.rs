@@ -8,6 +8,7 @@ use std::process::{Child, Command, Stdio};
 
 use anyhow::{Context, Result, bail, ensure};
 
+use crate::conda;
 use crate::workspace::Workspace;
 
 /// A program started in the root, with the clone's own tools before everything else on PATH.
@@ -29,7 +30,7 @@ pub(crate) fn find(workspace: &Workspace, program: &str) -> Option<PathBuf> {
 
 fn search_path(workspace: &Workspace) -> Vec<PathBuf> {
     let inherited = env::var_os("PATH").unwrap_or_default();
-    let mut folders = vec![workspace.tools().join("bin")];
+    let mut folders = vec![workspace.tools().join("bin"), conda::programs(workspace)];
     folders.extend(env::split_paths(&inherited));
     folders
 }

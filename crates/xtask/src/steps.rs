@@ -18,6 +18,10 @@ const BROWSER_CRATE: &str = "netsplit-web";
 /// Stands in each file with such tests. The others need not be built for a browser.
 const RUNS_IN_BROWSER: &str = "wasm_bindgen_test_configure!(run_in_browser)";
 
+/// Every package but this program. Tested together with them, its libraries would get their features too, and be built
+/// a second time.
+const PRODUCT: &str = "--workspace --exclude xtask";
+
 /// The stories that are told in Firefox as well: one for each thing that people do most.
 const IN_FIREFOX: [&str; 10] = [
     "both_runs::one_wall_drawn_by_pointer_parts_cp_and_ap_and_a_link_carries_both_with_their_verdicts",
@@ -131,7 +135,7 @@ impl Step {
             Step::Wasm => &[Need::WasmTarget, Need::WasmBindgen, Need::Browser],
             // With all that makes it lighter, since the page that is tested and weighed is the one that is published.
             Step::Page => &[Need::WasmTarget, Need::NpmPackages, Need::Browser],
-            Step::Firefox => &[Need::WasmTarget, Need::WasmBindgen, Need::Firefox],
+            Step::Firefox => &[Need::WasmTarget, Need::WasmBindgen, Need::Firefox, Need::Geckodriver],
             Step::EndToEnd => &[Need::Browser, Need::NpmPackages, Need::PythonPackages],
         }
     }
@@ -168,14 +172,27 @@ fn clippy(workspace: &Workspace) -> Result<()> {
     cargo(workspace, &format!("clippy {target} --all-targets -- -D warnings"))
 }
 
+fn native_tests() -> [String; 2] {
+    [format!("test {PRODUCT} --lib --bins --tests"), "test --package xtask".to_owned()]
+}
+
+/// Builds the native tests, and runs none.
+pub(crate) fn build_native(workspace: &Workspace) -> Result<()> {
+    native_tests().iter().try_for_each(|words| cargo(workspace, &format!("{words} --no-run")))
+}
+
 fn native(workspace: &Workspace) -> Result<Counts> {
-    let words = "test --workspace --lib --bins --tests";
-    count(&mut cargo_command(workspace, words)?)
+    let mut counts = Counts::default();
+    for words in native_tests() {
+        counts += count(&mut cargo_command(workspace, &words)?)?;
+    }
+    Ok(counts)
 }
 
 /// Apart from the other tests, so that the summary can tell the two kinds from each other.
 fn documentation(workspace: &Workspace) -> Result<Counts> {
-    let output = shell::run_and_keep_output(&mut cargo_command(workspace, "test --workspace --doc")?)?;
+    let mut test = cargo_command(workspace, &format!("test {PRODUCT} --doc"))?;
+    let output = shell::run_and_keep_output(&mut test)?;
     Ok(counts::of_output(&output))
 }
 
@@ -240,7 +257,8 @@ fn in_firefox(workspace: &Workspace) -> Result<Option<Counts>> {
 
 /// The end-to-end tests, as part of the workspace, so that they share what the native tests have built.
 fn stories(workspace: &Workspace) -> Result<Command> {
-    let mut test = cargo_command(workspace, "test --workspace --features netsplit-tests/e2e --test e2e")?;
+    let words = format!("test {PRODUCT} --features netsplit-tests/e2e --test e2e");
+    let mut test = cargo_command(workspace, &words)?;
     test.env("NETSPLIT_DIST", workspace.dist());
     Ok(test)
 }

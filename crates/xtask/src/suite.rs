@@ -9,7 +9,7 @@ use anyhow::{Context, Result};
 use crate::counts::Counts;
 use crate::setup::{self, Need, Report};
 use crate::shell::{self, Background};
-use crate::steps::Step;
+use crate::steps::{self, Step};
 use crate::workspace::Workspace;
 
 /// How one step went.
@@ -27,19 +27,25 @@ pub(crate) fn run(workspace: &Workspace, steps: &[Step]) -> Result<()> {
     let mut page = None;
     for (index, step) in steps.iter().enumerate() {
         headline(&format!("{} of {}: {} ({})", index + 1, steps.len(), step.headline(), usual(*step)));
-        if *step == Step::Native && steps.contains(&Step::Page) {
-            page = Some(build_page(workspace)?);
-        }
-        let ready = if *step == Step::Page { page.take() } else { None };
-        outcomes.push(run_step(workspace, *step, ready)?);
+        outcomes.push(timed(*step, || match step {
+            Step::Native if steps.contains(&Step::Page) => {
+                steps::build_native(workspace)?;
+                page = Some(build_page(workspace)?);
+                step.run(workspace)
+            }
+            Step::Page => {
+                page.take().map_or_else(|| step.run(workspace), |begun| begun.finish().map(|()| None))
+            }
+            _ => step.run(workspace),
+        })?);
     }
     headline("Summary");
     print!("{}", summary(&outcomes, start.elapsed()));
     Ok(())
 }
 
-/// The page's build has long stretches that use one core, and shares nothing with that of the native tests, so it
-/// runs beside them.
+/// The page's build has long stretches that use one core, and so have the native tests once they are built, so it runs
+/// beside them.
 fn build_page(workspace: &Workspace) -> Result<Background> {
     let program = env::current_exe().context("could not find this program itself")?;
     let mut build = shell::command(workspace, &program.to_string_lossy())?;
@@ -47,14 +53,10 @@ fn build_page(workspace: &Workspace) -> Result<Background> {
     Background::start(&mut build, workspace.cargo_target().join("page.log"))
 }
 
-/// Runs a step, or waits for it if it has begun.
-fn run_step(workspace: &Workspace, step: Step, begun: Option<Background>) -> Result<Outcome> {
+/// Does the work of a step, and says how it went.
+fn timed(step: Step, work: impl FnOnce() -> Result<Option<Counts>>) -> Result<Outcome> {
     let start = Instant::now();
-    let result = match begun {
-        Some(begun) => begun.finish().map(|()| None),
-        None => step.run(workspace),
-    };
-    let counts = result.with_context(|| {
+    let counts = work().with_context(|| {
         let name = step.name();
         format!("the step `{name}` failed; `cargo xtask test --only {name}` repeats it alone")
     })?;
