@@ -1,6 +1,6 @@
 //! Runs to export, and words for their events.
 
-use netsplit_scenarios::gallery::gallery;
+use netsplit_scenarios::gallery::{find, gallery};
 use netsplit_scenarios::open::open;
 use netsplit_scenarios::run_record::RunRecord;
 use netsplit_sim::event::Event;
@@ -9,16 +9,16 @@ use netsplit_sim::run::Run;
 /// Every run of the gallery at its end, with its name and its record.
 pub fn runs() -> impl Iterator<Item = (&'static str, RunRecord, Box<dyn Run>)> {
     gallery().iter().map(|item| {
-        let record = item.record().expect("a gallery scenario is valid");
-        let mut run = open(&record).expect("a gallery scenario opens");
-        run.seek(run.until()).expect("a gallery scenario runs to its end");
+        let (record, run) = run(item.path);
         (item.path, record, run)
     })
 }
 
-/// One run of the gallery.
+/// One run of the gallery, at its end.
 pub fn run(name: &str) -> (RunRecord, Box<dyn Run>) {
-    let (_, record, run) = runs().find(|(path, ..)| *path == name).expect("it is in the gallery");
+    let record = find(name).expect("it is in the gallery").record().expect("a gallery scenario is valid");
+    let mut run = open(&record).expect("a gallery scenario opens");
+    run.seek(run.until()).expect("a gallery scenario runs to its end");
     (record, run)
 }
 

@@ -1,13 +1,16 @@
 //! As much of JSON Schema as the schema of the trace uses; a keyword beyond that is a failure.
 
+use std::sync::LazyLock;
+
 use serde_json::Value;
 
-const SCHEMA: &str = include_str!("../../trace.schema.json");
+static SCHEMA: LazyLock<Value> = LazyLock::new(|| {
+    serde_json::from_str(include_str!("../../trace.schema.json")).expect("the schema is JSON")
+});
 
 /// What is wrong with a line of a trace; `None` if nothing is.
 pub fn wrong(line: &Value) -> Option<String> {
-    let schema: Value = serde_json::from_str(SCHEMA).expect("the schema is JSON");
-    problem(&schema, &schema, line)
+    problem(&SCHEMA, &SCHEMA, line)
 }
 
 fn problem(root: &Value, schema: &Value, value: &Value) -> Option<String> {
