@@ -20,7 +20,7 @@ const RUNS_IN_BROWSER: &str = "wasm_bindgen_test_configure!(run_in_browser)";
 
 /// Every package but this program. Tested together with them, its libraries would get their features too, and be built
 /// a second time.
-const PRODUCT: &str = "--workspace --exclude xtask";
+pub(crate) const PRODUCT: &str = "--workspace --exclude xtask";
 
 /// The stories that are told in Firefox as well: one for each thing that people do most.
 const IN_FIREFOX: [&str; 10] = [
@@ -259,6 +259,8 @@ fn in_firefox(workspace: &Workspace) -> Result<Option<Counts>> {
 fn stories(workspace: &Workspace) -> Result<Command> {
     let words = format!("test {PRODUCT} --features netsplit-tests/e2e --test e2e");
     let mut test = cargo_command(workspace, &words)?;
+    // They wait for a browser, and to optimise them takes minutes.
+    test.args(["--config", "profile.dev.package.netsplit-tests.opt-level=0"]);
     test.env("NETSPLIT_DIST", workspace.dist());
     Ok(test)
 }

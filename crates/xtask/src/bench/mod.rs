@@ -20,6 +20,7 @@ use serde_json::{Value, json};
 
 use crate::bundle::{self, Build};
 use crate::setup::{self, Need, Report};
+use crate::steps::PRODUCT;
 use crate::workspace::Workspace;
 use crate::{debian, shell};
 use row::Row;
@@ -152,7 +153,8 @@ fn page(workspace: &Workspace, rows: &Rows, which: &[&str]) -> Result<()> {
 fn in_browser(workspace: &Workspace, rows: &Rows, pages: &Path, which: &[&str], place: &str) -> Result<()> {
     let mut test = shell::command(workspace, "cargo")?;
     // As part of the workspace, so that they share what the tests have built.
-    test.args("test --workspace --features netsplit-tests/bench,netsplit-tests/e2e --test e2e".split(' '));
+    let words = format!("test {PRODUCT} --features netsplit-tests/bench,netsplit-tests/e2e --test e2e");
+    test.args(words.split(' '));
     test.arg("--").args(which).arg("--test-threads=1");
     test.env("NETSPLIT_DIST", pages);
     test.env("NETSPLIT_BENCH_ROWS", rows.path());
