@@ -25,6 +25,7 @@ mod import;
 mod labs;
 mod late;
 mod lesson;
+mod log_table;
 mod look;
 mod metrics;
 mod offline;

@@ -37,19 +37,21 @@ pub(super) fn log(props: &DetailsProps) -> Html {
                 <span class="soft log-legend">{ letters(&table) }</span>
                 { windows(props, &table) }
             </div>
-            <table class="log">
-                <caption class="unseen">{ say!("The logs of all servers, aligned by index. An entry with a \
-                                                solid frame is known to be committed, one with a dashed \
-                                                frame is not yet.") }</caption>
-                <thead>
-                    <tr>
-                        <th scope="col">{ say!("server") }</th>
-                        { columns }
-                        <th class="log-rest"><span class="unseen">{ say!("after the end") }</span></th>
-                    </tr>
-                </thead>
-                <tbody>{ for table.rows.iter().map(|row| line(props, row, &table.columns)) }</tbody>
-            </table>
+            <div class="log-scroll">
+                <table class="log">
+                    <caption class="unseen">{ say!("The logs of all servers, aligned by index. An entry with a \
+                                                    solid frame is known to be committed, one with a dashed \
+                                                    frame is not yet.") }</caption>
+                    <thead>
+                        <tr>
+                            <th scope="col">{ say!("server") }</th>
+                            { columns }
+                            <th class="log-rest"><span class="unseen">{ say!("after the end") }</span></th>
+                        </tr>
+                    </thead>
+                    <tbody>{ for table.rows.iter().map(|row| line(props, row, &table.columns)) }</tbody>
+                </table>
+            </div>
         </>
     }
 }
