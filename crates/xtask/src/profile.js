@@ -6,11 +6,21 @@ const SEEN_MS = 8000;
 
 netsplit.awaitsRest = true;
 
-// On a slow machine much time goes by between two frames, so a clock that runs faster makes one.
+// On a slow machine much time goes by between two frames, so a clock that runs faster makes one. A busy machine also stands
+// still, between any two looks at a clock. Yew looks at the date, and lets frames in once it has worked for 16 ms.
 const now = performance.now.bind(performance);
 const nextFrame = window.requestAnimationFrame.bind(window);
-performance.now = () => now() * TIMES_SLOWER;
-window.requestAnimationFrame = (draw) => nextFrame((time) => draw(time * TIMES_SLOWER));
+const LONGEST_STALL_MS = 150;
+let stalled = 0;
+
+function believed(time) {
+  if (Math.random() < STALLS) stalled += Math.random() * LONGEST_STALL_MS;
+  return time * TIMES_SLOWER + stalled;
+}
+
+performance.now = () => believed(now());
+Date.now = () => Math.floor(performance.timeOrigin + performance.now());
+window.requestAnimationFrame = (draw) => nextFrame((time) => draw(believed(time)));
 
 function afterMovement(then) {
   const time = () => document.querySelector('main')?.dataset.timeNs;

@@ -37,18 +37,23 @@ struct Visit {
     size: (u32, u32),
     /// How many times slower than this machine theirs is; what runs also depends on when the frames come.
     times_slower: f64,
+    /// The share of looks at a clock before which their machine stood still.
+    stalls: f64,
     /// Sentences in other languages come from a file.
     language: &'static str,
 }
 
-const VISITS: [Visit; 6] = [
-    Visit { size: (1280, 720), times_slower: 0.1, language: "en" },
-    Visit { size: (1440, 900), times_slower: 1.0, language: "en" },
-    Visit { size: (1920, 1080), times_slower: 0.3, language: "de" },
-    Visit { size: (390, 844), times_slower: 4.0, language: "en" },
-    Visit { size: (360, 640), times_slower: 2.0, language: "de" },
+const VISITS: [Visit; 9] = [
+    Visit { size: (1280, 720), times_slower: 0.1, stalls: 0.0, language: "en" },
+    Visit { size: (1440, 900), times_slower: 1.0, stalls: 0.0, language: "en" },
+    Visit { size: (1920, 1080), times_slower: 0.3, stalls: 0.0, language: "de" },
+    Visit { size: (390, 844), times_slower: 4.0, stalls: 0.0, language: "en" },
+    Visit { size: (360, 640), times_slower: 2.0, stalls: 0.0, language: "de" },
     // This one sees half a minute of the run.
-    Visit { size: (1024, 768), times_slower: 4.0, language: "en" },
+    Visit { size: (1024, 768), times_slower: 4.0, stalls: 0.0, language: "en" },
+    Visit { size: (390, 844), times_slower: 1.0, stalls: 1.0, language: "en" },
+    Visit { size: (1440, 900), times_slower: 1.0, stalls: 0.3, language: "de" },
+    Visit { size: (412, 915), times_slower: 2.0, stalls: 0.6, language: "en" },
 ];
 /// So many come at once: they mostly wait.
 const AT_ONCE: usize = 3;
@@ -123,7 +128,8 @@ impl Noting<'_> {
                 StatusCode::NO_CONTENT
             };
             let module = self.module.1.clone();
-            let script = format!("{}\nconst TIMES_SLOWER = {};\n{REPORTER}", self.text, visit.times_slower);
+            let machine = format!("const TIMES_SLOWER = {}, STALLS = {};", visit.times_slower, visit.stalls);
+            let script = format!("{}\n{machine}\n{REPORTER}", self.text);
             let frame = frame(visit.size);
             let site = serve::files(self.page)
                 .route(
