@@ -50,7 +50,7 @@ async fn on_a_desk() {
         let site = Site::with_page("figures-desk", "/");
         let mut seen = Vec::new();
         for _ in 0..TIMES {
-            let page = story.fresh().await;
+            let page = story.fresh_alone().await;
             seen.push(measured(&page, &site).await);
         }
         keep(&rows(&seen), "desktop");
@@ -64,7 +64,7 @@ async fn on_a_phone() {
         let site = Site::with_page("figures-phone", "/");
         let mut seen = Vec::new();
         for _ in 0..TIMES_SLOW {
-            let page = story.fresh().await;
+            let page = story.fresh_alone().await;
             page.be_a_phone().await;
             seen.push(measured(&page, &site).await);
         }
@@ -78,11 +78,9 @@ async fn measured(page: &Page, site: &Site) -> Value {
         page.dev_tools("Page.addScriptToEvaluateOnNewDocument", json!({ "source": source })).await;
     }
     page.visit(&site.url("")).await;
-    page.until("virtual time passes", "window.firstMovement").await;
+    page.until("something moves", "window.firstMovement").await;
     page.until("five seconds have gone", "performance.now() > window.firstMovement + 5_500").await;
-    let figures = page.look(FIGURES).await;
-    page.visit("about:blank").await;
-    figures
+    page.look(FIGURES).await
 }
 
 fn rows(seen: &[Value]) -> Vec<Row> {

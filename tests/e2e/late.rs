@@ -32,18 +32,22 @@ async fn the_first_movement_needs_nothing_late_and_the_rest_comes_by_itself() {
         // seen to run, but not every time.
         let mut asked_for = Vec::new();
         for _ in 0..3 {
-            let page = story.fresh().await;
-            before_its_scripts(&page, FIRST_MOVEMENT).await;
+            let page = story.fresh_alone().await;
+            for script in [HELD_UP, FIRST_MOVEMENT] {
+                before_its_scripts(&page, script).await;
+            }
             page.go("").await;
-            let moved = page.until("virtual time passes", "window.firstMovement").await;
-            page.until("the late half is asked for", &format!("{REQUESTS}.length")).await;
+            page.until("something moves", "window.firstMovement").await;
+            page.until("a wall is offered", "document.querySelector('.invitation')").await;
+            page.script("letThrough();").await;
+            page.until("the late half has come", &format!("{REQUESTS}.length")).await;
             let requests = page.look(REQUESTS).await;
-            if requests[0]["by"] == "fetch" && requests[0]["at"].as_f64() > moved.as_f64() {
+            if requests[0]["by"] == "fetch" {
                 return;
             }
-            asked_for.push((requests, moved));
+            asked_for.push(requests);
         }
-        panic!("the late half had to be waited for (its requests, the first movement): {asked_for:?}");
+        panic!("the late half had to be waited for: {asked_for:?}");
     })
     .await;
 }
@@ -123,7 +127,7 @@ async fn a_wall_drawn_by_finger_on_a_slow_phone_right_after_the_start_stands() {
         // As above: a machine that is busy besides may need more than was ever seen to run, but not every time.
         let mut asked_for = Vec::new();
         for _ in 0..3 {
-            let page = story.fresh().await;
+            let page = story.fresh_alone().await;
             page.be_a_phone().await;
             page.dev_tools("Emulation.setTouchEmulationEnabled", json!({ "enabled": true })).await;
             page.go("").await;

@@ -12,7 +12,7 @@ async fn the_bare_page_shows_a_cluster_at_work_and_then_invites_to_cut_it() {
         let page = story.fresh().await;
         page.dev_tools("Page.addScriptToEvaluateOnNewDocument", json!({ "source": FIRST_MOVEMENT })).await;
         page.go("").await;
-        let moved = page.until("virtual time passes", "window.firstMovement").await;
+        let moved = page.until("something moves", "window.firstMovement").await;
         // Not by a macro, whose words a test that succeeds keeps to itself.
         let told = writeln!(
             stderr(),

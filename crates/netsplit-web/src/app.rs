@@ -76,10 +76,12 @@ impl Component for App {
         let inline = inline::read();
         let mut options = Options::parse(&inline.query);
         options.warnings.extend(language::apology());
-        let still = browser::media(listeners::STILL).is_some_and(|query| query.matches());
+        let still = browser::matches(listeners::STILL);
         let embedded = options.embed;
         present(&options);
-        let model = opened(inline.text, options, still);
+        let mut model = opened(inline.text, options, still);
+        // Not as a message, which would come after a first picture for a desk.
+        model.update(Msg::Compact(browser::matches(listeners::COMPACT)));
         let handle = AppHandle::new(model, ctx.link().callback(Wake::Do));
         let link = ctx.link().clone();
         let schedule = Rc::default();

@@ -119,9 +119,14 @@ pub fn set_zoom(percent: u32) {
     }
 }
 
-/// Whether a media query holds.
+/// A media query, to be told when it changes.
 pub fn media(query: &str) -> Option<web_sys::MediaQueryList> {
     web_sys::window()?.match_media(query).ok().flatten()
+}
+
+/// Whether a media query holds now.
+pub fn matches(query: &str) -> bool {
+    media(query).is_some_and(|list| list.matches())
 }
 
 /// The origin of an https address.

@@ -13,13 +13,12 @@ async fn the_bare_page() {
     tell("bench-start-up", async |story| {
         let mut moved = Vec::new();
         for _ in 0..TIMES {
-            let page = story.fresh().await;
+            let page = story.fresh_alone().await;
             page.dev_tools("Page.addScriptToEvaluateOnNewDocument", json!({ "source": FIRST_MOVEMENT }))
                 .await;
             page.go("").await;
-            let first = page.until("virtual time passes", "window.firstMovement").await;
+            let first = page.until("something moves", "window.firstMovement").await;
             moved.push(first.as_f64().expect("a time in milliseconds"));
-            page.visit("about:blank").await;
         }
         keep(&[Row::new("start-up: navigation to the first moving frame", "ms", moved)], "page");
     })

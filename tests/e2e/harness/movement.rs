@@ -1,12 +1,19 @@
 //! When something on the page first moves.
 
-/// Begins before the page's own scripts, so that no movement is missed: `window.firstMovement` is when virtual time
-/// first went on. The first picture stands at a moment of its own.
-pub const FIRST_MOVEMENT: &str = "new MutationObserver((_, watching) => {
-    const time = document.querySelector('main[data-time-ns]')?.dataset.timeNs;
-    window.firstPicture ??= time;
-    if (time !== window.firstPicture) {
+/// Begins before the page's own scripts, so that no movement is missed: `window.firstMovement` is when the messages on the
+/// stage were painted for the second time. The first picture stands at a moment of its own, `window.firstPicture`.
+pub const FIRST_MOVEMENT: &str = "{
+    const canvas = CanvasRenderingContext2D.prototype;
+    const clear = canvas.clearRect;
+    let paintings = 0;
+    canvas.clearRect = function (...area) {
+      clear.apply(this, area);
+      if (!this.canvas.matches('.stage-canvas') || ++paintings < 2) return;
       window.firstMovement = performance.now();
-      watching.disconnect();
-    }
-  }).observe(document, { subtree: true, childList: true, attributes: true });";
+      canvas.clearRect = clear;
+    };
+    new MutationObserver((_, watching) => {
+      window.firstPicture = document.querySelector('main[data-time-ns]')?.dataset.timeNs;
+      if (window.firstPicture) watching.disconnect();
+    }).observe(document, { subtree: true, childList: true });
+  }";

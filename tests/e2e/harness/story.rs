@@ -69,6 +69,15 @@ impl Story {
         self.fresh_with(json!({})).await
     }
 
+    /// A fresh profile in the only browser of this story: the others end. A browser that is slowed down keeps most of
+    /// a core busy even with an empty page, which the next one would lack.
+    pub async fn fresh_alone(&self) -> Page {
+        let errors = self.console_errors().await;
+        assert!(errors.is_empty(), "the console was told of errors: {errors:#?}");
+        self.close_pages().await;
+        self.fresh().await
+    }
+
     /// A fresh profile with settings that a person could choose, by the names of Chromium's preferences.
     pub async fn fresh_with(&self, settings: Value) -> Page {
         let page = Page::new(self.driver().browser(settings).await);

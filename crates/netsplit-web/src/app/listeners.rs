@@ -20,7 +20,7 @@ use crate::stage_contract::AppHandle;
 /// Whether the system asks for little motion.
 pub(super) const STILL: &str = "(prefers-reduced-motion: reduce)";
 /// Whether drawer and side panel do not fit beside the stage.
-const COMPACT: &str = "(max-width: 760px)";
+pub(super) const COMPACT: &str = "(max-width: 760px)";
 /// Whether a frame has room for an open panel below its stage.
 const TALL: &str = "(min-height: 600px)";
 
@@ -56,8 +56,8 @@ pub(super) fn listen(app: &AppHandle, link: &Scope<App>) -> Listeners {
     if app.read(|model| model.options().embed) {
         listeners.visit(&window, link);
     }
-    listeners.media(app, COMPACT, true, Msg::Compact);
-    if app.read(|model| model.options().embed) && browser::media(TALL).is_some_and(|query| query.matches()) {
+    listeners.media(app, COMPACT, Msg::Compact);
+    if app.read(|model| model.options().embed) && browser::matches(TALL) {
         app.send(Msg::ShowChosen);
     }
     if browser::awaits_rest() {
@@ -67,7 +67,7 @@ pub(super) fn listen(app: &AppHandle, link: &Scope<App>) -> Listeners {
         whole(app);
     }
     if app.read(|model| model.options().motion == Motion::Auto) {
-        listeners.media(app, STILL, false, Msg::Still);
+        listeners.media(app, STILL, Msg::Still);
     }
     listeners
 }
@@ -95,12 +95,9 @@ impl Listeners {
         self.add(window, "pagehide", move |_| leave.send_message(Wake::HostSession(HostSessionEvent::Leave)));
     }
 
-    /// Tells whether a media query holds, whenever that changes, and at once if asked to.
-    fn media(&mut self, app: &AppHandle, query: &str, at_once: bool, msg: fn(bool) -> Msg) {
+    /// Tells whether a media query holds, whenever that changes.
+    fn media(&mut self, app: &AppHandle, query: &str, msg: fn(bool) -> Msg) {
         let Some(list) = browser::media(query) else { return };
-        if at_once {
-            app.send(msg(list.matches()));
-        }
         let app = app.clone();
         self.add(list.unchecked_ref(), "change", move |event| {
             let list = event.target().and_then(|target| target.dyn_into::<MediaQueryList>().ok());

@@ -19,7 +19,7 @@ use super::draw::Layers;
 use super::gesture::{Gesture, Preview};
 use super::hand::{Hand, HandChange};
 use super::listen::{self, use_pointer};
-use super::look::{Look, look};
+use super::look::look;
 use super::shown::Shown;
 use super::size::use_size;
 use super::tool_bar::ToolBarProps;
@@ -35,7 +35,8 @@ use netsplit_view::board::Board;
 #[component]
 pub fn Stage(props: &StageProps) -> Html {
     let (root, canvas) = (use_node_ref(), use_node_ref());
-    let (width, height) = use_size(&root).unwrap_or((1_044.0, 582.0));
+    let size = use_size(&root);
+    let (width, height) = size.unwrap_or((1_044.0, 582.0));
     let board = Board::new(width, height);
     let hand = use_reducer_eq(Hand::default);
     let motion = if props.still { Motion::Slots } else { Motion::Glide };
@@ -44,17 +45,17 @@ pub fn Stage(props: &StageProps) -> Html {
         _ => None,
     };
     let (app, side) = (props.app.clone(), props.side);
-    let seen = (props.revision, props.selection, board, moving, motion, props.playing);
+    let seen = (props.revision, props.selection, size, moving, motion, props.playing);
     let roles = use_mut_ref(BTreeSet::new);
-    let shown = use_memo(seen, |(_, _, board, moving, motion, playing)| {
+    let shown = use_memo(seen, |(_, _, _, moving, motion, playing)| {
         let focusable = (!playing).then_some(*motion);
         app.read(|model| {
-            let shown = Shown::read(model, side, board, *moving, focusable, &mut roles.borrow_mut());
+            let shown = Shown::read(model, side, &board, *moving, focusable, &mut roles.borrow_mut());
             Shown { dim: Dim::of(model, side), ..shown }
         })
     });
     let look = app.read(|model| look(model.side(side).run(), &shown.scene, &hand, &board));
-    let brush = use_brush(props, &canvas, &shown, board, motion);
+    let brush = use_brush(props, size.map(|_| canvas.clone()), &shown, board, motion);
     let controller = StageController {
         app,
         side,
@@ -69,7 +70,9 @@ pub fn Stage(props: &StageProps) -> Html {
     };
     use_pointer(&controller);
     use_effect_with(props.tool, move |_| hand.dispatch(HandChange::Tool));
-    stage(props, &controller, &shown, &look, canvas)
+    // To measure the stage lays it out, so nothing is drawn on it before that.
+    let layers = Layers { controller: &controller, shown: &shown, look: &look, selection: props.selection };
+    stage(props, &layers, size.is_some(), canvas)
 }
 
 /// One reading of the run, equal only to itself. How far a comparison of the contents gets depends on when the first
@@ -82,11 +85,11 @@ impl PartialEq for Reading {
     }
 }
 
-/// What draws on every frame; it is told whenever something else is to be drawn.
+/// What draws on every frame, once it has a canvas; it is told whenever something else is to be drawn.
 #[hook]
 fn use_brush(
     props: &StageProps,
-    canvas: &NodeRef,
+    canvas: Option<NodeRef>,
     shown: &Rc<Shown>,
     board: Board,
     motion: Motion,
@@ -94,9 +97,9 @@ fn use_brush(
     let (app, side) = (&props.app, props.side);
     let brush = use_mut_ref(|| Brush::new((*shown.scene).clone(), board));
     {
-        let (app, canvas, brush) = (app.clone(), canvas.clone(), brush.clone());
-        use_effect_with((), move |()| {
-            if let Some(canvas) = canvas.cast::<HtmlCanvasElement>() {
+        let (app, brush) = (app.clone(), brush.clone());
+        use_effect_with(canvas, move |canvas| {
+            if let Some(canvas) = canvas.as_ref().and_then(NodeRef::cast::<HtmlCanvasElement>) {
                 brush.borrow_mut().take(canvas);
             }
             let painter = app.on_frame(move |model, redraw| {
@@ -116,14 +119,8 @@ fn use_brush(
     brush
 }
 
-fn stage(
-    props: &StageProps,
-    controller: &StageController,
-    shown: &Shown,
-    look: &Look,
-    canvas: NodeRef,
-) -> Html {
-    let layers = Layers { controller, shown, look, selection: props.selection };
+fn stage(props: &StageProps, layers: &Layers<'_>, is_measured: bool, canvas: NodeRef) -> Html {
+    let Layers { controller, shown, look, .. } = *layers;
     let topology = shown.scene.layout.topology();
     let label = say!(
         "Stage: {servers, plural, one {# server} other {# servers}} and {clients, plural, one {# client} other {# clients}}",
@@ -136,7 +133,7 @@ fn stage(
             { head(shown.headline.as_ref(), &shown.chips, &on_claim(controller)) }
             <svg class="stage-svg" role="group" aria-label={label}>
                 <rect class="stage-ground" width="100%" height="100%" />
-                { layers.draw() }
+                { if is_measured { layers.draw() } else { Html::default() } }
             </svg>
             <canvas ref={canvas} class="stage-canvas" aria-hidden="true"></canvas>
             { region_label::labels(controller) }

@@ -3,12 +3,12 @@
 use wasm_bindgen::JsCast;
 use wasm_bindgen::closure::Closure;
 use web_sys::{Element, ResizeObserver};
-use yew::prelude::{NodeRef, UseStateHandle, hook, use_effect_with, use_state};
+use yew::prelude::{NodeRef, UseStateHandle, hook, use_effect_with, use_state_eq};
 
 /// The width and height of the element in pixels, once it is known.
 #[hook]
 pub fn use_size(node: &NodeRef) -> Option<(f64, f64)> {
-    let size = use_state(|| None);
+    let size = use_state_eq(|| None);
     {
         let size = size.clone();
         use_effect_with(node.clone(), move |node| {
