@@ -128,6 +128,16 @@ impl Value for f64 {
     }
 }
 
+/// Without a value the attribute is not there.
+impl<T: Value> Value for Option<T> {
+    fn put(self, element: &mut Element) {
+        match self {
+            Some(value) => value.put(element),
+            None => element.values.push(None),
+        }
+    }
+}
+
 /// Classes: those that are there.
 impl<const N: usize> Value for [Option<&'static str>; N] {
     fn put(self, element: &mut Element) {

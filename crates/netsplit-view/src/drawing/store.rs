@@ -9,6 +9,11 @@ use crate::path_data as svg;
 use super::element::element;
 use super::{Content, Element};
 
+/// What of its width a cell leaves to its neighbours.
+const FRAME: f64 = 2.0;
+/// What a condensed label leaves free inside the frame.
+const PADDING: f64 = 3.0;
+
 /// Cells of a log or rows of a table, beginning at `top` below the middle of their server.
 pub fn store(picture: &StorePicture, top: f64, cell: f64) -> Content {
     match picture {
@@ -33,33 +38,52 @@ fn log(earlier: u64, cells: &[CellPicture], top: f64, step: f64) -> Box<Element>
 }
 
 fn log_cell(cell: &CellPicture, x: f64, step: f64) -> Box<Element> {
-    let (label, has_room) = fitted(&cell.label, step);
+    let (label, fit) = fitted(&cell.label, step);
     let open = if cell.settled { None } else { Some("is-open") };
     let volatile = if cell.durable { None } else { Some("is-volatile") };
     let height = (step * 0.8).clamp(14.0, 20.0);
-    let frame = element!("rect", "x" = "1", "width" = step - 2.0, "height" = height, "rx" = "4");
-    let epoch = has_room.then(|| element!("tspan", "class" = "epoch").words(cell.epoch.clone()));
-    let words = element!("text", "x" = step / 2.0, "y" = height / 2.0 + 4.2)
-        .with(vec![Content::Words(label.into()), epoch.into()]);
+    let frame = element!("rect", "x" = "1", "width" = step - FRAME, "height" = height, "rx" = "4");
+    let epoch =
+        (fit == Fit::WithEpoch).then(|| element!("tspan", "class" = "epoch").words(cell.epoch.clone()));
+    let length = (fit == Fit::Condensed).then_some(step - FRAME - PADDING);
+    let words = element!(
+        "text",
+        "x" = step / 2.0,
+        "y" = height / 2.0 + 4.2,
+        "textLength" = length,
+        "lengthAdjust" = length.map(|_| "spacingAndGlyphs"),
+    )
+    .with(vec![Content::Words(label.into()), epoch.into()]);
     let class = [Some("log-cell"), open, volatile];
     element!("g", "class" = class, "transform" = svg::translate(Point::new(x, 0.0)))
         .with(vec![element!("title").words(cell.title.clone()).into(), frame.into(), words.into()])
         .keyed(cell.index)
 }
 
-/// What a cell of this width shows of its label, and whether the epoch has room beside it. The title says all of it.
-fn fitted(label: &str, width: f64) -> (String, bool) {
-    const FRAME: f64 = 2.0;
+/// How a label stands in its cell.
+#[derive(Clone, Copy, Debug, PartialEq)]
+enum Fit {
+    WithEpoch,
+    Alone,
+    /// Narrower than its font would have it.
+    Condensed,
+}
+
+/// What a cell of this width shows of its label, and how. The title says all of it.
+fn fitted(label: &str, width: f64) -> (String, Fit) {
     const LETTER: f64 = 7.0;
     const DIGIT: f64 = 9.0;
+    const CONDENSED_DIGIT: f64 = 5.5;
     const EPOCH: f64 = 5.0;
     let (room, length) = (width - FRAME, label.chars().count() as f64);
     // A number that is cut short would read as another number.
     if label.len() > 1 && length * DIGIT > room && label.chars().all(|one| one.is_ascii_digit() || one == '…')
     {
-        return ("…".to_owned(), false);
+        let is_legible = length * CONDENSED_DIGIT <= room - PADDING;
+        return if is_legible { (label.to_owned(), Fit::Condensed) } else { ("…".to_owned(), Fit::Alone) };
     }
-    (label.chars().take((room / LETTER).max(1.0) as usize).collect(), length * LETTER + EPOCH <= room)
+    let fit = if length * LETTER + EPOCH <= room { Fit::WithEpoch } else { Fit::Alone };
+    (label.chars().take((room / LETTER).max(1.0) as usize).collect(), fit)
 }
 
 fn table(rows: &[String], more: u64, top: f64) -> Box<Element> {
@@ -73,13 +97,21 @@ fn table(rows: &[String], more: u64, top: f64) -> Box<Element> {
 
 #[cfg(test)]
 mod tests {
-    use super::fitted;
+    use super::{Fit, fitted};
+
+    const LABELS: [&str; 5] = ["7", "17", "175", "…74", "noop"];
 
     #[test]
     fn a_number_shows_whole_or_not_at_all() {
+        assert_eq!(LABELS.map(|label| fitted(label, 22.0).0), ["7", "17", "175", "…74", "no"]);
+        assert_eq!(LABELS.map(|label| fitted(label, 16.0).0), ["7", "17", "…", "…", "no"]);
+    }
+
+    #[test]
+    fn a_long_number_is_condensed_and_has_no_epoch_beside_it() {
         assert_eq!(
-            ["7", "17", "175", "…74", "noop"].map(|label| fitted(label, 22.0).0),
-            ["7", "17", "…", "…", "no"]
+            LABELS.map(|label| fitted(label, 22.0).1),
+            [Fit::WithEpoch, Fit::WithEpoch, Fit::Condensed, Fit::Condensed, Fit::Alone]
         );
     }
 }
