@@ -21,7 +21,7 @@ cargo xtask <command>
   figures [--built]          measure how soon the page is there, on a desk and a phone: a table, and target/figures.json
   pictures [--built]         take the picture and the tour of the README from the page, into www/screenshots/
 
-Steps of test: format clippy scripts native doc wasm page e2e firefox size.
+Steps of test: format clippy scripts native doc page wasm size e2e firefox.
 Parts of bench: native wasm page, and only if named: hour (plays for a real hour).
 ";
 
@@ -199,7 +199,7 @@ mod tests {
 
     #[test]
     fn test_without_only_runs_every_step() {
-        let all = ["format", "clippy", "scripts", "native", "doc", "wasm", "page", "e2e", "firefox", "size"];
+        let all = ["format", "clippy", "scripts", "native", "doc", "page", "wasm", "size", "e2e", "firefox"];
         assert_eq!(steps_of("test"), all);
     }
 

@@ -44,11 +44,11 @@ pub(crate) enum Step {
     Scripts,
     Native,
     Doc,
-    Wasm,
     Page,
+    Wasm,
+    Size,
     EndToEnd,
     Firefox,
-    Size,
 }
 
 /// In an order that finds cheap mistakes first.
@@ -58,11 +58,11 @@ pub(crate) const ALL: [Step; 10] = [
     Step::Scripts,
     Step::Native,
     Step::Doc,
-    Step::Wasm,
     Step::Page,
+    Step::Wasm,
+    Step::Size,
     Step::EndToEnd,
     Step::Firefox,
-    Step::Size,
 ];
 
 /// The steps with these names, in the suite's order; no name means all. What judges the page in dist/ brings
@@ -144,6 +144,29 @@ impl Step {
         matches!(self, Step::EndToEnd | Step::Firefox | Step::Size)
     }
 
+    /// A later step that runs beside this one's tests, with the arguments that make this program do it. Both have long
+    /// stretches that use one core.
+    pub(crate) fn companion(self) -> Option<(Step, &'static [&'static str])> {
+        match self {
+            Step::Native => Some((Step::Page, &["build", "--release"])),
+            Step::Wasm => Some((Step::Size, &["size"])),
+            _ => None,
+        }
+    }
+
+    /// Builds the tests of a step with a companion, which takes all cores, and runs none.
+    pub(crate) fn build(self, workspace: &Workspace) -> Result<()> {
+        match self {
+            Step::Native => {
+                native_tests().iter().try_for_each(|words| cargo(workspace, &format!("{words} --no-run")))
+            }
+            Step::Wasm => {
+                shell::run(browser_test(workspace, &files_with_browser_tests(workspace)?)?.arg("--no-run"))
+            }
+            _ => Ok(()),
+        }
+    }
+
     /// The tests that ran, or `None` for a step that checks something else.
     pub(crate) fn run(self, workspace: &Workspace) -> Result<Option<Counts>> {
         match self {
@@ -174,11 +197,6 @@ fn clippy(workspace: &Workspace) -> Result<()> {
 
 fn native_tests() -> [String; 2] {
     [format!("test {PRODUCT} --lib --bins --tests"), "test --package xtask".to_owned()]
-}
-
-/// Builds the native tests, and runs none.
-pub(crate) fn build_native(workspace: &Workspace) -> Result<()> {
-    native_tests().iter().try_for_each(|words| cargo(workspace, &format!("{words} --no-run")))
 }
 
 fn native(workspace: &Workspace) -> Result<Counts> {
@@ -224,6 +242,8 @@ fn browser_test(workspace: &Workspace, files: &[String]) -> Result<Command> {
     let words = format!("test --package {BROWSER_CRATE} --target {WASM_TARGET}");
     let mut test = cargo_command(workspace, &words)?;
     test.args(files.iter().flat_map(|name| ["--test", name]));
+    // These tests spend their time in runs, not in opening or judging them.
+    test.args(["netsplit-checkers", "netsplit-scenarios"].map(unoptimised));
     test.env("CARGO_TARGET_WASM32_UNKNOWN_UNKNOWN_RUNNER", TEST_RUNNER);
     // Where a line of Rust lies is of no use in a browser, and makes the module three times as large.
     test.env("CARGO_PROFILE_DEV_DEBUG", "false");
@@ -260,9 +280,13 @@ fn stories(workspace: &Workspace) -> Result<Command> {
     let words = format!("test {PRODUCT} --features netsplit-tests/e2e --test e2e");
     let mut test = cargo_command(workspace, &words)?;
     // They wait for a browser, and to optimise them takes minutes.
-    test.args(["--config", "profile.dev.package.netsplit-tests.opt-level=0"]);
+    test.arg(unoptimised("netsplit-tests"));
     test.env("NETSPLIT_DIST", workspace.dist());
     Ok(test)
+}
+
+fn unoptimised(package: &str) -> String {
+    format!("--config=profile.dev.package.{package}.opt-level=0")
 }
 
 /// Runs tests and counts them. No test at all proves nothing, and usually means a misspelt target.
@@ -305,6 +329,16 @@ mod tests {
     fn judging_the_page_builds_it_first() {
         assert_eq!(selected(&["size"]), [Step::Page, Step::Size]);
         assert_eq!(selected(&["native"]), [Step::Native]);
+    }
+
+    #[test]
+    fn a_companion_comes_after_its_step_and_begins_after_the_page_that_it_judges() {
+        let place = |step| ALL.iter().position(|other| *other == step).unwrap();
+        for step in ALL {
+            let Some((companion, _)) = step.companion() else { continue };
+            assert!(place(step) < place(companion), "{companion:?}");
+            assert!(!companion.judges_page() || place(Step::Page) < place(step), "{companion:?}");
+        }
     }
 
     #[test]

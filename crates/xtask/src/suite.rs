@@ -9,7 +9,7 @@ use anyhow::{Context, Result};
 use crate::counts::Counts;
 use crate::setup::{self, Need, Report};
 use crate::shell::{self, Background};
-use crate::steps::{self, Step};
+use crate::steps::Step;
 use crate::workspace::Workspace;
 
 /// How one step went.
@@ -24,19 +24,18 @@ pub(crate) fn run(workspace: &Workspace, steps: &[Step]) -> Result<()> {
     headline("Set-up");
     setup::ensure(workspace, &needs(steps), Report::MissingOnly)?;
     let mut outcomes = Vec::new();
-    let mut page = None;
+    let mut begun: Option<(Step, Background)> = None;
     for (index, step) in steps.iter().enumerate() {
         headline(&format!("{} of {}: {} ({})", index + 1, steps.len(), step.headline(), usual(*step)));
-        outcomes.push(timed(*step, || match step {
-            Step::Native if steps.contains(&Step::Page) => {
-                steps::build_native(workspace)?;
-                page = Some(build_page(workspace)?);
-                step.run(workspace)
+        outcomes.push(timed(*step, || {
+            if let Some((_, work)) = begun.take_if(|(companion, _)| companion == step) {
+                return work.finish().map(|()| None);
             }
-            Step::Page => {
-                page.take().map_or_else(|| step.run(workspace), |begun| begun.finish().map(|()| None))
+            if let Some((companion, words)) = step.companion().filter(|(other, _)| steps.contains(other)) {
+                step.build(workspace)?;
+                begun = Some((companion, begin(workspace, companion, words)?));
             }
-            _ => step.run(workspace),
+            step.run(workspace)
         })?);
     }
     headline("Summary");
@@ -44,13 +43,11 @@ pub(crate) fn run(workspace: &Workspace, steps: &[Step]) -> Result<()> {
     Ok(())
 }
 
-/// The page's build has long stretches that use one core, and so have the native tests once they are built, so it runs
-/// beside them.
-fn build_page(workspace: &Workspace) -> Result<Background> {
+/// Has this program do a step in the background.
+fn begin(workspace: &Workspace, step: Step, words: &[&str]) -> Result<Background> {
     let program = env::current_exe().context("could not find this program itself")?;
-    let mut build = shell::command(workspace, &program.to_string_lossy())?;
-    build.args(["build", "--release"]);
-    Background::start(&mut build, workspace.cargo_target().join("page.log"))
+    let mut command = shell::command(workspace, &program.to_string_lossy())?;
+    Background::start(command.args(words), workspace.cargo_target().join(format!("{}.log", step.name())))
 }
 
 /// Does the work of a step, and says how it went.
