@@ -73,7 +73,7 @@ enum Fit {
 fn fitted(label: &str, width: f64) -> (String, Fit) {
     const LETTER: f64 = 7.0;
     const DIGIT: f64 = 9.0;
-    const CONDENSED_DIGIT: f64 = 5.5;
+    const CONDENSED_DIGIT: f64 = 5.0;
     const EPOCH: f64 = 5.0;
     let (room, length) = (width - FRAME, label.chars().count() as f64);
     // A number that is cut short would read as another number.
@@ -103,7 +103,7 @@ mod tests {
 
     #[test]
     fn a_number_shows_whole_or_not_at_all() {
-        assert_eq!(LABELS.map(|label| fitted(label, 22.0).0), ["7", "17", "175", "…74", "no"]);
+        assert_eq!(LABELS.map(|label| fitted(label, 20.0).0), ["7", "17", "175", "…74", "no"]);
         assert_eq!(LABELS.map(|label| fitted(label, 16.0).0), ["7", "17", "…", "…", "no"]);
     }
 
