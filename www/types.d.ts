@@ -6,6 +6,7 @@ interface Netsplit {
   theme: string;
   awaitsRest?: boolean;
   engine?(): Promise<void> | undefined;
+  coming?(): string[];
   setLink(href: string): void;
   setTheme(choice: string): void;
   words(): Promise<string> | undefined;

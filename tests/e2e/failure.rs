@@ -68,19 +68,29 @@ async fn a_browser_that_is_too_old_is_told_so_and_not_to_try_again() {
 #[tokio::test]
 async fn a_page_that_is_kept_waiting_says_for_what() {
     tell("kept-waiting", async |story| {
-        let site =
-            Host::new().with_folder(&dist()).withholding("_bg.wasm").with_page("/host.html", "<p>A host");
+        // A link needs the late half before the module starts, and a text needs the engine after that.
+        const WAITS: [(&str, &str); 3] = [
+            ("_bg.wasm", ""),
+            ("_late.wasm", "#scenario=raft/minority-leader"),
+            ("engine_late.wasm", "#scenario=script/bully-election"),
+        ];
         let page = story.fresh().await;
-        page.visit(&format!("{}host.html", site.open("127.0.0.1"))).await;
-        // In a frame, since the driver waits for the page itself to load.
-        page.script("document.body.append(Object.assign(document.createElement('iframe'), { src: './' }));")
-            .await;
-        let note = "frames[0].document.querySelector('.shell-note')?.textContent";
-        let told = page.until("it says more", &format!("/_bg.wasm/.test({note}) && {note}")).await;
-        assert!(
-            told.as_str().is_some_and(|told| told.starts_with("Still waiting for netsplit-web")),
-            "{told}"
-        );
+        page.visit(&Host::new().with_page("/", "<p>A host").open("127.0.0.1")).await;
+        // In frames, since the driver waits for the page itself to load; and side by side, since each takes ten seconds.
+        for (file, fragment) in WAITS {
+            let site = Host::new().with_folder(&dist()).withholding(file).open("127.0.0.1");
+            let frame =
+                format!("Object.assign(document.createElement('iframe'), {{ src: '{site}{fragment}' }})");
+            page.script(&format!("document.body.append({frame});")).await;
+        }
+        for (place, (file, _)) in WAITS.into_iter().enumerate() {
+            page.enter(&format!("all('iframe')[{place}]")).await;
+            let note = "document.querySelector('.shell-note')?.textContent";
+            let told = page.until("it says more", &format!("{note} !== 'starting…' && {note}")).await;
+            let names_it = |told: &str| told.starts_with("Still waiting for") && told.contains(file);
+            assert!(told.as_str().is_some_and(names_it), "without {file}: {told}");
+            page.leave().await;
+        }
     })
     .await;
 }

@@ -17,6 +17,7 @@
 //                              `netsplit:whole` when that part is there
 //   netsplit.engine()          has what runs protocols that are a text fetched: a promise, or undefined once it is there;
 //                              of late.js, too
+//   netsplit.coming()          the addresses of the parts that late.js has asked for and not yet got
 (function () {
   'use strict';
 
@@ -391,12 +392,14 @@
     var links = document.querySelectorAll('link[rel$=preload]');
     return Array.from(links, function (link) { return link.href; })
       .filter(function (file) { return arrived.indexOf(file) < 0; })
+      .concat(netsplit.coming ? netsplit.coming() : [])
       .map(function (file) { return file.split('/').pop(); });
   }
 
+  // The shell stands until the page is mounted, which a module that has started may still put off for its engine.
   function explainWait() {
     var note = document.querySelector('.shell-note');
-    if (started || drawn || !note) return;
+    if (drawn || !note) return;
     var place = note;
     var files = awaited().join(', ');
     inWords(function () {

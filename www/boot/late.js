@@ -7,7 +7,7 @@
 // kept, and done once it is. Should somebody call what is not there all the same, a stand-in in each slot of the
 // table that belongs to it waits for it; nothing else is different.
 
-/** @typedef {{ file: URL, coming?: Promise<WebAssembly.Module>, exports?: WebAssembly.Exports }} Part */
+/** @typedef {{ file: URL, coming?: Promise<WebAssembly.Module>, module?: WebAssembly.Module, exports?: WebAssembly.Exports }} Part */
 
 // `cargo xtask` writes the names of the files here.
 /** @type {Part} */
@@ -19,8 +19,7 @@ const PAUSE_MS = 250;
 
 let isDressed = false;
 
-/** @type {WebAssembly.Module | undefined} */
-let broughtFirst;
+netsplit.coming = () => [late, engine].filter((part) => part.coming && !part.module).map((part) => part.file.href);
 
 // biome-ignore lint/correctness/noUnusedVariables: `cargo xtask` lets the script of wasm-bindgen wait for it.
 const readyToStart = startsWhole() && prepareWhole();
@@ -40,7 +39,7 @@ function startsWhole() {
 async function prepareWhole() {
   dress();
   try {
-    broughtFirst = await bring(late);
+    await bring(late);
   } catch (_) {
     // Whoever needs it tries again, and says so.
   }
@@ -50,12 +49,15 @@ async function prepareWhole() {
  * Each part is fetched once. After a failure, whoever needs it tries again.
  * @param {Part} part
  */
-function bring(part) {
-  part.coming ??= fetch(part.file).then(compiled).catch((error) => {
+async function bring(part) {
+  part.coming ??= fetch(part.file).then(compiled);
+  try {
+    part.module = await part.coming;
+    return part.module;
+  } catch (error) {
     part.coming = undefined;
     throw error;
-  });
-  return part.coming;
+  }
 }
 
 /**
@@ -249,9 +251,9 @@ function prepareLateHalf() {
   const module = new WebAssembly.Module(standIns());
   new WebAssembly.Instance(module, { a: { j: joinNow, t: wasm['0t'] } });
   netsplit.engine = () => (engine.exports ? undefined : bringEngine());
-  if (broughtFirst) {
+  if (late.module) {
     dress();
-    join(late, broughtFirst);
+    join(late, late.module);
     return;
   }
   netsplit.awaitsRest = true;
