@@ -33,9 +33,17 @@ fn keep_written(row: &Value) {
 
 /// Seconds that the page's main thread has worked, the bytes of its script heap, or another of Chromium's metrics.
 async fn metric(page: &Page, name: &str) -> f64 {
-    let metrics = page.dev_tools("Performance.getMetrics", serde_json::json!({})).await;
-    let found = metrics["metrics"].as_array().into_iter().flatten().find(|metric| metric["name"] == name);
-    found
-        .and_then(|metric| metric["value"].as_f64())
-        .unwrap_or_else(|| panic!("Chromium has a metric {name}"))
+    let [value] = metrics(page, [name]).await;
+    value
+}
+
+/// Several of them, of the same moment.
+async fn metrics<const N: usize>(page: &Page, names: [&str; N]) -> [f64; N] {
+    let all = page.dev_tools("Performance.getMetrics", serde_json::json!({})).await;
+    names.map(|name| {
+        let found = all["metrics"].as_array().into_iter().flatten().find(|metric| metric["name"] == name);
+        found
+            .and_then(|metric| metric["value"].as_f64())
+            .unwrap_or_else(|| panic!("Chromium has a metric {name}"))
+    })
 }
