@@ -2,7 +2,7 @@
 
 use std::{env, fs};
 
-use serde_json::Value;
+use serde_json::{Value, json};
 
 use crate::harness::{Page, tell};
 
@@ -18,6 +18,24 @@ async fn the_light_page_shows_what_matters_at_three_sizes_and_is_accessible() {
 #[tokio::test]
 async fn the_dark_page_shows_what_matters_at_three_sizes_and_is_accessible() {
     tell("look-dark", async |story| look_at(&story.fresh().await, "dark").await).await;
+}
+
+#[tokio::test]
+async fn a_phone_held_sideways_has_a_stage_and_scrolls_to_the_rest() {
+    tell("look-sideways", async |story| {
+        let page = story.open(MOMENT).await;
+        for (width, height) in [(640, 300), (844, 390)] {
+            page.resize(width, height).await;
+            let stage = page.at_rest("document.querySelector('main').clientHeight").await;
+            assert!(stage.as_u64() >= Some(200), "at {width} × {height} the stage is {stage} pixels high");
+            let wheel = json!({ "type": "mouseWheel", "x": 20, "y": 20, "deltaX": 0, "deltaY": 600 });
+            page.dev_tools("Input.dispatchMouseEvent", wheel).await;
+            let end = "document.querySelector('.app').getBoundingClientRect().bottom";
+            page.until("the end of the page is in sight", &format!("{end} <= innerHeight")).await;
+            page.script("scrollTo(0, 0);").await;
+        }
+    })
+    .await;
 }
 
 /// Keeps a picture of each size for people to look at, and fails with all complaints at once.
