@@ -5,13 +5,22 @@ use std::time::Duration;
 use serde_json::{Value, json};
 use tokio::time::sleep;
 
-use crate::harness::{FIRST_MOVEMENT, Host, Page, Person, dist, tell};
+use crate::harness::{FIRST_MOVEMENT, Host, Page, Person, Story, dist, tell};
 
 /// As if the line were so slow that the late half comes when it is let through: `letThrough()`.
 const HELD_UP: &str = "const fetchAnything = window.fetch;
   const way = new Promise((open) => { window.letThrough = open; });
   window.fetch = (what, ...how) =>
     String(what).includes('_late.wasm') ? way.then(() => fetchAnything(what, ...how)) : fetchAnything(what, ...how);";
+/// As if the machine stood still before each look at a clock. Yew then lets frames and observers in between any two
+/// pieces of its work, and takes branches that it takes nowhere else.
+const STALLING: &str = "{
+    const [now, nextFrame] = [performance.now.bind(performance), requestAnimationFrame.bind(window)];
+    let stalled = 0;
+    performance.now = () => now() + (stalled += 120);
+    Date.now = () => Math.floor(performance.timeOrigin + performance.now());
+    window.requestAnimationFrame = (draw) => nextFrame((time) => draw(time + stalled));
+  }";
 /// Whether the page shows that it will do something later.
 const IS_BUSY: &str = "document.body.matches('[aria-busy=true]')";
 /// What stands for the page once it cannot go on.
@@ -25,29 +34,84 @@ async fn before_its_scripts(page: &Page, script: &str) {
     page.dev_tools("Page.addScriptToEvaluateOnNewDocument", json!({ "source": script })).await;
 }
 
+/// Fails unless the bare page gets through this without its late half. What runs also depends on when the frames come: a
+/// busy machine may need more than was ever seen to run, but not every time.
+async fn needs_nothing_late(story: &Story, what: &str, visit: impl AsyncFn(&Page)) -> Page {
+    for _ in 0..3 {
+        let page = story.fresh_alone().await;
+        before_its_scripts(&page, HELD_UP).await;
+        visit(&page).await;
+        if page.look("netsplit.awaitsRest").await == true {
+            return page;
+        }
+    }
+    panic!("the late half had to be waited for {what}");
+}
+
+/// Waits until the stage has changed so often.
+async fn plays_on(page: &Page, pictures: usize) {
+    let time = "document.querySelector('main').dataset.timeNs";
+    for _ in 0..pictures {
+        let before = page.look(time).await;
+        page.until("the run goes on", &format!("{time} !== {before}")).await;
+    }
+}
+
 #[tokio::test]
 async fn the_first_movement_needs_nothing_late_and_the_rest_comes_by_itself() {
     tell("late-half", async |story| {
-        // What runs also depends on when the first frames come: a busy machine may need more than was ever
-        // seen to run, but not every time.
-        let mut asked_for = Vec::new();
-        for _ in 0..3 {
-            let page = story.fresh_alone().await;
-            for script in [HELD_UP, FIRST_MOVEMENT] {
-                before_its_scripts(&page, script).await;
-            }
+        let page = needs_nothing_late(story, "at the start", async |page| {
+            before_its_scripts(page, FIRST_MOVEMENT).await;
             page.go("").await;
             page.until("something moves", "window.firstMovement").await;
             page.until("a wall is offered", "document.querySelector('.invitation')").await;
-            page.script("letThrough();").await;
-            page.until("the late half has come", &format!("{REQUESTS}.length")).await;
-            let requests = page.look(REQUESTS).await;
-            if requests[0]["by"] == "fetch" {
-                return;
+        })
+        .await;
+        page.script("letThrough();").await;
+        page.until("the page is whole", "netsplit.awaitsRest === false").await;
+    })
+    .await;
+}
+
+#[tokio::test]
+async fn a_slow_machine_that_stands_still_again_and_again_needs_nothing_late() {
+    tell("late-half-stalling", async |story| {
+        needs_nothing_late(story, "with clocks that stall", async |page| {
+            before_its_scripts(page, STALLING).await;
+            page.dev_tools("Emulation.setCPUThrottlingRate", json!({ "rate": 4 })).await;
+            page.go("").await;
+            plays_on(page, 30).await;
+        })
+        .await;
+    })
+    .await;
+}
+
+#[tokio::test]
+async fn a_phone_that_is_small_or_turned_needs_nothing_late() {
+    tell("late-half-turned", async |story| {
+        needs_nothing_late(story, "in another size", async |page| {
+            page.resize(667, 375).await;
+            page.go("").await;
+            for (width, height) in [(375, 667), (320, 480), (932, 430), (430, 932), (1440, 900)] {
+                plays_on(page, 3).await;
+                page.resize(width, height).await;
             }
-            asked_for.push(requests);
-        }
-        panic!("the late half had to be waited for: {asked_for:?}");
+            plays_on(page, 3).await;
+        })
+        .await;
+    })
+    .await;
+}
+
+#[tokio::test]
+async fn a_page_that_shall_not_move_by_itself_starts_whole() {
+    tell("late-half-still", async |story| {
+        let page = story.fresh().await;
+        let features = json!([{ "name": "prefers-reduced-motion", "value": "reduce" }]);
+        page.dev_tools("Emulation.setEmulatedMedia", json!({ "features": features })).await;
+        page.go("").await;
+        assert_eq!(page.look(&format!("{REQUESTS}.map((request) => request.by)")).await, json!(["fetch"]));
     })
     .await;
 }
@@ -124,7 +188,7 @@ async fn what_was_opened_last_stays_though_something_older_arrives_after_it() {
 #[tokio::test]
 async fn a_wall_drawn_by_finger_on_a_slow_phone_right_after_the_start_stands() {
     tell("late-half-on-a-phone", async |story| {
-        // As above: a machine that is busy besides may need more than was ever seen to run, but not every time.
+        // A machine that is busy besides may need more than was ever seen to run, but not every time.
         let mut asked_for = Vec::new();
         for _ in 0..3 {
             let page = story.fresh_alone().await;

@@ -25,10 +25,12 @@ netsplit.coming = () => [late, engine].filter((part) => part.coming && !part.mod
 const readyToStart = startsWhole() && prepareWhole();
 
 // A run from a link may need anything from its first event on, so it starts when everything is there. So does a page
-// that this machine keeps: it has everything at hand.
+// that this machine keeps: it has everything at hand. And so does one that shall not move by itself, since the first half
+// only knows a run that plays.
 function startsWhole() {
+  if (location.hash || location.search || matchMedia('(prefers-reduced-motion: reduce)').matches) return true;
   try {
-    return Boolean(location.hash || location.search || navigator.serviceWorker?.controller);
+    return Boolean(navigator.serviceWorker?.controller);
   } catch (_) {
     // Some frames may not ask for the worker.
     return true;

@@ -41,19 +41,27 @@ struct Visit {
     stalls: f64,
     /// Sentences in other languages come from a file.
     language: &'static str,
+    /// Whether their window changes its size all the time, as when a phone is turned.
+    is_resized: bool,
 }
 
-const VISITS: [Visit; 9] = [
-    Visit { size: (1280, 720), times_slower: 0.1, stalls: 0.0, language: "en" },
-    Visit { size: (1440, 900), times_slower: 1.0, stalls: 0.0, language: "en" },
-    Visit { size: (1920, 1080), times_slower: 0.3, stalls: 0.0, language: "de" },
-    Visit { size: (390, 844), times_slower: 4.0, stalls: 0.0, language: "en" },
-    Visit { size: (360, 640), times_slower: 2.0, stalls: 0.0, language: "de" },
+const USUAL: Visit =
+    Visit { size: (1440, 900), times_slower: 1.0, stalls: 0.0, language: "en", is_resized: false };
+
+const VISITS: [Visit; 12] = [
+    USUAL,
+    Visit { size: (1280, 720), times_slower: 0.1, ..USUAL },
+    Visit { size: (1920, 1080), times_slower: 0.3, language: "de", ..USUAL },
+    Visit { size: (390, 844), times_slower: 4.0, ..USUAL },
+    Visit { size: (320, 480), times_slower: 2.0, language: "de", ..USUAL },
     // This one sees half a minute of the run.
-    Visit { size: (1024, 768), times_slower: 4.0, stalls: 0.0, language: "en" },
-    Visit { size: (390, 844), times_slower: 1.0, stalls: 1.0, language: "en" },
-    Visit { size: (1440, 900), times_slower: 1.0, stalls: 0.3, language: "de" },
-    Visit { size: (412, 915), times_slower: 2.0, stalls: 0.6, language: "en" },
+    Visit { size: (1024, 768), times_slower: 4.0, ..USUAL },
+    Visit { size: (390, 844), stalls: 1.0, ..USUAL },
+    Visit { stalls: 0.3, language: "de", ..USUAL },
+    Visit { size: (412, 915), times_slower: 2.0, stalls: 0.6, ..USUAL },
+    Visit { size: (844, 390), times_slower: 2.0, is_resized: true, ..USUAL },
+    Visit { size: (360, 640), stalls: 0.3, language: "de", is_resized: true, ..USUAL },
+    Visit { size: (390, 844), times_slower: 0.3, is_resized: true, ..USUAL },
 ];
 /// So many come at once: they mostly wait.
 const AT_ONCE: usize = 3;
@@ -128,7 +136,9 @@ impl Noting<'_> {
                 StatusCode::NO_CONTENT
             };
             let module = self.module.1.clone();
-            let machine = format!("const TIMES_SLOWER = {}, STALLS = {};", visit.times_slower, visit.stalls);
+            let Visit { times_slower, stalls, is_resized, .. } = visit;
+            let machine =
+                format!("const TIMES_SLOWER = {times_slower}, STALLS = {stalls}, IS_RESIZED = {is_resized};");
             let script = format!("{}\n{machine}\n{REPORTER}", self.text);
             let frame = frame(visit.size);
             let site = serve::files(self.page)
@@ -144,7 +154,7 @@ impl Noting<'_> {
             let _browser = Browser::open(browser, address, visit)?;
             let hits = timeout(PATIENCE, noted.recv()).await.ok().flatten();
             let seconds = PATIENCE.as_secs();
-            hits.map(Vec::from).with_context(|| format!("nothing moved on the page within {seconds} seconds"))
+            hits.map(Vec::from).with_context(|| format!("the page showed no run within {seconds} seconds"))
         })
     }
 }

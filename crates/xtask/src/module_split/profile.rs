@@ -48,10 +48,10 @@ impl Profile {
         }
     }
 
-    /// Which points of a function were reached. One of the allocator counts as reached all over, since it goes another way
-    /// with each size of window and speed of machine.
+    /// Which points of a function were reached. One that depends on where things lie in memory counts as reached all over,
+    /// since it goes another way with each size of window and speed of machine.
     pub(crate) fn reached(&self, name: &str, points: usize) -> Vec<bool> {
-        if allocates(name) {
+        if depends_on_addresses(name) {
             return vec![true; points];
         }
         self.reached.get(&(name.to_owned(), points)).cloned().unwrap_or_else(|| vec![false; points])
@@ -73,8 +73,9 @@ impl Profile {
     }
 }
 
-fn allocates(name: &str) -> bool {
-    name.contains("talc::") || name.contains("__rust_")
+/// The allocator, and the search for a slot in a hash table: in a module, the keys of its hash are addresses.
+fn depends_on_addresses(name: &str) -> bool {
+    ["talc::", "__rust_", "RawTableInner>::find"].iter().any(|part| name.contains(part))
 }
 
 fn read_line(line: &str) -> Result<(Key, Vec<bool>)> {
@@ -136,6 +137,12 @@ mod tests {
     fn the_allocator_is_first_all_over_whether_it_ran_or_not() {
         assert_eq!(profile("3 0 __rustc::__rust_realloc").reached("__rustc::__rust_realloc", 3), [true; 3]);
         assert_eq!(profile("3 0 a::b").reached("__rustc::__rust_realloc", 3), [true; 3]);
+    }
+
+    #[test]
+    fn a_hash_table_may_collide_where_it_never_did() {
+        let name = "<hashbrown::raw::RawTableInner>::find_insert_index";
+        assert_eq!(profile(&format!("3 0 {name}")).reached(name, 3), [true; 3]);
     }
 
     #[test]
