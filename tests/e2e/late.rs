@@ -93,7 +93,7 @@ async fn a_phone_that_is_small_or_turned_needs_nothing_late() {
         needs_nothing_late(story, "in another size", async |page| {
             page.resize(667, 375).await;
             page.go("").await;
-            for (width, height) in [(375, 667), (320, 480), (932, 430), (430, 932), (1440, 900)] {
+            for (width, height) in [(375, 667), (320, 480), (932, 430), (1180, 820), (820, 1180)] {
                 plays_on(page, 3).await;
                 page.resize(width, height).await;
             }

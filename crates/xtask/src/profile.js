@@ -22,21 +22,23 @@ performance.now = () => believed(now());
 Date.now = () => Math.floor(performance.timeOrigin + performance.now());
 window.requestAnimationFrame = (draw) => nextFrame((time) => draw(believed(time)));
 
-// Sizes from a small phone's to a large screen's, most of them small. Steps that are no fraction of the range never repeat,
-// and fill it evenly however few are taken.
+// Sizes from a small phone's to a large screen's, each on its side and then upright. Steps that are no simple fraction of
+// the range fill it evenly, however few are taken.
 const RESIZED_EVERY_MS = 100;
 const between = (least, most, place) => Math.round(least * (most / least) ** (place % 1));
 
 function resize(step) {
-  frameElement.width = between(280, 2600, step * 0.7549);
-  frameElement.height = between(240, 1500, step * 0.5698);
+  const size = Math.floor(step / 2);
+  const short = between(280, 1500, size * 0.7549);
+  const sides = [short, between(short, 2.3 * short, size * 0.5698)];
+  [frameElement.width, frameElement.height] = step % 2 ? sides : sides.reverse();
   setTimeout(resize, RESIZED_EVERY_MS, step + 1);
 }
 
 function visit() {
   if (!document.querySelector('main[data-time-ns]')) return nextFrame(visit);
-  // First it is seen as it was opened.
-  if (IS_RESIZED) setTimeout(resize, SEEN_MS / 8, 0);
+  // First it is seen as it was opened. Each visit begins at another step, and so sees other sizes.
+  if (IS_RESIZED) setTimeout(resize, SEEN_MS / 8, innerHeight);
   setTimeout(() => fetch('hits', { method: 'POST', body: new Uint8Array(wasm.hits.buffer) }), SEEN_MS);
 }
 

@@ -75,7 +75,8 @@ impl Profile {
 
 /// The allocator, and the search for a slot in a hash table: in a module, the keys of its hash are addresses.
 fn depends_on_addresses(name: &str) -> bool {
-    ["talc::", "__rust_", "RawTableInner>::find"].iter().any(|part| name.contains(part))
+    let searches = name.starts_with("<hashbrown::raw::") && name.contains(">::find");
+    searches || name.contains("talc::") || name.contains("__rust_")
 }
 
 fn read_line(line: &str) -> Result<(Key, Vec<bool>)> {
