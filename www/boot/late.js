@@ -14,7 +14,7 @@
 const late = { file: new URL('LATE_FILE', import.meta.url) };
 /** @type {Part} */
 const engine = { file: new URL('ENGINE_FILE', import.meta.url) };
-// The first movement shall be on the screen before the rest takes the line.
+// Counted from the start of the module: its first pictures shall have the processor before the rest takes the line.
 const PAUSE_MS = 250;
 
 let isDressed = false;
@@ -63,7 +63,8 @@ async function bring(part) {
 }
 
 /**
- * Browsers compile a module while it arrives only if its host says that it is one, which some do not.
+ * Browsers compile a module while it arrives only if its host says that it is one, which some do not. The first half comes
+ * through here too.
  * @param {Response} response
  */
 async function compiled(response) {

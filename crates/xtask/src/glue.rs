@@ -13,8 +13,14 @@ const JOINER: &str = "www/boot/late.js";
 const FILES: [&str; 2] = ["LATE_FILE", "ENGINE_FILE"];
 /// Starts the page that is one file; its text stands where the exports of the script stood.
 const STARTER: &str = "www/boot/one.js";
-/// Makes the first half, as soon as it has arrived. Some pages wait for the late one before they start.
-const LOAD: &str = "const { instance, module } = await __wbg_load(await module_or_path, imports);";
+/// Makes the first half, as soon as it has arrived: in the way of the other parts, so that only one loader is sent. Some
+/// pages wait for the late half before they start.
+const LOAD: [&str; 2] = [
+    "const { instance, module } = await __wbg_load(await module_or_path, imports);",
+    "const module = await compiled(await module_or_path);
+    const instance = await WebAssembly.instantiate(module, imports);
+    await readyToStart;",
+];
 /// Begins the program, once everything is there for it.
 const START: &str = "wasm.__wbindgen_start();";
 /// The page begins in one way only, so the other need not be sent.
@@ -32,7 +38,7 @@ pub(crate) fn for_halves(
     for (place, file) in FILES.into_iter().zip(files) {
         joiner = replace_one(&joiner, place, file)?;
     }
-    let script = replace_one(script, LOAD, &format!("{LOAD}\nawait readyToStart;"))?;
+    let script = replace_one(script, LOAD[0], LOAD[1])?;
     let mut script = replace_one(&script, START, &format!("prepareLateHalf();\n{START}"))?;
     for (name, short) in exports {
         script = replace_one(&script, &format!("wasm.{name}("), &format!("wasm.{short}("))?;
