@@ -18,6 +18,11 @@ const FACE: &[&str] = &[
     "netsplit-words",
 ];
 
+/// Any crate may use it in its tests, and only there.
+const FOR_TESTS: &str = "netsplit-seeds";
+/// Depends on what all the others use, for the sake of its features.
+const FEATURES: &str = "workspace-features";
+
 /// What each crate may depend on, dev-dependencies included. `None`: on all of them.
 const ARROWS: &[(&str, Option<&[&str]>)] = &[
     ("netsplit-words", Some(&[])),
@@ -35,13 +40,15 @@ const ARROWS: &[(&str, Option<&[&str]>)] = &[
     ("netsplit-formats", Some(MIDDLE)),
     ("netsplit-cli", Some(FACE)),
     ("netsplit-web", Some(FACE)),
+    (FOR_TESTS, Some(&[])),
     ("netsplit-tests", None),
+    (FEATURES, None),
     // It compiles the tables of sentences, and reads them as the test does.
     ("xtask", Some(&["netsplit-words"])),
 ];
 
-/// The members of the workspace, each with those of our crates that its manifest names.
-fn members() -> BTreeMap<String, BTreeSet<String>> {
+/// The manifests of the members of the workspace, by name.
+fn members() -> BTreeMap<String, toml::Table> {
     let root = Path::new(env!("CARGO_MANIFEST_DIR")).join("..");
     let crates = fs::read_dir(root.join("crates")).expect("the workspace has crates/");
     let folders =
@@ -51,7 +58,7 @@ fn members() -> BTreeMap<String, BTreeSet<String>> {
         .map(|path| {
             let text = fs::read_to_string(&path).expect("a manifest can be read");
             let manifest: toml::Table = text.parse().expect("a manifest is TOML");
-            (package_name(&manifest), our_dependencies(&toml::Value::Table(manifest)))
+            (package_name(&manifest), manifest)
         })
         .collect()
 }
@@ -60,30 +67,45 @@ fn package_name(manifest: &toml::Table) -> String {
     manifest["package"]["name"].as_str().expect("a package has a name").to_owned()
 }
 
-/// Every one of our crates that is a key of a `…dependencies` table, at any depth (targets too).
-fn our_dependencies(value: &toml::Value) -> BTreeSet<String> {
-    let toml::Value::Table(table) = value else { return BTreeSet::new() };
+/// The keys of all tables with one of these names, at any depth (targets too).
+fn keys_of(table: &toml::Table, names: &[&str]) -> BTreeSet<String> {
     let mut found = BTreeSet::new();
     for (key, value) in table {
-        if let (true, toml::Value::Table(dependencies)) = (key.ends_with("dependencies"), value) {
-            found.extend(dependencies.keys().filter(|name| name.starts_with("netsplit-")).cloned());
+        let toml::Value::Table(inner) = value else { continue };
+        if names.contains(&key.as_str()) {
+            found.extend(inner.keys().cloned());
         }
-        found.extend(our_dependencies(value));
+        found.extend(keys_of(inner, names));
     }
     found
 }
 
 #[test]
 fn crates_depend_only_along_the_arrows() {
-    for (member, dependencies) in members() {
+    for (member, manifest) in members() {
         let (_, allowed) = ARROWS.iter().find(|(name, _)| *name == member).unwrap_or_else(|| {
             panic!("{member} is not on the map: add its arrows here and in ARCHITECTURE.md")
         });
         let Some(allowed) = allowed else { continue };
-        for dependency in dependencies {
+        let mut dependencies = keys_of(&manifest, &["dev-dependencies"]);
+        dependencies.remove(FOR_TESTS);
+        dependencies.extend(keys_of(&manifest, &["dependencies", "build-dependencies"]));
+        for dependency in dependencies.iter().filter(|name| name.starts_with("netsplit-")) {
             assert!(allowed.contains(&dependency.as_str()), "{member} must not depend on {dependency}");
         }
     }
+}
+
+/// Otherwise `cargo xtask quick` would not share its builds with `cargo test`.
+#[test]
+fn the_crate_of_features_names_the_product_and_all_that_its_tests_use() {
+    let members = members();
+    let mut wanted = BTreeSet::new();
+    for (member, manifest) in members.iter().filter(|(name, _)| name.starts_with("netsplit-")) {
+        wanted.insert(member.clone());
+        wanted.extend(keys_of(manifest, &["dev-dependencies"]));
+    }
+    assert_eq!(keys_of(&members[FEATURES], &["dev-dependencies"]), wanted, "in crates/{FEATURES}/Cargo.toml");
 }
 
 #[test]
@@ -166,7 +188,7 @@ fn sources(folder: &Path) -> Vec<(String, String)> {
             found.extend(sources(&path));
         } else if path.extension().is_some_and(|extension| extension == "rs") {
             let text = fs::read_to_string(&path).expect("a source is UTF-8");
-            found.push((path.display().to_string(), text));
+            found.push((path.display().to_string().replace('\\', "/"), text));
         }
     }
     found

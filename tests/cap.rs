@@ -1,35 +1,29 @@
-//! What CAP says, over a thousand random worlds for each claim (Gilbert and Lynch 2002; Abadi 2012): no
+//! What CAP says, over up to a thousand random worlds for each claim (Gilbert and Lynch 2002; Abadi 2012): no
 //! false violation on a design that is right, and none missed on those that must show one.
-
-use std::thread;
 
 use netsplit_checkers::model::Model;
 use netsplit_checkers::search::{Budget, judge};
 use netsplit_checkers::verdict::{Consistency, Verdict};
 use netsplit_scenarios::judge::{differing, history};
+use netsplit_seeds::{at_least, scaled};
 use netsplit_sim::history::{Function, OpRow, Outcome};
 use netsplit_sim::run::Run;
 use netsplit_sim::workload::Update;
+use netsplit_tests::parallel::on_all_cores;
 use netsplit_tests::walled::{Walled, Weather, is_ok, walled};
 
 const SEEDS: u64 = 1_000;
 const CALM: Weather = Weather { wall: false, rough: false, crash: false };
 const WALL: Weather = Weather { wall: true, ..CALM };
 
+/// How many worlds a claim is tried in.
+fn worlds() -> usize {
+    scaled(SEEDS) as usize
+}
+
 /// What `look` finds in the worlds of all seeds, in order.
 fn all<T: Send>(look: impl Fn(u64) -> T + Sync) -> Vec<T> {
-    let cores = thread::available_parallelism().map_or(1, |cores| cores.get() as u64);
-    let mut found: Vec<(u64, T)> = thread::scope(|scope| {
-        let part = |core: u64| {
-            let look = &look;
-            move || (1..=SEEDS).filter(|seed| seed % cores == core).map(|seed| (seed, look(seed))).collect()
-        };
-        let parts: Vec<thread::ScopedJoinHandle<'_, Vec<_>>> =
-            (0..cores).map(|core| scope.spawn(part(core))).collect();
-        parts.into_iter().flat_map(|part| part.join().expect("no world panics")).collect()
-    });
-    found.sort_by_key(|(seed, _)| *seed);
-    found.into_iter().map(|(_, found)| found).collect()
+    on_all_cores(1..=scaled(SEEDS), look)
 }
 
 fn is_linearizable(run: &dyn Run, model: Model) -> bool {
@@ -85,7 +79,7 @@ fn a_side_without_a_majority_is_never_answered_ok_and_a_failure_is_never_stored(
     assert_eq!(seen.iter().map(|(.., violations)| violations).sum::<usize>(), 0);
     let failed: usize = seen.iter().map(|seen| seen.1).sum();
     let unknown: usize = seen.iter().map(|seen| seen.2).sum();
-    assert!(failed > 1_000 && unknown > 0, "{failed} failed, {unknown} unknown");
+    assert!(failed > worlds() && unknown > 0, "{failed} failed, {unknown} unknown");
 }
 
 #[test]
@@ -96,19 +90,20 @@ fn the_side_with_a_majority_goes_on() {
         let goes_on = |row: &OpRow| store.is_within_wall(row) && !store.is_behind(row.client);
         run.history().iter().filter(|row| goes_on(row)).all(is_ok)
     });
-    assert_eq!(count(&answered), SEEDS as usize);
+    assert_eq!(count(&answered), worlds());
 }
 
 #[test]
 fn each_flaw_of_the_consistent_register_is_caught_by_the_history_and_by_a_property() {
     for flaw in ["read-without-write-back", "tag-without-client", "timeout-is-failure"] {
-        let caught = all(|seed| {
+        // Few histories show the first of them.
+        let caught = on_all_cores(1..=at_least(SEEDS), |seed| {
             let run = walled(seed, WALL).choice("design", "cp").flaw(flaw).tailed().run();
             (!is_linearizable(&*run, Model::Register), !run.violations().is_empty())
         });
         let by_history = caught.iter().filter(|(history, _)| *history).count();
         let by_property = caught.iter().filter(|(_, property)| *property).count();
-        println!("{flaw}: {by_history} histories, {by_property} properties of {SEEDS}");
+        println!("{flaw}: {by_history} histories, {by_property} properties of {}", caught.len());
         assert!(by_history > 0 && by_property >= by_history, "{flaw}: {by_history}, {by_property}");
     }
 }
@@ -149,7 +144,8 @@ fn an_available_register_answers_every_request_that_it_received_on_both_sides() 
 
 #[test]
 fn replicas_of_an_available_register_converge_after_the_heal_and_lose_no_increment() {
-    let wrong = all(|seed| {
+    // Five of these seeds, such as 293, found that a client's write dropped siblings that it had not seen.
+    let wrong = on_all_cores(1..=at_least(SEEDS), |seed| {
         let weather = Weather { rough: seed.is_multiple_of(3), ..WALL };
         let (store, model) = ap(seed, weather);
         let run = store.run();
@@ -165,12 +161,12 @@ fn replicas_of_an_available_register_converge_after_the_heal_and_lose_no_increme
 
 #[test]
 fn an_available_register_shows_a_history_that_is_not_linearizable_with_a_wall_and_without() {
-    for (weather, least) in [(WALL, 900), (CALM, 100)] {
+    for (weather, least) in [(WALL, worlds() * 9 / 10), (CALM, worlds() / 10)] {
         let broken = all(|seed| {
             let (store, model) = ap(seed, weather);
             !is_linearizable(&*store.run(), model)
         });
-        println!("{weather:?}: {} of {SEEDS} not linearizable", count(&broken));
+        println!("{weather:?}: {} of {} not linearizable", count(&broken), worlds());
         assert!(count(&broken) >= least, "{weather:?}: {}", count(&broken));
     }
 }
@@ -194,7 +190,7 @@ fn latency_is_local_or_one_round_trip_to_a_quorum_or_two_as_the_design_has_chose
         let median = local[local.len() / 2];
         median < 16 * MS + 10 && one_trip[0] >= 20 * MS && two_trips[0] >= 30 * MS
     });
-    assert_eq!(count(&right), SEEDS as usize);
+    assert_eq!(count(&right), worlds());
 }
 
 fn ca(seed: u64, weather: Weather) -> Walled {
@@ -209,7 +205,7 @@ fn a_primary_with_backups_is_linearizable_and_answers_as_long_as_nothing_fails()
         let answered = run.history().iter().all(is_ok);
         answered && is_linearizable(&*run, Model::CasRegister) && run.violations().is_empty()
     });
-    assert_eq!(count(&right), SEEDS as usize);
+    assert_eq!(count(&right), worlds());
 }
 
 #[test]
@@ -222,7 +218,7 @@ fn without_failover_a_wall_stops_all_writes_and_breaks_no_history() {
         };
         run.history().iter().filter(written).count() == 0 && is_linearizable(&*run, Model::CasRegister)
     });
-    assert_eq!(count(&right), SEEDS as usize);
+    assert_eq!(count(&right), worlds());
 }
 
 #[test]
@@ -233,7 +229,7 @@ fn with_failover_a_wall_splits_the_brain() {
     });
     let brains = split.iter().filter(|(two, _)| *two).count();
     let histories = split.iter().filter(|(_, broken)| *broken).count();
-    println!("{brains} split brains, {histories} histories not linearizable, of {SEEDS}");
-    assert_eq!(brains, SEEDS as usize);
-    assert!(histories > 500);
+    println!("{brains} split brains, {histories} histories not linearizable, of {}", worlds());
+    assert_eq!(brains, worlds());
+    assert!(histories > worlds() / 2);
 }

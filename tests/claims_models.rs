@@ -6,6 +6,7 @@ use netsplit_scenarios::profile::FaultKind::{self, Crash, Cut, Duplication, Loss
 use netsplit_scenarios::promises::{PROMISES, Promise, promises};
 use netsplit_scenarios::registry;
 use netsplit_scenarios::run_record::RunRecord;
+use netsplit_seeds::scaled;
 use netsplit_sim::conditions::Condition;
 use netsplit_sim::conditions::capacity::Capacity;
 use netsplit_sim::conditions::retries::RetryPolicy;
@@ -63,7 +64,7 @@ fn no_property_breaks_in_the_weakest_model_in_which_safety_is_promised() {
     for promise in PROMISES.iter().filter(|promise| promise.is_safety) {
         for maker in promise.of.split(' ') {
             let trial = |seed| in_model(promise, maker, seed);
-            hold(&maker.replace('/', "-"), SEEDS, trial, |_, run| properties_hold(run));
+            hold(&maker.replace('/', "-"), 1..=scaled(SEEDS), trial, |_, run| properties_hold(run));
         }
     }
 }
@@ -86,7 +87,7 @@ fn what_is_promised_to_happen_does_in_the_weakest_model_once_faults_have_ended()
                 }
                 record
             };
-            hold(&maker.replace('/', "-"), SEEDS, long, |_, run| {
+            hold(&maker.replace('/', "-"), 1..=scaled(SEEDS), long, |_, run| {
                 has_happened(maker, run).then_some(()).ok_or_else(|| promise.sentence.to_owned())
             });
         }
@@ -151,7 +152,7 @@ fn full_queues_and_impatient_clients_leave_histories_linearizable() {
             record.set_condition(Condition::Retries(policy));
             record
         };
-        hold(&maker.replace('/', "-"), SEEDS, overloaded, |record, run| {
+        hold(&maker.replace('/', "-"), 1..=scaled(SEEDS), overloaded, |record, run| {
             properties_hold(run).and_then(|()| linearizable(record, run))
         });
     }

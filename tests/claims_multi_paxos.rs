@@ -3,6 +3,7 @@
 use netsplit_scenarios::open::open;
 use netsplit_scenarios::profile::FaultKind;
 use netsplit_scenarios::run_record::RunRecord;
+use netsplit_seeds::at_least;
 use netsplit_sim::describe::ParamValue;
 use netsplit_tests::claims::{Trials, answered_when_settled, has_time, hold, linearizable, properties_hold};
 
@@ -17,7 +18,7 @@ fn trial(seed: u64) -> RunRecord {
 
 #[test]
 fn multi_paxos_keeps_what_its_card_promises_with_any_settings() {
-    hold("multi-paxos", SEEDS, trial, |record, run| {
+    hold("multi-paxos", 1..=at_least(SEEDS), trial, |record, run| {
         properties_hold(run)?;
         linearizable(record, run)?;
         if has_time(record) { answered_when_settled(run) } else { Ok(()) }

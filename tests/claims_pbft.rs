@@ -8,6 +8,7 @@ use netsplit_scenarios::open::open;
 use netsplit_scenarios::profile::FaultKind;
 use netsplit_scenarios::registry;
 use netsplit_scenarios::run_record::RunRecord;
+use netsplit_seeds::scaled;
 use netsplit_sim::describe::ParamValue;
 use netsplit_sim::history::Operation;
 use netsplit_sim::id::NodeId;
@@ -80,7 +81,7 @@ fn clients_are_patient(record: &RunRecord) -> bool {
 
 #[test]
 fn pbft_keeps_what_its_card_promises_with_any_settings_and_as_many_liars_as_it_tolerates() {
-    hold("pbft", SEEDS, trial, |record, run| {
+    hold("pbft", 1..=scaled(SEEDS), trial, |record, run| {
         properties_hold(run)?;
         linearizable(record, run)?;
         if clients_are_patient(record) { answered_when_settled(run) } else { Ok(()) }

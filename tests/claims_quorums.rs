@@ -11,6 +11,7 @@ use netsplit_checkers::words::{self, Names};
 use netsplit_scenarios::judge;
 use netsplit_scenarios::profile::FaultKind;
 use netsplit_scenarios::run_record::RunRecord;
+use netsplit_seeds::at_least;
 use netsplit_sim::describe::ParamValue;
 use netsplit_sim::intervention::Intervention;
 use netsplit_sim::run::Run;
@@ -18,7 +19,10 @@ use netsplit_sim::time::SimDuration;
 use netsplit_tests::claims::{Broken, Trials, answered_when_settled, hold, properties_hold, replicas_equal};
 use netsplit_view::history::Account;
 
+/// Forty of these found a lost write, so every tier runs them.
 const SEEDS: u64 = 1_000;
+/// Found that a home and its stand-in both counted towards W.
+const COUNTED_TWICE: u64 = 37_720;
 
 /// Messages may be slow, lost, duplicated or out of order; servers may crash, pause and restart; clocks may be wrong.
 const TOLERATED: &[FaultKind] = &[
@@ -42,7 +46,8 @@ fn every_sentence_of_the_card_holds() {
     let fixed = [("anti_entropy_interval", often)];
     let trials =
         Trials { protocol: "quorum-replication", fixed: &fixed, faults: TOLERATED, names_replicas: false };
-    hold("quorum-replication", SEEDS, |seed| trials.trial(seed), card);
+    let seeds = (1..=at_least(SEEDS)).chain([COUNTED_TWICE]);
+    hold("quorum-replication", seeds, |seed| trials.trial(seed), card);
 }
 
 fn card(record: &RunRecord, run: &dyn Run) -> Result<(), Broken> {

@@ -4,6 +4,7 @@ use std::collections::BTreeSet;
 
 use netsplit_scenarios::profile::FaultKind;
 use netsplit_scenarios::run_record::{Entry, RunRecord};
+use netsplit_seeds::at_least;
 use netsplit_sim::describe::ParamValue;
 use netsplit_sim::id::{Link, NodeId, WallId};
 use netsplit_sim::intervention::{CrashKind, Intervention};
@@ -16,6 +17,8 @@ use netsplit_tests::claims::{
 };
 
 const SEEDS: u64 = 1_000;
+/// Found that a leader took late refusals of an earlier term's heartbeats as confirmation of a read.
+const STALE_READ: u64 = 89_937;
 
 /// What the card says that Raft tolerates; with leases also clocks must not be set.
 fn tolerated(read_mode: &str) -> Vec<FaultKind> {
@@ -106,7 +109,7 @@ fn no_leader_stays_apart(record: &RunRecord, run: &dyn Run) -> Result<(), Broken
 
 #[test]
 fn raft_keeps_what_its_card_promises_with_any_settings() {
-    hold("raft", SEEDS, trial, |record, run| {
+    hold("raft", (1..=at_least(SEEDS)).chain([STALE_READ]), trial, |record, run| {
         properties_hold(run)?;
         if record.scenario.params["read_mode"] != ParamValue::Name("local".to_owned()) {
             linearizable(record, run)?;

@@ -4,6 +4,7 @@ use netsplit_checkers::convergence::Replica;
 use netsplit_checkers::lost::{Count, Finals, fates};
 use netsplit_scenarios::profile::FaultKind;
 use netsplit_scenarios::run_record::RunRecord;
+use netsplit_seeds::at_least;
 use netsplit_sim::describe::ParamValue;
 use netsplit_sim::history::{Function, OpRow, Outcome, Value};
 use netsplit_sim::id::{Link, NodeId, Step};
@@ -15,6 +16,7 @@ use netsplit_tests::claims::{
     properties_hold, replicas_equal,
 };
 
+/// These have found bugs, so every tier runs them.
 const SEEDS: u64 = 1_000;
 
 /// Messages may be slow, lost, duplicated or out of order; servers may crash, pause and restart.
@@ -50,7 +52,7 @@ fn cp_is_linearizable_whatever_happens_and_answers_once_a_majority_is_back() {
     let trials = Trials { protocol: "register", fixed: &fixed, faults: ANY, names_replicas: false };
     hold(
         "register-cp",
-        SEEDS,
+        1..=at_least(SEEDS),
         |seed| trials.trial(seed),
         |record, run| {
             properties_hold(run)?;
@@ -66,7 +68,7 @@ fn cp_stays_linearizable_to_all_others_if_some_read_from_fewer_replicas() {
     let trials = Trials { protocol: "register", fixed: &fixed, faults: ANY, names_replicas: true };
     hold(
         "register-cp-named",
-        SEEDS,
+        1..=at_least(SEEDS),
         |seed| trials.trial(seed),
         |record, run| {
             let majority = record.scenario.nodes / 2 + 1;
@@ -87,7 +89,7 @@ fn ap_answers_wherever_a_server_is_up_and_its_replicas_become_the_same() {
     let trials = Trials { protocol: "register", fixed: &fixed, faults: ANY, names_replicas: true };
     hold(
         "register-ap",
-        SEEDS,
+        1..=at_least(SEEDS),
         |seed| trials.trial(seed),
         |record, run| {
             properties_hold(run)?;
@@ -104,7 +106,7 @@ fn ap_loses_no_update_of_a_counter_and_counts_none_twice() {
     let trials = Trials { protocol: "register", fixed: &fixed, faults: ANY, names_replicas: true };
     hold(
         "register-counter",
-        SEEDS,
+        1..=at_least(SEEDS),
         |seed| trials.trial(seed),
         |_, run| {
             for (key, held) in run.replicas() {
@@ -139,7 +141,7 @@ fn ap_with_siblings_keeps_every_acknowledged_write_that_nobody_replaced() {
     let trials = Trials { protocol: "register", fixed: &fixed, faults: ANY, names_replicas: true };
     hold(
         "register-siblings",
-        SEEDS,
+        1..=at_least(SEEDS),
         |seed| trials.trial(seed),
         |_, run| {
             let history = netsplit_scenarios::judge::history(run, run.step()).expect("a short run");
@@ -173,7 +175,7 @@ fn ca_without_failover_is_linearizable_whatever_happens_and_answers_once_all_are
     let trials = Trials { protocol: "register", fixed: &fixed, faults: ANY, names_replicas: false };
     hold(
         "register-ca",
-        SEEDS,
+        1..=at_least(SEEDS),
         |seed| trials.trial(seed),
         |record, run| {
             properties_hold(run)?;
@@ -203,7 +205,7 @@ fn ca_with_failover_survives_crashes_as_long_as_only_the_dead_are_silent() {
     let trials = Trials { protocol: "register", fixed: &fixed, faults: NEVER_SILENT, names_replicas: false };
     hold(
         "register-ca-failover",
-        SEEDS,
+        1..=at_least(SEEDS),
         |seed| trials.trial(seed),
         |record, run| {
             properties_hold(run)?;

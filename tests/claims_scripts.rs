@@ -3,6 +3,7 @@
 use netsplit_scenarios::open::open;
 use netsplit_scenarios::profile::FaultKind::{self, Crash, Cut, Loss, OneWayCut, Pause, Reordering};
 use netsplit_scenarios::run_record::RunRecord;
+use netsplit_seeds::scaled;
 use netsplit_sim::conditions::Condition;
 use netsplit_sim::conditions::system_model::{Delivery, Failures, SystemModel, Timing};
 use netsplit_sim::describe::ParamValue;
@@ -25,7 +26,7 @@ fn trial(name: &str, faults: &[FaultKind], seed: u64) -> RunRecord {
 
 /// Holds a text to its claims under these faults.
 fn bears(name: &str, faults: &[FaultKind], claims: Claims) {
-    hold(name, SEEDS, |seed| trial(name, faults, seed), claims);
+    hold(name, 1..=scaled(SEEDS), |seed| trial(name, faults, seed), claims);
 }
 
 /// The same of one that needs timeouts that are never wrong, and servers that stay down.
@@ -42,7 +43,7 @@ fn bears_when_synchronous(name: &str, faults: &[FaultKind], claims: Claims) {
         record.set_condition(Condition::Model(model));
         record
     };
-    hold(name, SEEDS, in_model, claims);
+    hold(name, 1..=scaled(SEEDS), in_model, claims);
 }
 
 /// What a run has to keep.
@@ -151,7 +152,7 @@ fn a_saga_books_all_or_nothing_in_the_end() {
         record.scenario.until = SimTime::from_millis(10_000);
         record
     };
-    hold("saga", SEEDS, long, |_, run| {
+    hold("saga", 1..=scaled(SEEDS), long, |_, run| {
         let mut broken = run
             .violations()
             .iter()

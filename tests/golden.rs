@@ -1,72 +1,102 @@
 //! The same run everywhere: every gallery scenario under twenty seeds against one committed file, which
-//! the browser's test reads too. `UPDATE_GOLDEN=1` rewrites it; read the diff, and bump the behaviour.
+//! the browser's test reads too. `cargo xtask accept` rewrites it; read the diff, and bump the behaviour.
+//!
+//! Another process wrote the file, so hash seeds and addresses, which differ between processes, would show here.
 
-use std::fmt::Write;
-use std::path::Path;
-use std::process::Command;
-use std::sync::LazyLock;
+use std::path::{Path, PathBuf};
 use std::{env, fs};
 
-use netsplit_scenarios::gallery::gallery;
+use netsplit_scenarios::gallery::{GalleryItem, gallery};
 use netsplit_scenarios::open::{open, open_unwatched};
+use netsplit_scenarios::run_record::RunRecord;
+use netsplit_seeds::scaled;
 use netsplit_sim::id::Step;
 use netsplit_sim::run::{Progress, Run};
 use netsplit_sim::time::SimTime;
 
+/// How many seeds of each scenario the file has.
 const SEEDS: u64 = 20;
 
-/// Every run of the golden file: the scenario's path, the seed, and the run itself, not begun.
-fn runs() -> impl Iterator<Item = (&'static str, u64, Box<dyn Run>)> {
-    gallery().iter().flat_map(|item| {
-        (1..=SEEDS).map(move |seed| {
-            let mut record = item.record().expect("a gallery scenario is valid");
-            record.set_seed(seed);
-            (item.path, seed, open(&record).expect("a gallery scenario opens"))
-        })
+/// A line of the golden file.
+pub struct Golden {
+    pub path: &'static str,
+    pub record: RunRecord,
+    pub digest: String,
+    /// The seed plus the scenario's place in the gallery. Tests choose by it, so that they vary with a single seed too.
+    pub number: u64,
+}
+
+/// The lines of the golden file with the first seeds of each scenario.
+pub fn golden_runs(seeds: u64) -> impl Iterator<Item = Golden> {
+    let text = fs::read_to_string(golden_file()).expect("the golden file is committed");
+    (0..).zip(gallery()).flat_map(move |(place, item)| {
+        let line = |seed| {
+            let start = format!("{} {seed} ", item.path);
+            let digest = text.lines().find_map(|line| line.strip_prefix(&start));
+            let digest = digest.expect("every scenario has its digest").to_owned();
+            Golden { path: item.path, record: record(item, seed), digest, number: place + seed }
+        };
+        (1..=seeds.min(SEEDS)).map(line).collect::<Vec<_>>()
     })
 }
 
-/// The lines of the golden file, as this process sees them.
-static DIGESTS: LazyLock<String> = LazyLock::new(digests);
-
-fn digests() -> String {
-    let mut text = String::new();
-    for (path, seed, mut run) in runs() {
-        run.seek(run.until()).expect("a gallery scenario runs to its end");
-        writeln!(text, "{path} {seed} {}", run.digest()).expect("a text takes a line");
+impl Golden {
+    /// The run, not begun.
+    pub fn open(&self) -> Box<dyn Run> {
+        open(&self.record).expect("a gallery scenario opens")
     }
-    text
+
+    /// Takes a run to its end, where it must have this digest.
+    pub fn check_end(&self, run: &mut dyn Run) {
+        run.seek(run.until()).expect("a gallery scenario runs to its end");
+        self.check(run);
+    }
+
+    fn check(&self, run: &dyn Run) {
+        assert_eq!(run.digest().to_string(), self.digest, "{} {}", self.path, self.record.scenario.seed);
+    }
 }
 
-fn golden_file() -> std::path::PathBuf {
+fn record(item: &GalleryItem, seed: u64) -> RunRecord {
+    let mut record = item.record().expect("a gallery scenario is valid");
+    record.set_seed(seed);
+    record
+}
+
+fn golden_file() -> PathBuf {
     Path::new(env!("CARGO_MANIFEST_DIR")).join("golden/digests.txt")
 }
 
 #[test]
 fn every_scenario_has_its_golden_digest_under_twenty_seeds() {
-    let seen = &*DIGESTS;
+    let line = |item: &GalleryItem, seed| {
+        let mut run = open(&record(item, seed)).expect("a gallery scenario opens");
+        run.seek(run.until()).expect("a gallery scenario runs to its end");
+        format!("{} {seed} {}\n", item.path, run.digest())
+    };
+    let seen: String =
+        gallery().iter().flat_map(|item| (1..=SEEDS).map(move |seed| line(item, seed))).collect();
     if env::var_os("UPDATE_GOLDEN").is_some() {
-        fs::write(golden_file(), seen).expect("the golden file can be written");
+        fs::write(golden_file(), &seen).expect("the golden file can be written");
     }
     let golden = fs::read_to_string(golden_file()).expect("the golden file is committed");
     let differing: Vec<_> =
         golden.lines().zip(seen.lines()).filter(|(golden, seen)| golden != seen).collect();
     assert_eq!(differing, [], "golden, seen");
     assert_eq!(golden.lines().count(), seen.lines().count());
-    println!("{} golden digests", golden.lines().count());
 }
 
 #[test]
 fn steps_slices_and_seeks_end_in_the_golden_digest() {
-    let golden = fs::read_to_string(golden_file()).expect("the golden file is committed");
-    for ((path, seed, mut run), line) in runs().zip(golden.lines()) {
+    for golden in golden_runs(scaled(SEEDS)) {
+        let mut run = golden.open();
         let end = run.until();
-        match seed % 3 {
+        match golden.number % 3 {
             0 => while run.step_forward().expect("it runs") == Progress::Arrived {},
             1 => while run.run_until(end, 7).expect("it runs") == Progress::Underway {},
             _ => wander(&mut *run, end),
         }
-        assert_eq!(format!("{path} {seed} {}", run.digest()), line);
+        golden.check(&*run);
     }
 }
 
@@ -83,32 +113,9 @@ fn wander(run: &mut dyn Run, end: SimTime) {
 
 #[test]
 fn observers_cannot_act() {
-    let golden = fs::read_to_string(golden_file()).expect("the golden file is committed");
-    let mut lines = golden.lines();
-    for item in gallery() {
-        let mut record = item.record().expect("a gallery scenario is valid");
-        for seed in 1..=SEEDS {
-            record.set_seed(seed);
-            let mut run = open_unwatched(&record).expect("a gallery scenario opens");
-            run.seek(run.until()).expect("a gallery scenario runs to its end");
-            assert_eq!(lines.next(), Some(&*format!("{} {seed} {}", item.path, run.digest())));
-        }
+    for golden in golden_runs(scaled(SEEDS)) {
+        let mut run = open_unwatched(&golden.record).expect("a gallery scenario opens");
+        golden.check_end(&mut *run);
+        assert!(run.violations().is_empty(), "{}: something has checked its properties", golden.path);
     }
-}
-
-/// Two processes have different hash seeds and addresses; nothing of that may show.
-#[test]
-fn another_process_sees_the_same_digests() {
-    if env::var_os("NETSPLIT_PRINT_DIGESTS").is_some() {
-        println!("{}", digests());
-        return;
-    }
-    let this = env::current_exe().expect("a test knows its executable");
-    let output = Command::new(this)
-        .args(["another_process_sees_the_same_digests", "--exact", "--nocapture"])
-        .env("NETSPLIT_PRINT_DIGESTS", "1")
-        .output()
-        .expect("the test runs once more");
-    let other = String::from_utf8(output.stdout).expect("digests are text");
-    assert!(other.contains(&*DIGESTS), "the other process printed:\n{other}");
 }

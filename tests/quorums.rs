@@ -1,4 +1,4 @@
-//! What quorums guarantee and what they do not, over a thousand worlds for each claim.
+//! What quorums guarantee and what they do not, over up to a thousand worlds for each claim.
 //!
 //! | configuration | a read that begins after a write was acknowledged |
 //! |---|---|
@@ -10,7 +10,6 @@
 //! With siblings no acknowledged write is lost, whatever W; by timestamps all but one of several at once are.
 
 use std::collections::BTreeSet;
-use std::thread;
 
 use netsplit_checkers::model::Model;
 use netsplit_checkers::search::{Budget, judge};
@@ -18,6 +17,7 @@ use netsplit_checkers::verdict::{Consistency, Verdict};
 use netsplit_scenarios::expect::field;
 use netsplit_scenarios::gallery::gallery;
 use netsplit_scenarios::judge::history;
+use netsplit_seeds::scaled;
 use netsplit_sim::history::{Function, OpRow, Operation};
 use netsplit_sim::id::NodeId;
 use netsplit_sim::latency::Delay;
@@ -25,6 +25,7 @@ use netsplit_sim::random::{Draw, Purpose, Stream};
 use netsplit_sim::run::Run;
 use netsplit_sim::time::{SimDuration, SimTime};
 use netsplit_sim::workload::{Mix, Workload};
+use netsplit_tests::parallel::on_all_cores;
 use netsplit_tests::ringed::{Ringed, answered, millis, n, ringed};
 
 const SEEDS: u64 = 1_000;
@@ -33,18 +34,7 @@ const NONE: [u64; 0] = [];
 
 /// What `look` finds in the worlds of all seeds, in order.
 fn all<T: Send>(look: impl Fn(u64) -> T + Sync) -> Vec<T> {
-    let cores = thread::available_parallelism().map_or(1, |cores| cores.get() as u64);
-    let mut found: Vec<(u64, T)> = thread::scope(|scope| {
-        let part = |core: u64| {
-            let look = &look;
-            move || (1..=SEEDS).filter(|seed| seed % cores == core).map(|seed| (seed, look(seed))).collect()
-        };
-        let parts: Vec<thread::ScopedJoinHandle<'_, Vec<_>>> =
-            (0..cores).map(|core| scope.spawn(part(core))).collect();
-        parts.into_iter().flat_map(|part| part.join().expect("no world panics")).collect()
-    });
-    found.sort_by_key(|(seed, _)| *seed);
-    found.into_iter().map(|(_, found)| found).collect()
+    on_all_cores(1..=scaled(SEEDS), look)
 }
 
 /// The seeds of which it is so.
@@ -115,7 +105,7 @@ fn concurrent_writes_meet_if_2w_exceeds_n_and_need_not_otherwise() {
         })
     };
     assert_eq!(meet(1), NONE, "with W = 1 no server has seen both");
-    assert_eq!(meet(2).len() as u64, SEEDS);
+    assert_eq!(meet(2).len() as u64, scaled(SEEDS));
 }
 
 #[test]
@@ -194,7 +184,7 @@ fn strict_quorums_that_meet_never_miss_an_acknowledged_write_and_are_not_lineari
 fn quorums_that_need_not_meet_miss_acknowledged_writes() {
     for nrw in [(3, 1, 1), (3, 1, 2), (3, 2, 1)] {
         let stale = seeds(|seed| is_stale(&*one_writer(seed, nrw).run()));
-        assert!(stale.len() > 20, "{nrw:?}: stale in {} worlds", stale.len());
+        assert!(stale.len() as u64 > scaled(SEEDS) / 50, "{nrw:?}: stale in {} worlds", stale.len());
     }
 }
 
@@ -250,7 +240,7 @@ fn by_timestamps_one_of_many_acknowledged_writes_is_left() {
         assert!(read.len() <= 1, "seed {seed}");
         acknowledged.len() > 1
     });
-    assert!(lost.len() as u64 > SEEDS / 2, "{} worlds", lost.len());
+    assert!(lost.len() as u64 > scaled(SEEDS) / 2, "{} worlds", lost.len());
 }
 
 /// How many of the last versions lie behind each read, if every write goes to W homes drawn at random: zero

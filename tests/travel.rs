@@ -1,12 +1,9 @@
 //! Every gallery scenario, wandered through, forked, edited and put back under any limits of memory, still
 //! ends in its golden digest; and an event of the steady state allocates nothing.
 
-use std::fs;
-use std::path::Path;
-
 use netsplit_protocols::raft::Raft;
 use netsplit_scenarios::gallery::gallery;
-use netsplit_scenarios::open::open;
+use netsplit_seeds::scaled;
 use netsplit_sim::describe::Describe;
 use netsplit_sim::event::StepReport;
 use netsplit_sim::id::{NodeId, Step};
@@ -16,26 +13,9 @@ use netsplit_sim::run::{Limits, Run};
 use netsplit_sim::time::SimTime;
 use netsplit_sim::world::World;
 
-const SEEDS: u64 = 6;
+use crate::golden::golden_runs;
 
-/// Every run of the golden file under its first seeds, with its digest at the end.
-fn runs() -> impl Iterator<Item = (u64, Box<dyn Run>, String)> {
-    let file = Path::new(env!("CARGO_MANIFEST_DIR")).join("golden/digests.txt");
-    let golden = fs::read_to_string(file).expect("the golden file is committed");
-    gallery().iter().flat_map(move |item| {
-        let digest = |seed| {
-            let start = format!("{} {seed} ", item.path);
-            let line = golden.lines().find_map(|line| line.strip_prefix(&start));
-            line.expect("every scenario has its digest").to_owned()
-        };
-        let run = |seed| {
-            let mut record = item.record().expect("a gallery scenario is valid");
-            record.set_seed(seed);
-            (seed, open(&record).expect("a gallery scenario opens"), digest(seed))
-        };
-        (1..=SEEDS).map(run).collect::<Vec<_>>()
-    })
-}
+const SEEDS: u64 = 6;
 
 /// Numbers drawn for one run.
 fn draws(seed: u64) -> Draw {
@@ -56,37 +36,32 @@ fn wander(run: &mut dyn Run, draw: &mut Draw) {
     }
 }
 
-fn check_end(run: &mut dyn Run, golden: &str) {
-    run.seek(run.until()).expect("it runs");
-    assert_eq!(run.digest().to_string(), golden);
-}
-
 #[test]
 fn seeks_under_any_limits_end_in_the_golden_digest() {
-    for (seed, mut run, golden) in runs() {
-        let mut draw = draws(seed);
+    for golden in golden_runs(scaled(SEEDS)) {
+        let (mut run, mut draw) = (golden.open(), draws(golden.number));
         run.limit(limits(&mut draw));
         wander(&mut *run, &mut draw);
-        check_end(&mut *run, &golden);
+        golden.check_end(&mut *run);
     }
 }
 
 #[test]
 fn a_fork_that_goes_another_way_leaves_the_golden_digest() {
-    for (seed, mut run, golden) in runs() {
-        let mut draw = draws(seed);
+    for golden in golden_runs(scaled(SEEDS)) {
+        let (mut run, mut draw) = (golden.open(), draws(golden.number));
         wander(&mut *run, &mut draw);
         let mut branch = run.fork();
         branch.intervene(Intervention::Crash(NodeId::server(0), CrashKind::LoseDisk)).expect("n1 is there");
         wander(&mut *branch, &mut draw);
-        check_end(&mut *run, &golden);
+        golden.check_end(&mut *run);
     }
 }
 
 #[test]
 fn lines_taken_out_and_put_back_leave_the_golden_digest() {
-    for (seed, mut run, golden) in runs() {
-        let mut draw = draws(seed);
+    for golden in golden_runs(scaled(SEEDS)) {
+        let (mut run, mut draw) = (golden.open(), draws(golden.number));
         let script = run.script().to_vec();
         run.seek(run.until()).expect("it runs");
         for gone in 0..script.len().min(4) {
@@ -96,7 +71,7 @@ fn lines_taken_out_and_put_back_leave_the_golden_digest() {
             wander(&mut *run, &mut draw);
         }
         run.edit(script).expect("it was possible");
-        check_end(&mut *run, &golden);
+        golden.check_end(&mut *run);
     }
 }
 

@@ -5,8 +5,8 @@
 //! that breaks one is written to `target/claims/`, where `netsplit run` opens it.
 
 use std::collections::BTreeSet;
+use std::fs;
 use std::path::Path;
-use std::{env, fs, thread};
 
 use netsplit_checkers::history::History;
 use netsplit_checkers::model::Model;
@@ -27,6 +27,8 @@ use netsplit_sim::random::{Draw, Purpose, Stream};
 use netsplit_sim::run::Run;
 use netsplit_sim::time::{SimDuration, SimTime};
 use netsplit_sim::workload::{ClientSpec, Workload};
+
+use crate::parallel::on_all_cores;
 
 /// Faults begin from here on.
 const FAULTS_FROM: SimTime = SimTime::from_millis(300);
@@ -188,33 +190,22 @@ fn operation(model: Model, fresh: i64, draw: &mut Draw) -> Operation {
     }
 }
 
-/// Runs all seeds on all cores, and panics with those that break a claim. `NETSPLIT_SEEDS` says how many
-/// there are, if not `seeds`.
+/// Runs these seeds on all cores, and panics with those that break a claim.
 pub fn hold(
     name: &str,
-    seeds: u64,
+    seeds: impl IntoIterator<Item = u64>,
     trial: impl Fn(u64) -> RunRecord + Sync,
     claims: impl Fn(&RunRecord, &dyn Run) -> Result<(), Broken> + Sync,
 ) {
-    let seeds = env::var("NETSPLIT_SEEDS").map_or(seeds, |given| given.parse().expect("a number of seeds"));
-    let cores = thread::available_parallelism().map_or(1, |cores| cores.get() as u64);
-    let broken = |seed: &u64| {
-        let record = trial(*seed);
+    let outcomes = on_all_cores(seeds, |seed| {
+        let record = trial(seed);
         let why = play(&record).and_then(|run| claims(&record, &*run)).err()?;
-        Some((*seed, format!("seed {seed}: {why}\n  {}", keep(name, &record))))
-    };
-    let mut found: Vec<(u64, String)> = thread::scope(|scope| {
-        let part = |core: u64| {
-            let broken = &broken;
-            move || (1..=seeds).filter(|seed| seed % cores == core).filter_map(|seed| broken(&seed)).collect()
-        };
-        let parts: Vec<thread::ScopedJoinHandle<'_, Vec<_>>> =
-            (0..cores).map(|core| scope.spawn(part(core))).collect();
-        parts.into_iter().flat_map(|part| part.join().expect("no run panics")).collect()
+        Some(format!("seed {seed}: {why}\n  {}", keep(name, &record)))
     });
-    found.sort_unstable();
+    let seeds = outcomes.len();
+    let found: Vec<_> = outcomes.into_iter().flatten().collect();
     println!("{name}: {} of {seeds} seeds break a claim", found.len());
-    let first: Vec<_> = found.iter().take(10).map(|(_, told)| told.as_str()).collect();
+    let first = &found[..found.len().min(10)];
     assert!(found.is_empty(), "{name}: {} of {seeds} seeds\n{}", found.len(), first.join("\n"));
 }
 

@@ -238,6 +238,8 @@ prop_compose! {
 }
 
 proptest! {
+    #![proptest_config(ProptestConfig::with_cases(netsplit_seeds::cases(256)))]
+
     #[test]
     fn staleness_is_what_its_definition_says_in_any_order_of_rows(
         writes in prop::collection::vec((0..4_i64, 0..40_u64, 0..10_u64), 0..12), value in 0..4_i64, called in 0..60_u64,

@@ -37,8 +37,9 @@ pub fn open_read(record: &RunRecord) -> Result<Box<dyn Run>, OpenError> {
 
 /// The same run with nobody checking its properties, to see that checking them changes nothing.
 #[cfg(not(target_arch = "wasm32"))]
+#[inline]
 pub fn open_unwatched(record: &RunRecord) -> Result<Box<dyn Run>, OpenError> {
-    start(record, checked(record)?, |protocol| protocol.boot_unwatched)
+    start(record, checked(record)?, registry::boot_unwatched)
 }
 
 fn start(

@@ -9,9 +9,7 @@ use netsplit_protocols::raft::{self, Raft};
 use netsplit_protocols::register::{self, Register};
 use netsplit_protocols::script::{self, Scripted};
 use netsplit_sim::describe::{About, BadSetting, Describe, Settings};
-#[cfg(not(target_arch = "wasm32"))]
-use netsplit_sim::execution;
-use netsplit_sim::execution::Refused;
+use netsplit_sim::execution::{self, Refused};
 use netsplit_sim::id::Topology;
 use netsplit_sim::intervention::Scheduled;
 use netsplit_sim::run::Run;
@@ -19,16 +17,28 @@ use netsplit_sim::setup::Setup;
 
 use crate::document::Scenario;
 
-/// In the order in which a page offers them.
-static PROTOCOLS: &[Registered] = &[
-    Registered::new::<Raft>(raft::boot, 2, |_| Model::CasRegister),
-    Registered::new::<MultiPaxos>(multi_paxos::boot, 1, |_| Model::CasRegister),
-    Registered::new::<Register>(register::boot, 2, of_register),
-    Registered::new::<QuorumReplication>(quorum_replication::boot, 2, of_quorums),
-    Registered::new::<Pbft>(pbft::boot, 1, |_| Model::CasRegister),
-    Registered::new::<Gossip>(gossip::boot, 1, |_| Model::Register),
-    Registered::new::<Scripted>(script::boot, 1, of_script),
-];
+/// The protocols, whose properties are checked during a run or, for a test that compares both, are not.
+struct Registry<const IS_WATCHED: bool>;
+
+impl<const IS_WATCHED: bool> Registry<IS_WATCHED> {
+    /// In the order in which a page offers them.
+    const PROTOCOLS: &[Registered] = &[
+        Self::line::<Raft>(raft::boot, 2, |_| Model::CasRegister),
+        Self::line::<MultiPaxos>(multi_paxos::boot, 1, |_| Model::CasRegister),
+        Self::line::<Register>(register::boot, 2, of_register),
+        Self::line::<QuorumReplication>(quorum_replication::boot, 2, of_quorums),
+        Self::line::<Pbft>(pbft::boot, 1, |_| Model::CasRegister),
+        Self::line::<Gossip>(gossip::boot, 1, |_| Model::Register),
+        Self::line::<Scripted>(script::boot, 1, of_script),
+    ];
+
+    const fn line<P: Describe>(boot: Boot, behaviour: u32, model: fn(&Settings) -> Model) -> Registered {
+        let boot = if IS_WATCHED { boot } else { execution::boot::<P, ()> };
+        Registered { about: P::about, behaviour, about_with: about_with::<P>, model, boot }
+    }
+}
+
+static PROTOCOLS: &[Registered] = Registry::<true>::PROTOCOLS;
 
 /// A protocol with everything that is needed to run it.
 pub(crate) struct Registered {
@@ -40,28 +50,11 @@ pub(crate) struct Registered {
     pub(crate) about_with: fn(&Settings, Topology) -> Result<&'static About, BadSetting>,
     /// What it stores under a key, as its clients' histories are judged.
     pub(crate) model: fn(&Settings) -> Model,
-    /// Boots a run whose properties are checked.
+    /// Boots a run.
     pub(crate) boot: Boot,
-    /// Boots one that nobody watches: a test compares both. The page has no use for it.
-    #[cfg(not(target_arch = "wasm32"))]
-    pub(crate) boot_unwatched: Boot,
 }
 
 pub(crate) type Boot = fn(Setup, &Settings, Vec<Scheduled>) -> Result<Box<dyn Run>, Refused>;
-
-impl Registered {
-    const fn new<P: Describe>(boot: Boot, behaviour: u32, model: fn(&Settings) -> Model) -> Self {
-        Self {
-            about: P::about,
-            behaviour,
-            about_with: about_with::<P>,
-            model,
-            boot,
-            #[cfg(not(target_arch = "wasm32"))]
-            boot_unwatched: execution::boot::<P, ()>,
-        }
-    }
-}
 
 /// What a replicated register holds: only a primary can compare and set, only merged data types count or
 /// collect, and a merged register keeps siblings.
@@ -94,6 +87,15 @@ fn about_with<P: Describe>(settings: &Settings, topology: Topology) -> Result<&'
 /// The protocol of this name.
 pub(crate) fn find(name: &str) -> Option<&'static Registered> {
     PROTOCOLS.iter().find(|protocol| (protocol.about)().name == name)
+}
+
+/// How a run of this protocol boots with nobody checking its properties. That is the whole simulator once more for each
+/// protocol; inlined, it is compiled only into a program that calls this.
+#[cfg(not(target_arch = "wasm32"))]
+#[inline]
+pub(crate) fn boot_unwatched(protocol: &Registered) -> Boot {
+    let mut lines = PROTOCOLS.iter().zip(Registry::<false>::PROTOCOLS);
+    lines.find(|(watched, _)| std::ptr::eq(*watched, protocol)).map_or(protocol.boot, |(_, line)| line.boot)
 }
 
 /// What a scenario's protocol tells of itself with the parameters that it has there.

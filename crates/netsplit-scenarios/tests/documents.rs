@@ -1,7 +1,5 @@
 //! What a document may say, and what it is told when it says something else.
 
-mod common;
-
 use std::collections::BTreeSet;
 use std::path::Path;
 use std::{env, fs};
@@ -21,10 +19,10 @@ use proptest::prelude::{ProptestConfig, prop_assert_eq, proptest};
 use serde_json::Value;
 
 proptest! {
-    #![proptest_config(ProptestConfig::with_cases(200))]
+    #![proptest_config(ProptestConfig::with_cases(netsplit_seeds::cases(200)))]
 
     #[test]
-    fn a_record_is_read_as_it_was_written(record in common::record()) {
+    fn a_record_is_read_as_it_was_written(record in crate::common::record()) {
         prop_assert_eq!(RunRecord::from_json(&record.to_json()), Ok(record));
     }
 }
@@ -92,7 +90,7 @@ fn the_defaults_of_schema_1_are_frozen_and_hold_every_parameter_of_every_protoco
 
 #[test]
 fn a_document_with_every_field_has_them_all_written() {
-    let text = common::plain().to_json();
+    let text = crate::common::plain().to_json();
     assert_eq!(text.matches("\"schema\": 1").count(), 1);
     for field in ["\"bandwidth\": null", "\"under_way\": \"drop\"", "\"election_timeout_min\""] {
         assert!(text.contains(field), "{field} is missing in {text}");
@@ -163,7 +161,7 @@ fn times_may_be_written_as_people_do() {
 fn a_write_of_nothing_is_refused() {
     let nothing = Operation { value: Absent, ..Operation::write(0, 1) };
     let workload = Workload::Script(vec![(SimTime(0), nothing)]);
-    let mut record = common::plain();
+    let mut record = crate::common::plain();
     record.scenario.clients = vec![ClientSpec { home: None, roaming: false, workload }];
     let sentence = check(&record).expect_err("a write needs a number").to_string();
     assert!(sentence.contains("op.write.value must be a whole number"), "{sentence}");

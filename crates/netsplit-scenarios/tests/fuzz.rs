@@ -7,6 +7,7 @@ use netsplit_scenarios::gallery::gallery;
 use netsplit_scenarios::link::{Position, load, share};
 use netsplit_scenarios::open::open;
 use netsplit_scenarios::run_record::RunRecord;
+use netsplit_seeds::scaled;
 use netsplit_sim::random::{Draw, Purpose, Stream};
 use rand::RngExt;
 use rand::seq::IndexedRandom;
@@ -121,10 +122,10 @@ fn run_a_little(record: &RunRecord) {
 
 /// Each part has luck of its own, so that the links are the same on any number of cores.
 const PARTS: u64 = 8;
-const LINKS_IN_A_PART: u32 = 12_500;
+const LINKS_IN_A_PART: u64 = 12_500;
 
 #[test]
-fn a_hundred_thousand_hostile_links_are_opened_or_refused_by_a_sentence() {
+fn hostile_links_are_opened_or_refused_by_a_sentence() {
     let records: Vec<_> = gallery().iter().map(|item| item.record().expect(item.path)).collect();
     let documents: Vec<_> = records.iter().map(RunRecord::to_json).collect();
     let links: Vec<_> = records
@@ -134,7 +135,7 @@ fn a_hundred_thousand_hostile_links_are_opened_or_refused_by_a_sentence() {
             share(&record, &Position::default(), &[]).to_string()
         })
         .collect();
-    let let_in: u32 = thread::scope(|scope| {
+    let let_in: u64 = thread::scope(|scope| {
         let part = |number| {
             let (documents, links) = (&documents, &links);
             move || let_in_of(documents, links, Draw::keyed(2_026, Stream::Profile, Purpose::Choice, number))
@@ -142,13 +143,14 @@ fn a_hundred_thousand_hostile_links_are_opened_or_refused_by_a_sentence() {
         let parts: Vec<_> = (0..PARTS).map(|number| scope.spawn(part(number))).collect();
         parts.into_iter().map(|part| part.join().expect("no link stops anything")).sum()
     });
-    assert!((1_000..99_000).contains(&let_in), "{let_in} let in: the mutations are too weak or too strong");
+    let percent = 100 * let_in / (PARTS * scaled(LINKS_IN_A_PART));
+    assert!((1..99).contains(&percent), "{percent} % let in: the mutations are too weak or too strong");
 }
 
 /// How many links of a part are opened; the others are refused by a sentence.
-fn let_in_of(documents: &[String], links: &[String], mut random: Draw) -> u32 {
+fn let_in_of(documents: &[String], links: &[String], mut random: Draw) -> u64 {
     let mut let_in = 0;
-    for _ in 0..LINKS_IN_A_PART {
+    for _ in 0..scaled(LINKS_IN_A_PART) {
         let link = hostile_pair(documents, links, &mut random);
         match parse_fragment(&link).and_then(|fragment| load(&fragment)) {
             Ok(opened) => {

@@ -1,7 +1,5 @@
 //! What is shared opens again, and what is no link is refused by a sentence.
 
-mod common;
-
 use netsplit_scenarios::error::{LinkError, OpenError};
 use netsplit_scenarios::fingerprint::Fingerprint;
 use netsplit_scenarios::fragment::{Fragment, Source, parse_fragment};
@@ -34,10 +32,10 @@ fn sealed(codec: &str, bytes: &[u8]) -> String {
 }
 
 proptest! {
-    #![proptest_config(ProptestConfig::with_cases(200))]
+    #![proptest_config(ProptestConfig::with_cases(netsplit_seeds::cases(200)))]
 
     #[test]
-    fn a_shared_record_opens_as_it_was(record in common::record()) {
+    fn a_shared_record_opens_as_it_was(record in crate::common::record()) {
         let link = link_to(&record);
         prop_assert_eq!(opened(&link).map(|opened| opened.record), Ok(record));
     }
@@ -72,10 +70,10 @@ proptest! {
 }
 
 proptest! {
-    #![proptest_config(ProptestConfig::with_cases(100))]
+    #![proptest_config(ProptestConfig::with_cases(netsplit_seeds::cases(100)))]
 
     #[test]
-    fn a_shared_pair_opens_as_it_was(record in common::record(), versus in common::record()) {
+    fn a_shared_pair_opens_as_it_was(record in crate::common::record(), versus in crate::common::record()) {
         let link = share_pair(&record, &versus, &Position::default(), &[]).to_string();
         let pair = opened(&link).map(|opened| (opened.record, opened.versus));
         prop_assert_eq!(pair, Ok((record, Some(versus))));
@@ -159,7 +157,7 @@ fn the_bare_page_opens_the_first_of_the_gallery() {
 
 #[test]
 fn escaped_links_open_too() {
-    let mut record = common::plain();
+    let mut record = crate::common::plain();
     record.scenario.title = "Escaped".to_owned();
     let link = link_to(&record);
     let escaped = link.replace('#', "").replace('=', "%3D").replace('.', "%2E").replace('-', "%2D");
@@ -181,7 +179,7 @@ fn unknown_items_are_kept_when_shared_again() {
 
 #[test]
 fn every_way_to_spoil_a_link_has_its_own_sentence() {
-    let mut record = common::plain();
+    let mut record = crate::common::plain();
     record.scenario.title = "Fine".to_owned();
     let good = link_to(&record);
     let (cut, no_crc) = (&good[..good.len() - 3], &good[..good.len() - 9]);

@@ -7,6 +7,7 @@ use netsplit_scenarios::limits;
 use netsplit_scenarios::open::open;
 use netsplit_scenarios::profile::{FaultKind, FaultProfile, Ground, MOST_OF_A_KIND, expand};
 use netsplit_scenarios::run_record::{Entry, RunRecord};
+use netsplit_seeds::{at_least, sample};
 use netsplit_sim::id::{Link, NodeId};
 use netsplit_sim::intervention::{CrashKind, Intervention};
 use netsplit_sim::run::{Run, Status};
@@ -90,14 +91,14 @@ fn another_kind_and_another_fault_of_each_change_none_that_were_there() {
 
 #[test]
 fn every_list_of_faults_is_a_script_that_opens_on_every_scenario() {
-    for item in gallery() {
-        for of_each in [1, MOST_OF_A_KIND, u16::MAX] {
-            let record = with_faults(item, &profile(u64::from(of_each), FaultKind::ALL, of_each));
-            let run = open(&record).unwrap_or_else(|error| panic!("{}: {error}", item.path));
-            assert_eq!(run.script().len(), record.script.len());
-            let read = RunRecord::from_json(&record.to_json()).expect("what is written can be read");
-            assert_eq!(read, record, "{}", item.path);
-        }
+    let cases =
+        gallery().iter().flat_map(|item| [1, MOST_OF_A_KIND, u16::MAX].map(|of_each| (item, of_each)));
+    for (item, of_each) in sample(cases) {
+        let record = with_faults(item, &profile(u64::from(of_each), FaultKind::ALL, of_each));
+        let run = open(&record).unwrap_or_else(|error| panic!("{}: {error}", item.path));
+        assert_eq!(run.script().len(), record.script.len());
+        let read = RunRecord::from_json(&record.to_json()).expect("what is written can be read");
+        assert_eq!(read, record, "{}", item.path);
     }
 }
 
@@ -124,7 +125,7 @@ fn with_faults(item: &GalleryItem, profile: &FaultProfile) -> RunRecord {
 
 #[test]
 fn a_profile_that_heals_leaves_everybody_up_linked_and_true() {
-    for seed in 0..20 {
+    for seed in 0..at_least(20) {
         let mut record = record("raft/first-election");
         record.scenario.until = SimTime::from_millis(5_000);
         for entry in faults(&profile(seed, FaultKind::ALL, 3)) {
@@ -139,7 +140,7 @@ fn a_profile_that_heals_leaves_everybody_up_linked_and_true() {
 #[test]
 fn a_profile_that_does_not_heal_leaves_something_wrong() {
     let mut wrong = 0;
-    for seed in 0..20 {
+    for seed in 0..at_least(20) {
         let mut record = record("raft/first-election");
         record.scenario.until = SimTime::from_millis(5_000);
         let stays = FaultProfile { heals: false, ..profile(seed, FaultKind::ALL, 3) };

@@ -4,11 +4,12 @@ use std::rc::Rc;
 
 use netsplit_script::turn::Request;
 use netsplit_script::{Data, Effect, Script, Turn, classics};
+use netsplit_seeds::scaled;
 use netsplit_sim::history::Operation;
 use netsplit_sim::id::NodeId;
 use netsplit_sim::random::{Draw, Purpose, Stream};
 
-/// So many texts are tried.
+/// The full count of texts.
 const TEXTS: u64 = 100_000;
 /// No text may ever hold more than this, in bytes; a server with an honest one holds a few thousand.
 const MOST: i64 = 64 << 20;
@@ -102,7 +103,8 @@ fn run(script: &Script) -> usize {
 #[test]
 fn no_text_takes_the_page_with_it() {
     let (mut understood, mut ended) = (0, 0);
-    for number in 0..TEXTS {
+    let texts = scaled(TEXTS);
+    for number in 0..texts {
         let text = mutated(number);
         let held = allocation_counter::measure(|| {
             if let Ok(script) = Script::new(&text) {
@@ -114,7 +116,7 @@ fn no_text_takes_the_page_with_it() {
     }
     // Many can be read all the same, or little would have been tried.
     assert!(
-        understood > TEXTS / 10 && ended > TEXTS as usize,
+        understood > texts / 10 && ended > texts as usize,
         "{understood} understood, {ended} handlers ended"
     );
 }

@@ -21,6 +21,9 @@
 //!
 //! No protocol's name occurs here: everything shown comes from `dyn Run` and `sim::describe`.
 
+// Unit tests run natively. wasm-pack builds every test target, and this spares it the whole crate a second time.
+#![cfg(not(all(test, target_arch = "wasm32")))]
+
 pub mod address;
 pub mod app;
 pub mod browser;

@@ -6,12 +6,13 @@ use netsplit_checkers::search::{Budget, judge};
 use netsplit_checkers::verdict::{Consistency, Order, Verdict, Witness};
 use proptest::test_runner::{Config, TestCaseError, TestRunner};
 
-use crate::brute;
-use crate::small::{history, sketches};
+use super::brute;
+use super::small::{history, sketches};
 
 const PLENTY: Budget = Budget(1_000_000);
 
-fn check(model: Model, cases: u32) {
+fn check(model: Model) {
+    let cases = netsplit_seeds::cases(4000);
     let mut runner = TestRunner::new(Config { cases, failure_persistence: None, ..Config::default() });
     let mut seen = [0, 0];
     let outcome = runner.run(&sketches(model, 7, 1), |sketches| {
@@ -85,35 +86,35 @@ fn proves(model: Model, history: &History, witness: &Witness) -> Result<(), Test
 
 #[test]
 fn registers() {
-    check(Model::Register, 4000);
+    check(Model::Register);
 }
 
 #[test]
 fn registers_with_compare_and_set() {
-    check(Model::CasRegister, 4000);
+    check(Model::CasRegister);
 }
 
 #[test]
 fn key_value_stores() {
-    check(Model::KeyValue, 4000);
+    check(Model::KeyValue);
 }
 
 #[test]
 fn counters() {
-    check(Model::Counter, 4000);
+    check(Model::Counter);
 }
 
 #[test]
 fn sets() {
-    check(Model::Set, 4000);
+    check(Model::Set);
 }
 
 #[test]
 fn queues() {
-    check(Model::Queue, 4000);
+    check(Model::Queue);
 }
 
 #[test]
 fn mutexes() {
-    check(Model::Mutex, 4000);
+    check(Model::Mutex);
 }

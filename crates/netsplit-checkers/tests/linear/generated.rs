@@ -5,6 +5,7 @@ use netsplit_checkers::history::History;
 use netsplit_checkers::model::Model;
 use netsplit_checkers::search::{Budget, judge};
 use netsplit_checkers::verdict::{Consistency, Verdict, Witness};
+use netsplit_seeds::at_least;
 
 const MAKING: Making = Making {
     model: Model::Register,
@@ -30,7 +31,7 @@ fn proves(model: Model, history: &History, witness: &Witness) {
 #[test]
 fn what_an_object_did_is_explained() {
     for model in Model::EVERY.iter().copied().filter(|model| *model != Model::Queue) {
-        for seed in 0..20 {
+        for seed in 0..at_least(20) {
             for values in [0, 4] {
                 let history = make(&Making { model, values, seed, ..MAKING });
                 assert_eq!(verdict(model, &history).name(), "ok", "{} {values} {seed}", model.name());
@@ -41,7 +42,7 @@ fn what_an_object_did_is_explained() {
 
 #[test]
 fn what_a_queue_did_is_explained() {
-    for seed in 0..20 {
+    for seed in 0..at_least(20) {
         let history =
             make(&Making { model: Model::Queue, clients: 3, operations: 60, unanswered: 2, seed, ..MAKING });
         assert_eq!(verdict(Model::Queue, &history).name(), "ok", "{seed}");
@@ -51,7 +52,7 @@ fn what_a_queue_did_is_explained() {
 #[test]
 fn a_stale_read_is_found_and_proved() {
     for model in [Model::Register, Model::CasRegister, Model::KeyValue, Model::Counter, Model::Set] {
-        for seed in 0..10 {
+        for seed in 0..at_least(10) {
             let history = with_a_stale_read(&make(&Making { model, seed, unanswered: 2, ..MAKING }));
             match verdict(model, &history) {
                 Verdict::Violation(witness) => proves(model, &history, &witness),

@@ -6,9 +6,10 @@ use netsplit_checkers::history::{History, Key, Operation, Outcome, Process, Requ
 use netsplit_checkers::model::Model;
 use netsplit_checkers::search::{Budget, judge};
 use netsplit_checkers::verdict::Consistency;
+use netsplit_seeds::at_least;
 use proptest::test_runner::{Config, TestRunner};
 
-use crate::small::{distinct, history, sketches};
+use super::small::{distinct, history, sketches};
 
 fn agree(history: &History) -> &'static str {
     let by_zones = judge(Consistency::Linearizable(Model::Register), history, Budget::USUAL).name();
@@ -31,7 +32,11 @@ fn agree(history: &History) -> &'static str {
 
 #[test]
 fn zones_and_search_agree_on_small_histories() {
-    let mut runner = TestRunner::new(Config { cases: 4000, failure_persistence: None, ..Config::default() });
+    let mut runner = TestRunner::new(Config {
+        cases: netsplit_seeds::cases(4000),
+        failure_persistence: None,
+        ..Config::default()
+    });
     let outcome = runner.run(&sketches(Model::Register, 12, 2), |sketches| {
         agree(&history(Model::Register, &distinct(sketches)));
         Ok(())
@@ -41,7 +46,7 @@ fn zones_and_search_agree_on_small_histories() {
 
 #[test]
 fn zones_and_search_agree_on_longer_histories() {
-    for seed in 0..50 {
+    for seed in 0..at_least(50) {
         let making = Making {
             model: Model::Register,
             clients: 4,

@@ -8,8 +8,8 @@ use netsplit_checkers::verdict::{Consistency, Verdict, Witness};
 use proptest::strategy::{Strategy, ValueTree};
 use proptest::test_runner::{Config, TestCaseError, TestRunner};
 
-use crate::brute::{explainable_alone, explainable_beside};
-use crate::small::{history, sketches};
+use super::brute::{explainable_alone, explainable_beside};
+use super::small::{history, sketches};
 
 fn explainable(model: Model, history: &[Operation], sessions: &Sessions) -> bool {
     match model {
@@ -18,7 +18,8 @@ fn explainable(model: Model, history: &[Operation], sessions: &Sessions) -> bool
     }
 }
 
-fn check(model: Model, cases: u32) {
+fn check(model: Model) {
+    let cases = netsplit_seeds::cases(4000);
     let mut runner = TestRunner::new(Config { cases, failure_persistence: None, ..Config::default() });
     let siblings = model == Model::Siblings;
     let outcome = runner.run(&sketches(7), |sketches| {
@@ -67,10 +68,10 @@ fn both_occur(model: Model, cases: u32) {
 
 #[test]
 fn registers_of_one_value() {
-    check(Model::Register, 4000);
+    check(Model::Register);
 }
 
 #[test]
 fn registers_with_siblings() {
-    check(Model::Siblings, 4000);
+    check(Model::Siblings);
 }

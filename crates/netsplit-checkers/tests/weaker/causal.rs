@@ -10,9 +10,9 @@ use netsplit_checkers::verdict::{Consistency, Reason, Verdict, Why};
 use netsplit_checkers::words;
 use proptest::prelude::*;
 
-use crate::brute;
-use crate::notation::{Letters, assert_is_proof, check, history, verdict};
-use crate::random::{Shape, histories};
+use super::brute;
+use super::notation::{Letters, assert_is_proof, check, history, verdict};
+use super::random::{Shape, histories};
 
 fn judged(variant: Variant, history: &History) -> Verdict {
     let history = Arc::new(history.clone());
@@ -176,7 +176,7 @@ fn an_empty_budget_says_unknown() {
 const SHAPE: Shape = Shape { processes: 3, keys: 2, operations: 7, siblings: false };
 
 proptest! {
-    #![proptest_config(ProptestConfig { cases: 2_000, ..ProptestConfig::default() })]
+    #![proptest_config(ProptestConfig::with_cases(netsplit_seeds::cases(2_000)))]
 
     #[test]
     fn each_variant_says_what_its_definition_says(history in histories(SHAPE)) {

@@ -10,9 +10,9 @@ use netsplit_checkers::verdict::{Consistency, Reason, Verdict};
 use proptest::prelude::*;
 use std::collections::BTreeMap;
 
-use crate::brute;
-use crate::notation::{assert_is_proof, check, history, verdict};
-use crate::random::{Shape, histories};
+use super::brute;
+use super::notation::{assert_is_proof, check, history, verdict};
+use super::random::{Shape, histories};
 
 const SEQUENTIAL: Consistency = Consistency::Sequential(Model::CasRegister);
 const LINEARIZABLE: Consistency = Consistency::Linearizable(Model::CasRegister);
@@ -201,7 +201,7 @@ fn request(model: Model, kind: i64, number: i64) -> (Request, Option<Value>) {
 }
 
 proptest! {
-    #![proptest_config(ProptestConfig { cases: 1_000, ..ProptestConfig::default() })]
+    #![proptest_config(ProptestConfig::with_cases(netsplit_seeds::cases(1_000)))]
 
     #[test]
     fn registers_with_distinct_writes_are_judged_as_by_trying_everything(

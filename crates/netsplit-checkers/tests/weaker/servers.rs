@@ -150,7 +150,7 @@ fn name(what: Consistency, history: &History) -> &'static str {
 }
 
 proptest! {
-    #![proptest_config(ProptestConfig { cases: 1_000, ..ProptestConfig::default() })]
+    #![proptest_config(ProptestConfig::with_cases(netsplit_seeds::cases(1_000)))]
 
     #[test]
     fn servers_that_keep_guarantees_are_never_said_to_break_them(

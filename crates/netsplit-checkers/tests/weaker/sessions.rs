@@ -4,8 +4,8 @@ use netsplit_checkers::search::{Budget, judge};
 use netsplit_checkers::verdict::{Consistency, Reason, Verdict, Why};
 use proptest::prelude::*;
 
-use crate::notation::{assert_is_proof, check, history, verdict};
-use crate::random::{Shape, histories};
+use super::notation::{assert_is_proof, check, history, verdict};
+use super::random::{Shape, histories};
 
 const ALL: [Consistency; 4] = [
     Consistency::ReadYourWrites,
@@ -91,7 +91,7 @@ fn the_first_answer_that_shows_a_violation_is_named() {
 }
 
 proptest! {
-    #![proptest_config(ProptestConfig { cases: 2_000, ..ProptestConfig::default() })]
+    #![proptest_config(ProptestConfig::with_cases(netsplit_seeds::cases(2_000)))]
 
     #[test]
     fn causal_consistency_implies_every_guarantee(

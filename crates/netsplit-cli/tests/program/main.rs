@@ -2,6 +2,8 @@
 
 mod asking;
 mod class;
+// Slurm scripts need a POSIX shell.
+#[cfg(unix)]
 mod clusters;
 mod drawing;
 mod errors;

@@ -6,12 +6,16 @@ use netsplit_scenarios::run_record::RunRecord;
 use netsplit_sim::event::Event;
 use netsplit_sim::run::Run;
 
-/// Every run of the gallery at its end, with its name and its record.
+/// Runs with more events are a seventh of the gallery and two thirds of its events.
+const SHORT: u64 = 2_000;
+
+/// The runs of the gallery at their ends, with name and record; the long ones only in the long tier.
 pub fn runs() -> impl Iterator<Item = (&'static str, RunRecord, Box<dyn Run>)> {
-    gallery().iter().map(|item| {
+    let all = gallery().iter().map(|item| {
         let (record, run) = run(item.path);
         (item.path, record, run)
-    })
+    });
+    all.filter(|(.., run)| run.step().0 <= SHORT || netsplit_seeds::is_full())
 }
 
 /// One run of the gallery, at its end.

@@ -6,7 +6,7 @@ use netsplit_sim::event::{Arrival, EventKind, Fate};
 use netsplit_sim::id::NodeId;
 use netsplit_sim::time::SimTime;
 
-use crate::common::{run, runs, tell, text};
+use super::common::{run, runs, tell, text};
 
 fn diagram(run: &dyn netsplit_sim::run::Run) -> String {
     text(|out| mermaid::write(run, tell, out).expect("memory takes a diagram"))

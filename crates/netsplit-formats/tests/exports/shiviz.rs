@@ -6,7 +6,7 @@ use netsplit_formats::shiviz;
 use netsplit_sim::event::{Arrival, EventKind};
 use serde_json::Value;
 
-use crate::common::{run, runs, tell, text};
+use super::common::{run, runs, tell, text};
 
 /// One logged event: its text, its host, and its clock.
 struct Logged {

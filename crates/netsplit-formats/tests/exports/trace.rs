@@ -5,8 +5,8 @@ use std::io::Cursor;
 use netsplit_formats::trace::{self, Replayed, TraceError};
 use serde_json::Value;
 
-use crate::common::{run, runs, tell, text};
-use crate::schema::wrong;
+use super::common::{run, runs, tell, text};
+use super::schema::wrong;
 
 fn lines(name: &str) -> Vec<Value> {
     trace_of(name).lines().map(|line| serde_json::from_str(line).expect("a line is JSON")).collect()

@@ -8,7 +8,7 @@ use netsplit_checkers::search::{Budget, judge};
 use netsplit_checkers::verdict::Consistency;
 use netsplit_formats::history::{Band, Clock, ExportHistory, Imported, Names, read};
 use netsplit_formats::jepsen;
-use proptest::prelude::{any, prop};
+use proptest::prelude::{ProptestConfig, any, prop};
 use proptest::{prop_assert_eq, proptest};
 
 pub fn exported(told: &ExportHistory<'_>) -> String {
@@ -184,6 +184,8 @@ fn bands_that_overlap_keep_their_ends() {
 }
 
 proptest! {
+    #![proptest_config(ProptestConfig::with_cases(netsplit_seeds::cases(256)))]
+
     /// Whatever a text holds, it is written so that it is read back.
     #[test]
     fn any_text_comes_back(text in any::<String>(), key in any::<String>(), numbers in prop::collection::btree_set(any::<i64>(), 0..4)) {

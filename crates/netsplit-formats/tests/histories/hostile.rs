@@ -1,7 +1,7 @@
 //! Whatever a text holds, reading it ends with a history or a reason.
 
 use netsplit_formats::history;
-use proptest::prelude::{any, prop, prop_oneof};
+use proptest::prelude::{ProptestConfig, any, prop, prop_oneof};
 use proptest::strategy::{Just, Strategy};
 use proptest::{prop_assert, proptest};
 
@@ -15,6 +15,8 @@ fn piece() -> impl Strategy<Value = String> {
 }
 
 proptest! {
+    #![proptest_config(ProptestConfig::with_cases(netsplit_seeds::cases(256)))]
+
     #[test]
     fn arbitrary_bytes_are_refused_or_read(bytes in prop::collection::vec(any::<u8>(), 0..300)) {
         let _ = history::read(&String::from_utf8_lossy(&bytes));

@@ -7,10 +7,10 @@ use netsplit_checkers::model::Model;
 use netsplit_checkers::search::{Budget, judge};
 use netsplit_checkers::verdict::Consistency;
 use netsplit_formats::history::{ExportHistory, Names};
-use proptest::prelude::prop;
+use proptest::prelude::{ProptestConfig, prop};
 use proptest::{prop_assert, prop_assert_eq, proptest};
 
-use crate::exported::{by_process, read_back, read_by_knossos};
+use super::exported::{by_process, read_back, read_by_knossos};
 
 /// What is drawn for an operation: of which client, on which key, how long after its last and how long, what,
 /// and how it ends.
@@ -63,6 +63,8 @@ fn fits_into_rows(history: &History) -> bool {
 }
 
 proptest! {
+    #![proptest_config(ProptestConfig::with_cases(netsplit_seeds::cases(256)))]
+
     #[test]
     fn a_random_history_comes_back_with_its_verdict(
         drawn in prop::collection::vec((0..4_u32, 0..3_u32, 0..3_u64, 0..4_u64, 0..6_u8, 0..11_u8), 0..24)

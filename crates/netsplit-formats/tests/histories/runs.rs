@@ -10,7 +10,7 @@ use netsplit_scenarios::gallery::gallery;
 use netsplit_scenarios::judge;
 use netsplit_scenarios::open::open;
 
-use crate::exported::{by_process, read_back, read_by_knossos};
+use super::exported::{by_process, read_back, read_by_knossos};
 
 fn verdict(history: &History, model: Model) -> &'static str {
     judged(Consistency::headline(model), history, Budget(200_000)).name()

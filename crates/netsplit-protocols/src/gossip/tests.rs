@@ -1,5 +1,6 @@
 //! What one write does among many servers.
 
+use netsplit_seeds::at_least;
 use netsplit_sim::history::Operation;
 use netsplit_sim::intervention::Intervention;
 use netsplit_sim::latency::Delay;
@@ -55,7 +56,7 @@ fn the_later_write_wins_unless_servers_believe_anything() {
 #[test]
 fn a_doubled_request_brings_no_old_value_back() {
     let mut seen = 0;
-    for seed in 1..=200 {
+    for seed in 1..=at_least(200) {
         let mut plan = Plan::new(3).seed(seed);
         plan.setup.link.duplicate_ppm = 1_000_000;
         plan.setup.link.delay = Delay::Uniform { min: ms(1), max: ms(300) };

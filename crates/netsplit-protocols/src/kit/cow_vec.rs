@@ -163,6 +163,8 @@ mod tests {
     }
 
     proptest! {
+        #![proptest_config(ProptestConfig::with_cases(netsplit_seeds::cases(256)))]
+
         /// Positive numbers push that many items, others truncate to a share of the length.
         #[test]
         fn it_behaves_like_a_plain_vector_and_its_clones_stay_as_they_were(

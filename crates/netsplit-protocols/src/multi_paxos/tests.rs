@@ -1,5 +1,6 @@
 //! Multi-Paxos rule by rule, and what breaks when one is left out.
 
+use netsplit_seeds::at_least;
 use netsplit_sim::describe::{Ask, Subject};
 use netsplit_sim::history::{Operation, Outcome, Value};
 use netsplit_sim::id::Link;
@@ -80,7 +81,7 @@ fn a_server_that_was_down_learns_what_it_has_missed() {
 
 #[test]
 fn two_proposers_take_the_promises_away_from_each_other_and_one_leads_in_the_end() {
-    for seed in 1..=20 {
+    for seed in 1..=at_least(20) {
         let mut lab = Plan::new(5).seed(seed).start();
         lab.fire(n(1), timer::ELECTION).fire(n(2), timer::ELECTION).pass(ms(2_000));
         assert_eq!(lab.are("leader").len(), 1, "seed {seed}");
@@ -90,7 +91,7 @@ fn two_proposers_take_the_promises_away_from_each_other_and_one_leads_in_the_end
 /// Runs many schedules of crashes, walls and rival proposers, and names the properties that broke in any of them.
 fn broken_by(flaw: &str, quorum: u64, servers: u16) -> Vec<&'static str> {
     let mut broken = std::collections::BTreeSet::new();
-    for seed in 1..=300u64 {
+    for seed in 1..=at_least(300) {
         let mut plan = Plan::new(servers).seed(seed).number("accept_quorum", quorum);
         if !flaw.is_empty() {
             plan = plan.flaw(flaw);

@@ -1,5 +1,6 @@
 //! What the classics promise, and what breaks them.
 
+use netsplit_seeds::at_least;
 use netsplit_sim::describe::ParamValue;
 use netsplit_sim::event::EventKind;
 use netsplit_sim::history::Operation;
@@ -32,7 +33,7 @@ fn field(lab: &Script, server: u16, name: &str) -> String {
 #[test]
 fn clocks_keep_their_order_whatever_happens() {
     for name in ["lamports-clock", "vector-clocks"] {
-        for seed in 1..=20 {
+        for seed in 1..=at_least(20) {
             let mut lab = plan(name, 4, seed).start();
             lab.pass(ms(1_000)).wall(&[n(1)]).pass(ms(1_000)).heal().crash(n(2), CrashKind::KeepWritten);
             lab.pass(ms(2_000));
@@ -56,7 +57,7 @@ fn a_crashed_server_and_a_paused_one_are_suspected_alike() {
 
 #[test]
 fn the_bully_leads_alone_until_a_wall_makes_two() {
-    for seed in 1..=20 {
+    for seed in 1..=at_least(20) {
         let mut lab = plan("bully-election", 5, seed).start();
         assert_eq!(lab.pass(ms(1_000)).are("leader"), [n(5)], "seed {seed}");
         lab.crash(n(5), CrashKind::KeepWritten).pass(ms(1_500));
@@ -92,7 +93,7 @@ fn the_ring_takes_as_many_messages_as_in_the_paper() {
 #[test]
 fn whoever_has_promised_to_commit_waits_for_the_coordinator() {
     let mut locked = 0;
-    for seed in 1..=40 {
+    for seed in 1..=at_least(40) {
         let mut lab = plan("two-phase-commit", 4, seed).start();
         lab.pass(ms(600 + 20 + seed % 20)).crash(n(1), CrashKind::KeepWritten).pass(ms(1_000));
         let waiting = lab.are("prepared").len();
@@ -101,7 +102,7 @@ fn whoever_has_promised_to_commit_waits_for_the_coordinator() {
         assert!(lab.broken().is_empty(), "seed {seed}");
         assert_ne!(field(&lab, 2, "number"), "1", "it goes on, seed {seed}");
     }
-    assert!(locked > 5, "in {locked} of 40 runs everybody waited");
+    assert!(locked > 5, "in {locked} runs everybody waited");
 }
 
 #[test]
@@ -113,7 +114,7 @@ fn the_money_is_in_the_picture_once_unless_messages_overtake() {
         lab.pass(ms(1_000));
         !lab.broken().is_empty()
     };
-    assert!((1..=50).all(|seed| !broken(seed, true)));
+    assert!((1..=at_least(50)).all(|seed| !broken(seed, true)));
     assert!((1..=50).any(|seed| broken(seed, false)));
 }
 
@@ -130,7 +131,7 @@ fn sent<P: Describe, W: Properties<P>>(lab: &Lab<P, W>) -> Vec<(SimTime, NodeId,
 
 #[test]
 fn gossip_sends_the_same_messages_at_the_same_times_as_in_rust() {
-    for seed in 1..=10 {
+    for seed in 1..=at_least(10) {
         let mut text = plan("gossip", 12, seed);
         let mut rust = lab::Plan::<Gossip, GossipProperties>::new(12).seed(seed);
         rust.setup = text.setup.clone();
@@ -170,14 +171,14 @@ fn one_traitor_divides_three_generals_and_never_four() {
         !lab.pass(ms(9_000)).broken().is_empty()
     };
     assert!((1..=20).any(|seed| is_broken(3, seed)));
-    assert!(!(1..=100).any(|seed| is_broken(4, seed)));
+    assert!(!(1..=at_least(100)).any(|seed| is_broken(4, seed)));
 }
 
 /// Where two-phase commit waits for its coordinator, three-phase commit does not; behind a wall it decides both.
 #[test]
 fn three_phase_commit_locks_nobody_and_needs_timeouts_that_are_right() {
     let mut divided = 0;
-    for seed in 1..=40 {
+    for seed in 1..=at_least(40) {
         let mut lab = plan("three-phase-commit", 4, seed).start();
         lab.pass(ms(600 + 20 + seed % 60)).crash(n(1), CrashKind::KeepWritten).pass(ms(1_000));
         assert_eq!((lab.are("prepared").len(), lab.broken().len()), (0, 0), "seed {seed}");
@@ -185,14 +186,14 @@ fn three_phase_commit_locks_nobody_and_needs_timeouts_that_are_right() {
         lab.pass(ms(600 + 40 + seed % 30)).wall(&[n(1), n(2)]).pass(ms(1_000));
         divided += usize::from(lab.broken().contains("never-decided-differently"));
     }
-    assert!(divided > 3, "in {divided} of 40 runs one side committed and the other aborted");
+    assert!(divided > 3, "in {divided} runs one side committed and the other aborted");
 }
 
 /// One in eight cannot, so three others all can in (7/8)³ = 67 of 100 transactions, however often a vote arrives.
 #[test]
 fn a_transaction_commits_only_if_everybody_can() {
     let (mut committed, mut all) = (0, 0);
-    for seed in 1..=30 {
+    for seed in 1..=at_least(30) {
         let mut plan = plan("two-phase-commit", 4, seed);
         plan.setup.link.duplicate_ppm = 500_000;
         let mut lab = plan.start();

@@ -137,6 +137,8 @@ fn perform(actions: &[Action]) -> (Histories, BTreeMap<u16, Replica>) {
 }
 
 proptest! {
+    #![proptest_config(ProptestConfig::with_cases(netsplit_seeds::cases(256)))]
+
     #[test]
     fn a_server_holds_exactly_what_it_was_told_of_and_nothing_it_was_told_of_follows(
         actions in proptest::collection::vec(action(), 1..24)

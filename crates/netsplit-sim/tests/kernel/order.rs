@@ -3,6 +3,7 @@
 use std::collections::BTreeMap;
 
 use crate::toy::{ToyRun, all_events, at, n, run, setup};
+use netsplit_seeds::at_least;
 use netsplit_sim::event::{Arrival, EventKind};
 use netsplit_sim::id::{Link, NodeId, Step, WallId};
 use netsplit_sim::intervention::{CrashKind, Intervention, Scheduled};
@@ -104,7 +105,7 @@ fn arrivals(run: &ToyRun) -> (usize, usize) {
 #[test]
 fn whatever_is_cut_held_paused_slowed_or_mended_nothing_overtakes_on_a_link_that_keeps_order() {
     let mut all = 0;
-    for seed in 0..SEEDS {
+    for seed in 0..at_least(SEEDS) {
         let (count, overtaken) = arrivals(&played(seed));
         assert_eq!(overtaken, 0, "seed {seed}: of {count} messages");
         all += count;

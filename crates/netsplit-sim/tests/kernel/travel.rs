@@ -152,7 +152,7 @@ fn check_log(seen: &dyn Run, expected: &dyn Run) {
 }
 
 proptest! {
-    #![proptest_config(ProptestConfig::with_cases(48))]
+    #![proptest_config(ProptestConfig::with_cases(netsplit_seeds::cases(48)))]
 
     #[test]
     fn seek_then_run_is_a_straight_run_whatever_is_kept(

@@ -9,7 +9,7 @@ use netsplit_view::history::bars::{BarPicture, Part};
 use netsplit_view::history::words::Standing;
 use netsplit_view::history::{Look, picture};
 
-use crate::common::{account, operation, read, write};
+use super::common::{account, operation, read, write};
 
 const MS: u64 = 1_000_000;
 

@@ -3,7 +3,7 @@
 use netsplit_checkers::model::Model;
 use netsplit_view::history::states::around;
 
-use crate::common::{account, read, write};
+use super::common::{account, read, write};
 
 #[test]
 fn an_operation_is_told_with_its_place_and_what_the_key_held() {

@@ -11,7 +11,7 @@ use netsplit_view::geometry::Point;
 use netsplit_view::retiming::{Retiming, retiming};
 use netsplit_view::wall;
 
-use crate::stories::{self, Story};
+use super::stories::{self, Story};
 
 fn under_way(run: &dyn Run) -> Vec<FlightView> {
     let mut flights = Vec::new();

@@ -11,7 +11,7 @@ use netsplit_view::script::script;
 use netsplit_view::sentence::{Filter, count, event_lines};
 use netsplit_view::timeline::{Window, timeline};
 
-use crate::stories::{self, Story};
+use super::stories::{self, Story};
 
 fn lines(parts: impl IntoIterator<Item = String>) -> String {
     parts.into_iter().map(|line| line + "\n").collect()

@@ -12,7 +12,7 @@ use netsplit_view::stage::{StagePicture, legend_so_far, stage, stage_after};
 use netsplit_view::verdict;
 use netsplit_view::{inspector, wall, wall_picture};
 
-use crate::stories::{self, Story};
+use super::stories::{self, Story};
 
 fn picture(story: &Story) -> StagePicture {
     stage(&*story.run, &story.scene)

@@ -4,12 +4,13 @@ use std::collections::BTreeSet;
 
 use expect_test::expect;
 use netsplit_scenarios::gallery::gallery;
+use netsplit_seeds::sample;
 use netsplit_sim::event::{Arrival, Event, EventKind};
 use netsplit_sim::id::{NodeId, Step};
 use netsplit_sim::run::Run;
 use netsplit_view::cone::{Cone, Influence, Knowledge};
 
-use crate::told::gallery_story;
+use super::told::gallery_story;
 
 /// The events from which arrows of influence lead straight to each event: the last one at the same
 /// participant, and the sender's. To what reached nobody only its cause leads.
@@ -59,7 +60,7 @@ fn the_past_is_what_arrows_of_influence_lead_from() {
         let path = item.path;
         let told = gallery_story(path, 0);
         let (run, edges) = (&*told.run, edges(&*told.run));
-        for step in (1..edges.len() as u64).step_by(37) {
+        for step in sample((1..edges.len() as u64).step_by(37)) {
             let cone = Cone::of(run, Step(step)).expect("it is kept");
             assert_eq!(in_past(run, &cone), past_by_hand(&edges, step), "{path}, step {step}");
         }

@@ -10,7 +10,7 @@ use netsplit_sim::run::Run;
 use netsplit_sim::time::{SimDuration, SimTime};
 use netsplit_view::divergence::{Comparison, Named, compare};
 
-use crate::told::gallery_story;
+use super::told::gallery_story;
 
 fn record() -> RunRecord {
     gallery::find("raft/minority-leader").expect("it is in the gallery").record().expect("it is well-formed")

@@ -10,7 +10,7 @@ use netsplit_view::spacetime::course::End;
 use netsplit_view::spacetime::{Spacing, View};
 use netsplit_view::timeline::Window;
 
-use crate::told::forgetful;
+use super::told::forgetful;
 
 /// The first stretch after the cursor that was forgotten, and the next event kept.
 fn hole(run: &dyn Run) -> (Step, Step) {

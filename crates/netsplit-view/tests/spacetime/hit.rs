@@ -7,7 +7,7 @@ use netsplit_view::spacetime::hit::{Plot, Target, hit};
 use netsplit_view::spacetime::{SpaceTime, View, words};
 use netsplit_view::timeline::BandKind;
 
-use crate::told::{Told, gallery_story, window};
+use super::told::{Told, gallery_story, window};
 
 const PLOT: Plot = Plot { left: 44.0, top: 16.0, width: 1_048.0, lane_gap: 24.0 };
 

@@ -6,7 +6,7 @@ use netsplit_view::spacetime::course::End;
 use netsplit_view::spacetime::dots::DotKind;
 use netsplit_view::spacetime::{SpaceTime, View, words};
 
-use crate::told::{gallery_story, troubled, window};
+use super::told::{gallery_story, troubled, window};
 
 /// A picture as text, one line a thing.
 fn shown(run: &dyn Run, picture: &SpaceTime) -> String {

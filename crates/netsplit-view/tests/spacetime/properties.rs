@@ -3,6 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use netsplit_scenarios::gallery::gallery;
+use netsplit_seeds::sample;
 use netsplit_sim::event::{EventKind, Fate};
 use netsplit_sim::history::Moment;
 use netsplit_sim::id::{MessageId, NodeId, Step};
@@ -12,7 +13,7 @@ use netsplit_view::spacetime::course::End;
 use netsplit_view::spacetime::{Reach, SpaceTime, Spacing, View};
 use netsplit_view::timeline::Window;
 
-use crate::told::{Told, cut_late, gallery_story, troubled, window};
+use super::told::{Told, cut_late, gallery_story, troubled, window};
 
 const SPACINGS: [Spacing; 3] = [Spacing::Even, Spacing::Quiet, Spacing::Causal];
 
@@ -24,7 +25,8 @@ fn stories() -> impl Iterator<Item = (&'static str, Told)> {
 /// Wide and narrow ones: a message may be under way for all of a narrow one.
 fn windows(run: &dyn Run) -> impl Iterator<Item = Window> + use<> {
     let until = run.until().0 / 1_000_000;
-    (0..until).step_by(370).flat_map(|from| [window(from, from + 260), window(from + 113, from + 118)])
+    sample((0..until).step_by(370))
+        .flat_map(|from| [window(from, from + 260), window(from + 113, from + 118)])
 }
 
 /// Of every message: when it was sent, and when it arrived first, was lost at once, or would arrive.

@@ -328,7 +328,7 @@ fn everything(model: &Model) -> Vec<(String, String)> {
 }
 
 proptest! {
-    #![proptest_config(ProptestConfig::with_cases(64))]
+    #![proptest_config(ProptestConfig::with_cases(netsplit_seeds::cases(64)))]
 
     #[test]
     fn undoing_everything_gives_the_original_run_and_redoing_everything_the_last(changes in vec(change(), 1..14)) {

@@ -1,5 +1,6 @@
 //! n ≥ 3f + 1: as many liars as that allows can delay what honest servers do, and one more can break it.
 
+use netsplit_seeds::at_least;
 use netsplit_sim::history::{Operation, Value};
 use netsplit_sim::intervention::CrashKind;
 use netsplit_sim::latency::Delay;
@@ -45,7 +46,7 @@ fn with_liars(servers: u16, liars: u16, seed: u64) -> Lab {
 #[test]
 fn three_f_servers_break_in_some_run_and_three_f_plus_one_in_none() {
     let broken = |servers, liars| {
-        let runs = (0..60).map(|seed| with_liars(servers, liars, seed));
+        let runs = (0..at_least(60)).map(|seed| with_liars(servers, liars, seed));
         runs.filter(|lab| lab.broken().contains("one-request")).count()
     };
     assert!(broken(3, 1) > 0 && broken(6, 2) > 0);

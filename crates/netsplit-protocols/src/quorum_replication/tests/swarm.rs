@@ -3,6 +3,7 @@
 
 use std::collections::BTreeSet;
 
+use netsplit_seeds::at_least;
 use netsplit_sim::describe::Describe;
 use netsplit_sim::id::NodeId;
 use netsplit_sim::intervention::{CrashKind, Intervention};
@@ -74,7 +75,7 @@ fn run(seed: u64) -> Lab {
 
 #[test]
 fn properties_hold_under_random_faults_and_replicas_converge_after_them() {
-    for seed in 0..150 {
+    for seed in 0..at_least(150) {
         let lab = run(seed);
         assert_eq!(lab.broken(), BTreeSet::new(), "seed {seed}");
         for (key, homes) in QuorumReplication::replicas(lab.run.world()) {

@@ -3,6 +3,7 @@
 use std::collections::BTreeSet;
 
 use expect_test::{Expect, expect};
+use netsplit_seeds::at_least;
 use netsplit_sim::describe::{Describe, MessageView, NodeView, Panel, Weight, Window};
 use netsplit_sim::history::Operation;
 use netsplit_sim::id::NodeId;
@@ -198,7 +199,7 @@ fn what_happens_reads_as_a_story() {
 #[test]
 fn everything_under_way_can_be_shown() {
     let mut kinds = BTreeSet::new();
-    for seed in 0..12 {
+    for seed in 0..at_least(12) {
         let mut lab = swarm::run(seed, TOLERATED, ms(700), |plan| plan.switch("pre_vote", seed % 2 == 0));
         let mut flights = Vec::new();
         for _ in 0..40 {

@@ -1,5 +1,6 @@
 //! Figure 3 under whatever the network, the disks and the servers do, and linearizable reads with it.
 
+use netsplit_seeds::at_least;
 use netsplit_sim::history::{Function, OpRow, Outcome, Value};
 use netsplit_sim::intervention::CrashKind;
 use netsplit_sim::run::Run;
@@ -11,7 +12,7 @@ use super::swarm::{self, Fault, TOLERATED};
 #[test]
 fn no_property_breaks_under_random_schedules_of_everything_raft_tolerates() {
     let mut answered = 0;
-    for seed in 0..200 {
+    for seed in 0..at_least(200) {
         let lab = swarm::run(seed, TOLERATED, ms(6_000), |plan| plan);
         assert!(lab.broken().is_empty(), "seed {seed}: {:?}", lab.run.violations());
         answered += lab.outcomes().iter().flatten().count();
@@ -21,7 +22,7 @@ fn no_property_breaks_under_random_schedules_of_everything_raft_tolerates() {
 
 #[test]
 fn once_everything_is_mended_new_writes_reach_every_server_within_twenty_election_timeouts() {
-    for seed in 0..60 {
+    for seed in 0..at_least(60) {
         let mut lab = swarm::run(seed, TOLERATED, ms(4_000), |plan| plan);
         swarm::mend(&mut lab);
         let servers = lab.run.world().topology().servers();
@@ -47,7 +48,7 @@ fn reads_are_stale_only_where_they_ask_nobody() {
     // Timers are not fired by hand here: a lease rests on them.
     let faults: Vec<Fault> = TOLERATED.iter().copied().filter(|fault| *fault != Fault::Timer).collect();
     let stale = |read_mode: &str| {
-        let runs = 0..60u64;
+        let runs = 0..at_least(60);
         let run = |seed| swarm::run(seed, &faults, ms(6_000), |plan| plan.choice("read_mode", read_mode));
         runs.map(run).map(|lab| stale_reads(&lab)).sum::<usize>()
     };

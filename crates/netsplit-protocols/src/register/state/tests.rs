@@ -60,6 +60,8 @@ fn actions() -> impl Strategy<Value = Vec<(bool, u16, u16, i64)>> {
 }
 
 proptest! {
+    #![proptest_config(ProptestConfig::with_cases(netsplit_seeds::cases(256)))]
+
     #[test]
     fn joining_knows_no_order_and_no_repetition(actions in actions()) {
         for kind in KINDS {

@@ -1,10 +1,10 @@
-//! Standalone pictures of real runs. `UPDATE_EXPECT=1 cargo test -p netsplit-view` rewrites the snapshot; read
-//! the difference before committing it.
+//! Standalone pictures of real runs.
 
 use expect_test::expect_file;
 use netsplit_scenarios::gallery::{self, gallery};
 use netsplit_scenarios::open::open;
 use netsplit_scenarios::run_record::RunRecord;
+use netsplit_seeds::sample;
 use netsplit_sim::run::Run;
 use netsplit_sim::time::SimTime;
 use netsplit_view::layout::StageSize;
@@ -37,20 +37,19 @@ fn a_small_stage_is_drawn_like_this() {
 
 #[test]
 fn every_picture_of_the_gallery_is_well_formed_and_needs_nothing_from_elsewhere() {
-    for item in gallery() {
+    let moments = gallery().iter().flat_map(|item| [0, 3, 30, 70, 100].map(|percent| (item, percent)));
+    for (item, percent) in sample(moments) {
         let record = item.record().expect("the gallery is sound");
         let mut run = open(&record).expect("it opens");
-        for percent in [0, 3, 30, 70, 100] {
-            run.seek(SimTime(run.until().0 / 100 * percent)).expect("it runs");
-            for what in ALL {
-                let theme = [Theme::Light, Theme::Dark, Theme::Print][percent as usize % 3];
-                let picture = svg(&Subject::new(&record, &*run), what, &captioned(theme));
-                let name = format!("{} at {percent} %: {what:?}", item.path);
-                stands_alone(&picture, &name);
-            }
-            let small = svg(&Subject::new(&record, &*run), What::Stage, &Options::thumbnail(Theme::Dark));
-            stands_alone(&small, item.path);
+        run.seek(SimTime(run.until().0 / 100 * percent)).expect("it runs");
+        for what in ALL {
+            let theme = [Theme::Light, Theme::Dark, Theme::Print][percent as usize % 3];
+            let picture = svg(&Subject::new(&record, &*run), what, &captioned(theme));
+            let name = format!("{} at {percent} %: {what:?}", item.path);
+            stands_alone(&picture, &name);
         }
+        let small = svg(&Subject::new(&record, &*run), What::Stage, &Options::thumbnail(Theme::Dark));
+        stands_alone(&small, item.path);
     }
 }
 

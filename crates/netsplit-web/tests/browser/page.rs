@@ -1,17 +1,14 @@
 //! The page in a browser: it opens, runs, pauses, and shares what it shows.
-#![cfg(target_arch = "wasm32")]
 
 use netsplit_scenarios::gallery::FIRST;
 use netsplit_web::app::App;
 use netsplit_web::frame;
 use wasm_bindgen::JsCast;
 use wasm_bindgen_futures::JsFuture;
-use wasm_bindgen_test::{wasm_bindgen_test, wasm_bindgen_test_configure};
+use wasm_bindgen_test::wasm_bindgen_test;
 use web_sys::{Document, Element, HtmlElement, HtmlInputElement};
 use yew::AppHandle;
 use yew::Renderer;
-
-wasm_bindgen_test_configure!(run_in_browser);
 
 fn document() -> Document {
     web_sys::window().and_then(|window| window.document()).expect("tests run in a window")

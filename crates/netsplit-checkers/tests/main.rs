@@ -1,0 +1,8 @@
+//! The integration tests of the checkers, as one program.
+
+mod linear;
+mod measures;
+mod outcomes;
+mod regular;
+mod weaker;
+mod words;

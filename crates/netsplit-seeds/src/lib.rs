@@ -1,0 +1,72 @@
+//! How many seeds a test tries. One environment variable scales every loop over seeds or random cases.
+//!
+//! Each loop states its full count. `NETSPLIT_SEEDS` is the number of seeds that a loop with a full count of 1,000
+//! tries, and all others follow in proportion: 100 by default, 1000 in the long tier, 100000 for a search overnight.
+#![warn(missing_docs)]
+
+const FULL: u64 = 1_000;
+const DEFAULT: u64 = 100;
+
+/// The number of seeds for a loop with this full count; at least one.
+pub fn scaled(full: u64) -> u64 {
+    scale(full, setting())
+}
+
+/// The same for a loop that may grow and never shrinks: because it is cheap, or because its seeds have found a bug.
+pub fn at_least(count: u64) -> u64 {
+    scaled(count).max(count)
+}
+
+/// [`at_least`], as the number of cases that proptest takes.
+pub fn cases(count: u32) -> u32 {
+    u32::try_from(at_least(count.into())).unwrap_or(u32::MAX)
+}
+
+/// All of these cases if loops run in full, else every fourth: for slow tests of many moments or views.
+pub fn sample<T>(cases: impl IntoIterator<Item = T>) -> impl Iterator<Item = T> {
+    cases.into_iter().step_by(if is_full() { 1 } else { 4 })
+}
+
+/// Whether loops run in full, so that a test may leave out nothing.
+pub fn is_full() -> bool {
+    setting() >= FULL
+}
+
+fn scale(full: u64, setting: u64) -> u64 {
+    full.saturating_mul(setting).div_ceil(FULL)
+}
+
+fn setting() -> u64 {
+    #[cfg(not(target_arch = "wasm32"))]
+    let given = std::env::var("NETSPLIT_SEEDS").ok();
+    // A browser has no environment, so the compiler reads it.
+    #[cfg(target_arch = "wasm32")]
+    let given = option_env!("NETSPLIT_SEEDS").map(str::to_owned);
+    parse(given.as_deref())
+}
+
+fn parse(given: Option<&str>) -> u64 {
+    let Some(given) = given else { return DEFAULT };
+    let number = given.parse().ok().filter(|number| *number >= DEFAULT);
+    // With fewer, tests that wait for a rare event would fail without a bug.
+    number
+        .unwrap_or_else(|| panic!("NETSPLIT_SEEDS is `{given}`; it must be a whole number from {DEFAULT} on"))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::{parse, scale};
+
+    #[test]
+    fn counts_follow_the_setting_in_proportion_and_are_rounded_up() {
+        assert_eq!([1_000, 100_000, 6].map(|full| scale(full, parse(None))), [100, 10_000, 1]);
+        assert_eq!([1_000, 20].map(|full| scale(full, parse(Some("1000")))), [1_000, 20]);
+        assert_eq!(scale(1_000, parse(Some("100000"))), 100_000);
+    }
+
+    #[test]
+    #[should_panic = "NETSPLIT_SEEDS is `0`"]
+    fn a_setting_that_would_test_nothing_is_refused() {
+        parse(Some("0"));
+    }
+}

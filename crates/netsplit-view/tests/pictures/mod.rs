@@ -1,0 +1,8 @@
+//! Pictures of real runs, as text.
+
+mod flights;
+mod gallery;
+mod panels;
+mod stage;
+mod stories;
+mod why;

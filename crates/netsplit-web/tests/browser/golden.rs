@@ -1,0 +1,32 @@
+//! The same run everywhere: in this browser every gallery scenario has the digests that the native run
+//! committed.
+
+use gloo::timers::future::TimeoutFuture;
+use netsplit_scenarios::gallery::gallery;
+use netsplit_scenarios::open::open;
+use netsplit_seeds::scaled;
+use wasm_bindgen_test::wasm_bindgen_test;
+
+/// How many seeds of each scenario the golden file has.
+const SEEDS: u64 = 20;
+const GOLDEN: &str = include_str!("../../../../tests/golden/digests.txt");
+
+#[wasm_bindgen_test]
+async fn every_scenario_has_its_golden_digest_in_the_browser() {
+    let mut golden = GOLDEN.lines();
+    for item in gallery() {
+        let mut record = item.record().expect("a gallery scenario is valid");
+        for seed in 1..=SEEDS {
+            let line = golden.next();
+            if seed <= scaled(SEEDS) {
+                record.set_seed(seed);
+                let mut run = open(&record).expect("a gallery scenario opens");
+                run.seek(run.until()).expect("a gallery scenario runs to its end");
+                assert_eq!(Some(&*format!("{} {seed} {}", item.path, run.digest())), line);
+            }
+        }
+        // The driver gives up on a page that does not answer it for thirty seconds.
+        TimeoutFuture::new(0).await;
+    }
+    assert_eq!(golden.next(), None);
+}

@@ -1,0 +1,22 @@
+//! The native tests that cross crates, as one program.
+
+mod addresses;
+mod arrows;
+mod cap;
+mod claims_models;
+mod claims_multi_paxos;
+mod claims_pbft;
+mod claims_quorums;
+mod claims_raft;
+mod claims_register;
+mod claims_scripts;
+mod goals;
+mod golden;
+mod lessons;
+mod outsider;
+mod paper;
+mod quorums;
+mod released;
+mod safety;
+mod travel;
+mod words;
