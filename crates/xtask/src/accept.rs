@@ -7,17 +7,17 @@ use crate::workspace::Workspace;
 
 /// What is written, the variable that asks for it, and the tests that write it, in an order in which each finds what it
 /// builds on.
-const ACCEPTED: [(&str, &str, &str); 3] = [
-    ("Frozen defaults of new protocols", "UPDATE_DEFAULTS", "test -p netsplit-scenarios --test documents"),
-    ("Scenarios in full", "UPDATE_GALLERY", "test -p netsplit-scenarios --test gallery"),
-    ("Golden digests", "UPDATE_GOLDEN", "test -p netsplit-tests --test golden"),
+const ACCEPTED: [(&str, &str, &str); 4] = [
+    ("Frozen defaults of new protocols", "UPDATE_DEFAULTS", "test --test scenarios documents::"),
+    ("Scenarios in full", "UPDATE_GALLERY", "test --test scenarios gallery::"),
+    ("Golden digests", "UPDATE_GOLDEN", "test --test cross_crate golden::every_scenario"),
+    ("Snapshots", "UPDATE_EXPECT", "test --lib --test view"),
 ];
 
 pub(crate) fn run(workspace: &Workspace) -> Result<()> {
     for (what, variable, words) in ACCEPTED {
         println!("\n==== {what}");
-        let mut test = shell::command(workspace, "cargo")?;
-        shell::run(test.args(words.split(' ')).env(variable, "1"))?;
+        shell::run(shell::cargo(workspace, words)?.env(variable, "1"))?;
     }
     println!(
         "\nRead `git diff` before you commit: a digest that has moved is another run for everybody who has a link to it."

@@ -4,7 +4,7 @@ use anyhow::{Result, bail};
 use lexopt::prelude::{Long, Short, Value, ValueExt};
 
 use crate::bench::{self, Part};
-use crate::steps::{self, Step};
+use crate::suite::steps::{self, Step};
 
 pub(crate) const HELP: &str = "\
 cargo xtask <command>
@@ -12,8 +12,11 @@ cargo xtask <command>
   setup                      install what is missing: the wasm target, cargo tools, a browser, npm and Python packages
   build [--release]          bundle the page into dist/
   serve [--port N] [--dev]   bundle a release and serve it on 127.0.0.1:8080; --dev rebuilds on every change
-  test [--only A,B]          run every test and check, or only the steps named
-  accept                     write down the defaults, scenarios and digests that a new protocol or behaviour brings
+  quick [CRATE...]           format, clippy and tests of the crates with uncommitted changes, or of those named
+        [--story NAME]       and the browser stories with NAME in their names, on a development build
+  test [--only A,B]          run every kind of test and check, or only the steps named
+       [--long]              with the full seed counts, and the slow steps as well
+  accept                     write down the defaults, scenarios, digests and snapshots that a new protocol or behaviour brings
   courses                    build the samples of course material with the page in dist/, into target/courses/
   package [--built]          the page as a zip and as one file, with checksums and licences, into target/package/
   size                       what the page in dist/ weighs, and its first load against the budget
@@ -21,7 +24,7 @@ cargo xtask <command>
   figures [--built]          measure how soon the page is there, on a desk and a phone: a table, and target/figures.json
   pictures [--built]         take the picture and the tour of the README from the page, into www/screenshots/
 
-Steps of test: format clippy scripts native doc page wasm size e2e firefox.
+Steps of test: format scripts clippy native doc wasm page size e2e firefox; with --long: tables courses trunk semver.
 Parts of bench: native wasm page, and only if named: hour (plays for a real hour).
 ";
 
@@ -39,9 +42,17 @@ pub(crate) enum Command {
         port: u16,
         dev: bool,
     },
+    Quick {
+        /// The crates to check; none means those with uncommitted changes.
+        crates: Vec<String>,
+        /// A part of the names of the stories to run.
+        story: Option<String>,
+    },
     Test {
         /// The steps to run, in the suite's order; never empty.
         only: Vec<Step>,
+        /// Whether seed loops run in full.
+        long: bool,
     },
     /// Writes what tests compare runs with.
     Accept,
@@ -86,14 +97,9 @@ fn parse(mut parser: lexopt::Parser) -> Result<Command> {
         "pictures" => parse_flag(parser, "built", |built| Command::Pictures { built }),
         "package" => parse_flag(parser, "built", |built| Command::Package { built }),
         "serve" => parse_serve(parser),
-        "test" => Ok(match parse_only(parser)? {
-            Some(names) => Command::Test { only: steps::select(&names)? },
-            None => Command::Help,
-        }),
-        "bench" => Ok(match parse_only(parser)? {
-            Some(names) => Command::Bench { only: bench::select(&names)? },
-            None => Command::Help,
-        }),
+        "quick" => parse_quick(parser),
+        "test" => parse_test(parser),
+        "bench" => parse_bench(parser),
         "accept" => no_more(parser, Command::Accept),
         "courses" => no_more(parser, Command::Courses),
         "size" => no_more(parser, Command::Size),
@@ -139,20 +145,47 @@ fn parse_serve(mut parser: lexopt::Parser) -> Result<Command> {
     Ok(Command::Serve { port, dev })
 }
 
-/// The names after `--only`; `None` if help is asked for instead.
-fn parse_only(mut parser: lexopt::Parser) -> Result<Option<Vec<String>>> {
-    let mut names = Vec::new();
+fn parse_quick(mut parser: lexopt::Parser) -> Result<Command> {
+    let (mut crates, mut story) = (Vec::new(), None);
     while let Some(argument) = parser.next()? {
         match argument {
-            Long("only") => {
-                let list = parser.value()?.string()?;
-                names.extend(list.split([',', '|']).map(str::to_owned));
-            }
-            Short('h') | Long("help") => return Ok(None),
+            Value(name) => crates.push(name.string()?),
+            Long("story") => story = Some(parser.value()?.string()?),
+            Short('h') | Long("help") => return Ok(Command::Help),
             other => return Err(other.unexpected().into()),
         }
     }
-    Ok(Some(names))
+    Ok(Command::Quick { crates, story })
+}
+
+fn parse_test(mut parser: lexopt::Parser) -> Result<Command> {
+    let (mut names, mut long) = (Vec::new(), false);
+    while let Some(argument) = parser.next()? {
+        match argument {
+            Long("only") => names.extend(list(&mut parser)?),
+            Long("long") => long = true,
+            Short('h') | Long("help") => return Ok(Command::Help),
+            other => return Err(other.unexpected().into()),
+        }
+    }
+    Ok(Command::Test { only: steps::select(&names, long)?, long })
+}
+
+fn parse_bench(mut parser: lexopt::Parser) -> Result<Command> {
+    let mut names = Vec::new();
+    while let Some(argument) = parser.next()? {
+        match argument {
+            Long("only") => names.extend(list(&mut parser)?),
+            Short('h') | Long("help") => return Ok(Command::Help),
+            other => return Err(other.unexpected().into()),
+        }
+    }
+    Ok(Command::Bench { only: bench::select(&names)? })
+}
+
+/// The names in the value of an option.
+fn list(parser: &mut lexopt::Parser) -> Result<Vec<String>> {
+    Ok(parser.value()?.string()?.split([',', '|']).map(str::to_owned).collect())
 }
 
 fn parse_hook(mut parser: lexopt::Parser) -> Result<Command> {
@@ -167,7 +200,7 @@ fn parse_hook(mut parser: lexopt::Parser) -> Result<Command> {
 #[cfg(test)]
 mod tests {
     use super::{Command, parse};
-    use crate::steps::Step;
+    use crate::suite::steps::Step;
 
     fn read(line: &str) -> Result<Command, String> {
         let arguments = line.split_whitespace();
@@ -176,7 +209,7 @@ mod tests {
 
     fn steps_of(line: &str) -> Vec<&'static str> {
         match read(line) {
-            Ok(Command::Test { only }) => only.into_iter().map(Step::name).collect(),
+            Ok(Command::Test { only, .. }) => only.into_iter().map(Step::name).collect(),
             other => panic!("{line} is not a test command: {other:?}"),
         }
     }
@@ -198,9 +231,18 @@ mod tests {
     }
 
     #[test]
-    fn test_without_only_runs_every_step() {
-        let all = ["format", "clippy", "scripts", "native", "doc", "page", "wasm", "size", "e2e", "firefox"];
+    fn test_without_only_runs_every_step_of_its_tier() {
+        let all = ["format", "scripts", "clippy", "native", "doc", "wasm", "page", "size", "e2e", "firefox"];
         assert_eq!(steps_of("test"), all);
+        assert_eq!(steps_of("test --long"), [&all[..], &["tables", "courses", "trunk", "semver"]].concat());
+        assert_eq!(read("test --only doc --long"), Ok(Command::Test { only: vec![Step::Doc], long: true }));
+    }
+
+    #[test]
+    fn quick_takes_crates_and_a_story() {
+        assert_eq!(read("quick"), Ok(Command::Quick { crates: Vec::new(), story: None }));
+        let (crates, story) = (vec!["view".to_owned(), "web".to_owned()], Some("undo".to_owned()));
+        assert_eq!(read("quick view --story undo web"), Ok(Command::Quick { crates, story }));
     }
 
     #[test]

@@ -14,6 +14,8 @@ pub(crate) struct CargoTool {
     version: String,
     /// What `cargo install` is told beside the version.
     options: &'static [&'static str],
+    /// Whether conda-forge has this version under the same name, ready to run.
+    is_on_conda_forge: bool,
 }
 
 /// A tool works for seconds, and an optimiser for minutes.
@@ -24,25 +26,33 @@ const QUICK_BUILD: [&str; 4] = [
     "profile.release.debug=false",
 ];
 
-/// Comes with wasm-bindgen, and runs tests inside a browser.
-pub(crate) const TEST_RUNNER: &str = "wasm-bindgen-test-runner";
-
-/// With the tool's own lock file.
-const LOCKED: [&str; 1] = ["--locked"];
+/// A tool that conda-forge has, and that otherwise builds with its own lock file.
+fn prebuilt(name: &'static str, version: &str) -> CargoTool {
+    CargoTool {
+        package: name,
+        binary: name,
+        version: version.to_owned(),
+        options: &["--locked"],
+        is_on_conda_forge: true,
+    }
+}
 
 /// Newer ones need a newer Rust than this workspace pins.
 pub(crate) fn trunk() -> CargoTool {
-    CargoTool { package: "trunk", binary: "trunk", version: "0.21.14".to_owned(), options: &LOCKED }
+    prebuilt("trunk", "0.21.14")
 }
 
-/// Steers Firefox.
+pub(crate) fn wasm_pack() -> CargoTool {
+    prebuilt("wasm-pack", "0.14.0")
+}
+
 pub(crate) fn geckodriver() -> CargoTool {
-    CargoTool {
-        package: "geckodriver",
-        binary: "geckodriver",
-        version: "0.37.1".to_owned(),
-        options: &LOCKED,
-    }
+    prebuilt("geckodriver", "0.37.1")
+}
+
+/// It must read the JSON of the rustdoc that rust-toolchain.toml pins.
+pub(crate) fn semver_checks() -> CargoTool {
+    CargoTool { is_on_conda_forge: false, ..prebuilt("cargo-semver-checks", "0.51.0") }
 }
 
 /// With the program that runs tests inside a browser. The tool and the library must be of one version, so Cargo.lock
@@ -55,9 +65,10 @@ pub(crate) fn wasm_bindgen(workspace: &Workspace) -> Result<CargoTool> {
         .context("Cargo.lock names no wasm-bindgen, yet the page needs it")?;
     Ok(CargoTool {
         package: "wasm-bindgen-cli",
-        binary: TEST_RUNNER,
+        binary: "wasm-bindgen-test-runner",
         version: version.to_owned(),
         options: &["--no-default-features"],
+        is_on_conda_forge: false,
     })
 }
 
@@ -70,13 +81,14 @@ impl CargoTool {
         Ok(version == Some(&self.version))
     }
 
-    /// For a tool that conda-forge has by the same name.
-    pub(crate) fn fetch_or_install(&self, workspace: &Workspace) -> Result<()> {
-        conda::try_install(workspace, self.package, &self.version)?;
-        if self.is_installed(workspace)? { Ok(()) } else { self.install(workspace) }
+    pub(crate) fn install(&self, workspace: &Workspace) -> Result<()> {
+        if self.is_on_conda_forge {
+            conda::try_install(workspace, self.package, &self.version)?;
+        }
+        if self.is_installed(workspace)? { Ok(()) } else { self.compile(workspace) }
     }
 
-    pub(crate) fn install(&self, workspace: &Workspace) -> Result<()> {
+    fn compile(&self, workspace: &Workspace) -> Result<()> {
         let mut install = shell::command(workspace, "cargo")?;
         install.arg("install").arg("--root").arg(workspace.tools());
         for setting in QUICK_BUILD {

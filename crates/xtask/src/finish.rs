@@ -20,7 +20,7 @@ pub(crate) fn page(workspace: &Workspace, staging: &Path, build: Build) -> Resul
     write(&page, &editor::write(workspace, staging, &html)?)?;
     let whole = match build {
         Build::Development => Whole::read(staging)?,
-        Build::Release => release::lighten(workspace, staging)?,
+        Build::Release | Build::ReleaseInOnePiece => release::lighten(workspace, staging, build)?,
     };
     let html = csp::with_policy(&csp::without_comments(&read(&page)?), Place::Folder)?;
     write(&page, &html)?;

@@ -1,18 +1,17 @@
-//! Everything that is automated, as commands: `cargo xtask setup | build | serve | test | accept | courses | package | size | bench | figures |
-//! pictures`.
+//! Everything that is automated, as commands: `cargo xtask setup | build | serve | quick | test | accept | courses | package | size | bench |
+//! figures | pictures`.
 //!
 //! A clone needs Rust and nothing else: each command first installs what it lacks, and says what and why.
 
 mod accept;
 mod arguments;
 mod bench;
+mod browsers;
 mod bundle;
 mod cargo_tools;
 mod conda;
-mod counts;
 mod courses;
 mod csp;
-mod debian;
 mod editor;
 mod files;
 mod finish;
@@ -34,9 +33,10 @@ mod serve;
 mod setup;
 mod shell;
 mod size;
-mod steps;
+mod stories;
 mod stylesheet;
 mod suite;
+mod system;
 mod tables;
 mod trunk;
 mod workspace;
@@ -72,7 +72,8 @@ fn run(command: Command) -> Result<()> {
         }
         Command::Serve { port, dev: false } => serve::release(&workspace, port),
         Command::Serve { port, dev: true } => trunk::serve(&workspace, port),
-        Command::Test { only } => suite::run(&workspace, &only),
+        Command::Quick { crates, story } => suite::quick::run(&workspace, &crates, story.as_deref()),
+        Command::Test { only, long } => suite::run(&workspace, &only, long),
         Command::Figures { built } => bench::figures::run(&workspace, built),
         Command::Pictures { built } => pictures::take(&workspace, built),
         Command::Package { built } => package::make(&workspace, built),

@@ -7,7 +7,7 @@ use anyhow::{Context, Result};
 use serde_json::Value;
 
 use crate::workspace::Workspace;
-use crate::{debian, shell};
+use crate::{shell, system};
 
 const LOCK: &str = "package-lock.json";
 
@@ -28,9 +28,9 @@ pub(crate) fn lock(workspace: &Workspace) -> Result<Value> {
 pub(crate) fn install(workspace: &Workspace) -> Result<()> {
     if shell::find(workspace, "npm").is_none() {
         println!("missing  npm, which installs them");
-        debian::install(workspace, &["npm"])?;
+        system::NPM.install(workspace)?;
     }
-    // Neither package needs an install script, so none may run.
+    // No package needs an install script, so none may run.
     let words = ["ci", "--ignore-scripts", "--no-audit", "--no-fund"];
     shell::run(shell::command(workspace, "npm")?.args(words))
 }

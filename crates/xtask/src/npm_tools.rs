@@ -23,7 +23,7 @@ const OLDEST: &str = "--target=chrome97,firefox102,safari16";
 const MODULE: [&str; 3] = ["--bundle", "--format=esm", OLDEST];
 
 pub(crate) fn are_installed(workspace: &Workspace) -> bool {
-    [WASM_OPT, ESBUILD].iter().all(|tool| workspace.path(tool).is_file())
+    [WASM_OPT, ESBUILD].iter().all(|tool| shell::find(workspace, tool).is_some())
 }
 
 /// Refuses scripts of the page with likely mistakes, by a linter and by the types in their comments, and an editor that was

@@ -8,22 +8,17 @@ use anyhow::Result;
 use crate::bundle::{self, Build};
 use crate::setup::{self, Need, Report};
 use crate::workspace::Workspace;
-use crate::{debian, shell};
+use crate::{shell, stories};
 
 /// Where they go, relative to the root.
 const FOLDER: &str = "www/screenshots";
 
 /// Takes them from a release. `built` takes the page that is in dist/ already.
 pub(crate) fn take(workspace: &Workspace, built: bool) -> Result<()> {
-    setup::ensure(workspace, &[Need::Browser], Report::MissingOnly)?;
+    setup::ensure(workspace, &[Need::Browser, Need::NpmPackages], Report::MissingOnly)?;
     if !built {
         bundle::build(workspace, Build::Release)?;
     }
-    let mut test = shell::command(workspace, "cargo")?;
-    test.args("test --package netsplit-tests --features bench,e2e --test e2e".split(' '));
-    test.args("-- tour:: --test-threads=1".split(' '));
-    test.env("NETSPLIT_DIST", workspace.dist());
-    test.env("NETSPLIT_PICTURES", workspace.path(FOLDER));
-    test.env("CHROMEDRIVER", debian::chromedriver(workspace)?);
-    shell::run(&mut test)
+    let mut test = stories::command(workspace, &workspace.dist(), &["bench"])?;
+    shell::run(test.args(["tour::", "--test-threads=1"]).env("NETSPLIT_PICTURES", workspace.path(FOLDER)))
 }

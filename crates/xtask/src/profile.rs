@@ -5,11 +5,11 @@ use std::fs;
 use std::net::SocketAddr;
 use std::panic::resume_unwind;
 use std::path::{Path, PathBuf};
-use std::process::{Child, Command, Stdio};
+use std::process::{Child, Command, ExitStatus, Stdio};
 use std::thread;
 use std::time::Duration;
 
-use anyhow::{Context, Result};
+use anyhow::{Context, Result, bail};
 use axum::body::Bytes;
 use axum::extract::DefaultBodyLimit;
 use axum::http::{StatusCode, header};
@@ -19,11 +19,11 @@ use data_encoding::HEXLOWER;
 use sha2::{Digest, Sha256};
 use tokio::net::TcpListener;
 use tokio::sync::mpsc;
-use tokio::time::timeout;
+use tokio::time::{sleep, timeout};
 
 use crate::module_split::{self, Profile};
 use crate::workspace::Workspace;
-use crate::{debian, release, serve};
+use crate::{browsers, release, serve};
 
 /// Behind the script of wasm-bindgen: sends the notes when it is time.
 const REPORTER: &str = include_str!("profile.js");
@@ -66,8 +66,8 @@ const VISITS: [Visit; 12] = [
 /// So many come at once: they mostly wait.
 const AT_ONCE: usize = 3;
 
-/// What runs first of the module of this page, or `None` where no browser can be asked.
-pub(crate) fn of(workspace: &Workspace, page: &Path, module: &Path) -> Result<Option<Profile>> {
+/// What runs first of the module of this page.
+pub(crate) fn of(workspace: &Workspace, page: &Path, module: &Path) -> Result<Profile> {
     let whole = fs::read(module).with_context(|| format!("could not read {}", module.display()))?;
     let folder = workspace.path(KEPT);
     // Another name for another module, and for visits of another kind.
@@ -75,15 +75,15 @@ pub(crate) fn of(workspace: &Workspace, page: &Path, module: &Path) -> Result<Op
         Sha256::new().chain_update(&whole).chain_update(REPORTER).chain_update(include_str!("profile.rs"));
     let kept = folder.join(format!("{}.txt", HEXLOWER.encode(&taken_from.finalize())));
     if let Ok(text) = fs::read_to_string(&kept) {
-        let profile = Profile::read(&text).with_context(|| format!("{} is no profile", kept.display()))?;
-        return Ok(Some(profile));
+        return Profile::read(&text).with_context(|| format!("{} is no profile", kept.display()));
     }
-    let Ok(browser) = debian::browser(workspace) else { return Ok(None) };
+    let browser =
+        browsers::chromium(workspace).context("Chromium is missing: `cargo xtask setup` installs it")?;
     println!("seeing in {} what runs first, so that the rest can come later", browser.display());
     let profile = taken(&browser, page, module, &whole)?;
     fs::create_dir_all(&folder).with_context(|| format!("could not make {KEPT}"))?;
     fs::write(&kept, profile.written()).with_context(|| format!("could not write {}", kept.display()))?;
-    Ok(Some(profile))
+    Ok(profile)
 }
 
 fn taken(browser: &Path, page: &Path, module: &Path, whole: &[u8]) -> Result<Profile> {
@@ -151,8 +151,11 @@ impl Noting<'_> {
                 .route("/hits", post(hear))
                 .layer(DefaultBodyLimit::disable());
             tokio::spawn(axum::serve(listener, site).into_future());
-            let _browser = Browser::open(browser, address, visit)?;
-            let hits = timeout(PATIENCE, noted.recv()).await.ok().flatten();
+            let mut browser = Browser::open(browser, address, visit)?;
+            let hits = tokio::select! {
+                hits = timeout(PATIENCE, noted.recv()) => hits.ok().flatten(),
+                status = browser.failure() => bail!("the browser could not start or has crashed ({status})"),
+            };
             let seconds = PATIENCE.as_secs();
             hits.map(Vec::from).with_context(|| format!("the page showed no run within {seconds} seconds"))
         })
@@ -192,6 +195,16 @@ impl Browser {
             .spawn()
             .with_context(|| format!("could not start {}", program.display()))?;
         Ok(Self { process, profile })
+    }
+
+    /// Waits until it ends with an error. A launcher may end without one and leave the browser running.
+    async fn failure(&mut self) -> ExitStatus {
+        loop {
+            match self.process.try_wait() {
+                Ok(Some(status)) if !status.success() => return status,
+                _ => sleep(Duration::from_millis(200)).await,
+            }
+        }
     }
 }
 

@@ -6,11 +6,13 @@ use std::path::PathBuf;
 use anyhow::{Context, Result};
 
 use crate::workspace::Workspace;
-use crate::{debian, shell};
+use crate::{shell, system};
 
 const REQUIREMENTS: &str = "courses/requirements.txt";
-/// Python says this much only where it can make an environment with pip inside.
-const CAN_MAKE_ENVIRONMENTS: &str = "import venv, ensurepip";
+/// Succeeds in a Python that is new enough for the requirements and can make an environment with pip inside.
+const IS_SUITABLE: &str = "import sys, venv, ensurepip; assert sys.version_info >= (3, 11)";
+/// Where an environment keeps its programs.
+const BIN: &str = if cfg!(windows) { "Scripts" } else { "bin" };
 
 /// Whether the environment holds what is required. It keeps the list that it was made from.
 pub(crate) fn has_packages(workspace: &Workspace) -> bool {
@@ -19,12 +21,11 @@ pub(crate) fn has_packages(workspace: &Workspace) -> bool {
 }
 
 pub(crate) fn install(workspace: &Workspace) -> Result<()> {
-    let mut question = shell::command(workspace, "python3")?;
-    if shell::probe(question.args(["-c", CAN_MAKE_ENVIRONMENTS])).is_none() {
-        println!("missing  Python with venv, which installs them");
-        debian::install(workspace, &["python3", "python3-venv"])?;
+    if interpreter(workspace).is_none() {
+        system::PYTHON.install(workspace)?;
     }
-    let mut make = shell::command(workspace, "python3")?;
+    let python = interpreter(workspace).context("the course samples need Python 3.11 or newer")?;
+    let mut make = shell::command(workspace, python)?;
     shell::run(make.args(["-m", "venv", "--clear"]).arg(environment(workspace)))?;
     let mut pip = shell::command(workspace, &program(workspace, "pip"))?;
     pip.args(["install", "--quiet", "--disable-pip-version-check", "--requirement", REQUIREMENTS]);
@@ -34,9 +35,16 @@ pub(crate) fn install(workspace: &Workspace) -> Result<()> {
     Ok(())
 }
 
+fn interpreter(workspace: &Workspace) -> Option<&'static str> {
+    ["python3", "python"].into_iter().find(|name| {
+        shell::command(workspace, name)
+            .is_ok_and(|mut python| shell::probe(python.args(["-c", IS_SUITABLE])).is_some())
+    })
+}
+
 /// Where the environment keeps a program.
 pub(crate) fn program(workspace: &Workspace, name: &str) -> String {
-    environment(workspace).join("bin").join(name).to_string_lossy().into_owned()
+    environment(workspace).join(BIN).join(name).to_string_lossy().into_owned()
 }
 
 fn environment(workspace: &Workspace) -> PathBuf {

@@ -7,6 +7,7 @@ use anyhow::{Context, Result, bail};
 use data_encoding::HEXLOWER;
 use sha2::{Digest, Sha256};
 
+use crate::bundle::Build;
 use crate::module_split::{self, Halves, Profile};
 use crate::one_file::Whole;
 use crate::workspace::Workspace;
@@ -16,29 +17,38 @@ use crate::{glue, npm_tools, profile, stylesheet};
 pub(crate) const LATE_MARK: &str = "_late.";
 const MODULE_END: &str = "_bg.wasm";
 
-/// Makes the page in `staging` as light as it can be, and returns what was split. Without the tools of npm it stays
-/// as it is, and without a browser in one piece: heavier, and no different.
-pub(crate) fn lighten(workspace: &Workspace, staging: &Path) -> Result<Whole> {
+/// Makes the page in `staging` as light as it can be, and returns what was split. Without the tools of npm it is not
+/// optimised, and without a browser it stays in one piece: heavier, and no different.
+pub(crate) fn lighten(workspace: &Workspace, staging: &Path, build: Build) -> Result<Whole> {
+    let module = find_module(staging)?;
     if !npm_tools::are_installed(workspace) {
         println!("wasm-opt and esbuild are not installed, so the page stays heavier: `npm ci` adds them");
+        strip(&module, &[])?;
         return Whole::read(staging);
     }
-    let module = find_module(staging)?;
     let linked = read(&module)?;
-    let bare = module_split::without_custom_sections(&linked, &module_split::NEEDED)?;
-    fs::write(&module, bare).with_context(|| format!("could not write {}", module.display()))?;
+    strip(&module, &module_split::NEEDED)?;
     npm_tools::wasm_opt(workspace, &module)?;
     let whole = Whole::read(staging)?;
-    if let Some(profile) = profile::of(workspace, staging, &module)? {
-        split(workspace, &module, &linked, &profile)?;
-        split_styles(staging)?;
-    } else {
-        println!(
-            "no browser can show what runs first, so the page comes in one piece: `cargo xtask setup` installs one"
-        );
+    match (build == Build::Release).then(|| profile::of(workspace, staging, &module)) {
+        Some(Ok(profile)) => {
+            split(workspace, &module, &linked, &profile)?;
+            split_styles(staging)?;
+        }
+        Some(Err(why)) => {
+            println!("the page stays in one piece, because no browser showed what runs first: {why:#}");
+            strip(&module, &[])?;
+        }
+        None => strip(&module, &[])?,
     }
     npm_tools::minify_all(workspace, staging)?;
     Ok(whole)
+}
+
+/// Removes names, relocations and all other custom sections but the `kept` from a module.
+fn strip(module: &Path, kept: &[&str]) -> Result<()> {
+    let bare = module_split::without_custom_sections(&read(module)?, kept)?;
+    fs::write(module, bare).with_context(|| format!("could not write {}", module.display()))
 }
 
 /// Puts the first half in the module's place and the others beside it. All files of the module get names that

@@ -5,9 +5,8 @@ use std::thread;
 
 use anyhow::{Result, ensure};
 
-use crate::cargo_tools::{self, CargoTool};
 use crate::workspace::Workspace;
-use crate::{debian, npm, python, rust};
+use crate::{browsers, cargo_tools, npm, python, rust, system};
 
 /// Something outside this repository that a command needs.
 #[derive(Clone, Copy, Debug, PartialEq)]
@@ -16,7 +15,9 @@ pub(crate) enum Need {
     Clippy,
     WasmTarget,
     WasmBindgen,
+    WasmPack,
     Trunk,
+    SemverChecks,
     Browser,
     Firefox,
     Geckodriver,
@@ -25,21 +26,23 @@ pub(crate) enum Need {
 }
 
 use Need::{
-    Browser, Clippy, Firefox, Geckodriver, NpmPackages, PythonPackages, Rustfmt, Trunk, WasmBindgen,
-    WasmTarget,
+    Browser, Clippy, Firefox, Geckodriver, NpmPackages, PythonPackages, Rustfmt, SemverChecks, Trunk,
+    WasmBindgen, WasmPack, WasmTarget,
 };
 
-pub(crate) const EVERYTHING: [Need; 10] = [
+pub(crate) const EVERYTHING: [Need; 12] = [
     Rustfmt,
     Clippy,
     WasmTarget,
     WasmBindgen,
+    WasmPack,
     Browser,
     Firefox,
     Geckodriver,
     NpmPackages,
     PythonPackages,
     Trunk,
+    SemverChecks,
 ];
 
 /// Whether things that are already there are mentioned.
@@ -91,12 +94,16 @@ impl Need {
             Clippy => "clippy, whose warnings are errors here",
             WasmTarget => "the wasm32 target of Rust, which the page is compiled to",
             WasmBindgen => "wasm-bindgen, runs tests inside a browser (a minute or two, once)",
-            Trunk => "Trunk, reloads the page when its source changes (several minutes, once)",
+            WasmPack => "wasm-pack, builds and starts those tests (without micromamba a few minutes, once)",
+            Trunk => "Trunk, reloads the page on every change (without micromamba several minutes, once)",
+            SemverChecks => {
+                "cargo-semver-checks, compares the public API with the released one (several minutes, once)"
+            }
             Browser => "Chromium and its driver, which the browser tests steer",
             Firefox => "Firefox, in which some of the tests run",
             Geckodriver => "geckodriver, which steers Firefox (without micromamba a few minutes, once)",
             NpmPackages => {
-                "npm packages: wasm-opt and esbuild for the release, Biome and TypeScript to check scripts, axe-core for accessibility tests, reveal.js"
+                "npm packages: wasm-opt and esbuild for the release, Biome and TypeScript to check scripts, axe-core and two fonts for the stories, reveal.js"
             }
             PythonPackages => "Python packages: mdBook, MkDocs and Sphinx, which build samples of courses",
         }
@@ -104,13 +111,13 @@ impl Need {
 
     /// Whether it may have to be built from source.
     fn is_compiled(self) -> bool {
-        matches!(self, WasmBindgen | Geckodriver | Trunk)
+        matches!(self, WasmBindgen | WasmPack | Geckodriver | Trunk | SemverChecks)
     }
 
     /// A second browser is tested where there is one or where it can be had without asking anybody.
     fn can_be_spared(self, workspace: &Workspace) -> Result<bool> {
         let is_of_firefox = matches!(self, Firefox | Geckodriver);
-        Ok(is_of_firefox && !debian::has_firefox(workspace) && !debian::can_install(workspace)?)
+        Ok(is_of_firefox && !browsers::has_firefox(workspace) && !system::can_install(workspace)?)
     }
 
     fn is_met(self, workspace: &Workspace) -> Result<bool> {
@@ -118,9 +125,12 @@ impl Need {
             Rustfmt => rust::has_component(workspace, "fmt")?,
             Clippy => rust::has_component(workspace, "clippy")?,
             WasmTarget => rust::has_wasm_target(workspace)?,
-            WasmBindgen | Trunk => self.tool(workspace)?.is_installed(workspace)?,
-            Browser => debian::has_browser(workspace),
-            Firefox => debian::has_firefox(workspace),
+            WasmBindgen => cargo_tools::wasm_bindgen(workspace)?.is_installed(workspace)?,
+            WasmPack => cargo_tools::wasm_pack().is_installed(workspace)?,
+            Trunk => cargo_tools::trunk().is_installed(workspace)?,
+            SemverChecks => cargo_tools::semver_checks().is_installed(workspace)?,
+            Browser => browsers::has_chromium_and_driver(workspace),
+            Firefox => browsers::has_firefox(workspace),
             Geckodriver => cargo_tools::geckodriver().is_installed(workspace)?,
             NpmPackages => npm::has_packages(workspace)?,
             PythonPackages => python::has_packages(workspace),
@@ -132,19 +142,15 @@ impl Need {
             Rustfmt => rust::add(workspace, "component", "rustfmt"),
             Clippy => rust::add(workspace, "component", "clippy"),
             WasmTarget => rust::add(workspace, "target", rust::WASM_TARGET),
-            WasmBindgen | Trunk => self.tool(workspace)?.install(workspace),
-            Browser => debian::install(workspace, &["chromium", "chromium-driver"]),
-            Firefox => debian::install(workspace, &["firefox-esr"]),
-            Geckodriver => cargo_tools::geckodriver().fetch_or_install(workspace),
+            WasmBindgen => cargo_tools::wasm_bindgen(workspace)?.install(workspace),
+            WasmPack => cargo_tools::wasm_pack().install(workspace),
+            Trunk => cargo_tools::trunk().install(workspace),
+            SemverChecks => cargo_tools::semver_checks().install(workspace),
+            Browser => system::CHROMIUM.install(workspace),
+            Firefox => system::FIREFOX.install(workspace),
+            Geckodriver => cargo_tools::geckodriver().install(workspace),
             NpmPackages => npm::install(workspace),
             PythonPackages => python::install(workspace),
         }
-    }
-
-    fn tool(self, workspace: &Workspace) -> Result<CargoTool> {
-        Ok(match self {
-            Trunk => cargo_tools::trunk(),
-            _ => cargo_tools::wasm_bindgen(workspace)?,
-        })
     }
 }

@@ -1,38 +1,43 @@
 //! Running other programs: visibly, quietly for a probe, or while keeping what they print.
 
 use std::env;
+use std::ffi::OsString;
 use std::fs::{self, File};
-use std::io::{BufRead, BufReader};
+use std::io::{self, BufRead, BufReader, PipeReader};
 use std::path::PathBuf;
 use std::process::{Child, Command, Stdio};
 
-use anyhow::{Context, Result, bail, ensure};
+use anyhow::{Context, Result, ensure};
 
 use crate::conda;
 use crate::workspace::Workspace;
 
 /// A program started in the root, with the clone's own tools before everything else on PATH.
 pub(crate) fn command(workspace: &Workspace, program: &str) -> Result<Command> {
-    let mut command = Command::new(program);
-    let path = env::join_paths(search_path(workspace))
-        .context("a folder on PATH has a name that cannot stand in PATH")?;
-    command.current_dir(workspace.root()).env("PATH", path);
+    // Windows finds `npm.cmd` only by its whole name.
+    let found = find(workspace, program).filter(|_| cfg!(windows));
+    let mut command = Command::new(found.unwrap_or_else(|| program.into()));
+    command.current_dir(workspace.root()).env("PATH", search_path(workspace)?);
     Ok(command)
 }
 
-/// Where `program` would be found, if it is installed.
-pub(crate) fn find(workspace: &Workspace, program: &str) -> Option<PathBuf> {
-    search_path(workspace)
-        .into_iter()
-        .map(|folder| folder.join(program))
-        .find(|candidate| candidate.is_file())
+/// Cargo, with arguments that contain no spaces.
+pub(crate) fn cargo(workspace: &Workspace, words: &str) -> Result<Command> {
+    let mut cargo = command(workspace, "cargo")?;
+    cargo.args(words.split_whitespace());
+    Ok(cargo)
 }
 
-fn search_path(workspace: &Workspace) -> Vec<PathBuf> {
-    let inherited = env::var_os("PATH").unwrap_or_default();
-    let mut folders = vec![workspace.tools().join("bin"), conda::programs(workspace)];
-    folders.extend(env::split_paths(&inherited));
-    folders
+/// Where `program`, a name or a path, is found, with the extension that the system gives to programs.
+pub(crate) fn find(workspace: &Workspace, program: &str) -> Option<PathBuf> {
+    which::which_in(program, search_path(workspace).ok(), workspace.root()).ok()
+}
+
+fn search_path(workspace: &Workspace) -> Result<OsString> {
+    let mut folders = vec![workspace.tools().join("bin")];
+    folders.extend(conda::programs(workspace));
+    folders.extend(env::split_paths(&env::var_os("PATH").unwrap_or_default()));
+    env::join_paths(folders).context("a folder on PATH has a name that cannot stand in PATH")
 }
 
 /// Runs a program that talks to the person, after showing its command line.
@@ -43,17 +48,26 @@ pub(crate) fn run(command: &mut Command) -> Result<()> {
     Ok(())
 }
 
-/// Like [`run`], and also returns what went to standard output. Standard error passes straight through, so
-/// that cargo keeps its colours and its progress bar.
+/// Like [`run`], and also returns what went to standard output. Standard error passes straight through.
 pub(crate) fn run_and_keep_output(command: &mut Command) -> Result<String> {
+    let (reader, writer) = io::pipe().context("could not make a pipe")?;
+    pass_on(command.stdout(writer), reader)
+}
+
+/// The same with standard error as well, where nextest reports.
+pub(crate) fn run_and_keep_both_outputs(command: &mut Command) -> Result<String> {
+    let (reader, writer) = io::pipe().context("could not make a pipe")?;
+    pass_on(command.stderr(writer.try_clone().context("could not make a pipe")?).stdout(writer), reader)
+}
+
+/// Runs a command that writes into a pipe, and prints and returns what comes out of it.
+fn pass_on(command: &mut Command, reader: PipeReader) -> Result<String> {
     let line = announce(command);
-    let mut child =
-        command.stdout(Stdio::piped()).spawn().with_context(|| format!("could not start `{line}`"))?;
-    let Some(stdout) = child.stdout.take() else {
-        bail!("`{line}` started without a standard output");
-    };
+    let mut child = command.spawn().with_context(|| format!("could not start `{line}`"))?;
+    // The command holds the pipe open as long as it names it.
+    command.stdout(Stdio::null()).stderr(Stdio::null());
     let mut kept = String::new();
-    for printed in BufReader::new(stdout).split(b'\n') {
+    for printed in BufReader::new(reader).split(b'\n') {
         let printed = printed.with_context(|| format!("could not read what `{line}` prints"))?;
         let printed = String::from_utf8_lossy(&printed);
         println!("{printed}");
@@ -65,7 +79,7 @@ pub(crate) fn run_and_keep_output(command: &mut Command) -> Result<String> {
     Ok(kept)
 }
 
-/// A program that runs beside others. What it prints is kept until somebody waits for it.
+/// A program that runs beside others. What it prints is kept until somebody waits for it; dropping it ends it.
 pub(crate) struct Background {
     child: Child,
     line: String,
@@ -84,6 +98,10 @@ impl Background {
         Ok(Self { child, line, output })
     }
 
+    pub(crate) fn has_ended(&mut self) -> Result<bool> {
+        Ok(self.child.try_wait().with_context(|| format!("lost sight of `{}`", self.line))?.is_some())
+    }
+
     /// Waits for its end, and passes on what it has printed.
     pub(crate) fn finish(mut self) -> Result<()> {
         let status = self.child.wait().with_context(|| format!("lost sight of `{}`", self.line))?;
@@ -92,6 +110,13 @@ impl Background {
         print!("{}", String::from_utf8_lossy(&printed));
         ensure!(status.success(), "`{}` failed ({status})", self.line);
         Ok(())
+    }
+}
+
+impl Drop for Background {
+    fn drop(&mut self) {
+        // It may have ended by itself.
+        let _ended = self.child.kill().and_then(|()| self.child.wait());
     }
 }
 

@@ -30,8 +30,17 @@ struct Weight {
     brotli: usize,
 }
 
-/// Prints the table and fails if the budget is exceeded.
+/// Prints the table of all files and fails if a budget is exceeded.
 pub(crate) fn print_and_check(workspace: &Workspace) -> Result<()> {
+    report(workspace, |_| true)
+}
+
+/// The same of only the files that have a budget: compressing the others takes half a minute.
+pub(crate) fn check_budgets(workspace: &Workspace) -> Result<()> {
+    report(workspace, |name| name == EMBED)
+}
+
+fn report(workspace: &Workspace, is_shown_of_later: fn(&str) -> bool) -> Result<()> {
     let dist = workspace.dist();
     ensure!(
         dist.join("index.html").is_file(),
@@ -41,7 +50,9 @@ pub(crate) fn print_and_check(workspace: &Workspace) -> Result<()> {
     // Who opens the page is not sent it once more as one file.
     page.remove(one_file::NAME);
     let first = weigh(&page, first_load::names(&page))?;
-    let later = weigh(&page, first_load::later_names(&page))?;
+    let mut later = first_load::later_names(&page);
+    later.retain(|name| is_shown_of_later(name));
+    let later = weigh(&page, later)?;
     print!("{}", table(&first, &later));
     check(&first)?;
     check_embed(&later)

@@ -1,8 +1,9 @@
-//! Development with Trunk, which rebuilds and reloads the page when its source changes. Trunk.toml says how it bundles,
+//! Trunk, which builds the page, and rebuilds and reloads it when its source changes. Trunk.toml says how it bundles,
 //! and calls the two hooks.
 
 use std::env;
 use std::path::PathBuf;
+use std::process::Command;
 
 use anyhow::{Context, Result};
 
@@ -16,13 +17,24 @@ const NEEDS: [Need; 3] = [Need::WasmTarget, Need::WasmBindgen, Need::Trunk];
 /// Serves the page until interrupted.
 pub(crate) fn serve(workspace: &Workspace, port: u16) -> Result<()> {
     setup::ensure(workspace, &NEEDS, Report::MissingOnly)?;
+    shell::run(&mut serve_command(workspace, port)?)
+}
+
+pub(crate) fn serve_command(workspace: &Workspace, port: u16) -> Result<Command> {
+    let mut trunk = command(workspace, "serve")?;
+    trunk.args(["--address", "127.0.0.1", "--port", &port.to_string()]);
+    Ok(trunk)
+}
+
+/// Trunk with the tools that the set-up has installed.
+pub(crate) fn command(workspace: &Workspace, subcommand: &str) -> Result<Command> {
     // Offline, Trunk downloads no tools of its own choice; but it then keeps cargo offline as well.
-    shell::run(shell::command(workspace, "cargo")?.args(["fetch", "--quiet"]))?;
+    shell::run(&mut shell::cargo(workspace, "fetch --quiet")?)?;
     let mut trunk = shell::command(workspace, "trunk")?;
-    trunk.args(["serve", "--offline", "--skip-version-check", "--address", "127.0.0.1"]);
+    trunk.args([subcommand, "--offline", "--skip-version-check"]);
     // Trunk reads this widely set variable as a boolean flag and refuses the usual value "1".
     trunk.env_remove("NO_COLOR");
-    shell::run(trunk.args(["--port", &port.to_string()]))
+    Ok(trunk)
 }
 
 /// Before Trunk reads index.html.
@@ -36,5 +48,5 @@ pub(crate) fn post_build(workspace: &Workspace) -> Result<()> {
         .map(PathBuf::from)
         .context("Trunk calls this hook and says where the page is; run `cargo xtask build`")?;
     let is_release = env::var("TRUNK_PROFILE").is_ok_and(|profile| profile == "release");
-    finish::page(workspace, &staging, if is_release { Build::Release } else { Build::Development })
+    finish::page(workspace, &staging, if is_release { Build::ReleaseInOnePiece } else { Build::Development })
 }

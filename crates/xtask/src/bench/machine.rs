@@ -5,8 +5,8 @@ use std::thread;
 
 use serde_json::{Value, json};
 
-use crate::shell;
 use crate::workspace::Workspace;
+use crate::{browsers, shell};
 
 /// Processor, cores, compiler and browser, as far as they can be found out.
 pub(super) fn describe(workspace: &Workspace) -> Value {
@@ -14,7 +14,7 @@ pub(super) fn describe(workspace: &Workspace) -> Value {
     json!({
         "processor": format!("{}, {cores} cores", processor()),
         "compiler": version(workspace, "rustc"),
-        "browser": version(workspace, "chromium"),
+        "browser": version(workspace, &browsers::chromium(workspace).unwrap_or_default().to_string_lossy()),
         "commit": commit(workspace),
     })
 }

@@ -20,9 +20,8 @@ use serde_json::{Value, json};
 
 use crate::bundle::{self, Build};
 use crate::setup::{self, Need, Report};
-use crate::steps::PRODUCT;
 use crate::workspace::Workspace;
-use crate::{debian, shell};
+use crate::{shell, stories};
 use row::Row;
 
 /// A part of the measurement.
@@ -151,15 +150,10 @@ fn page(workspace: &Workspace, rows: &Rows, which: &[&str]) -> Result<()> {
 
 /// Runs measurements of the end-to-end tests, one after another, on the pages of a folder.
 fn in_browser(workspace: &Workspace, rows: &Rows, pages: &Path, which: &[&str], place: &str) -> Result<()> {
-    let mut test = shell::command(workspace, "cargo")?;
-    // As part of the workspace, so that they share what the tests have built.
-    let words = format!("test {PRODUCT} --features netsplit-tests/bench,netsplit-tests/e2e --test e2e");
-    test.args(words.split(' '));
-    test.arg("--").args(which).arg("--test-threads=1");
-    test.env("NETSPLIT_DIST", pages);
+    let mut test = stories::command(workspace, pages, &["bench"])?;
+    test.args(which).arg("--test-threads=1");
     test.env("NETSPLIT_BENCH_ROWS", rows.path());
     test.env("NETSPLIT_BENCH_PLACE", place);
-    test.env("CHROMEDRIVER", debian::chromedriver(workspace)?);
     shell::run(&mut test)
 }
 

@@ -2,7 +2,7 @@
 
 use std::env;
 use std::fs;
-use std::path::{Path, PathBuf};
+use std::path::{MAIN_SEPARATOR, Path, PathBuf};
 
 use anyhow::{Context, Result};
 use data_encoding::HEXLOWER;
@@ -22,6 +22,8 @@ pub(crate) enum Build {
     Development,
     /// For visitors.
     Release,
+    /// The same without the split, which needs flags that Trunk does not give to the linker.
+    ReleaseInOnePiece,
 }
 
 impl Build {
@@ -29,7 +31,7 @@ impl Build {
     fn profile(self) -> (&'static str, &'static str) {
         match self {
             Self::Development => ("dev", "debug"),
-            Self::Release => ("wasm", "wasm"),
+            Self::Release | Self::ReleaseInOnePiece => ("wasm", "wasm"),
         }
     }
 }
@@ -57,7 +59,7 @@ fn release_flags(workspace: &Workspace) -> String {
     for folder in registries.chain([workspace.root().to_owned()]) {
         // The variable separates flags by spaces.
         if let Some(folder) = folder.to_str().filter(|folder| !folder.contains(' ')) {
-            flags += &format!(" --remap-path-prefix={folder}/=");
+            flags += &format!(" --remap-path-prefix={folder}{MAIN_SEPARATOR}=");
         }
     }
     flags

@@ -1,16 +1,52 @@
-//! `cargo xtask test`: set-up, then step by step until the first failure, then a summary.
+//! `cargo xtask test`: set-up, then step by step until the first failure, then a summary. CONTRIBUTING.md describes
+//! the tiers.
+
+mod browser;
+mod counts;
+mod lints;
+mod native;
+pub(crate) mod quick;
+mod semver;
+pub(crate) mod steps;
+mod trunk_commands;
 
 use std::env;
 use std::fmt::Write as _;
+use std::process::Command;
 use std::time::{Duration, Instant};
 
 use anyhow::{Context, Result};
 
-use crate::counts::Counts;
 use crate::setup::{self, Need, Report};
 use crate::shell::{self, Background};
-use crate::steps::Step;
 use crate::workspace::Workspace;
+use counts::Counts;
+use steps::Step;
+
+/// The setting that scales all seed loops (see the crate `netsplit-seeds`), and its value for the full counts.
+const FULL_SEEDS: (&str, &str) = ("NETSPLIT_SEEDS", "1000");
+
+/// What every step is given.
+#[derive(Clone, Copy)]
+struct Suite<'a> {
+    workspace: &'a Workspace,
+    is_long: bool,
+}
+
+impl Suite<'_> {
+    /// Gives a program that runs tests the seed counts of this tier, unless the person has set others.
+    fn with_seeds(self, mut command: Command) -> Command {
+        let (variable, full) = FULL_SEEDS;
+        if self.is_long && env::var_os(variable).is_none() {
+            command.env(variable, full);
+        }
+        command
+    }
+
+    fn cargo(self, words: &str) -> Result<Command> {
+        Ok(self.with_seeds(shell::cargo(self.workspace, words)?))
+    }
+}
 
 /// How one step went.
 struct Outcome {
@@ -19,23 +55,19 @@ struct Outcome {
     time: Duration,
 }
 
-pub(crate) fn run(workspace: &Workspace, steps: &[Step]) -> Result<()> {
+pub(crate) fn run(workspace: &Workspace, steps: &[Step], is_long: bool) -> Result<()> {
     let start = Instant::now();
     headline("Set-up");
     setup::ensure(workspace, &needs(steps), Report::MissingOnly)?;
+    // Linking and wasm-opt use one core for minutes, so the page is built beside the steps before it.
+    let is_after_others = steps.iter().skip(1).any(|step| *step == Step::Page);
+    let mut page = is_after_others.then(|| start_page(workspace)).transpose()?;
     let mut outcomes = Vec::new();
-    let mut begun: Option<(Step, Background)> = None;
     for (index, step) in steps.iter().enumerate() {
-        headline(&format!("{} of {}: {} ({})", index + 1, steps.len(), step.headline(), usual(*step)));
-        outcomes.push(timed(*step, || {
-            if let Some((_, work)) = begun.take_if(|(companion, _)| companion == step) {
-                return work.finish().map(|()| None);
-            }
-            if let Some((companion, words)) = step.companion().filter(|(other, _)| steps.contains(other)) {
-                step.build(workspace)?;
-                begun = Some((companion, begin(workspace, companion, words)?));
-            }
-            step.run(workspace)
+        headline(&format!("{} of {}: {}", index + 1, steps.len(), step.headline()));
+        outcomes.push(timed(*step, is_long, || match page.take_if(|_| *step == Step::Page) {
+            Some(build) => build.finish().map(|()| None),
+            None => step.run(Suite { workspace, is_long }),
         })?);
     }
     headline("Summary");
@@ -43,32 +75,23 @@ pub(crate) fn run(workspace: &Workspace, steps: &[Step]) -> Result<()> {
     Ok(())
 }
 
-/// Has this program do a step in the background.
-fn begin(workspace: &Workspace, step: Step, words: &[&str]) -> Result<Background> {
+/// Has this program build the page in the background.
+fn start_page(workspace: &Workspace) -> Result<Background> {
     let program = env::current_exe().context("could not find this program itself")?;
     let mut command = shell::command(workspace, &program.to_string_lossy())?;
-    Background::start(command.args(words), workspace.cargo_target().join(format!("{}.log", step.name())))
+    Background::start(command.args(["build", "--release"]), workspace.cargo_target().join("page.log"))
 }
 
 /// Does the work of a step, and says how it went.
-fn timed(step: Step, work: impl FnOnce() -> Result<Option<Counts>>) -> Result<Outcome> {
+fn timed(step: Step, is_long: bool, work: impl FnOnce() -> Result<Option<Counts>>) -> Result<Outcome> {
     let start = Instant::now();
     let counts = work().with_context(|| {
-        let name = step.name();
-        format!("the step `{name}` failed; `cargo xtask test --only {name}` repeats it alone")
+        let (name, tier) = (step.name(), if is_long { " --long" } else { "" });
+        format!("the step `{name}` failed; `cargo xtask test{tier} --only {name}` repeats it alone")
     })?;
     let time = start.elapsed();
     println!("passed in {}", readable(time));
     Ok(Outcome { step, counts, time })
-}
-
-/// How long a step takes on two cores.
-fn usual(step: Step) -> String {
-    match step.usual_minutes() {
-        (0 | 1, _) => "about a minute".to_owned(),
-        (first, later) if first == later => format!("about {first} minutes"),
-        (first, later) => format!("the first time about {first} minutes, later {later}"),
-    }
 }
 
 fn needs(steps: &[Step]) -> Vec<Need> {
@@ -116,10 +139,8 @@ fn readable(time: Duration) -> String {
 mod tests {
     use std::time::Duration;
 
-    use super::{Outcome, needs, readable, summary};
-    use crate::counts::Counts;
+    use super::{Counts, Outcome, Step, needs, readable, summary};
     use crate::setup::Need;
-    use crate::steps::Step;
 
     #[test]
     fn summary_adds_the_tests_of_all_steps() {

@@ -1,0 +1,49 @@
+//! Finding the browsers and their drivers.
+
+use std::env;
+use std::path::PathBuf;
+
+use anyhow::{Context, Result};
+
+use crate::shell;
+use crate::workspace::Workspace;
+
+/// Names on PATH, then the places where macOS and Windows install it.
+const CHROMIUM: [&str; 8] = [
+    "chromium",
+    "chromium-browser",
+    "google-chrome",
+    "google-chrome-stable",
+    "/Applications/Google Chrome.app/Contents/MacOS/Google Chrome",
+    "/Applications/Chromium.app/Contents/MacOS/Chromium",
+    r"C:\Program Files\Google\Chrome\Application\chrome.exe",
+    r"C:\Program Files (x86)\Google\Chrome\Application\chrome.exe",
+];
+const FIREFOX: [&str; 4] = [
+    "firefox",
+    "firefox-esr",
+    "/Applications/Firefox.app/Contents/MacOS/firefox",
+    r"C:\Program Files\Mozilla Firefox\firefox.exe",
+];
+
+/// Both are needed; chromedriver itself says so if their major versions differ.
+pub(crate) fn has_chromium_and_driver(workspace: &Workspace) -> bool {
+    chromium(workspace).is_some() && chromedriver(workspace).is_ok()
+}
+
+/// Chromium or Chrome.
+pub(crate) fn chromium(workspace: &Workspace) -> Option<PathBuf> {
+    CHROMIUM.iter().find_map(|name| shell::find(workspace, name))
+}
+
+/// The driver that the environment names, else the one on PATH.
+pub(crate) fn chromedriver(workspace: &Workspace) -> Result<PathBuf> {
+    env::var_os("CHROMEDRIVER")
+        .map(PathBuf::from)
+        .or_else(|| shell::find(workspace, "chromedriver"))
+        .context("there is no chromedriver on PATH: `cargo xtask setup` installs it")
+}
+
+pub(crate) fn has_firefox(workspace: &Workspace) -> bool {
+    FIREFOX.iter().any(|name| shell::find(workspace, name).is_some())
+}

@@ -1,0 +1,81 @@
+//! The tests that need a browser: those that run inside it, and the stories that drive it.
+
+use std::path::Path;
+
+use anyhow::Result;
+
+use super::Suite;
+use super::counts::{self, Counts};
+use crate::{browsers, courses, shell, stories};
+
+/// The stories that are told in Firefox as well: one for each thing that people do most.
+const IN_FIREFOX: [&str; 4] = [
+    "embed::a_host_moves_its_labs_and_is_answered_with_the_same_id",
+    "lesson::a_goal_met_by_a_wall_drawn_by_hand_is_proved_in_the_terminal",
+    "partition::a_drawn_wall_stops_the_minority_and_its_link_replays_everything",
+    "time::a_moment_is_the_same_after_any_wandering",
+];
+/// The long tier adds these. Each page of theirs needs a Firefox of its own, which is slow to start.
+const IN_FIREFOX_IF_LONG: [&str; 6] = [
+    "both_runs::one_wall_drawn_by_pointer_parts_cp_and_ap_and_a_link_carries_both_with_their_verdicts",
+    "cap_lab::the_same_wall_makes_the_available_design_answer_wrongly_and_healing_takes_nothing_back",
+    "gallery::a_scenario_is_found_by_keyboard_and_back_returns_to_the_one_before",
+    "partition::the_same_partition_is_made_by_stroke_by_keyboard_and_by_clicks",
+    "time_machine::cutting_the_leader_off_in_the_past_keeps_both_futures_and_a_link_to_the_pair_shows_both",
+    "words::a_german_page_shows_the_same_run_with_german_words_and_marks",
+];
+
+pub(super) fn in_chromium(suite: Suite<'_>) -> Result<Counts> {
+    wasm_pack(suite, ["--chrome", "--chromedriver"], &browsers::chromedriver(suite.workspace)?, &[])
+}
+
+pub(super) fn end_to_end(suite: Suite<'_>) -> Result<Counts> {
+    counts::run(&mut suite.with_seeds(stories::command(suite.workspace, &suite.workspace.dist(), &[])?))
+}
+
+/// The golden digests, then the most important stories.
+pub(super) fn in_firefox(suite: Suite<'_>) -> Result<Option<Counts>> {
+    let workspace = suite.workspace;
+    let Some(driver) = shell::find(workspace, "geckodriver").filter(|_| browsers::has_firefox(workspace))
+    else {
+        println!("Firefox is not installed, so nothing runs in it");
+        return Ok(None);
+    };
+    let mut counts = wasm_pack(suite, ["--firefox", "--geckodriver"], &driver, &["golden::"])?;
+    let mut stories = stories::command(workspace, &workspace.dist(), &[])?;
+    stories.arg("--exact").args(IN_FIREFOX).env("GECKODRIVER", &driver);
+    if suite.is_long {
+        stories.args(IN_FIREFOX_IF_LONG);
+    }
+    counts += counts::run(&mut stories)?;
+    Ok(Some(counts))
+}
+
+pub(super) fn courses(suite: Suite<'_>) -> Result<Counts> {
+    let workspace = suite.workspace;
+    courses::build(workspace)?;
+    let mut stories = stories::command(workspace, &workspace.dist(), &["long"])?;
+    counts::run(stories.arg("courses::").env("NETSPLIT_COURSES", courses::folder(workspace)))
+}
+
+/// Runs the page's own tests whose names contain a filter, or all of them, inside a browser.
+fn wasm_pack(
+    suite: Suite<'_>,
+    [browser, driver_option]: [&str; 2],
+    driver: &Path,
+    filters: &[&str],
+) -> Result<Counts> {
+    let mut test = suite.with_seeds(shell::command(suite.workspace, "wasm-pack")?);
+    // The set-up has installed its tools, so it need not download any.
+    test.args(["test", "--headless", "--mode", "no-install", browser, driver_option]).arg(driver);
+    test.args(["crates/netsplit-web", "--test", "browser"]);
+    // These tests spend their time in runs, not in opening or checking them.
+    for package in ["netsplit-checkers", "netsplit-scenarios"] {
+        test.arg(format!("--config=profile.dev.package.{package}.opt-level=0"));
+    }
+    // Line tables are of no use in a browser, and make the module three times as large.
+    test.env("CARGO_PROFILE_DEV_DEBUG", "false");
+    // The test runner takes the first driver that the environment names.
+    test.env_remove("CHROMEDRIVER").env_remove("GECKODRIVER");
+    counts::run(test.arg("--").args(filters))
+}

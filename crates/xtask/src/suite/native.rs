@@ -1,0 +1,31 @@
+//! The tests that need no browser.
+
+use anyhow::Result;
+
+use super::Suite;
+use super::counts::{self, Counts};
+use crate::shell;
+
+/// The default members of the workspace, then this program. Tested together with them, its libraries would get their
+/// features too, and be built a second time.
+pub(super) fn all(suite: Suite<'_>) -> Result<Counts> {
+    let mut counts = tests_of(suite, "")?;
+    counts += tests_of(suite, "--package xtask")?;
+    Ok(counts)
+}
+
+/// The unit and integration tests of the packages that these arguments of Cargo select. nextest keeps all cores busy
+/// across test programs. The long tier does without it, so that plain `cargo test` is known to work.
+pub(super) fn tests_of(suite: Suite<'_>, selection: &str) -> Result<Counts> {
+    let has_nextest = shell::probe(&mut shell::cargo(suite.workspace, "nextest --version")?).is_some();
+    let runner = if has_nextest && !suite.is_long { "nextest run" } else { "test" };
+    counts::run(&mut suite.cargo(&format!("{runner} {selection} --tests"))?)
+}
+
+pub(super) fn documentation(suite: Suite<'_>) -> Result<Counts> {
+    counts::run(&mut suite.cargo("test --doc")?)
+}
+
+pub(super) fn tables(suite: Suite<'_>) -> Result<Counts> {
+    counts::run(&mut suite.cargo("test --features netsplit-tests/long --test tables")?)
+}

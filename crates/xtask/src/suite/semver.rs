@@ -1,0 +1,24 @@
+//! The public items of the library crates, compared with those that were released.
+
+use anyhow::{Result, ensure};
+
+use crate::shell;
+use crate::workspace::Workspace;
+
+/// The latest commit that counts as released.
+const RELEASED: &str = "265e6b2";
+/// `netsplit-derive` is not among them: cargo-semver-checks does not read crates of procedural macros.
+const LIBRARIES: [&str; 9] =
+    ["checkers", "explore", "formats", "protocols", "scenarios", "script", "sim", "view", "words"];
+
+pub(super) fn check(workspace: &Workspace) -> Result<()> {
+    let mut lookup = shell::command(workspace, "git")?;
+    ensure!(
+        shell::probe(lookup.args(["cat-file", "-e", RELEASED])).is_some(),
+        "this clone does not have the released commit {RELEASED}: `git fetch --unshallow` fetches it"
+    );
+    // Version numbers do not change between releases, so the tool is told that nothing may break.
+    let words = format!("semver-checks --baseline-rev {RELEASED} --release-type minor");
+    let packages = LIBRARIES.map(|name| format!("--package=netsplit-{name}"));
+    shell::run(shell::cargo(workspace, &words)?.args(packages))
+}

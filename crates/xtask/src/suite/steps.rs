@@ -1,0 +1,181 @@
+//! The steps of `cargo xtask test`: what each is called, what it needs and what it runs.
+
+use anyhow::{Result, ensure};
+
+use super::counts::Counts;
+use super::{Suite, browser, lints, native, semver, trunk_commands};
+use crate::bundle::{self, Build};
+use crate::setup::Need;
+use crate::{npm_tools, size};
+
+/// One step of the suite.
+#[derive(Clone, Copy, Debug, PartialEq)]
+pub(crate) enum Step {
+    Format,
+    Scripts,
+    Clippy,
+    Native,
+    Doc,
+    Wasm,
+    Page,
+    Size,
+    EndToEnd,
+    Firefox,
+    Tables,
+    Courses,
+    Trunk,
+    Semver,
+}
+
+/// The default tier, in an order that finds cheap errors first.
+const DEFAULT: [Step; 10] = [
+    Step::Format,
+    Step::Scripts,
+    Step::Clippy,
+    Step::Native,
+    Step::Doc,
+    Step::Wasm,
+    Step::Page,
+    Step::Size,
+    Step::EndToEnd,
+    Step::Firefox,
+];
+
+/// What the long tier adds.
+const LONG: [Step; 4] = [Step::Tables, Step::Courses, Step::Trunk, Step::Semver];
+
+/// The steps with these names, in the suite's order; no name means the whole tier. A step that checks the page in
+/// dist/ brings the step that builds it, so that no result is about yesterday's page.
+pub(crate) fn select(names: &[String], is_long: bool) -> Result<Vec<Step>> {
+    let all = [&DEFAULT[..], &LONG].concat();
+    for name in names {
+        ensure!(
+            all.iter().any(|step| step.name() == name),
+            "test has no step `{name}`; its steps are {}",
+            all.iter().map(|step| step.name()).collect::<Vec<_>>().join(", ")
+        );
+    }
+    let is_wanted = |step: &Step| match names {
+        [] => is_long || DEFAULT.contains(step),
+        _ => names.iter().any(|name| name == step.name()),
+    };
+    let wants_page = all.iter().any(|step| is_wanted(step) && step.checks_page());
+    Ok(all.into_iter().filter(|step| is_wanted(step) || (*step == Step::Page && wants_page)).collect())
+}
+
+impl Step {
+    /// The word after `--only`.
+    pub(crate) fn name(self) -> &'static str {
+        match self {
+            Step::Format => "format",
+            Step::Scripts => "scripts",
+            Step::Clippy => "clippy",
+            Step::Native => "native",
+            Step::Doc => "doc",
+            Step::Wasm => "wasm",
+            Step::Page => "page",
+            Step::Size => "size",
+            Step::EndToEnd => "e2e",
+            Step::Firefox => "firefox",
+            Step::Tables => "tables",
+            Step::Courses => "courses",
+            Step::Trunk => "trunk",
+            Step::Semver => "semver",
+        }
+    }
+
+    pub(super) fn headline(self) -> &'static str {
+        match self {
+            Step::Format => "Formatting",
+            Step::Scripts => "Lints and types of scripts",
+            Step::Clippy => "Lints, natively and for wasm",
+            Step::Native => "Native tests",
+            Step::Doc => "Documentation examples",
+            Step::Wasm => "Tests inside a browser",
+            Step::Page => "Release build of the page",
+            Step::Size => "Size budget",
+            Step::EndToEnd => "End to end, on the release page",
+            Step::Firefox => "The same page in Firefox",
+            Step::Tables => "Statistical tables of papers",
+            Step::Courses => "Samples of course material",
+            Step::Trunk => "The page as Trunk builds it",
+            Step::Semver => "Public API against the release",
+        }
+    }
+
+    pub(super) fn needs(self) -> &'static [Need] {
+        match self {
+            Step::Format => &[Need::Rustfmt],
+            Step::Scripts => &[Need::NpmPackages],
+            Step::Clippy => &[Need::Clippy, Need::WasmTarget],
+            Step::Native | Step::Doc | Step::Size | Step::Tables => &[],
+            Step::Wasm => &[Need::WasmTarget, Need::WasmBindgen, Need::WasmPack, Need::Browser],
+            // With all that makes it lighter, since the page that is tested and weighed is the one that is published.
+            Step::Page | Step::EndToEnd => &[Need::WasmTarget, Need::NpmPackages, Need::Browser],
+            Step::Firefox => &[Need::WasmBindgen, Need::WasmPack, Need::Firefox, Need::Geckodriver],
+            Step::Courses => &[Need::PythonPackages],
+            Step::Trunk => {
+                &[Need::WasmTarget, Need::WasmBindgen, Need::Trunk, Need::NpmPackages, Need::Browser]
+            }
+            Step::Semver => &[Need::SemverChecks],
+        }
+    }
+
+    fn checks_page(self) -> bool {
+        matches!(self, Step::Size | Step::EndToEnd | Step::Firefox | Step::Courses)
+    }
+
+    /// The tests that ran, or `None` for a step that checks something else.
+    pub(super) fn run(self, suite: Suite<'_>) -> Result<Option<Counts>> {
+        let workspace = suite.workspace;
+        match self {
+            Step::Format => lints::format(workspace).map(|()| None),
+            Step::Scripts => npm_tools::check_scripts(workspace).map(|()| None),
+            Step::Clippy => lints::clippy(workspace).map(|()| None),
+            Step::Native => native::all(suite).map(Some),
+            Step::Doc => native::documentation(suite).map(Some),
+            Step::Wasm => browser::in_chromium(suite).map(Some),
+            Step::Page => bundle::build(workspace, Build::Release).map(|()| None),
+            Step::Size => size::check_budgets(workspace).map(|()| None),
+            Step::EndToEnd => browser::end_to_end(suite).map(Some),
+            Step::Firefox => browser::in_firefox(suite),
+            Step::Tables => native::tables(suite).map(Some),
+            Step::Courses => browser::courses(suite).map(Some),
+            Step::Trunk => trunk_commands::check(suite).map(Some),
+            Step::Semver => semver::check(workspace).map(|()| None),
+        }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::{DEFAULT, LONG, Step, select};
+
+    fn selected(names: &[&str], is_long: bool) -> Vec<Step> {
+        let names: Vec<_> = names.iter().map(|name| (*name).to_owned()).collect();
+        select(&names, is_long).unwrap()
+    }
+
+    #[test]
+    fn no_name_selects_every_step_of_the_tier() {
+        assert_eq!(selected(&[], false), DEFAULT);
+        assert_eq!(selected(&[], true), [&DEFAULT[..], &LONG].concat());
+    }
+
+    #[test]
+    fn names_select_from_both_tiers_in_the_order_of_the_suite() {
+        assert_eq!(selected(&["semver", "wasm", "format"], false), [Step::Format, Step::Wasm, Step::Semver]);
+    }
+
+    #[test]
+    fn checking_the_page_builds_it_first() {
+        assert_eq!(selected(&["size"], false), [Step::Page, Step::Size]);
+        assert_eq!(selected(&["native"], true), [Step::Native]);
+    }
+
+    #[test]
+    fn an_unknown_step_is_refused_by_name() {
+        let sentence = select(&["speed".to_owned()], false).unwrap_err().to_string();
+        assert!(sentence.contains("`speed`") && sentence.contains("format"));
+    }
+}
