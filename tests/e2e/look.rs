@@ -1,6 +1,6 @@
 //! Two themes, three sizes: everything that matters is in sight, and axe-core finds nothing.
 
-use std::{env, fs};
+use std::fs;
 
 use serde_json::{Value, json};
 
@@ -92,8 +92,9 @@ pub async fn weak_contrasts(page: &Page) -> Vec<String> {
 }
 
 async fn axe(page: &Page, options: &str) -> Vec<String> {
-    let path = env::var_os("NETSPLIT_AXE").expect("NETSPLIT_AXE names the script of axe-core");
-    let axe = fs::read_to_string(&path).unwrap_or_else(|error| panic!("{}: {error}", path.display()));
+    let path = concat!(env!("CARGO_MANIFEST_DIR"), "/../node_modules/axe-core/axe.min.js");
+    let axe =
+        fs::read_to_string(path).unwrap_or_else(|error| panic!("{path}: {error}; `npm ci` installs it"));
     page.script(&axe).await;
     let found = page
         .script_later(&format!(

@@ -1,8 +1,8 @@
 //! The page in a browser, as a person meets it: each story is a test, told with a real pointer and real keys.
 //!
-//! `cargo xtask test --only e2e` builds the page and runs them. By hand they need `NETSPLIT_DIST`, the folder
-//! of the built page, `CHROMEDRIVER` (or `GECKODRIVER` for the few that run in Firefox), `NETSPLIT_AXE`, the script of axe-core, and `NETSPLIT_COURSES`, the samples of
-//! `cargo xtask courses`.
+//! `cargo xtask test --only e2e` builds the page and runs them, and `cargo xtask quick --story NAME` some of them. By hand
+//! they need `npm ci`, `NETSPLIT_DIST`, the folder of the built page, and `CHROMEDRIVER` (or `GECKODRIVER` for the few that
+//! run in Firefox).
 
 mod harness;
 
@@ -14,6 +14,7 @@ mod both_runs;
 mod cap_lab;
 mod code;
 mod command_line;
+#[cfg(feature = "long")]
 mod courses;
 mod embed;
 mod failure;

@@ -1,11 +1,13 @@
-//! The driver of a browser, one per story, and the sessions it opens, each with a fresh profile.
+//! Starting and ending a browser and its driver.
 
 use std::env;
+use std::future;
 use std::io::{self, BufRead, BufReader, Write};
 use std::net::TcpStream;
+use std::panic::resume_unwind;
 use std::path::Path;
 use std::process::{Child, Command, Stdio};
-use std::sync::mpsc;
+use std::sync::{LazyLock, mpsc};
 use std::thread;
 use std::time::{Duration, Instant};
 
@@ -13,6 +15,7 @@ use fantoccini::wd::{Capabilities, WebDriverCompatibleCommand};
 use fantoccini::{Client, ClientBuilder};
 use hyper_util::client::legacy::connect::HttpConnector;
 use serde_json::{Value, json};
+use tokio::runtime::{Builder, Handle};
 
 /// How often a driver or its browser is started before a story gives up: on a machine that is new or busy the first
 /// start may fail, for instance because another driver has just taken the port.
@@ -21,6 +24,9 @@ const ATTEMPTS: u32 = 5;
 const PAUSE: Duration = Duration::from_secs(1);
 /// How long a driver has to say its port.
 const STARTS_WITHIN: Duration = Duration::from_secs(30);
+
+/// Replaces the fonts of the machine.
+const FONTS: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/e2e/harness/fonts.conf");
 
 /// The browsers that stories are told in.
 #[derive(Clone, Copy, Debug, PartialEq)]
@@ -43,41 +49,62 @@ impl Browser {
             Self::Firefox => "GECKODRIVER",
         }
     }
+}
 
-    /// Whether each browser needs a driver of its own.
-    pub fn has_one_session(self) -> bool {
-        self == Self::Firefox
+/// A running browser with a profile and a driver of its own.
+pub struct Session {
+    client: Client,
+    _driver: Driver,
+}
+
+impl Session {
+    /// Starts one with these preferences.
+    pub async fn start(preferences: Value) -> Self {
+        // A client talks to its driver in a task, which must outlive the runtime of the story that starts it.
+        static RUNTIME: LazyLock<Handle> = LazyLock::new(|| {
+            let runtime = Builder::new_current_thread().enable_all().build().expect("a runtime starts");
+            let handle = runtime.handle().clone();
+            thread::spawn(move || runtime.block_on(future::pending::<()>()));
+            handle
+        });
+        let name = Browser::chosen().driver();
+        let path = env::var_os(name).unwrap_or_else(|| panic!("{name} names the program"));
+        let (process, port) = launch(Path::new(&path));
+        let driver = Driver { process, port };
+        let client = RUNTIME.spawn(connect(port, preferences)).await;
+        Self { client: client.unwrap_or_else(|panic| resume_unwind(panic.into_panic())), _driver: driver }
+    }
+
+    /// What steers it.
+    pub fn client(&self) -> &Client {
+        &self.client
+    }
+
+    /// Ends it.
+    pub async fn close(self) {
+        // One that hangs ends with its driver.
+        let _closed = self.client.close().await;
     }
 }
 
-/// A running driver. Dropping it ends it; ChromeDriver then ends its browsers, and Firefox must have been closed.
-pub struct Driver {
+/// A running driver. Dropping it ends it; ChromeDriver then ends its browser, and Firefox must have been closed.
+struct Driver {
     process: Child,
     port: u16,
 }
 
-impl Driver {
-    /// Starts one on a port that it chooses itself.
-    pub fn start() -> Self {
-        let name = Browser::chosen().driver();
-        let path = env::var_os(name).unwrap_or_else(|| panic!("{name} names the program"));
-        let (process, port) = launch(Path::new(&path));
-        Self { process, port }
-    }
-
-    /// A new browser with a fresh profile and these preferences.
-    pub async fn browser(&self, preferences: Value) -> Client {
-        let address = format!("http://127.0.0.1:{}", self.port);
-        let mut attempt = 1;
-        loop {
-            let mut builder = ClientBuilder::new(HttpConnector::new());
-            match builder.capabilities(capabilities(preferences.clone())).connect(&address).await {
-                Ok(client) => return client,
-                Err(error) if attempt == ATTEMPTS => panic!("the browser did not start: {error}"),
-                Err(_) => tokio::time::sleep(PAUSE).await,
-            }
-            attempt += 1;
+/// Has the driver at this port start its browser.
+async fn connect(port: u16, preferences: Value) -> Client {
+    let address = format!("http://127.0.0.1:{port}");
+    let mut attempt = 1;
+    loop {
+        let mut builder = ClientBuilder::new(HttpConnector::new());
+        match builder.capabilities(capabilities(preferences.clone())).connect(&address).await {
+            Ok(client) => return client,
+            Err(error) if attempt == ATTEMPTS => panic!("the browser did not start: {error}"),
+            Err(_) => tokio::time::sleep(PAUSE).await,
         }
+        attempt += 1;
     }
 }
 
@@ -100,7 +127,7 @@ fn launch(program: &Path) -> (Child, u16) {
 fn try_launch(program: &Path) -> Result<(Child, u16), String> {
     let (output, input) = io::pipe().expect("a pipe can be made");
     let mut command = Command::new(program);
-    command.arg("--port=0").stdin(Stdio::null());
+    command.arg("--port=0").env("FONTCONFIG_FILE", FONTS).stdin(Stdio::null());
     command.stdout(input.try_clone().expect("a pipe has two ends")).stderr(input);
     let started = command.spawn();
     // Its ends of the pipe go with it, so that what it says has an end.
@@ -167,9 +194,10 @@ fn capabilities(preferences: Value) -> Capabilities {
     capabilities
 }
 
-/// With a clipboard that a page may read without asking.
+/// With a clipboard that a page may read without asking, and without processes that are started in advance.
 fn of_firefox() -> Value {
-    let preferences = json!({ "dom.events.testing.asyncClipboard": true });
+    let preferences =
+        json!({ "dom.events.testing.asyncClipboard": true, "dom.ipc.processPrelaunch.enabled": false });
     json!({
         "moz:firefoxOptions": { "args": ["-headless"], "prefs": preferences },
         "timeouts": { "script": 90_000, "pageLoad": 90_000 },
@@ -187,9 +215,14 @@ fn of_chromium(preferences: Value) -> Value {
         "--disable-component-update",
         "--disable-sync",
         "--disable-quic",
-        // Two pages of its own, for the address bar: they cost more than all the rest of its start, and take a core from
-        // the first seconds of ours.
-        "--disable-features=WebUIOmniboxPopup,WebUIOmniboxAimPopup",
+        // Without pages of its own for the address bar, and without a new process for each page that is opened. These
+        // cost more than most of what a story does.
+        "--disable-features=WebUIOmniboxPopup,WebUIOmniboxAimPopup,InitialWebUI,WebUIReloadButton,\
+         SpareRendererForSitePerProcess,BackForwardCache,RenderDocument",
+        "--process-per-site",
+        "--kiosk",
+        "--disable-extensions",
+        "--disable-component-extensions-with-background-pages",
         // So that a size means the same on every machine.
         "--hide-scrollbars",
         "--force-device-scale-factor=1",
@@ -246,7 +279,7 @@ pub async fn dev_tools(client: &Client, command: &'static str, given: Value) -> 
     sent.unwrap_or_else(|error| panic!("{command}: {error}"))
 }
 
-#[cfg(test)]
+#[cfg(all(test, unix))]
 mod tests {
     use std::fs;
     use std::os::unix::fs::PermissionsExt;

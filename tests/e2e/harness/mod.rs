@@ -8,6 +8,7 @@ pub mod link;
 mod movement;
 mod page;
 mod phone;
+mod pool;
 mod server;
 mod site;
 mod stage;

@@ -1,6 +1,7 @@
 //! A page in a browser, as a person sees it: what it shows, and waiting until it shows something.
 
-use std::cell::Cell;
+use std::cell::{Cell, RefCell};
+use std::collections::BTreeSet;
 use std::fs;
 use std::rc::Rc;
 use std::time::{Duration, Instant};
@@ -9,6 +10,7 @@ use fantoccini::Client;
 use fantoccini::elements::Element;
 use serde_json::{Value, json};
 use tokio::time::sleep;
+use url::{Origin, Url};
 
 use super::browser::{Browser, dev_tools};
 use super::hand::Spot;
@@ -33,6 +35,7 @@ const POLL: Duration = Duration::from_millis(25);
 pub struct Page {
     client: Client,
     frame: Rc<Cell<Frame>>,
+    origins: Rc<RefCell<BTreeSet<String>>>,
 }
 
 /// Where what is looked at lies in the window: a driver of Chromium takes all spots for spots of the window.
@@ -59,7 +62,7 @@ pub struct Moment {
 impl Page {
     /// The page in this browser.
     pub fn new(client: Client) -> Self {
-        Self { client, frame: Rc::new(Cell::new(WHOLE)) }
+        Self { client, frame: Rc::new(Cell::new(WHOLE)), origins: Rc::default() }
     }
 
     /// The browser.
@@ -80,7 +83,14 @@ impl Page {
 
     /// Opens any address, and waits for nothing.
     pub async fn visit(&self, url: &str) {
+        let origin = Url::parse(url).ok().map(|url| url.origin()).filter(Origin::is_tuple);
+        self.origins.borrow_mut().extend(origin.as_ref().map(Origin::ascii_serialization));
         self.client.goto(url).await.unwrap_or_else(|error| panic!("{url} opens: {error}"));
+    }
+
+    /// The origins that were visited, which may have stored something.
+    pub fn origins(&self) -> Vec<String> {
+        self.origins.borrow().iter().cloned().collect()
     }
 
     /// Gives the page itself, not the window, this size.

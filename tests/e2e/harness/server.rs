@@ -16,10 +16,10 @@ use tower_http::set_header::SetResponseHeaderLayer;
 const FOLDER: &str = "/any/folder/";
 
 /// The address of the page, with a slash at the end; the first call starts the server, which lives as long
-/// as the process.
+/// as the process. `NETSPLIT_ADDRESS` names another server, such as that of `trunk serve`.
 pub fn address() -> &'static str {
     static ADDRESS: OnceLock<String> = OnceLock::new();
-    ADDRESS.get_or_init(start)
+    ADDRESS.get_or_init(|| env::var("NETSPLIT_ADDRESS").unwrap_or_else(|_| start()))
 }
 
 fn start() -> String {

@@ -1,18 +1,20 @@
-//! A story is one test: it opens pages, and whatever happens its browsers end with it.
+//! A story is one test: it opens pages, and whatever happens they are closed when it ends.
 
 use std::cell::{Cell, RefCell};
 use std::fs;
 use std::panic::resume_unwind;
 use std::path::PathBuf;
 use std::rc::Rc;
+use std::sync::Arc;
 use std::time::Duration;
 
 use serde_json::{Value, json};
 use tokio::task::{LocalSet, spawn_local};
 use tokio::time::timeout;
 
-use super::browser::{Browser, Driver, console_errors};
+use super::browser::{Browser, Session, console_errors};
 use super::page::Page;
+use super::pool::Pool;
 
 /// A story that takes longer hangs, however slow the machine is.
 const LONGEST: Duration = Duration::from_secs(600);
@@ -20,9 +22,16 @@ const LONGEST: Duration = Duration::from_secs(600);
 /// One test under way.
 pub struct Story {
     name: &'static str,
-    drivers: RefCell<Vec<Rc<Driver>>>,
-    pages: RefCell<Vec<Page>>,
+    pool: Arc<Pool>,
+    browsers: RefCell<Vec<InUse>>,
     fails_on_purpose: Cell<bool>,
+}
+
+/// A browser of a story.
+struct InUse {
+    page: Page,
+    session: Session,
+    is_pooled: bool,
 }
 
 /// Tells a story. If it fails, pictures of its pages lie in `target/e2e/<name>.png`; it fails, too, if a
@@ -35,8 +44,8 @@ pub async fn tell(name: &'static str, plot: impl AsyncFnOnce(&Story) + 'static) 
 pub async fn tell_within(longest: Duration, name: &'static str, plot: impl AsyncFnOnce(&Story) + 'static) {
     let story = Rc::new(Story {
         name,
-        drivers: RefCell::default(),
-        pages: RefCell::default(),
+        pool: Pool::shared(),
+        browsers: RefCell::default(),
         fails_on_purpose: Cell::new(false),
     });
     let told = Rc::clone(&story);
@@ -44,10 +53,11 @@ pub async fn tell_within(longest: Duration, name: &'static str, plot: impl Async
     let telling = async move { spawn_local(async move { timeout(longest, plot(&told)).await }).await };
     let outcome = LocalSet::new().run_until(telling).await;
     let errors = story.console_errors().await;
-    if !matches!(outcome, Ok(Ok(()))) || !errors.is_empty() {
+    let went_well = matches!(outcome, Ok(Ok(()))) && errors.is_empty();
+    if !went_well {
         story.take_pictures().await;
     }
-    story.close_pages().await;
+    story.close_pages(went_well).await;
     drop(story);
     match outcome {
         Err(panic) => resume_unwind(panic.into_panic()),
@@ -66,33 +76,36 @@ impl Story {
 
     /// A fresh profile with no page in it yet.
     pub async fn fresh(&self) -> Page {
-        self.fresh_with(json!({})).await
+        match Browser::chosen() {
+            Browser::Chromium => self.add(self.pool.take().await, true).await,
+            // Its driver has no command that makes it forget.
+            Browser::Firefox => self.fresh_with(json!({})).await,
+        }
     }
 
-    /// A fresh profile in the only browser of this story: the others end. A browser that is slowed down keeps most of
-    /// a core busy even with an empty page, which the next one would lack.
+    /// A fresh profile in the only browser of this story, which has just started: the others end. A browser that is slowed
+    /// down keeps most of a core busy even with an empty page, which the next one would lack.
     pub async fn fresh_alone(&self) -> Page {
         let errors = self.console_errors().await;
         assert!(errors.is_empty(), "the console was told of errors: {errors:#?}");
-        self.close_pages().await;
-        self.fresh().await
+        self.close_pages(true).await;
+        self.fresh_with(json!({})).await
     }
 
     /// A fresh profile with settings that a person could choose, by the names of Chromium's preferences.
     pub async fn fresh_with(&self, settings: Value) -> Page {
-        let page = Page::new(self.driver().browser(settings).await);
-        self.pages.borrow_mut().push(page.clone());
+        self.add(Session::start(settings).await, false).await
+    }
+
+    async fn add(&self, session: Session, is_pooled: bool) -> Page {
+        let page = Page::new(session.client().clone());
+        self.browsers.borrow_mut().push(InUse { page: page.clone(), session, is_pooled });
         page.resize(1440, 900).await;
         page
     }
 
-    /// One that can start another browser.
-    fn driver(&self) -> Rc<Driver> {
-        let mut drivers = self.drivers.borrow_mut();
-        if drivers.is_empty() || Browser::chosen().has_one_session() {
-            drivers.push(Rc::new(Driver::start()));
-        }
-        Rc::clone(&drivers[drivers.len() - 1])
+    fn pages(&self) -> Vec<Page> {
+        self.browsers.borrow().iter().map(|browser| browser.page.clone()).collect()
     }
 
     /// The page is made to fail in this story, so errors on the console are expected.
@@ -102,7 +115,7 @@ impl Story {
 
     async fn console_errors(&self) -> Vec<String> {
         let mut errors = Vec::new();
-        let pages = self.pages.borrow().clone();
+        let pages = self.pages();
         if !self.fails_on_purpose.get() {
             for page in &pages {
                 errors.extend(console_errors(page.client()).await);
@@ -111,15 +124,19 @@ impl Story {
         errors
     }
 
-    async fn close_pages(&self) {
-        for page in self.pages.take() {
-            // One that hangs ends with its driver.
-            let _closed = page.client().clone().close().await;
+    /// A browser in which something went wrong is not used again.
+    async fn close_pages(&self, went_well: bool) {
+        for InUse { page, session, is_pooled } in self.browsers.take() {
+            if is_pooled && went_well {
+                self.pool.put_back(session, &page.origins()).await;
+            } else {
+                session.close().await;
+            }
         }
     }
 
     async fn take_pictures(&self) {
-        let pages = self.pages.borrow().clone();
+        let pages = self.pages();
         for (number, page) in pages.iter().enumerate() {
             let suffix = if number == 0 { String::new() } else { format!("-{}", number + 1) };
             page.picture(&format!("{}{suffix}", self.name)).await;

@@ -6,6 +6,7 @@ mod views;
 
 use std::collections::BTreeMap;
 
+use netsplit_seeds::sample;
 use serde_json::Value;
 
 use crate::harness::{Page, Story, tell};
@@ -15,10 +16,15 @@ use views::{MOMENT, VIEWS, View};
 const LOOK: &str = include_str!("words.js");
 const SIZES: [(u32, u32); 3] = [(1440, 900), (1024, 768), (390, 844)];
 
-/// What a script finds on every view in one language, each once, with the first view that has it.
-async fn on_every_view(page: &Page, language: &str, found_by: &str) -> BTreeMap<String, &'static str> {
+/// What a script finds on these views in one language, each once, with the first view that has it.
+async fn on_views(
+    page: &Page,
+    views: impl IntoIterator<Item = &View>,
+    language: &str,
+    found_by: &str,
+) -> BTreeMap<String, &'static str> {
     let mut found = BTreeMap::new();
-    for view in VIEWS {
+    for view in views {
         if open(page, view, language).await {
             let here = page.script(&format!("{LOOK}\nreturn {found_by};")).await;
             for text in texts(&here) {
@@ -56,7 +62,7 @@ fn texts(value: &Value) -> Vec<String> {
 async fn every_text_of_every_view_comes_from_the_table() {
     tell("words-all-told", async |story| {
         let page = story.fresh().await;
-        let mut untold = on_every_view(&page, "xx-brackets", "untoldTexts()").await;
+        let mut untold = on_views(&page, VIEWS, "xx-brackets", "untoldTexts()").await;
         // What a protocol's text names is shown as it stands there.
         untold.retain(|_, view| *view != "code");
         assert!(untold.is_empty(), "{} texts are in no table: {untold:#?}", untold.len());
@@ -64,28 +70,36 @@ async fn every_text_of_every_view_comes_from_the_table() {
     .await;
 }
 
-async fn texts_of_twice_the_length_fit(story: &Story, (width, height): (u32, u32)) {
+async fn texts_of_twice_the_length_fit(
+    story: &Story,
+    views: impl IntoIterator<Item = &View>,
+    (width, height): (u32, u32),
+) {
     let page = story.fresh().await;
     page.resize(width, height).await;
-    let clipped = on_every_view(&page, "xx-long", "misfits()").await;
+    let clipped = on_views(&page, views, "xx-long", "misfits()").await;
     assert!(clipped.is_empty(), "at {width} pixels: {clipped:#?}");
 }
 
 #[tokio::test]
 async fn texts_of_twice_the_length_fit_a_wide_page() {
-    tell("words-long-wide", async |story| texts_of_twice_the_length_fit(story, (1440, 900)).await).await;
+    tell("words-long-wide", async |story| {
+        texts_of_twice_the_length_fit(story, sample(VIEWS), (1440, 900)).await
+    })
+    .await;
 }
 
 #[tokio::test]
 async fn texts_of_twice_the_length_fit_a_phone() {
-    tell("words-long-phone", async |story| texts_of_twice_the_length_fit(story, (390, 844)).await).await;
+    tell("words-long-phone", async |story| texts_of_twice_the_length_fit(story, VIEWS, (390, 844)).await)
+        .await;
 }
 
 #[tokio::test]
 async fn texts_from_right_to_left_stay_in_their_boxes() {
     tell("words-right", async |story| {
         let page = story.fresh().await;
-        let clipped = on_every_view(&page, "xx-right", "misfits()").await;
+        let clipped = on_views(&page, sample(VIEWS), "xx-right", "misfits()").await;
         assert!(clipped.is_empty(), "{clipped:#?}");
     })
     .await;
@@ -95,7 +109,7 @@ async fn texts_from_right_to_left_stay_in_their_boxes() {
 async fn markup_in_a_text_stays_text() {
     tell("words-markup", async |story| {
         let page = story.fresh().await;
-        let made = on_every_view(&page, "xx-script", "injected()").await;
+        let made = on_views(&page, VIEWS, "xx-script", "injected()").await;
         assert!(made.is_empty(), "{made:#?}");
         let shown = page.look("tidy(document.body.textContent).includes('<img src=x onerror=')").await;
         assert_eq!(shown, Value::Bool(true), "the markup is there to be read");

@@ -1,8 +1,10 @@
 //! Nothing lies over anything: no text over another or over somebody on the stage, and none is cut off.
 
+use netsplit_seeds::is_full;
+
 use crate::harness::{Page, tell};
 
-use super::views::{EMBEDS, VIEWS, View};
+use super::views::{EMBEDS, MOMENT, VIEWS, View};
 use super::{open, texts};
 
 const OVERLAPS: &str = include_str!("overlaps.js");
@@ -10,13 +12,23 @@ const SIZES: [(u32, u32); 4] = [(1920, 1080), (1440, 900), (1024, 768), (390, 84
 /// Of frames in other pages.
 const FRAMES: [(u32, u32); 6] = [(960, 600), (720, 480), (640, 400), (480, 320), (400, 300), (320, 180)];
 
+/// The fonts of harness/fonts.conf: the default, which is wide, and one with much higher lines.
+const WIDE: &str = "DejaVu Sans";
+const HIGH: &str = "Noto Sans";
+
 /// Halves, so that two cores share them.
 fn halves() -> (&'static [View], &'static [View]) {
     VIEWS.split_at(VIEWS.len() / 2)
 }
 
 async fn look_alone(name: &'static str, language: &'static str, views: &'static [View]) {
-    tell(name, async move |story| look(&story.fresh().await, language, views, &SIZES).await).await;
+    // The default tier gives each language one font: German, whose words are longer, the wide one.
+    let fonts: &[&str] = match language {
+        _ if is_full() => &[WIDE, HIGH],
+        _ if language.starts_with("de") => &[WIDE],
+        _ => &[HIGH],
+    };
+    tell(name, async move |story| look(&story.fresh().await, language, views, &SIZES, fonts).await).await;
 }
 
 #[tokio::test]
@@ -40,18 +52,34 @@ async fn no_german_text_lies_over_another_on_the_other_views() {
 }
 
 #[tokio::test]
+async fn the_page_has_the_fonts_of_the_stories_and_not_those_of_the_machine() {
+    tell("overlaps-fonts", async |story| {
+        let page = story.open(MOMENT).await;
+        let ascent = async |family: &str| {
+            let pen = "const pen = document.createElement('canvas').getContext('2d');";
+            let measure = "Math.round(pen.measureText('N').fontBoundingBoxAscent)";
+            page.script(&format!("{pen} pen.font = '100px ' + {family}; return {measure};")).await
+        };
+        // As the files of the two fonts state it.
+        assert_eq!(ascent("getComputedStyle(document.body).fontFamily").await, 93, "{WIDE}");
+        assert_eq!(ascent(&format!("'{HIGH}'")).await, 107, "{HIGH}");
+    })
+    .await;
+}
+
+#[tokio::test]
 async fn no_text_of_an_embedded_page_lies_over_another() {
     tell("overlaps-embeds", async |story| {
         let page = story.fresh().await;
         for language in ["en&theme=dark", "de&theme=light"] {
-            look(&page, language, EMBEDS, &FRAMES).await;
+            look(&page, language, EMBEDS, &FRAMES, &[WIDE, HIGH]).await;
         }
     })
     .await;
 }
 
-/// Opens each view once and gives it every size; fails with all complaints at once.
-async fn look(page: &Page, language: &str, views: &[View], sizes: &[(u32, u32)]) {
+/// Opens each view once and gives it every size and font; fails with all complaints at once.
+async fn look(page: &Page, language: &str, views: &[View], sizes: &[(u32, u32)], fonts: &[&str]) {
     let mut complaints = Vec::new();
     // Some are opened by English names, and look the same.
     let is_english = language.starts_with("en");
@@ -59,8 +87,11 @@ async fn look(page: &Page, language: &str, views: &[View], sizes: &[(u32, u32)])
     for view in views.iter().filter(can_open) {
         page.resize(sizes[0].0, sizes[0].1).await;
         assert!(open(page, view, &format!("{language}&motion=reduce")).await, "{} does not open", view.name);
-        for &(width, height) in sizes {
+        for (&(width, height), font) in
+            sizes.iter().flat_map(|size| fonts.iter().map(move |font| (size, font)))
+        {
             page.resize(width, height).await;
+            page.script(&format!("document.documentElement.style.setProperty('--font', '{font}');")).await;
             // The stage is drawn anew in the frame after the one in which it learns its size.
             page.script_later(
                 "const next = (left) => left ? requestAnimationFrame(() => next(left - 1)) : arguments[0](); next(4);",
@@ -70,7 +101,9 @@ async fn look(page: &Page, language: &str, views: &[View], sizes: &[(u32, u32)])
             if !found.is_empty() {
                 page.picture(&format!("overlaps-{}-{width}", view.name.replace(' ', "-"))).await;
             }
-            complaints.extend(found.into_iter().map(|found| format!("{} at {width}: {found}", view.name)));
+            complaints.extend(
+                found.into_iter().map(|found| format!("{} at {width} in {font}: {found}", view.name)),
+            );
         }
     }
     assert!(complaints.is_empty(), "{} complaints: {complaints:#?}", complaints.len());
