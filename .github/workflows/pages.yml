@@ -1,5 +1,5 @@
 # Tests every push, and publishes the page from the main branch.
-# In a fork, choose "GitHub Actions" once under Settings > Pages > Source.
+# In a fork, enable workflows once on the Actions tab, and choose "GitHub Actions" under Settings > Pages > Source.
 name: Test and publish
 
 on:
@@ -21,9 +21,10 @@ jobs:
       image: rust:1.95.0-bookworm
       options: --shm-size=1g
     steps:
-      - uses: actions/checkout@v4
-      - run: .ci/run
-      - uses: actions/upload-pages-artifact@v3
+      - uses: actions/checkout@v7
+      # The container runs as root with the HOME of the runner's user, in which Firefox refuses to start.
+      - run: HOME=/root .ci/run
+      - uses: actions/upload-pages-artifact@v5
         if: github.ref_name == github.event.repository.default_branch
         with:
           path: dist
@@ -40,4 +41,4 @@ jobs:
       url: ${{ steps.publish.outputs.page_url }}
     steps:
       - id: publish
-        uses: actions/deploy-pages@v4
+        uses: actions/deploy-pages@v5

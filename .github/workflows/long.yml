@@ -1,0 +1,30 @@
+# The long tier of tests, once a week and on request. Publishing does not wait for it.
+name: Long tests
+
+on:
+  schedule:
+    - cron: "17 3 * * 1"
+  workflow_dispatch:
+
+permissions:
+  contents: read
+
+jobs:
+  long:
+    runs-on: ubuntu-latest
+    timeout-minutes: 180
+    container:
+      image: rust:1.95.0-bookworm
+      options: --shm-size=1g
+    steps:
+      - uses: actions/checkout@v7
+        with:
+          # The public API is compared with that of the released commit.
+          fetch-depth: 0
+      - name: Test
+        # The container runs as root, but HOME and the clone belong to the runner's user. Firefox refuses to start in
+        # another user's HOME, and git to read another user's repository.
+        run: |
+          export HOME=/root
+          git config --global --add safe.directory "$GITHUB_WORKSPACE"
+          .ci/run --long
