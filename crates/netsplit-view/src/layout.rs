@@ -145,14 +145,20 @@ impl Layout {
         let gap = TAU * rx.min(ry) * ring(rings - 1) * f64::from(rings) / servers;
         // The two at the bottom stand side by side.
         let apart = if servers > 1.0 { 2.0 * rx * (PI / servers).sin() } else { stage.width };
-        let (gap, apart) = match self.regions() {
-            Some(regions) if regions.0.len() > 1 => regions::room(regions, self.topology, stage),
-            _ => (gap, apart),
+        // At the sides one stands above another.
+        let above = if servers > 1.0 { 2.0 * ry * (PI / servers).sin() } else { stage.height };
+        let ((gap, apart), above) = match self.regions() {
+            Some(regions) if regions.0.len() > 1 => {
+                (regions::room(regions, self.topology, stage), f64::INFINITY)
+            }
+            _ => ((gap, apart), above),
         };
         let node = (gap * 0.33).min(stage.width.min(stage.height) * 0.07).clamp(7.0, 34.0);
         // At the sides of the ellipse a server's cells must fit above its lower neighbour.
         let cell = (node * 0.75).clamp(14.0, 25.0);
-        let cell = if gap < node * 2.8 + cell + 5.0 { 0.0 } else { cell };
+        // A row of cells, its margins and the neighbour's role letter do not shrink with the servers, as text cannot.
+        const TEXT: f64 = 32.0;
+        let cell = if gap < node * 2.8 + cell + 5.0 || above < node * 2.4 + TEXT { 0.0 } else { cell };
         // A number stands before the cells of each.
         const NUMBER: f64 = 26.0;
         let room = ((apart - NUMBER).max(0.0) / cell.max(1.0)) as usize;
@@ -295,6 +301,13 @@ mod tests {
             assert!(cells(servers, phone) >= 3, "{servers} on a phone");
         }
         assert_eq!(cells(25, StageSize::default()), 0);
+    }
+
+    #[test]
+    fn a_flat_stage_has_no_cells_that_would_lie_over_the_servers_below() {
+        let cells = |height| layout(5, 2).sizes(StageSize { width: 400.0, height }).cells;
+        assert_eq!(cells(90.0), 0, "a lesson in a frame of 400 by 300 pixels");
+        assert!(cells(200.0) >= 3);
     }
 
     #[test]
