@@ -116,7 +116,7 @@ fn table(first: &[Weight], later: &[Weight]) -> String {
     };
     text.extend(first.iter().chain([&totals[0]]).map(row));
     text += &format!("{:width$}  {:>9} {:>9} {BUDGET:>9}\n", "budget", "", "");
-    text.extend(later.iter().chain([&totals[1]]).map(row));
+    text.extend(later.iter().chain((later.len() > 1).then_some(&totals[1])).map(row));
     text
 }
 
