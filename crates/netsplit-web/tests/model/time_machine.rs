@@ -9,6 +9,7 @@ use netsplit_sim::time::SimTime;
 use netsplit_web::model::{Model, cold_start};
 use netsplit_web::msg::Msg;
 use netsplit_web::options::Options;
+use netsplit_web::session::Session;
 use netsplit_web::session::{Branch, BranchId, ScriptEdit};
 use proptest::collection::vec;
 use proptest::prelude::{Just, ProptestConfig, Strategy, prop_assert_eq, prop_oneof, proptest};
@@ -327,6 +328,17 @@ fn everything(model: &Model) -> Vec<(String, String)> {
     branches.map(|branch| (branch.name.clone(), branch.record().to_json())).collect()
 }
 
+/// Sends a message for as long as it has something to do.
+fn repeat(model: &mut Model, message: fn() -> Msg, is_possible: fn(&Session) -> bool) {
+    for _ in 0..1_000 {
+        if !is_possible(model.session()) {
+            return;
+        }
+        ask(model, message());
+    }
+    panic!("there is no end to undoing or redoing");
+}
+
 proptest! {
     #![proptest_config(ProptestConfig::with_cases(netsplit_seeds::cases(64)))]
 
@@ -338,14 +350,10 @@ proptest! {
             ask(&mut model, change);
         }
         let last = everything(&model);
-        while model.session().can_undo() {
-            ask(&mut model, Msg::Undo);
-        }
+        repeat(&mut model, || Msg::Undo, Session::can_undo);
         prop_assert_eq!(names(&model), ["Original"]);
         prop_assert_eq!(digest_at(&mut model, 1_200), original);
-        while model.session().can_redo() {
-            ask(&mut model, Msg::Redo);
-        }
+        repeat(&mut model, || Msg::Redo, Session::can_redo);
         prop_assert_eq!(everything(&model), last);
     }
 
