@@ -59,11 +59,12 @@ pub(crate) fn run(workspace: &Workspace, steps: &[Step], is_long: bool) -> Resul
     let start = Instant::now();
     headline("Set-up");
     setup::ensure(workspace, &needs(steps), Report::MissingOnly)?;
-    // Linking and wasm-opt use one core for minutes, so the page is built beside the steps before it.
-    let is_after_others = steps.iter().skip(1).any(|step| *step == Step::Page);
-    let mut page = is_after_others.then(|| start_page(workspace)).transpose()?;
+    let mut page = None;
     let mut outcomes = Vec::new();
     for (index, step) in steps.iter().enumerate() {
+        if page.is_none() && step.runs_beside_page() && steps.contains(&Step::Page) {
+            page = Some(start_page(workspace)?);
+        }
         headline(&format!("{} of {}: {}", index + 1, steps.len(), step.headline()));
         outcomes.push(timed(*step, is_long, || match page.take_if(|_| *step == Step::Page) {
             Some(build) => build.finish().map(|()| None),

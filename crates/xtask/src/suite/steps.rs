@@ -125,6 +125,12 @@ impl Step {
         matches!(self, Step::Size | Step::EndToEnd | Step::Firefox | Step::Courses)
     }
 
+    /// Linking and wasm-opt use one core for minutes, so the page is built beside these steps. Not beside the check of
+    /// scripts, which rewrites one of the page's files.
+    pub(super) fn runs_beside_page(self) -> bool {
+        matches!(self, Step::Clippy | Step::Native | Step::Doc | Step::Wasm)
+    }
+
     /// The tests that ran, or `None` for a step that checks something else.
     pub(super) fn run(self, suite: Suite<'_>) -> Result<Option<Counts>> {
         let workspace = suite.workspace;
@@ -171,6 +177,12 @@ mod tests {
     fn checking_the_page_builds_it_first() {
         assert_eq!(selected(&["size"], false), [Step::Page, Step::Size]);
         assert_eq!(selected(&["native"], true), [Step::Native]);
+    }
+
+    #[test]
+    fn the_page_is_started_only_by_steps_that_come_before_it() {
+        let mut from_page_on = selected(&[], true).into_iter().skip_while(|step| *step != Step::Page);
+        assert!(!from_page_on.any(Step::runs_beside_page));
     }
 
     #[test]
