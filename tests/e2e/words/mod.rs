@@ -84,7 +84,7 @@ async fn texts_of_twice_the_length_fit(
 #[tokio::test]
 async fn texts_of_twice_the_length_fit_a_wide_page() {
     tell("words-long-wide", async |story| {
-        texts_of_twice_the_length_fit(story, sample(VIEWS), (1440, 900)).await
+        texts_of_twice_the_length_fit(story, sample(VIEWS), (1440, 900)).await;
     })
     .await;
 }
