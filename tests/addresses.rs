@@ -12,6 +12,7 @@ const KNOWN: &[&str] = &[
     "example.org",
     "jepsen.io",
     "json-schema.org",
+    "nexte.st",
     "raft.github.io",
     "rhai.rs",
     "rustup.rs",
