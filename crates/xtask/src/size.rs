@@ -32,15 +32,29 @@ struct Weight {
 
 /// Prints the table of all files and fails if a budget is exceeded.
 pub(crate) fn print_and_check(workspace: &Workspace) -> Result<()> {
-    report(workspace, |_| true)
+    let page = sent_files(workspace)?;
+    let first = weigh(&page, first_load::names(&page))?;
+    let later = weigh(&page, first_load::later_names(&page))?;
+    print!("{}", table(&first, &later));
+    check(&first)?;
+    check_embed(&later)
 }
 
-/// The same of only the files that have a budget: compressing the others takes half a minute.
+/// Weighs only the files that have a budget: compressing the others takes half a minute.
 pub(crate) fn check_budgets(workspace: &Workspace) -> Result<()> {
-    report(workspace, |name| name == EMBED)
+    let page = sent_files(workspace)?;
+    let first = weigh(&page, first_load::names(&page))?;
+    println!(
+        "first load: {} of {BUDGET} bytes; `cargo xtask size` lists the files",
+        total("", &first).brotli
+    );
+    check(&first)?;
+    let mut embed = first_load::later_names(&page);
+    embed.retain(|name| *name == EMBED);
+    check_embed(&weigh(&page, embed)?)
 }
 
-fn report(workspace: &Workspace, is_shown_of_later: fn(&str) -> bool) -> Result<()> {
+fn sent_files(workspace: &Workspace) -> Result<Page> {
     let dist = workspace.dist();
     ensure!(
         dist.join("index.html").is_file(),
@@ -49,13 +63,7 @@ fn report(workspace: &Workspace, is_shown_of_later: fn(&str) -> bool) -> Result<
     let mut page = first_load::read_page(&dist)?;
     // Who opens the page is not sent it once more as one file.
     page.remove(one_file::NAME);
-    let first = weigh(&page, first_load::names(&page))?;
-    let mut later = first_load::later_names(&page);
-    later.retain(|name| is_shown_of_later(name));
-    let later = weigh(&page, later)?;
-    print!("{}", table(&first, &later));
-    check(&first)?;
-    check_embed(&later)
+    Ok(page)
 }
 
 fn weigh(page: &Page, names: BTreeSet<&str>) -> Result<Vec<Weight>> {
@@ -116,7 +124,7 @@ fn table(first: &[Weight], later: &[Weight]) -> String {
     };
     text.extend(first.iter().chain([&totals[0]]).map(row));
     text += &format!("{:width$}  {:>9} {:>9} {BUDGET:>9}\n", "budget", "", "");
-    text.extend(later.iter().chain((later.len() > 1).then_some(&totals[1])).map(row));
+    text.extend(later.iter().chain([&totals[1]]).map(row));
     text
 }
 
