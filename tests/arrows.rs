@@ -15,6 +15,7 @@ const FACE: &[&str] = &[
     "netsplit-explore",
     "netsplit-view",
     "netsplit-formats",
+    "netsplit-parts",
     "netsplit-words",
 ];
 
@@ -27,13 +28,20 @@ const FEATURES: &str = "workspace-features";
 const ARROWS: &[(&str, Option<&[&str]>)] = &[
     ("netsplit-words", Some(&[])),
     ("netsplit-derive", Some(&[])),
+    ("netsplit-parts", Some(&[])),
     ("netsplit-sim", Some(&["netsplit-derive", "netsplit-words"])),
     ("netsplit-checkers", Some(&["netsplit-words"])),
     ("netsplit-script", Some(&["netsplit-sim", "netsplit-words"])),
     ("netsplit-protocols", Some(&["netsplit-sim", "netsplit-script", "netsplit-words"])),
     (
         "netsplit-scenarios",
-        Some(&["netsplit-sim", "netsplit-protocols", "netsplit-checkers", "netsplit-words"]),
+        Some(&[
+            "netsplit-sim",
+            "netsplit-protocols",
+            "netsplit-checkers",
+            "netsplit-parts",
+            "netsplit-words",
+        ]),
     ),
     ("netsplit-explore", Some(MIDDLE)),
     ("netsplit-view", Some(MIDDLE)),

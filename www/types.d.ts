@@ -4,13 +4,14 @@
 interface Netsplit {
   link: string | null;
   theme: string;
-  awaitsRest?: boolean;
-  engine?(): Promise<void> | undefined;
-  coming?(): string[];
+  requested: string[];
+  /** Only in the page that is one file: boot/one.js sets it. */
+  unpack?(address: string): Response;
   setLink(href: string): void;
   setTheme(choice: string): void;
   words(): Promise<string> | undefined;
   fail(problem: Problem | string): void;
+  failToLoad(part: string): void;
 }
 
 /** What the overlay tells. */
@@ -18,13 +19,12 @@ interface Problem {
   title?: string;
   text?: string;
   detail?: unknown;
-  isNotLoaded?: boolean;
 }
 
 declare var netsplit: Netsplit;
 
-// boot/late.js and boot/one.js stand behind the script that wasm-bindgen makes, which has these.
-declare const wasm: WebAssembly.Exports;
-declare const wasmModule: WebAssembly.Module;
-declare function __wbg_get_imports(): WebAssembly.Imports;
+/** esbuild puts it into boot/fetch_module.js. */
+declare const MAIN_MODULE_BYTES: number;
+
+// boot/one.js stands behind the script that wasm-bindgen makes, which has this.
 declare function __wbg_init(given: { module_or_path: Response }): Promise<WebAssembly.Exports>;

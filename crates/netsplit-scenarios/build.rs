@@ -22,9 +22,6 @@ struct Item {
     earlier: Vec<Value>,
 }
 
-/// What the bare page opens.
-const BARE: &str = "raft/playground";
-
 /// What earlier revisions of scenarios had instead, so that links to them open what they were made with.
 const EARLIER: &str = "gallery/earlier.json";
 
@@ -43,13 +40,7 @@ fn main() {
     let mut items = read_gallery(Path::new("gallery"));
     sort_as_a_course(&mut items);
     let table: String = items.iter().map(entry).collect();
-    let bare =
-        items.iter().find(|item| item.path == BARE).map(entry).expect("the bare page opens a scenario");
-    let bare = bare.trim_end_matches(",\n");
-    write(
-        "gallery.rs",
-        &format!("static ITEMS: &[GalleryItem] = &[\n{table}];\nconst BARE: GalleryItem = {bare};\n"),
-    );
+    write("gallery.rs", &format!("static ITEMS: &[GalleryItem] = &[\n{table}];\n"));
 }
 
 fn write(name: &str, code: &str) {
@@ -98,7 +89,7 @@ fn translation(file: &Path) -> String {
     let (name, document) = (lesson["name"].as_str().unwrap_or_default(), lesson.to_string());
     let card = ["title", "summary"].map(|field| lesson[field].as_str().unwrap_or_default());
     format!(
-        "Translation {{ language: {language:?}, name: {name:?}, card: || {card:?}, document: || {document:?} }},\n"
+        "Translation {{ language: {language:?}, name: {name:?}, card: {card:?}, document: {document:?} }},\n"
     )
 }
 
@@ -123,7 +114,7 @@ fn lesson_entry(lesson: &Value) -> String {
     let quoted = |field: &str| format!("{:?}", lesson[field].as_str().unwrap_or_default());
     let document = lesson.to_string();
     format!(
-        "LessonItem {{ name: {}, title: {}, summary: || {}, topic: {}, level: {}, minutes: {}, document: || {document:?} }},\n",
+        "LessonItem {{ name: {}, title: {}, summary: {}, topic: {}, level: {}, minutes: {}, document: {document:?} }},\n",
         quoted("name"),
         quoted("title"),
         quoted("summary"),
@@ -212,10 +203,9 @@ fn shortened(document: &Value) -> Value {
 }
 
 fn entry(item: &Item) -> String {
-    let earlier: String =
-        item.earlier.iter().map(|document| format!("|| {:?}, ", embedded(document))).collect();
+    let earlier: String = item.earlier.iter().map(|document| format!("{:?}, ", embedded(document))).collect();
     format!(
-        "GalleryItem {{ path: {:?}, revision: {}, title: {:?}, summary: || {:?}, topic: {:?}, level: {}, document: || {:?}, earlier: &[{earlier}] }},\n",
+        "GalleryItem {{ path: {:?}, revision: {}, title: {:?}, summary: {:?}, topic: {:?}, level: {}, document: {:?}, earlier: &[{earlier}] }},\n",
         item.path,
         item.earlier.len() + 1,
         text(item, "title"),

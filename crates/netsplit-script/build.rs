@@ -11,12 +11,11 @@ fn main() {
     files.sort();
     let table: String = files.iter().map(|file| entry(file)).collect();
     let out = PathBuf::from(env::var("OUT_DIR").expect("cargo sets OUT_DIR")).join("classics.rs");
-    // Functions, so that the page can fetch the texts when somebody opens one.
     fs::write(out, format!("static CLASSICS: &[Classic] = &[\n{table}];\n")).expect("OUT_DIR can be written");
 }
 
 fn entry(file: &Path) -> String {
     let name = file.file_stem().and_then(|stem| stem.to_str()).expect("classics have plain names");
     let text = fs::read_to_string(file).unwrap_or_else(|error| panic!("{}: {error}", file.display()));
-    format!("({name:?}, || {text:?}),\n")
+    format!("({name:?}, {text:?}),\n")
 }

@@ -68,11 +68,11 @@ async fn a_browser_that_is_too_old_is_told_so_and_not_to_try_again() {
 #[tokio::test]
 async fn a_page_that_is_kept_waiting_says_for_what() {
     tell("kept-waiting", async |story| {
-        // A link needs the late half before the module starts, and a text needs the engine after that.
+        // A link may need parts once the main module has started.
         const WAITS: [(&str, &str); 3] = [
             ("_bg.wasm", ""),
-            ("_late.wasm", "#scenario=raft/minority-leader"),
-            ("engine_late.wasm", "#scenario=script/bully-election"),
+            ("split_lessons.wasm", "#lesson=first-cut"),
+            ("split_script.wasm", "#scenario=script/bully-election"),
         ];
         let page = story.fresh().await;
         page.visit(&Host::new().with_page("/", "<p>A host").open("127.0.0.1")).await;

@@ -1,89 +1,128 @@
 //! How soon the page is there, as `cargo xtask figures` tells it: on a desk, and on a phone with a slow line. Each
 //! time in a fresh profile, from a host that compresses; nothing here is judged.
 
+use std::time::Duration;
+
 use netsplit_tests::bench::Row;
 use serde_json::{Value, json};
 
 use crate::bench::keep;
-use crate::harness::{FIRST_MOVEMENT, Page, Site, tell};
+use crate::harness::{Page, Site, Story, hurry, tell_within};
 
-/// Begins before the page's own scripts, so that nothing is missed.
-const WATCH: &str = "
-  window.long_tasks = [];
-  new PerformanceObserver((list) => window.long_tasks.push(...list.getEntries()
-    .map(({ startTime, duration }) => ({ startTime, duration })))).observe({ type: 'longtask', buffered: true });";
-/// What is known some time after the first movement, when the rest of the page has come, too.
+const WAYS_IN: [(&str, &str); 6] = [
+    ("bare address", ""),
+    ("Raft link", "#scenario=raft/minority-leader"),
+    ("Raft embed", "?embed=1#scenario=raft/minority-leader"),
+    ("register link", "#scenario=register/cp-lab"),
+    ("quorum link", "#scenario=quorum-replication/lab"),
+    ("lesson", "#lesson=first-cut"),
+];
+
+/// Begins before the page's own scripts. `seen` has the first frame in which each thing had a size, and when the last
+/// click was made.
+const WATCH: &str = "{
+    window.long_tasks = [];
+    new PerformanceObserver((list) => window.long_tasks.push(...list.getEntries()
+      .map(({ startTime, duration }) => ({ startTime, duration })))).observe({ type: 'longtask', buffered: true });
+    window.seen = {};
+    addEventListener('click', ({ timeStamp }) => { seen.click = timeStamp; }, true);
+    const THINGS = { picture: '.shell-picture svg, .stage-svg .node', run: '.stage-svg .node', wall: '.wall-label', link: 'dialog[open] input' };
+    const look = () => {
+      for (const [name, selector] of Object.entries(THINGS)) {
+        if (!seen[name] && document.querySelector(selector)?.getClientRects().length) seen[name] = performance.now();
+      }
+      requestAnimationFrame(look);
+    };
+    look();
+  }";
+/// A file weighs in if it had arrived when the run was on the stage.
 const FIGURES: &str = "(() => {
-    const paint = (name) => performance.getEntriesByName(name)[0].startTime;
-    const contentful = paint('first-contentful-paint');
-    const moved = window.firstMovement;
     const loaded = [performance.getEntriesByType('navigation')[0], ...performance.getEntriesByType('resource')];
-    const tasks = window.long_tasks.filter(({ startTime }) => startTime < moved + 5_000);
+    const longest = (tasks) => Math.max(0, ...tasks.map(({ duration }) => duration));
+    const since = (time) => time && time - seen.run;
     return {
-      weight: loaded.filter(({ responseEnd }) => responseEnd > 0 && responseEnd < moved)
+      weight: loaded.filter(({ responseEnd }) => responseEnd > 0 && responseEnd < seen.run)
         .reduce((sum, { encodedBodySize }) => sum + encodedBodySize, 0) / 1_000,
-      paint: paint('first-paint'),
-      contentful,
-      moved,
-      blocked: tasks.filter(({ startTime }) => startTime > contentful)
-        .reduce((sum, { duration }) => sum + duration - 50, 0),
-      longest: Math.max(0, ...tasks.map(({ duration }) => duration)),
-      longest_since: Math.max(0, ...tasks.filter(({ startTime }) => startTime > moved).map(({ duration }) => duration)),
+      picture: seen.picture,
+      run: seen.run,
+      longest: longest(long_tasks.filter(({ startTime }) => startTime < seen.run)),
+      longest_since: longest(long_tasks.filter(({ startTime }) => startTime >= seen.run)),
+      click: since(seen.click),
+      wall: since(seen.wall),
+      link: since(seen.link),
     };
   })()";
-const NAMES: [(&str, &str, &str); 7] = [
-    ("weight", "weight until the first movement", "kB"),
-    ("paint", "first paint", "ms"),
-    ("contentful", "first contentful paint", "ms"),
-    ("moved", "first moving frame", "ms"),
-    ("blocked", "total blocking time, until 5 s after", "ms"),
-    ("longest", "longest task", "ms"),
-    ("longest_since", "longest task after the first movement", "ms"),
+
+/// A key of [`FIGURES`], what it is, and its unit.
+type Figure = (&'static str, &'static str, &'static str);
+
+const OF_ALL: [Figure; 2] =
+    [("weight", "weight until the run is on the stage", "kB"), ("run", "run on the stage", "ms")];
+const OF_THE_BARE_ADDRESS: [Figure; 2] =
+    [("picture", "first picture", "ms"), ("longest", "longest task until the run is on the stage", "ms")];
+const IN_A_HURRY: [Figure; 4] = [
+    ("click", "Share is tapped, after the run appeared", "ms"),
+    ("wall", "the wall stands", "ms"),
+    ("link", "the link is shown", "ms"),
+    ("longest_since", "longest task until 10 s after the run appeared", "ms"),
 ];
-const TIMES: usize = 5;
-/// On a slow line each takes long.
-const TIMES_SLOW: usize = 3;
+const PHONE: &str = "phone, slow 4G";
+const TIMES: usize = 3;
+const LONGEST: Duration = Duration::from_secs(900);
 
 #[tokio::test]
 async fn on_a_desk() {
-    tell("figures-desk", async |story| {
-        let site = Site::with_page("figures-desk", "/");
-        let mut seen = Vec::new();
-        for _ in 0..TIMES {
-            let page = story.fresh_alone().await;
-            seen.push(measured(&page, &site).await);
-        }
-        keep(&rows(&seen), "desktop");
-    })
-    .await;
+    tell_within(LONGEST, "figures-desk", async |story| ways_in(story, "desktop", async |_| {}).await).await;
 }
 
 #[tokio::test]
 async fn on_a_phone() {
-    tell("figures-phone", async |story| {
-        let site = Site::with_page("figures-phone", "/");
+    tell_within(LONGEST, "figures-phone", async |story| ways_in(story, PHONE, Page::be_a_phone).await).await;
+}
+
+async fn ways_in(story: &Story, place: &str, become_it: impl AsyncFn(&Page)) {
+    let site = Site::with_page("figures", "/");
+    for (way, suffix) in WAYS_IN {
         let mut seen = Vec::new();
-        for _ in 0..TIMES_SLOW {
-            let page = story.fresh_alone().await;
-            page.be_a_phone().await;
-            seen.push(measured(&page, &site).await);
+        for _ in 0..TIMES {
+            let page = watched(story).await;
+            become_it(&page).await;
+            page.visit(&site.url(suffix)).await;
+            page.until("the run is on the stage", "seen.run").await;
+            seen.push(page.look(FIGURES).await);
         }
-        keep(&rows(&seen), "phone, slow 4G");
+        keep(&rows(way, &OF_ALL, &seen), place);
+        if suffix.is_empty() {
+            keep(&rows(way, &OF_THE_BARE_ADDRESS, &seen), place);
+        }
+    }
+}
+
+#[tokio::test]
+async fn on_a_phone_in_a_hurry() {
+    tell_within(LONGEST, "figures-hurry", async |story| {
+        let site = Site::with_page("figures-hurry", "/");
+        let plan = hurry::Plan::rehearsed(story, &site.url("")).await;
+        let mut seen = Vec::new();
+        for _ in 0..TIMES {
+            let page = watched(story).await;
+            page.be_a_phone().await;
+            plan.carry_out(&page, &site.url("")).await;
+            page.until("the rest has had time to arrive", "performance.now() > seen.run + 10_000").await;
+            seen.push(page.look(FIGURES).await);
+        }
+        keep(&rows("in a hurry", &IN_A_HURRY, &seen), PHONE);
     })
     .await;
 }
 
-async fn measured(page: &Page, site: &Site) -> Value {
-    for source in [WATCH, FIRST_MOVEMENT] {
-        page.dev_tools("Page.addScriptToEvaluateOnNewDocument", json!({ "source": source })).await;
-    }
-    page.visit(&site.url("")).await;
-    page.until("something moves", "window.firstMovement").await;
-    page.until("five seconds have gone", "performance.now() > window.firstMovement + 5_500").await;
-    page.look(FIGURES).await
+async fn watched(story: &Story) -> Page {
+    let page = story.fresh_alone().await;
+    page.dev_tools("Page.addScriptToEvaluateOnNewDocument", json!({ "source": WATCH })).await;
+    page
 }
 
-fn rows(seen: &[Value]) -> Vec<Row> {
+fn rows(way: &str, figures: &[Figure], seen: &[Value]) -> Vec<Row> {
     let values = |key: &str| seen.iter().filter_map(|figures| figures[key].as_f64()).collect();
-    NAMES.into_iter().map(|(key, what, unit)| Row::new(what, unit, values(key))).collect()
+    figures.iter().map(|(key, what, unit)| Row::new(format!("{way}: {what}"), unit, values(key))).collect()
 }

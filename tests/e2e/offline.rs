@@ -50,7 +50,9 @@ async fn a_page_that_was_open_once_opens_without_its_site_and_replays_links_alik
         open(&page, &site, "#scenario=raft/minority-leader&step=0").await;
         let online = forty_on(&page).await;
         let kept = kept(&page).await;
-        for ending in ["", ".js", "_bg.wasm", ".css", "manifest.webmanifest", "icons/icon.svg"] {
+        for ending in
+            ["", ".js", "_bg.wasm", "split_script.wasm", ".css", "manifest.webmanifest", "icons/icon.svg"]
+        {
             assert!(kept.iter().any(|path| path.ends_with(ending)), "{ending} is among {kept:?}");
         }
         site.stop();
@@ -59,7 +61,7 @@ async fn a_page_that_was_open_once_opens_without_its_site_and_replays_links_alik
         open_again(&page, &site, "index.html?theme=light#scenario=raft/playground").await;
         page.leader().await;
         page.pause().await;
-        // What a release fetches late has come, too.
+        // The parts were kept, too.
         page.copy_link().await;
     })
     .await;

@@ -6,18 +6,14 @@
 //
 //   netsplit.setLink(href)     call after every intervention, with the link that reopens this moment
 //   netsplit.link              the last such link, or null
-//   netsplit.fail(problem)     draw the overlay: { title, detail, isNotLoaded } or a plain message; the first
-//                              call wins
+//   netsplit.fail(problem)     draw the overlay: { title, detail } or a plain message; the first call wins
 //   netsplit.setTheme(choice)  'light', 'dark', 'contrast' or 'auto': shown at once, and remembered where storage
 //                              allows, unless the page is embedded
 //   netsplit.theme             the choice in force
 //   netsplit.words()           undefined for English; else a promise of the sentences of the reader's language, empty
 //                              if they cannot be had
-//   netsplit.awaitsRest        whether a part of the page is still to come; late.js sets it, and says the event
-//                              `netsplit:whole` when that part is there
-//   netsplit.engine()          has what runs protocols that are a text fetched: a promise, or undefined once it is there;
-//                              of late.js, too
-//   netsplit.coming()          the addresses of the parts that late.js has asked for and not yet got
+//   netsplit.failToLoad(part)  draw the overlay: a part that the page cannot start without did not arrive
+//   netsplit.requested         the addresses of the modules that were asked for; fetch_module.js adds to them
 (function () {
   'use strict';
 
@@ -156,7 +152,7 @@
   // The first versions that can run the page, and what this one calls itself; HOSTING.md says what they are needed for.
   /** @returns {Record<string, any>} */
   function versions() {
-    var isOneFile = document.getElementById('netsplit-module');
+    var isOneFile = netsplit.unpack || document.querySelector('[data-module]');
     var found = /(Firefox|Chrome|Version)\/(\d+\.?\d*)/.exec(navigator.userAgent) || [];
     return {
       chrome: 97, firefox: isOneFile ? 113 : 102, safari: isOneFile ? 16.4 : 16,
@@ -235,8 +231,14 @@
   /** @param {Problem | string} problem */
   function fail(problem) {
     var given = typeof problem === 'object' && problem !== null ? problem : { detail: problem };
-    var text = given.isNotLoaded ? unable() || NOT_LOADED : sentenceFor(null);
-    draw({ title: given.title, text: text, detail: describe(given.detail) });
+    draw({ title: given.title, text: sentenceFor(null), detail: describe(given.detail) });
+  }
+
+  /** @param {string} part */
+  function failToLoad(part) {
+    // The main module runs, but nothing of the page does yet.
+    started = false;
+    draw({ text: unable() || NOT_LOADED, detail: 'Could not load the part ' + part });
   }
 
   // ---- The overlay ------------------------------------------------------------------------------------------
@@ -391,12 +393,12 @@
     /** @type {NodeListOf<HTMLLinkElement>} */
     var links = document.querySelectorAll('link[rel$=preload]');
     return Array.from(links, function (link) { return link.href; })
-      .filter(function (file) { return arrived.indexOf(file) < 0; })
-      .concat(netsplit.coming ? netsplit.coming() : [])
+      .concat(netsplit.requested)
+      .filter(function (file, at, all) { return arrived.indexOf(file) < 0 && all.indexOf(file) === at; })
       .map(function (file) { return file.split('/').pop(); });
   }
 
-  // The shell stands until the page is mounted, which a module that has started may still put off for its engine.
+  // The shell stands until the page is mounted, which a module that has started may still put off for a part that its link needs.
   function explainWait() {
     var note = document.querySelector('.shell-note');
     if (drawn || !note) return;
@@ -420,10 +422,14 @@
     setTheme: setTheme,
     words: words,
     fail: fail,
+    failToLoad: failToLoad,
+    requested: [],
   };
   window.netsplit = netsplit;
 
   showTheme();
+  // Only then will the page show the cluster whose picture stands in the shell.
+  if (location.hash.length < 2 && !isEmbedded) root.classList.add('is-bare');
   // Older Safari knows only `addListener`; there the theme simply stays as it was at the start.
   if (systemIsDark.addEventListener) systemIsDark.addEventListener('change', showTheme);
 

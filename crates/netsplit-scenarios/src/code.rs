@@ -12,15 +12,14 @@ use netsplit_sim::latency::Delay;
 use netsplit_sim::run::Run;
 use netsplit_sim::time::{SimDuration, SimTime};
 use netsplit_sim::workload::{ClientSpec, KeyChoice, Mix, Update, Workload};
-use serde::Deserialize;
 use serde_json::json;
 
 use crate::document::Scenario;
-use crate::fragment::{Source, parse_fragment};
+use crate::fragment::parse_fragment;
 use crate::open::open;
 use crate::run_record::RunRecord;
 use crate::versions::SCHEMA;
-use crate::{codec, gallery, lesson, registry};
+use crate::{needs, registry};
 
 /// Of a long run, so many events are looked through for those that ran a line.
 pub const LOOKED_THROUGH: u64 = 5_000;
@@ -48,7 +47,8 @@ pub fn document(text: &str, servers: u16) -> String {
 
 /// The clients that a text is given: two that read and update, or none if it answers nobody.
 fn clients(text: &str) -> Vec<ClientSpec> {
-    let Some(model) = script::model_of(text) else { return Vec::new() };
+    let texts = registry::find(script::NAME).and_then(|protocol| protocol.texts);
+    let Some(model) = texts.and_then(|texts| (texts.model_of)(text)) else { return Vec::new() };
     let update = if model == Model::Counter.name() { Update::Increment } else { Update::Write };
     let mix = Mix { keys: 2, choice: KeyChoice::Uniform, reads_ppm: 500_000, update };
     let (start, think) = (SimTime::from_millis(500), Delay::Constant(SimDuration::from_millis(300)));
@@ -79,31 +79,15 @@ fn param_of(protocol: &str) -> Option<&'static str> {
 /// Whether what a fragment opens runs such a text: its run, the one beside it, or a step of its lesson.
 pub fn is_opened_by(fragment: &str) -> bool {
     let Ok(fragment) = parse_fragment(fragment) else { return false };
-    let item = |path: &str| gallery::find(path).is_some_and(|item| is_in((item.document)()));
-    let is_text = |source: &Source| match source {
-        Source::Gallery { path, .. } => item(path),
-        Source::Payload(payload) => codec::decode(payload).is_ok_and(|document| is_in(&document)),
-        Source::Bare | Source::Address(_) => false,
-    };
-    let lesson = fragment.lesson.as_ref().and_then(|place| lesson::find(&place.name).ok()?.lesson().ok());
-    is_text(&fragment.source)
-        || fragment.versus.as_ref().is_some_and(is_text)
-        || lesson.is_some_and(|lesson| lesson.scenarios().any(item))
-}
-
-/// Whether the protocol of a document is such a text. To read all of it, the text would have to be understood.
-fn is_in(document: &str) -> bool {
-    #[derive(Deserialize)]
-    struct Head {
-        protocol: String,
-    }
-    serde_json::from_str(document).is_ok_and(|head: Head| param_of(&head.protocol).is_some())
+    let of_lesson = fragment.lesson.iter().flat_map(|place| needs::protocols_of_lesson(&place.name));
+    needs::protocols_of(&fragment).chain(of_lesson).any(|protocol| param_of(&protocol).is_some())
 }
 
 /// What the text says.
 pub fn text(scenario: &Scenario) -> Option<Cow<'_, str>> {
+    let text_of = registry::find(&scenario.protocol)?.texts?.text_of;
     match scenario.params.get(param(scenario)?) {
-        Some(ParamValue::Name(code)) => Some(script::text_of(code)),
+        Some(ParamValue::Name(code)) => Some(text_of(code)),
         _ => Some(Cow::Borrowed("")),
     }
 }

@@ -16,22 +16,21 @@ pub struct GalleryItem {
     pub topic: &'static str,
     /// From 1, for a first look, to 3.
     pub level: u8,
-    // Functions, so that the page can fetch long texts when somebody looks at them.
-    summary: fn() -> &'static str,
-    pub(crate) document: fn() -> &'static str,
+    summary: &'static str,
+    pub(crate) document: &'static str,
     /// What links with a lower revision open, from revision 1 on.
-    earlier: &'static [fn() -> &'static str],
+    earlier: &'static [&'static str],
 }
 
 impl GalleryItem {
     /// At most three sentences.
     pub fn summary(&self) -> &'static str {
-        (self.summary)()
+        self.summary
     }
 
     /// The run that it opens.
     pub fn record(&self) -> Result<RunRecord, OpenError> {
-        RunRecord::from_json((self.document)())
+        RunRecord::from_json(self.document)
     }
 
     /// The run that it opened at this revision; `None` if there never was such a one.
@@ -40,17 +39,14 @@ impl GalleryItem {
             return Some(self.record());
         }
         let document = self.earlier.get(revision.checked_sub(1)? as usize)?;
-        Some(RunRecord::from_json(document()))
+        Some(RunRecord::from_json(document))
     }
 }
 
 include!(concat!(env!("OUT_DIR"), "/gallery.rs"));
 
 /// What the bare page opens.
-pub const FIRST: &str = BARE.path;
-
-/// By itself, so that a page without a link needs no table of all.
-static FIRST_ITEM: GalleryItem = BARE;
+pub const FIRST: &str = "raft/playground";
 
 /// All of them, in the order of a course: by topic as it first appears, then level.
 pub fn gallery() -> &'static [GalleryItem] {
@@ -59,7 +55,7 @@ pub fn gallery() -> &'static [GalleryItem] {
 
 /// The one of this path.
 pub fn find(path: &str) -> Option<&'static GalleryItem> {
-    if path == FIRST { Some(&FIRST_ITEM) } else { ITEMS.iter().find(|item| item.path == path) }
+    ITEMS.iter().find(|item| item.path == path)
 }
 
 /// The paths most like a name that is not there.

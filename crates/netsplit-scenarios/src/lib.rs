@@ -58,6 +58,8 @@ pub mod limits;
 pub mod link;
 mod link_repair;
 pub mod links_in_text;
+#[doc(hidden)]
+pub mod needs;
 pub mod open;
 mod participants;
 pub mod percent;

@@ -155,7 +155,7 @@ fn of_a_scenario(error: OpenError) -> OpenError {
     }
 }
 
-fn parse(text: &str) -> Result<Value, OpenError> {
+pub(crate) fn parse(text: &str) -> Result<Value, OpenError> {
     if text.len() > limits::DOCUMENT_BYTES {
         return Err(OpenError::TooLarge(limits::DOCUMENT_BYTES));
     }

@@ -50,7 +50,10 @@ fn settings(scenario: &Scenario, protocol: &Registered, topology: Topology) -> R
 }
 
 fn unknown_protocol(name: &str) -> OpenError {
-    let known: Vec<_> = registry::protocols().map(|about| about.name).collect();
+    let known: Vec<_> = registry::names().collect();
+    if known.contains(&name) {
+        return impossible("protocol", format!("{name} is still loading; try again in a moment"));
+    }
     OpenError::UnknownProtocol { name: clip(name), known: known.join(", ") }
 }
 

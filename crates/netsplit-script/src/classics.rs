@@ -3,7 +3,7 @@
 use std::borrow::Cow;
 
 /// A name, and what gives the text.
-type Classic = (&'static str, fn() -> &'static str);
+type Classic = (&'static str, &'static str);
 
 include!(concat!(env!("OUT_DIR"), "/classics.rs"));
 
@@ -17,7 +17,7 @@ pub fn text(called: &str) -> Option<Cow<'static, str>> {
     let mut words = called.split_whitespace();
     let name = words.next()?;
     let (_, text) = CLASSICS.iter().find(|(known, _)| *known == name)?;
-    words.try_fold(Cow::Borrowed(text()), |text, change| {
+    words.try_fold(Cow::Borrowed(*text), |text, change| {
         let (constant, value) = change.split_once('=')?;
         let begin = ["\nconst ", constant, " = "].concat();
         let from = text.find(&begin)? + begin.len();
@@ -28,7 +28,7 @@ pub fn text(called: &str) -> Option<Cow<'static, str>> {
 
 /// The names of those that answer clients.
 pub fn that_answer() -> impl Iterator<Item = &'static str> {
-    CLASSICS.iter().filter(|(_, text)| text().contains("fn on_request(")).map(|(name, _)| *name)
+    CLASSICS.iter().filter(|(_, text)| text.contains("fn on_request(")).map(|(name, _)| *name)
 }
 
 #[cfg(test)]

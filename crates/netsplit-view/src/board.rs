@@ -64,7 +64,7 @@ impl Board {
     /// The nearest pixel to `px` where something of this size, centred, still shows whole.
     pub fn keep_inside(&self, px: Point, width: f64, height: f64) -> Point {
         let keep =
-            |v: f64, half: f64, size: f64| v.clamp(half.min(size / 2.0), (size - half).max(size / 2.0));
+            |v: f64, half: f64, size: f64| v.max(half.min(size / 2.0)).min((size - half).max(size / 2.0));
         Point::new(
             keep(px.x, width / 2.0 + 4.0, self.element.width),
             keep(px.y, height / 2.0 + 4.0, self.element.height),

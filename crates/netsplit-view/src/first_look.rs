@@ -12,7 +12,6 @@ use crate::wall_picture::side_view;
 pub fn first_look(run: &dyn Run) -> String {
     let whole =
         say!("These servers keep the same data. Cut the network between them: who still gets answers?");
-    // What follows is not needed for the first movement of the page.
     if run.walls().is_empty() {
         return whole.to_owned();
     }

@@ -232,7 +232,7 @@ mod clients {
         let columns = if members.len() > 6 { members.len().div_ceil(7).min(4) } else { 1 };
         let middle = members.iter().map(|&m| wanted[m].y).sum::<f64>() / count.max(1.0);
         let span = step * (count - 1.0).max(0.0);
-        let start = (middle - span / 2.0).clamp(top, (bottom - span).max(top));
+        let start = (middle - span / 2.0).min(bottom - span).max(top);
         for (row, &member) in members.iter().enumerate() {
             let outside = if columns == 1 { 75.0 } else { 30.0 };
             let inward = outside + COLUMN * (row % columns) as f64;

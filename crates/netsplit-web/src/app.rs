@@ -1,13 +1,16 @@
 //! The page as one component: it owns the model, wires the browser's events to messages, and gives its
 //! children what they show.
 
+mod hosting;
 mod listeners;
 mod pair;
 mod render;
 
 use std::cell::RefCell;
+use std::collections::VecDeque;
 use std::rc::Rc;
 
+use netsplit_scenarios::link::Position;
 use yew::prelude::{Component, Context, Html};
 
 use crate::address::{self, AddressBar};
@@ -15,14 +18,16 @@ use crate::browser;
 use crate::delayed_task::DelayedTask;
 use crate::embed::host_session::{HostSession, HostSessionEvent};
 use crate::embed::inline;
-use crate::engine;
 use crate::frame::{self, Again, FrameLoop};
 use crate::frame_schedule::{Frame, FrameSchedule};
 use crate::language;
+use crate::loading;
 use crate::model::{self, Address, Effects, Model};
 use crate::msg::{Msg, Origin};
+use crate::offline;
 use crate::options::choice::Named;
 use crate::options::{Options, Theme};
+use crate::parts::CONTROLS;
 use crate::stage_contract::{AppHandle, Painter, Redraw};
 use crate::transport;
 
@@ -36,8 +41,14 @@ pub struct App {
     redraw: Redraw,
     said: Announcement,
     visit: Option<HostSession>,
-    /// How often something was to be opened: what arrives after something newer is not wanted any more.
-    openings: u32,
+    /// What the visit has not dealt with yet.
+    from_host: VecDeque<HostSessionEvent>,
+    /// The link and the address that are still to be written, since what writes them has not arrived.
+    unwritten: Effects,
+    /// Whether the page has been rendered, so that a host can measure it.
+    is_rendered: bool,
+    /// Whether the browser was asked to keep the page for when there is no network.
+    is_kept: bool,
     _cursor: Painter,
     _listeners: listeners::Listeners,
 }
@@ -46,8 +57,8 @@ pub struct App {
 pub enum Wake {
     /// A request.
     Do(Msg),
-    /// What was to be opened has all that it needs; with its number.
-    Open(u32, Msg),
+    /// A part of the page has arrived, or failed to.
+    Loaded,
     /// A frame has moved the cursor.
     Moved(Effects),
     /// A frame is the drawer's alone.
@@ -79,6 +90,7 @@ impl Component for App {
         let still = browser::matches(listeners::STILL);
         let embedded = options.embed;
         present(&options);
+        loading::load_all_after_first_frame();
         let mut model = opened(inline.text, options, still);
         // Not as a message, which would come after a first picture for a desk.
         model.update(Msg::Compact(browser::matches(listeners::COMPACT)));
@@ -101,7 +113,10 @@ impl Component for App {
                 }
             }),
             visit: None,
-            openings: 0,
+            from_host: VecDeque::new(),
+            unwritten: Effects::default(),
+            is_rendered: false,
+            is_kept: false,
             _listeners: listeners::listen(&handle, ctx.link()),
             handle,
         };
@@ -115,30 +130,24 @@ impl Component for App {
         self.redraw = if matches!(wake, Wake::Drawer) { Redraw::Canvas } else { Redraw::Everything };
         match wake {
             Wake::Do(Msg::Open(_, Origin::Address)) => match self.address.changed() {
-                Some(fragment) => self.open(ctx, fragment, Origin::Address),
+                Some(fragment) => self.ask(Msg::Open(fragment, Origin::Address)),
                 // It is what this page itself wrote.
                 None => return false,
             },
-            Wake::Do(Msg::Open(fragment, origin)) => self.open(ctx, fragment, origin),
-            Wake::Do(Msg::Compare(with)) => {
-                self.openings += 1;
-                let (link, number) = (ctx.link().clone(), self.openings);
-                engine::open_once_there(with.runs_text(), move || {
-                    link.send_message(Wake::Open(number, Msg::Compare(with)));
-                });
-            }
-            Wake::Open(number, _) if number < self.openings => return false,
-            Wake::Do(msg) | Wake::Open(_, msg) => self.ask(msg),
+            Wake::Do(msg) => self.ask(msg),
+            Wake::Loaded => self.resume(),
             Wake::Moved(effects) => self.perform(effects),
             Wake::Drawer => return true,
             Wake::Say => {}
-            Wake::HostSession(visited) => self.visited(visited),
+            Wake::HostSession(event) => self.from_host.push_back(event),
+        }
+        let has_host = self.is_rendered && self.handle.read(|model| model.options().embed);
+        if has_host && let Ok(controls) = CONTROLS.get() {
+            (controls.serve_host)(self, ctx.link());
         }
         self.look_again();
         self.say();
-        if let Some(visit) = &mut self.visit {
-            self.handle.read(|model| visit.follow(model));
-        }
+        self.handle.read(Model::awaited).into_iter().for_each(loading::request);
         true
     }
 
@@ -153,14 +162,9 @@ impl Component for App {
         browser::show_dialog();
         self.handle.paint(self.redraw);
         if first {
-            self.visit = self.handle.read(|model| {
-                let embedded = model.options().embed;
-                if embedded {
-                    HostSession::begin(model, &ctx.link().callback(Wake::HostSession))
-                } else {
-                    None
-                }
-            });
+            self.is_rendered = true;
+            loading::listen(ctx.link().callback(|()| Wake::Loaded));
+            ctx.link().send_message(Wake::Loaded);
         }
     }
 }
@@ -207,12 +211,18 @@ fn frame_loop(handle: &AppHandle, ctx: &Context<App>, schedule: Rc<RefCell<Frame
 }
 
 impl App {
-    fn open(&mut self, ctx: &Context<Self>, fragment: String, origin: Origin) {
-        self.openings += 1;
-        let (link, number) = (ctx.link().clone(), self.openings);
-        engine::open_with(&fragment.clone(), move || {
-            link.send_message(Wake::Open(number, Msg::Open(fragment, origin)));
-        });
+    /// Does what has waited for the parts that are there now.
+    fn resume(&mut self) {
+        while let Some(msg) = self.handle.write(Model::take_ready) {
+            self.ask(msg);
+        }
+        let effects = self.handle.write(Model::refresh);
+        self.perform(effects);
+        // Keeping the page takes the line, so it comes last.
+        if !self.is_kept && loading::is_complete() {
+            self.is_kept = true;
+            offline::keep(&self.handle);
+        }
     }
 
     /// Has the model do what is asked, and the world outside what follows from it.
@@ -227,50 +237,44 @@ impl App {
         self.perform(effects);
     }
 
-    fn perform(&self, effects: Effects) {
+    fn perform(&mut self, effects: Effects) {
         if effects.frames {
             self.frames.start();
-        }
-        if effects.link {
-            self.keep_link(effects.address);
         }
         if effects.theme {
             address::call_outside("setTheme", self.handle.read(|model| model.ui().theme.name()));
         }
-        match effects.address {
-            Address::Keep => {}
-            Address::Replace => self.address.replace(self.fragment()),
-            Address::Push => self.address.push(self.start_fragment()),
+        // What was opened from the address is kept as it was opened: no link is written before something has changed.
+        if effects.link && effects.address == Address::Keep {
+            self.unwritten = Effects::default();
+            address::call_outside("setLink", &address::fragment());
+        } else {
+            self.unwritten.link |= effects.link;
+            self.unwritten.address = self.unwritten.address.max(effects.address);
+            self.write_links();
         }
     }
 
-    /// Keeps the link to this moment where a panic cannot reach it. What was opened from the address is kept as
-    /// it was opened, and before that the address itself serves: no link is written before something has changed.
-    fn keep_link(&self, shown: Address) {
-        let link = if shown == Address::Keep { address::fragment() } else { self.fragment() };
-        address::call_outside("setLink", &link);
-    }
-
-    fn visited(&mut self, visited: HostSessionEvent) {
-        let Some(visit) = &mut self.visit else { return };
-        let effects = match visited {
-            HostSessionEvent::Heard(asked) => self.handle.write(|model| visit.hear(asked, model)),
-            HostSessionEvent::Seen(true) => return self.frames.release(),
-            HostSessionEvent::Seen(false) => return self.frames.hold(),
-            HostSessionEvent::High(height) => return visit.high(height),
-            HostSessionEvent::Report => return self.handle.read(|model| visit.report(model)),
-            HostSessionEvent::Leave => return self.handle.read(|model| visit.leave(model)),
+    /// Writes the address, and keeps the link to this moment where a panic cannot reach it.
+    fn write_links(&mut self) {
+        let Ok(controls) = CONTROLS.get() else { return };
+        // The address may name the next run already.
+        if self.handle.read(Model::is_opening) {
+            return;
+        }
+        let Effects { link, address, .. } = std::mem::take(&mut self.unwritten);
+        let link_to = |position: &dyn Fn(&Model) -> Position| {
+            self.handle.read(|model| (controls.fragment)(model, &position(model)))
         };
-        self.perform(effects);
-    }
-
-    fn fragment(&self) -> String {
-        self.handle.read(|model| model.fragment(&model.position()))
-    }
-
-    /// The run without a position, for one that was just opened.
-    fn start_fragment(&self) -> String {
-        self.handle.read(|model| model.fragment(&Default::default()))
+        if link {
+            address::call_outside("setLink", &link_to(&Model::position));
+        }
+        match address {
+            Address::Keep => {}
+            Address::Replace => self.address.replace(link_to(&Model::position)),
+            // Without a position, since the run was just opened.
+            Address::Push => self.address.push(link_to(&|_| Position::default())),
+        }
     }
 
     /// Lets the live region say what was told last, once it has been silent for a while.

@@ -1,6 +1,6 @@
 //! Small services of the browser, each of which may be refused: nothing here is required.
 
-use js_sys::{Array, Reflect};
+use js_sys::Array;
 use netsplit_words::say;
 use wasm_bindgen::{JsCast, JsValue};
 use web_sys::{
@@ -13,14 +13,12 @@ pub fn fresh_seed() -> u64 {
     (js_sys::Math::random() * 1e6) as u64
 }
 
-/// Whether a part of the page is still to come. The script that brings it says so, and says `netsplit:whole`
-/// when it is there; a page in one piece has no such script.
-pub fn awaits_rest() -> bool {
-    let outside =
-        web_sys::window().and_then(|window| Reflect::get(&window, &JsValue::from_str("netsplit")).ok());
-    let outside = outside.filter(JsValue::is_object);
-    let awaits = outside.and_then(|outside| Reflect::get(&outside, &JsValue::from_str("awaitsRest")).ok());
-    awaits.is_some_and(|awaits| awaits.is_truthy())
+/// Shows or hides the line on top of the page which says that something is on its way.
+pub fn set_busy(is_busy: bool) {
+    if let Some(body) = document().and_then(|document| document.body()) {
+        // An attribute of this name can always be set.
+        let _set = body.set_attribute("aria-busy", if is_busy { "true" } else { "false" });
+    }
 }
 
 /// The document.

@@ -6,6 +6,7 @@ use yew::prelude::{Html, MouseEvent, html};
 use crate::button::{Look, button, icon_button, icon_key};
 use crate::icon::Icon;
 use crate::language;
+use crate::loading;
 use crate::model::Model;
 use crate::msg::{Dialog, Msg, Panel, SystemPart};
 use crate::options::{Lock, Theme};
@@ -86,8 +87,8 @@ pub fn language_switch(app: &AppHandle, class: &'static str) -> Html {
     let Some(other) = language::other() else { return Html::default() };
     let app = app.clone();
     let onclick = move |_: MouseEvent| {
-        let fragment = app.read(|model| model.fragment(&model.position()));
-        language::switch_to(other, &fragment);
+        let app = app.clone();
+        loading::when_possible(move || app.fragment().map(|fragment| language::switch_to(other, &fragment)));
     };
     html! {
         <button type="button" {class} lang={other.code} translate="no" title={other.offer} {onclick}>

@@ -16,7 +16,8 @@
 //! | a lesson beside it all | [`lesson`] |
 //! | shapes they share | [`button`], [`copying`], [`icon`], [`tone`], [`popover`], [`decimal`], [`parameter`], [`later`] |
 //! | for those who do not look | [`text_view`], and the live regions of [`app`] |
-//! | files and addresses that somebody opens, and what some of them need | [`opening`], [`engine`] |
+//! | files and addresses that somebody opens | [`opening`] |
+//! | where a release is split, and how its parts arrive | `parts`, `loading` |
 //! | what outlives a panic, and services of the browser | [`outside`], [`offline`], [`browser`] |
 //!
 //! No protocol's name occurs here: everything shown comes from `dyn Run` and `sim::describe`.
@@ -34,7 +35,6 @@ pub mod delayed_task;
 pub mod dialog;
 pub mod drawing;
 pub mod embed;
-pub mod engine;
 pub mod frame;
 pub mod frame_schedule;
 pub mod header;
@@ -43,6 +43,7 @@ pub mod icon;
 pub mod judging;
 pub mod language;
 pub mod lesson;
+mod loading;
 pub mod metrics;
 pub mod model;
 pub mod msg;
@@ -53,6 +54,7 @@ pub mod options;
 pub mod panel;
 pub mod panic_hook;
 pub mod parameter;
+mod parts;
 pub mod picture;
 pub mod playback;
 pub mod popover;
@@ -62,17 +64,29 @@ pub mod slices;
 pub mod spacetime;
 pub mod stage;
 pub mod stage_contract;
+#[cfg(test)]
+mod still_picture;
 pub mod text_view;
 pub mod tone;
 pub mod transport;
 
-use yew::Renderer;
+use yew::{Callback, Renderer};
 
 /// Mounts the page in `#app`, or in the body if there is no such element, once its language is settled and what its address
 /// opens can run.
 pub fn start() {
     panic_hook::catch_panics();
-    language::settle(|| engine::open_with(&address::fragment(), mount));
+    loading::listen(Callback::from(|()| {
+        if let Some(part) = loading::failure() {
+            address::call_outside("failToLoad", part.0.name());
+        }
+    }));
+    let document = embed::inline::read().text;
+    language::settle(|| {
+        loading::when_possible(move || {
+            model::needs_to_open(&address::fragment(), document.as_deref()).map(|()| mount())
+        });
+    });
 }
 
 fn mount() {

@@ -128,8 +128,6 @@ pub enum Msg {
     Choose(Choices),
     /// Shows a panel; the one that is shown already is closed.
     Panel(Panel),
-    /// All of the page has arrived.
-    Whole,
     /// There is room for a panel below the stage: the first that the address names is opened.
     ShowChosen,
     /// Whether drawer and side panel are one sheet.

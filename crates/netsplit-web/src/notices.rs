@@ -6,16 +6,43 @@ use yew::prelude::{Callback, Html, MouseEvent, classes, html};
 
 use crate::button::{Look, button, icon_button};
 use crate::icon::Icon;
-use crate::model::{Notice, NoticeTone, Offer};
+use crate::loading;
+use crate::model::{Model, Notice, NoticeTone, Offer};
 use crate::msg::{Dialog, Msg, Origin};
 use crate::offline;
+use crate::parts::CONTROLS;
 use crate::stage_contract::AppHandle;
 
 /// Notices on top of the page, the oldest first.
 pub fn notices(app: &AppHandle, notices: &[Notice]) -> Html {
     html! {
-        <section class="notices" aria-label={say!("Notices")}>{ for notices.iter().map(|notice| line(app, notice)) }</section>
+        <section class="notices" aria-label={say!("Notices")}>
+            { not_loaded(app) }
+            { for notices.iter().map(|notice| line(app, notice)) }
+        </section>
     }
+}
+
+/// Stands in a dialog for what has not arrived.
+pub(crate) fn awaited(app: &AppHandle) -> Html {
+    let progress = || html! { <progress aria-label={say!("Loading…")} /> };
+    html! { <div class="awaited">{ not_loaded(app).unwrap_or_else(progress) }</div> }
+}
+
+/// Stands for as long as a part of the page is needed and has failed to arrive. After an update of the site the old files
+/// are gone, and only reloading helps.
+fn not_loaded(app: &AppHandle) -> Option<Html> {
+    loading::failure()?;
+    let text =
+        say!("A part of the page did not arrive: the connection may be gone, or the site was updated.");
+    let keeps_the_run = CONTROLS.get().is_ok() || !app.read(Model::can_undo);
+    Some(html! {
+        <div class="notice bad" role="alert">
+            <p class="what">{ text }</p>
+            { button(Look::Framed, say!("Try again"), Callback::from(|_| loading::retry())) }
+            if keeps_the_run { { offered(app, Offer::Renew) } }
+        </div>
+    })
 }
 
 fn line(app: &AppHandle, notice: &Notice) -> Html {

@@ -10,9 +10,9 @@ use web_sys::{
     ServiceWorkerState, ServiceWorkerUpdateViaCache,
 };
 
-use crate::browser;
 use crate::msg::Msg;
 use crate::stage_contract::AppHandle;
+use crate::{address, browser};
 
 /// Beside the page, since its folder is what it answers for.
 const WORKER: &str = "offline.js";
@@ -38,7 +38,7 @@ pub fn keep(app: &AppHandle) {
 
 /// Changes to the version that waits, and opens the run again where its cursor stands.
 pub fn renew(app: &AppHandle) {
-    let fragment = app.read(|model| model.fragment(&model.position()));
+    let fragment = app.fragment().unwrap_or_else(|_| address::fragment());
     let Some(workers) = workers() else { return reopen(&fragment) };
     spawn_local(async move {
         let registration = JsFuture::from(workers.get_registration()).await;

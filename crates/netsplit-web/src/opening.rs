@@ -7,8 +7,9 @@ use netsplit_view::format;
 use netsplit_words::say;
 use wasm_bindgen::JsCast;
 
+use crate::loading;
 use crate::msg::Msg;
-use crate::picture::recognise;
+use crate::parts::ANALYSIS;
 use crate::stage_contract::AppHandle;
 
 /// Fetches a document and opens it.
@@ -55,10 +56,17 @@ fn not_opened(name: &str, reason: NotText) -> Msg {
 pub fn read_file(app: &AppHandle, file: web_sys::File) {
     let app = app.clone();
     wasm_bindgen_futures::spawn_local(async move {
-        app.send(match text_of(file.array_buffer()).await {
-            Some(Ok(text)) => recognise::asked(Some(&file.name()), &text),
-            Some(Err(reason)) => not_opened(&file.name(), reason),
-            None => Msg::Warn(say!("The file could not be read.").to_owned()),
-        });
+        match text_of(file.array_buffer()).await {
+            Some(Ok(text)) => open_text(app, Some(file.name()), text),
+            Some(Err(reason)) => app.send(not_opened(&file.name(), reason)),
+            None => app.send(Msg::Warn(say!("The file could not be read.").to_owned())),
+        }
+    });
+}
+
+/// Opens whatever a text turns out to be.
+pub fn open_text(app: AppHandle, name: Option<String>, text: String) {
+    loading::when_possible(move || {
+        (ANALYSIS.get()?.recognise)(name.as_deref(), &text).map(|msg| app.send(msg))
     });
 }

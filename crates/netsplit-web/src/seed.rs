@@ -8,9 +8,11 @@ use yew::prelude::{Callback, Html, MouseEvent, SubmitEvent, html};
 use crate::browser;
 use crate::button::Look;
 use crate::copying::{Clip, CopyButton};
+use crate::loading::need;
 use crate::model::Model;
 use crate::msg::{Msg, Popover};
 use crate::options::Lock;
+use crate::parts::CONTROLS;
 use crate::popover::popover;
 use crate::stage_contract::AppHandle;
 
@@ -18,6 +20,7 @@ use crate::stage_contract::AppHandle;
 pub fn seed(app: &AppHandle, model: &Model) -> Html {
     let seed = model.session().scenario().seed;
     let open = model.ui().popover == Some(Popover::Seed);
+    let choices = if open { need(&CONTROLS).map(|controls| (controls.seeds)(app, model)) } else { None };
     html! {
         <div class="seed">
             <button
@@ -29,14 +32,15 @@ pub fn seed(app: &AppHandle, model: &Model) -> Html {
             >
                 { say!("seed {seed}", seed) }
             </button>
-            if open {
-                { popover(app, say!("The seed of this run"), choices(app, seed, model.closed(Lock::Seed))) }
+            if let Some(choices) = choices {
+                { popover(app, say!("The seed of this run"), choices) }
             }
         </div>
     }
 }
 
-fn choices(app: &AppHandle, seed: u64, locked: Option<&'static str>) -> Html {
+pub(crate) fn choices(app: &AppHandle, model: &Model) -> Html {
+    let (seed, locked) = (model.session().scenario().seed, model.closed(Lock::Seed));
     let copy = html! {
         <CopyButton
             look={Look::Quiet}

@@ -16,7 +16,7 @@ use netsplit_scenarios::code;
 use netsplit_scenarios::document::Scenario;
 use netsplit_scenarios::error::OpenError;
 use netsplit_scenarios::link::{Badge, Opened, Position};
-use netsplit_scenarios::open::{open, open_read};
+use netsplit_scenarios::open::{check, open_read};
 use netsplit_scenarios::run_record::RunRecord;
 pub use netsplit_scenarios::sketch::Sketch;
 use netsplit_sim::id::{NodeId, WallId};
@@ -54,28 +54,29 @@ impl Session {
     /// Opens what a link named, at time zero. `unknown` is what else stood in the link.
     pub fn new(opened: Opened, unknown: Vec<(String, Option<String>)>) -> Result<Self, OpenError> {
         let run = open_read(&opened.record)?;
-        Ok(Self::beginning(opened, unknown, run))
-    }
-
-    fn beginning(opened: Opened, unknown: Vec<(String, Option<String>)>, run: Box<dyn Run>) -> Self {
         let record = Rc::new(opened.record);
         let first = Branch::new(BranchId(0), told(FIRST_NAME).to_owned(), Rc::clone(&record), run);
         let layout = Layout::of(&record);
-        Self {
+        Ok(Self {
             branches: Branches::new(first),
             history: History::default(),
             opened: record,
             badge: opened.badge,
             unknown,
             layout,
-        }
+        })
     }
 
     /// A run by itself, made here.
     pub fn alone(record: RunRecord) -> Result<Self, OpenError> {
-        let run = open(&record)?;
+        check(&record)?;
+        Self::of_read(record)
+    }
+
+    /// The same for a record that was just read from a document, which has checked it.
+    pub(crate) fn of_read(record: RunRecord) -> Result<Self, OpenError> {
         let opened = Opened { record, item: None, position: Position::default(), badge: None, versus: None };
-        Ok(Self::beginning(opened, Vec::new(), run))
+        Self::new(opened, Vec::new())
     }
 
     /// The run as it is now, with something else about it, and so for the run to which a reset leads back.
@@ -207,11 +208,6 @@ impl Session {
     /// Brings the cursor to a place, however long that takes.
     pub fn seek(&mut self, place: Place) -> Result<(), Stopped> {
         self.approach(place)?;
-        self.run_to(place)
-    }
-
-    /// Runs on to a place that lies ahead.
-    fn run_to(&mut self, place: Place) -> Result<(), Stopped> {
         while self.run_towards(place, u32::MAX)? == Progress::Underway {}
         Ok(())
     }

@@ -4,10 +4,12 @@
 use std::cell::RefCell;
 use std::rc::Rc;
 
+use netsplit_parts::Missing;
 use yew::prelude::{Callback, Properties};
 
 use crate::model::Model;
 use crate::msg::{Msg, Selection, Tool};
+use crate::parts::CONTROLS;
 
 /// The page's one model, its messages and its painters. Cloning it clones a pointer.
 #[derive(Clone)]
@@ -72,6 +74,12 @@ impl AppHandle {
     /// Looks at the model. Do not call [`send`](Self::send) handlers that look again from inside.
     pub fn read<R>(&self, look: impl FnOnce(&Model) -> R) -> R {
         look(&self.shared.model.borrow())
+    }
+
+    /// The fragment that opens this moment, once what writes links has arrived.
+    pub(crate) fn fragment(&self) -> Result<String, Missing> {
+        let write = CONTROLS.get()?.fragment;
+        Ok(self.read(|model| write(model, &model.position())))
     }
 
     /// Changes the model; for the shell's own update only.

@@ -19,7 +19,7 @@ cargo xtask <command>
   accept                     write down the defaults, scenarios, digests and snapshots that a new protocol or behaviour brings
   courses                    build the samples of course material with the page in dist/, into target/courses/
   package [--built]          the page as a zip and as one file, with checksums and licences, into target/package/
-  size                       what the page in dist/ weighs, and its first load against the budget
+  size                       what the page in dist/ weighs, and each way in against its budget
   bench [--only A,B]         measure the kernel and the page: a table, and target/bench.json
   figures [--built]          measure how soon the page is there, on a desk and a phone: a table, and target/figures.json
   pictures [--built]         take the picture and the tour of the README from the page, into www/screenshots/

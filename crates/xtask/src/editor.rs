@@ -7,8 +7,8 @@ use anyhow::{Context, Result};
 use data_encoding::HEXLOWER;
 use sha2::{Digest, Sha256};
 
+use crate::first_load::LATE_MARK;
 use crate::html;
-use crate::release::LATE_MARK;
 use crate::workspace::Workspace;
 
 /// Made of www/editor/source.js by `npm run editor`, so that a build needs nothing of npm.

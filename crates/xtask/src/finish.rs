@@ -8,9 +8,9 @@ use anyhow::{Context, Result};
 
 use crate::bundle::Build;
 use crate::csp::{self, Place};
-use crate::one_file::{self, Whole};
+use crate::program::Program;
 use crate::workspace::Workspace;
-use crate::{editor, offline, release, tables};
+use crate::{editor, npm_tools, offline, one_file, tables};
 
 /// Makes a page of the files in this folder.
 pub(crate) fn page(workspace: &Workspace, staging: &Path, build: Build) -> Result<()> {
@@ -18,14 +18,31 @@ pub(crate) fn page(workspace: &Workspace, staging: &Path, build: Build) -> Resul
     let html = read(&page)?;
     let html = tables::write(workspace, staging, &html)?;
     write(&page, &editor::write(workspace, staging, &html)?)?;
-    let whole = match build {
-        Build::Development => Whole::read(staging)?,
-        Build::Release | Build::ReleaseInOnePiece => release::lighten(workspace, staging, build)?,
-    };
+    let program = Program::find(staging)?;
+    if build != Build::Development {
+        lighten(workspace, staging, &program, build)?;
+    }
     let html = csp::with_policy(&csp::without_comments(&read(&page)?), Place::Folder)?;
     write(&page, &html)?;
-    one_file::write(workspace, staging, &whole)?;
+    one_file::write(workspace, staging, &program)?;
     offline::write(workspace, staging, csp::is_in_development(&html))
+}
+
+/// Without the tools of npm the page stays heavier, and no different.
+fn lighten(workspace: &Workspace, staging: &Path, program: &Program, build: Build) -> Result<()> {
+    if !npm_tools::are_installed(workspace) {
+        println!(
+            "wasm-opt and esbuild are not installed, so the page is heavier and not split: `npm ci` adds them"
+        );
+        return Ok(());
+    }
+    if build == Build::ReleaseInOnePiece {
+        npm_tools::wasm_opt(workspace, &program.modules)?;
+    } else {
+        // It lies in a folder of its own, whose modules are optimised already.
+        npm_tools::minify_module(workspace, &program.script, &[])?;
+    }
+    npm_tools::minify_all(workspace, staging)
 }
 
 fn read(page: &Path) -> Result<String> {

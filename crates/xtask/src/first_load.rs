@@ -1,4 +1,4 @@
-//! Which files of the page a browser fetches before anyone has touched anything.
+//! Which files of the page every visit begins with.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::fs;
@@ -6,7 +6,10 @@ use std::path::Path;
 
 use anyhow::{Context, Result};
 
-use crate::release::LATE_MARK;
+use crate::bundle::PARTS;
+
+/// In the name of a file that index.html names and that a browser fetches only when it is asked for.
+pub(crate) const LATE_MARK: &str = "_late.";
 
 /// Every file of the page: its path below dist/, with forward slashes, and its bytes.
 pub(crate) type Page = BTreeMap<String, Vec<u8>>;
@@ -49,10 +52,18 @@ pub(crate) fn names(page: &Page) -> BTreeSet<&str> {
     loaded
 }
 
-/// The other files: they come after the first movement, or when they are asked for.
-pub(crate) fn later_names(page: &Page) -> BTreeSet<&str> {
-    let first = names(page);
-    page.keys().map(String::as_str).filter(|name| !first.contains(name)).collect()
+/// The files of a part of the module. Some of them it shares with other parts.
+pub(crate) fn of_part<'a>(page: &'a Page, part: &str) -> Result<Vec<&'a str>> {
+    let listed = page.iter().find_map(|(name, bytes)| Some((name.strip_suffix(PARTS)?, bytes)));
+    let (folder, list) =
+        listed.context("this page is not split: `cargo xtask build --release` makes one that is")?;
+    let parts: BTreeMap<String, Vec<String>> = serde_json::from_slice(list)?;
+    let stems = parts.get(part).with_context(|| format!("the page has no part `{part}`"))?;
+    let file = |stem: &String| {
+        let found = page.get_key_value(&format!("{folder}{stem}.wasm"));
+        found.map(|(name, _)| name.as_str()).with_context(|| format!("the page has no {stem}.wasm"))
+    };
+    stems.iter().map(file).collect()
 }
 
 fn is_text(name: &str) -> bool {
@@ -61,7 +72,7 @@ fn is_text(name: &str) -> bool {
 
 #[cfg(test)]
 mod tests {
-    use super::{Page, later_names, names};
+    use super::{Page, names, of_part};
 
     fn page(files: &[(&str, &str)]) -> Page {
         files.iter().map(|(name, text)| ((*name).to_owned(), text.as_bytes().to_vec())).collect()
@@ -79,7 +90,14 @@ mod tests {
         ]);
         let expected = ["app-1.js", "app-1_bg.wasm", "index.html", "snippets/x-2.js"];
         assert!(names(&page).into_iter().eq(expected));
-        assert!(later_names(&page).into_iter().eq(["app-1_late.wasm", "later-3.json"]));
+    }
+
+    #[test]
+    fn a_part_has_the_files_that_the_split_has_listed() {
+        let list = r#"{"a":["chunk_1","split_a"],"b":["gone"]}"#;
+        let page = page(&[("x/parts.json", list), ("x/chunk_1.wasm", ""), ("x/split_a.wasm", "")]);
+        assert_eq!(of_part(&page, "a").unwrap(), ["x/chunk_1.wasm", "x/split_a.wasm"]);
+        assert!(of_part(&page, "b").is_err() && of_part(&page, "c").is_err());
     }
 
     #[test]

@@ -1,10 +1,11 @@
 //! The tools that npm has installed: wasm-opt and esbuild for a release, a linter and a type check for scripts.
 
 use std::fs;
-use std::path::Path;
+use std::path::{Path, PathBuf};
 
 use anyhow::{Context, Result, ensure};
 use data_encoding::HEXLOWER;
+use rayon::prelude::{IntoParallelRefIterator, ParallelIterator};
 use sha2::{Digest, Sha256};
 
 use crate::editor;
@@ -19,8 +20,9 @@ const TSC: &str = "node_modules/.bin/tsc";
 const SCRIPTS: [&str; 2] = ["www", "www/offline"];
 /// The oldest browsers that the page is for, as HOSTING.md has them; syntax that they lack is rewritten.
 const OLDEST: &str = "--target=chrome97,firefox102,safari16";
-/// How a script that is a module is read and written.
-const MODULE: [&str; 3] = ["--bundle", "--format=esm", OLDEST];
+const OPTIMISE: [&str; 4] = ["-Oz", "--strip-debug", "--strip-producers", "--strip-target-features"];
+/// How a script that is a module is read and written. wasm-bindgen names the loader of wasm-split once for each part, which does no harm.
+const MODULE: [&str; 4] = ["--bundle", "--format=esm", OLDEST, "--log-override:duplicate-object-key=silent"];
 
 pub(crate) fn are_installed(workspace: &Workspace) -> bool {
     [WASM_OPT, ESBUILD].iter().all(|tool| shell::find(workspace, tool).is_some())
@@ -42,26 +44,31 @@ pub(crate) fn check_scripts(workspace: &Workspace) -> Result<()> {
     Ok(())
 }
 
-/// Replaces a module by a smaller one that does the same. Names stay, because the split needs them.
+/// Replaces modules by smaller ones that do the same.
+pub(crate) fn wasm_opt(workspace: &Workspace, modules: &[PathBuf]) -> Result<()> {
+    println!("wasm-opt {} on {} modules", OPTIMISE[0], modules.len());
+    modules.par_iter().try_for_each(|module| optimise(workspace, module))
+}
+
 /// No `--all-features`: with it Chromium refuses the module ("Invalid import kind 126").
 /// It takes longer than all other steps of a release, so what it made of the same module is kept.
-pub(crate) fn wasm_opt(workspace: &Workspace, module: &Path) -> Result<()> {
+fn optimise(workspace: &Workspace, module: &Path) -> Result<()> {
     let folder = workspace.cargo_target().join("wasm-opt");
     let kept = folder.join(format!("{}.wasm", made_from(workspace, module)?));
     if !kept.is_file() {
         fs::create_dir_all(&folder).with_context(|| format!("could not make {}", folder.display()))?;
         let unfinished = kept.with_extension("unfinished");
         let mut command = shell::command(workspace, WASM_OPT)?;
-        shell::run(command.args(["-Oz", "-g"]).arg(module).arg("-o").arg(&unfinished))?;
+        shell::run_quietly(command.args(OPTIMISE).arg(module).arg("-o").arg(&unfinished))?;
         fs::rename(&unfinished, &kept).with_context(|| format!("could not write {}", kept.display()))?;
     }
     fs::copy(&kept, module).with_context(|| format!("could not replace {}", module.display()))?;
     Ok(())
 }
 
-/// Another name for another module or another version of the tools.
+/// Another name for another module, other options or another version of the tools.
 fn made_from(workspace: &Workspace, module: &Path) -> Result<String> {
-    let mut digest = Sha256::new();
+    let mut digest = Sha256::new_with_prefix(OPTIMISE.concat());
     for path in [module, &workspace.path("package-lock.json")] {
         digest.update(fs::read(path).with_context(|| format!("could not read {}", path.display()))?);
     }
@@ -77,7 +84,7 @@ pub(crate) fn minify_all(workspace: &Workspace, folder: &Path) -> Result<()> {
         let options: &[&str] = match path.extension().and_then(|extension| extension.to_str()) {
             Some("js") if name.starts_with("boot-") => &["--target=es2015"],
             Some("js") => &MODULE,
-            Some("css") => &[],
+            Some("css") => &[OLDEST],
             _ => continue,
         };
         minify(workspace, &path, options)?;
@@ -86,8 +93,19 @@ pub(crate) fn minify_all(workspace: &Workspace, folder: &Path) -> Result<()> {
 }
 
 /// Shortens a script that is a module.
-pub(crate) fn minify_module(workspace: &Workspace, path: &Path) -> Result<()> {
-    minify(workspace, path, &MODULE)
+pub(crate) fn minify_module(workspace: &Workspace, path: &Path, options: &[&str]) -> Result<()> {
+    minify(workspace, path, &[&MODULE, options].concat())
+}
+
+/// Puts all that a script imports into it. Its names stay.
+pub(crate) fn bundle(workspace: &Workspace, path: &Path, options: &[String]) -> Result<()> {
+    let mut command = shell::command(workspace, ESBUILD)?;
+    // Without whitespace there are no comments either, which would tell the paths of the sources.
+    command
+        .args(["--minify-whitespace", "--allow-overwrite", "--log-level=warning"])
+        .args(MODULE)
+        .args(options);
+    shell::run(command.arg(path).arg(format!("--outfile={}", path.display())))
 }
 
 fn minify(workspace: &Workspace, path: &Path, options: &[&str]) -> Result<()> {

@@ -48,6 +48,13 @@ pub(crate) fn run(command: &mut Command) -> Result<()> {
     Ok(())
 }
 
+/// Runs one of many programs of a kind, and shows what it prints only if it fails.
+pub(crate) fn run_quietly(command: &mut Command) -> Result<()> {
+    let output = command.output().with_context(|| format!("could not start {command:?}"))?;
+    ensure!(output.status.success(), "{command:?} failed: {}", String::from_utf8_lossy(&output.stderr));
+    Ok(())
+}
+
 /// Like [`run`], and also returns what went to standard output. Standard error passes straight through.
 pub(crate) fn run_and_keep_output(command: &mut Command) -> Result<String> {
     let (reader, writer) = io::pipe().context("could not make a pipe")?;

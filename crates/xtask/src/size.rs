@@ -1,27 +1,34 @@
-//! What the page weighs, file by file: the first load against its budget, and what comes later.
+//! What the page weighs: each way in against its budget, and file by file.
 
 use std::collections::BTreeSet;
 use std::io::Write as _;
-use std::panic::resume_unwind;
-use std::thread;
 
-use anyhow::{Context, Result, bail, ensure};
+use anyhow::{Context, Result, ensure};
 use flate2::Compression;
 use flate2::write::GzEncoder;
+use rayon::prelude::{IntoParallelIterator, ParallelIterator};
 
 use crate::first_load::{self, Page};
 use crate::one_file;
 use crate::workspace::Workspace;
 
-/// What the first load may weigh, in bytes as a good static host sends it: brotli at its best quality.
-const BUDGET: usize = 200_000;
+/// Each way in, the parts that it needs until its run is on the stage, and what all of that may weigh: in bytes as a good
+/// static host sends them, with brotli at its best quality. A budget is a tenth above the weight when it was set, so that
+/// a border that stops working is noticed.
+const WAYS_IN: [(&str, &[&str], usize); 5] = [
+    ("bare address, Raft link or embed", &[], 542_000),
+    ("register link", &["register"], 659_000),
+    ("quorum link", &["quorum_replication"], 655_000),
+    ("lesson on Raft", &["lessons"], 751_000),
+    ("link to a script", &["script"], 872_000),
+];
 /// What other pages load to embed this one, and what it may weigh in bytes with gzip, which every host has.
 const EMBED: &str = "embed.js";
 const EMBED_BUDGET: usize = 4_096;
 const BROTLI_QUALITY: i32 = 11;
 const BROTLI_WINDOW: i32 = 22;
 
-/// One file of the first load; sizes in bytes.
+/// Of one file or several; sizes in bytes.
 #[derive(Clone, Debug, Default, PartialEq)]
 struct Weight {
     name: String,
@@ -33,25 +40,46 @@ struct Weight {
 /// Prints the table of all files and fails if a budget is exceeded.
 pub(crate) fn print_and_check(workspace: &Workspace) -> Result<()> {
     let page = sent_files(workspace)?;
-    let first = weigh(&page, first_load::names(&page))?;
-    let later = weigh(&page, first_load::later_names(&page))?;
-    print!("{}", table(&first, &later));
-    check(&first)?;
-    check_embed(&later)
+    let weights = weigh(&page, page.keys().map(String::as_str).collect())?;
+    println!("{}", table(&weights));
+    check(&page, &weights)
 }
 
-/// Weighs only the files that have a budget: compressing the others takes half a minute.
+/// Weighs only the files that have a budget: compressing the others takes long.
 pub(crate) fn check_budgets(workspace: &Workspace) -> Result<()> {
     let page = sent_files(workspace)?;
-    let first = weigh(&page, first_load::names(&page))?;
-    println!(
-        "first load: {} of {BUDGET} bytes; `cargo xtask size` lists the files",
-        total("", &first).brotli
+    let parts: Vec<_> = WAYS_IN.iter().flat_map(|(_, parts, _)| *parts).copied().collect();
+    let mut names = needed(&page, &parts)?;
+    names.insert(EMBED);
+    check(&page, &weigh(&page, names)?)
+}
+
+fn check(page: &Page, weights: &[Weight]) -> Result<()> {
+    let mut over = Vec::new();
+    for (way, parts, budget) in WAYS_IN {
+        let names = needed(page, parts)?;
+        let weight = total(way, weights.iter().filter(|weight| names.contains(weight.name.as_str()))).brotli;
+        println!("{way}: {weight} of {budget} bytes, in {} files", names.len());
+        over.extend((weight > budget).then_some(way));
+    }
+    ensure!(
+        over.is_empty(),
+        "over budget: {}. Either code is called past its border in netsplit-web/src/parts.rs, or it has grown and needs \
+         a border, or a new budget in xtask/src/size.rs",
+        over.join("; ")
     );
-    check(&first)?;
-    let mut embed = first_load::later_names(&page);
-    embed.retain(|name| *name == EMBED);
-    check_embed(&weigh(&page, embed)?)
+    let embed = weights.iter().find(|weight| weight.name == EMBED).context("embed.js was not weighed")?.gzip;
+    ensure!(embed <= EMBED_BUDGET, "{EMBED} is {embed} bytes with gzip, and may be {EMBED_BUDGET}");
+    Ok(())
+}
+
+/// The files that every visit begins with, and those of these parts.
+fn needed<'a>(page: &'a Page, parts: &[&str]) -> Result<BTreeSet<&'a str>> {
+    let mut names = first_load::names(page);
+    for part in parts {
+        names.extend(first_load::of_part(page, part)?);
+    }
+    Ok(names)
 }
 
 fn sent_files(workspace: &Workspace) -> Result<Page> {
@@ -67,12 +95,10 @@ fn sent_files(workspace: &Workspace) -> Result<Page> {
 }
 
 fn weigh(page: &Page, names: BTreeSet<&str>) -> Result<Vec<Weight>> {
-    let mut weights = thread::scope(|scope| {
-        let started: Vec<_> =
-            names.into_iter().map(|name| scope.spawn(move || weight(name, &page[name]))).collect();
-        let weighed = started.into_iter().map(|one| one.join().unwrap_or_else(|panic| resume_unwind(panic)));
-        weighed.collect::<Result<Vec<_>>>()
-    })?;
+    let weighed = names
+        .into_par_iter()
+        .map(|name| weight(name, page.get(name).with_context(|| format!("the page has no {name}"))?));
+    let mut weights = weighed.collect::<Result<Vec<_>>>()?;
     weights.sort_by_key(|weight| std::cmp::Reverse(weight.brotli));
     Ok(weights)
 }
@@ -105,94 +131,79 @@ pub(crate) fn brotli(mut bytes: &[u8]) -> Result<Vec<u8>> {
     Ok(compressed)
 }
 
-fn total(name: &str, weights: &[Weight]) -> Weight {
-    let sum = |of: fn(&Weight) -> usize| weights.iter().map(of).sum();
-    Weight {
-        name: name.to_owned(),
-        raw: sum(|weight| weight.raw),
-        gzip: sum(|weight| weight.gzip),
-        brotli: sum(|weight| weight.brotli),
+fn total<'a>(name: &str, weights: impl IntoIterator<Item = &'a Weight>) -> Weight {
+    let mut sum = Weight { name: name.to_owned(), ..Weight::default() };
+    for weight in weights {
+        sum.raw += weight.raw;
+        sum.gzip += weight.gzip;
+        sum.brotli += weight.brotli;
     }
+    sum
 }
 
-fn table(first: &[Weight], later: &[Weight]) -> String {
-    let totals = [total("first load", first), total("later", later)];
-    let width = first.iter().chain(later).chain(&totals).map(|row| row.name.len()).max().unwrap_or_default();
+/// What parts share is many small files, which stand in one row.
+fn table(weights: &[Weight]) -> String {
+    let (shared, own): (Vec<_>, Vec<_>) = weights.iter().partition(|weight| weight.name.contains("/chunk_"));
+    let sums = [total(&format!("{} files that parts share", shared.len()), shared), total("all", weights)];
+    let rows: Vec<_> = own.into_iter().chain(&sums).collect();
+    let width = rows.iter().map(|row| row.name.len()).max().unwrap_or_default();
     let mut text = format!("{:width$}  {:>9} {:>9} {:>9}\n", "bytes", "raw", "gzip", "brotli");
-    let row = |Weight { name, raw, gzip, brotli }: &Weight| {
-        format!("{name:width$}  {raw:>9} {gzip:>9} {brotli:>9}\n")
-    };
-    text.extend(first.iter().chain([&totals[0]]).map(row));
-    text += &format!("{:width$}  {:>9} {:>9} {BUDGET:>9}\n", "budget", "", "");
-    text.extend(later.iter().chain([&totals[1]]).map(row));
+    for Weight { name, raw, gzip, brotli } in rows {
+        text += &format!("{name:width$}  {raw:>9} {gzip:>9} {brotli:>9}\n");
+    }
     text
-}
-
-fn check(first: &[Weight]) -> Result<()> {
-    let total = total("first load", first).brotli;
-    let Some(biggest) = first.iter().max_by_key(|weight| weight.brotli) else {
-        bail!("the page has no files");
-    };
-    ensure!(
-        total <= BUDGET,
-        "the first load is {total} bytes with brotli, {} over the budget; the biggest file is {} with {}",
-        total - BUDGET,
-        biggest.name,
-        biggest.brotli
-    );
-    Ok(())
-}
-
-fn check_embed(later: &[Weight]) -> Result<()> {
-    let script = later.iter().find(|weight| weight.name == EMBED);
-    let Some(Weight { gzip, .. }) = script else {
-        bail!("the page has no {EMBED}");
-    };
-    ensure!(*gzip <= EMBED_BUDGET, "{EMBED} is {gzip} bytes with gzip, and may be {EMBED_BUDGET}");
-    Ok(())
 }
 
 #[cfg(test)]
 mod tests {
-    use super::{BUDGET, EMBED, EMBED_BUDGET, Weight, brotli, check, check_embed, gzip, table};
+    use serde_json::{Map, json};
+
+    use super::{EMBED, EMBED_BUDGET, Page, WAYS_IN, Weight, brotli, check, gzip, table};
 
     fn weight(name: &str, raw: usize, gzip: usize, brotli: usize) -> Weight {
         let name = name.to_owned();
         Weight { name, raw, gzip, brotli }
     }
 
-    #[test]
-    fn table_shows_the_first_load_with_its_budget_and_what_comes_later() {
-        let first = [weight("app.wasm", 400, 200, 150), weight("index.html", 50, 30, 25)];
-        let text = table(&first, &[weight("late.wasm", 9, 8, 7)]);
-        let lines: Vec<_> = text.lines().map(str::split_whitespace).collect();
-        let words: Vec<Vec<_>> = lines.into_iter().map(Iterator::collect).collect();
-        assert_eq!(words[1], ["app.wasm", "400", "200", "150"]);
-        assert_eq!(words[3], ["first", "load", "450", "230", "175"]);
-        assert_eq!(words[4], ["budget", &BUDGET.to_string()]);
-        assert_eq!(words[6], ["later", "9", "8", "7"]);
-        assert_eq!(words.len(), 7);
+    /// Checks a page whose index.html, whose part `register` and whose embed.js weigh so much, and all else nothing.
+    fn checked(index: usize, register: usize, embed: usize) -> Result<(), String> {
+        let parts = WAYS_IN.iter().flat_map(|(_, parts, _)| *parts);
+        let list: Map<_, _> = parts.clone().map(|part| ((*part).to_owned(), json!([part]))).collect();
+        let mut page: Page = parts.map(|part| (format!("x/{part}.wasm"), Vec::new())).collect();
+        page.insert("x/parts.json".to_owned(), serde_json::to_vec(&list).unwrap());
+        page.insert("index.html".to_owned(), Vec::new());
+        let weights = [
+            weight("index.html", 0, 0, index),
+            weight("x/register.wasm", 0, 0, register),
+            weight(EMBED, 0, embed, 0),
+        ];
+        check(&page, &weights).map_err(|error| error.to_string())
     }
 
     #[test]
-    fn what_other_pages_load_has_a_budget_and_must_be_there() {
-        assert!(check_embed(&[weight(EMBED, 0, EMBED_BUDGET, 0)]).is_ok());
-        let sentence = check_embed(&[weight(EMBED, 0, EMBED_BUDGET + 1, 0)]).unwrap_err().to_string();
-        assert!(sentence.contains("embed.js is 4097 bytes"), "{sentence}");
-        assert!(check_embed(&[]).is_err());
+    fn each_budget_allows_its_last_byte_and_no_more() {
+        let (first, register) = (WAYS_IN[0].2, WAYS_IN[1].2 - WAYS_IN[0].2);
+        assert_eq!(checked(first, register, EMBED_BUDGET), Ok(()));
+        assert!(checked(first + 1, 0, 0).unwrap_err().starts_with("over budget: bare address"));
+        assert!(checked(first, register + 1, 0).unwrap_err().starts_with("over budget: register link."));
+        assert!(checked(0, 0, EMBED_BUDGET + 1).unwrap_err().contains("embed.js is 4097 bytes"));
     }
 
     #[test]
-    fn budget_allows_its_last_byte_and_no_more() {
-        assert!(check(&[weight("app.wasm", 0, 0, BUDGET)]).is_ok());
-        let over = [weight("a.js", 0, 0, 1), weight("app.wasm", 0, 0, BUDGET)];
-        let sentence = check(&over).unwrap_err().to_string();
-        assert!(sentence.contains("1 over the budget") && sentence.contains("app.wasm"));
+    fn a_page_that_is_not_split_is_no_small_page() {
+        assert!(check(&Page::new(), &[]).unwrap_err().to_string().contains("not split"));
     }
 
     #[test]
-    fn a_page_without_files_is_no_small_page() {
-        assert!(check(&[]).is_err());
+    fn the_table_sums_up_what_parts_share() {
+        let text = table(&[
+            weight("x/a.wasm", 400, 200, 150),
+            weight("x/chunk_1.wasm", 9, 8, 7),
+            weight("x/chunk_2.wasm", 1, 1, 1),
+        ]);
+        let rows: Vec<_> =
+            text.lines().map(|row| row.split_whitespace().collect::<Vec<_>>().join(" ")).collect();
+        assert_eq!(rows[1..], ["x/a.wasm 400 200 150", "2 files that parts share 10 9 8", "all 410 209 158"]);
     }
 
     #[test]

@@ -7,56 +7,16 @@ use anyhow::{Context, Result};
 
 use crate::workspace::Workspace;
 
-/// In the order of the cascade; www/components/ follows, sorted by name, what comes [late](LATE) at the end.
+/// In the order of the cascade; www/components/ follows, sorted by name.
 const FIRST: [&str; 3] = ["www/tokens.css", "www/base.css", "www/boot/boot.css"];
 const COMPONENTS: &str = "www/components";
-/// What nobody sees before all of the page is there: dialogs, menus, walls and what else was done, two runs side by side,
-/// what a pointer changes, embedded pages, and what stands in the panels.
-const LATE: [&str; 31] = [
-    "answers",
-    "code",
-    "compare",
-    "conditions",
-    "contrast",
-    "dialog",
-    "embedded",
-    "event",
-    "fault",
-    "forced",
-    "gallery",
-    "hand",
-    "help",
-    "history",
-    "inspector",
-    "lesson",
-    "log",
-    "menu",
-    "metrics",
-    "partition",
-    "picture",
-    "popover",
-    "script",
-    "settings",
-    "spacetime",
-    "store",
-    "system",
-    "timeline",
-    "tool_bar",
-    "wall",
-    "why",
-];
-/// Stands where a release cuts the style sheet in two.
-pub(crate) const CUT: &str = "/* late */";
 const OUTPUT: &str = "target/www/netsplit.css";
 
 /// Writes the style sheet that index.html links, unless it is already right: a new time stamp would wake
 /// whoever watches it.
 pub(crate) fn write(workspace: &Workspace) -> Result<()> {
     let mut css = String::new();
-    let (late, first): (Vec<_>, Vec<_>) = sources(workspace)?.into_iter().partition(|path| is_late(path));
-    append(&mut css, &first)?;
-    css.push_str(CUT);
-    append(&mut css, &late)?;
+    append(&mut css, &sources(workspace)?)?;
     let output = workspace.path(OUTPUT);
     if fs::read_to_string(&output).is_ok_and(|present| present == css) {
         return Ok(());
@@ -71,10 +31,6 @@ fn append(css: &mut String, paths: &[PathBuf]) -> Result<()> {
         css.push_str(&without_comments(&text));
     }
     Ok(())
-}
-
-fn is_late(path: &Path) -> bool {
-    path.file_stem().and_then(|name| name.to_str()).is_some_and(|name| LATE.contains(&name))
 }
 
 fn sources(workspace: &Workspace) -> Result<Vec<PathBuf>> {
@@ -137,18 +93,27 @@ fn token_length(text: &str) -> usize {
 
 #[cfg(test)]
 mod tests {
-    use std::path::Path;
+    use std::fs;
 
-    use super::{LATE, is_late, without_comments};
+    use super::{sources, without_comments};
+    use crate::workspace::Workspace;
 
+    /// HOSTING.md promises browsers that have neither.
     #[test]
-    fn what_comes_late_is_there() {
-        let components = Path::new(env!("CARGO_MANIFEST_DIR")).join("../../www/components");
-        for name in LATE {
-            assert!(components.join(name).with_extension("css").exists(), "{name}");
+    fn mixed_colours_and_dynamic_heights_have_a_fallback() {
+        let mut sheets = sources(&Workspace::find().unwrap()).unwrap();
+        let fallbacks = fs::read_to_string(sheets.pop().unwrap()).unwrap();
+        assert!(fallbacks.contains("@supports not (color: color-mix("), "they must come last");
+        for sheet in sheets {
+            for rule in without_comments(&fs::read_to_string(sheet).unwrap()).split('}') {
+                let Some((selector, declarations)) = rule.rsplit_once('{') else { continue };
+                let selector = selector.rsplit('{').next().unwrap().trim();
+                assert!(!declarations.contains("color-mix(") || fallbacks.contains(selector), "{selector}");
+                for dynamic in declarations.split(';').filter(|declaration| declaration.contains("dvh")) {
+                    assert!(declarations.contains(dynamic.replace("dvh", "vh").trim()), "{selector}");
+                }
+            }
         }
-        assert!(is_late(Path::new("www/components/gallery.css")));
-        assert!(!is_late(Path::new("www/components/stage.css")));
     }
 
     #[test]

@@ -10,8 +10,8 @@ use netsplit_words::Language;
 use netsplit_words::source::Dictionary;
 use sha2::{Digest, Sha256};
 
+use crate::first_load::LATE_MARK;
 use crate::html;
-use crate::release::LATE_MARK;
 use crate::workspace::Workspace;
 
 /// Languages besides English.

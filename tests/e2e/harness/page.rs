@@ -27,6 +27,8 @@ const ELEMENT: &str = "element-6066-11e4-a52e-4f735466cecf";
 const TWO_FRAMES: &str = "const [then] = arguments;
   setTimeout(then, 500);
   requestAnimationFrame(() => requestAnimationFrame(then));";
+/// Whether all parts of the page have arrived.
+pub const COMPLETE: &str = "document.querySelector('.app[data-loaded]')";
 /// Between two looks.
 const POLL: Duration = Duration::from_millis(25);
 
@@ -75,10 +77,11 @@ impl Page {
         self.follow(&format!("{}{suffix}", address())).await;
     }
 
-    /// Opens a whole link to the page, and waits until its run is there, which may be after the browser calls the page loaded.
+    /// Opens a whole link to the page, and waits until its run and all parts of the page are there.
     pub async fn follow(&self, link: &str) {
         self.visit(link).await;
         self.until("the page shows a run", "document.querySelector('main[data-time-ns]')").await;
+        self.until("all parts are there", COMPLETE).await;
     }
 
     /// Opens any address, and waits for nothing.

@@ -40,9 +40,8 @@ pub struct LessonItem {
     pub level: u8,
     /// How long it takes.
     pub minutes: u16,
-    // Functions, so that the page can fetch long texts when somebody looks at them.
-    summary: fn() -> &'static str,
-    document: fn() -> &'static str,
+    summary: &'static str,
+    document: &'static str,
 }
 
 /// A lesson in another language.
@@ -51,8 +50,8 @@ struct Translation {
     language: &'static str,
     name: &'static str,
     /// Its title and its summary.
-    card: fn() -> [&'static str; 2],
-    document: fn() -> &'static str,
+    card: [&'static str; 2],
+    document: &'static str,
 }
 
 include!(concat!(env!("OUT_DIR"), "/lessons.rs"));
@@ -91,7 +90,7 @@ pub enum LessonError {
 impl LessonItem {
     /// What one will understand, in a sentence.
     pub fn summary(&self) -> &'static str {
-        (self.summary)()
+        self.summary
     }
 
     /// Its title and its summary in the language of the reader.
@@ -99,8 +98,7 @@ impl LessonItem {
         let language = netsplit_words::language().code;
         let translated =
             TRANSLATIONS.iter().find(|known| (known.name, known.language) == (self.name, language));
-        translated
-            .map_or_else(|| [self.title, self.summary()].map(netsplit_words::told), |known| (known.card)())
+        translated.map_or_else(|| [self.title, self.summary()].map(netsplit_words::told), |known| known.card)
     }
 
     /// The lesson itself, in the language of the reader; in English if there is none in that.
@@ -110,7 +108,7 @@ impl LessonItem {
 
     /// The lesson as it was written first.
     pub fn english(&self) -> Result<Lesson, LessonError> {
-        Lesson::from_json(self.name, (self.document)())
+        Lesson::from_json(self.name, self.document)
     }
 
     /// The lesson in another language, if it was translated into that.
@@ -118,12 +116,12 @@ impl LessonItem {
         let mut known = TRANSLATIONS.iter().filter(|known| known.name == self.name);
         known
             .find(|known| known.language == language)
-            .map(|known| Lesson::from_json(self.name, (known.document)()))
+            .map(|known| Lesson::from_json(self.name, known.document))
     }
 
     /// The document that the build made of it, for whoever compares translations.
     pub fn document(&self) -> &'static str {
-        (self.document)()
+        self.document
     }
 }
 

@@ -11,8 +11,8 @@ use crate::embed::host::heard;
 use crate::embed::host_session::HostSessionEvent;
 use crate::embed::keyboard_exit::leave;
 use crate::embed::keys::pass_on;
+use crate::loading;
 use crate::msg::{Dialog, Msg, Origin};
-use crate::offline;
 use crate::options::Motion;
 use crate::picture::drop_overlay;
 use crate::stage_contract::AppHandle;
@@ -60,22 +60,11 @@ pub(super) fn listen(app: &AppHandle, link: &Scope<App>) -> Listeners {
     if app.read(|model| model.options().embed) && browser::matches(TALL) {
         app.send(Msg::ShowChosen);
     }
-    if browser::awaits_rest() {
-        let app = app.clone();
-        listeners.add(&window, "netsplit:whole", move |_| whole(&app));
-    } else {
-        whole(app);
-    }
+    listeners.add(&window, "online", |_| loading::retry());
     if app.read(|model| model.options().motion == Motion::Auto) {
         listeners.media(app, STILL, Msg::Still);
     }
     listeners
-}
-
-/// The page is all here, so the line is free for keeping it.
-fn whole(app: &AppHandle) {
-    app.send(Msg::Whole);
-    offline::keep(app);
 }
 
 impl Listeners {

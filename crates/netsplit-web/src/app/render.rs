@@ -9,6 +9,7 @@ use crate::dialog;
 use crate::embed;
 use crate::frame_schedule::PartRevisions;
 use crate::header::header;
+use crate::loading;
 use crate::model::{Model, Ui};
 use crate::msg::Popover;
 use crate::notices::notices;
@@ -43,7 +44,7 @@ impl App {
         );
         html! {
             <>
-                <div {class}>
+                <div {class} data-loaded={loading::is_complete().then_some("")}>
                     if !embedded { { header(app, model) } }
                     { notices(app, &ui.notices) }
                     if tools {
@@ -57,7 +58,7 @@ impl App {
                     <Details turns={self.revisions()} of={self.details_props(model)} />
                 </div>
                 { self.spoken(ui) }
-                { dialog::open(ui, &stage) }
+                { dialog::open(app, ui) }
             </>
         }
     }
@@ -114,7 +115,6 @@ impl App {
             diagram: ui.diagram.clone(),
             looking: ui.looking,
             choices: ui.choices,
-            whole: ui.whole,
             panels: model.shown_panels(),
             compact: ui.compact,
             drawer: ui.drawer,

@@ -6,56 +6,78 @@ mod gallery;
 mod help;
 mod modal;
 mod paste;
-mod share;
+pub(crate) mod share;
 mod system;
 
+use netsplit_scenarios::needs;
 use netsplit_words::say;
 use yew::prelude::{Html, html};
 
+use crate::loading::{self, need};
 use crate::metrics::StalenessDialog;
 use crate::model::{Model, Ui};
 use crate::msg::Dialog;
+use crate::notices::awaited;
+use crate::parts::{ANALYSIS, DIALOGS, LESSONS};
 use crate::stage::{PartitionDialog, Wanted};
-use crate::stage_contract::StageProps;
+use crate::stage_contract::AppHandle;
 
 use gallery::Gallery;
 use modal::modal;
 use share::Sharing;
 
-/// The dialog that is open.
-pub fn open(ui: &Ui, stage: &StageProps) -> Html {
+/// The dialog that is open. Its frame is there at once, its content when that has arrived.
+pub fn open(app: &AppHandle, ui: &Ui) -> Html {
     let Some(dialog) = &ui.dialog else { return Html::default() };
-    let app = &stage.app;
-    match dialog {
-        Dialog::Gallery => {
-            modal(app, "gallery", say!("Lessons and scenarios"), html! { <Gallery app={app.clone()} /> })
+    let (name, title) = match dialog {
+        Dialog::Gallery => ("gallery", say!("Lessons and scenarios")),
+        Dialog::Compare => ("comparing-with", say!("Compare")),
+        Dialog::Share => ("sharing", say!("Share this run")),
+        Dialog::Paste => ("pasting", say!("Open a link or a document")),
+        Dialog::Fetch { .. } => ("fetching", say!("Fetch this file?")),
+        Dialog::Staleness => ("staleness", say!("How stale can reads be?")),
+        Dialog::System(_) => ("system", say!("Regions & load")),
+        Dialog::Help => ("helping", say!("Help")),
+        Dialog::Partition(_) => ("partitioning", say!("Partition")),
+        Dialog::WallOfLine(_) => ("partitioning", say!("The wall of this line")),
+    };
+    let content = match dialog {
+        // It need not wait for the other dialogs.
+        Dialog::Gallery => need(&LESSONS).map(|lessons| (lessons.gallery)(app)),
+        _ => need(&DIALOGS).and_then(|dialogs| (dialogs.content)(app, dialog)),
+    };
+    modal(app, name, title, content.unwrap_or_else(|| awaited(app)))
+}
+
+/// What stands in a dialog; nothing while it needs yet another part.
+pub(crate) fn content(app: &AppHandle, dialog: &Dialog) -> Option<Html> {
+    Some(match dialog {
+        Dialog::Gallery => (need(&LESSONS)?.gallery)(app),
+        Dialog::Compare => {
+            needs::all_protocols().map_err(loading::request).ok()?;
+            compare::compare(app)
         }
-        Dialog::Compare => modal(app, "comparing-with", say!("Compare"), compare::compare(app)),
-        Dialog::Share => {
-            let content = html! { <Sharing app={app.clone()} fragment={ui.shared.clone()} /> };
-            modal(app, "sharing", say!("Share this run"), content)
-        }
-        Dialog::Paste => modal(app, "pasting", say!("Open a link or a document"), paste::paste(app)),
-        Dialog::Fetch { address, fragment } => {
-            modal(app, "fetching", say!("Fetch this file?"), fetch::fetch(app, address, fragment))
-        }
-        Dialog::Staleness => {
-            modal(app, "staleness", say!("How stale can reads be?"), html! { <StalenessDialog /> })
-        }
+        Dialog::Share => html! { <Sharing app={app.clone()} revision={app.read(Model::revision)} /> },
+        Dialog::Paste => paste::paste(app),
+        Dialog::Fetch { address, fragment } => fetch::fetch(app, address, fragment),
+        Dialog::Staleness => (need(&ANALYSIS)?.staleness)(),
         Dialog::System(part) => {
-            let content =
-                html! { <system::System app={app.clone()} part={*part} runs={app.read(Model::runs)} /> };
-            modal(app, "system", say!("Regions & load"), content)
+            html! { <system::System app={app.clone()} part={*part} runs={app.read(Model::runs)} /> }
         }
-        Dialog::Help => modal(app, "helping", say!("Help"), help::help(app)),
+        Dialog::Help => help::help(app),
         Dialog::Partition(wall) => {
-            let wanted = wall.map_or(Wanted::New, Wanted::Standing);
-            let content = html! { <PartitionDialog app={app.clone()} {wanted} /> };
-            modal(app, "partitioning", say!("Partition"), content)
+            html! { <PartitionDialog app={app.clone()} wanted={wall.map_or(Wanted::New, Wanted::Standing)} /> }
         }
         Dialog::WallOfLine(line) => {
-            let content = html! { <PartitionDialog app={app.clone()} wanted={Wanted::Line(*line)} /> };
-            modal(app, "partitioning", say!("The wall of this line"), content)
+            html! { <PartitionDialog app={app.clone()} wanted={Wanted::Line(*line)} /> }
         }
-    }
+    })
+}
+
+pub(crate) fn gallery(app: &AppHandle) -> Html {
+    html! { <Gallery app={app.clone()} /> }
+}
+
+pub(crate) fn staleness() -> Html {
+    html! { <StalenessDialog /> }
 }

@@ -7,7 +7,6 @@ use yew::prelude::{Callback, Event, Html, SubmitEvent, TargetCast, html};
 
 use crate::msg::Msg;
 use crate::opening;
-use crate::picture::recognise;
 use crate::stage_contract::AppHandle;
 
 /// Opening what somebody sent.
@@ -19,7 +18,7 @@ pub(super) fn paste(app: &AppHandle) -> Html {
         let area = form.and_then(|form| form.query_selector("textarea").ok().flatten());
         let text = area.and_then(|area| area.dyn_into::<HtmlTextAreaElement>().ok()).map(|area| area.value());
         pasted.send(Msg::CloseDialog);
-        pasted.send(recognise::asked(None, &text.unwrap_or_default()));
+        opening::open_text(pasted.clone(), None, text.unwrap_or_default());
     });
     let onchange = Callback::from(move |event: Event| {
         let files = event.target_dyn_into::<HtmlInputElement>().and_then(|input| input.files());

@@ -1,5 +1,6 @@
 //! A visit to a host page: everything that goes on between it and this page while that stands.
 
+use netsplit_parts::Missing;
 use web_sys::Element;
 use yew::Callback;
 
@@ -13,8 +14,9 @@ use super::state::{fragment, state};
 use crate::browser;
 use crate::delayed_task::DelayedTask;
 use crate::frame;
-use crate::model::{Effects, Model};
+use crate::model::{Effects, Model, needs_to_open};
 use crate::msg::{Msg, Origin};
+use crate::parts::ANALYSIS;
 
 /// What the visit itself is woken by.
 pub enum HostSessionEvent {
@@ -133,6 +135,19 @@ impl HostSession {
             self.height = height;
             self.host.tell(&HostEvent::Resize(height));
         }
+    }
+}
+
+/// What has to be loaded before [`HostSession::hear`] can do this.
+pub(crate) fn needs(asked: &HostRequest) -> Result<(), Missing> {
+    match asked {
+        HostRequest::HostCommand { command: Ok(HostCommand::Load(fragment)), .. }
+        | HostRequest::State(Some(fragment)) => needs_to_open(fragment, None),
+        HostRequest::HostCommand { command: Ok(HostCommand::LoadDocument(text)), .. } => {
+            needs_to_open("", Some(text))
+        }
+        HostRequest::HostCommand { command: Ok(HostCommand::ExportSvg), .. } => ANALYSIS.get().map(drop),
+        _ => Ok(()),
     }
 }
 

@@ -41,7 +41,9 @@ fn way_out(app: &AppHandle) -> Html {
     let onclick = Callback::from(move |event: MouseEvent| {
         let anchor = event.current_target().and_then(|target| target.dyn_into::<HtmlAnchorElement>().ok());
         if let Some(anchor) = anchor {
-            anchor.set_href(&app.read(link));
+            // A click cannot wait: until what writes links has arrived, it opens the run as it was embedded.
+            let fragment = app.fragment().unwrap_or_else(|_| address::fragment());
+            anchor.set_href(&[address::page(), fragment].concat());
         }
     });
     html! {
@@ -60,8 +62,4 @@ fn way_out(app: &AppHandle) -> Html {
             </a>
         </nav>
     }
-}
-
-fn link(model: &Model) -> String {
-    [address::page(), model.fragment(&model.position())].concat()
 }

@@ -11,6 +11,7 @@ use super::state::state;
 use crate::model::{Effects, Model};
 use crate::msg::{Msg, Origin};
 use crate::options;
+use crate::parts::ANALYSIS;
 use crate::playback::Drive;
 use crate::stage_contract::Side;
 
@@ -27,7 +28,7 @@ pub fn run_command(
     match command {
         HostCommand::Load(fragment) => load(model, Msg::Open(fragment, Origin::Host)),
         HostCommand::LoadDocument(text) => load(model, Msg::OpenDocument { text, fragment: "#".to_owned() }),
-        HostCommand::ExportSvg => (Effects::default(), Ok(json!({ "svg": picture(model) }))),
+        HostCommand::ExportSvg => (Effects::default(), picture(model).map(|svg| json!({ "svg": svg }))),
         HostCommand::GetState => (Effects::default(), Ok(answer(model))),
         HostCommand::Play if model.playback().playing() => (Effects::default(), Ok(answer(model))),
         HostCommand::Play => moved(model, Msg::TogglePlay, clock),
@@ -76,7 +77,11 @@ fn moved(model: &mut Model, msg: Msg, clock: &dyn Fn() -> f64) -> (Effects, Resu
 
 /// The stage at this moment, in light colours unless the page is dark; its metadata name the run, so that it
 /// opens again where it is dropped.
-fn picture(model: &Model) -> String {
+fn picture(model: &Model) -> Result<String, String> {
+    let analysis = ANALYSIS.get().map_err(|_| {
+        say!("A part of the page did not arrive: the connection may be gone, or the site was updated.")
+            .to_owned()
+    })?;
     let session = model.session();
     let subject =
         Subject { layout: session.layout().clone(), ..Subject::new(session.record(), session.run()) };
@@ -85,5 +90,9 @@ fn picture(model: &Model) -> String {
         options::Theme::Auto | options::Theme::Light => picture::Theme::Light,
     };
     let caption = Some(picture::Caption::unseen(session.fragment(&session.position())));
-    picture::svg(&subject, What::Stage, &picture::Options { theme, caption, ..picture::Options::default() })
+    Ok((analysis.svg)(
+        &subject,
+        What::Stage,
+        &picture::Options { theme, caption, ..picture::Options::default() },
+    ))
 }

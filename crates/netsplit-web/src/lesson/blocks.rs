@@ -11,10 +11,12 @@ use super::prose;
 use crate::address;
 use crate::button::{Look, button};
 use crate::copying::{Clip, CopyButton};
+use crate::loading::need;
 use crate::model::teaching::change::{LessonChange, Spot};
 use crate::model::teaching::goal_progress::State;
 use crate::model::teaching::learning::{Learning, Predicted};
 use crate::msg::Msg;
+use crate::parts::CHECKERS;
 use crate::stage_contract::AppHandle;
 
 /// A prediction: choices, then what the run says.
@@ -118,7 +120,7 @@ pub(super) fn goal(app: &AppHandle, learning: &Learning, goal: &Goal) -> Html {
             </p>
             { how_far(&state) }
             if let Some(number) = number.filter(|_| !met && learning.shows_its_run()) {
-                { way_on(app, goal, &learning.goals().missing(number)) }
+                { way_on(app, goal, &need(&CHECKERS).map(|checkers| (checkers.missing)(learning.goals(), number)).unwrap_or_default()) }
             }
             if met && !goal.done.is_empty() { <p>{ prose::spans(app, learning, &goal.done) }</p> }
             if !met && !goal.hint.is_empty() {

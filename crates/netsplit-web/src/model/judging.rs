@@ -14,6 +14,7 @@ use super::import::Import;
 use super::{Effects, Model, NoticeTone, Ui};
 use crate::judging::Live;
 use crate::msg::{Panel, Selection};
+use crate::parts::CHECKERS;
 use crate::session::{Place, Session};
 use crate::stage_contract::Side;
 
@@ -36,35 +37,34 @@ impl Model {
         self.import.as_ref()
     }
 
-    /// What the stage claims of the client history of this side; nothing before all of the page is there.
+    /// What the stage claims of the client history of this side; nothing before the checkers are loaded.
     pub fn judged(&self, side: Side) -> Vec<Chip> {
         let (live, run) = (self.live(side), self.side(side).run());
         if run.topology().clients == 0 {
             return Vec::new();
         }
-        live.claims(run)
+        CHECKERS.get().map_or_else(|_| Vec::new(), |checkers| (checkers.claims)(live, run))
     }
 
     /// Searches for a part of a frame. Says whether something is still to be found.
     pub(super) fn judge(&mut self, clock: &dyn Fn() -> f64) -> bool {
         let until = clock() + SEARCH_MS;
-        self.search(self.playback.playing(), &|| clock() < until)
+        let plays = self.playback.playing();
+        CHECKERS.get().is_ok_and(|checkers| (checkers.search)(self, plays, &|| clock() < until))
     }
 
     /// The same for as long as nobody would notice.
     pub(super) fn judge_a_little(&mut self) -> bool {
         let left = Cell::new(LITTLE);
-        self.search(false, &|| {
+        let Ok(checkers) = CHECKERS.get() else { return false };
+        (checkers.search)(self, false, &|| {
             left.set(left.get().saturating_sub(1));
             left.get() > 0
         })
     }
 
-    /// What the first movement needs comes first: nothing is judged before all of the page is there.
-    fn search(&mut self, plays: bool, goes_on: &dyn Fn() -> bool) -> bool {
-        if !self.ui.whole {
-            return false;
-        }
+    /// Searches for as long as `goes_on`. Says whether something is still to be found.
+    pub(crate) fn search(&mut self, plays: bool, goes_on: &dyn Fn() -> bool) -> bool {
         let all = self.ui.shows(Panel::History);
         self.live.ask(asked(&self.session, all && self.import.is_none()));
         let mut searched = vec![self.live.follow(self.session.run(), plays, goes_on)];
@@ -80,7 +80,7 @@ impl Model {
     }
 
     /// Changes what the history shows.
-    pub(super) fn change_history(&mut self, change: HistoryViewChange) -> Effects {
+    pub(crate) fn change_history(&mut self, change: HistoryViewChange) -> Effects {
         match change {
             HistoryViewChange::Claim(claim) => self.show(|ui| ui.looking.claim = claim),
             HistoryViewChange::Operation(invoked) => self.go_to_operation(invoked),

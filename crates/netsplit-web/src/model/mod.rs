@@ -21,13 +21,15 @@ pub mod teaching;
 mod timeline_window;
 mod update;
 mod versus;
+mod waiting;
 
 pub use both_runs::reach;
 pub use notice::{Notice, NoticeTone, Offer};
-pub use opening::cold_start;
+pub use opening::{cold_start, needs_to_open};
 pub use predicting::Prediction;
 pub use versus::{Versus, With};
 
+use netsplit_parts::Missing;
 use netsplit_sim::id::Step;
 use netsplit_sim::time::SimTime;
 use netsplit_view::timeline::Window;
@@ -41,7 +43,7 @@ use self::teaching::change::GoalMet;
 use self::teaching::learning::Learning;
 use self::timeline_window::timeline_window;
 use crate::judging::Live;
-use crate::msg::{Choices, Dialog, Panel, Popover, Selection, Tool};
+use crate::msg::{Choices, Dialog, Msg, Panel, Popover, Selection, Tool};
 use crate::options::{Options, Theme};
 use crate::playback::{Drive, Playback};
 use crate::session::{Act, Place, Session};
@@ -84,8 +86,6 @@ pub struct Ui {
     pub opened_at: SimTime,
     /// The tool in hand.
     pub tool: Tool,
-    /// Whether all of the page has arrived, and not only what the first movement needs.
-    pub whole: bool,
     /// The dialog that is open.
     pub dialog: Option<Dialog>,
     /// What the drawer shows; closed if nothing.
@@ -98,8 +98,6 @@ pub struct Ui {
     pub compact: bool,
     /// The small surface that is open.
     pub popover: Option<Popover>,
-    /// The fragment to share, taken when the dialog opened.
-    pub shared: String,
     /// The stretch of time that the timeline shows; without one it follows the run.
     pub zoom: Option<Window>,
     /// The line of the fault script that is open to be changed.
@@ -125,6 +123,8 @@ pub struct Ui {
     /// What interrupts: a property was broken.
     pub urgent: (u32, String),
     next_notice: u32,
+    /// See [`waiting`].
+    waiting: Vec<(Missing, Msg)>,
 }
 
 impl Default for Ui {
@@ -133,14 +133,12 @@ impl Default for Ui {
             selection: None,
             opened_at: SimTime::ZERO,
             tool: Tool::default(),
-            whole: false,
             dialog: None,
             drawer: Some(Panel::Log),
             side: Some(Panel::Inspector),
             sheet: None,
             compact: false,
             popover: None,
-            shared: String::new(),
             zoom: None,
             line: None,
             draft: None,
@@ -154,6 +152,7 @@ impl Default for Ui {
             told: (0, String::new()),
             urgent: (0, String::new()),
             next_notice: 0,
+            waiting: Vec::new(),
         }
     }
 }
@@ -183,6 +182,7 @@ impl Ui {
         self.draft = None;
         self.why = None;
         self.predicted = None;
+        self.waiting.clear();
         self.diagram.forget_run();
         self.looking = Looking::default();
         self.choices = Choices { height: self.choices.height, ..Choices::default() };
@@ -203,7 +203,7 @@ pub struct Effects {
 }
 
 /// What the address bar should show.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Address {
     /// What it shows.
     #[default]

@@ -1,9 +1,11 @@
 //! Opening: from a fragment or a document to a run on the page, or to a sentence and the run as it was.
 
+use netsplit_parts::Missing;
 use netsplit_scenarios::error::OpenError;
 use netsplit_scenarios::fingerprint::Departure;
 use netsplit_scenarios::fragment::{Fragment, Source, parse_fragment};
 use netsplit_scenarios::link::{self, Opened, Position};
+use netsplit_scenarios::needs;
 use netsplit_sim::id::{NodeId, Step};
 use netsplit_sim::run::Stopped;
 use netsplit_view::format;
@@ -12,8 +14,9 @@ use netsplit_words::say;
 use super::{Address, Effects, Model, NoticeTone, Offer, Ui, Versus};
 use crate::judging::Live;
 use crate::language;
-use crate::msg::{Dialog, Origin, Panel};
+use crate::msg::{Dialog, Msg, Origin, Panel};
 use crate::options::{Motion, Options};
+use crate::parts::{CONTROLS, LESSONS};
 use crate::playback::{Drive, Playback};
 use crate::session::{Act, Session};
 use crate::stage_contract::Side;
@@ -53,25 +56,43 @@ pub fn cold_start(fragment: &str, options: Options, still: bool) -> Model {
     for warning in std::mem::take(&mut model.options.warnings) {
         model.warn(warning);
     }
-    model.open(fragment, Origin::Start);
+    if let Err(part) = model.open(fragment, Origin::Start) {
+        model.postpone(part, Msg::Open(fragment.to_owned(), Origin::Start));
+    }
     model
+}
+
+/// What has to be loaded before a fragment can be opened; without one, the document.
+pub fn needs_to_open(fragment: &str, document: Option<&str>) -> Result<(), Missing> {
+    match document.filter(|_| fragment.len() <= 1) {
+        Some(document) => CONTROLS.get().and(needs::of_document(document)),
+        None => parse_fragment(fragment).map_or(Ok(()), |fragment| needs_of(&fragment)),
+    }
+}
+
+fn needs_of(fragment: &Fragment) -> Result<(), Missing> {
+    if let Some(place) = &fragment.lesson {
+        (LESSONS.get()?.needs)(&place.name)?;
+    }
+    needs::of_fragment(fragment)
 }
 
 impl Model {
     /// Opens what a fragment names.
-    pub(super) fn open(&mut self, text: &str, origin: Origin) -> Effects {
+    pub(super) fn open(&mut self, text: &str, origin: Origin) -> Result<Effects, Missing> {
         let mut fragment = match parse_fragment(text) {
             Ok(fragment) => fragment,
-            Err(error) => return self.refuse(&error.to_string()),
+            Err(error) => return Ok(self.refuse(&error.to_string())),
         };
         if let Source::Address(address) = fragment.source {
             self.ui.dialog = Some(Dialog::Fetch { address, fragment: text.to_owned() });
-            return Effects::default();
+            return Ok(Effects::default());
         }
-        let question = if fragment.unknown.is_empty() { None } else { fragment.take_question() };
-        let remarks = if fragment.unknown.is_empty() { Vec::new() } else { fragment.remarks() };
+        needs_of(&fragment)?;
+        let question = fragment.take_question();
+        let remarks = fragment.remarks();
         let effects = match fragment.lesson.clone() {
-            Some(place) => self.open_lesson(&place, fragment, origin),
+            Some(place) => (LESSONS.get()?.open)(self, &place, fragment, origin),
             None => self.open_run(fragment, origin),
         };
         if let Some(question) = question {
@@ -80,7 +101,7 @@ impl Model {
         for remark in remarks {
             self.ui.notify(NoticeTone::Told, remark, &[]);
         }
-        effects
+        Ok(effects)
     }
 
     /// Opens the run that a fragment names.
@@ -103,13 +124,15 @@ impl Model {
 
     /// Opens a document; the fragment that named it says where to look. It never plays by itself: its
     /// author is a stranger.
-    pub(super) fn open_document(&mut self, text: &str, fragment: &str) -> Effects {
-        let opened = parse_fragment(fragment)
-            .and_then(|fragment| Ok((link::load_text(&fragment, text)?, fragment.unknown)));
-        match opened {
+    pub(super) fn open_document(&mut self, text: &str, fragment: &str) -> Result<Effects, Missing> {
+        let fragment = parse_fragment(fragment);
+        needs::of_document(text)?;
+        fragment.iter().try_for_each(needs::of_fragment)?;
+        let opened = fragment.and_then(|fragment| Ok((link::load_text(&fragment, text)?, fragment.unknown)));
+        Ok(match opened {
             Ok((opened, unknown)) => self.take(opened, unknown, false, Origin::Inside),
             Err(error) => self.refuse(&error.to_string()),
-        }
+        })
     }
 
     pub(super) fn refuse(&mut self, sentence: &str) -> Effects {
@@ -150,10 +173,7 @@ impl Model {
     }
 
     /// A protocol that is a text is shown with it beside the stage, and with its sentences if it has no logs.
-    pub(super) fn show_text(&mut self) {
-        if !self.ui.whole {
-            return;
-        }
+    fn show_text(&mut self) {
         let is_text = self.shown_panels().has(Panel::Code);
         self.ui.side = match self.ui.side {
             Some(panel) if is_text && panel != Panel::Lesson => Some(Panel::Code),
@@ -227,7 +247,7 @@ fn open_pair(
 ) -> Result<(Session, Option<Versus>), OpenError> {
     let second = opened.versus.take();
     let session = Session::new(opened, unknown)?;
-    let versus = second.map(Session::alone).transpose()?.map(Versus::new);
+    let versus = second.map(Session::of_read).transpose()?.map(Versus::new);
     Ok((session, versus))
 }
 

@@ -1,5 +1,6 @@
 //! What each message does.
 
+use netsplit_parts::Missing;
 use netsplit_sim::id::NodeId;
 use netsplit_sim::time::SimTime;
 use netsplit_view::geometry::Point;
@@ -9,6 +10,7 @@ use super::diagram::{Bounds, DiagramChange};
 use super::{Effects, Model, NoticeTone, Ui};
 use crate::msg::{Dialog, Msg, Panel, Selection};
 use crate::options::Panels;
+use crate::parts::{ANALYSIS, CHECKERS, CONTROLS, DIALOGS, LESSONS};
 use crate::playback::{Drive, Ticked};
 use crate::session::{Place, end_of_micro};
 use crate::stage_contract::Side;
@@ -41,9 +43,14 @@ impl Model {
         }
         self.renew_greeting();
         self.look();
+        self.follow_up(effects)
+    }
+
+    /// Does a little of the work that goes on between frames, and asks for frames if some is left.
+    pub(super) fn follow_up(&mut self, effects: Effects) -> Effects {
         let behind = self.keep_pace(&|| false);
-        if !behind {
-            self.find_parting();
+        if !behind && let Ok(dialogs) = DIALOGS.get() {
+            (dialogs.find_parting)(self);
         }
         let judging = self.judge_a_little();
         let learning = self.learn_a_little();
@@ -76,12 +83,16 @@ impl Model {
         }
         let until = clock() + PACE_MS;
         let behind = self.keep_pace(&|| clock() < until);
-        if !behind && (rests || self.versus().is_some_and(|versus| versus.found().is_none())) {
-            self.find_parting();
+        let is_due = rests || self.versus().is_some_and(|versus| versus.found().is_none());
+        if !behind
+            && is_due
+            && let Ok(dialogs) = DIALOGS.get()
+        {
+            (dialogs.find_parting)(self);
         }
         let judging = self.judge(clock);
         let until = clock() + LEARN_MS;
-        let learning = self.learn(&|| clock() < until);
+        let learning = CHECKERS.get().is_ok_and(|checkers| (checkers.learn)(self, &|| clock() < until));
         let until = clock() + LINES_MS;
         let finding = self.find_lines(&|| clock() < until);
         let effects = if rests { Effects::rested() } else { Effects::moving() };
@@ -99,11 +110,46 @@ impl Model {
         if let Some(reason) = self.locked(&msg) {
             return self.show(|ui| ui.notify(NoticeTone::Told, reason, &[]));
         }
-        match msg {
-            Msg::Open(fragment, origin) => self.open(&fragment, origin),
-            Msg::OpenDocument { text, fragment } => self.open_document(&text, &fragment),
+        let applied = match CONTROLS.get() {
+            Ok(controls) => (controls.apply)(self, msg.clone()),
+            Err(_) if self.ui.waiting.is_empty() => self.apply_basic(msg.clone()),
+            // Nothing overtakes: a wall that is drawn after a step back belongs there.
+            Err(controls) => Err(controls),
+        };
+        applied.unwrap_or_else(|part| self.postpone(part, msg))
+    }
+
+    /// The few messages that the main module handles by itself, because the run goes on while they would wait.
+    fn apply_basic(&mut self, msg: Msg) -> Result<Effects, Missing> {
+        Ok(match msg {
             Msg::TogglePlay if self.playback.drive == Drive::Rest => self.play(),
             Msg::TogglePlay | Msg::Pause => self.rest(),
+            Msg::Intervene { what, sketch } => self.intervene(what, sketch),
+            Msg::Select(selection) => self.show(|ui| ui.select(selection)),
+            Msg::OpenDialog(dialog) => self.open_dialog(dialog),
+            Msg::CloseDialog => self.show(|ui| ui.dialog = None),
+            Msg::Compact(compact) => self.show(|ui| ui.fold(compact)),
+            Msg::ShowChosen => {
+                let chosen = self.options.panels.as_ref().and_then(Panels::first);
+                self.show(|ui| ui.unfold(chosen))
+            }
+            other => (CONTROLS.get()?.apply)(self, other)?,
+        })
+    }
+
+    /// Changes nothing if a part is missing.
+    pub(crate) fn apply_any(&mut self, msg: Msg) -> Result<Effects, Missing> {
+        Ok(match msg {
+            Msg::TogglePlay
+            | Msg::Pause
+            | Msg::Intervene { .. }
+            | Msg::Select(_)
+            | Msg::OpenDialog(_)
+            | Msg::CloseDialog
+            | Msg::Compact(_)
+            | Msg::ShowChosen => self.apply_basic(msg)?,
+            Msg::Open(fragment, origin) => self.open(&fragment, origin)?,
+            Msg::OpenDocument { text, fragment } => self.open_document(&text, &fragment)?,
             Msg::StepForward => self.step_forward(),
             Msg::StepBack => self.step_back(),
             Msg::NextMark => self.drive(Drive::NextMark(self.session.run().step())),
@@ -117,7 +163,6 @@ impl Model {
             Msg::Speed(speed) => self.pace(|playback| playback.choose(speed)),
             Msg::SkipQuiet(on) => self.pace(|playback| playback.skip_quiet = on),
             Msg::Still(still) => self.pace(|playback| playback.still = still),
-            Msg::Intervene { what, sketch } => self.intervene(what, sketch),
             Msg::Undo => self.undo(),
             Msg::Redo => self.redo(),
             Msg::Edit(edit) => self.edit(edit),
@@ -135,38 +180,24 @@ impl Model {
             Msg::ChooseLine(line) => self.choose_line(line),
             Msg::Flaw(name, on) => self.set_flaw(name, on),
             Msg::MoveNode(node, to) => self.move_node(node, to),
-            Msg::Compare(with) => self.compare(with),
+            Msg::Compare(with) => (DIALOGS.get()?.compare)(self, with)?,
             Msg::EndComparison => self.end_comparison(),
             Msg::TakeUp(side) => self.take_up(side),
             Msg::OnlyHere(only_here) => self.keep_here(only_here),
-            Msg::Select(selection) => self.show(|ui| ui.select(selection)),
             Msg::Tool(tool) => self.show(|ui| ui.tool = tool),
-            Msg::OpenDialog(Dialog::Share) => self.share(),
-            Msg::OpenDialog(dialog) => self.show(|ui| ui.dialog = Some(dialog)),
             Msg::Popover(popover) => self.show(|ui| ui.popover = popover),
             Msg::Zoom(window) => self.show(|ui| ui.zoom = window),
             Msg::Diagram(change) => self.change_diagram(change),
-            Msg::History(change) => self.change_history(change),
+            Msg::History(change) => (ANALYSIS.get()?.change_history)(self, change),
             Msg::Choose(choices) => self.show(|ui| ui.choices = choices),
-            Msg::CloseDialog => self.show(|ui| ui.dialog = None),
-            Msg::Whole => {
-                self.ui.whole = true;
-                self.show_text();
-                Effects::default()
-            }
             Msg::Panel(panel) => self.show(|ui| ui.toggle(panel)),
-            Msg::Compact(compact) => self.show(|ui| ui.fold(compact)),
-            Msg::ShowChosen => {
-                let chosen = self.options.panels.as_ref().and_then(Panels::first);
-                self.show(|ui| ui.unfold(chosen))
-            }
             Msg::Theme(theme) => {
                 self.ui.theme = theme;
                 Effects { theme: true, ..Effects::default() }
             }
             Msg::Ask(offer) => self.ask(&offer),
             Msg::Follow(target) => self.follow(target),
-            Msg::Lesson(change) => self.change_lesson(change),
+            Msg::Lesson(change) => (LESSONS.get()?.change)(self, change)?,
             Msg::Predict(prediction) => self.predict(prediction),
             Msg::Announce(sentence) => self.show(|ui| ui.tell(sentence)),
             Msg::Warn(sentence) => {
@@ -175,19 +206,23 @@ impl Model {
             }
             Msg::NewVersion => self.show(Ui::offer_new_version),
             Msg::Dismiss(id) => self.show(|ui| ui.notices.retain(|notice| notice.id != id)),
-        }
+        })
     }
 
-    /// Rests, since the link is to one moment, and takes the link to it.
-    fn share(&mut self) -> Effects {
-        let effects = self.rest();
+    /// For sharing it rests, since the link is to one moment.
+    fn open_dialog(&mut self, dialog: Dialog) -> Effects {
+        let effects = if dialog == Dialog::Share { self.rest() } else { Effects::default() };
+        self.ui.dialog = Some(dialog);
+        effects
+    }
+
+    /// The fragment that opens this moment, with what tells whether a replay shows the same.
+    pub fn shared(&self) -> String {
         let first = self.side(Side::First);
         let mut position = first.position();
         // A run that cannot be replayed to here has no fingerprint, and its link works without.
         position.fingerprint = first.fingerprint(first.run().step()).ok();
-        self.ui.shared = self.fragment(&position);
-        self.ui.dialog = Some(Dialog::Share);
-        effects
+        self.fragment(&position)
     }
 
     pub(super) fn show(&mut self, change: impl FnOnce(&mut Ui)) -> Effects {

@@ -3,10 +3,11 @@
 //! The model's session is the run in hand: panels show it, the clock drives it, and changes begin with it. Taking up
 //! the other one swaps the two, so that whatever acts on a run needs to know nothing of comparing.
 
+use netsplit_parts::Missing;
 use netsplit_scenarios::alternatives::Alternative;
-use netsplit_scenarios::code;
 use netsplit_scenarios::error::OpenError;
 use netsplit_scenarios::link::{self, Position};
+use netsplit_scenarios::needs;
 use netsplit_scenarios::run_record::RunRecord;
 use netsplit_sim::describe::ParamValue;
 use netsplit_sim::run::Progress;
@@ -40,17 +41,6 @@ pub enum With {
     Protocol(Alternative),
     /// A scenario of the gallery.
     Scenario(&'static str),
-}
-
-impl With {
-    /// Whether it needs what runs protocols that are a text.
-    pub fn runs_text(&self) -> bool {
-        match self {
-            Self::Protocol(other) => other.is_text(),
-            Self::Scenario(path) => code::is_opened_by(&format!("#scenario={path}")),
-            _ => false,
-        }
-    }
 }
 
 /// The run that is not in hand, and what comparing the two has found.
@@ -169,10 +159,13 @@ impl Model {
         Effects::default()
     }
 
-    pub(super) fn compare(&mut self, with: With) -> Effects {
+    pub(crate) fn compare(&mut self, with: With) -> Result<Effects, Missing> {
+        if matches!(with, With::Protocol(_) | With::Scenario(_)) {
+            needs::all_protocols()?;
+        }
         self.take_up(Side::First);
         let is_copy = with == With::Copy;
-        match self.second(with) {
+        Ok(match self.second(with) {
             Ok(session) => {
                 self.ui.dialog = None;
                 // On a small page two stages need the room of the sheet.
@@ -191,7 +184,7 @@ impl Model {
                 self.warn(say!("{error}.", error = format::capital(&error.to_string())));
                 Effects::default()
             }
-        }
+        })
     }
 
     /// Shows the first run alone.
@@ -242,7 +235,7 @@ impl Model {
     }
 
     /// Looks where the two part, unless that is known.
-    pub(super) fn find_parting(&mut self) {
+    pub(crate) fn find_parting(&mut self) {
         let Some(mut versus) = self.versus.take() else { return };
         let known = versus.found.take().filter(|_| versus.of == self.runs);
         versus.of = self.runs;

@@ -36,7 +36,7 @@ impl Answered {
 }
 
 /// The panel.
-pub(super) fn answers(props: &DetailsProps) -> Html {
+pub(crate) fn answers(props: &DetailsProps) -> Html {
     let (app, choices) = (props.app.clone(), props.choices);
     let ask = Callback::from(move |question| app.send(Msg::Choose(Choices { question, ..choices })));
     let (runs, question) = (props.app.read(Answered::all), choices.question);

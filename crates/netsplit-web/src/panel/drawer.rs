@@ -11,7 +11,7 @@ use crate::browser;
 use crate::button::icon_button;
 use crate::icon::Icon;
 use crate::msg::{Choices, Msg, Panel};
-use crate::spacetime::tools;
+use crate::parts::ANALYSIS;
 use crate::stage_contract::AppHandle;
 
 /// The least and the most height of an open drawer in pixels; the stage keeps the rest.
@@ -33,7 +33,7 @@ pub(super) fn drawer(props: &DetailsProps) -> Html {
             { grip(props) }
             <div class="panel-head">
                 { head }
-                if shown == Panel::Spacetime { { tools(&props.app) } }
+                if shown == Panel::Spacetime { { ANALYSIS.get().ok().map(|analysis| (analysis.space_time_tools)(&props.app)) } }
                 { icon_button(Icon::Close, say!("Close the drawer"), props.app.sends(Msg::Panel(shown))) }
             </div>
             { content(props, shown) }

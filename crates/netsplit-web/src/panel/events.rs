@@ -15,7 +15,7 @@ use crate::model::causal_filter::CausalFilter;
 use crate::msg::{Choices, Msg, Selection};
 
 /// Events.
-pub(super) fn events(props: &DetailsProps) -> Html {
+pub(crate) fn events(props: &DetailsProps) -> Html {
     let Choices { filter, events: limit, .. } = props.choices;
     props.app.read(|model| {
         let run = model.session().run();

@@ -14,7 +14,7 @@ use crate::msg::{Msg, Selection};
 use crate::session::Session;
 
 /// The inspector; while nothing is selected, what the scenario is about.
-pub(super) fn inspector(props: &DetailsProps) -> Html {
+pub(crate) fn inspector(props: &DetailsProps) -> Html {
     props.app.read(|model| {
         let session = model.session();
         let scene = session.scene(StageSize::default());

@@ -16,7 +16,7 @@ const fn width(last: u64) -> u64 {
 }
 
 /// The log table.
-pub(super) fn log(props: &DetailsProps) -> Html {
+pub(crate) fn log(props: &DetailsProps) -> Html {
     let table = props.app.read(|model| {
         let table = |width: u64| log_table(model.session().run(), props.choices.log_from, width as usize);
         // One column is enough to learn how long the log is.

@@ -2,14 +2,14 @@
 //! state in words.
 
 mod about;
-mod answers;
+pub(crate) mod answers;
 mod branch_list;
-mod code;
+pub(crate) mod code;
 mod drawer;
-mod events;
-mod inspector;
+pub(crate) mod events;
+pub(crate) mod inspector;
 mod line_form;
-mod log;
+pub(crate) mod log;
 mod more_faults;
 mod random_faults;
 mod script;
@@ -19,7 +19,7 @@ mod system_model;
 mod tabs;
 mod what_form;
 mod what_typed;
-mod why;
+pub(crate) mod why;
 
 use netsplit_words::say;
 use yew::prelude::{Html, Properties, classes, component, html};
@@ -29,15 +29,16 @@ use crate::frame_schedule::PartRevisions;
 use crate::history::HistoryPanel;
 use crate::icon::Icon;
 use crate::lesson::panel::LessonPanel;
+use crate::loading::need;
 use crate::metrics::MetricsPanel;
 use crate::model::Model;
 use crate::model::diagram::Diagram;
 use crate::model::history_view::Looking;
 use crate::msg::{Choices, Dialog, Msg, Panel, Selection};
 use crate::options::Panels;
+use crate::parts::{ANALYSIS, CONTROLS, LESSONS};
 use crate::spacetime::{self, SpaceTimePanel};
 use crate::stage_contract::AppHandle;
-use crate::text_view::text_view;
 
 use settings::SettingsPanel;
 use tabs::tabs;
@@ -57,8 +58,6 @@ pub struct DetailsProps {
     pub looking: Looking,
     /// What drawer and sheet show of their content.
     pub choices: Choices,
-    /// Whether all of the page has arrived. Until then the panels are there, and empty.
-    pub whole: bool,
     /// Which panels there are.
     pub panels: Panels,
     /// Whether drawer and side panel are one sheet.
@@ -129,9 +128,7 @@ pub fn Details(props: &AllProps) -> Html {
     html! {
         <>
             { panels }
-            if of.whole {
-                <Words app={of.app.clone()} revision={turns.words} />
-            }
+            <Words app={of.app.clone()} revision={turns.words} />
         </>
     }
 }
@@ -161,7 +158,7 @@ struct WordsProps {
 /// The state in words. A component, since looking elsewhere in a panel changes none of them.
 #[component]
 fn Words(props: &WordsProps) -> Html {
-    props.app.read(text_view)
+    need(&CONTROLS).map(|controls| props.app.read(controls.text_view)).unwrap_or_default()
 }
 
 fn side(props: &DetailsProps) -> Html {
@@ -193,9 +190,9 @@ fn sheet(props: &DetailsProps) -> Html {
     }
 }
 
-/// The content of the panel that is shown, once all of the page has arrived.
+/// The content of the panel that is shown; empty until its part has arrived.
 fn content(props: &DetailsProps, shown: Panel) -> Html {
-    let inner = if props.whole { inner(props, shown) } else { Html::default() };
+    let inner = view_of(shown).map(|view| view(props));
     html! {
         <div class="panel-content" id={shown.id()} role="tabpanel" aria-labelledby={shown.tab_id()} tabindex="0" key={shown.id()}>
             { inner }
@@ -203,30 +200,41 @@ fn content(props: &DetailsProps, shown: Panel) -> Html {
     }
 }
 
-/// Never part of the function above: that one is needed first, and this draws every panel there is.
-#[inline(never)]
-fn inner(props: &DetailsProps, shown: Panel) -> Html {
-    match shown {
-        Panel::Spacetime => space_time(props),
-        Panel::Log => log::log(props),
-        Panel::History => history(props),
-        Panel::Metrics => html! { <MetricsPanel app={props.app.clone()} revision={props.revision} /> },
-        Panel::Answers => answers::answers(props),
-        Panel::Events => events::events(props),
-        Panel::Lesson => html! { <LessonPanel app={props.app.clone()} revision={props.revision} /> },
-        Panel::Code => code::code(props),
-        Panel::Inspector => inspector::inspector(props),
-        Panel::Settings => {
-            let runs = props.app.read(Model::runs);
-            html! { <SettingsPanel app={props.app.clone()} {runs} /> }
-        }
-        Panel::Why => why::why(props),
-        Panel::Script => script::script(&props.app),
-    }
+fn view_of(panel: Panel) -> Option<fn(&DetailsProps) -> Html> {
+    Some(match panel {
+        Panel::Spacetime => need(&ANALYSIS)?.space_time,
+        Panel::Log => need(&CONTROLS)?.log,
+        Panel::History => need(&ANALYSIS)?.history,
+        Panel::Metrics => need(&ANALYSIS)?.metrics,
+        Panel::Answers => need(&ANALYSIS)?.answers,
+        Panel::Events => need(&CONTROLS)?.events,
+        Panel::Lesson => need(&LESSONS)?.panel,
+        Panel::Code => need(&ANALYSIS)?.code,
+        Panel::Inspector => need(&CONTROLS)?.inspector,
+        Panel::Settings => need(&CONTROLS)?.settings,
+        Panel::Why => need(&CONTROLS)?.why,
+        Panel::Script => need(&CONTROLS)?.faults,
+    })
+}
+
+pub(crate) fn metrics(props: &DetailsProps) -> Html {
+    html! { <MetricsPanel app={props.app.clone()} revision={props.revision} /> }
+}
+
+pub(crate) fn lesson(props: &DetailsProps) -> Html {
+    html! { <LessonPanel app={props.app.clone()} revision={props.revision} /> }
+}
+
+pub(crate) fn settings(props: &DetailsProps) -> Html {
+    html! { <SettingsPanel app={props.app.clone()} runs={props.app.read(Model::runs)} /> }
+}
+
+pub(crate) fn faults(props: &DetailsProps) -> Html {
+    script::script(&props.app)
 }
 
 /// The diagram; in the sheet its tools stand above it, in the drawer beside the tabs.
-fn space_time(props: &DetailsProps) -> Html {
+pub(crate) fn space_time(props: &DetailsProps) -> Html {
     let DetailsProps { app, revision, selection, diagram, .. } = props.clone();
     html! {
         <>
@@ -237,7 +245,7 @@ fn space_time(props: &DetailsProps) -> Html {
 }
 
 /// What clients saw.
-fn history(props: &DetailsProps) -> Html {
+pub(crate) fn history(props: &DetailsProps) -> Html {
     let DetailsProps { app, revision, selection, looking, diagram, .. } = props.clone();
     html! { <HistoryPanel {app} {revision} {selection} {looking} {diagram} /> }
 }

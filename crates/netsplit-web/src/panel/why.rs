@@ -9,7 +9,7 @@ use super::DetailsProps;
 use crate::msg::Msg;
 
 /// The last answer, then what else can be asked.
-pub(super) fn why(props: &DetailsProps) -> Html {
+pub(crate) fn why(props: &DetailsProps) -> Html {
     props.app.read(|model| {
         let offers = offered(model.session().run(), props.selection);
         html! {

@@ -2,8 +2,9 @@
 
 use netsplit_formats::content::Content;
 use netsplit_formats::trace;
+use netsplit_parts::Missing;
 use netsplit_scenarios::links_in_text::first_link;
-use netsplit_scenarios::text;
+use netsplit_scenarios::{needs, text};
 use netsplit_view::picture::caption;
 use netsplit_words::say;
 
@@ -11,7 +12,7 @@ use crate::history::bring;
 use crate::msg::{Msg, Origin};
 
 /// What a text asks for. What is not understood is said in a sentence, and the page stays as it is.
-pub fn asked(name: Option<&str>, text: &str) -> Msg {
+pub fn asked(name: Option<&str>, text: &str) -> Result<Msg, Missing> {
     let text = text::clean(text);
     let text = text.trim();
     let refused = |sentence: String| {
@@ -21,12 +22,16 @@ pub fn asked(name: Option<&str>, text: &str) -> Msg {
         Msg::Warn(parts.join(" "))
     };
     let content = Content::of(text);
-    match content {
+    Ok(match content {
         Content::Picture => picture(text).unwrap_or_else(|| {
             refused(say!("This picture does not say which run it shows: only pictures that this page or \
                           the command line saved with a caption do.").to_owned())
         }),
-        Content::Trace => recorded(text).unwrap_or_else(refused),
+        Content::Trace => {
+            // Reading it checks its run, whose protocol is not known before.
+            needs::all_protocols()?;
+            recorded(text).unwrap_or_else(refused)
+        }
         Content::History => bring::history(name, text),
         Content::Document => Msg::OpenDocument { text: text.to_owned(), fragment: "#".to_owned() },
         _ => match (content.why_not(), link(text)) {
@@ -36,7 +41,7 @@ pub fn asked(name: Option<&str>, text: &str) -> Msg {
             (None, None) if bring::is_named_so(name) || text.contains('\n') => bring::history(name, text),
             (None, None) => refused(say!("It is neither a link of this page, which has a # in it, nor a scenario, a trace, a picture or a client history.").to_owned()),
         },
-    }
+    })
 }
 
 /// The run that a picture names.
@@ -68,6 +73,10 @@ fn recorded(text: &str) -> Result<Msg, String> {
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    fn asked(name: Option<&str>, text: &str) -> Msg {
+        super::asked(name, text).expect("tests have all parts")
+    }
 
     fn open(fragment: &str) -> Msg {
         Msg::Open(fragment.to_owned(), Origin::Inside)

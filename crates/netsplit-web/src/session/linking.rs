@@ -18,11 +18,7 @@ impl Session {
     pub fn go_to(&mut self, position: &Position) -> Result<(), Stopped> {
         if let Some(micros) = position.micros {
             let place = Place::At(end_of_micro(SimTime(micros.saturating_mul(1_000))));
-            // A run that was just opened has nothing to go back to, and the first picture waits for this.
-            if self.run().known().step > Step(0) {
-                self.approach(place)?;
-            }
-            self.run_to(place)?;
+            self.seek(place)?;
         }
         match position.step.map(Step).filter(|step| *step != self.run().step() || position.micros.is_none()) {
             Some(step) => self.seek(Place::After(step)),

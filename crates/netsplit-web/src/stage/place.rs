@@ -66,7 +66,7 @@ fn put(element: &NodeRef, at: Point, anchor: Anchor) {
     let style = element.style();
     for (name, value, size, room) in [("left", corner.x, width, room.0), ("top", corner.y, height, room.1)] {
         const MARGIN: f64 = 8.0;
-        let kept = value.clamp(MARGIN, (room - size - MARGIN).max(MARGIN));
+        let kept = value.min(room - size - MARGIN).max(MARGIN);
         // Setting a known property to a length cannot be refused.
         let _ = style.set_property(name, &(netsplit_view::path_data::num(kept) + "px"));
     }

@@ -25,9 +25,11 @@ use super::size::use_size;
 use super::tool_bar::ToolBarProps;
 use super::words::{About, claimed, head, legend};
 use super::{dom, invitation, keys, overlay, region_label, tool_bar, tool_click};
+use crate::loading::{need, when_possible};
 use crate::model::Model;
 use crate::msg::{Msg, Tool};
 use crate::options::Lock;
+use crate::parts::CONTROLS;
 use crate::stage_contract::{Redraw, StageProps};
 use netsplit_view::board::Board;
 
@@ -75,16 +77,6 @@ pub fn Stage(props: &StageProps) -> Html {
     stage(props, &layers, size.is_some(), canvas)
 }
 
-/// One reading of the run, equal only to itself. How far a comparison of the contents gets depends on when the first
-/// frames come, so it may need code that the first load lacks.
-struct Reading(Rc<Shown>);
-
-impl PartialEq for Reading {
-    fn eq(&self, other: &Self) -> bool {
-        Rc::ptr_eq(&self.0, &other.0)
-    }
-}
-
 /// What draws on every frame, once it has a canvas; it is told whenever something else is to be drawn.
 #[hook]
 fn use_brush(
@@ -110,7 +102,7 @@ fn use_brush(
     }
     {
         let (app, brush) = (app.clone(), brush.clone());
-        use_effect_with(Reading(shown.clone()), move |Reading(shown)| {
+        use_effect_with(shown.clone(), move |shown| {
             let mut brush = brush.borrow_mut();
             brush.set(shown, board, motion);
             app.read(|model| brush.paint(model.side(side).run(), Redraw::Everything));
@@ -141,7 +133,7 @@ fn stage(props: &StageProps, layers: &Layers<'_>, is_measured: bool, canvas: Nod
             { legend(&shown.legend, shown.has_cells(), !shown.timers().is_empty()) }
             { invitation(props, controller, shown) }
             { tool_bar(props, controller) }
-            { overlay::opened(controller) }
+            { controller.hand.open.and_then(|_| Some((need(&CONTROLS)?.menu)(controller))) }
         </div>
     }
 }
@@ -200,7 +192,10 @@ fn on_key(controller: &StageController) -> Callback<KeyboardEvent> {
         if let Some(action) = keys::key_action(&event.key(), event.shift_key(), focus, grabbed) {
             event.prevent_default();
             event.stop_propagation();
-            controller.key(action, focus, event.shift_key());
+            let (controller, fine) = (controller.clone(), event.shift_key());
+            when_possible(move || {
+                CONTROLS.get().map(|controls| (controls.key)(&controller, action.clone(), focus, fine))
+            });
         }
     })
 }

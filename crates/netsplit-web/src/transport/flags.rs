@@ -12,7 +12,7 @@ use crate::session::{ScriptEdit, Session};
 use crate::stage_contract::AppHandle;
 
 /// A flag under the hand.
-pub(super) struct Dragged {
+pub(crate) struct Dragged {
     line: usize,
     flag: Element,
     /// Where it stands, as it was rendered.

@@ -5,10 +5,13 @@ mod cursor;
 mod flags;
 mod pace;
 mod scrub;
-mod timeline;
+pub(crate) mod timeline;
 mod track;
 
 pub use cursor::paint;
+
+use std::cell::RefCell;
+use std::rc::Rc;
 
 use netsplit_scenarios::document::Speed;
 use netsplit_view::timeline::Window;
@@ -17,8 +20,13 @@ use yew::prelude::{Html, Properties, component, html, use_mut_ref};
 
 use crate::button::icon_key;
 use crate::icon::Icon;
+use crate::loading::need;
 use crate::msg::Msg;
+use crate::parts::CONTROLS;
 use crate::stage_contract::AppHandle;
+
+/// The flag that is being dragged along the timeline.
+pub(crate) type Drag = Rc<RefCell<Option<flags::Dragged>>>;
 
 /// What the transport shows.
 #[derive(Clone, PartialEq, Properties)]
@@ -72,10 +80,15 @@ pub fn Transport(props: &TransportProps) -> Html {
                 </span>
             }
             <span class="time mono" role="timer" aria-live="off" aria-label={say!("Virtual time")} />
-            { timeline::timeline(props, dragged) }
+            { need(&CONTROLS).map_or_else(empty_timeline, |controls| (controls.timeline)(props, dragged)) }
             { does(Icon::Reset, say!("Reset: the run as it was opened"), Some("Alt+R"), Msg::Reset) }
         </section>
     }
+}
+
+/// Keeps the place of the timeline until that has arrived.
+fn empty_timeline() -> Html {
+    html! { <div class="timeline"><div class="track" /></div> }
 }
 
 /// What everybody needs: play, a step either way, the time, reset.

@@ -24,7 +24,7 @@ use crate::options::Lock;
 const SPACING: f64 = 14.0;
 
 /// The timeline.
-pub(super) fn timeline(props: &TransportProps, dragged: Rc<RefCell<Option<Dragged>>>) -> Html {
+pub(crate) fn timeline(props: &TransportProps, dragged: Rc<RefCell<Option<Dragged>>>) -> Html {
     props.app.read(|model| draw(props, model, dragged))
 }
 

@@ -29,7 +29,8 @@ fn ask(model: &mut Model, msg: Msg) {
 
 fn open(fragment: &str) -> Model {
     let mut model = cold_start(fragment, Options::default(), false);
-    ask(&mut model, Msg::Whole);
+    // The second run catches up, and both are judged.
+    ask(&mut model, Msg::Compact(false));
     model
 }
 
@@ -106,7 +107,7 @@ fn a_link_carries_what_was_done_to_both_and_opens_with_the_same_digests_and_verd
     ask(&mut model, crash(4));
     seek(&mut model, 3_000);
     ask(&mut model, Msg::OpenDialog(Dialog::Share));
-    let copy = open(&model.ui().shared);
+    let copy = open(&model.shared());
     assert_eq!(lines(&copy), [1, 2]);
     assert_eq!((digests(&copy), verdicts(&copy)), (digests(&model), verdicts(&model)));
     assert!(copy.ui().notices.is_empty(), "{:?}", copy.ui().notices);
@@ -294,7 +295,6 @@ fn reset_leads_both_back_to_what_sets_them_apart() {
 fn locks_hold_for_both_runs() {
     let options = Options::parse("?embed=1&lock=faults,design");
     let mut model = cold_start("#scenario=register/cp-lab&t=400000&vs=register/ap-lab", options, false);
-    ask(&mut model, Msg::Whole);
     for side in BOTH {
         ask(&mut model, Msg::TakeUp(side));
         ask(&mut model, crash(0));

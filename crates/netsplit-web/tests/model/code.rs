@@ -10,7 +10,6 @@ use netsplit_web::options::Options;
 
 fn page(fragment: &str) -> Model {
     let mut model = cold_start(fragment, Options::default(), false);
-    model.update(Msg::Whole);
     model.update(Msg::Pause);
     model.update(Msg::Seek(SimTime::from_millis(2_600)));
     while model.tick(16.0, &|| 0.0).frames {}

@@ -139,7 +139,7 @@ fn a_link_to_the_pair_opens_the_same_two_runs_at_the_same_moment() {
     compare(&mut model, With::Branch(BranchId(0)));
     seek(&mut model, 1_700);
     model.update(Msg::OpenDialog(Dialog::Share));
-    let copy = open(&model.ui().shared);
+    let copy = open(&model.shared());
     assert_eq!((digests(&copy), times(&copy)), (digests(&model), times(&model)));
     assert!(copy.ui().notices.is_empty(), "{:?}", copy.ui().notices);
     assert_eq!(parting(&copy).done.as_ref().map(|done| done.at), Some(SimTime(1_000_000_999)));

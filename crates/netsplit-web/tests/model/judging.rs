@@ -21,7 +21,6 @@ const STALE: &str = "#scenario=raft/stale-local-read&step=0";
 
 fn page(fragment: &str) -> Model {
     let mut model = cold_start(fragment, Options::default(), false);
-    model.update(Msg::Whole);
     settle(&mut model);
     model
 }
@@ -57,17 +56,6 @@ fn violated() -> (Model, SimTime) {
     assert_eq!(claim.mood, Mood::Bad, "{}", claim.text);
     let moment = claim.moment.expect("it has a moment");
     (model, moment.time)
-}
-
-#[test]
-fn nothing_is_claimed_before_all_of_the_page_is_there() {
-    let mut model = cold_start(STALE, Options::default(), false);
-    let until = model.session().run().until();
-    seek(&mut model, until);
-    assert_eq!(model.judged(Side::First), []);
-    model.update(Msg::Whole);
-    settle(&mut model);
-    assert_eq!(chip(&model, Side::First).mood, Mood::Bad);
 }
 
 #[test]

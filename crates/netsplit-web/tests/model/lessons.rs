@@ -17,7 +17,6 @@ use netsplit_web::options::Options;
 
 fn opened(fragment: &str, query: &str, still: bool) -> Model {
     let mut model = cold_start(fragment, Options::parse(query), still);
-    model.update(Msg::Whole);
     settle(&mut model);
     model
 }

@@ -17,7 +17,6 @@ const BUSY: &str = r#"{
 #[test]
 fn what_operations_and_keyframes_take_of_a_long_run_events_give_up() {
     let mut model = cold_start("#scenario=raft/first-election&step=0", Options::default(), false);
-    model.update(Msg::Whole);
     model.update(Msg::OpenDocument { text: BUSY.to_owned(), fragment: "#".to_owned() });
     let kept = [900_000, 2_700_000].map(|at| {
         model.update(Msg::Seek(SimTime::from_millis(at)));

@@ -392,7 +392,7 @@ fn sharing_rests_the_run_and_takes_its_link_once() {
     }
     model.update(Msg::OpenDialog(Dialog::Share));
     assert_eq!(model.playback().drive, Drive::Rest);
-    let shared = model.ui().shared.clone();
+    let shared = model.shared();
     assert!(shared.contains("&step=") && shared.contains("&h="), "{shared}");
     let copy = page(&shared);
     assert_eq!((digest(&copy), now(&copy)), (digest(&model), now(&model)));

@@ -6,6 +6,7 @@ use std::path::PathBuf;
 use anyhow::{Context, Result};
 
 use super::Rows;
+use crate::bundle::Build;
 use crate::rust::WASM_TARGET;
 use crate::workspace::Workspace;
 use crate::{bundle, npm_tools, shell};
@@ -29,7 +30,7 @@ pub(super) fn measure(workspace: &Workspace, rows: &Rows) -> Result<()> {
     for (profile, place, shipped) in BUILDS {
         let folder = build(workspace, profile)?;
         if shipped {
-            npm_tools::wasm_opt(workspace, &folder.join("bench-page_bg.wasm"))?;
+            npm_tools::wasm_opt(workspace, &[folder.join("bench-page_bg.wasm")])?;
         }
         super::in_browser(workspace, rows, &folder, &["bench::kernel"], place)?;
     }
@@ -44,7 +45,7 @@ fn build(workspace: &Workspace, profile: &str) -> Result<PathBuf> {
     shell::run(&mut cargo)?;
     let folder = workspace.path(&format!("target/bench/{profile}"));
     let module = workspace.cargo_target().join(WASM_TARGET).join(profile).join("bench-page.wasm");
-    bundle::bind(&module, &folder, "bench-page")?;
+    bundle::bind(&module, &folder, "bench-page", Build::ReleaseInOnePiece)?;
     fs::write(folder.join("index.html"), PAGE).context("could not write the page")?;
     Ok(folder)
 }

@@ -15,7 +15,7 @@ pub(super) enum Target {
 use Target::{AtLeast, AtMost};
 
 /// A row's name, its place (empty: any), and its bound.
-const TARGETS: [(&str, &str, Target); 37] = [
+const TARGETS: [(&str, &str, Target); 44] = [
     ("Raft, 5 nodes, steady: world alone", "native", AtLeast(4e6)),
     ("Raft, 5 nodes, steady: world alone", "wasm, level 3", AtLeast(2e6)),
     ("Raft, 5 nodes, steady: run", "native", AtLeast(4e6)),
@@ -28,9 +28,16 @@ const TARGETS: [(&str, &str, Target); 37] = [
     // The same frame.
     ("seek: nearest keyframe, p99", "", AtMost(16.0)),
     ("seek: what is kept of it", "", AtMost(96.0)),
-    ("weight until the first movement", "", AtMost(200.0)),
-    ("first moving frame", "phone, slow 4G", AtMost(3_000.0)),
-    ("longest task after the first movement", "", AtMost(200.0)),
+    ("bare address: weight until the run is on the stage", PHONE, AtMost(500.0)),
+    ("bare address: first picture", PHONE, AtMost(1_500.0)),
+    ("Raft link: weight until the run is on the stage", PHONE, AtMost(500.0)),
+    ("Raft link: run on the stage", PHONE, AtMost(5_250.0)),
+    ("Raft embed: weight until the run is on the stage", PHONE, AtMost(500.0)),
+    ("Raft embed: run on the stage", PHONE, AtMost(5_250.0)),
+    ("register link: weight until the run is on the stage", PHONE, AtMost(600.0)),
+    ("quorum link: weight until the run is on the stage", PHONE, AtMost(600.0)),
+    ("lesson: weight until the run is on the stage", PHONE, AtMost(700.0)),
+    ("in a hurry: longest task until 10 s after the run appeared", PHONE, AtMost(200.0)),
     ("frame script, 5 nodes at ×1: p95", "page", AtMost(4.0)),
     ("frame script, 5 nodes at ×10: p95", "page", AtMost(4.0)),
     ("frame script, 50 nodes, 2,000 messages at ×1: p95", "page", AtMost(8.0)),
@@ -56,6 +63,8 @@ const TARGETS: [(&str, &str, Target); 37] = [
     ("linearizability: 90 operations, 20 unanswered, key-value, valid", "", AtMost(0.3)),
     ("linearizability: 90 operations, 20 unanswered, key-value, invalid", "", AtMost(0.3)),
 ];
+
+const PHONE: &str = "phone, slow 4G";
 
 /// The bound of a row, if it has one.
 pub(super) fn of(row: &Row) -> Option<Target> {

@@ -8,28 +8,28 @@ use anyhow::{Context, Result, bail};
 use data_encoding::HEXLOWER;
 use sha2::{Digest, Sha256};
 
-use super::module;
 use crate::workspace::Workspace;
 use crate::{files, html};
 
 const INDEX: &str = "index.html";
 
-/// Writes the page and every file that it names into a folder.
-pub(super) fn write(workspace: &Workspace, module: &Path, staging: &Path) -> Result<()> {
+/// Writes the page and every file that it names into a folder. `program` is the path of the module's script there, without its
+/// extension.
+pub(super) fn write(workspace: &Workspace, program: &str, staging: &Path) -> Result<()> {
     let index =
         fs::read_to_string(workspace.path(INDEX)).with_context(|| format!("could not read {INDEX}"))?;
-    let assets = Assets { workspace, module, staging };
+    let assets = Assets { workspace, program, staging };
     let page =
         html::replace_each(&index, "<script data-trunk", "</script>", |element| assets.script(element))?;
     let page = html::replace_each(&page, "<link data-trunk", ">", |element| assets.link(element))?;
-    let page = with_preloads(&page, &module::name(module)?)?;
+    let page = with_preloads(&page, program)?;
     fs::write(staging.join(INDEX), page).with_context(|| format!("could not write {INDEX}"))
 }
 
 /// Where files come from and go to.
 struct Assets<'a> {
     workspace: &'a Workspace,
-    module: &'a Path,
+    program: &'a str,
     staging: &'a Path,
 }
 
@@ -47,11 +47,9 @@ impl Assets<'_> {
                 files::copy(&self.workspace.path(source), &self.staging.join(file_name(source)))?;
                 Ok(String::new())
             }
-            "rust" => {
-                let name = module::name(self.module)?;
-                module::bind(self.module, self.staging, &name)?;
-                Ok(start_script(&name))
-            }
+            "inline" => fs::read_to_string(self.workspace.path(source))
+                .with_context(|| format!("could not read {source}")),
+            "rust" => Ok(start_script(self.program)),
             other => bail!(
                 "index.html has a `data-trunk` link of the kind `{other}`, which crates/xtask/src/bundle/index.rs does not know"
             ),
@@ -101,7 +99,7 @@ fn with_preloads(page: &str, name: &str) -> Result<String> {
 
 #[cfg(test)]
 mod tests {
-    use std::path::{Path, PathBuf};
+    use std::path::PathBuf;
     use std::{env, fs, process};
 
     use super::{Assets, with_preloads};
@@ -112,7 +110,7 @@ mod tests {
         let workspace = Workspace::find().unwrap();
         let staging = env::temp_dir().join(format!("netsplit-index-{}-{name}", process::id()));
         fs::create_dir_all(&staging).unwrap();
-        let assets = Assets { workspace: &workspace, module: Path::new("none.wasm"), staging: &staging };
+        let assets = Assets { workspace: &workspace, program: "none", staging: &staging };
         let is_script = element.starts_with("<script");
         (if is_script { assets.script(element) } else { assets.link(element) }, staging)
     }

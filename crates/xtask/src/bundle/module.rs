@@ -13,16 +13,16 @@ use crate::rust::WASM_TARGET;
 use crate::shell;
 use crate::workspace::Workspace;
 
-const CRATE: &str = "netsplit-web";
+pub(super) const CRATE: &str = "netsplit-web";
 
 /// What the page is built for.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub(crate) enum Build {
     /// Quickly, and much heavier.
     Development,
-    /// For visitors.
+    /// For visitors: split, so that they load first what they need first.
     Release,
-    /// The same without the split, which needs flags that Trunk does not give to the linker.
+    /// The same without the split, for which Trunk has no hook between the linker and wasm-bindgen.
     ReleaseInOnePiece,
 }
 
@@ -43,13 +43,18 @@ pub(super) fn compile(workspace: &Workspace, build: Build) -> Result<PathBuf> {
     cargo.args(["build", "--package", CRATE, "--target", WASM_TARGET, "--profile", profile]);
     if build != Build::Development {
         cargo.env("CARGO_TARGET_WASM32_UNKNOWN_UNKNOWN_RUSTFLAGS", release_flags(workspace));
+        // Rhai's hasher draws its keys while it is compiled.
+        cargo.env("CONST_RANDOM_SEED", "netsplit");
+    }
+    if build == Build::Release {
+        cargo.args(["--features", "split"]);
     }
     shell::run(&mut cargo)?;
     Ok(workspace.cargo_target().join(WASM_TARGET).join(folder).join(format!("{CRATE}.wasm")))
 }
 
-/// The split asks the compiler for names that tell generic functions apart, and the linker for what refers to
-/// which data. Panics need not say on whose machine the page was built.
+/// wasm-split reads the linker's relocations. Names that tell generic functions apart help whoever looks for what keeps
+/// code in the main module. Panics need not say on whose machine the page was built.
 fn release_flags(workspace: &Workspace) -> String {
     let mut flags = "-Csymbol-mangling-version=v0 -Clink-arg=--emit-relocs".to_owned();
     let home = env::var_os("CARGO_HOME").map(PathBuf::from).or_else(|| Some(env::home_dir()?.join(".cargo")));
@@ -66,9 +71,10 @@ fn release_flags(workspace: &Workspace) -> String {
 }
 
 /// Writes the module as browsers take it, and the script that loads it, into a folder: `name_bg.wasm` and `name.js`.
-/// Names of functions stay as the compiler made them, because the split reads them.
-pub(crate) fn bind(module: &Path, folder: &Path, name: &str) -> Result<()> {
+pub(crate) fn bind(module: &Path, folder: &Path, name: &str, build: Build) -> Result<()> {
     let mut bindgen = Bindgen::new();
+    // Parts import the table and the stack pointer from the main module.
+    bindgen.keep_lld_exports(build == Build::Release).remove_name_section(build != Build::Development);
     let bound = bindgen.input_path(module).out_name(name).typescript(false).demangle(false).web(true);
     bound
         .and_then(|bindgen| bindgen.generate(folder))

@@ -50,9 +50,9 @@ impl Page {
     }
 
     /// Not a script to the browser: its type is none that runs.
-    pub(super) fn append_module(&mut self, packed: &str) {
+    pub(super) fn append_module(&mut self, name: &str, packed: &str) {
         self.append(&format!(
-            "<script type=\"application/octet-stream\" id=\"netsplit-module\">{packed}</script>"
+            "<script type=\"application/octet-stream\" data-module=\"{name}\">{packed}</script>"
         ));
     }
 
@@ -130,7 +130,7 @@ mod tests {
         page.put_styles_inline(|name| Ok(read(name)))?;
         page.put_icon_inline(|name| Ok(read(name).into_bytes()))?;
         page.drop_what_is_fetched();
-        page.append_module("AGFzbQ==");
+        page.append_module("a_bg.wasm", "AGFzbQ==");
         page.append_words("de", "Play\tAbspielen")?;
         page.append_script("start()")?;
         page.finish()

@@ -31,6 +31,7 @@ pub(super) struct Part {
 pub(super) fn metadata(workspace: &Workspace) -> Result<Value> {
     let mut cargo = shell::command(workspace, "cargo")?;
     cargo.args(["metadata", "--format-version", "1", "--locked", "--filter-platform", WASM_TARGET]);
+    cargo.args(["--features", "netsplit-web/split"]);
     let said = shell::probe(&mut cargo).context("`cargo metadata` failed; Cargo.lock may be stale")?;
     serde_json::from_str(&said).context("`cargo metadata` did not answer in JSON")
 }

@@ -18,7 +18,7 @@ pub(super) fn format(workspace: &Workspace) -> Result<()> {
 pub(super) fn clippy(workspace: &Workspace) -> Result<()> {
     clippy_of(workspace, HIDDEN_TESTS)?;
     clippy_of(workspace, "--package xtask")?;
-    clippy_of(workspace, &format!("--package netsplit-web --target {WASM_TARGET}"))
+    clippy_of(workspace, &format!("--package netsplit-web --target {WASM_TARGET} --features split"))
 }
 
 /// Lints the code and the tests that these arguments of Cargo select.

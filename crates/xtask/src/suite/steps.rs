@@ -111,7 +111,8 @@ impl Step {
             Step::Native | Step::Doc | Step::Size | Step::Tables => &[],
             Step::Wasm => &[Need::WasmTarget, Need::WasmBindgen, Need::WasmPack, Need::Browser],
             // With all that makes it lighter, since the page that is tested and weighed is the one that is published.
-            Step::Page | Step::EndToEnd => &[Need::WasmTarget, Need::NpmPackages, Need::Browser],
+            Step::Page => &[Need::WasmTarget, Need::NpmPackages],
+            Step::EndToEnd => &[Need::NpmPackages, Need::Browser],
             Step::Firefox => &[Need::WasmBindgen, Need::WasmPack, Need::Firefox, Need::Geckodriver],
             Step::Courses => &[Need::PythonPackages],
             Step::Trunk => {

@@ -4,9 +4,10 @@ use netsplit_scenarios::open::open;
 use netsplit_scenarios::run_record::RunRecord;
 use netsplit_sim::run::Run;
 use netsplit_sim::time::{SimDuration, SimTime};
-use netsplit_view::picture::{Options, Subject, Theme, What, svg};
+use netsplit_view::picture::{Options, Subject, Theme, What};
 
 use super::entry::Entry;
+use crate::parts::ANALYSIS;
 
 /// At most so many events between two pictures.
 const EVENTS: u32 = 2_000;
@@ -16,21 +17,23 @@ pub(super) struct Scene {
     record: RunRecord,
     run: Box<dyn Run>,
     from: SimTime,
+    svg: fn(&Subject<'_>, What, &Options) -> String,
 }
 
 impl Scene {
-    /// The run of an entry; nothing if it cannot be opened, which a test rules out.
+    /// The run of an entry; nothing while a part that it needs is missing.
     pub(super) fn of(entry: Entry) -> Option<Self> {
+        let svg = ANALYSIS.get().ok()?.svg;
         let record = entry.record()?;
         let mut run = open(&record).ok()?;
         let from = telling(&record, &*run);
         run.seek(from).ok()?;
-        Some(Self { record, run, from })
+        Some(Self { record, run, from, svg })
     }
 
     /// What it looks like.
     pub(super) fn picture(&self, theme: Theme) -> String {
-        svg(&Subject::new(&self.record, &*self.run), What::Stage, &Options::thumbnail(theme))
+        (self.svg)(&Subject::new(&self.record, &*self.run), What::Stage, &Options::thumbnail(theme))
     }
 
     /// Goes on by so much real time at the scenario's own speed; begins again when it is over.

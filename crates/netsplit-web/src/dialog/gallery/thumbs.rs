@@ -15,8 +15,10 @@ use super::card::PICTURE;
 use super::entry::Entry;
 use super::scene::Scene;
 use crate::browser;
-use crate::engine;
 use crate::frame::{Again, FrameLoop};
+use crate::loading;
+use crate::model::needs_to_open;
+use crate::parts::ANALYSIS;
 
 /// The pictures of one dialog.
 pub(super) struct Thumbs {
@@ -91,9 +93,12 @@ fn saw(shared: &Rc<Shared>, entries: &Array) {
     for key in empty.filter_map(|element| element.get_attribute(PICTURE)) {
         let Some(entry) = Entry::of(&key) else { continue };
         let shared = Rc::clone(shared);
-        engine::open_with(&entry.fragment(), move || {
-            shared.state.borrow_mut().waiting.insert(key);
+        loading::when_possible(move || {
+            ANALYSIS.get()?;
+            needs_to_open(&entry.fragment(), None)?;
+            shared.state.borrow_mut().waiting.insert(key.clone());
             shared.frames.start();
+            Ok(())
         });
     }
 }

@@ -6,7 +6,7 @@ mod link;
 mod picture;
 mod qr;
 mod text;
-mod trace;
+pub(crate) mod trace;
 
 use netsplit_words::say;
 use wasm_bindgen::JsCast;
@@ -14,6 +14,10 @@ use web_sys::HtmlElement;
 use yew::prelude::{Callback, Component, Context, Html, KeyboardEvent, Properties, html};
 
 use crate::browser;
+use crate::loading::need;
+use crate::model::Model;
+use crate::notices::awaited;
+use crate::parts::ANALYSIS;
 use crate::stage_contract::AppHandle;
 
 use embed::Embedding;
@@ -22,9 +26,20 @@ use picture::Picturing;
 /// The content of the dialog. The run rests while it is open, so that what is shared stays what it is.
 pub(super) struct Sharing {
     shown: Section,
+    /// The fragment that opens this moment.
+    fragment: String,
 }
 
-/// What it is given.
+/// What the dialog is given.
+#[derive(Clone, PartialEq, Properties)]
+pub(super) struct DialogProps {
+    /// The model and its messages.
+    pub app: AppHandle,
+    /// Grows when a part of the page has arrived, which a section may have waited for.
+    pub revision: u64,
+}
+
+/// What a section is given.
 #[derive(Clone, PartialEq, Properties)]
 pub(super) struct SharingProps {
     /// The model and its messages.
@@ -78,24 +93,28 @@ impl Section {
         }
     }
 
-    fn draw(self, given: &SharingProps) -> Html {
-        match self {
-            Self::Link => link::draw(&given.app, &given.fragment),
-            Self::Qr => qr::draw(&given.fragment),
-            Self::Embed => html! { <Embedding ..given.clone() /> },
-            Self::Picture => html! { <Picturing ..given.clone() /> },
-            Self::Trace => trace::draw(&given.app),
-            Self::File => file::draw(&given.app),
-        }
+    fn draw(self, app: &AppHandle, fragment: &str) -> Option<Html> {
+        Some(match self {
+            Self::Link => link::draw(app, fragment),
+            Self::Qr => qr::draw(fragment),
+            Self::Embed => html! { <Embedding app={app.clone()} fragment={fragment.to_owned()} /> },
+            Self::Picture => (need(&ANALYSIS)?.picture_tab)(app, fragment),
+            Self::Trace => (need(&ANALYSIS)?.trace_tab)(app),
+            Self::File => file::draw(app),
+        })
     }
+}
+
+pub(crate) fn picture_tab(app: &AppHandle, fragment: &str) -> Html {
+    html! { <Picturing app={app.clone()} fragment={fragment.to_owned()} /> }
 }
 
 impl Component for Sharing {
     type Message = Section;
-    type Properties = SharingProps;
+    type Properties = DialogProps;
 
-    fn create(_ctx: &Context<Self>) -> Self {
-        Self { shown: Section::Link }
+    fn create(ctx: &Context<Self>) -> Self {
+        Self { shown: Section::Link, fragment: ctx.props().app.read(Model::shared) }
     }
 
     fn update(&mut self, _ctx: &Context<Self>, section: Section) -> bool {
@@ -104,11 +123,12 @@ impl Component for Sharing {
     }
 
     fn view(&self, ctx: &Context<Self>) -> Html {
+        let app = &ctx.props().app;
         html! {
             <div class="sharing-sections">
                 { tabs(self.shown, &ctx.link().callback(|section| section)) }
                 <div class="share" id="share-section" role="tabpanel" aria-labelledby={self.shown.tab_id()}>
-                    { self.shown.draw(ctx.props()) }
+                    { self.shown.draw(app, &self.fragment).unwrap_or_else(|| awaited(app)) }
                 </div>
             </div>
         }

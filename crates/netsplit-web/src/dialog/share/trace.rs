@@ -13,7 +13,7 @@ use crate::picture::traces::{Format, Written};
 use crate::stage_contract::AppHandle;
 
 /// The formats, each with what it is for.
-pub(super) fn draw(app: &AppHandle) -> Html {
+pub(crate) fn draw(app: &AppHandle) -> Html {
     let schema = {
         let app = app.clone();
         Callback::from(move |_| {

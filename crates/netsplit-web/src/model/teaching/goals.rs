@@ -9,6 +9,7 @@ use netsplit_words::say;
 
 use super::super::Model;
 use super::change::GoalMet;
+use crate::parts::CHECKERS;
 use crate::stage_contract::Side;
 
 /// So many events a message may look at for goals.
@@ -17,7 +18,7 @@ const LITTLE: u32 = 24;
 impl Model {
     /// Looks for goals that are met, while `goes_on`, and for the end of a reveal. Says whether something is
     /// still to be looked at.
-    pub(in crate::model) fn learn(&mut self, goes_on: &dyn Fn() -> bool) -> bool {
+    pub(crate) fn learn(&mut self, goes_on: &dyn Fn() -> bool) -> bool {
         if self.lesson.is_none() {
             return false;
         }
@@ -35,7 +36,8 @@ impl Model {
     /// The same for as long as nobody would notice.
     pub(in crate::model) fn learn_a_little(&mut self) -> bool {
         let left = Cell::new(LITTLE);
-        self.learn(&|| {
+        let Ok(checkers) = CHECKERS.get() else { return false };
+        (checkers.learn)(self, &|| {
             left.set(left.get().saturating_sub(1));
             left.get() > 0
         })

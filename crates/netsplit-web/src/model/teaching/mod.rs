@@ -18,12 +18,13 @@ mod predictions;
 mod steps;
 pub(super) mod wall_lines;
 
-use netsplit_scenarios::code;
+use netsplit_parts::Missing;
 use netsplit_scenarios::fragment::{Fragment, Source};
 use netsplit_scenarios::lesson::action::LessonAction;
 use netsplit_scenarios::lesson::content::LessonPlace;
 use netsplit_scenarios::lesson::student::Student;
 use netsplit_scenarios::lesson::{Control, LessonItem, find};
+use netsplit_scenarios::{code, needs};
 use netsplit_sim::id::Step;
 use netsplit_sim::intervention::Intervention;
 use netsplit_words::say;
@@ -58,13 +59,12 @@ impl Model {
         let wanted = |panel| self.options.panels.as_ref().is_none_or(|panels| panels.has(panel));
         let panels = self.options.shown_panels();
         let panels = panels.with(Panel::Lesson, self.lesson.is_some() && wanted(Panel::Lesson));
-        // The first movement needs no text.
-        let is_text = self.ui.whole && code::param(self.session.scenario()).is_some();
+        let is_text = code::param(self.session.scenario()).is_some();
         panels.with(Panel::Code, is_text && wanted(Panel::Code))
     }
 
     /// Opens a lesson, or a run that belongs to one.
-    pub(super) fn open_lesson(&mut self, place: &LessonPlace, fragment: Fragment, origin: Origin) -> Effects {
+    pub(crate) fn open_lesson(&mut self, place: &LessonPlace, fragment: Fragment, origin: Origin) -> Effects {
         let student = fragment.student.as_deref().and_then(Student::new);
         if let Err(sentence) = self.begin_lesson(place, student) {
             return self.refuse(&sentence);
@@ -101,10 +101,13 @@ impl Model {
     }
 
     /// Does what the lesson's panel asks.
-    pub(super) fn change_lesson(&mut self, change: LessonChange) -> Effects {
+    pub(crate) fn change_lesson(&mut self, change: LessonChange) -> Result<Effects, Missing> {
+        if let LessonChange::Open(place) = &change {
+            needs::of_lesson(&place.name)?;
+        }
         // A lesson is about the first of two runs.
         self.take_up(Side::First);
-        match change {
+        Ok(match change {
             LessonChange::Open(place) => {
                 let student =
                     self.lesson.as_ref().and_then(|open| open.student().map(|who| who.id().to_owned()));
@@ -126,7 +129,7 @@ impl Model {
                 self.revision += 1;
                 self.show(Ui::put_lesson_away)
             }
-        }
+        })
     }
 
     /// A word in the prose does something, as if the person had done it.

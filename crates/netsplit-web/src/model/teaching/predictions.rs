@@ -44,9 +44,7 @@ impl Model {
             },
         }
         self.go_at_once(predict.from.unwrap_or_default());
-        let effects = self.hurry_to(predict.at);
-        self.tell_revealed();
-        Effects { link: true, address: Address::Replace, ..effects }
+        Effects { link: true, address: Address::Replace, ..self.hurry_to(predict.at) }
     }
 
     /// Once the run has come to where a prediction is judged, it has told.

@@ -22,7 +22,7 @@ use crate::msg::Msg;
 use crate::stage_contract::AppHandle;
 
 /// The panel.
-pub(super) fn code(props: &DetailsProps) -> Html {
+pub(crate) fn code(props: &DetailsProps) -> Html {
     props.app.read(|model| draw(&props.app, model))
 }
 

@@ -1,0 +1,88 @@
+//! Which protocols have to be loaded before something can be opened. Only a release of the page ever misses one.
+//!
+//! What cannot be read needs nothing: opening it says what is wrong.
+
+use netsplit_parts::{AnyPart, Missing};
+
+use crate::fragment::{Fragment, Source};
+use crate::{codec, gallery, lesson, open, registry};
+
+/// The part of each protocol.
+pub fn parts() -> impl Iterator<Item = &'static dyn AnyPart> {
+    registry::names().filter_map(registry::part)
+}
+
+/// For what may use any protocol.
+pub fn all_protocols() -> Result<(), Missing> {
+    parts().find_map(AnyPart::missing).map_or(Ok(()), Err)
+}
+
+/// For the run that a fragment names, and the one beside it.
+pub fn of_fragment(fragment: &Fragment) -> Result<(), Missing> {
+    loaded(|| protocols_of(fragment))
+}
+
+/// For the run of a document.
+pub fn of_document(document: &str) -> Result<(), Missing> {
+    loaded(|| protocol_in(document))
+}
+
+/// For the runs of all steps of a lesson.
+pub fn of_lesson(name: &str) -> Result<(), Missing> {
+    loaded(|| protocols_of_lesson(name))
+}
+
+/// Finding the names means reading documents twice, which is spared once everything is there.
+fn loaded<Names: IntoIterator<Item = String>>(names: impl FnOnce() -> Names) -> Result<(), Missing> {
+    all_protocols().or_else(|_| {
+        names().into_iter().find_map(|name| registry::part(&name)?.missing()).map_or(Ok(()), Err)
+    })
+}
+
+pub(crate) fn protocols_of(fragment: &Fragment) -> impl Iterator<Item = String> {
+    [&fragment.source].into_iter().chain(&fragment.versus).filter_map(|source| match source {
+        Source::Gallery { path, .. } => protocol_of_item(path),
+        Source::Payload(payload) => protocol_in(&codec::decode(payload).ok()?),
+        Source::Bare | Source::Address(_) => None,
+    })
+}
+
+pub(crate) fn protocols_of_lesson(name: &str) -> Vec<String> {
+    let lesson = lesson::find(name).and_then(lesson::LessonItem::lesson);
+    lesson.map(|lesson| lesson.scenarios().filter_map(protocol_of_item).collect()).unwrap_or_default()
+}
+
+fn protocol_of_item(path: &str) -> Option<String> {
+    protocol_in(gallery::find(path)?.document)
+}
+
+/// A document that names none has the default protocol, which is always loaded.
+fn protocol_in(document: &str) -> Option<String> {
+    Some(open::parse(document).ok()?.get("protocol")?.as_str()?.to_owned())
+}
+
+#[cfg(test)]
+mod tests {
+    use super::{protocols_of, protocols_of_lesson};
+    use crate::codec;
+    use crate::fragment::parse_fragment;
+
+    fn named_by(fragment: &str) -> Vec<String> {
+        protocols_of(&parse_fragment(fragment).unwrap()).collect()
+    }
+
+    #[test]
+    fn a_fragment_needs_the_protocols_of_both_its_runs() {
+        let packed = codec::encode(r#"{"protocol":"pbft"}"#);
+        assert_eq!(named_by(&format!("#s={packed}&vs=script/new-protocol")), ["pbft", "script"]);
+    }
+
+    #[test]
+    fn what_cannot_be_opened_needs_nothing() {
+        for fragment in ["#scenario=pbft/no-such", "#s=z1.AAAA.00000000", "#src=https://example.org/run.json"]
+        {
+            assert_eq!(named_by(fragment), [""; 0], "{fragment}");
+        }
+        assert_eq!(protocols_of_lesson("no-such"), [""; 0]);
+    }
+}

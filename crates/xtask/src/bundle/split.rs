@@ -1,0 +1,59 @@
+//! Splits the module of a release at the borders that `netsplit-web/src/parts.rs` lists, with wasm-split.
+
+use std::collections::BTreeMap;
+use std::fs;
+use std::path::Path;
+
+use anyhow::{Context, Result, anyhow};
+use data_encoding::HEXLOWER;
+use sha2::{Digest, Sha256};
+use wasm_split_cli_support::{Options, transform};
+
+use super::module::{self, Build};
+use crate::workspace::Workspace;
+use crate::{first_load, npm_tools};
+
+/// Of the script and the main module, as wasm-bindgen names them: `page.js` and `page_bg.wasm`.
+const STEM: &str = "page";
+/// Lists the files of each part, for `cargo xtask size`.
+pub(crate) const PARTS: &str = "parts.json";
+/// What the script calls in the place of `fetch`.
+const FETCH: &str = "www/boot/fetch_module.js";
+
+/// Writes the script, the main module and the parts into a folder of `staging`, and returns the script's path without
+/// its extension. wasm-split chooses the names of the files, so it is the folder's name that changes with their content.
+pub(super) fn write(workspace: &Workspace, linked: &Path, staging: &Path) -> Result<String> {
+    let folder = staging.join("unnamed");
+    let main = folder.join("main.wasm");
+    let bytes = fs::read(linked).with_context(|| format!("could not read {}", linked.display()))?;
+    let script = format!("./{STEM}.js");
+    let mut options = Options::new(&bytes);
+    (options.output_dir, options.main_out_path, options.main_module) = (&folder, &main, &script);
+    let loader = folder.join(options.link_name);
+    let split = transform(options).map_err(|error| anyhow!("wasm-split failed: {error:#}"))?;
+
+    module::bind(&main, &folder, STEM, Build::Release)?;
+    let bound = folder.join(format!("{STEM}_bg.wasm"));
+    npm_tools::wasm_opt(workspace, &[vec![bound.clone()], split.split_modules].concat())?;
+    let length = fs::metadata(&bound).context("the main module is gone")?.len();
+    let options = [format!("--inject:{FETCH}"), format!("--define:MAIN_MODULE_BYTES={length}")];
+    npm_tools::bundle(workspace, &folder.join(&script), &options)?;
+    for used in [main, loader] {
+        fs::remove_file(&used).with_context(|| format!("could not remove {}", used.display()))?;
+    }
+    let parts: BTreeMap<_, _> = split.prefetch_map.into_iter().collect();
+    fs::write(folder.join(PARTS), serde_json::to_string(&parts)?).context("could not list the parts")?;
+
+    let name = format!("{}-{}", module::CRATE, hash(&folder)?);
+    fs::rename(&folder, staging.join(&name)).with_context(|| format!("could not make {name}"))?;
+    Ok(format!("{name}/{STEM}"))
+}
+
+fn hash(folder: &Path) -> Result<String> {
+    let mut digest = Sha256::new();
+    for (name, bytes) in first_load::read_page(folder)? {
+        digest.update(name);
+        digest.update(Sha256::digest(bytes));
+    }
+    Ok(HEXLOWER.encode(&digest.finalize()[..8]))
+}

@@ -1,0 +1,32 @@
+//! The program of a bundled page: its modules, and the script that wasm-bindgen made for them.
+
+use std::fs;
+use std::path::{Path, PathBuf};
+
+use anyhow::{Context, Result};
+
+use crate::first_load;
+
+/// wasm-bindgen names the script `x.js` and its module `x_bg.wasm`.
+const MAIN_END: &str = "_bg.wasm";
+
+/// As found in a folder, whether Trunk or `cargo xtask build` has filled it.
+pub(crate) struct Program {
+    /// The main one, and those of its parts.
+    pub(crate) modules: Vec<PathBuf>,
+    pub(crate) script: PathBuf,
+    /// The script before a release has shortened the names in it.
+    pub(crate) source: String,
+}
+
+impl Program {
+    pub(crate) fn find(staging: &Path) -> Result<Self> {
+        let names: Vec<_> = first_load::read_page(staging)?.into_keys().collect();
+        let stem = names.iter().find_map(|name| name.strip_suffix(MAIN_END));
+        let stem = stem.with_context(|| format!("no file in {} ends in {MAIN_END}", staging.display()))?;
+        let script = staging.join(format!("{stem}.js"));
+        let source = fs::read_to_string(&script).with_context(|| format!("could not read {stem}.js"))?;
+        let modules = names.iter().filter(|name| name.ends_with(".wasm")).map(|name| staging.join(name));
+        Ok(Self { modules: modules.collect(), script, source })
+    }
+}

@@ -1,0 +1,280 @@
+//! The parts of a release: a visit loads what it needs first and the rest meanwhile, and nothing that is done in between
+//! is lost.
+
+use std::time::Duration;
+
+use serde_json::{Value, json};
+use tokio::time::sleep;
+
+use crate::harness::{COMPLETE, Host, Page, Story, address, dist, hurry, link, tell};
+
+/// Whether the page shows that something waits for a part.
+const IS_BUSY: &str = "document.body.matches('[aria-busy=true]')";
+const STAGE: &str = "document.querySelector('.stage-svg .node')";
+const TIME: &str = "document.querySelector('main').dataset.timeNs";
+const SHARED: &str = "field(/^Link to this run$/)?.value";
+/// The parts whose own files were asked for before the run was on the stage, as `window.neededFirst`.
+const NOTE_NEEDED: &str = "{
+    const [fetchAnything, asked] = [window.fetch, []];
+    window.fetch = (what, ...how) => {
+      const part = /split_(\\w+)\\.wasm$/.exec(what)?.[1];
+      if (part && document.querySelector('.shell')) asked.push(part);
+      return fetchAnything(what, ...how);
+    };
+    window.neededFirst = asked;
+  }";
+
+/// A browser on a line so slow that the files that match arrive only after `letThrough()`.
+async fn slow_for(story: &Story, files: &str) -> Page {
+    let script = format!(
+        "const fetchAnything = window.fetch;
+         const way = new Promise((open) => {{ window.letThrough = open; }});
+         window.fetch = (what, ...how) =>
+           {files}.test(what) ? way.then(() => fetchAnything(what, ...how)) : fetchAnything(what, ...how);"
+    );
+    let page = story.fresh().await;
+    page.dev_tools("Page.addScriptToEvaluateOnNewDocument", json!({ "source": script })).await;
+    page
+}
+
+async fn held_up(story: &Story, files: &str, suffix: &str) -> Page {
+    let page = slow_for(story, files).await;
+    page.visit(&format!("{}{suffix}", address())).await;
+    page
+}
+
+async fn block(page: &Page, files: &[&str]) {
+    page.dev_tools("Network.enable", json!({})).await;
+    page.dev_tools("Network.setBlockedURLs", json!({ "urls": files })).await;
+}
+
+async fn plays_on(page: &Page) {
+    let before = page.look(TIME).await;
+    page.until("the run goes on", &format!("{TIME} !== {before}")).await;
+}
+
+#[tokio::test]
+async fn each_way_in_waits_for_its_own_parts_and_the_rest_comes_by_itself() {
+    tell("parts-needed-first", async |story| {
+        let packed = link::fragment(&json!({ "protocol": "gossip" }));
+        for (way, parts) in [
+            ("", json!([])),
+            ("?embed=1#scenario=raft/minority-leader", json!([])),
+            (
+                "#scenario=register/cp-lab&vs=quorum-replication/lab",
+                json!(["register", "quorum_replication"]),
+            ),
+            (&packed, json!(["gossip"])),
+            ("#lesson=first-cut", json!(["lessons"])),
+        ] {
+            let page = story.fresh().await;
+            page.dev_tools("Page.addScriptToEvaluateOnNewDocument", json!({ "source": NOTE_NEEDED })).await;
+            page.go(way).await;
+            assert_eq!(page.look("neededFirst").await, parts, "{way}");
+            assert_eq!(page.look("all('.notice.bad').length").await, 0, "{way}");
+        }
+    })
+    .await;
+}
+
+#[tokio::test]
+async fn until_the_module_is_there_the_bare_page_shows_its_cluster_and_a_link_shows_none() {
+    tell("parts-shell", async |story| {
+        const PICTURE: &str = "document.querySelector('.shell-picture svg').getBoundingClientRect().width > 300";
+        for (way, has_picture) in [("", true), ("#scenario=register/cp-lab", false), ("?embed=1", false)] {
+            let page = held_up(story, "/_bg.wasm/", way).await;
+            assert_eq!(page.look(PICTURE).await, has_picture, "{way}");
+            // The bar leaves the document when the page starts, so its last value is kept.
+            let watch = "const bar = document.querySelector('.shell-progress');
+                new MutationObserver((changes) => { window.counted = [Number(changes.at(-1).oldValue), bar.max]; })
+                  .observe(bar, { attributeFilter: ['value'], attributeOldValue: true });
+                letThrough();";
+            page.script(watch).await;
+            page.until("every byte was counted", "window.counted?.[1] > 1e6 && counted[0] === counted[1]").await;
+            page.until("the run is on the stage", STAGE).await;
+        }
+    })
+    .await;
+}
+
+#[tokio::test]
+async fn without_any_part_a_run_plays_takes_a_wall_and_pauses_and_its_link_follows() {
+    tell("parts-held-up", async |story| {
+        let page = held_up(story, "/split_/", "").await;
+        page.until("the run is on the stage", STAGE).await;
+        plays_on(&page).await;
+        let (from, to) = page.stroke_round(&["n1", "n2"]).await;
+        page.drag(from, to).await;
+        page.let_go().await;
+        page.until("a wall stands", "walls().length === 1").await;
+        page.click("button(/^Share$/)").await;
+        page.until("the dialog says that it waits", "document.querySelector('dialog[open] progress')").await;
+        assert_eq!(
+            page.look(&format!("[isPlaying(), {IS_BUSY}, location.hash]")).await,
+            json!([false, true, ""])
+        );
+        let here = page.moment().await;
+
+        page.script("letThrough();").await;
+        let shared = page.until("the dialog shows a link", SHARED).await;
+        page.until("the address has the wall", "location.hash.startsWith('#s=')").await;
+        page.until("nothing is left to do", &format!("!{IS_BUSY}")).await;
+        let elsewhere = story.fresh().await;
+        elsewhere.follow(shared.as_str().expect("a link is text")).await;
+        assert_eq!(elsewhere.until_step(here.step).await, here);
+    })
+    .await;
+}
+
+#[tokio::test]
+async fn what_waits_for_the_controls_is_done_in_its_order() {
+    tell("parts-in-order", async |story| {
+        let page = held_up(story, "/split_controls/", "#scenario=raft/playground&step=40").await;
+        page.until("the run is on the stage", STAGE).await;
+        page.keys(&["Alt+l", "Alt+l"]).await;
+        let (from, to) = page.stroke_round(&["n1", "n2"]).await;
+        page.drag(from, to).await;
+        page.let_go().await;
+        assert_eq!(page.look("[moment().step, walls().length]").await, json!([40, 0]));
+        page.script("letThrough();").await;
+        page.until(
+            "two steps were taken, and then the wall raised",
+            "moment().step === 43 && walls().length === 1",
+        )
+        .await;
+    })
+    .await;
+}
+
+#[tokio::test]
+async fn what_was_opened_last_stays_though_something_older_arrives_after_it() {
+    tell("parts-overtaken", async |story| {
+        let page = held_up(story, "/split_script/", "").await;
+        page.until("the controls are there", "document.querySelector('#text-view-title')").await;
+        page.script("location.hash = '#scenario=script/new-protocol';").await;
+        page.until("the page says that it will", IS_BUSY).await;
+        plays_on(&page).await;
+        page.pause().await;
+        sleep(Duration::from_secs(1)).await;
+        assert_eq!(page.look("location.hash").await, "#scenario=script/new-protocol", "the address stays");
+        page.script("location.hash = '#scenario=raft/minority-leader';").await;
+        page.until("the second is there", "/minority leader/.test(document.title)").await;
+        page.script("letThrough();").await;
+        page.until("the first could be there", COMPLETE).await;
+        assert_eq!(page.look("/minority leader/.test(document.title)").await, true);
+    })
+    .await;
+}
+
+#[tokio::test]
+async fn a_host_that_loads_a_run_and_moves_it_means_that_run() {
+    tell("parts-for-a-host", async |story| {
+        let host = "<script>window.said = []; addEventListener('message', ({ data }) => said.push(data));</script>\
+                    <iframe id=lab src='./?embed=1' width=640 height=400></iframe>";
+        let site = Host::new().with_folder(&dist()).with_page("/host", host).open("127.0.0.1");
+        let page = slow_for(story, "/split_register/").await;
+        page.visit(&format!("{site}host")).await;
+        page.until("the lab is ready", "said.some(({ type }) => type === 'ready')").await;
+        let ask = "lab.contentWindow.postMessage({ netsplit: 1, id: 1, type: 'load', fragment: '#scenario=register/cp-lab' }, '*');
+                   lab.contentWindow.postMessage({ netsplit: 1, id: 2, type: 'seek', step: 7 }, '*');";
+        page.script(ask).await;
+        page.until("the lab waits", "lab.contentDocument.body.matches('[aria-busy=true]')").await;
+        sleep(Duration::from_millis(300)).await;
+        page.script("lab.contentWindow.letThrough();").await;
+        let answers = "said.filter(({ type }) => type === 'answer')";
+        page.until("both are answered", &format!("{answers}.length === 2")).await;
+        let told = page.look(&format!("{answers}.map(({{ id, ok }}) => [id, ok])")).await;
+        assert_eq!(told, json!([[1, true], [2, true]]));
+        let state = page.look(&format!("{answers}[1].state")).await;
+        assert!(state["step"] == 7 && state.to_string().contains("register/cp-lab"), "{state}");
+    })
+    .await;
+}
+
+#[tokio::test]
+async fn a_part_that_fails_says_so_and_can_be_tried_again() {
+    tell("parts-lost", async |story| {
+        story.fails_on_purpose();
+        let page = story.fresh().await;
+        block(&page, &["*split_dialogs*", "*split_pbft*"]).await;
+        page.visit(address()).await;
+        page.until("the controls are there", "document.querySelector('#text-view-title')").await;
+        page.until(
+            "it has tried the last part",
+            "performance.getEntriesByType('resource').some(({ name }) => /split_script/.test(name))",
+        )
+        .await;
+        assert_eq!(page.look("all('.notice.bad').length").await, 0, "nobody misses anything yet");
+        page.click("button(/^Share$/)").await;
+        let told = "document.querySelector('dialog[open] .notice')?.textContent";
+        page.until("the dialog says what is wrong", &format!("/did not arrive/.test({told})")).await;
+        page.picture("parts-lost").await;
+        block(&page, &[]).await;
+        page.click("named('button', /^Try again$/, document.querySelector('dialog[open]'))").await;
+        page.until("the dialog shows a link", SHARED).await;
+        page.until("all parts are there", COMPLETE).await;
+        assert_eq!(page.look("all('.notice.bad').length").await, 0);
+    })
+    .await;
+}
+
+#[tokio::test]
+async fn a_link_whose_protocol_cannot_be_had_is_kept_and_opens_at_the_next_try() {
+    tell("parts-lost-at-the-start", async |story| {
+        story.fails_on_purpose();
+        let page = story.fresh().await;
+        block(&page, &["*split_register*"]).await;
+        let link = format!("{}#scenario=register/cp-lab", address());
+        page.visit(&link).await;
+        page.until(
+            "the overlay is drawn",
+            "/did not arrive/.test(document.querySelector('.failure-text')?.textContent)",
+        )
+        .await;
+        assert_eq!(page.look("document.querySelector('.failure-link').value").await, Value::from(link));
+        block(&page, &[]).await;
+        page.click("button(/^Try again$/)").await;
+        page.until("the run is on the stage", STAGE).await;
+    })
+    .await;
+}
+
+#[tokio::test]
+async fn all_parts_come_from_a_host_that_does_not_know_modules() {
+    tell("parts-unnamed", async |story| {
+        let site = Host::new().with_folder(&dist()).without_kind(".wasm").open("127.0.0.1");
+        let page = story.fresh().await;
+        page.visit(&site).await;
+        page.until("all parts are there", COMPLETE).await;
+    })
+    .await;
+}
+
+/// Chrome before version 114 refuses to compile more than 4 kB synchronously on the main thread.
+#[tokio::test]
+async fn no_module_is_fetched_or_compiled_synchronously() {
+    tell("parts-never-block", async |story| {
+        let refuse = "for (const [owner, name] of [[WebAssembly, 'Module'], [WebAssembly, 'Instance'], [window, 'XMLHttpRequest']]) {
+            owner[name] = new Proxy(owner[name], { construct() { throw new RangeError(`${name} blocks`); } });
+          }";
+        let page = story.fresh().await;
+        page.dev_tools("Page.addScriptToEvaluateOnNewDocument", json!({ "source": refuse })).await;
+        page.go("#scenario=script/bully-election").await;
+        page.until("its text is there", "document.querySelector('script-editor')").await;
+    })
+    .await;
+}
+
+/// How long that takes is among the figures.
+#[tokio::test]
+async fn on_a_slow_phone_a_wall_and_share_in_the_first_second_both_happen() {
+    tell("parts-in-a-hurry", async |story| {
+        let plan = hurry::Plan::rehearsed(story, address()).await;
+        let page = story.fresh_alone().await;
+        page.be_a_phone().await;
+        plan.carry_out(&page, address()).await;
+        assert_eq!(page.look("walls().length").await, 1);
+        assert_eq!(page.look(&format!("{SHARED}.includes('#s=z1.')")).await, true, "the link has the wall");
+    })
+    .await;
+}
