@@ -90,7 +90,7 @@ impl Component for App {
         let still = browser::matches(listeners::STILL);
         let embedded = options.embed;
         present(&options);
-        loading::load_all_after_first_frame();
+        loading::pause();
         let mut model = opened(inline.text, options, still);
         // Not as a message, which would come after a first picture for a desk.
         model.update(Msg::Compact(browser::matches(listeners::COMPACT)));
@@ -164,6 +164,7 @@ impl Component for App {
         if first {
             self.is_rendered = true;
             loading::listen(ctx.link().callback(|()| Wake::Loaded));
+            loading::load_all_after_next_frame();
             ctx.link().send_message(Wake::Loaded);
         }
     }

@@ -36,7 +36,7 @@ enum Phase {
     #[default]
     Starting,
     /// Nothing is, until the next frame: the first picture shall have the processor.
-    Drawing { _frame: FrameLoop },
+    Drawing { _frame: Option<FrameLoop> },
     /// Everything is.
     Running,
 }
@@ -72,11 +72,13 @@ pub(crate) fn listen(listener: Callback<()>) {
     LOADER.with_borrow_mut(|loader| loader.listener = Some(listener));
 }
 
-/// The page is about to be drawn. Once it has been, parts are loaded before anybody asks for them.
-pub(crate) fn load_all_after_first_frame() {
-    if is_complete() {
-        return;
-    }
+/// The page is about to be drawn for the first time.
+pub(crate) fn pause() {
+    LOADER.with_borrow_mut(|loader| loader.phase = Phase::Drawing { _frame: None });
+}
+
+/// It stands in the document. Once the browser has painted it, parts are loaded before anybody asks for them.
+pub(crate) fn load_all_after_next_frame() {
     let run_after = |millis| {
         Timeout::new(millis, || {
             let before =
@@ -93,7 +95,7 @@ pub(crate) fn load_all_after_first_frame() {
     });
     frame.start();
     run_after(NO_FRAME_MS);
-    LOADER.with_borrow_mut(|loader| loader.phase = Phase::Drawing { _frame: frame });
+    LOADER.with_borrow_mut(|loader| loader.phase = Phase::Drawing { _frame: Some(frame) });
 }
 
 /// Loads what somebody waits for, and goes on with the rest, also with what has failed before.

@@ -39,8 +39,10 @@ fn not_loaded(app: &AppHandle) -> Option<Html> {
     Some(html! {
         <div class="notice bad" role="alert">
             <p class="what">{ text }</p>
-            { button(Look::Framed, say!("Try again"), Callback::from(|_| loading::retry())) }
-            if keeps_the_run { { offered(app, Offer::Renew) } }
+            <div class="remedies">
+                { button(Look::Framed, say!("Try again"), Callback::from(|_| loading::retry())) }
+                if keeps_the_run { { offered(app, Offer::Renew) } }
+            </div>
         </div>
     })
 }

@@ -108,7 +108,8 @@ mod tests {
             for rule in without_comments(&fs::read_to_string(sheet).unwrap()).split('}') {
                 let Some((selector, declarations)) = rule.rsplit_once('{') else { continue };
                 let selector = selector.rsplit('{').next().unwrap().trim();
-                assert!(!declarations.contains("color-mix(") || fallbacks.contains(selector), "{selector}");
+                let has_fallback = selector.split(',').all(|one| fallbacks.contains(one.trim()));
+                assert!(!declarations.contains("color-mix(") || has_fallback, "{selector}");
                 for dynamic in declarations.split(';').filter(|declaration| declaration.contains("dvh")) {
                     assert!(declarations.contains(dynamic.replace("dvh", "vh").trim()), "{selector}");
                 }

@@ -5,7 +5,7 @@ use netsplit_parts::Missing;
 
 use super::{Effects, Model};
 use crate::msg::Msg;
-use crate::parts::{CHECKERS, DIALOGS};
+use crate::parts::{CHECKERS, CONTROLS, DIALOGS};
 
 fn opens(msg: &Msg) -> bool {
     matches!(msg, Msg::Open(..) | Msg::OpenDocument { .. })
@@ -22,8 +22,9 @@ impl Model {
     /// The parts that messages wait for, and those that have something to say about the runs that are shown.
     pub fn awaited(&self) -> Vec<Missing> {
         let is_judged = self.lesson.is_some() || self.session.run().topology().clients > 0;
-        let verdicts = CHECKERS.get().err().filter(|_| is_judged);
-        let parting = DIALOGS.get().err().filter(|_| self.versus.is_some());
+        // The controls first: nearly all that one can do waits for them.
+        let verdicts = CONTROLS.get().and(CHECKERS.get()).err().filter(|_| is_judged);
+        let parting = CONTROLS.get().and(DIALOGS.get()).err().filter(|_| self.versus.is_some());
         self.ui.waiting.iter().map(|(part, _)| *part).chain(verdicts).chain(parting).collect()
     }
 
