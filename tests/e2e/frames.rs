@@ -31,7 +31,9 @@ async fn enter_frame(page: &Page) {
 
 /// Goes into the frame of the only `<netsplit-lab>`.
 async fn enter_lab(page: &Page) {
-    page.until("the lab has a frame", "document.querySelector('netsplit-lab')?.frame").await;
+    let frame = "document.querySelector('netsplit-lab')?.frame";
+    let is_shown = format!("{frame} && getComputedStyle({frame}).visibility === 'visible'");
+    page.until("the lab's frame has replaced its poster", &is_shown).await;
     page.enter("document.querySelector('netsplit-lab').frame").await;
     page.until_step(60).await;
 }

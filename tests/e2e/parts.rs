@@ -171,9 +171,9 @@ async fn a_host_that_loads_a_run_and_moves_it_means_that_run() {
     tell("parts-for-a-host", async |story| {
         let host = "<script>window.said = []; addEventListener('message', ({ data }) => said.push(data));</script>\
                     <iframe id=lab src='./?embed=1' width=640 height=400></iframe>";
-        let site = Host::new().with_folder(&dist()).with_page("/host", host).open("127.0.0.1");
+        let site = Host::new().with_folder(&dist()).with_page("/host.html", host).open("127.0.0.1");
         let page = slow_for(story, "/split_register/").await;
-        page.visit(&format!("{site}host")).await;
+        page.visit(&format!("{site}host.html")).await;
         page.until("the lab is ready", "said.some(({ type }) => type === 'ready')").await;
         let ask = "lab.contentWindow.postMessage({ netsplit: 1, id: 1, type: 'load', fragment: '#scenario=register/cp-lab' }, '*');
                    lab.contentWindow.postMessage({ netsplit: 1, id: 2, type: 'seek', step: 7 }, '*');";

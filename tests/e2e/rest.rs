@@ -41,12 +41,12 @@ async fn the_canvas_is_painted_only_while_messages_move() {
             "network": { "link": { "delay": { "constant": 10_000_000_000_u64 } } },
             "params": { "election_timeout_min": 10_000_000_000_u64, "election_timeout_max": 11_000_000_000_u64 },
         }));
-        let page = story.open(&format!("?play=1&speed=0.01{slow}&t=1")).await;
+        let page = story.open(&format!("?speed=0.01{slow}&t=1")).await;
         let empty = paintings_in_sixty_frames(&page).await;
         // The stage may change nine times a second, and sixty frames take a busy machine several seconds.
         assert!(empty < 30, "without a message it is painted {empty} times");
         page.visit("about:blank").await;
-        page.go(&format!("?play=1&speed=0.01{slow}&t=12000000")).await;
+        page.go(&format!("?speed=0.01{slow}&t=12000000")).await;
         let moving = paintings_in_sixty_frames(&page).await;
         assert!(moving > 50, "with messages it is painted {moving} times");
     })
@@ -54,7 +54,7 @@ async fn the_canvas_is_painted_only_while_messages_move() {
 }
 
 async fn paintings_in_sixty_frames(page: &Page) -> u64 {
-    page.until("it plays", "isPlaying()").await;
+    page.play().await;
     let paintings = page
         .script_later(
             "const done = arguments[0];

@@ -42,7 +42,7 @@ enum Phase {
 }
 
 /// A page that is out of sight gets no frame, and goes on after so long.
-const NO_FRAME_MS: u32 = 1_000;
+const NO_FRAME_MS: u32 = 250;
 
 /// A part's table; if it is missing, nothing, and it is loaded at once.
 pub(crate) fn need<T: Sync>(part: &'static Part<T>) -> Option<&'static T> {

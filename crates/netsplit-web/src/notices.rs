@@ -17,7 +17,7 @@ use crate::stage_contract::AppHandle;
 pub fn notices(app: &AppHandle, notices: &[Notice]) -> Html {
     html! {
         <section class="notices" aria-label={say!("Notices")}>
-            { not_loaded(app) }
+            { not_loaded(app).unwrap_or_default() }
             { for notices.iter().map(|notice| line(app, notice)) }
         </section>
     }

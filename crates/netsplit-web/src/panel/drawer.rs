@@ -33,7 +33,7 @@ pub(super) fn drawer(props: &DetailsProps) -> Html {
             { grip(props) }
             <div class="panel-head">
                 { head }
-                if shown == Panel::Spacetime { { ANALYSIS.get().ok().map(|analysis| (analysis.space_time_tools)(&props.app)) } }
+                if shown == Panel::Spacetime { { ANALYSIS.get().map(|analysis| (analysis.space_time_tools)(&props.app)).unwrap_or_default() } }
                 { icon_button(Icon::Close, say!("Close the drawer"), props.app.sends(Msg::Panel(shown))) }
             </div>
             { content(props, shown) }

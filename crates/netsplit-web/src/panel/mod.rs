@@ -192,7 +192,7 @@ fn sheet(props: &DetailsProps) -> Html {
 
 /// The content of the panel that is shown; empty until its part has arrived.
 fn content(props: &DetailsProps, shown: Panel) -> Html {
-    let inner = view_of(shown).map(|view| view(props));
+    let inner = view_of(shown).map(|view| view(props)).unwrap_or_default();
     html! {
         <div class="panel-content" id={shown.id()} role="tabpanel" aria-labelledby={shown.tab_id()} tabindex="0" key={shown.id()}>
             { inner }

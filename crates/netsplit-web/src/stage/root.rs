@@ -133,7 +133,7 @@ fn stage(props: &StageProps, layers: &Layers<'_>, is_measured: bool, canvas: Nod
             { legend(&shown.legend, shown.has_cells(), !shown.timers().is_empty()) }
             { invitation(props, controller, shown) }
             { tool_bar(props, controller) }
-            { controller.hand.open.and_then(|_| Some((need(&CONTROLS)?.menu)(controller))) }
+            { controller.hand.open.and_then(|_| Some((need(&CONTROLS)?.menu)(controller))).unwrap_or_default() }
         </div>
     }
 }
