@@ -7,8 +7,20 @@ use anyhow::{Context, Result};
 
 use crate::workspace::Workspace;
 
-/// In the order of the cascade; www/components/ follows, sorted by name.
-const FIRST: [&str; 3] = ["www/tokens.css", "www/base.css", "www/boot/boot.css"];
+/// In the order of the cascade; the other files of www/components/ follow, sorted by name, and may override these.
+const FIRST: [&str; 11] = [
+    "www/tokens.css",
+    "www/base.css",
+    "www/boot/boot.css",
+    "www/components/button.css",
+    "www/components/header.css",
+    "www/components/notice.css",
+    "www/components/palette.css",
+    "www/components/panel.css",
+    "www/components/shell.css",
+    "www/components/stage.css",
+    "www/components/transport.css",
+];
 const COMPONENTS: &str = "www/components";
 const OUTPUT: &str = "target/www/netsplit.css";
 
@@ -34,9 +46,10 @@ fn append(css: &mut String, paths: &[PathBuf]) -> Result<()> {
 }
 
 fn sources(workspace: &Workspace) -> Result<Vec<PathBuf>> {
-    let mut paths: Vec<_> = FIRST.iter().map(|name| workspace.path(name)).collect();
-    paths.extend(style_sheets_in(&workspace.path(COMPONENTS))?);
-    Ok(paths)
+    let first = FIRST.map(|name| workspace.path(name));
+    let mut others = style_sheets_in(&workspace.path(COMPONENTS))?;
+    others.retain(|path| !first.contains(path));
+    Ok([first.to_vec(), others].concat())
 }
 
 /// Sorted, since the order of rules decides between equals and a folder has no order of its own.
