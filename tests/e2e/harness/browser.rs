@@ -270,7 +270,16 @@ pub async fn console_errors(client: &Client) -> Vec<String> {
     let log = client.issue_cmd(Extra::Console).await.expect("the console can be read");
     let entries = log.as_array().expect("the console is a list");
     let errors = entries.iter().filter(|entry| entry["level"] == "SEVERE");
-    errors.filter_map(|entry| entry["message"].as_str().map(str::to_owned)).collect()
+    // Leaving a page aborts the parts that it is loading, which the loader of wasm-split logs.
+    let is_abort = |message: &str| {
+        message.contains("/page.js ")
+            && ["loading was aborted", "Failed to fetch"].iter().any(|why| message.contains(why))
+    };
+    errors
+        .filter_map(|entry| entry["message"].as_str())
+        .filter(|message| !is_abort(message))
+        .map(str::to_owned)
+        .collect()
 }
 
 /// Sends a command of the Chrome DevTools protocol.
