@@ -1,6 +1,24 @@
 // Stands in for `fetch` in the scripts that wasm-bindgen and wasm-split generate, which fetch nothing but modules:
 // `cargo xtask build --release` bundles them with esbuild's `--inject`.
 
+/** Resolves when the request before has been sent. */
+let turn = Promise.resolve();
+
+/**
+ * Unlike a timer, a message is not delayed in a hidden page.
+ * @returns {Promise<void>}
+ */
+function nextTask() {
+  return new Promise((resolve) => {
+    const { port1, port2 } = new MessageChannel();
+    port1.onmessage = () => {
+      port1.close();
+      resolve();
+    };
+    port2.postMessage(null);
+  });
+}
+
 /**
  * @param {string | URL} address
  * @returns {Promise<Response>}
@@ -8,6 +26,9 @@
 async function fetchModule(address) {
   if (netsplit.unpack) return netsplit.unpack(String(address));
   netsplit.requested.push(new URL(address, location.href).href);
+  // A part has dozens of files. Requesting them in one task would block a slow phone for a quarter of a second.
+  turn = turn.then(nextTask);
+  await turn;
   const response = await globalThis.fetch(address);
   if (!response.ok) throw new Error(`Could not load ${response.url}: ${response.status}`);
   if (String(address).endsWith('_bg.wasm')) showProgress(response.clone());
