@@ -1,4 +1,4 @@
-//! Everything a person, the clock or the address bar can ask of the page.
+//! All requests that the user, the clock or the address bar can make of the page.
 
 use std::fmt;
 use std::rc::Rc;
@@ -33,102 +33,102 @@ pub enum Msg {
     OpenDocument {
         /// The document.
         text: String,
-        /// The fragment that named it, which may say where to look; empty if none did.
+        /// The fragment that named it, which may give a position; empty if there was none.
         fragment: String,
     },
     /// Run or pause.
     TogglePlay,
     /// Pause.
     Pause,
-    /// Over one event.
+    /// Steps forward by one event.
     StepForward,
-    /// Back before the last event.
+    /// Steps back to before the last event.
     StepBack,
-    /// To the next moment people look for.
+    /// Seeks to the next mark.
     NextMark,
-    /// To the previous one.
+    /// Seeks to the previous mark.
     PreviousMark,
-    /// To this time.
+    /// Seeks to this time.
     Seek(SimTime),
-    /// So many nanoseconds on, or back, from where the cursor is bound for.
+    /// Seeks forward or back by this many nanoseconds from the cursor's destination.
     SeekBy(i64),
-    /// Right after this step.
+    /// Seeks to just after this step.
     SeekStep(Step),
     /// Virtual time per real time.
     Speed(Speed),
-    /// Whether quiet stretches pass faster.
+    /// Sets whether idle periods are fast-forwarded.
     SkipQuiet(bool),
-    /// Does this to the system now; where a later future is known, in another branch. `sketch` is how a
-    /// wall was drawn.
+    /// Applies an intervention now, in a new branch if the run is already known beyond the cursor. `sketch`
+    /// is how a wall was drawn.
     Intervene {
-        /// What.
+        /// The intervention.
         what: Intervention,
         /// The geometry, for a wall.
         sketch: Option<Sketch>,
     },
-    /// Takes back the last change made here.
+    /// Undoes the last change made here.
     Undo,
-    /// Makes again the change that was taken back last.
+    /// Redoes the most recently undone change.
     Redo,
-    /// Changes the fault script of the branch that is shown.
+    /// Edits the fault schedule of the current branch.
     Edit(ScriptEdit),
-    /// Opens a line of the fault script to be changed, or closes the one that is open.
+    /// Opens a fault schedule entry for editing, or closes the open one.
     Line(Option<usize>),
     /// Shows another branch, at the same time.
     ShowBranch(BranchId),
-    /// Calls a branch otherwise.
+    /// Renames a branch.
     RenameBranch(BranchId, String),
-    /// Takes a branch away, unless it is the last.
+    /// Deletes a branch, unless it is the only one.
     DeleteBranch(BranchId),
     /// Shows a second run beside the first, on the same clock.
     Compare(With),
     /// Shows the first run alone again.
     EndComparison,
-    /// Of two runs panels and the timeline show this one, and changes begin with it.
+    /// Activates one of two compared runs: the panels and the timeline show it, and changes apply to it first.
     TakeUp(Side),
-    /// Whether what is done to the system stays in that run, instead of reaching both.
+    /// Sets whether actions apply only to the active run instead of both.
     OnlyHere(bool),
-    /// The run as it was opened, from the beginning.
+    /// Restores the run as it was opened, from the start.
     Reset,
-    /// The same run with this seed, from the beginning.
+    /// Restarts the run with this seed.
     Seed(u64),
-    /// The same run with another value of a parameter, from the beginning.
+    /// Restarts the run with another value for a parameter.
     Param(&'static str, ParamValue),
-    /// The same run of another text, if nothing is wrong with it.
+    /// Reruns with another script, if it has no errors.
     Code(String),
-    /// The same run with so many servers, from the beginning.
+    /// Restarts the run with this many servers.
     Servers(u16),
-    /// The same run with other regions, clients or the like, up to the same moment.
+    /// Reruns up to the same moment with other regions, clients or similar settings.
     SetUp(RecordEdit),
-    /// Cuts the region at this position off for a while, and shows what came of it.
+    /// Isolates the region at this index for a while, and shows the outcome.
     Outage(usize),
-    /// Shows when this line of the text ran.
+    /// Shows when this line of the script ran.
     ChooseLine(usize),
-    /// The same run with a flaw switched on or off, from the beginning.
+    /// Restarts the run with a flaw switched on or off.
     Flaw(&'static str, bool),
-    /// Puts a participant elsewhere on the stage; no cut changes.
+    /// Moves a participant on the stage; no cut changes.
     MoveNode(NodeId, Point),
     /// Selects, or deselects.
     Select(Option<Selection>),
-    /// Takes another tool.
+    /// Selects another tool.
     Tool(Tool),
     /// Opens a dialog.
     OpenDialog(Dialog),
     /// Closes the dialog.
     CloseDialog,
-    /// Opens a small surface, or closes the one that is open.
+    /// Opens a popover, or closes the open one.
     Popover(Option<Popover>),
-    /// The stretch of time that the timeline shows; without one it follows the run.
+    /// Sets the time range that the timeline shows; with `None` it follows the run.
     Zoom(Option<Window>),
     /// Changes what the space-time diagram shows.
     Diagram(DiagramChange),
     /// Changes what the history shows.
     History(HistoryViewChange),
-    /// What drawer and sheet show of their content.
+    /// Sets the view options for the contents of the drawer and the sheet.
     Choose(Choices),
-    /// Shows a panel; the one that is shown already is closed.
+    /// Shows a panel, or closes it if it is already shown.
     Panel(Panel),
-    /// There is room for a panel below the stage: the first that the address names is opened.
+    /// There is space for a panel below the stage: opens the first one that the URL names.
     ShowChosen,
     /// Whether drawer and side panel are one sheet.
     Compact(bool),
@@ -138,28 +138,28 @@ pub enum Msg {
     Theme(Theme),
     /// Answers a question, in its panel.
     Ask(Offer),
-    /// Something that is asked of the lesson.
+    /// A command for the lesson.
     Lesson(LessonChange),
-    /// Goes where words of an answer point, or selects what they name.
+    /// Seeks to or selects the target of a link in an answer.
     Follow(Target),
-    /// Says what is expected of this run.
+    /// Makes a prediction for this run.
     Predict(Prediction),
-    /// Tells in the live region what just happened, in one sentence.
+    /// Announces what just happened in the live region, in one sentence.
     Announce(String),
-    /// Tells what went wrong, in one sentence, until dismissed.
+    /// Shows a one-sentence error notice until it is dismissed.
     Warn(String),
-    /// Tells that a new version of the page waits.
+    /// Announces that a new version of the page is available.
     NewVersion,
     /// Dismisses a notice.
     Dismiss(u32),
 }
 
-/// A change of a record. A function, so that it can be made to both of two runs.
+/// A change to a record. It is a function so that it can be applied to both compared runs.
 #[derive(Clone)]
 pub struct RecordEdit(pub Rc<dyn Fn(&mut RunRecord)>);
 
 impl Msg {
-    /// Asks for this change of the record.
+    /// The message that requests this change to the record.
     pub fn set_up(edit: impl Fn(&mut RunRecord) + 'static) -> Self {
         Self::SetUp(RecordEdit(Rc::new(edit)))
     }
@@ -180,26 +180,26 @@ impl fmt::Debug for RecordEdit {
 /// The parts of a system that can be set up.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum SystemPart {
-    /// Where everybody is.
+    /// The placement of nodes in regions.
     Regions,
-    /// What clients ask.
+    /// The clients' workloads.
     Clients,
     /// How much work servers can do.
     Servers,
-    /// Many links at once; at first those that this wall cuts.
+    /// Many links at once; initially the links that this wall cuts.
     Links(Option<WallId>),
 }
 
 /// Where a fragment came from.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Origin {
-    /// The address that the page was opened with.
+    /// The URL that the page was opened with.
     Start,
-    /// The address, changed while the page is open.
+    /// The URL, changed while the page is open.
     Address,
     /// A choice or a paste inside the page.
     Inside,
-    /// The page around this one, or the document that this page was made with.
+    /// The host page, or the document that this page was built with.
     Host,
 }
 
@@ -213,15 +213,15 @@ pub enum Tool {
     Wall,
     /// Draws a one-way wall by a stroke.
     OneWay,
-    /// Crashes the server clicked, or restarts it.
+    /// Crashes or restarts the clicked server.
     Crash,
-    /// Pauses the server clicked, or resumes it.
+    /// Pauses or resumes the clicked server.
     Pause,
-    /// Slows the link clicked.
+    /// Slows down the clicked link.
     Slow,
-    /// Makes the link clicked lose messages.
+    /// Makes the clicked link lose messages.
     Lose,
-    /// Sends an operation of the client clicked.
+    /// Sends a request from the clicked client.
     Request,
 }
 
@@ -238,24 +238,24 @@ pub enum Dialog {
     Paste,
     /// Asking before a file is fetched.
     Fetch {
-        /// From where.
+        /// The URL to fetch.
         address: String,
         /// The fragment that named it.
         fragment: String,
     },
     /// How soon reads see writes.
     Staleness,
-    /// What to try, what words mean, and all keys.
+    /// Things to try, a glossary, and all keyboard shortcuts.
     Help,
-    /// Making a partition by ticking nodes; of this wall, or of a new one.
+    /// Defining a partition by ticking nodes, for this wall or a new one.
     Partition(Option<WallId>),
-    /// The same for the wall that a line of the fault script raises.
+    /// Like `Partition`, for the wall that a fault schedule entry creates.
     WallOfLine(usize),
     /// Setting the system up.
     System(SystemPart),
 }
 
-/// The small surfaces under buttons.
+/// The popovers under buttons.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Popover {
     /// Under the seed.
@@ -264,18 +264,18 @@ pub enum Popover {
     Pace,
 }
 
-/// What drawer and sheet show of their content.
+/// View options for the contents of the drawer and the sheet.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Choices {
-    /// The first index of the log table; without one it follows the end.
+    /// The first index in the log table; if `None`, the table follows the end of the log.
     pub log_from: Option<u64>,
     /// Which events are listed.
     pub filter: Filter,
-    /// How many events are listed at most.
+    /// Maximum number of events listed.
     pub events: usize,
-    /// The height of the drawer in pixels, once somebody set it.
+    /// The height of the drawer in pixels, once the user has set it.
     pub height: Option<i32>,
-    /// What the answers are about.
+    /// The question that the Answers panel answers.
     pub question: Question,
 }
 
@@ -291,14 +291,14 @@ impl Default for Choices {
     }
 }
 
-/// What drawer, side panel or sheet shows.
+/// A panel shown in the drawer, side panel or sheet.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Panel {
     /// Drawer: what happened, by time and participant.
     Spacetime,
     /// Drawer: entries aligned by index across nodes.
     Log,
-    /// Drawer: what clients asked for and saw, as intervals.
+    /// Drawer: client requests and responses, as intervals.
     History,
     /// Drawer: latency, availability, staleness, cost.
     Metrics,
@@ -310,12 +310,12 @@ pub enum Panel {
     Lesson,
     /// Side: the selection.
     Inspector,
-    /// Side: parameters, flaws, and what the protocol is.
+    /// Side: parameters, flaws, and a description of the protocol.
     Settings,
-    /// Side: the protocol's text, if it is one.
+    /// Side: the source code of a scripted protocol.
     Code,
-    /// Side: what was and will be done to the system.
+    /// Side: the fault schedule.
     Script,
-    /// Side: what can be asked, and the last answer.
+    /// Side: the available questions, and the last answer.
     Why,
 }

@@ -1,4 +1,4 @@
-//! Notices on top of the page: what happened, and what can be done about it.
+//! Notices at the top of the page: what happened, and the possible actions.
 
 use netsplit_scenarios::gallery;
 use netsplit_words::say;
@@ -13,7 +13,7 @@ use crate::offline;
 use crate::parts::CONTROLS;
 use crate::stage_contract::AppHandle;
 
-/// Notices on top of the page, the oldest first.
+/// Renders the notices, oldest first.
 pub fn notices(app: &AppHandle, notices: &[Notice]) -> Html {
     html! {
         <section class="notices" aria-label={say!("Notices")}>
@@ -23,13 +23,13 @@ pub fn notices(app: &AppHandle, notices: &[Notice]) -> Html {
     }
 }
 
-/// Stands in a dialog for what has not arrived.
+/// The placeholder in a dialog whose part is not loaded yet.
 pub(crate) fn awaited(app: &AppHandle) -> Html {
     let progress = || html! { <progress aria-label={say!("Loading…")} /> };
     html! { <div class="awaited">{ not_loaded(app).unwrap_or_else(progress) }</div> }
 }
 
-/// Stands for as long as a part of the page is needed and has failed to arrive. After an update of the site the old files
+/// The notice shown while a required part of the page has failed to load. After a site update the old files
 /// are gone, and only reloading helps.
 fn not_loaded(app: &AppHandle) -> Option<Html> {
     loading::failure()?;

@@ -1,5 +1,5 @@
-//! Keeping the page for when there is no network, and changing to a new version without losing the run. All of it
-//! is a bonus: where the browser refuses, nothing happens.
+//! Caching the page for offline use, and switching to a new version without losing the run. All of this is
+//! optional: if the browser rejects it, nothing happens.
 
 use js_sys::Reflect;
 use wasm_bindgen::closure::Closure;
@@ -14,13 +14,13 @@ use crate::msg::Msg;
 use crate::stage_contract::AppHandle;
 use crate::{address, browser};
 
-/// Beside the page, since its folder is what it answers for.
+/// Located next to the page, since a service worker's scope is its folder.
 const WORKER: &str = "offline.js";
-/// What the worker that waits is asked, once somebody wants the new version.
+/// The message sent to the waiting worker when the user asks for the new version.
 const TAKE_OVER: &str = "take over";
 
-/// Has the browser keep the whole page, and tells when a new version of it waits. For a page of its own: an
-/// embedded one is kept by nobody, and neither is a page without a manifest (in one file, or in a test).
+/// Has the browser cache the whole page, and reports when a new version is available. Applies only to a
+/// standalone page: an embedded page is not cached, nor is one without a manifest (a single file, or a test).
 pub fn keep(app: &AppHandle) {
     let is_own = !app.read(|model| model.options().embed) && is_outermost() && is_installable();
     let Some(workers) = workers().filter(|_| is_own) else { return };
@@ -29,14 +29,14 @@ pub fn keep(app: &AppHandle) {
         let options = RegistrationOptions::new();
         options.set_update_via_cache(ServiceWorkerUpdateViaCache::None);
         let registered = JsFuture::from(workers.register_with_options(WORKER, &options)).await;
-        // Without a worker that answers already this is the first visit, and what is installed is this version.
+        // Without a controlling worker this is the first visit, and the version being installed is this one.
         if let (Ok(registration), Some(_)) = (registered, workers.controller()) {
             tell_of_new_versions(&app, registration.unchecked_into());
         }
     });
 }
 
-/// Changes to the version that waits, and opens the run again where its cursor stands.
+/// Switches to the waiting version, and reopens the run at its cursor.
 pub fn renew(app: &AppHandle) {
     let fragment = app.fragment().unwrap_or_else(|_| address::fragment());
     let Some(workers) = workers() else { return reopen(&fragment) };
@@ -45,7 +45,7 @@ pub fn renew(app: &AppHandle) {
         let registration = registration.ok().and_then(|found| found.dyn_into().ok());
         match registration.and_then(|registration: ServiceWorkerRegistration| registration.waiting()) {
             Some(waiting) => take_over(&workers, &waiting, fragment),
-            // It has taken over already, in another window.
+            // The new worker has already taken over, in another window.
             None => reopen(&fragment),
         }
     });
@@ -54,7 +54,7 @@ pub fn renew(app: &AppHandle) {
 fn take_over(workers: &ServiceWorkerContainer, waiting: &ServiceWorker, fragment: String) {
     let changed = Closure::once_into_js(move || reopen(&fragment));
     workers.set_oncontrollerchange(Some(changed.unchecked_ref()));
-    // A worker that is gone by now has no successor to wait for either; the notice stays.
+    // If the worker is already gone, there is no successor to wait for either; the notice stays.
     let _sent = waiting.post_message(&JsValue::from_str(TAKE_OVER));
 }
 
@@ -63,7 +63,7 @@ fn reopen(fragment: &str) {
     let url = if fragment.is_empty() { "#" } else { fragment };
     let shown =
         window.history().and_then(|history| history.replace_state_with_url(&JsValue::NULL, "", Some(url)));
-    // If the address could not be written, the run would be lost.
+    // Reloading would lose the run if the URL could not be written.
     if shown.is_ok() {
         let _reloading = window.location().reload();
     }
@@ -92,7 +92,8 @@ fn tell_once_installed(app: &AppHandle, worker: ServiceWorker) {
     worker.set_onstatechange(Some(changed.into_js_value().unchecked_ref()));
 }
 
-/// Whose `window.navigator` has workers at all: plain http has none, and in an opaque sandbox even to ask throws.
+/// The service worker container, if there is one: plain HTTP has none, and in an opaque sandbox even reading
+/// the property of `window.navigator` throws.
 fn workers() -> Option<ServiceWorkerContainer> {
     let navigator = web_sys::window()?.navigator();
     let workers = Reflect::get(&navigator, &JsValue::from_str("serviceWorker")).ok()?;

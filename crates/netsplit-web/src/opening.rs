@@ -1,4 +1,5 @@
-//! Opening what somebody chose, dropped or named by its address: a document, a history, a picture with a link in it.
+//! Opening a file that the user chose, dropped or named by URL: a document, a history, or an image that
+//! contains a link.
 
 use std::borrow::Cow;
 
@@ -40,7 +41,7 @@ async fn fetched(address: &str) -> Option<Result<String, NotText>> {
     text_of(response.array_buffer().ok()?).await
 }
 
-/// The text of a file, whatever program saved it; `None` if the browser cannot read it.
+/// Decodes a file as text, whichever program saved it; `None` if the browser cannot read it.
 async fn text_of(bytes: js_sys::Promise) -> Option<Result<String, NotText>> {
     let bytes = wasm_bindgen_futures::JsFuture::from(bytes).await.ok()?;
     let bytes = js_sys::Uint8Array::new(&bytes).to_vec();
@@ -64,7 +65,7 @@ pub fn read_file(app: &AppHandle, file: web_sys::File) {
     });
 }
 
-/// Opens whatever a text turns out to be.
+/// Detects the format of a text and opens it.
 pub fn open_text(app: AppHandle, name: Option<String>, text: String) {
     loading::when_possible(move || {
         (ANALYSIS.get()?.recognise)(name.as_deref(), &text).map(|msg| app.send(msg))

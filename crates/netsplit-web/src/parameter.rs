@@ -1,4 +1,4 @@
-//! Parameters as people read them, everywhere in the units of the settings.
+//! Formats parameters for display, always in the units that the settings use.
 
 use netsplit_scenarios::document::Scenario;
 use netsplit_sim::describe::{Param, ParamKind, ParamValue};
@@ -6,15 +6,15 @@ use netsplit_words::say;
 
 use crate::decimal;
 
-/// Nanoseconds are shown and typed as milliseconds: six digits after the point.
+/// Nanoseconds are shown and entered as milliseconds with six decimal places.
 pub const MILLIS: u32 = 6;
 
-/// What a scenario sets it to.
+/// The parameter's value in a scenario.
 pub fn value(param: &Param, scenario: &Scenario) -> ParamValue {
     scenario.params.get(param.name).cloned().unwrap_or_else(|| param.kind.default())
 }
 
-/// With its value: `election_timeout_min = 150 ms`.
+/// A parameter with its value: `election_timeout_min = 150 ms`.
 pub fn named(param: &Param, value: &ParamValue) -> String {
     say!("{name} = {value}", name = param.name, value = format_value(&param.kind, value))
 }

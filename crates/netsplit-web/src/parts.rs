@@ -1,10 +1,10 @@
-//! Where a release is split: each line of a table is a border that code in the main module does not cross by itself.
-//! Whatever is reached only through a part's lines is in that part's files. Each protocol is a part, too, by its line in
-//! the registry.
+//! Code splitting for release builds: each table entry is a boundary that code in the main module does not
+//! cross directly. Code that is reachable only through a part's entries goes into that part's files. Each
+//! protocol is also a part, through its entry in the registry.
 //!
-//! To make something lazy, add its line and call it through the table. One direct call from the main module brings it
-//! back there; `cargo xtask size` notices. Prefer a new line to a new part: code that some parts share gets a file for
-//! each combination of them.
+//! To load something lazily, add an entry and call it through the table. A single direct call from the main
+//! module pulls it back in; `cargo xtask size` detects this. Prefer a new entry to a new part: code shared by
+//! several parts gets a file for each combination of them.
 
 use netsplit_parts::{AnyPart, Missing, Part, lazy};
 use netsplit_scenarios::fragment::Fragment;
@@ -34,7 +34,7 @@ use crate::{dialog, panel, picture, seed, spacetime, stage, text_view, transport
 
 /// Draws the content of a panel.
 type Panel = fn(&DetailsProps) -> Html;
-/// Says whether work in slices may go on.
+/// Returns whether time-sliced work may continue.
 type GoesOn<'a> = &'a dyn Fn() -> bool;
 
 macro_rules! parts {
@@ -46,7 +46,7 @@ macro_rules! parts {
             pub(crate) static $part: Part<$table> = lazy!($file: $table = $table { $($border: $code,)* });
         )*
 
-        /// All parts, in the order in which they are loaded while nobody waits for one.
+        /// All parts, in the order in which they are preloaded when none is needed immediately.
         pub(crate) fn all() -> impl Iterator<Item = &'static dyn AnyPart> {
             [$(&$part as &dyn AnyPart),*].into_iter().chain(needs::parts())
         }
@@ -54,7 +54,7 @@ macro_rules! parts {
 }
 
 parts! {
-    /// What stands round the stage of any run, and what it does.
+    /// The controls around the stage of every run, and their actions.
     CONTROLS: Controls in controls {
         apply: fn(&mut Model, Msg) -> Result<Effects, Missing> = Model::apply_any,
         fragment: fn(&Model, &Position) -> String = Model::fragment,
@@ -72,7 +72,7 @@ parts! {
         why: Panel = panel::why::why,
     }
 
-    /// Verdicts over what clients saw, and over the goals and predictions of a lesson.
+    /// Verdicts on client histories, and on the goals and predictions of a lesson.
     CHECKERS: Checkers in checkers {
         search: fn(&mut Model, bool, GoesOn<'_>) -> bool = Model::search,
         claims: fn(&Live, &dyn Run) -> Vec<Chip> = Live::claims,
@@ -80,7 +80,7 @@ parts! {
         missing: fn(&Goals, usize) -> Vec<String> = Goals::missing,
     }
 
-    /// The dialogs but the gallery, and what they begin.
+    /// All dialogs except the gallery, and the actions that they start.
     DIALOGS: Dialogs in dialogs {
         content: fn(&AppHandle, &Dialog) -> Option<Html> = dialog::content,
         compare: fn(&mut Model, With) -> Result<Effects, Missing> = Model::compare,
@@ -96,7 +96,7 @@ parts! {
         gallery: fn(&AppHandle) -> Html = dialog::gallery,
     }
 
-    /// Diagrams, charts and the Code panel; pictures and files that leave the page or come in.
+    /// Diagrams, charts and the Code panel; import and export of images and files.
     ANALYSIS: Analysis in analysis {
         space_time: Panel = panel::space_time,
         space_time_tools: fn(&AppHandle) -> Html = spacetime::tools,

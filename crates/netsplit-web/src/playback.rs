@@ -1,7 +1,7 @@
-//! How the cursor moves: towards a target in virtual time, in slices that leave the page alive.
+//! Moves the cursor toward a target in virtual time, in slices that keep the page responsive.
 //!
-//! Nothing here knows a frame or a browser: a caller says how much real time has passed and lends a
-//! clock for the slices. The run is the same at any rate of calls.
+//! This module is independent of frames and the browser: the caller passes the elapsed real time and a clock
+//! for the slices. The run is the same at any call rate.
 
 use netsplit_scenarios::document::Speed;
 use netsplit_sim::event::Fate;
@@ -14,42 +14,42 @@ use crate::session::{Place, Session};
 /// Where the cursor is going.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum Drive {
-    /// Nowhere.
+    /// Paused.
     #[default]
     Rest,
-    /// On, at the chosen speed.
+    /// Forward, at the chosen speed.
     Play,
-    /// To a place, as fast as can be.
+    /// To a place, as fast as possible.
     Go(Place),
-    /// To the first moment of note after this step, as fast as can be.
+    /// To the first mark after this step, as fast as possible.
     NextMark(Step),
 }
 
 /// How the cursor moves.
 #[derive(Clone, Debug)]
 pub struct Playback {
-    /// Where it is going.
+    /// Where the cursor is going.
     pub drive: Drive,
-    /// Virtual time per real time, as it was chosen.
+    /// The chosen speed, in virtual time per real time.
     pub speed: Speed,
-    /// Whether stretches in which nothing is under way pass faster. Presentation only.
+    /// Whether periods with no messages in flight are fast-forwarded. Presentation only.
     pub skip_quiet: bool,
     /// Whether motion is reduced: Play goes from event to event.
     pub still: bool,
-    /// Where playing ends, if it does before the run.
+    /// The time at which playback stops, if before the end of the run.
     stop: Option<SimTime>,
-    /// The speed up to there, where somebody waits for the end and the chosen one would take too long.
+    /// The speed up to `stop`, if the user is waiting for it and the chosen speed would take too long.
     hurry: Speed,
     since_step: f64,
     late_frames: u32,
 }
 
-/// What a slice of time led to.
+/// The result of one time slice.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Ticked {
-    /// The cursor is on its way.
+    /// The cursor is still moving.
     Going,
-    /// The cursor is where it should be, and rests.
+    /// The cursor has reached its target and stopped.
     Arrived,
     /// Nothing more happens before the end of the run.
     Ended,
@@ -57,23 +57,23 @@ pub enum Ticked {
 
 /// A slice of simulation takes at most this long; the rest of a frame is for drawing.
 const SLICE_MS: f64 = 8.0;
-/// Between two looks at the clock.
+/// Number of events between two clock readings.
 const EVENTS_PER_LOOK: u32 = 256;
-/// After a pause of the page, virtual time goes on by no more than this.
+/// Maximum real time counted for one frame, so that virtual time does not jump after the page stalls.
 const LONGEST_FRAME_MS: f64 = 50.0;
-/// Whoever waits for an answer waits no longer than this.
+/// Maximum time that the user waits for an answer.
 const LONGEST_WAIT_MS: u64 = 10_000;
-/// From event to event under reduced motion: at most two changes a second.
+/// Interval between events under reduced motion: at most two changes per second.
 const STILL_STEP_MS: f64 = 600.0;
-/// A stretch is quiet if nothing happens for this long of real time.
+/// A period counts as idle if nothing happens for this much real time.
 const QUIET_MS: f64 = 250.0;
-/// The part of a quiet stretch that is left after this long is about a third.
+/// After this much real time, about a third of an idle period remains.
 const QUIET_DECAY_MS: f64 = 110.0;
-/// Frames in a row that could not reach their target before the page says so.
+/// Number of consecutive frames that must miss their target before the page reports the lag.
 const LATE_FRAMES: u32 = 6;
 
 impl Playback {
-    /// At rest.
+    /// Starts paused.
     pub fn new(speed: Speed, still: bool) -> Self {
         Self {
             drive: Drive::Rest,
@@ -87,7 +87,7 @@ impl Playback {
         }
     }
 
-    /// Whether the run plays.
+    /// Returns whether the run is playing.
     pub fn playing(&self) -> bool {
         self.drive == Drive::Play
     }
@@ -97,7 +97,7 @@ impl Playback {
         self.playing() && self.late_frames >= LATE_FRAMES
     }
 
-    /// Virtual time per real time, now.
+    /// The effective speed, in virtual time per real time.
     pub fn pace(&self) -> Speed {
         self.speed.max(self.hurry)
     }
@@ -107,7 +107,7 @@ impl Playback {
         (self.speed, self.hurry) = (speed, Speed(0));
     }
 
-    /// Starts or stops going somewhere.
+    /// Starts or stops a cursor movement.
     pub fn go(&mut self, drive: Drive) {
         self.drive = drive;
         self.stop = None;
@@ -122,13 +122,13 @@ impl Playback {
         self.stop = Some(stop);
     }
 
-    /// Plays up to this time, `stretch` ahead, which somebody waits for.
+    /// Plays up to this time, which is `stretch` ahead, fast enough for a waiting user.
     pub fn hurry_to(&mut self, stop: SimTime, stretch: SimDuration) {
         self.play_to(stop);
         self.hurry = Speed(u32::try_from(stretch.0 / LONGEST_WAIT_MS).unwrap_or(u32::MAX));
     }
 
-    /// Moves the cursor on after `elapsed` milliseconds of real time; `clock` reads milliseconds.
+    /// Advances the cursor after `elapsed` milliseconds of real time; `clock` returns milliseconds.
     pub fn tick(
         &mut self,
         session: &mut Session,
@@ -178,7 +178,7 @@ impl Playback {
         Ok(if over { Ticked::Ended } else { Ticked::Going })
     }
 
-    /// How far virtual time goes in `elapsed` milliseconds.
+    /// How far virtual time advances in `elapsed` milliseconds.
     fn advance(&self, run: &dyn Run, elapsed: f64) -> SimDuration {
         // A millisecond is a million nanoseconds and the speed is in millionths: one nanosecond each.
         let speed = f64::from(self.pace().0);
@@ -192,12 +192,12 @@ impl Playback {
     }
 }
 
-/// How many nanoseconds nothing will happen, if nothing is under way.
+/// Nanoseconds until the next event, if no message is in flight.
 fn quiet_ahead(run: &dyn Run) -> Option<f64> {
     let left = run.next_at()?.since(run.now()).0 as f64;
     let mut flights = Vec::new();
     run.flights(&mut flights);
-    // A message held at a cut may be held for ever; it does not move meanwhile.
+    // A message held at a cut may be held forever, and does not move meanwhile.
     flights.iter().all(|flight| flight.fate == Fate::Held).then_some(left)
 }
 
@@ -212,7 +212,7 @@ fn slice(session: &mut Session, place: Place, clock: &dyn Fn() -> f64) -> Result
     }
 }
 
-/// The cursor was put before its place already when it was asked to go there.
+/// The cursor was already moved to before `place` when the seek was requested.
 fn tick_go(session: &mut Session, place: Place, clock: &dyn Fn() -> f64) -> Result<Ticked, Stopped> {
     let progress = slice(session, place, clock)?;
     Ok(if progress == Progress::Underway { Ticked::Going } else { Ticked::Arrived })

@@ -1,5 +1,4 @@
-//! A small surface under a button. It goes away by Esc and when the focus leaves it; the page gives it
-//! the focus when it appears.
+//! A popover under a button. It closes on Esc and when it loses focus; the page focuses it when it appears.
 
 use wasm_bindgen::JsCast;
 use web_sys::{Element, Node};
@@ -8,7 +7,7 @@ use yew::prelude::{Callback, FocusEvent, Html, KeyboardEvent, html};
 use crate::msg::Msg;
 use crate::stage_contract::AppHandle;
 
-/// A small surface under a button.
+/// A popover under a button.
 pub fn popover(app: &AppHandle, label: &'static str, content: Html) -> Html {
     let onfocusout = {
         let app = app.clone();
@@ -32,7 +31,7 @@ pub fn popover(app: &AppHandle, label: &'static str, content: Html) -> Html {
     }
 }
 
-/// The button it belongs to counts as inside: a click on that closes by itself.
+/// The popover's button counts as inside, because clicking it already closes the popover.
 fn stays_inside(event: &FocusEvent) -> bool {
     let from = event.target().and_then(|target| target.dyn_into::<Element>().ok());
     let to = event.related_target().and_then(|target| target.dyn_into::<Node>().ok());

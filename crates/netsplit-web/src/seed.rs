@@ -1,4 +1,4 @@
-//! The seed pill: copy it, run it again, take another.
+//! The seed pill: copy the seed, rerun it, or pick another.
 
 use netsplit_words::say;
 use wasm_bindgen::JsCast;
@@ -70,7 +70,7 @@ pub(crate) fn choices(app: &AppHandle, model: &Model) -> Html {
     }
 }
 
-/// A choice made, the list goes away.
+/// A button that closes the list and runs its action.
 fn choice(app: &AppHandle, words: &'static str, action: impl Fn(&AppHandle) + 'static) -> Html {
     let app = app.clone();
     let onclick = Callback::from(move |_: MouseEvent| {

@@ -1,5 +1,4 @@
-//! The one place where runs live: branches of a past that they share, the records that make them
-//! links, and what can be undone.
+//! The sole owner of runs: branches with a shared past, the records that links encode, and the undo history.
 
 mod branch;
 mod budget;
@@ -37,7 +36,7 @@ use tree::Branches;
 pub use undo::Act;
 use undo::{History, UndoableChange};
 
-/// An experiment, open on the page, with every future of it that was seen.
+/// An experiment that is open on the page, with all of its explored branches.
 pub struct Session {
     branches: Branches,
     history: History,
@@ -47,11 +46,11 @@ pub struct Session {
     layout: Layout,
 }
 
-/// What the branch is called that a link opens.
+/// The name of the branch that a link opens.
 const FIRST_NAME: &str = word!("Original");
 
 impl Session {
-    /// Opens what a link named, at time zero. `unknown` is what else stood in the link.
+    /// Opens what a link named, at time zero. `unknown` holds the link's unrecognised items.
     pub fn new(opened: Opened, unknown: Vec<(String, Option<String>)>) -> Result<Self, OpenError> {
         let run = open_read(&opened.record)?;
         let record = Rc::new(opened.record);
@@ -67,19 +66,19 @@ impl Session {
         })
     }
 
-    /// A run by itself, made here.
+    /// A standalone session for a record created in the page.
     pub fn alone(record: RunRecord) -> Result<Self, OpenError> {
         check(&record)?;
         Self::of_read(record)
     }
 
-    /// The same for a record that was just read from a document, which has checked it.
+    /// Like `alone`, for a record that was already validated when it was read from a document.
     pub(crate) fn of_read(record: RunRecord) -> Result<Self, OpenError> {
         let opened = Opened { record, item: None, position: Position::default(), badge: None, versus: None };
         Self::new(opened, Vec::new())
     }
 
-    /// The run as it is now, with something else about it, and so for the run to which a reset leads back.
+    /// A copy of the current run with `change` applied, also to the run that a reset restores.
     pub fn varied(&self, change: &dyn Fn(&mut RunRecord)) -> Result<Self, OpenError> {
         let varied = |record: &RunRecord| {
             let mut record = RunRecord { expect: Vec::new(), ..record.clone() };
@@ -90,7 +89,7 @@ impl Session {
         Ok(Self { opened: Rc::new(varied(&self.opened)), layout: self.layout.clone(), ..session })
     }
 
-    /// A branch by itself, as it is, with everybody where they stand here.
+    /// A standalone copy of a branch, with this session's layout.
     pub fn apart(&self, id: BranchId) -> Option<Self> {
         let branch = self.branches.get(id)?;
         let mut copy = branch.forked(BranchId(0));
@@ -110,12 +109,12 @@ impl Session {
         self.branches.current()
     }
 
-    /// All branches; one stands after the one it left.
+    /// All branches; each comes after its parent.
     pub fn branches(&self) -> &[Branch] {
         self.branches.all()
     }
 
-    /// Where a branch left another, if they still share a past.
+    /// Where a branch forked from its parent, if they still share a past.
     pub fn fork_of(&self, branch: &Branch) -> Option<Fork> {
         self.branches.fork_of(branch)
     }
@@ -125,12 +124,12 @@ impl Session {
         self.branch().run()
     }
 
-    /// What makes the run a link.
+    /// The record that the run's link encodes.
     pub fn record(&self) -> &RunRecord {
         self.branch().record()
     }
 
-    /// The run as it was opened, to which a reset leads back.
+    /// The run as it was opened, which a reset restores.
     pub fn opened(&self) -> &RunRecord {
         &self.opened
     }
@@ -151,22 +150,22 @@ impl Session {
         now.params != then.params || now.flaws != then.flaws
     }
 
-    /// Where everybody stands.
+    /// The positions of all nodes.
     pub fn layout(&self) -> &Layout {
         &self.layout
     }
 
-    /// Puts a participant elsewhere on the stage. Presentation only: no cut changes.
+    /// Moves a participant on the stage. Presentation only: no cut changes.
     pub fn move_node(&mut self, node: NodeId, to: Point) {
         self.layout = self.layout.with_moved(node, to);
     }
 
-    /// The latest moment of all branches that a cursor ever reached, or that is part of a script.
+    /// The latest moment in any branch that the cursor has reached or that a fault schedule mentions.
     pub fn furthest(&self) -> SimTime {
         self.branches().iter().map(Branch::horizon).max().unwrap_or_default()
     }
 
-    /// How the walls that stand at the cursor were drawn, and those that stood before it.
+    /// The drawings of the walls that are active at the cursor or were active earlier.
     pub fn sketches(&self) -> Sketches {
         scene::sketches_at(&self.record().script, self.run().applied())
     }
@@ -176,7 +175,7 @@ impl Session {
         Scene { layout: self.layout.clone(), sketches: self.sketches(), size }
     }
 
-    /// A number for a new wall, never used in this run.
+    /// A wall ID that this run has never used.
     pub fn free_wall(&self) -> WallId {
         let used = self.record().script.iter().filter_map(|entry| match entry.what {
             Intervention::SetWall(wall, _) => Some(wall.0),
@@ -185,40 +184,40 @@ impl Session {
         WallId(used.max().map_or(1, |highest| highest.saturating_add(1)))
     }
 
-    /// It is not shown for a while, and keeps less meanwhile. The cursor stays.
+    /// Reduces memory use while the session is hidden. The cursor does not move.
     pub fn put_away(&mut self) {
         self.branches.current_mut().keep_less();
     }
 
-    /// It is shown again.
+    /// Called when the session is shown again.
     pub fn take_up(&mut self) {
         self.branches.current_mut().enter();
     }
 
-    /// Puts the cursor at once at the nearest kept instant before a place.
+    /// Moves the cursor immediately to the nearest stored instant before a place.
     pub fn approach(&mut self, place: Place) -> Result<(), Stopped> {
         self.branches.current_mut().approach(place)
     }
 
-    /// Runs on towards a place, over at most `budget` events.
+    /// Advances toward a place by at most `budget` events.
     pub fn run_towards(&mut self, place: Place, budget: u32) -> Result<Progress, Stopped> {
         self.branches.current_mut().run_towards(place, budget)
     }
 
-    /// Brings the cursor to a place, however long that takes.
+    /// Moves the cursor to a place, with no time budget.
     pub fn seek(&mut self, place: Place) -> Result<(), Stopped> {
         self.approach(place)?;
         while self.run_towards(place, u32::MAX)? == Progress::Underway {}
         Ok(())
     }
 
-    /// Over one event or intervention.
+    /// Advances by one event or intervention.
     pub fn step_forward(&mut self) -> Result<Progress, Stopped> {
         self.branches.current_mut().step_forward()
     }
 
-    /// Does this to the system now. Where a later future is known or scripted this begins another
-    /// branch, and both are kept; returns whether it did.
+    /// Applies an intervention now. If anything after the cursor is known or scheduled, this starts a new
+    /// branch and keeps both; returns whether it did.
     pub fn intervene(&mut self, what: Intervention, sketch: Option<Sketch>) -> Result<bool, BadIntervention> {
         if !self.branch().has_future() {
             let change = self.record_change();
@@ -236,19 +235,19 @@ impl Session {
         Ok(true)
     }
 
-    /// Takes note of what undoes a change that was made. Branches may differ in something else now.
+    /// Records how to undo a change. The differences between branches may have changed too.
     fn noted(&mut self, change: UndoableChange) {
         self.history.note(change);
         self.follow_records();
     }
 
-    /// Records have changed, or another is shown: places and the names of branches go by them.
+    /// Updates the layout and the branch names after records have changed or another one is shown.
     fn follow_records(&mut self) {
         self.layout = self.layout.following(self.record());
         self.branches.name_by_difference(&self.opened, told(FIRST_NAME));
     }
 
-    /// Calls a branch otherwise; an empty name changes nothing.
+    /// Renames a branch; an empty name is ignored.
     pub fn rename(&mut self, id: BranchId, name: &str) {
         let name: String = name.trim().chars().take(naming::LONGEST_NAME).collect();
         if let Some(branch) = self.branches.get_mut(id).filter(|_| !name.is_empty()) {
@@ -256,7 +255,7 @@ impl Session {
         }
     }
 
-    /// Shows another branch. Returns the place in it where the cursor belongs: at the same time.
+    /// Shows another branch. Returns the place to move the cursor to, which is at the same time.
     pub fn show(&mut self, id: BranchId) -> Option<Place> {
         let place = Place::At(self.run().now());
         let is_shown = self.branches.show(id);
@@ -264,8 +263,7 @@ impl Session {
         is_shown.then_some(place)
     }
 
-    /// Takes a branch away, unless it is the last. Returns where the cursor belongs if it was the one
-    /// that is shown.
+    /// Deletes a branch, unless it is the only one. Returns the new cursor position if it was the current branch.
     pub fn delete(&mut self, id: BranchId) -> Option<Place> {
         let mut place = None;
         if id == self.branch().id {
@@ -280,7 +278,7 @@ impl Session {
         place
     }
 
-    /// Replaces the record: another seed, a parameter, a flaw. The run begins again at time zero.
+    /// Replaces the record, for another seed, parameter or flaw. The run restarts at time zero.
     pub fn replace(&mut self, record: impl Into<Rc<RunRecord>>) -> Result<(), OpenError> {
         let change = self.record_change();
         self.branches.current_mut().take(record.into())?;
@@ -288,8 +286,8 @@ impl Session {
         Ok(())
     }
 
-    /// The run as it was opened: the branch that still is that, or else this one, changed back. Says
-    /// whether anything was changed back; the cursor belongs at the beginning.
+    /// Restores the run as it was opened: switches to a branch that still matches it, or else reverts this
+    /// one. Returns whether anything was reverted; the caller moves the cursor to the start.
     pub fn reset(&mut self) -> Result<bool, OpenError> {
         let begun = self.begun();
         let untouched = self.branches().iter().find(|branch| branch.record == begun);
@@ -302,7 +300,7 @@ impl Session {
         }
     }
 
-    /// The run as it was opened, but for a protocol's text: that is somebody's work, and has a way back of its own.
+    /// The run as it was opened, except for the protocol's script: that is the user's work, and is reverted separately.
     fn begun(&self) -> Rc<RunRecord> {
         match code::text(self.scenario())
             .filter(|text| code::text(&self.opened.scenario).as_ref() != Some(text))

@@ -1,8 +1,8 @@
-//! Long work without workers, in slices of a few milliseconds: between two of them the browser draws a frame,
-//! if one is due, and hears what people do.
+//! Runs long tasks without workers, in slices of a few milliseconds. Between slices the browser handles input
+//! and draws a frame if one is due.
 //!
-//! Whoever has work keeps a [`SliceLoop`] and starts it; the callback does one [`slice`] and says whether
-//! something is left. Work is cancelled by having nothing left, or by dropping the loop.
+//! The owner of a task holds a [`SliceLoop`] and starts it; the callback runs one [`slice`] and returns
+//! whether work remains. To cancel, report that no work remains, or drop the loop.
 
 use std::cell::{Cell, RefCell};
 use std::rc::Rc;
@@ -13,11 +13,11 @@ use web_sys::{MessageChannel, MessagePort};
 
 use crate::frame::Again;
 
-/// A slice takes this long, and as much longer as its last piece.
+/// Duration of a slice; its last piece of work may overrun it.
 const SLICE_MS: f64 = 6.0;
 
-/// Does pieces of work until none is left or the slice is over; `clock` reads milliseconds. A piece should take
-/// a fraction of a millisecond.
+/// Runs pieces of work until none is left or the slice is over; `clock` returns milliseconds. A piece should
+/// take a fraction of a millisecond.
 pub fn slice(mut piece: impl FnMut() -> Again, clock: &dyn Fn() -> f64) -> Again {
     let end = clock() + SLICE_MS;
     loop {
@@ -30,12 +30,12 @@ pub fn slice(mut piece: impl FnMut() -> Again, clock: &dyn Fn() -> f64) -> Again
     }
 }
 
-/// How far some work is.
+/// The progress of a task.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Progress {
-    /// So much is done.
+    /// Units completed.
     pub done: u64,
-    /// Of so much.
+    /// Total units.
     pub of: u64,
 }
 
@@ -46,27 +46,27 @@ impl Progress {
     }
 }
 
-/// Slices one after another, for as long as the callback says so.
+/// Runs slices one after another while the callback requests more.
 pub struct SliceLoop {
     inner: Rc<Inner>,
 }
 
 struct Inner {
     on_slice: Box<dyn Fn() -> Again>,
-    /// What is posted to itself comes after frames and input that wait already, and without the four
-    /// milliseconds that a chain of timers has to wait.
+    /// A message posted to this port is handled after pending frames and input, without the four-millisecond
+    /// minimum delay of chained timers.
     port: Option<MessagePort>,
     heard: RefCell<Option<OnMessage>>,
     asked: Cell<bool>,
 }
 
-/// What the browser calls.
+/// The receiving port and its message handler.
 type OnMessage = (MessagePort, Closure<dyn FnMut()>);
 
 impl SliceLoop {
-    /// A loop at rest.
+    /// Creates an idle loop.
     pub fn new(on_slice: impl Fn() -> Again + 'static) -> Self {
-        // Without channels there are no slices: nothing on the page depends on them alone.
+        // Without message channels no slices run; nothing on the page depends on them alone.
         let channel = MessageChannel::new().ok();
         let port = channel.as_ref().map(MessageChannel::port1);
         let inner =
@@ -78,7 +78,7 @@ impl SliceLoop {
         Self { inner }
     }
 
-    /// Goes on until the callback has had enough. Starting twice is starting once.
+    /// Runs until the callback reports that it is done. Starting a running loop has no effect.
     pub fn start(&self) {
         self.inner.ask();
     }
@@ -105,7 +105,7 @@ impl Inner {
 
     fn ask(&self) {
         let Some(port) = self.port.as_ref().filter(|_| !self.asked.replace(true)) else { return };
-        // A message of nothing can always be copied.
+        // Posting an empty message cannot fail.
         let _posted = port.post_message(&JsValue::NULL);
     }
 }
@@ -123,7 +123,7 @@ impl Drop for SliceLoop {
 mod tests {
     use super::*;
 
-    /// A clock that goes on by a millisecond at each look.
+    /// A clock that advances by a millisecond on each reading.
     fn ticking() -> impl Fn() -> f64 {
         let now = Cell::new(0.0);
         move || now.replace(now.get() + 1.0)

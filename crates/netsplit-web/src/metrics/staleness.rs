@@ -1,4 +1,4 @@
-//! Staleness: stale reads over time, and how many were how many versions behind.
+//! Staleness: stale reads over time, and read counts by the number of versions behind.
 
 use netsplit_view::drawing::plot::{stale_reads, top, walls};
 use netsplit_view::metrics::over_time::TimeAxis;
@@ -10,10 +10,10 @@ use super::plot::{figure, nothing, of_run, plot, run_name};
 use crate::decimal::percent;
 use crate::drawing::drawn;
 
-/// Of the plot, in pixels.
+/// Height of the plot, in pixels.
 const HEIGHT: u32 = 74;
 
-/// Staleness; `more` leads to what can be said without a run.
+/// Renders the staleness figure; `more` leads to the analysis that needs no run.
 pub(super) fn draw(axis: &TimeAxis, picture: Option<&StalenessPicture>, more: &Html) -> Html {
     const CLASS: &str = "metric-staleness";
     const TITLE: &str = word!("Staleness of reads");
@@ -39,7 +39,7 @@ pub(super) fn draw(axis: &TimeAxis, picture: Option<&StalenessPicture>, more: &H
     figure(CLASS, TITLE, content)
 }
 
-/// One bar in parts, fresh reads first.
+/// Renders one stacked bar, fresh reads first.
 fn versions(index: usize, row: &StalenessRow) -> Html {
     let mut from = 0.0;
     let parts = row.versions.iter().enumerate().map(|(behind, part)| {

@@ -1,4 +1,4 @@
-//! What is told aloud while the run goes on, and what the inspector compares with.
+//! Screen reader announcements during a run, and the previous state that the inspector compares against.
 
 use netsplit_sim::describe::NodeView;
 use netsplit_sim::id::{NodeId, Step};
@@ -9,7 +9,7 @@ use netsplit_words::say;
 use super::{Model, NoticeTone};
 use crate::msg::Selection;
 
-/// What was told, and what was seen of the selected node.
+/// Tracks what has been announced and the observed states of the selected node.
 #[derive(Default)]
 pub(super) struct Telling {
     told: Step,
@@ -18,17 +18,17 @@ pub(super) struct Telling {
     told_of_memory: bool,
 }
 
-/// A node as it is, and as it was before it last changed.
+/// A node's current state and its state before the last change.
 struct Seen {
     node: NodeId,
     now: NodeView,
     before: Option<NodeView>,
 }
 
-/// While the run plays, what happened is told about this often.
+/// Approximate interval between announcements during playback.
 const BREATH_MS: f64 = 2_000.0;
 
-/// No shorter run fills its memory.
+/// Runs shorter than this never reach their memory limit.
 const LONG: Step = Step(100_000);
 
 impl Model {
@@ -37,7 +37,7 @@ impl Model {
         self.telling.seen.as_ref().and_then(|seen| seen.before.as_ref())
     }
 
-    /// Takes note of the selected node as it is now.
+    /// Records the current state of the selected node.
     pub(super) fn look(&mut self) {
         let selected = match self.ui.selection {
             Some(Selection::Node(node)) if self.session.run().topology().contains(node) => node,
@@ -54,7 +54,7 @@ impl Model {
         });
     }
 
-    /// Tells what happened, if enough time has passed since something was told.
+    /// Announces recent events if enough time has passed since the last announcement.
     pub(super) fn narrate_now_and_then(&mut self, elapsed: f64) {
         self.telling.silent_ms += elapsed;
         if self.telling.silent_ms >= BREATH_MS {
@@ -63,7 +63,7 @@ impl Model {
         }
     }
 
-    /// Tells, once, that a part of the past is no longer near at hand.
+    /// Notifies the user, once, that seeking to older events has become slower.
     fn tell_of_memory(&mut self) {
         if self.telling.told_of_memory || self.session.run().known().step < LONG {
             return;
@@ -77,14 +77,14 @@ impl Model {
         }
     }
 
-    /// Tells this; what happened up to here need not be told after it.
+    /// Announces `sentence` and skips the announcement of events up to the cursor.
     pub(super) fn tell_of_here(&mut self, sentence: String) {
         self.telling.told = self.session.run().step();
         self.telling.silent_ms = 0.0;
         self.ui.tell(sentence);
     }
 
-    /// Another run is in hand: what happened in it up to here need not be told.
+    /// Called when another run becomes active: its events up to the cursor are not announced.
     pub(super) fn tell_from_here(&mut self) {
         self.telling = Telling {
             told: self.session.run().step(),
@@ -93,13 +93,13 @@ impl Model {
         };
     }
 
-    /// Tells what happened since something was told; a broken property at once.
+    /// Announces the events since the last announcement; a property violation is announced immediately.
     pub(super) fn narrate(&mut self) {
         self.tell_of_memory();
         let run = self.session.run();
         let since = self.telling.told;
         self.telling.told = run.step();
-        // Back in time nothing new has happened; the state in words says where the cursor is.
+        // Seeking backward produces no new events; the textual state description gives the cursor position.
         if let Some(told) = narration(run, since.min(run.step())) {
             if told.urgent && self.keeps_verdict() {
                 return;

@@ -1,4 +1,4 @@
-//! "Why?" and "why not?": answering, and following the words of an answer.
+//! "Why?" and "why not?" questions: answering them and following the links in an answer.
 
 use netsplit_sim::describe::Target;
 use netsplit_view::why::{Offer, told};
@@ -9,7 +9,7 @@ use crate::msg::{Panel, Selection};
 use crate::session::Place;
 
 impl Model {
-    /// Answers a question about this very instant, which the cursor rests at.
+    /// Answers a question about the current instant, and pauses there.
     pub(super) fn ask(&mut self, offer: &Offer) -> Effects {
         let effects = if self.playback.playing() { self.rest() } else { Effects::default() };
         match told(self.session.run(), offer) {
@@ -24,8 +24,8 @@ impl Model {
         effects
     }
 
-    /// Goes where words of the answer point, or selects what they name, and lets the answer stand. What
-    /// may be gone elsewhere is selected where the question was asked.
+    /// Seeks to or selects the target of a link in the answer, leaving the answer open. A target that may not
+    /// exist at other times is selected at the step where the question was asked.
     pub(super) fn follow(&mut self, target: Target) -> Effects {
         let selection = match target {
             Target::Moment(moment) => return self.go(Place::After(moment.step)),

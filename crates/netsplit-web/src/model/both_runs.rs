@@ -1,7 +1,7 @@
-//! Doing the same to both runs that are compared, as far as it can be done there.
+//! Applies the same change to both compared runs, where possible.
 //!
-//! What a person does begins with the run in hand. Unless it is to stay there, it is done to the run beside it, too;
-//! what is impossible in one of them is done in the other, and a sentence says so.
+//! A user action goes to the active run first. Unless it is restricted to that run, it is also applied to the
+//! other one. If it is impossible in one run, it is still applied to the other, and a notice says so.
 
 use netsplit_scenarios::document::Scenario;
 use netsplit_scenarios::error::OpenError;
@@ -13,10 +13,11 @@ use super::{Effects, Model, Versus};
 use crate::session::{Act, Place, ScriptEdit, Session, Sketch};
 use crate::stage_contract::Side;
 
-/// What became of something in the run beside the one in hand, if it was to be done there: done, or why not.
+/// The outcome of an action in the inactive run: success or the reason for failure. `None` if it was not
+/// meant for that run.
 pub(super) type Beside<T = ()> = Option<Result<T, String>>;
 
-/// Which runs a person's changes reach, in a sentence.
+/// Describes which runs the user's changes affect.
 pub fn reach(only_here: bool) -> &'static str {
     if only_here {
         say!("What you do changes only the run that you click.")
@@ -26,7 +27,7 @@ pub fn reach(only_here: bool) -> &'static str {
 }
 
 impl Model {
-    /// Whether what is done stays in the run in hand.
+    /// Sets whether actions apply only to the active run.
     pub(super) fn keep_here(&mut self, only_here: bool) -> Effects {
         if let Some(versus) = &mut self.versus {
             versus.only_here = only_here;
@@ -34,7 +35,7 @@ impl Model {
         self.show(|ui| ui.tell(reach(only_here).to_owned()))
     }
 
-    /// The run beside the one in hand, at the same time, if what is done reaches it.
+    /// The inactive run, brought to the same time, if actions apply to it.
     fn reached(&mut self) -> Option<&mut Versus> {
         let now = self.session.run().now();
         let versus = self.versus.as_mut().filter(|versus| !versus.only_here)?;
@@ -42,12 +43,12 @@ impl Model {
         Some(versus)
     }
 
-    /// A number for a new wall that neither run has.
+    /// A wall ID that neither run uses.
     pub fn free_wall(&self) -> WallId {
         self.side(Side::First).free_wall().max(self.side(Side::Second).free_wall())
     }
 
-    /// A new wall whose number the other run has given to one of its own gets another number.
+    /// Renumbers a new wall if the other run already uses its ID for a wall of its own.
     pub(super) fn numbered(&self, what: Intervention) -> Intervention {
         let stands = |side, id| self.side(side).run().walls().iter().any(|(wall, _)| *wall == id);
         match what {
@@ -60,7 +61,7 @@ impl Model {
         }
     }
 
-    /// What is about to be done to the run in hand, as it can be done to the one beside it.
+    /// Translates an intervention on the active run into its equivalent for the inactive run.
     pub(super) fn counterpart(
         &mut self,
         what: &Intervention,
@@ -74,7 +75,7 @@ impl Model {
         Some(versus.session.counterpart(what, sketch, &self.session))
     }
 
-    /// Changes the run beside the one in hand.
+    /// Changes the inactive run.
     pub(super) fn change_beside<T>(
         &mut self,
         wanted: Beside<T>,
@@ -85,14 +86,14 @@ impl Model {
         Some(done)
     }
 
-    /// The same edit for the script of the run beside the one in hand.
+    /// The equivalent edit for the fault schedule of the inactive run.
     pub(super) fn counterpart_of_edit(&mut self, edit: &ScriptEdit) -> Beside<ScriptEdit> {
         self.reached()?;
         let versus = self.versus.as_ref()?;
         Some(versus.session.counterpart_of_edit(edit, &self.session))
     }
 
-    /// Whether the run beside the one in hand is to be set up anew with it: not in what sets the two apart.
+    /// Returns whether a setup change also applies to the inactive run. It does not if the two differ in that setting.
     pub(super) fn shared_setup(&mut self, alike: &dyn Fn(&Scenario, &Scenario) -> bool) -> Beside {
         let here = self.session.scenario().clone();
         let versus = self.reached()?;
@@ -100,8 +101,8 @@ impl Model {
         Some(if shared { Ok(()) } else { Err(say!("this is what sets the two apart").to_owned()) })
     }
 
-    /// What was done to one of the two only, and why, in a sentence. `here` says why it was not done to the run in
-    /// hand.
+    /// Describes a change that was applied to only one run, and why. `here` is the reason why it was not
+    /// applied to the active run.
     pub(super) fn left_out(&self, here: Option<String>, there: Beside) -> Option<String> {
         let (left_out, reason) = match (here, there) {
             (None, Some(Err(reason))) => (self.in_hand().other(), reason),
@@ -112,7 +113,7 @@ impl Model {
         Some(say!("Done in “{done}” only. In “{other}”: {reason}.", done, other, reason))
     }
 
-    /// Begins an act: all that it changes is taken back at once.
+    /// Starts an action; all of its changes are undone together.
     pub(super) fn begin_act(&mut self) {
         self.act.0 += 1;
         self.session.begin(self.act);
@@ -121,7 +122,7 @@ impl Model {
         }
     }
 
-    /// After a new act nothing that was taken back before can be made again, in either run.
+    /// Ends an action. A new action clears the redo history of both runs.
     pub(super) fn end_act(&mut self) {
         let Some(versus) = &mut self.versus else { return };
         let now = Some(self.act);
@@ -131,17 +132,17 @@ impl Model {
         }
     }
 
-    /// Whether there is something to take back in a run that is reached.
+    /// Returns whether there is anything to undo in an affected run.
     pub fn can_undo(&self) -> bool {
         self.next_act(Session::last_done, Ord::max).is_some()
     }
 
-    /// Whether there is something to make again.
+    /// Returns whether there is anything to redo.
     pub fn can_redo(&self) -> bool {
         self.next_act(Session::last_undone, Ord::min).is_some()
     }
 
-    /// Which act comes next in the runs that are reached.
+    /// The next action to undo or redo in the affected runs.
     fn next_act(&self, of: fn(&Session) -> Option<Act>, choose: fn(Act, Act) -> Act) -> Option<Act> {
         let beside = self.versus.as_ref().filter(|versus| !versus.only_here);
         match (of(&self.session), beside.and_then(|versus| of(&versus.session))) {
@@ -150,12 +151,12 @@ impl Model {
         }
     }
 
-    /// Takes back the latest act wherever it changed something. Returns where the cursor belongs.
+    /// Undoes the latest action in every run that it changed. Returns the new cursor position.
     pub(super) fn take_back(&mut self) -> Result<Option<Place>, OpenError> {
         self.turn(self.next_act(Session::last_done, Ord::max), Session::last_done, Session::undo)
     }
 
-    /// Makes again the act that was taken back last.
+    /// Redoes the most recently undone action.
     pub(super) fn make_again(&mut self) -> Result<Option<Place>, OpenError> {
         self.turn(self.next_act(Session::last_undone, Ord::min), Session::last_undone, Session::redo)
     }
@@ -179,7 +180,7 @@ impl Model {
         let here = all(&mut self.session)?;
         let beside = self.versus.as_mut().filter(|versus| !versus.only_here);
         let there = beside.map_or(Ok(None), |versus| all(&mut versus.session))?;
-        // Steps of the other run are none of this one: there the moment counts.
+        // Step numbers of the other run mean nothing in this one, so use the time.
         Ok(here.or(there.map(|place| match place {
             Place::At(time) | Place::Within(time, _) => Place::At(time),
             Place::After(_) => Place::At(self.session.run().now()),

@@ -1,5 +1,5 @@
-//! What is lit: the causal cone of what is selected, or what one participant can know. Everything else
-//! is dim, on diagram, stage and event list alike.
+//! Highlighting: the causal cone of the selection, or what one participant can know. Everything else is
+//! dimmed in the diagram, on the stage and in the event list.
 
 use netsplit_sim::event::{Event, EventKind};
 use netsplit_sim::id::{MessageId, NodeId, Step};
@@ -10,19 +10,19 @@ use netsplit_view::inspector::Selection;
 
 use super::diagram::Diagram;
 
-/// What is lit.
+/// Determines what is highlighted.
 #[derive(Clone, Debug, PartialEq)]
 pub enum CausalFilter {
     /// What could have influenced an event or message, and what that could influence.
     Cone(Cone),
     /// What a participant can know at the cursor.
     Knowledge(Knowledge),
-    /// What served an operation of a client.
+    /// The events and messages that served a client operation.
     Served(Served),
 }
 
 impl CausalFilter {
-    /// What is lit; nothing if nothing is dim.
+    /// The filter for the current view; `None` if nothing is dimmed.
     pub fn of(run: &dyn Run, diagram: &Diagram, selection: Option<Selection>) -> Option<Self> {
         if let Some(id) = diagram.knows.filter(|id| run.topology().contains(*id)) {
             return Some(Self::Knowledge(Knowledge::of(run, id)));
@@ -38,7 +38,7 @@ impl CausalFilter {
         }
     }
 
-    /// How an event lies to it.
+    /// How an event relates to the filter.
     pub fn event(&self, run: &dyn Run, event: &Event) -> Influence {
         match self {
             Self::Cone(cone) => cone.event(run, event),
@@ -48,12 +48,12 @@ impl CausalFilter {
         }
     }
 
-    /// How an event lies to it, by its number.
+    /// How the event at `step` relates to the filter.
     pub fn step(&self, run: &dyn Run, step: Step) -> Influence {
         run.event(step).map_or(Influence::Apart, |event| self.event(run, event))
     }
 
-    /// How a message lies to it: who sent it by which event, and which event handled it.
+    /// How a message relates to the filter, given the events that sent and handled it.
     pub fn message(&self, id: MessageId, sent: Step, handled: Option<Step>) -> Influence {
         let (from, to) = (id.link.from, id.link.to);
         match self {
@@ -66,13 +66,13 @@ impl CausalFilter {
         }
     }
 
-    /// Whether a message under way is lit.
+    /// Returns whether a message in flight is highlighted.
     pub fn flight(&self, flight: &FlightView) -> bool {
         let is_it = matches!(self, Self::Cone(cone) if cone.of == flight.cause);
         is_it || self.message(flight.id, flight.cause, None) != Influence::Apart
     }
 
-    /// Whether a participant, as it is at the cursor, is lit.
+    /// Returns whether a participant, in its state at the cursor, is highlighted.
     pub fn node(&self, run: &dyn Run, id: NodeId) -> bool {
         match self {
             Self::Cone(_) => {
@@ -89,7 +89,7 @@ impl CausalFilter {
         }
     }
 
-    /// Up to which event of a participant, and from which on, it is lit.
+    /// A participant is highlighted up to the first returned step and from the second one onward.
     pub fn reach(&self, id: NodeId) -> (Option<Step>, Option<Step>) {
         match self {
             Self::Cone(cone) => cone.reach(id),
@@ -98,20 +98,19 @@ impl CausalFilter {
         }
     }
 
-    /// The first and the last event of a participant that served an operation; no last one while there is no
-    /// answer.
+    /// A participant's first and last event that served an operation. The last is `None` until there is a response.
     pub fn between(&self, id: NodeId) -> Option<(Step, Option<Step>)> {
         let Self::Served(served) = self else { return None };
         let (first, last) = served.between(id);
         first.map(|first| (first, last))
     }
 
-    /// Whether it is what served an operation.
+    /// Returns whether the filter highlights an operation.
     pub fn is_operation(&self) -> bool {
         matches!(self, Self::Served(_))
     }
 
-    /// Whose knowledge it is.
+    /// The participant whose knowledge is shown.
     pub fn knower(&self) -> Option<NodeId> {
         match self {
             Self::Cone(_) | Self::Served(_) => None,
@@ -120,8 +119,8 @@ impl CausalFilter {
     }
 }
 
-/// The event that sent a message, and the one that handled it, if they are known. Messages that are
-/// looked at are recent, so they are looked for from the end.
+/// The events that sent and handled a message, if known. Inspected messages are recent, so the search runs
+/// backward from the end.
 fn course(run: &dyn Run, id: MessageId) -> Option<(Step, Option<Step>)> {
     let delivers = |event: &&Event| matches!(event.kind, EventKind::Deliver { message, .. } if message == id);
     if let Some(arrival) = run.known_events().rev().find(delivers) {
@@ -139,7 +138,7 @@ mod tests {
 
     use super::*;
 
-    /// A story of the gallery at this time, with the first second known.
+    /// A gallery scenario at the given time, with its first second already simulated.
     fn story(millis: u64) -> Box<dyn Run> {
         let record = gallery::find(gallery::FIRST).expect("it is in the gallery").record();
         let mut run = open(&record.expect("it is well-formed")).expect("it opens");

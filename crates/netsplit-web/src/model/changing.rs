@@ -1,5 +1,4 @@
-//! Changing the run: interventions, the script, branches, seed, parameters, flaws, reset, and taking
-//! any of it back.
+//! Changing the run: interventions, the fault schedule, branches, seed, parameters, flaws, reset, and undo.
 
 use netsplit_scenarios::code;
 use netsplit_scenarios::document::Scenario;
@@ -17,12 +16,11 @@ use crate::parameter;
 use crate::playback::Drive;
 use crate::session::{BranchId, Place, ScriptEdit, Session, Sketch};
 
-/// The run is another now: its link is, too.
+/// The run has changed, so its link must be updated.
 const CHANGED: Effects = Effects { frames: false, link: true, address: Address::Replace, theme: false };
 
 impl Model {
-    /// Does something to the system at the cursor. Where a later future is known already this begins
-    /// another branch.
+    /// Applies an intervention at the cursor. If the run is already known beyond the cursor, this starts a new branch.
     pub(super) fn intervene(&mut self, what: Intervention, sketch: Option<Sketch>) -> Effects {
         let left = self.session.branch().name.clone();
         let what = self.numbered(what);
@@ -45,7 +43,7 @@ impl Model {
         CHANGED
     }
 
-    /// Something was done here, or beside it: what the two have in common may be another.
+    /// Called after a change to either run, since the point where they diverge may have moved.
     pub(super) fn changed_in(&mut self, here: Option<String>, there: Beside) {
         if let Some(versus) =
             self.versus.as_mut().filter(|_| !matches!((&here, &there), (None, Some(Ok(())))))
@@ -67,7 +65,7 @@ impl Model {
         self.turned(redone, say!("The change was redone."), say!("There is nothing to redo."))
     }
 
-    /// A change was taken back or made again: the cursor goes where it stood then.
+    /// After an undo or redo, moves the cursor to where it was at the time of the change.
     fn turned(&mut self, turned: Result<Option<Place>, OpenError>, done: &str, nothing: &str) -> Effects {
         self.ui.notices.retain(|notice| !notice.offers.contains(&Offer::Undo));
         match turned {
@@ -85,7 +83,7 @@ impl Model {
         }
     }
 
-    /// Changes the fault script of the branch that is shown. The cursor stays where it was in time.
+    /// Edits the fault schedule of the current branch. The cursor stays at the same time.
     pub(super) fn edit(&mut self, edit: ScriptEdit) -> Effects {
         let counterpart = self.counterpart_of_edit(&edit);
         match self.session.edit(edit) {
@@ -107,7 +105,7 @@ impl Model {
         }
     }
 
-    /// The run is another; the cursor goes where it belongs, if it is not there.
+    /// Marks the run as changed and moves the cursor to `place`, if given.
     pub(super) fn changed(&mut self, place: Option<Place>) -> Effects {
         self.runs += 1;
         self.revision += 1;
@@ -174,7 +172,7 @@ impl Model {
         self.begin_again(&|scenario| scenario.nodes = count, &|one, other| one.nodes == other.nodes, said)
     }
 
-    /// Runs another text from the beginning up to the same moment; one with a mistake waits.
+    /// Runs a new script from the start up to the same time. A script with an error is kept as a draft.
     pub(super) fn set_code(&mut self, text: String) -> Effects {
         self.revision += 1;
         if let Some(mistake) = code::mistake(self.session.record(), &text) {
@@ -202,8 +200,8 @@ impl Model {
         self.begin_again(&set, &|one, other| one.flaws.contains(name) == other.flaws.contains(name), said)
     }
 
-    /// Starts over with something else set up; plays on if it was playing. Two runs that are compared share
-    /// what is `alike` in them; what sets them apart changes in the run in hand only.
+    /// Restarts with a changed setup, and keeps playing if the run was playing. Compared runs share the
+    /// settings in which they are `alike`; a setting in which they differ changes only in the active run.
     fn begin_again(
         &mut self,
         set: &dyn Fn(&mut Scenario),
@@ -212,7 +210,7 @@ impl Model {
     ) -> Effects {
         let playing = self.playback.playing();
         let shared = self.shared_setup(alike);
-        // What was expected of the run is no longer expected: it is about to be another.
+        // Drop the expectations: they do not apply to the changed run.
         let set_up = |session: &mut Session| {
             let mut record = RunRecord { expect: Vec::new(), ..session.record().clone() };
             set(&mut record.scenario);
@@ -223,7 +221,7 @@ impl Model {
             return Effects::default();
         }
         self.runs += 1;
-        // A record that is the same experiment keeps what is known of it, and its cursor.
+        // A record that describes the same experiment keeps its computed events and its cursor.
         if let Err(stopped) = self.session.approach(Place::After(Step(0))) {
             self.tell_stopped(&stopped);
         }
@@ -235,7 +233,7 @@ impl Model {
         Effects { frames: playing, ..CHANGED }
     }
 
-    /// Whoever writes a text sees what it does, and is told nothing.
+    /// Shows no notice for an empty message: a user who edits a script sees the effect directly.
     fn offer_undo(&mut self, sentence: String) {
         if sentence.is_empty() {
             return;

@@ -1,4 +1,4 @@
-//! What of the run the diagram shows. Presentation only: nothing here is part of a run.
+//! View state of the diagram. Presentation only: nothing here is part of a run.
 
 use std::collections::BTreeSet;
 
@@ -10,46 +10,46 @@ use netsplit_view::timeline::Window;
 
 use super::Model;
 
-/// What the diagram shows.
+/// View state of the diagram.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Diagram {
-    /// Where somebody looked; until then the length follows from the scenario's speed.
+    /// The window that the user chose; until then its length follows from the scenario's speed.
     pub looked: Option<Looked>,
-    /// Whether quiet stretches keep their width.
+    /// Whether idle periods keep their full width.
     pub even: bool,
-    /// Whether places are chains of causes, not times.
+    /// Whether positions follow causal order instead of time.
     pub causal: bool,
     /// Participants without a lane.
     pub hidden: BTreeSet<NodeId>,
-    /// Whether the cone of what is selected is left out.
+    /// Whether the causal cone of the selection is hidden.
     pub plain: bool,
-    /// Whose knowledge is shown; then everything else is dim.
+    /// The participant whose knowledge is shown; everything else is then dimmed.
     pub knows: Option<NodeId>,
 }
 
-/// Where somebody looked, and where the cursor was then: it is followed once it moves.
+/// The window that the user chose and the cursor at that time. The window follows the cursor once it moves.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Looked {
-    /// The stretch of time.
+    /// The visible time range.
     pub window: Window,
     /// The cursor.
     pub cursor: SimTime,
 }
 
-/// A change of what is shown.
+/// A change to the diagram's view state.
 #[derive(Clone, Debug, PartialEq)]
 pub enum DiagramChange {
-    /// Closer, by a factor below one, or farther, about a time.
+    /// Zooms around a time; a factor below one zooms in.
     Zoom(SimTime, f64),
-    /// So many nanoseconds later, or earlier.
+    /// Pans by this many nanoseconds; negative is earlier.
     Pan(i64),
-    /// Everything that is known of the run.
+    /// Shows the whole known part of the run.
     Whole,
-    /// Whether quiet stretches are narrow.
+    /// Sets whether idle periods are compressed.
     Fold(bool),
-    /// Whether places are chains of causes.
+    /// Sets whether positions follow causal order.
     Causal(bool),
-    /// Leaves out a lane.
+    /// Hides a lane.
     Hide(NodeId),
     /// Shows every lane.
     ShowAll,
@@ -70,12 +70,12 @@ pub struct Bounds {
     pub until: SimTime,
     /// The scenario's opening speed.
     pub speed: Speed,
-    /// Whether there is room for little.
+    /// Whether the screen is narrow.
     pub narrow: bool,
 }
 
 impl Bounds {
-    /// Those of the run in hand.
+    /// The bounds of the active run.
     pub fn of(model: &Model) -> Self {
         let session = model.session();
         let run = session.run();
@@ -90,7 +90,7 @@ impl Bounds {
 }
 
 impl Diagram {
-    /// What a step to the right means.
+    /// The scale of the horizontal axis.
     pub fn spacing(&self) -> Spacing {
         match (self.causal, self.even) {
             (true, _) => Spacing::Causal,
@@ -99,8 +99,8 @@ impl Diagram {
         }
     }
 
-    /// The stretch of time shown. It turns over like a page when the cursor leaves it, and depends on
-    /// nothing but where the cursor is.
+    /// The visible time range. It moves by whole pages when the cursor leaves it, and depends only on the
+    /// cursor position.
     pub fn window(&self, bounds: Bounds) -> Window {
         match self.looked {
             Some(looked) if looked.cursor == bounds.cursor => looked.window,
@@ -112,7 +112,7 @@ impl Diagram {
         }
     }
 
-    /// Takes a change in.
+    /// Applies a change.
     pub fn change(&mut self, change: DiagramChange, bounds: Bounds) {
         match change {
             DiagramChange::Zoom(about, factor) => {
@@ -135,7 +135,7 @@ impl Diagram {
         }
     }
 
-    /// Forgets what belonged to the run that was shown.
+    /// Discards the state that belongs to the previous run.
     pub fn forget_run(&mut self) {
         *self = Self { even: self.even, causal: self.causal, plain: self.plain, ..Self::default() };
     }
@@ -145,7 +145,7 @@ impl Diagram {
     }
 }
 
-/// The window moved, as far as the run goes.
+/// Shifts the window, clamped to the length of the run.
 fn moved(window: Window, by: i64, until: SimTime) -> Window {
     let length = window.to.since(window.from).0;
     let last = until.0.saturating_sub(length);

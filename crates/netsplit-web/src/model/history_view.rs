@@ -1,4 +1,4 @@
-//! What of a history is looked at. Presentation only: nothing here is part of a run.
+//! View state of a history. Presentation only: nothing here is part of a run.
 
 use netsplit_checkers::history::Time;
 use netsplit_checkers::model::Model;
@@ -6,46 +6,46 @@ use netsplit_checkers::verdict::Consistency;
 use netsplit_sim::history::Moment;
 use netsplit_sim::id::Step;
 
-/// What is looked at.
+/// View state of the history panel.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Looking {
-    /// The claim whose order and proof are drawn; without one the headline's.
+    /// The claim whose order and proof are drawn; `None` means the headline claim.
     pub claim: Option<Consistency>,
 }
 
-/// A change of what is shown.
+/// A change to the history's view state.
 #[derive(Clone, Debug, PartialEq)]
 pub enum HistoryViewChange {
     /// Draws the order and the proof of this claim.
     Claim(Option<Consistency>),
-    /// Goes to the operation that was called by this event, and lights what served it.
+    /// Goes to the operation invoked by this event, and highlights the events that served it.
     Operation(Step),
-    /// Goes to this moment, with the history in sight.
+    /// Goes to this moment and shows the history panel.
     Moment(Moment),
-    /// Brings the history in sight.
+    /// Shows the history panel.
     Show,
     /// Shows a history from a file.
     Import {
-        /// What the file is called.
+        /// The file name.
         name: String,
-        /// What is in it.
+        /// The file contents.
         text: String,
     },
     /// Shows the history of the run again.
     CloseImport,
-    /// Looks elsewhere in the history of a file, or judges it by another model.
+    /// Pans or zooms an imported history, or checks it against another model.
     Look(Look),
 }
 
-/// Looking at the history of a file.
+/// A change to the view of an imported history.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub enum Look {
-    /// Closer, by a factor below one, or farther, about a time.
+    /// Zooms around a time; a factor below one zooms in.
     Zoom(Time, f64),
-    /// Later, or earlier.
+    /// Pans; negative is earlier.
     Pan(i64),
-    /// All of it.
+    /// Shows the whole history.
     Whole,
-    /// By this model.
+    /// Checks the history against this model.
     Model(Model),
 }

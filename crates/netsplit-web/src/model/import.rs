@@ -1,4 +1,4 @@
-//! A history from a file: shown without a run, and judged here.
+//! A history imported from a file: shown without a run, and checked here.
 
 use std::sync::Arc;
 
@@ -20,22 +20,22 @@ use crate::judging::{Here, Judge, Searched};
 
 /// A history from a file.
 pub struct Import {
-    /// What the file is called.
+    /// The file name.
     pub name: String,
-    /// What its picture is made of.
+    /// The data from which its view model is built.
     pub account: Account,
-    /// The model that it is judged by.
+    /// The model that it is checked against.
     pub model: Model,
-    /// The stretch in sight.
+    /// The visible time range.
     pub window: (Time, Time),
-    /// What is to be known of how it was read, in sentences.
+    /// Messages for the user about how the file was parsed.
     pub remarks: Vec<String>,
     imported: Imported,
     judge: Judge,
     here: Here,
 }
 
-/// The shortest stretch.
+/// Minimum length of the visible range.
 const SHORTEST: u64 = 4;
 
 impl Import {
@@ -62,28 +62,28 @@ impl Import {
         })
     }
 
-    /// The models whose objects have all its operations.
+    /// The models that support all of its operations.
     pub fn models(&self) -> impl Iterator<Item = Model> {
         Model::EVERY.iter().copied().filter(|model| self.imported.fits(*model).is_ok())
     }
 
-    /// What is asked about, the strongest claim first.
+    /// The claims being checked, strongest first.
     pub fn asked(&self) -> &[Consistency] {
         self.judge.asked()
     }
 
-    /// What can be said of a claim.
+    /// The current status of a claim.
     pub fn standing(&self, what: Consistency) -> Standing<'_> {
         self.judge.standing(what, &self.here, &|_, print| print == self.here.print)
     }
 
-    /// Searches for as long as `goes_on`.
+    /// Searches while `goes_on` returns true.
     pub fn search(&mut self, goes_on: &dyn Fn() -> bool) -> Searched {
         let print = self.here.print;
         self.judge.search(&self.here, &|_, other| other == print, goes_on)
     }
 
-    /// Looks elsewhere, or judges by another model.
+    /// Pans, zooms, or switches to another model.
     pub fn look(&mut self, look: Look) {
         let (from, to) = self.window;
         match look {
@@ -102,7 +102,7 @@ impl Import {
         }
     }
 
-    /// A stretch of this length, from as near to `from` as there is something to see.
+    /// A range of this length that starts as close to `from` as the history's bounds allow.
     fn within(&self, from: u64, length: u64) -> (Time, Time) {
         let (first, last) = whole(&self.account);
         let length = length.min(last.0 - first.0);
@@ -111,7 +111,7 @@ impl Import {
     }
 }
 
-/// Nothing to judge if nothing was answered.
+/// There is nothing to check if no operation has a response.
 fn print(history: &History) -> HistoryFingerprint {
     let (answered, _) = netsplit_checkers::words::counts(history);
     HistoryFingerprint::from(u64::from(answered > 0))
@@ -135,7 +135,7 @@ fn fault(band: &Band) -> Fault {
     Fault { kind: FaultKind::Other, label: band.label.clone(), from: band.from, to: band.to }
 }
 
-/// From the first call to the last end, with a little room on both sides.
+/// The range from the first invocation to the last completion, with a small margin on both sides.
 fn whole(account: &Account) -> (Time, Time) {
     let first = account.operations().iter().map(|operation| operation.called.0).min().unwrap_or(0);
     let room = (account.until.0 - first) / 50 + 1;

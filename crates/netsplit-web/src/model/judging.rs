@@ -1,4 +1,4 @@
-//! What is claimed of client histories, and looking at them.
+//! Checking consistency claims on client histories, and viewing the histories.
 
 use std::cell::Cell;
 
@@ -18,13 +18,13 @@ use crate::parts::CHECKERS;
 use crate::session::{Place, Session};
 use crate::stage_contract::Side;
 
-/// Searching takes at most this long of a frame.
+/// Time budget for searching, per frame.
 const SEARCH_MS: f64 = 3.0;
-/// So often a message may look for more, which is less than a millisecond.
+/// Search iterations allowed per UI message; they take less than a millisecond.
 const LITTLE: u32 = 6;
 
 impl Model {
-    /// What is known of the client history of this side.
+    /// The checking state of this side's client history.
     pub fn live(&self, side: Side) -> &Live {
         match &self.versus {
             Some(versus) if side != self.in_hand() => &versus.live,
@@ -37,7 +37,7 @@ impl Model {
         self.import.as_ref()
     }
 
-    /// What the stage claims of the client history of this side; nothing before the checkers are loaded.
+    /// The claims that the stage shows for this side's client history; empty until the checkers are loaded.
     pub fn judged(&self, side: Side) -> Vec<Chip> {
         let (live, run) = (self.live(side), self.side(side).run());
         if run.topology().clients == 0 {
@@ -46,14 +46,14 @@ impl Model {
         CHECKERS.get().map_or_else(|_| Vec::new(), |checkers| (checkers.claims)(live, run))
     }
 
-    /// Searches for a part of a frame. Says whether something is still to be found.
+    /// Searches for part of a frame. Returns whether work remains.
     pub(super) fn judge(&mut self, clock: &dyn Fn() -> f64) -> bool {
         let until = clock() + SEARCH_MS;
         let plays = self.playback.playing();
         CHECKERS.get().is_ok_and(|checkers| (checkers.search)(self, plays, &|| clock() < until))
     }
 
-    /// The same for as long as nobody would notice.
+    /// Like `judge`, but with a budget too small to notice.
     pub(super) fn judge_a_little(&mut self) -> bool {
         let left = Cell::new(LITTLE);
         let Ok(checkers) = CHECKERS.get() else { return false };
@@ -63,7 +63,7 @@ impl Model {
         })
     }
 
-    /// Searches for as long as `goes_on`. Says whether something is still to be found.
+    /// Searches while `goes_on` returns true. Returns whether work remains.
     pub(crate) fn search(&mut self, plays: bool, goes_on: &dyn Fn() -> bool) -> bool {
         let all = self.ui.shows(Panel::History);
         self.live.ask(asked(&self.session, all && self.import.is_none()));
@@ -114,7 +114,8 @@ impl Model {
         }
     }
 
-    /// Goes to the answer of an operation, or to its call while there is none, and lights what served it.
+    /// Goes to an operation's response, or to its invocation if it has none yet, and highlights the events
+    /// that served it.
     fn go_to_operation(&mut self, invoked: Step) -> Effects {
         let run = self.session.run();
         let row = netsplit_view::history::served::row(run, invoked);
@@ -124,7 +125,7 @@ impl Model {
         self.go(Place::After(to))
     }
 
-    /// Shows a history from a file, or a sentence that says why it is none; then everything stays as it was.
+    /// Shows a history from a file. If the file is not a history, reports why and changes nothing.
     fn take_history(&mut self, name: &str, text: &str) -> Effects {
         match Import::read(name, text) {
             Ok(import) => {
@@ -148,7 +149,7 @@ impl Model {
     }
 }
 
-/// What is asked of a run: the headline claim, and all of them if somebody looks.
+/// The claims to check for a run: the headline claim, or all of them while the user is viewing them.
 fn asked(session: &Session, all: bool) -> Vec<Consistency> {
     match judge::model(session.scenario()) {
         Some(model) if all => Consistency::of(model),
@@ -158,7 +159,7 @@ fn asked(session: &Session, all: bool) -> Vec<Consistency> {
 }
 
 impl Ui {
-    /// Whether a panel is in sight.
+    /// Returns whether a panel is visible.
     fn shows(&self, panel: Panel) -> bool {
         if self.compact { self.sheet == Some(panel) } else { self.drawer == Some(panel) }
     }

@@ -1,4 +1,4 @@
-//! What a person may not do on this page, because whoever made its link locked it.
+//! Actions that the author of the page's link has locked.
 
 use std::collections::BTreeSet;
 
@@ -16,7 +16,7 @@ use crate::options::Lock;
 use crate::stage_contract::Side;
 
 impl Model {
-    /// Why this cannot be done here, in a sentence, if it is locked or there is nobody to do it.
+    /// Explains why this action is unavailable, if it is locked or no node can perform it.
     pub fn locked(&self, msg: &Msg) -> Option<String> {
         match msg {
             Msg::Tool(Tool::Request) if self.session.run().topology().clients == 0 => {
@@ -26,7 +26,7 @@ impl Model {
             Msg::Compare(With::Param(name, value)) => self.param_locked(name, value),
             Msg::Intervene { what, .. } if self.rules_out(what) => Some(outside_model()),
             Msg::Tool(tool) if self.rules_out_tool(*tool) => Some(outside_model()),
-            // All of this ends up in the scenario or its script.
+            // All of these change the scenario or its fault schedule.
             Msg::SetUp(_)
             | Msg::Outage(_)
             | Msg::OpenDialog(Dialog::System(_))
@@ -46,12 +46,12 @@ impl Model {
         self.session.record().system_model().rules_out(what, self.session.run().now())
     }
 
-    /// Why this cannot be changed here, in a sentence, if it is locked.
+    /// Explains why this cannot be changed, if it is locked.
     pub fn closed(&self, lock: Lock) -> Option<&'static str> {
         self.options.locks.closes(lock).then(|| lock.reason())
     }
 
-    /// The menu of what is selected; what is locked says so.
+    /// The menu for the selection; locked items show the reason.
     pub fn menu(&self, side: Side, scene: &Scene, of: Selection) -> Option<Menu> {
         let mut menu = menu::menu(self.side(side).run(), scene, of)?;
         for item in menu.groups.iter_mut().flatten() {
@@ -61,7 +61,7 @@ impl Model {
         Some(menu)
     }
 
-    /// Why a parameter cannot have this value here, in a sentence: it is locked, or does not go with the others.
+    /// Explains why a parameter cannot take this value: it is locked, or conflicts with the other parameters.
     pub fn refuses(&self, name: &'static str, value: &ParamValue) -> Option<String> {
         self.param_locked(name, value).or_else(|| {
             let mut record = self.session.record().clone();
@@ -89,7 +89,7 @@ fn done_by(tool: Tool) -> Option<Intervention> {
     }
 }
 
-/// What has to be open for an item of a menu. Looking is always possible.
+/// The lock that guards a menu item. Viewing is never locked.
 fn lock_of_action(action: &Action) -> Option<Lock> {
     match action {
         Action::Intervene { what: Intervention::Request { .. }, .. } | Action::Request { .. } => {
@@ -107,7 +107,7 @@ fn lock_of_action(action: &Action) -> Option<Lock> {
     }
 }
 
-/// What has to be open for this. Looking is always possible.
+/// The lock that guards a message. Viewing is never locked.
 fn lock_of(msg: &Msg) -> Option<Lock> {
     match msg {
         Msg::Seed(_) | Msg::Compare(With::Seed(_)) => Some(Lock::Seed),
@@ -122,7 +122,7 @@ fn lock_of(msg: &Msg) -> Option<Lock> {
         | Msg::Servers(_)
         | Msg::Compare(With::Scenario(_) | With::Protocol(_))
         | Msg::OpenDialog(Dialog::Gallery | Dialog::Paste) => Some(Lock::Scenario),
-        // One that the address named comes with its fragment; what is pasted or dropped has none.
+        // A document named by the URL comes with its fragment; a pasted or dropped one has none.
         Msg::OpenDocument { fragment, .. } if fragment.is_empty() => Some(Lock::Scenario),
         Msg::Speed(_) => Some(Lock::Speed),
         _ => None,

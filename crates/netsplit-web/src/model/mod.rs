@@ -1,5 +1,4 @@
-//! What the page shows, and how a message changes it. Knows no browser: what has to be done outside
-//! is returned.
+//! The page's state, and how messages change it. Independent of the browser: side effects are returned to the caller.
 
 mod announcements;
 mod asking;
@@ -50,7 +49,7 @@ use crate::session::{Act, Place, Session};
 
 /// Everything the page shows.
 pub struct Model {
-    /// The run in hand; see [`versus`].
+    /// The active run; see [`versus`].
     session: Session,
     versus: Option<Versus>,
     live: Live,
@@ -64,63 +63,63 @@ pub struct Model {
     ran_lines: RanLines,
     revision: u64,
     runs: u64,
-    /// What a person does now.
+    /// The current user action.
     act: Act,
 }
 
-/// A text that cannot run yet; the last one that could keeps running.
+/// A script that cannot run yet; the last valid one keeps running.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Draft {
-    /// The text.
+    /// The source code.
     pub text: String,
-    /// What is wrong with it, and where.
+    /// The error and its location.
     pub mistake: String,
 }
 
-/// What is shown of the run, and how.
+/// The UI state: which parts of the run are shown, and how.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Ui {
-    /// What is selected.
+    /// The current selection.
     pub selection: Option<Selection>,
     /// The moment at which the run was opened.
     pub opened_at: SimTime,
-    /// The tool in hand.
+    /// The selected tool.
     pub tool: Tool,
     /// The dialog that is open.
     pub dialog: Option<Dialog>,
-    /// What the drawer shows; closed if nothing.
+    /// The panel in the drawer; `None` if closed.
     pub drawer: Option<Panel>,
-    /// What the side panel shows; closed if nothing.
+    /// The content of the side panel; `None` if closed.
     pub side: Option<Panel>,
-    /// What the sheet shows; closed if nothing.
+    /// The panel in the sheet; `None` if closed.
     pub sheet: Option<Panel>,
     /// Whether drawer and side panel are one sheet.
     pub compact: bool,
-    /// The small surface that is open.
+    /// The open popover.
     pub popover: Option<Popover>,
-    /// The stretch of time that the timeline shows; without one it follows the run.
+    /// The time range that the timeline shows; if `None`, it follows the run.
     pub zoom: Option<Window>,
-    /// The line of the fault script that is open to be changed.
+    /// The fault schedule entry that is being edited.
     pub line: Option<usize>,
-    /// What is being written, while something is wrong with it.
+    /// The script being edited, while it has an error.
     pub draft: Option<Draft>,
     /// The last answer to a question.
     pub why: Option<Told>,
-    /// What the space-time diagram shows.
+    /// View state of the space-time diagram.
     pub diagram: Diagram,
-    /// What the history shows.
+    /// View state of the history.
     pub looking: Looking,
-    /// What drawer and sheet show of their content.
+    /// View options for the contents of the drawer and the sheet.
     pub choices: Choices,
     /// Light or dark.
     pub theme: Theme,
-    /// What whoever looks expects of this run, once they said so.
+    /// The user's prediction for this run, once made.
     pub predicted: Option<Prediction>,
-    /// What went wrong or was discarded, the oldest first.
+    /// Notices about errors and discarded work, oldest first.
     pub notices: Vec<Notice>,
-    /// What the live region tells, and how often it has told something.
+    /// The number of announcements so far, and the current text of the live region.
     pub told: (u32, String),
-    /// What interrupts: a property was broken.
+    /// The interrupting announcement, for a property violation.
     pub urgent: (u32, String),
     next_notice: u32,
     /// See [`waiting`].
@@ -158,12 +157,13 @@ impl Default for Ui {
 }
 
 impl Ui {
-    /// What is shown where the inspector would be.
+    /// The panel shown in the inspector's position.
     pub fn shown_beside(&self) -> Option<Panel> {
         if self.compact { self.sheet } else { self.side }
     }
 
-    /// Forgets what was found at steps of the run that was in hand; who was selected is in the other, too.
+    /// Discards state tied to steps of the previously active run. A selected node exists in the other run
+    /// too, so it stays selected.
     fn forget_steps(&mut self) {
         let by_step = matches!(self.selection, Some(Selection::Event(_) | Selection::Operation(_)));
         self.selection = self.selection.filter(|_| !by_step);
@@ -173,7 +173,7 @@ impl Ui {
         self.looking = Looking::default();
     }
 
-    /// Forgets what belonged to the run that was shown.
+    /// Discards the state that belongs to the previous run.
     fn forget_run(&mut self) {
         self.selection = None;
         self.dialog = None;
@@ -189,33 +189,33 @@ impl Ui {
     }
 }
 
-/// What a message asks of the world outside.
+/// The side effects that a message requests.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Effects {
-    /// The cursor goes somewhere: frames are wanted.
+    /// The cursor is moving, so animation frames are needed.
     pub frames: bool,
-    /// The script is another: keep the link where a panic cannot reach it.
+    /// The fault schedule changed: store the link where it survives a panic.
     pub link: bool,
-    /// What the address bar should show.
+    /// How to update the address bar.
     pub address: Address,
-    /// The theme is another.
+    /// The theme changed.
     pub theme: bool,
 }
 
-/// What the address bar should show.
+/// How to update the address bar.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Address {
-    /// What it shows.
+    /// Leaves it unchanged.
     #[default]
     Keep,
-    /// The run and the cursor as they are, when there is time.
+    /// Replaces it with the current run and cursor, when there is time.
     Replace,
-    /// The run as it is, as a new entry, so that Back returns to the old one.
+    /// Pushes the current run as a new history entry, so that Back returns to the old one.
     Push,
 }
 
 impl Model {
-    /// The run in hand: the only one, unless two are compared.
+    /// The active run: the only one, unless two are compared.
     pub fn session(&self) -> &Session {
         &self.session
     }
@@ -225,27 +225,27 @@ impl Model {
         &self.playback
     }
 
-    /// What is shown of the run, and how.
+    /// The UI state.
     pub fn ui(&self) -> &Ui {
         &self.ui
     }
 
-    /// What the query of the address asked for.
+    /// The options from the URL's query string.
     pub fn options(&self) -> &Options {
         &self.options
     }
 
-    /// Grows whenever the run at the cursor shows something else.
+    /// Increases whenever the view of the run at the cursor changes.
     pub fn revision(&self) -> u64 {
         self.revision
     }
 
-    /// Grows whenever another run is shown, or the same one begins again.
+    /// Increases whenever another run is shown or the same one restarts.
     pub fn runs(&self) -> u64 {
         self.runs
     }
 
-    /// Where the cursor stands, or will stand once it has arrived.
+    /// The cursor's time, or its destination if it is seeking.
     pub fn bound_for(&self) -> SimTime {
         match self.playback.drive {
             Drive::Go(Place::At(time) | Place::Within(time, _)) => time.min(self.session.run().until()),
@@ -255,12 +255,12 @@ impl Model {
         }
     }
 
-    /// The stretch of time that the timeline shows.
+    /// The time range that the timeline shows.
     pub fn scale(&self) -> Window {
         timeline_window(&self.session, self.ui.zoom)
     }
 
-    /// What tells one cursor from another, to see whether the revision has to grow.
+    /// Identifies the cursor position, to detect whether the revision must increase.
     fn spot(&self) -> (u64, Step, SimTime) {
         (self.runs, self.session.run().step(), self.session.run().now())
     }

@@ -9,16 +9,16 @@ use super::{Address, Effects, Model};
 use crate::playback::Drive;
 use crate::session::{Place, end_of_micro};
 
-/// So many events are run over at once, before the next frame: about a millisecond.
+/// Number of events simulated synchronously before the next frame: about a millisecond of work.
 const AT_ONCE: u32 = 2_048;
 
 impl Effects {
-    /// The cursor came to rest somewhere.
+    /// The cursor has stopped.
     pub(super) fn rested() -> Self {
         Self { address: Address::Replace, ..Self::default() }
     }
 
-    /// The cursor is on its way.
+    /// The cursor is moving.
     pub fn moving() -> Self {
         Self { frames: true, ..Self::default() }
     }
@@ -37,7 +37,7 @@ impl Model {
             self.come_to_rest();
         }
         self.playback.go(Drive::Rest);
-        // What was left to the painters while it moved is now for everybody to see.
+        // During playback only the painters were updated; now every component must be.
         self.revision += 1;
         Effects::rested()
     }
@@ -54,8 +54,8 @@ impl Model {
         Effects::moving()
     }
 
-    /// Goes somewhere, and rests there: the nearest kept instant is shown at once, and the place itself
-    /// as soon as it is reached.
+    /// Seeks to `place` and pauses. The nearest stored instant is shown immediately, and `place` itself as
+    /// soon as it is reached.
     pub(super) fn go(&mut self, place: Place) -> Effects {
         let moved = self.session.approach(place).and_then(|()| self.session.run_towards(place, AT_ONCE));
         self.revision += 1;

@@ -1,57 +1,57 @@
-//! Notices: one sentence on what went wrong or was discarded, and what can be done about it.
+//! Notices: one sentence about an error or discarded work, with possible actions.
 
 use netsplit_view::first_look::first_look;
 use netsplit_words::say;
 
 use super::{Model, Ui};
 
-/// A sentence on top of the page.
+/// A message at the top of the page.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Notice {
-    /// Which.
+    /// Identifies the notice.
     pub id: u32,
     /// Whether something went wrong.
     pub tone: NoticeTone,
-    /// What happened.
+    /// The message.
     pub text: String,
-    /// What can be done.
+    /// The actions offered.
     pub offers: &'static [Offer],
 }
 
 /// Whether something went wrong.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum NoticeTone {
-    /// It did.
+    /// An error.
     Bad,
-    /// It did not: something is worth knowing.
+    /// Information only.
     Told,
 }
 
-/// What a notice offers to do.
+/// An action that a notice offers.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Offer {
-    /// Taking back the last change.
+    /// Undo the last change.
     Undo,
-    /// Pasting another link or a document.
+    /// Paste another link or a document.
     Paste,
-    /// Opening the first scenario of the gallery.
+    /// Open the first scenario of the gallery.
     StartEmpty,
-    /// Choosing from the gallery.
+    /// Choose from the gallery.
     Gallery,
-    /// Reloading, to change to a new version of the page.
+    /// Reload to switch to a new version of the page.
     Renew,
-    /// Opening the first lesson.
+    /// Open the first lesson.
     FirstLesson,
 }
 
-/// What goes with the sentence for somebody new; the notice is known by it.
+/// The actions of the greeting for new users; they also identify that notice.
 const FIRST_STEPS: &[Offer] = &[Offer::FirstLesson];
 
-/// At most so many stand at once; the oldest make room.
+/// Maximum number of notices shown at once; the oldest are evicted.
 const MOST_NOTICES: usize = 3;
 
 impl Ui {
-    /// Puts up a notice. The same sentence does not stand twice.
+    /// Shows a notice, replacing any with the same text.
     pub(super) fn notify(&mut self, tone: NoticeTone, text: String, offers: &'static [Offer]) {
         self.notices.retain(|notice| notice.text != text && !notice.offers.contains(&Offer::Undo));
         if self.notices.len() >= MOST_NOTICES {
@@ -63,7 +63,7 @@ impl Ui {
         self.notices.push(Notice { id, tone, text, offers });
     }
 
-    /// Says that a new version of the page waits. It goes on waiting for as long as nobody wants it.
+    /// Announces that a new version of the page is available. It is not activated until the user asks for it.
     pub(super) fn offer_new_version(&mut self) {
         let text = say!(
             "There is a new version of Netsplit. After reloading, you are back at this moment \
@@ -72,24 +72,24 @@ impl Ui {
         self.notify(NoticeTone::Told, text.to_owned(), &[Offer::Renew]);
     }
 
-    /// Tells a sentence in the live region.
+    /// Announces a message in the live region.
     pub(super) fn tell(&mut self, text: String) {
         self.told = (self.told.0.wrapping_add(1), text);
     }
 }
 
 impl Model {
-    /// Puts up a notice that something went wrong.
+    /// Shows an error notice.
     pub(super) fn warn(&mut self, text: String) {
         self.ui.notify(NoticeTone::Bad, text, &[]);
     }
 
-    /// Tells somebody who came without a link what to look at.
+    /// Tells a user who arrived without a link what to look at.
     pub(super) fn greet(&mut self) {
         self.ui.notify(NoticeTone::Told, first_look(self.session.run()), FIRST_STEPS);
     }
 
-    /// Keeps that sentence true, for as long as it is wanted.
+    /// Keeps the greeting up to date while it is shown.
     pub(super) fn renew_greeting(&mut self) {
         if let Some(greeting) = self.ui.notices.iter_mut().find(|notice| notice.offers == FIRST_STEPS) {
             greeting.text = first_look(self.session.run());

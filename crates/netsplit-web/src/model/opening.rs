@@ -1,4 +1,4 @@
-//! Opening: from a fragment or a document to a run on the page, or to a sentence and the run as it was.
+//! Opening a fragment or a document as a run. On failure, a notice is shown and the current run is unchanged.
 
 use netsplit_parts::Missing;
 use netsplit_scenarios::error::OpenError;
@@ -21,14 +21,15 @@ use crate::playback::{Drive, Playback};
 use crate::session::{Act, Session};
 use crate::stage_contract::Side;
 
-/// What to do after a link could not be opened.
+/// The actions offered when a link cannot be opened.
 const WAYS_OUT: &[Offer] = &[Offer::Paste, Offer::Gallery, Offer::StartEmpty];
 
-/// Where the bare page begins, in microseconds: its cluster has a leader, and a client has just asked for a write.
+/// Start time of the page without a link, in microseconds: the cluster has a leader, and a client has just
+/// sent a write request.
 const AT_WORK: u64 = 523_338;
 
-/// The page as the address asks for it. A bad link leaves the first scenario, paused at its beginning
-/// and with the sentence on top; it is never silently something else.
+/// Builds the model that the URL asks for. A bad link gives the first scenario, paused at its start, with an
+/// error notice; it never silently opens something else.
 pub fn cold_start(fragment: &str, options: Options, still: bool) -> Model {
     let still = match options.motion {
         Motion::Auto => still,
@@ -62,7 +63,7 @@ pub fn cold_start(fragment: &str, options: Options, still: bool) -> Model {
     model
 }
 
-/// What has to be loaded before a fragment can be opened; without one, the document.
+/// Checks which part must be loaded to open a fragment or, without a fragment, the document.
 pub fn needs_to_open(fragment: &str, document: Option<&str>) -> Result<(), Missing> {
     match document.filter(|_| fragment.len() <= 1) {
         Some(document) => CONTROLS.get().and(needs::of_document(document)),
@@ -122,8 +123,8 @@ impl Model {
         effects
     }
 
-    /// Opens a document; the fragment that named it says where to look. It never plays by itself: its
-    /// author is a stranger.
+    /// Opens a document at the position given by the fragment that named it. It never autoplays, because its
+    /// author is untrusted.
     pub(super) fn open_document(&mut self, text: &str, fragment: &str) -> Result<Effects, Missing> {
         let fragment = parse_fragment(fragment);
         needs::of_document(text)?;
@@ -172,7 +173,7 @@ impl Model {
         self.begin(plays, origin)
     }
 
-    /// A protocol that is a text is shown with it beside the stage, and with its sentences if it has no logs.
+    /// For a scripted protocol, shows the source code beside the stage, and the event list if it has no logs.
     fn show_text(&mut self) {
         let is_text = self.shown_panels().has(Panel::Code);
         self.ui.side = match self.ui.side {
@@ -186,7 +187,7 @@ impl Model {
         }
     }
 
-    /// Starts to play, if this link does and motion is welcome.
+    /// Starts playback if this link autoplays and motion is not reduced.
     fn begin(&mut self, plays: bool, origin: Origin) -> Effects {
         if plays && !self.playback.still {
             self.playback.go(Drive::Play);
@@ -213,7 +214,7 @@ impl Model {
 }
 
 impl Model {
-    /// A lock that closes nothing is a slip of whoever wrote it.
+    /// Warns about locks that match nothing, since they are errors in the link.
     fn tell_of_idle_locks(&mut self) {
         let about = self.session.run().about();
         for name in self.options.locks.idle(about.params) {
@@ -228,7 +229,7 @@ impl Model {
 }
 
 impl Ui {
-    /// What is shown at first.
+    /// The initial UI state.
     fn opened(options: &Options) -> Self {
         let panels = options.shown_panels();
         Self {
@@ -240,7 +241,7 @@ impl Ui {
     }
 }
 
-/// The run that a link names, and the one beside it if it names one.
+/// The run that a link names, and the comparison run if there is one.
 fn open_pair(
     mut opened: Opened,
     unknown: Vec<(String, Option<String>)>,
@@ -251,14 +252,14 @@ fn open_pair(
     Ok((session, versus))
 }
 
-/// The bare page and a scenario without a position play; whole runs open paused where they point.
+/// The page without a link and a scenario without a position autoplay; complete runs open paused at their position.
 fn plays_at_once(fragment: &Fragment) -> bool {
     let positioned = fragment.t.is_some() || fragment.step.is_some();
     matches!(fragment.source, Source::Bare | Source::Gallery { .. }) && !positioned
 }
 
-/// Puts the cursor where the link points, and compares with what its author saw. A run that may differ from
-/// that, and says so, need not have the same steps.
+/// Moves the cursor to the link's position, and compares the run with what the link's author saw. A run that
+/// is flagged as possibly different need not have the same steps.
 fn go_to(session: &mut Session, position: &Position) -> Result<(), String> {
     let found = session.go_to(position);
     if matches!(found, Err(Stopped::NoSuchStep { .. })) && session.badge().is_some() {
@@ -270,7 +271,7 @@ fn go_to(session: &mut Session, position: &Position) -> Result<(), String> {
         .map_or(Ok(()), Err)
 }
 
-/// Where this replay leaves what the author of the link saw, in a sentence, if it does.
+/// Describes where this replay diverges from what the link's author saw, if it does.
 fn departure(session: &Session, position: &Position) -> Result<Option<String>, Stopped> {
     let Some((step, saw)) = position.step.map(Step).zip(position.fingerprint) else { return Ok(None) };
     let replayed = session.fingerprint(step)?;

@@ -1,21 +1,21 @@
-//! What whoever looks expects of a run. A page may keep its claims back until that was said.
+//! The user's prediction for a run. A page can hide its claims until the prediction is made.
 
 use netsplit_words::say;
 
 use super::{Effects, Model};
 use crate::options::Verdict;
 
-/// What is expected of the rules that must hold in this run.
+/// A prediction about the rules that must hold in this run.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Prediction {
-    /// All of them do.
+    /// All rules hold.
     Holds,
-    /// One is broken.
+    /// A rule is violated.
     Breaks,
 }
 
 impl Model {
-    /// Whether claims about the run are kept back, since nobody has said yet what they expect.
+    /// Returns whether claims about the run are hidden because the user has not made a prediction yet.
     pub fn keeps_verdict(&self) -> bool {
         // A lesson asks its own questions.
         let open = if self.lesson().is_some() { self.predicts() } else { self.ui.predicted.is_none() };

@@ -1,5 +1,5 @@
-//! Which lines of a protocol's text ran: those of the event at the cursor, and the moments at which the chosen one did.
-//! They are found a little at a time while the run rests, and only while the text is shown.
+//! Line coverage of a protocol script: the lines that the event at the cursor ran, and the moments at which
+//! the selected line ran. Both are computed incrementally while paused, and only while the script is shown.
 
 use std::cell::Cell;
 use std::collections::BTreeSet;
@@ -13,10 +13,10 @@ use crate::msg::Panel;
 use crate::playback::Drive;
 use crate::session::BranchId;
 
-/// So many events are looked at in a message, which takes less than a millisecond.
+/// Number of events examined per UI message; this takes less than a millisecond.
 const LITTLE: u32 = 6;
 
-/// What is known of them.
+/// The line coverage computed so far.
 #[derive(Default)]
 pub(super) struct RanLines {
     /// The lines of an event, and the run and the step that it belongs to.
@@ -25,11 +25,11 @@ pub(super) struct RanLines {
     search: Option<(SearchedRun, LineSearch)>,
 }
 
-/// What tells one run from another: which, its branch, how much of it is known, and how much is done to it.
+/// Identifies a run: its number, its branch, how far it is known, and the length of its fault schedule.
 type SearchedRun = (u64, BranchId, Step, usize);
 
 impl Model {
-    /// The lines that the event at the cursor ran, from one, as far as they are known.
+    /// The lines (1-based) that the event at the cursor ran, if known.
     pub fn lit_lines(&self) -> Option<&BTreeSet<usize>> {
         let here = (self.runs, self.session.run().step());
         self.ran_lines
@@ -39,7 +39,7 @@ impl Model {
             .map(|(_, lit)| lit)
     }
 
-    /// The line that somebody has chosen, and the moments at which it ran, as far as they are known.
+    /// The selected line and the moments at which it ran, as far as they are known.
     pub fn chosen_line(&self) -> Option<(usize, &[Moment])> {
         let (_, search) = self.ran_lines.search.as_ref()?;
         (self.shows_text() && self.ui.draft.is_none()).then(|| (search.line(), search.found()))
@@ -54,7 +54,7 @@ impl Model {
         self.ui.shown_beside() == Some(Panel::Code) && self.shown_panels().has(Panel::Code)
     }
 
-    /// Finds more of them. Says whether something is left.
+    /// Continues the search. Returns whether work remains.
     pub(super) fn find_lines(&mut self, goes_on: &dyn Fn() -> bool) -> bool {
         if self.playback.drive != Drive::Rest || !self.shows_text() {
             return false;
@@ -82,7 +82,7 @@ impl Model {
         is_left
     }
 
-    /// The same for as long as nobody would notice.
+    /// Like `find_lines`, but with a budget too small to notice.
     pub(super) fn find_lines_a_little(&mut self) -> bool {
         let left = Cell::new(LITTLE);
         self.find_lines(&|| {

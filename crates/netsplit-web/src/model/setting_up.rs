@@ -1,5 +1,5 @@
-//! Changing the system itself: regions, clients, capacity, the model. The run is computed again up to the same moment, so
-//! that whoever looks at an answer sees it change.
+//! Changing the system itself: regions, clients, capacity, the model. The run is recomputed up to the same
+//! moment, so that a user who is viewing an answer sees it change.
 
 use netsplit_scenarios::run_record::RunRecord;
 use netsplit_sim::intervention::Intervention;
@@ -41,7 +41,7 @@ impl Model {
         self.changed(Some(Place::At(end_of_micro(to))))
     }
 
-    /// Shows the answer to what a link asks.
+    /// Shows the answer to the question in a link.
     pub(super) fn show_answer(&mut self, asked: &str) {
         match asked.parse() {
             Ok(question) => {
@@ -73,7 +73,7 @@ fn change(session: &mut Session, edit: &dyn Fn(&mut RunRecord)) -> Result<(), St
     session.replace(record).map_err(|error| error.to_string())
 }
 
-/// Walls cut what they did; their lines follow those who stand elsewhere now.
+/// Redraws walls around nodes that have moved, so that they cut the same links as before.
 fn redraw_walls(record: &mut RunRecord, layout: &Layout) {
     for entry in &mut record.script {
         if let (Intervention::SetWall(_, cuts), Some(sketch)) = (&entry.what, &entry.sketch)

@@ -1,11 +1,11 @@
-//! The stretch of time that the timeline shows.
+//! The time range that the timeline shows.
 
 use netsplit_sim::time::SimTime;
 use netsplit_view::timeline::Window;
 
 use crate::session::Session;
 
-/// What is shown: the part of the run that matters so far with room ahead, or what was zoomed to.
+/// The visible range: the zoomed window if set, otherwise the relevant part of the run so far plus a margin.
 pub(super) fn timeline_window(session: &Session, zoom: Option<Window>) -> Window {
     let run = session.run();
     match zoom {

@@ -1,4 +1,4 @@
-//! What each message does.
+//! The handler for each message.
 
 use netsplit_parts::Missing;
 use netsplit_sim::id::NodeId;
@@ -15,22 +15,22 @@ use crate::playback::{Drive, Ticked};
 use crate::session::{Place, end_of_micro};
 use crate::stage_contract::Side;
 
-/// The run beside the one in hand takes at most this long of a frame to keep pace with it.
+/// Time budget per frame for the inactive run to keep pace with the active one.
 const PACE_MS: f64 = 4.0;
-/// Looking for goals that are met takes at most this long of a frame.
+/// Time budget per frame for checking goals.
 const LEARN_MS: f64 = 2.0;
-/// Looking for the events that ran a line takes at most this long of a frame, and nothing moves meanwhile.
+/// Time budget per frame for finding the events that ran a line; nothing is animated meanwhile.
 const LINES_MS: f64 = 6.0;
 
 impl Model {
-    /// Does what the message asks.
+    /// Handles a message.
     pub fn update(&mut self, msg: Msg) -> Effects {
         let before = self.spot();
         self.begin_act();
         let topology = self.session.run().topology();
         let effects = self.apply(msg);
         if self.session.run().topology() != topology {
-            // Whoever was selected may be gone.
+            // The selected node may no longer exist.
             let is_there = |id| self.session.run().topology().contains(id);
             self.ui.selection =
                 self.ui.selection.filter(|chosen| matches!(chosen, Selection::Node(id) if is_there(*id)));
@@ -46,7 +46,7 @@ impl Model {
         self.follow_up(effects)
     }
 
-    /// Does a little of the work that goes on between frames, and asks for frames if some is left.
+    /// Does a little background work, and requests frames if more remains.
     pub(super) fn follow_up(&mut self, effects: Effects) -> Effects {
         let behind = self.keep_pace(&|| false);
         if !behind && let Ok(dialogs) = DIALOGS.get() {
@@ -65,7 +65,7 @@ impl Model {
         self.turn_timeline();
         let after = self.spot();
         let rests = self.playback.drive == Drive::Rest;
-        // Between two events only the painters have something to draw, until the timeline's scale grows.
+        // Between two events only the painters need to redraw, unless the timeline's scale grows.
         if after.1 != before.1 || (rests && after != before) || self.scale() != scale {
             self.revision += 1;
             self.renew_greeting();
@@ -99,7 +99,7 @@ impl Model {
         Effects { frames: effects.frames || behind || judging || learning || finding, ..effects }
     }
 
-    /// A stretch of time that somebody has zoomed to moves on when the cursor leaves it, as a page is turned.
+    /// Pages a zoomed timeline window when the cursor leaves it.
     fn turn_timeline(&mut self) {
         if self.ui.zoom.is_some() {
             self.ui.zoom = Some(self.scale());
@@ -113,13 +113,13 @@ impl Model {
         let applied = match CONTROLS.get() {
             Ok(controls) => (controls.apply)(self, msg.clone()),
             Err(_) if self.ui.waiting.is_empty() => self.apply_basic(msg.clone()),
-            // Nothing overtakes: a wall that is drawn after a step back belongs there.
+            // Preserve message order: a wall drawn after a step back must be added at that step.
             Err(controls) => Err(controls),
         };
         applied.unwrap_or_else(|part| self.postpone(part, msg))
     }
 
-    /// The few messages that the main module handles by itself, because the run goes on while they would wait.
+    /// The few messages that the main module handles itself, because the run would keep playing while they waited.
     fn apply_basic(&mut self, msg: Msg) -> Result<Effects, Missing> {
         Ok(match msg {
             Msg::TogglePlay if self.playback.drive == Drive::Rest => self.play(),
@@ -209,18 +209,18 @@ impl Model {
         })
     }
 
-    /// For sharing it rests, since the link is to one moment.
+    /// The share dialog pauses playback, since the link points to a single moment.
     fn open_dialog(&mut self, dialog: Dialog) -> Effects {
         let effects = if dialog == Dialog::Share { self.rest() } else { Effects::default() };
         self.ui.dialog = Some(dialog);
         effects
     }
 
-    /// The fragment that opens this moment, with what tells whether a replay shows the same.
+    /// The fragment that opens this moment, with a fingerprint for verifying the replay.
     pub fn shared(&self) -> String {
         let first = self.side(Side::First);
         let mut position = first.position();
-        // A run that cannot be replayed to here has no fingerprint, and its link works without.
+        // A run that cannot be replayed up to here has no fingerprint; its link works without one.
         position.fingerprint = first.fingerprint(first.run().step()).ok();
         self.fragment(&position)
     }
@@ -237,7 +237,7 @@ impl Model {
 
     fn change_diagram(&mut self, change: DiagramChange) -> Effects {
         let bounds = Bounds::of(self);
-        // What is lit on the stage depends on these two; where somebody looks is the diagram's alone.
+        // Highlighting on the stage depends on these two; the visible window affects only the diagram.
         self.revision += u64::from(matches!(change, DiagramChange::Cone(_) | DiagramChange::Knows(_)));
         self.ui.diagram.change(change, bounds);
         Effects::default()
@@ -263,13 +263,13 @@ impl Ui {
     /// Selects, and shows the inspector if there is room for it beside the stage.
     fn select(&mut self, selection: Option<Selection>) {
         self.selection = selection;
-        // Whoever reads a lesson or a text goes on reading.
+        // Do not interrupt a user who is reading a lesson or a script.
         if selection.is_some() && !matches!(self.side, Some(Panel::Lesson | Panel::Code)) {
             self.side = Some(Panel::Inspector);
         }
     }
 
-    /// Makes drawer and side panel one sheet, or two places again. Whoever reads a lesson goes on reading.
+    /// Merges the drawer and the side panel into one sheet, or separates them again. An open lesson stays visible.
     fn fold(&mut self, compact: bool) {
         self.compact = compact;
         if compact && self.side == Some(Panel::Lesson) {
@@ -277,7 +277,7 @@ impl Ui {
         }
     }
 
-    /// Opens the sheet with this panel, if it is closed. Drawer and side panel are open at first anyway.
+    /// Opens the sheet with this panel, if it is closed. The drawer and the side panel are open initially anyway.
     fn unfold(&mut self, chosen: Option<Panel>) {
         if self.compact {
             self.sheet = self.sheet.or(chosen);

@@ -1,7 +1,7 @@
-//! Two runs side by side, on the same clock: which they are, which is in hand, and where they part.
+//! Two runs side by side on the same clock: which runs they are, which is active, and where they diverge.
 //!
-//! The model's session is the run in hand: panels show it, the clock drives it, and changes begin with it. Taking up
-//! the other one swaps the two, so that whatever acts on a run needs to know nothing of comparing.
+//! The model's session is the active run: panels show it, the clock drives it, and changes apply to it first.
+//! Activating the other run swaps the two, so code that acts on a run need not know about comparison.
 
 use netsplit_parts::Missing;
 use netsplit_scenarios::alternatives::Alternative;
@@ -24,39 +24,39 @@ use crate::playback::Drive;
 use crate::session::{BranchId, Place, Session, side_by_side};
 use crate::stage_contract::Side;
 
-/// What the run that is shown is compared with.
+/// What to compare the current run with.
 #[derive(Clone, Debug, PartialEq)]
 pub enum With {
-    /// The same, to be set up otherwise.
+    /// A copy, to be set up differently.
     Copy,
     /// Another branch.
     Branch(BranchId),
-    /// The same with another seed.
+    /// The same run with another seed.
     Seed(u64),
-    /// The same with another value of a parameter.
+    /// The same run with another value for a parameter.
     Param(&'static str, ParamValue),
-    /// The same with a flaw switched on or off.
+    /// The same run with a flaw switched on or off.
     Flaw(&'static str, bool),
-    /// The same with another protocol.
+    /// The same run with another protocol.
     Protocol(Alternative),
     /// A scenario of the gallery.
     Scenario(&'static str),
 }
 
-/// The run that is not in hand, and what comparing the two has found.
+/// The inactive run, and the result of comparing the two.
 pub struct Versus {
     pub(super) session: Session,
     pub(super) live: Live,
-    /// Where it stands.
+    /// The side on which it is shown.
     side: Side,
-    /// Whether what is done stays in the run in hand.
+    /// Whether actions apply only to the active run.
     pub(super) only_here: bool,
     found: Option<Comparison>,
     /// The number of the run that it was compared with.
     of: u64,
 }
 
-/// So many events the other run goes at once.
+/// Number of events that the other run simulates per batch.
 const AT_ONCE: u32 = 2_048;
 
 impl Versus {
@@ -65,34 +65,34 @@ impl Versus {
         Self { session, live: Live::default(), side, only_here: false, found: None, of: 0 }
     }
 
-    /// Whether what is done to the system is done to the run in hand only.
+    /// Returns whether actions apply only to the active run.
     pub fn only_here(&self) -> bool {
         self.only_here
     }
 
-    /// Where the two part, as far as both are known.
+    /// Where the two runs diverge, as far as both are known.
     pub fn found(&self) -> Option<&Comparison> {
         self.found.as_ref()
     }
 
-    /// What was found holds no longer.
+    /// Invalidates the comparison result.
     pub(super) fn compare_anew(&mut self) {
         self.found = None;
     }
 
-    /// Brings it to the time of the run in hand, however long that takes.
+    /// Brings this run to the time of the active run, with no time budget.
     pub(super) fn catch_up(&mut self, now: SimTime) {
         follow(&mut self.session, now, &|| true);
     }
 }
 
 impl Model {
-    /// What is known of the two runs, while two are compared.
+    /// The comparison state, while two runs are compared.
     pub fn versus(&self) -> Option<&Versus> {
         self.versus.as_ref()
     }
 
-    /// The side whose run panels show.
+    /// The side of the active run, which the panels show.
     pub fn in_hand(&self) -> Side {
         self.versus.as_ref().map_or(Side::First, |versus| versus.side.other())
     }
@@ -105,18 +105,18 @@ impl Model {
         }
     }
 
-    /// What the two runs are called, the first one first.
+    /// The names of the two runs, in order.
     pub fn names(&self) -> [String; 2] {
         side_by_side(self.side(Side::First), self.side(Side::Second))
     }
 
-    /// What the run of one side is called.
+    /// The name of the run on one side.
     pub fn name(&self, side: Side) -> String {
         let [first, second] = self.names();
         if side == Side::First { first } else { second }
     }
 
-    /// Where the cursor stands in the first run, which is where links point.
+    /// The cursor position in the first run, which is where links point.
     pub fn position(&self) -> Position {
         self.side(Side::First).position()
     }
@@ -136,7 +136,7 @@ impl Model {
         fragment.to_string()
     }
 
-    /// Takes the run of this side in hand, at the same moment.
+    /// Makes this side's run active, at the same moment.
     pub(super) fn take_up(&mut self, side: Side) -> Effects {
         let Some(versus) = self.versus.as_mut().filter(|versus| versus.side == side) else {
             return Effects::default();
@@ -148,7 +148,7 @@ impl Model {
         let compared = versus.of == self.runs;
         self.runs += 1;
         versus.of = if compared { self.runs } else { versus.of };
-        // Each run counts its own steps, so that a way to one of them ends here.
+        // Each run numbers its own steps, so a seek to a step is cancelled here.
         if matches!(self.playback.drive, Drive::NextMark(_) | Drive::Go(Place::After(_) | Place::Within(..)))
         {
             self.playback.go(Drive::Rest);
@@ -168,7 +168,7 @@ impl Model {
         Ok(match self.second(with) {
             Ok(session) => {
                 self.ui.dialog = None;
-                // On a small page two stages need the room of the sheet.
+                // On a small screen, two stages need the space that the sheet takes.
                 self.ui.sheet = None;
                 let effects = self.put_beside(Some(Versus::new(session)));
                 let [_, name] = self.names();
@@ -221,8 +221,8 @@ impl Model {
         }
     }
 
-    /// Brings the other run to the time of the one in hand, for as long as `goes_on`. Says whether it is
-    /// still on its way.
+    /// Brings the other run toward the time of the active one while `goes_on` returns true. Returns whether
+    /// it is still catching up.
     pub(super) fn keep_pace(&mut self, goes_on: &dyn Fn() -> bool) -> bool {
         let now = self.session.run().now();
         let Some(versus) = &mut self.versus else { return false };
@@ -234,14 +234,14 @@ impl Model {
         on_its_way
     }
 
-    /// Looks where the two part, unless that is known.
+    /// Finds where the two runs diverge, unless that is already known.
     pub(crate) fn find_parting(&mut self) {
         let Some(mut versus) = self.versus.take() else { return };
         let known = versus.found.take().filter(|_| versus.of == self.runs);
         versus.of = self.runs;
         versus.found = Some(match known {
             Some(found) if found.event.is_some() => found,
-            // Up to where they were compared they are the same.
+            // The runs are identical up to where they were last compared.
             known => {
                 let since = known.map_or(SimTime::ZERO, |found| found.compared_to);
                 let (first, second) = match versus.side {
@@ -260,10 +260,10 @@ fn named<'a>(session: &'a Session, name: &'a str) -> Named<'a> {
     Named { run: session.run(), name }
 }
 
-/// Whether a run is still on its way to this time.
+/// Moves a run toward this time. Returns whether it is still catching up.
 fn follow(session: &mut Session, now: SimTime, goes_on: &dyn Fn() -> bool) -> bool {
     let run = session.run();
-    // After an undo or an edit something may be due at this very instant.
+    // After an undo or an edit, an event may be due at this exact instant.
     if run.now() == now && run.next_at().is_none_or(|next| next > now) {
         return false;
     }
@@ -275,6 +275,6 @@ fn follow(session: &mut Session, now: SimTime, goes_on: &dyn Fn() -> bool) -> bo
             return true;
         }
     }
-    // A run that cannot go on stands where it stopped; its own stage shows why.
+    // A run that cannot continue stays where it stopped; its own stage shows why.
     false
 }

@@ -1,5 +1,5 @@
-//! Messages that need a [part](crate::parts) of the page that has not arrived. They are done when it has. Once the
-//! controls are there, others are done meanwhile, to the run that is shown.
+//! Messages that need a [part](crate::parts) of the page that is not loaded yet. They are handled once it is.
+//! After the controls have loaded, other messages are meanwhile applied to the current run.
 
 use netsplit_parts::Missing;
 
@@ -12,34 +12,34 @@ fn opens(msg: &Msg) -> bool {
 }
 
 impl Model {
-    /// Keeps a message until this part is there. Of two things to open, the later is the one that is wanted.
+    /// Queues a message until this part is loaded. A later request to open something replaces an earlier one.
     pub(super) fn postpone(&mut self, part: Missing, msg: Msg) -> Effects {
         self.ui.waiting.retain(|(_, earlier)| !(opens(earlier) && opens(&msg)));
         self.ui.waiting.push((part, msg));
         Effects::default()
     }
 
-    /// The parts that messages wait for, and those that have something to say about the runs that are shown.
+    /// The parts that queued messages wait for, and those needed to analyse the runs that are shown.
     pub fn awaited(&self) -> Vec<Missing> {
         let is_judged = self.lesson.is_some() || self.session.run().topology().clients > 0;
-        // The controls first: nearly all that one can do waits for them.
+        // Load the controls first: nearly every user action waits for them.
         let verdicts = CONTROLS.get().and(CHECKERS.get()).err().filter(|_| is_judged);
         let parting = CONTROLS.get().and(DIALOGS.get()).err().filter(|_| self.versus.is_some());
         self.ui.waiting.iter().map(|(part, _)| *part).chain(verdicts).chain(parting).collect()
     }
 
-    /// Whether another run will be shown once its parts are there.
+    /// Returns whether another run will be shown once its parts are loaded.
     pub fn is_opening(&self) -> bool {
         self.ui.waiting.iter().any(|(_, msg)| opens(msg))
     }
 
-    /// The oldest message whose part has arrived.
+    /// Removes and returns the oldest message whose part has loaded.
     pub fn take_ready(&mut self) -> Option<Msg> {
         let ready = self.ui.waiting.iter().position(|(part, _)| part.0.missing().is_none())?;
         Some(self.ui.waiting.remove(ready).1)
     }
 
-    /// A part has arrived, so more of the same run can be shown and found out.
+    /// Called when a part has loaded, so that more of the same run can be shown and analysed.
     pub fn refresh(&mut self) -> Effects {
         self.revision += 1;
         self.follow_up(Effects::default())

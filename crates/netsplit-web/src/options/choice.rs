@@ -1,25 +1,25 @@
-//! Options that are one of a few words.
+//! Options with a fixed set of named values.
 
 use netsplit_words::word;
 
-/// Which colours.
+/// The colour theme.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum Theme {
-    /// As the system has it.
+    /// Follows the system setting.
     #[default]
     Auto,
     /// Dark on light.
     Light,
     /// Light on dark.
     Dark,
-    /// White on black, with no shade between that would have to be told from its neighbour.
+    /// White on black, with no intermediate shades that would have to be distinguished.
     Contrast,
 }
 
-/// Which language.
+/// The UI language.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum Lang {
-    /// As the browser asks for.
+    /// Follows the browser's preference.
     #[default]
     Auto,
     /// English.
@@ -28,27 +28,27 @@ pub enum Lang {
     De,
 }
 
-/// Whether things may move.
+/// Whether animation is allowed.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum Motion {
-    /// As the system has it.
+    /// Follows the system setting.
     #[default]
     Auto,
     /// Play steps from event to event.
     Reduce,
-    /// Messages glide.
+    /// Messages move smoothly.
     Full,
 }
 
-/// Which controls there are.
+/// The set of controls shown.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum Controls {
-    /// Tools, the whole transport with its timeline.
+    /// The tools, and all playback controls including the timeline.
     #[default]
     Full,
     /// Play, one event back and forward, the time, reset.
     Basic,
-    /// None: the host page moves the run, or nobody does.
+    /// No controls: only the host page can move the run.
     None,
 }
 
@@ -58,18 +58,18 @@ pub enum Verdict {
     /// Always.
     #[default]
     Show,
-    /// Once whoever looks has said what they expect.
+    /// After the user has made a prediction.
     AfterPrediction,
 }
 
-/// A type whose values have names in the address.
+/// A type whose values have names in the URL.
 pub trait Named: Copy + PartialEq + 'static {
-    /// Every value with its name, as the address has it.
+    /// Every value with its name in the URL.
     const NAMES: &'static [(&'static str, Self)];
-    /// The names in a sentence.
+    /// The allowed names, as a phrase for messages.
     const ALLOWED: &'static str;
 
-    /// Its name in the address.
+    /// The value's name in the URL.
     fn name(self) -> &'static str {
         Self::NAMES.iter().find(|(_, value)| *value == self).map_or("", |(name, _)| name)
     }
@@ -111,7 +111,7 @@ impl Named for bool {
 }
 
 impl Theme {
-    /// The one that the switch offers next.
+    /// The theme that the switch offers next.
     pub const fn next(self) -> Self {
         match self {
             Self::Auto => Self::Light,

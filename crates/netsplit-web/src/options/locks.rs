@@ -1,11 +1,11 @@
-//! What a person may not change on this page, because whoever made the link locked it.
+//! Settings that the author of the link has locked against changes on this page.
 
 use netsplit_sim::describe::{Param, ParamKind, ParamValue};
 use netsplit_words::{say, word};
 
 use crate::decimal;
 
-/// What can be locked.
+/// A lockable setting.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Lock {
     /// The seed.
@@ -14,19 +14,19 @@ pub enum Lock {
     Params,
     /// The rules that can be broken on purpose.
     Flaws,
-    /// Everything done to the system but operations of clients.
+    /// All interventions except client operations.
     Faults,
-    /// Operations of clients.
+    /// Client operations.
     Requests,
-    /// Changes of the fault script.
+    /// Edits to the fault schedule.
     Script,
-    /// Which scenario is shown.
+    /// The choice of scenario.
     Scenario,
-    /// How fast it plays.
+    /// The playback speed.
     Speed,
 }
 
-/// Every lock with its name in the address.
+/// Every lock with its name in the URL.
 pub const LOCKS: [(&str, Lock); 8] = [
     ("seed", Lock::Seed),
     ("params", Lock::Params),
@@ -38,30 +38,30 @@ pub const LOCKS: [(&str, Lock); 8] = [
     ("speed", Lock::Speed),
 ];
 
-/// What the address may say.
+/// Describes the values allowed in the URL.
 pub(super) const ALLOWED: &str =
     word!("all, or names of what is locked with commas between them, such as seed,faults,R:1..3");
 
-/// What is locked.
+/// The set of active locks.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Locks {
     closed: Vec<Lock>,
     params: Vec<(String, Allowed)>,
 }
 
-/// What may be chosen of a parameter that is locked.
+/// The values allowed for a locked parameter.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Allowed {
-    /// Nothing.
+    /// The value cannot be changed.
     Fixed,
-    /// From the first to the last, durations in milliseconds.
+    /// An inclusive range; durations are in milliseconds.
     Range(String, String),
     /// One of these.
     OneOf(Vec<String>),
 }
 
 impl Locks {
-    /// Reads `seed,faults,R:1..3`.
+    /// Parses `seed,faults,R:1..3`.
     pub(super) fn parse(text: &str) -> Option<Self> {
         let mut locks = Self::default();
         for item in text.split(',') {
@@ -79,19 +79,19 @@ impl Locks {
         self.closed.contains(&lock)
     }
 
-    /// What may be chosen of a parameter, if not everything.
+    /// The allowed values of a parameter; `None` if it is unrestricted.
     pub fn of_param(&self, name: &str) -> Option<&Allowed> {
         let named = self.params.iter().find(|(param, _)| param == name).map(|(_, allowed)| allowed);
         named.or_else(|| self.closes(Lock::Params).then_some(&Allowed::Fixed))
     }
 
-    /// Why a parameter may not get this value, in a sentence.
+    /// Explains why a parameter may not take this value.
     pub fn refuses(&self, param: &Param, value: &ParamValue) -> Option<String> {
         let allowed = self.of_param(param.name)?;
         (!allowed.admits(&param.kind, value)).then(|| allowed.reason(param.name))
     }
 
-    /// Names that are locked, but are no parameter of what is shown.
+    /// Locked names that are not among `params`.
     pub fn idle(&self, params: &[Param]) -> Vec<String> {
         let known = |name: &str| params.iter().any(|param| param.name == name);
         self.params.iter().filter(|(name, _)| !known(name)).map(|(name, _)| name.clone()).collect()
@@ -116,7 +116,7 @@ impl Allowed {
         }
     }
 
-    /// What may be chosen of this parameter, in a sentence.
+    /// Describes the allowed values of this parameter.
     pub fn reason(&self, name: &str) -> String {
         match self {
             Self::Fixed => say!("{name} is locked by the author of this page.", name),
@@ -131,7 +131,7 @@ impl Allowed {
 }
 
 impl Lock {
-    /// Why it cannot be changed, in a sentence.
+    /// Explains why the setting cannot be changed.
     pub fn reason(self) -> &'static str {
         match self {
             Self::Seed => {
@@ -184,7 +184,7 @@ fn number(text: &str) -> Option<String> {
     decimal::parse(text, MILLIS).map(|_| text.to_owned())
 }
 
-/// Nanoseconds are written as milliseconds: six digits after the point.
+/// Nanoseconds are written as milliseconds with six decimal places.
 const MILLIS: u32 = 6;
 
 const fn digits(kind: &ParamKind) -> u32 {

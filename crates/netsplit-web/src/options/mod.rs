@@ -1,20 +1,20 @@
-//! The query of the address: how the page presents itself. The fragment, not this, holds the run.
+//! The URL's query string, which controls how the page is presented. The run itself is in the fragment.
 //!
 //! | option | values |
 //! |---|---|
-//! | `embed` | `0`, `1`: stage and permitted controls only; opens paused, never writes to the address |
+//! | `embed` | `0`, `1`: stage and permitted controls only; opens paused, never writes to the URL |
 //! | `theme` | `auto`, `light`, `dark`, `contrast` |
 //! | `lang` | `auto`, `en`, `de` |
-//! | `play` | `0`, `1`: whether to run at once |
+//! | `play` | `0`, `1`: whether to autoplay |
 //! | `speed` | virtual time per real time, from 0.001 to 100 |
 //! | `controls` | `full`, `basic`, `none` |
-//! | `panels` | `all`, `none`, or names of panels with commas between them |
-//! | `lock` | what may not be changed: names with commas between them, see [`locks`] |
+//! | `panels` | `all`, `none`, or comma-separated panel names |
+//! | `lock` | comma-separated names of settings that may not be changed, see [`locks`] |
 //! | `motion` | `auto`, `reduce`, `full` |
-//! | `verdict` | `show`, `after-prediction`: claims appear once a prediction was made |
-//! | `allowLinks` | `0`, `1`: whether an embedded page offers to open itself alone |
-//! | `zoom` | from 0.5 to 2: how large words and controls are |
-//! | `resize` | `0`, `1`: whether an embedded page tells its height to the host |
+//! | `verdict` | `show`, `after-prediction`: claims appear once a prediction has been made |
+//! | `allowLinks` | `0`, `1`: whether an embedded page offers to open as a standalone page |
+//! | `zoom` | from 0.5 to 2: the size of text and controls |
+//! | `resize` | `0`, `1`: whether an embedded page reports its height to the host |
 
 pub mod choice;
 pub mod locks;
@@ -30,36 +30,36 @@ pub use choice::{Controls, Lang, Motion, Theme, Verdict};
 pub use locks::{Lock, Locks};
 pub use panels::{PANELS, Panels};
 
-/// Presentation that the address asked for.
+/// Presentation options from the URL.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Options {
-    /// Whether only the stage and what is permitted beside it are shown.
+    /// Whether only the stage and the permitted controls are shown.
     pub embed: bool,
-    /// Which colours.
+    /// The colour theme.
     pub theme: Theme,
-    /// Which language.
+    /// The UI language.
     pub lang: Lang,
-    /// Whether to run at once, instead of what the kind of link says.
+    /// Whether to autoplay; overrides the default for the kind of link.
     pub play: Option<bool>,
     /// The opening speed, instead of the scenario's own.
     pub speed: Option<Speed>,
-    /// Which controls there are.
+    /// The set of controls shown.
     pub controls: Controls,
-    /// Which panels there are, if the address says so.
+    /// The available panels, if the URL specifies them.
     pub panels: Option<Panels>,
-    /// What may not be changed.
+    /// The locked settings.
     pub locks: Locks,
-    /// Whether things may move.
+    /// Whether animation is allowed.
     pub motion: Motion,
     /// When claims about the run are shown.
     pub verdict: Verdict,
-    /// Whether an embedded page offers to open itself alone.
+    /// Whether an embedded page offers to open as a standalone page.
     pub allow_links: bool,
-    /// How large words and controls are, in percent.
+    /// The size of text and controls, in percent.
     pub zoom: u32,
-    /// Whether an embedded page tells its height to the host.
+    /// Whether an embedded page reports its height to the host.
     pub resize: bool,
-    /// One sentence for each option that was not understood.
+    /// One message for each option that could not be parsed.
     pub warnings: Vec<String>,
 }
 
@@ -85,11 +85,11 @@ impl Default for Options {
 }
 
 impl Options {
-    /// Reads `?theme=dark&speed=0.03`. A bad value leaves the default and a sentence that names it.
+    /// Parses `?theme=dark&speed=0.03`. A bad value keeps the default and adds a warning that names it.
     pub fn parse(query: &str) -> Self {
         let mut options = Self::default();
         for item in query.trim_start_matches('?').split('&').filter(|item| !item.is_empty()) {
-            // What was copied out of HTML has `&amp;` between its items.
+            // A URL copied from HTML has `&amp;` between its items.
             let item = item.trim_start_matches("amp;");
             let (name, value) = item.split_once('=').unwrap_or((item, ""));
             let value = percent::decode(value);
@@ -100,18 +100,18 @@ impl Options {
         options
     }
 
-    /// Which panels there are: in an embedded page none, unless the address names some.
+    /// The available panels. An embedded page has none unless the URL names some.
     pub fn shown_panels(&self) -> Panels {
         let unnamed = if self.embed { Panels::NONE } else { Panels::All };
         self.panels.clone().unwrap_or(unnamed)
     }
 
-    /// Takes one option; what is allowed, if the value is not. Names of others are not ours to judge.
+    /// Sets one option. Returns the allowed values if `value` is invalid. Unknown option names are ignored.
     fn set(&mut self, name: &str, value: &str) -> Option<&'static str> {
         match name {
             "embed" => pick(&mut self.embed, value),
             "theme" => pick(&mut self.theme, value),
-            // Languages made for tests; they are settled before the options are read.
+            // Pseudo-locales for tests; they are handled before the options are parsed.
             "lang" if Pseudo::of_code(value).is_some() => None,
             "lang" => pick(&mut self.lang, value),
             "play" => {
@@ -141,7 +141,7 @@ fn pick<T: Named>(slot: &mut T, value: &str) -> Option<&'static str> {
     take(slot, named, T::ALLOWED)
 }
 
-/// Takes what could be read; else what is allowed.
+/// Stores the parsed value, or returns the allowed values if parsing failed.
 fn take<T>(slot: &mut T, read: Option<T>, allowed: &'static str) -> Option<&'static str> {
     match read {
         Some(value) => {
@@ -152,21 +152,21 @@ fn take<T>(slot: &mut T, read: Option<T>, allowed: &'static str) -> Option<&'sta
     }
 }
 
-/// `0.03` as parts per million, if it is a speed that the slider has.
+/// Parses `0.03` into parts per million, if it is within the slider's range.
 pub fn parse_speed(text: &str) -> Option<Speed> {
     let speed = Speed(u32::try_from(decimal::parse(text, 6)?).ok()?);
     (SLOWEST..=FASTEST).contains(&speed).then_some(speed)
 }
 
-/// `1.5` as percent.
+/// Parses `1.5` into a percentage.
 fn parse_zoom(text: &str) -> Option<u32> {
     let percent = u32::try_from(decimal::parse(text, 2)?).ok()?;
     (50..=200).contains(&percent).then_some(percent)
 }
 
-/// The ends of the speed slider.
+/// The minimum of the speed slider.
 pub const SLOWEST: Speed = Speed(1_000);
-/// The other end.
+/// The maximum of the speed slider.
 pub const FASTEST: Speed = Speed(100_000_000);
 
 fn warning(name: &str, value: &str, allowed: &'static str) -> String {

@@ -1,20 +1,20 @@
-//! Which panels there are beside and below the stage.
+//! The panels available beside and below the stage.
 
 use netsplit_words::word;
 
 use crate::msg::Panel;
 
-/// Which panels there are.
+/// The set of available panels.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub enum Panels {
     /// All of them.
     #[default]
     All,
-    /// These; perhaps none.
+    /// Only these, possibly none.
     Only(Vec<Panel>),
 }
 
-/// Every panel with its name in the address.
+/// Every panel with its name in the URL.
 pub const PANELS: [(&str, Panel); 12] = [
     ("spacetime", Panel::Spacetime),
     ("log", Panel::Log),
@@ -30,7 +30,7 @@ pub const PANELS: [(&str, Panel); 12] = [
     ("code", Panel::Code),
 ];
 
-/// What the address may say.
+/// Describes the values allowed in the URL.
 pub(super) const ALLOWED: &str =
     word!("all, none, or names of panels with commas between them, such as log,events");
 
@@ -38,7 +38,7 @@ impl Panels {
     /// No panel.
     pub const NONE: Self = Self::Only(Vec::new());
 
-    /// Reads `log,events`.
+    /// Parses `log,events`.
     pub(super) fn parse(text: &str) -> Option<Self> {
         match text {
             "all" => return Some(Self::All),
@@ -49,7 +49,7 @@ impl Panels {
         text.split(',').map(named).collect::<Option<_>>().map(Self::Only)
     }
 
-    /// These and another one, or these without it.
+    /// This set with one panel added or removed.
     pub fn with(self, one: Panel, is_there: bool) -> Self {
         if is_there == self.has(one) {
             return self;
@@ -58,7 +58,7 @@ impl Panels {
         Self::Only(PANELS.iter().map(|(_, panel)| *panel).filter(there).collect())
     }
 
-    /// Whether this one is there.
+    /// Returns whether a panel is available.
     pub fn has(&self, panel: Panel) -> bool {
         match self {
             Self::All => true,
@@ -66,7 +66,7 @@ impl Panels {
         }
     }
 
-    /// The one that the address names first; none if it names none.
+    /// The first panel that the URL names, if any.
     pub fn first(&self) -> Option<Panel> {
         match self {
             Self::All => None,
@@ -74,12 +74,12 @@ impl Panels {
         }
     }
 
-    /// Those of `all` that are there.
+    /// The panels in `all` that are available.
     pub fn of(&self, all: &[Panel]) -> Vec<Panel> {
         all.iter().copied().filter(|panel| self.has(*panel)).collect()
     }
 
-    /// This one if it is there, else the first that stands in the same place.
+    /// `wanted` if it is available, otherwise the first panel in the same area of the page.
     pub fn first_like(&self, wanted: Panel) -> Option<Panel> {
         match self {
             Self::All => Some(wanted),
@@ -89,7 +89,7 @@ impl Panels {
     }
 }
 
-/// Whether it belongs into the drawer.
+/// Returns whether a panel belongs in the drawer.
 pub const fn is_below(panel: Panel) -> bool {
     matches!(
         panel,

@@ -1,4 +1,4 @@
-//! What the protocol says of itself: its rules in short, what it assumes, where it departs.
+//! The protocol's self-description: its rules in brief, its assumptions, and its departures from the paper.
 
 use netsplit_sim::describe::About;
 use netsplit_words::{say, told};

@@ -1,4 +1,4 @@
-//! Answers: one sentence about some requests, and a table in which a click chooses others.
+//! Answers: one sentence about a group of requests, and a table for selecting other groups.
 
 use netsplit_view::answers::{Answers, Clients, Operations, P50, P99, Question, Split};
 use netsplit_view::format;
@@ -14,7 +14,7 @@ use crate::msg::{Choices, Dialog, Msg, SystemPart};
 use crate::stage::field::choice;
 use crate::stage_contract::{AppHandle, Side};
 
-/// A run, called by its name if there are two.
+/// The answers for one run, with its name if there are two.
 struct Answered {
     name: Option<String>,
     answers: Answers,
@@ -57,7 +57,7 @@ pub(crate) fn answers(props: &DetailsProps) -> Html {
     }
 }
 
-/// Sentence and link are taken at the same moment, also while the run plays.
+/// The sentence and the link are captured at the same moment, even during playback.
 fn copy(app: &AppHandle) -> Html {
     let app = app.clone();
     let what = Callback::from(move |()| {

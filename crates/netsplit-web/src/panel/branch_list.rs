@@ -10,7 +10,7 @@ use crate::msg::Msg;
 use crate::session::{Branch, Session};
 use crate::stage_contract::AppHandle;
 
-/// The branches; nothing while there is only one.
+/// Renders the branches; empty while there is only one.
 pub(super) fn branch_list(app: &AppHandle, session: &Session) -> Html {
     if session.branches().len() < 2 {
         return Html::default();

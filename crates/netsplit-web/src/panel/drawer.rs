@@ -1,4 +1,4 @@
-//! The drawer under the transport: resizable, closable.
+//! The drawer under the playback controls: resizable and closable.
 
 use netsplit_words::say;
 use wasm_bindgen::JsCast;
@@ -14,9 +14,9 @@ use crate::msg::{Choices, Msg, Panel};
 use crate::parts::ANALYSIS;
 use crate::stage_contract::AppHandle;
 
-/// The least and the most height of an open drawer in pixels; the stage keeps the rest.
+/// Minimum and maximum height of an open drawer, in pixels; the stage gets the rest.
 const HEIGHTS: (i32, i32) = (110, 520);
-/// A step of the keys.
+/// Height change per arrow key press.
 const STEP: i32 = 24;
 
 /// The drawer; only its tabs while it is closed.
@@ -92,7 +92,7 @@ fn capture(event: PointerEvent) {
     }
 }
 
-/// A style attribute would be against the page's policy; this way is not.
+/// A style attribute would violate the page's content security policy; setting a property does not.
 fn resize(app: &AppHandle, choices: Choices, wanted: i32) {
     let height = wanted.clamp(HEIGHTS.0, HEIGHTS.1);
     let root = browser::document().and_then(|document| document.document_element());

@@ -1,4 +1,4 @@
-//! Events: one plain sentence per event with its section; a click goes there. The newest stands on top.
+//! Events: one plain sentence per event with its section, newest first. Clicking an event seeks to it.
 
 use netsplit_sim::id::NodeId;
 use netsplit_view::cone::Influence;
@@ -105,7 +105,7 @@ fn line(
     }
 }
 
-/// Lights what could have influenced an event and what it could influence, or everything again.
+/// Toggles the highlighting of what could have influenced an event and what it could influence.
 fn cone(props: &DetailsProps, line: &EventLine) -> Html {
     let selection = Selection::Event(line.step);
     let on = props.selection == Some(selection);
@@ -118,7 +118,7 @@ fn cone(props: &DetailsProps, line: &EventLine) -> Html {
     }
 }
 
-/// How an event lies to what the diagram looks at.
+/// The class and label for an event's relation to the diagram's causal filter.
 fn causal_label(causal: &CausalFilter, lies: Influence) -> (&'static str, &'static str) {
     match lies {
         Influence::Past if causal.is_operation() => ("", say!("served it")),

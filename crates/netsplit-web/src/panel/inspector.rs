@@ -1,4 +1,4 @@
-//! The inspector: everything about what is selected, with what the last event changed underlined.
+//! The inspector: all details of the selection, with the last event's changes underlined.
 
 use netsplit_view::inspector::{FieldPicture, TablePicture, inspect};
 use netsplit_view::layout::StageSize;
@@ -13,7 +13,7 @@ use crate::language;
 use crate::msg::{Msg, Selection};
 use crate::session::Session;
 
-/// The inspector; while nothing is selected, what the scenario is about.
+/// Renders the inspector, or the scenario's summary while nothing is selected.
 pub(crate) fn inspector(props: &DetailsProps) -> Html {
     props.app.read(|model| {
         let session = model.session();

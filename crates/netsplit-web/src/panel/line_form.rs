@@ -1,4 +1,4 @@
-//! One line of the fault script, open to be changed: when, whether, and what is done.
+//! The form for editing one fault schedule entry: its time, whether it is muted, and its intervention.
 
 use netsplit_scenarios::run_record::Entry;
 use netsplit_sim::time::SimTime;
@@ -14,10 +14,10 @@ use crate::msg::Msg;
 use crate::session::ScriptEdit;
 use crate::stage_contract::AppHandle;
 
-/// Nanoseconds are typed as milliseconds: six digits after the point.
+/// Nanoseconds are entered as milliseconds with six decimal places.
 const MILLIS: u32 = 6;
 
-/// The open line.
+/// Renders the form for the open entry.
 pub(super) fn line_form(app: &AppHandle, model: &Model, index: usize) -> Html {
     let Some(entry) = model.session().record().script.get(index) else { return Html::default() };
     let edit = |edit| app.sends(Msg::Edit(edit));

@@ -10,7 +10,7 @@ use crate::button::{Look, button};
 use crate::msg::{Choices, Msg, Selection};
 use crate::tone;
 
-/// How many entries of a log of this length stand side by side: long numbers make wide columns.
+/// Number of entries shown side by side for a log of this length: longer numbers need wider columns.
 const fn width(last: u64) -> u64 {
     if last < 1_000 { 24 } else { 16 }
 }
@@ -25,7 +25,7 @@ pub(crate) fn log(props: &DetailsProps) -> Html {
     if table.rows.is_empty() {
         return store::store(props);
     }
-    // Lists of their own, in which everything has a key: entries that move along stay the same elements.
+    // Separate, fully keyed lists, so that entries keep their elements as they shift.
     let columns: Html = table
         .columns
         .iter()
@@ -56,7 +56,7 @@ pub(crate) fn log(props: &DetailsProps) -> Html {
     }
 }
 
-/// Moving along a log that is longer than the table.
+/// Paging controls for a log that is longer than the table.
 fn windows(props: &DetailsProps, table: &LogTable) -> Html {
     let (Some(from), Some(to)) = (table.columns.first(), table.columns.last()) else {
         return Html::default();
@@ -126,7 +126,7 @@ fn entry(index: u64, cell: Option<&CellPicture>, marks: &[String]) -> Html {
     }
 }
 
-/// `commit`, `match n2` and `match n4` in the room of one cell: `c m:2,4`. The legend tells the letters.
+/// Abbreviates `commit`, `match n2` and `match n4` to fit one cell: `c m:2,4`. The legend explains the letters.
 fn short(marks: &[String]) -> String {
     let mut text = String::new();
     let mut last = "";
@@ -146,7 +146,7 @@ fn short(marks: &[String]) -> String {
     text
 }
 
-/// What the letters under the cells mean: `Under an entry: c commit, m:2 match n2.`
+/// The legend for the letters under the cells: `Under an entry: c = commit, m:2 = match n2`.
 fn letters(table: &LogTable) -> String {
     let mut words: Vec<&str> = Vec::new();
     let mut meanings = Vec::new();
@@ -165,7 +165,7 @@ fn letters(table: &LogTable) -> String {
     say!("Under an entry: {meanings}", meanings = meanings.join(", "))
 }
 
-/// Marks that stand before the first entry or past the last one shown, in words.
+/// Describes the marks before the first entry or after the last one shown.
 fn rest(row: &LogRow) -> String {
     let mut text = String::new();
     let before = row.marks_before.iter().map(|mark| (mark, 0));

@@ -1,5 +1,5 @@
-//! What stands beside and below the stage: two places on a wide page, one sheet on a phone; and the
-//! state in words.
+//! The panels beside and below the stage (two areas on a wide page, one sheet on a phone), and the textual
+//! description of the state.
 
 mod about;
 pub(crate) mod answers;
@@ -43,35 +43,35 @@ use crate::stage_contract::AppHandle;
 use settings::SettingsPanel;
 use tabs::tabs;
 
-/// What every panel is given.
+/// The properties that every panel receives.
 #[derive(Clone, PartialEq, Properties)]
 pub struct DetailsProps {
     /// The model and its messages.
     pub app: AppHandle,
-    /// Grows, now and then while it plays, when the run shows something else. Each part has its own.
+    /// Increases when the view of the run changes, at intervals during playback. Each area has its own.
     pub revision: u64,
-    /// What is selected.
+    /// The current selection.
     pub selection: Option<Selection>,
-    /// What the space-time diagram shows.
+    /// View state of the space-time diagram.
     pub diagram: Diagram,
-    /// What the history shows.
+    /// View state of the history.
     pub looking: Looking,
-    /// What drawer and sheet show of their content.
+    /// View options for the contents of the drawer and the sheet.
     pub choices: Choices,
-    /// Which panels there are.
+    /// The available panels.
     pub panels: Panels,
     /// Whether drawer and side panel are one sheet.
     pub compact: bool,
-    /// What the drawer shows; closed if nothing.
+    /// The panel in the drawer; `None` if closed.
     pub drawer: Option<Panel>,
-    /// What the side panel shows; closed if nothing.
+    /// The content of the side panel; `None` if closed.
     pub side: Option<Panel>,
-    /// What the sheet shows; closed if nothing.
+    /// The panel in the sheet; `None` if closed.
     pub sheet: Option<Panel>,
 }
 
 impl DetailsProps {
-    /// A panel that is asked for, if there is one.
+    /// The requested panel, if it is available.
     fn there(&self, shown: Option<Panel>) -> Option<Panel> {
         shown.filter(|panel| self.panels.has(*panel))
     }
@@ -80,7 +80,7 @@ impl DetailsProps {
 /// Panels of the drawer.
 const BELOW: [Panel; 6] =
     [Panel::Spacetime, Panel::Log, Panel::History, Panel::Metrics, Panel::Answers, Panel::Events];
-/// Panels of the side.
+/// Panels beside the stage.
 const BESIDE: [Panel; 6] =
     [Panel::Lesson, Panel::Code, Panel::Inspector, Panel::Why, Panel::Settings, Panel::Script];
 /// Panels of the sheet.
@@ -99,17 +99,17 @@ const ALL: [Panel; 12] = [
     Panel::Script,
 ];
 
-/// What all panels are drawn from.
+/// The properties for rendering all panels.
 #[derive(Clone, PartialEq, Properties)]
 pub struct AllProps {
-    /// Which revision of the run each part shows.
+    /// The revision of the run that each area shows.
     pub turns: PartRevisions,
-    /// What every panel is given, but for its revision.
+    /// The properties that every panel receives, except for its revision.
     pub of: DetailsProps,
 }
 
-/// All panels. They are components, so that their many words are not drawn anew on every frame, nor all of
-/// them in the same one.
+/// All panels. They are components so that their large amount of text is not re-rendered on every frame, nor
+/// all in the same frame.
 #[component]
 pub fn Details(props: &AllProps) -> Html {
     let AllProps { turns, of } = props;
@@ -148,14 +148,14 @@ fn Sheet(props: &DetailsProps) -> Html {
     sheet(props)
 }
 
-/// What the state in words is made of.
+/// The properties of the textual state description.
 #[derive(Clone, PartialEq, Properties)]
 struct WordsProps {
     app: AppHandle,
     revision: u64,
 }
 
-/// The state in words. A component, since looking elsewhere in a panel changes none of them.
+/// The textual state description. It is a component because navigating within a panel does not change it.
 #[component]
 fn Words(props: &WordsProps) -> Html {
     need(&CONTROLS).map(|controls| props.app.read(controls.text_view)).unwrap_or_default()
@@ -180,7 +180,7 @@ fn sheet(props: &DetailsProps) -> Html {
         <section class={classes!("area-sheet", "panel", shown.map(|_| "open"))} aria-label={say!("Details")}>
             <div class="panel-head">
                 { tabs(&props.app, say!("Details"), &props.panels.of(&ALL), shown) }
-                // The bar on top has no room for it on a phone.
+                // On a phone, the top bar has no space for this button.
                 { icon_button(Icon::Help, say!("Help"), props.app.sends(Msg::OpenDialog(Dialog::Help))) }
             </div>
             if let Some(shown) = shown {
@@ -190,7 +190,7 @@ fn sheet(props: &DetailsProps) -> Html {
     }
 }
 
-/// The content of the panel that is shown; empty until its part has arrived.
+/// The content of the visible panel; empty until its part has loaded.
 fn content(props: &DetailsProps, shown: Panel) -> Html {
     let inner = view_of(shown).map(|view| view(props));
     html! {
@@ -233,7 +233,7 @@ pub(crate) fn faults(props: &DetailsProps) -> Html {
     script::script(&props.app)
 }
 
-/// The diagram; in the sheet its tools stand above it, in the drawer beside the tabs.
+/// The diagram. Its tools are above it in the sheet, and beside the tabs in the drawer.
 pub(crate) fn space_time(props: &DetailsProps) -> Html {
     let DetailsProps { app, revision, selection, diagram, .. } = props.clone();
     html! {
@@ -244,14 +244,14 @@ pub(crate) fn space_time(props: &DetailsProps) -> Html {
     }
 }
 
-/// What clients saw.
+/// The client history.
 pub(crate) fn history(props: &DetailsProps) -> Html {
     let DetailsProps { app, revision, selection, looking, diagram, .. } = props.clone();
     html! { <HistoryPanel {app} {revision} {selection} {looking} {diagram} /> }
 }
 
 impl Panel {
-    /// What its tab says.
+    /// The label of its tab.
     pub fn title(self) -> &'static str {
         match self {
             Self::Spacetime => say!("Space-time"),

@@ -1,4 +1,4 @@
-//! Adding to the fault script, without the stage.
+//! Adding entries to the fault schedule without using the stage.
 
 use netsplit_scenarios::run_record::Entry;
 use netsplit_sim::history::Operation;
@@ -15,10 +15,10 @@ use crate::msg::Msg;
 use crate::session::ScriptEdit;
 use crate::stage_contract::AppHandle;
 
-/// How a line looks before anybody changes it: done to this node, or this link.
+/// Builds the default intervention for a new entry, targeting this node or link.
 type Make = fn(&Model, NodeId, Link) -> Intervention;
 
-/// What can be added, by name.
+/// The kinds of entries that can be added, with their names.
 const KINDS: [(&str, Make); 16] = [
     (word!("Crash"), |_, node, _| Intervention::Crash(node, CrashKind::KeepWritten)),
     (word!("Crash, losing unsynced writes"), |_, node, _| Intervention::Crash(node, CrashKind::LoseUnsynced)),
@@ -44,7 +44,7 @@ const KINDS: [(&str, Make); 16] = [
     }),
 ];
 
-/// The list of what can be added at the cursor.
+/// Renders the list of entries that can be added at the cursor.
 pub(super) fn add(app: &AppHandle) -> Html {
     let sent = app.clone();
     let onchange = Callback::from(move |event: Event| {
@@ -57,7 +57,7 @@ pub(super) fn add(app: &AppHandle) -> Html {
         }
     });
     let clients = app.read(|model| model.session().run().topology().clients);
-    // Without a client nobody can ask.
+    // A client operation needs a client.
     let kinds = KINDS.iter().filter(|(name, _)| clients > 0 || *name != word!("Client operation"));
     html! {
         <select class="field" aria-label={say!("Add to the script at the cursor")} {onchange}>
@@ -67,7 +67,7 @@ pub(super) fn add(app: &AppHandle) -> Html {
     }
 }
 
-/// A line of this kind at the cursor, after all that has happened there.
+/// An entry of this kind at the cursor, after all events at that instant.
 fn entry(model: &Model, kind: usize) -> Option<Entry> {
     let session = model.session();
     let (_, make) = KINDS.get(kind)?;
@@ -81,7 +81,7 @@ fn first_link(topology: Topology) -> Option<Link> {
     others.next().map(|other| Link::new(NodeId::server(0), other))
 }
 
-/// A wall round one node.
+/// A wall around one node.
 fn raise(model: &Model, node: NodeId) -> Intervention {
     let round = |link: &Link| link.from == node || link.to == node;
     let mut cuts = std::collections::BTreeSet::new();
@@ -89,7 +89,7 @@ fn raise(model: &Model, node: NodeId) -> Intervention {
     Intervention::SetWall(model.free_wall(), cuts)
 }
 
-/// The wall that was raised last.
+/// Removes the most recently created wall.
 fn last_wall(model: &Model) -> Intervention {
     let raised = model.session().record().script.iter().rev().find_map(|entry| match entry.what {
         Intervention::SetWall(wall, _) => Some(wall),

@@ -1,5 +1,5 @@
-//! Random faults: a few choices and a seed, expanded into lines of the fault script, so that they can be
-//! changed, muted, deleted and shared like anything else.
+//! Random faults: a few options and a seed, expanded into fault schedule entries, so that they can be edited,
+//! muted, deleted and shared like any others.
 
 use std::collections::BTreeSet;
 
@@ -17,15 +17,15 @@ use crate::msg::Msg;
 use crate::session::{ScriptEdit, Session};
 use crate::stage_contract::AppHandle;
 
-/// How many of each kind begin.
+/// Number of faults of each kind.
 const AMOUNTS: [(&str, u16); 3] =
     [(word!("one of each"), 1), (word!("three of each"), 3), (word!("eight of each"), 8)];
-/// Within how many seconds of the cursor.
+/// The time spans in which faults start, in seconds after the cursor.
 const SPANS: [u64; 3] = [5, 15, 60];
-/// One fault lasts at most this part of the whole stretch.
+/// A fault lasts at most the whole span divided by this.
 const PART: u64 = 4;
 
-/// What is ticked and chosen.
+/// The values entered in the form.
 struct Wanted {
     seed: u64,
     kinds: BTreeSet<FaultKind>,
@@ -33,7 +33,7 @@ struct Wanted {
     seconds: u64,
 }
 
-/// The form, folded away until it is wanted.
+/// Renders the form, initially collapsed.
 pub(super) fn random_faults(app: &AppHandle) -> Html {
     let sent = app.clone();
     let onsubmit = Callback::from(move |event: SubmitEvent| {
@@ -83,7 +83,7 @@ fn tick(index: usize, kind: FaultKind) -> Html {
     }
 }
 
-/// What stands in the form; nothing if its seed is no number.
+/// Reads the form; `None` if its seed is not a number.
 fn read(form: &Element) -> Option<Wanted> {
     let index = |name: &str| {
         let list = form.query_selector(&["select[name=", name, "]"].concat()).ok().flatten()?;

@@ -1,4 +1,4 @@
-//! The fault script: what was and will be done to the system, in order, each line to be changed.
+//! The fault schedule: past and future interventions in order, each of them editable.
 
 use netsplit_view::intervention_text;
 use netsplit_view::script::{self, ScriptLine};
@@ -15,17 +15,17 @@ use crate::options::Lock;
 use crate::session::Session;
 use crate::stage_contract::AppHandle;
 
-/// One line as it is shown.
+/// One entry as it is displayed.
 struct Line {
     /// Its position in the record.
     index: usize,
     time: String,
     text: String,
-    /// What the run knows of it; nothing of a line that is muted.
+    /// The run's information about the entry; `None` if it is muted.
     known: Option<ScriptLine>,
 }
 
-/// The fault script.
+/// Renders the fault schedule.
 pub(super) fn script(app: &AppHandle) -> Html {
     app.read(|model| draw(app, model))
 }
@@ -97,7 +97,7 @@ fn entry(app: &AppHandle, model: &Model, line: &Line, open: bool) -> Html {
     }
 }
 
-/// What became of it, or will.
+/// The status of an entry.
 fn state(known: Option<&ScriptLine>) -> String {
     match known {
         None => say!("Muted.").to_owned(),
@@ -107,7 +107,7 @@ fn state(known: Option<&ScriptLine>) -> String {
     }
 }
 
-/// Opens the line and goes to its moment, or closes it.
+/// Opens the entry and seeks to its moment, or closes it.
 fn turn_line(app: &AppHandle, line: &Line, open: bool) -> Callback<MouseEvent> {
     let (app, index) = (app.clone(), line.index);
     let go = line.known.as_ref().map(|line| line.step.map_or(Msg::Seek(line.at), Msg::SeekStep));

@@ -1,4 +1,4 @@
-//! Settings: a form generated from the protocol's own descriptions. Every change begins the run again.
+//! Settings: a form generated from the protocol's own descriptions. Every change restarts the run.
 
 use netsplit_scenarios::code;
 use netsplit_sim::describe::{Flaw, Param, ParamKind, ParamValue};
@@ -18,17 +18,17 @@ use crate::options::locks::Allowed;
 use crate::parameter::{self, MILLIS};
 use crate::stage_contract::AppHandle;
 
-/// What the settings are drawn from.
+/// The properties of the settings panel.
 #[derive(Clone, PartialEq, Properties)]
 pub(super) struct SettingsProps {
     /// The model and its messages.
     pub app: AppHandle,
-    /// Grows whenever another run is shown, or the same one begins again.
+    /// Increases whenever another run is shown or the same one restarts.
     pub runs: u64,
 }
 
-/// Settings. A component, since nothing in them changes while a run goes on, and since it takes a while to find
-/// out what goes together.
+/// The settings. They are a component because they do not change during a run, and because checking which
+/// values are compatible is slow.
 #[component]
 pub(super) fn SettingsPanel(props: &SettingsProps) -> Html {
     let app = &props.app;
@@ -70,7 +70,7 @@ pub(super) fn SettingsPanel(props: &SettingsProps) -> Html {
     })
 }
 
-/// How many there are. Only a text says nothing of it; other scenarios are about those that they have.
+/// The number of servers. Only scripts leave it open; other scenarios depend on the servers that they have.
 fn servers(app: &AppHandle, now: u16) -> Html {
     const MOST: u16 = 12;
     let options = (1..=MOST.max(now)).map(|count| {
@@ -95,7 +95,7 @@ fn servers(app: &AppHandle, now: u16) -> Html {
 fn row(app: &AppHandle, param: &'static Param, value: &ParamValue) -> Html {
     let control = match (param.kind, value) {
         (ParamKind::Switch { .. }, ParamValue::Switch(on)) => return toggle(app, param, *on),
-        // A text has a panel of its own.
+        // A script has its own panel.
         (ParamKind::Choice { options: [] }, _) => return Html::default(),
         (ParamKind::Choice { options }, ParamValue::Name(name)) => choice(app, param, options, name),
         (ParamKind::Duration { min, max, .. }, ParamValue::Number(nanos)) => {
@@ -106,7 +106,7 @@ fn row(app: &AppHandle, param: &'static Param, value: &ParamValue) -> Html {
             let allowed = say!("{low} to {high}", low = min, high = max);
             number(app, param, number_now.to_string(), allowed, 0)
         }
-        // A record is checked against these very descriptions when it is opened.
+        // A record is validated against these same descriptions when it is opened.
         (_, _) => return Html::default(),
     };
     html! {
@@ -128,7 +128,7 @@ fn number(app: &AppHandle, param: &'static Param, value: String, allowed: String
         let given = clipped(&input.value());
         let read = decimal::parse(&given, digits).map(ParamValue::Number);
         let Some(value) = read.filter(|value| param.kind.allows(value)) else {
-            // What stands in the field is what the run has.
+            // Restore the field to the run's actual value.
             input.set_value(&stands);
             let sentence =
                 say!("{name} must be from {range}, not “{given}”.", name = param.name, range = hint, given);
@@ -206,7 +206,7 @@ fn check(
     }
 }
 
-/// Asks for a change. If it is locked the page says why, and the field shows again what the run has.
+/// Requests a change. If it is locked, the page explains why and the field reverts to the run's value.
 fn ask(app: &AppHandle, msg: Msg, put_back: impl FnOnce()) {
     if app.read(|model| model.locked(&msg)).is_some() {
         put_back();
@@ -214,13 +214,13 @@ fn ask(app: &AppHandle, msg: Msg, put_back: impl FnOnce()) {
     app.send(msg);
 }
 
-/// Why a parameter cannot be chosen freely here, if it cannot.
+/// Explains why a parameter is restricted, if it is.
 fn locked(app: &AppHandle, name: &str) -> Html {
     let reason = app.read(|model| model.options().locks.of_param(name).map(|allowed| allowed.reason(name)));
     html! { if let Some(reason) = reason { <span class="setting-meaning setting-locked">{ reason }</span> } }
 }
 
-/// A name that may go on in the next line after each underscore or dash.
+/// A name that may wrap after each underscore or dash.
 fn breakable(name: &'static str) -> Html {
     let parts = name.split_inclusive(['_', '-']);
     html! { { for parts.map(|part| html! { <>{ part }<wbr /></> }) } }

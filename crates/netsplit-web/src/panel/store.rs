@@ -1,4 +1,4 @@
-//! What replicas store, key by key, and the ring that says who keeps what.
+//! The replicas' contents by key, and the ring that assigns keys to nodes.
 
 use netsplit_view::ring::{Arc, KeyDot, RingPicture, ring};
 use netsplit_view::store_table::{StoreRow, StoreServer, StoreTable, store_table};
@@ -9,9 +9,10 @@ use super::DetailsProps;
 use crate::msg::{Msg, Selection};
 use crate::tone;
 
-/// How many keys stand side by side.
+/// Number of keys shown side by side.
 const KEYS: usize = 16;
-/// Owners that are told apart by line and shade; more begin anew, and labels tell them apart.
+/// Number of distinct line and shade styles for owners. Further owners reuse them and are distinguished by
+/// their labels.
 const OWNERS: u16 = 6;
 
 /// The store, for protocols that keep no log.
@@ -100,7 +101,7 @@ fn cell(versions: Option<&[String]>) -> Html {
     html! { <td>{ for versions.iter().map(|version| html! { <span class="version">{ version }</span> }) }</td> }
 }
 
-/// The ring, with its shares in words beside it.
+/// The ring, with its shares listed beside it.
 fn drawing(ring: &RingPicture) -> Html {
     let shares = ring.shares.iter().map(|(owner, ppm)| {
         let percent = ((ppm + 5_000) / 10_000).to_string();
@@ -122,7 +123,7 @@ fn owner_class(index: u16) -> String {
     ["owner-", &(index % OWNERS).to_string()].concat()
 }
 
-/// A coordinate of the unit square as one of the drawing.
+/// Converts a unit-square coordinate to a drawing coordinate.
 fn place(at: f64) -> String {
     ((500.0 + 400.0 * at).round() as i64).to_string()
 }

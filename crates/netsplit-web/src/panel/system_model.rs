@@ -16,7 +16,7 @@ use crate::stage_contract::AppHandle;
 /// A partially synchronous run becomes synchronous halfway, but no later than this.
 const STABLE_BY: SimTime = SimTime::from_millis(2_000);
 
-/// The section of the settings.
+/// Renders this section of the settings.
 pub(super) fn section(app: &AppHandle, model: &Model) -> Html {
     let record = model.session().record();
     let (assumed, promises) = (record.system_model(), promises(&record.scenario));

@@ -1,4 +1,4 @@
-//! Tabs: one Tab stop, arrow keys between them; the chosen one closes its panel when chosen again.
+//! Tabs: a single tab stop, with arrow keys to move between them. Selecting the current tab again closes its panel.
 
 use wasm_bindgen::JsCast;
 use web_sys::HtmlElement;
@@ -8,7 +8,7 @@ use crate::browser;
 use crate::msg::{Msg, Panel};
 use crate::stage_contract::AppHandle;
 
-/// A row of tabs; `label` says what they are for.
+/// A row of tabs; `label` describes their purpose.
 pub(super) fn tabs(app: &AppHandle, label: &'static str, panels: &[Panel], shown: Option<Panel>) -> Html {
     let onkeydown = {
         let (app, panels) = (app.clone(), panels.to_vec());
@@ -63,7 +63,7 @@ fn neighbour(key: &str, panels: &[Panel], shown: Option<Panel>) -> Option<Panel>
 fn focus(panel: Panel) {
     let tab = browser::document().and_then(|document| document.get_element_by_id(panel.tab_id()));
     if let Some(tab) = tab.and_then(|tab| tab.dyn_into::<HtmlElement>().ok()) {
-        // Focus stays where it is if the tab cannot take it.
+        // Focus stays where it is if the tab cannot be focused.
         let _taken = tab.focus();
     }
 }

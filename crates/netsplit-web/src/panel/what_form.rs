@@ -1,4 +1,4 @@
-//! What a line of the fault script does, and to whom: every part of it can be changed.
+//! The form for a fault schedule entry's action and target; every part is editable.
 
 use netsplit_sim::conditions::Condition;
 use netsplit_sim::id::{Link, NodeId, OrderName, TamperName, Topology};
@@ -14,14 +14,14 @@ use crate::stage::field::choice;
 use crate::stage::request_form::Asks;
 use crate::stage_contract::AppHandle;
 
-/// A line that is open.
+/// The entry being edited.
 #[derive(Clone, PartialEq, Properties)]
 pub struct WhatProps {
     /// The model and its messages.
     pub app: AppHandle,
-    /// Its position in the script.
+    /// Its index in the fault schedule.
     pub index: usize,
-    /// What it does.
+    /// Its intervention.
     pub what: Intervention,
 }
 
@@ -32,7 +32,7 @@ const CRASHES: [(CrashKind, &str); 3] = [
     (CrashKind::LoseDisk, word!("loses its disk")),
 ];
 
-/// What the line does, to be changed. A component, because what is typed is applied only when asked.
+/// The form for an entry's intervention. It is a component because typed input is applied only on request.
 #[component]
 pub fn WhatForm(props: &WhatProps) -> Html {
     let typed = use_state(|| Typed::of(&props.what, props.app.read(|model| Asks::of(model.session().run()))));
@@ -45,7 +45,7 @@ pub fn WhatForm(props: &WhatProps) -> Html {
 }
 
 impl WhatProps {
-    /// Has the line do something else.
+    /// Replaces the entry's intervention.
     fn replace(&self, what: Intervention) {
         self.app.send(Msg::Edit(ScriptEdit::Replace(self.index, what, None)));
     }
@@ -54,7 +54,7 @@ impl WhatProps {
         self.app.read(|model| model.session().run().topology())
     }
 
-    /// A list of what can be chosen for one part of it.
+    /// A drop-down list for one field of the intervention.
     fn choose<T: PartialEq + Copy + 'static>(
         &self,
         label: &'static str,
@@ -81,7 +81,7 @@ impl WhatProps {
         self.choose(word!("node"), named(self.topology().everyone()), now, become_with)
     }
 
-    /// From whom and to whom.
+    /// Drop-down lists for the sender and the receiver.
     fn ends(&self, link: Link, become_with: impl Fn(Link) -> Intervention + Clone + 'static) -> Html {
         let topology = self.topology();
         let linked = move |from: NodeId, to: NodeId| from != to && !(from.is_client() && to.is_client());
@@ -101,7 +101,7 @@ fn named(nodes: impl Iterator<Item = NodeId>) -> Vec<(NodeId, String)> {
     nodes.map(|id| (id, id.to_string())).collect()
 }
 
-/// To whom it is done, and in which way.
+/// The controls for the intervention's target and variant.
 fn targets(props: &WhatProps) -> Html {
     match props.what.clone() {
         Intervention::Crash(id, kind) => {
@@ -178,7 +178,7 @@ fn targets(props: &WhatProps) -> Html {
     }
 }
 
-/// What has to be typed, and applied when it is complete.
+/// The text fields, which are applied once the input is complete.
 fn numbers(props: &WhatProps, typed: &UseStateHandle<Typed>) -> Html {
     let put = {
         let typed = typed.clone();

@@ -1,4 +1,4 @@
-//! What is typed into an open line of the fault script, and what it means.
+//! Text input for an open fault schedule entry, and its parsing.
 
 use netsplit_sim::clock::MAX_DRIFT_PPM;
 use netsplit_sim::history::Function;
@@ -15,7 +15,7 @@ use crate::stage::link_form::LinkEntry;
 use crate::stage::link_values::in_range;
 use crate::stage::request_form::{Asks, RequestEntry};
 
-/// What is typed and not yet applied.
+/// Input that has not been applied yet.
 #[derive(Clone, Debug, PartialEq)]
 pub enum Typed {
     /// How a link behaves.
@@ -29,7 +29,7 @@ pub enum Typed {
 }
 
 impl Typed {
-    /// What stands in the fields at first.
+    /// The initial field values.
     pub fn of(what: &Intervention, asks: Asks) -> Self {
         match what {
             Intervention::SetLink(link, model) => {
@@ -56,7 +56,7 @@ impl Typed {
         Self::Number(label, Decimal(millionths).to_string())
     }
 
-    /// The fields; `put` takes what is typed. Nothing if there is nothing to type.
+    /// Renders the fields; `put` receives the input. Returns `None` if there is nothing to type.
     pub fn fields(&self, put: &Callback<Self>) -> Option<Html> {
         match self {
             Self::Link(entry) => Some(entry.fields(&put.reform(|entry| Self::Link(Box::new(entry))))),
@@ -70,7 +70,7 @@ impl Typed {
         }
     }
 
-    /// What the line then does, or in a sentence why it cannot.
+    /// The resulting intervention, or an error message.
     pub fn done(&self, before: &Intervention) -> Result<Intervention, String> {
         let done = match (self, before) {
             (Self::Link(entry), _) => entry.done().map(|mut done| done.swap_remove(0)),

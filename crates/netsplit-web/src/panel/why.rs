@@ -1,4 +1,4 @@
-//! "Why?": what can be asked about the selection, and the last answer, whose words lead to what they name.
+//! "Why?": the available questions about the selection, and the last answer, with links to what it mentions.
 
 use netsplit_sim::describe::{Part, Sentence, Target};
 use netsplit_view::why::{Cause, Offer, Told, offered};
@@ -8,7 +8,7 @@ use yew::prelude::{Html, html};
 use super::DetailsProps;
 use crate::msg::Msg;
 
-/// The last answer, then what else can be asked.
+/// Renders the last answer, then the other available questions.
 pub(crate) fn why(props: &DetailsProps) -> Html {
     props.app.read(|model| {
         let offers = offered(model.session().run(), props.selection);
@@ -21,7 +21,7 @@ pub(crate) fn why(props: &DetailsProps) -> Html {
     })
 }
 
-/// Questions as buttons, under a heading; nothing if there are none.
+/// Renders questions as buttons under a heading; empty if there are none.
 pub(super) fn questions(props: &DetailsProps, offers: &[Offer]) -> Html {
     if offers.is_empty() {
         return Html::default();
@@ -104,7 +104,7 @@ fn part(props: &DetailsProps, part: &Part) -> Html {
     }
 }
 
-/// Words that lead to what they name.
+/// Text that links to its target.
 fn words(props: &DetailsProps, text: &str, target: Target) -> Html {
     html! {
         <button type="button" class="named" onclick={props.app.sends(Msg::Follow(target))}>{ text.to_owned() }</button>

@@ -1,4 +1,4 @@
-//! The page while a file is dragged over it: an overlay that says what will happen.
+//! The overlay that explains what will happen while a file is dragged over the page.
 
 use netsplit_words::say;
 use wasm_bindgen::JsCast;
@@ -8,11 +8,11 @@ use crate::browser;
 use crate::opening;
 use crate::stage_contract::AppHandle;
 
-/// What can be heard of a file over the page.
+/// The DOM events for a file dragged over the page.
 pub const EVENTS: [&str; 3] = ["dragover", "dragleave", "drop"];
 
-/// Shows the overlay while a file is over the page, and opens what is dropped. Says whether the event was about a
-/// file: then the browser must not show it instead of the page.
+/// Shows the overlay while a file is over the page, and opens a dropped file. Returns whether the event
+/// concerned a file, in which case the browser must not navigate to it.
 pub fn dragged(app: &AppHandle, event: &Event) -> bool {
     let Some(event) = event.dyn_ref::<DragEvent>() else { return false };
     let Some(data) = event.data_transfer() else { return false };
@@ -21,7 +21,7 @@ pub fn dragged(app: &AppHandle, event: &Event) -> bool {
     }
     match event.type_().as_str() {
         "dragover" => show(),
-        // Between two elements of the page there is one that it goes to.
+        // A move between two elements of the page has a related target.
         "dragleave" if event.related_target().is_some() => {}
         _ => hide(),
     }
@@ -42,7 +42,7 @@ fn show() {
         return;
     }
     let Some(document) = browser::document() else { return };
-    // In a dialog, if one is open: nothing else stands above it.
+    // Attach to the open dialog, if any: nothing else is drawn above it.
     let host = document.query_selector("dialog[open]").ok().flatten();
     let host = host.or_else(|| document.body().map(Into::into));
     let Some((host, overlay)) = host.zip(document.create_element("div").ok()) else { return };
@@ -50,7 +50,7 @@ fn show() {
     let words =
         say!("Drop it to open it: a scenario, a trace, a history of clients, or a picture saved here.");
     overlay.set_text_content(Some(words));
-    // Without it dropping works all the same.
+    // Dropping works even without the overlay.
     let _shown = host.append_child(&overlay);
 }
 

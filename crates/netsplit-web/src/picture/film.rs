@@ -1,5 +1,5 @@
-//! A stretch of the run as a film. Virtual time drives it: each picture is of its own moment, whatever the time
-//! that drawing it takes.
+//! Records part of the run as a video. Recording is driven by virtual time: each frame shows its own moment,
+//! however long it takes to draw.
 
 use std::cell::{Cell, RefCell};
 use std::rc::Rc;
@@ -21,15 +21,15 @@ use crate::address;
 use crate::frame;
 use crate::model::Model;
 
-/// Pictures a second.
+/// Frames per second.
 const RATE: u32 = 20;
-/// How long a picture is shown, in milliseconds.
+/// Duration of a frame, in milliseconds.
 const PICTURE_MS: i32 = 1_000 / RATE as i32;
-/// Kinds of film, the best first. Safari before 18.4 records no WebM.
+/// Video formats, in order of preference. Safari before 18.4 cannot record WebM.
 const KINDS: [&str; 5] =
     ["video/webm;codecs=vp9", "video/webm;codecs=vp8", "video/webm", "video/mp4;codecs=avc1", "video/mp4"];
 
-/// What is to be filmed: a run of its own, so that the page may go on meanwhile.
+/// The section to record. It has its own copy of the run, so that the page can continue meanwhile.
 pub struct Shot {
     run: Box<dyn Run>,
     record: RunRecord,
@@ -40,28 +40,28 @@ pub struct Shot {
     to: SimTime,
 }
 
-/// How the name of a file with this film ends.
+/// The file extension for this video.
 pub fn ending(film: &Blob) -> &'static str {
     if film.type_() == "video/mp4" { "mp4" } else { "webm" }
 }
 
-/// Why there is no film.
+/// The reason why no video was recorded.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum NoFilm {
     /// This browser cannot record one.
     Unable,
-    /// Somebody had enough.
+    /// The user cancelled.
     Cancelled,
-    /// Something failed on the way.
+    /// An error occurred during recording.
     Failed,
 }
 
 impl Shot {
-    /// The last seconds of play up to this moment, at the speed of the page.
+    /// The last seconds of playback up to this moment, at the page's speed.
     pub fn last(model: &Model, seconds: u64, theme: Theme) -> Self {
         let session = model.session();
         let run = session.run().fork();
-        // At a millionth of real time a second of play is a thousand nanoseconds.
+        // At a millionth of real time, a second of playback is a thousand nanoseconds.
         let span = SimDuration(u64::from(model.playback().speed.0).saturating_mul(seconds * 1_000));
         let to = run.now();
         Self {
@@ -75,7 +75,7 @@ impl Shot {
         }
     }
 
-    /// Records it. `told` hears how much is done, in percent; once `enough` is set, it ends.
+    /// Records the video. `told` receives the progress in percent; setting `enough` cancels the recording.
     pub async fn record(mut self, told: impl Fn(u32), enough: Rc<Cell<bool>>) -> Result<Blob, NoFilm> {
         let canvas = PictureCanvas::for_films().map_err(|_| NoFilm::Unable)?;
         self.seek(0, 1).map_err(|_| NoFilm::Failed)?;
@@ -98,7 +98,7 @@ impl Shot {
         tape.stop().await.ok_or(NoFilm::Failed)
     }
 
-    /// Puts the run at the moment of a picture.
+    /// Seeks the run to the moment of a frame.
     fn seek(&mut self, number: u64, of: u64) -> Result<(), netsplit_sim::run::Stopped> {
         let along = self.to.since(self.from).0 as u128 * u128::from(number) / u128::from(of.max(1));
         let at = SimTime(self.from.0 + along as u64);
@@ -116,10 +116,10 @@ impl Shot {
     }
 }
 
-/// A film is somewhat larger than the stage of a page.
+/// A video is somewhat larger than the stage on the page.
 const SCALE: f64 = 1.25;
 
-/// How many pictures a stretch has at the scenario's own speed.
+/// Number of frames for a time span at the scenario's own speed.
 fn pictures(nanos: u64, speed: u32) -> u64 {
     let per_second = u64::from(speed).max(1) * 1_000;
     (nanos * u64::from(RATE) / per_second).clamp(1, u64::from(RATE) * 120)
@@ -134,9 +134,9 @@ struct Tape {
 }
 
 impl Tape {
-    /// Records what is drawn on a canvas from now on; nothing where the browser cannot.
+    /// Starts recording a canvas; `None` if the browser cannot.
     fn new(canvas: &PictureCanvas) -> Option<Self> {
-        // A browser without recorders has no such name at all.
+        // In a browser without recorder support, the name is undefined.
         let there =
             js_sys::Reflect::has(&JsValue::from(web_sys::window()?), &JsValue::from_str("MediaRecorder"));
         if there != Ok(true) {
@@ -163,7 +163,7 @@ impl Tape {
         Some(Self { kind, recorder, parts, _heard: heard })
     }
 
-    /// Ends, and gives what was recorded.
+    /// Stops and returns the recording.
     async fn stop(self) -> Option<Blob> {
         let recorder = self.recorder.clone();
         let ended = Promise::new(&mut |resolve, _| {
@@ -171,7 +171,7 @@ impl Tape {
                 let _answer = resolve.call0(&JsValue::NULL);
             });
             recorder.set_onstop(Some(over.unchecked_ref()));
-            // One that has stopped already says so by itself.
+            // A recorder that has already stopped signals that by itself.
             let _stopped = recorder.stop();
         });
         JsFuture::from(ended).await.ok()?;
@@ -187,7 +187,7 @@ mod tests {
 
     #[test]
     fn a_film_has_as_many_pictures_as_its_play_lasts() {
-        // A hundredth of real time: a second of play is ten milliseconds.
+        // At a hundredth of real time, a second of playback is ten milliseconds.
         assert_eq!(pictures(10_000_000, 10_000), u64::from(RATE));
         assert_eq!(pictures(0, 10_000), 1);
         assert_eq!(pictures(u64::MAX / 64, 10_000), u64::from(RATE) * 120);

@@ -1,13 +1,13 @@
-//! What leaves the page as a picture, a film or a trace, and what comes back in.
+//! Exporting images, videos and traces, and importing files.
 //!
-//! | concept | room |
+//! | concept | module |
 //! |---|---|
-//! | the pictures of the model's run | [`render`] |
+//! | images of the model's run | [`render`] |
 //! | from SVG to pixels | [`raster`] |
-//! | a stretch of the run as a film | [`film`] |
+//! | part of the run as a video | [`film`] |
 //! | files | [`save`] |
-//! | what other tools read | [`traces`] |
-//! | what a text is that somebody brings | [`recognise`] |
+//! | formats for other tools | [`traces`] |
+//! | detecting the format of imported text | [`recognise`] |
 //! | the page while a file is dragged over it | [`drop_overlay`] |
 
 pub mod drop_overlay;

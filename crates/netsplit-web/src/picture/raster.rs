@@ -1,4 +1,4 @@
-//! From SVG to pixels, by the browser's own hand.
+//! Rasterises SVG using the browser.
 
 use js_sys::Promise;
 use wasm_bindgen::closure::Closure;
@@ -8,18 +8,18 @@ use web_sys::{Blob, CanvasRenderingContext2d, HtmlCanvasElement, HtmlImageElemen
 
 use crate::browser;
 
-/// A canvas that pictures are drawn on, one after the other.
+/// A canvas on which images are drawn one after another.
 pub struct PictureCanvas {
-    /// Where they appear.
+    /// The canvas element.
     pub canvas: HtmlCanvasElement,
     context: CanvasRenderingContext2d,
     image: HtmlImageElement,
-    /// Width and height in pixels are multiples of it.
+    /// Width and height in pixels are multiples of this.
     grain: f64,
 }
 
 impl PictureCanvas {
-    /// A canvas nobody sees.
+    /// An off-screen canvas.
     pub fn new() -> Result<Self, JsValue> {
         let document = browser::document().ok_or(JsValue::NULL)?;
         let canvas: HtmlCanvasElement = document.create_element("canvas")?.unchecked_into();
@@ -27,12 +27,12 @@ impl PictureCanvas {
         Ok(Self { canvas, context, image: HtmlImageElement::new()?, grain: 1.0 })
     }
 
-    /// The same for the pictures of a film, of which the usual codecs want an even size.
+    /// A canvas for video frames; common codecs require even dimensions.
     pub fn for_films() -> Result<Self, JsValue> {
         Ok(Self { grain: 2.0, ..Self::new()? })
     }
 
-    /// Draws a picture, so many times as large as it says; the canvas takes its size.
+    /// Draws an image at `scale` times its declared size, and resizes the canvas to match.
     pub async fn draw(&self, svg: &str, scale: f64) -> Result<(), JsValue> {
         self.image.set_src(&address(svg));
         JsFuture::from(self.image.decode()).await?;
@@ -40,7 +40,7 @@ impl PictureCanvas {
         let pixels = |length: u32| (grains(length) * self.grain).clamp(self.grain, 16_384.0);
         let (width, height) = (pixels(self.image.natural_width()), pixels(self.image.natural_height()));
         let (columns, rows) = (width as u32, height as u32);
-        // A canvas that is given a size forgets what is on it, and a recorder what it records.
+        // Setting the size clears the canvas, and makes a recorder lose what it is recording.
         if (self.canvas.width(), self.canvas.height()) != (columns, rows) {
             self.canvas.set_width(columns);
             self.canvas.set_height(rows);
@@ -48,12 +48,12 @@ impl PictureCanvas {
         self.context.draw_image_with_html_image_element_and_dw_and_dh(&self.image, 0.0, 0.0, width, height)
     }
 
-    /// What is on the canvas, as a PNG.
+    /// The canvas contents as a PNG.
     pub async fn png(&self) -> Result<Blob, JsValue> {
         let canvas = self.canvas.clone();
         let promise = Promise::new(&mut |resolve, reject| {
             let done = Closure::once_into_js(move |blob: JsValue| {
-                // A canvas that is too large gives none.
+                // A canvas that is too large produces no blob.
                 let _answer = resolve.call1(&JsValue::NULL, &blob);
             });
             if let Err(refused) = canvas.to_blob(done.unchecked_ref()) {
@@ -64,14 +64,14 @@ impl PictureCanvas {
     }
 }
 
-/// A picture as a PNG, so many times as large as it says.
+/// Renders an image as a PNG at `scale` times its declared size.
 pub async fn png(svg: &str, scale: f64) -> Result<Blob, JsValue> {
     let canvas = PictureCanvas::new()?;
     canvas.draw(svg, scale).await?;
     canvas.png().await
 }
 
-/// A picture as an address that holds all of it.
+/// Encodes an image as a data URL.
 pub fn address(svg: &str) -> String {
     ["data:image/svg+xml;charset=utf-8,", &String::from(js_sys::encode_uri_component(svg))].concat()
 }

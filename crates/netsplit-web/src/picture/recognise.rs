@@ -1,4 +1,4 @@
-//! What a text is that somebody drops, chooses or pastes: told by its content, not by its name.
+//! Detects the format of dropped, chosen or pasted text from its content, not its name.
 
 use netsplit_formats::content::Content;
 use netsplit_formats::trace;
@@ -11,7 +11,7 @@ use netsplit_words::say;
 use crate::history::bring;
 use crate::msg::{Msg, Origin};
 
-/// What a text asks for. What is not understood is said in a sentence, and the page stays as it is.
+/// The message that opens a text. Unrecognised input gives a warning and leaves the page unchanged.
 pub fn asked(name: Option<&str>, text: &str) -> Result<Msg, Missing> {
     let text = text::clean(text);
     let text = text.trim();
@@ -28,7 +28,7 @@ pub fn asked(name: Option<&str>, text: &str) -> Result<Msg, Missing> {
                           the command line saved with a caption do.").to_owned())
         }),
         Content::Trace => {
-            // Reading it checks its run, whose protocol is not known before.
+            // Reading a trace validates its run, whose protocol is not known in advance.
             needs::all_protocols()?;
             recorded(text).unwrap_or_else(refused)
         }
@@ -37,20 +37,20 @@ pub fn asked(name: Option<&str>, text: &str) -> Result<Msg, Missing> {
         _ => match (content.why_not(), link(text)) {
             (Some(sentence), _) => refused(sentence.to_owned()),
             (None, Some(fragment)) => Msg::Open(fragment, Origin::Inside),
-            // A link is one line; what is longer or has the name of a history was meant to be one.
+            // A link is one line; longer text, or a file named like a history, is treated as a history.
             (None, None) if bring::is_named_so(name) || text.contains('\n') => bring::history(name, text),
             (None, None) => refused(say!("It is neither a link of this page, which has a # in it, nor a scenario, a trace, a picture or a client history.").to_owned()),
         },
     })
 }
 
-/// The run that a picture names.
+/// Opens the run that an image links to.
 fn picture(text: &str) -> Option<Msg> {
     let fragment = caption::link_in(text).as_deref().and_then(link)?;
     Some(Msg::Open(fragment, Origin::Inside))
 }
 
-/// The fragment of a link, whole or without its beginning; also in the midst of a mail or of markup.
+/// Extracts the fragment of a full or partial link, even from within an email or markup.
 fn link(text: &str) -> Option<String> {
     let found = first_link(text);
     let one_line = text.lines().count() <= 1;

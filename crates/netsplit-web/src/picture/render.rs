@@ -1,4 +1,4 @@
-//! The pictures of the model's run: what `netsplit picture` makes of its link.
+//! Images of the model's run: the same as `netsplit picture` produces from its link.
 
 use netsplit_view::picture::{Caption, Options, Subject, Theme, What, svg};
 use netsplit_words::say;
@@ -7,7 +7,7 @@ use crate::address;
 use crate::browser;
 use crate::model::Model;
 
-/// The picture of this moment, with its caption.
+/// An image of the current moment, with its caption.
 pub fn picture(model: &Model, what: What, theme: Theme) -> String {
     let session = model.session();
     let subject = Subject { record: session.record(), run: session.run(), layout: session.layout().clone() };
@@ -15,7 +15,7 @@ pub fn picture(model: &Model, what: What, theme: Theme) -> String {
     svg(&subject, what, &Options { theme, caption: Some(Caption::new(link)), ..Options::default() })
 }
 
-/// What a picture shows, in a word.
+/// The display name of an image type.
 pub fn name(what: What) -> &'static str {
     match what {
         What::Stage => say!("Stage"),
@@ -25,7 +25,7 @@ pub fn name(what: What) -> &'static str {
     }
 }
 
-/// All of them.
+/// All image types.
 pub const ALL: [What; 4] = [What::Stage, What::Diagram, What::History, What::Metrics];
 
 /// The theme that the page shows now.
@@ -43,7 +43,7 @@ pub fn file_name(model: &Model, what: &str, ending: &str) -> String {
     ["netsplit-", plain.trim_matches('-'), "-", what, ".", ending].concat()
 }
 
-/// What a picture shows, in the name of a file.
+/// The name of an image type as used in file names.
 pub const fn short(what: What) -> &'static str {
     match what {
         What::Stage => "stage",

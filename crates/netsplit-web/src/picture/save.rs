@@ -1,4 +1,4 @@
-//! Files. A sandbox may refuse them; then the page says so and goes on.
+//! Saving files. A sandbox may block this; the page then reports it and continues.
 
 use js_sys::Array;
 use netsplit_words::say;
@@ -16,7 +16,7 @@ pub fn blob(text: &str, kind: &str) -> Result<Blob, JsValue> {
     Blob::new_with_str_sequence_and_options(&Array::of1(&JsValue::from_str(text)), &options)
 }
 
-/// Offers something as a file, or says that it could not be saved.
+/// Offers a blob as a download, or reports that it could not be saved.
 pub fn save(app: &AppHandle, name: &str, blob: Result<Blob, JsValue>) {
     if blob.and_then(|blob| offer(name, &blob)).is_err() {
         app.send(Msg::Warn(say!("This browser did not let the page save a file.").to_owned()));

@@ -1,4 +1,4 @@
-//! What other tools read: the run up to its cursor in six formats.
+//! Exports the run up to its cursor in six formats for other tools.
 
 use std::sync::Arc;
 
@@ -17,15 +17,15 @@ use netsplit_words::{in_english, say};
 
 use crate::model::Model;
 
-/// A run in a format.
+/// An exported run.
 pub struct Written {
-    /// What is saved or copied.
+    /// The text to save or copy.
     pub text: String,
-    /// What whoever asked for it should know, in a sentence.
+    /// A note for the user about the export.
     pub remark: Option<String>,
 }
 
-/// A format.
+/// An export format.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Format {
     /// Every event as a line of JSON.
@@ -36,18 +36,18 @@ pub enum Format {
     Mermaid,
     /// The client history.
     Edn,
-    /// The client history with the order that explains it, as a page.
+    /// The client history with the order that explains it, as an HTML page.
     Html,
-    /// The same as data.
+    /// The same history and order as JSON.
     Porcupine,
 }
 
 impl Format {
-    /// All of them.
+    /// All formats.
     pub const ALL: [Self; 6] =
         [Self::Trace, Self::Shiviz, Self::Mermaid, Self::Edn, Self::Html, Self::Porcupine];
 
-    /// What it is called.
+    /// The display name.
     pub fn name(self) -> &'static str {
         match self {
             Self::Trace => say!("JSON lines"),
@@ -59,7 +59,7 @@ impl Format {
         }
     }
 
-    /// What it is for.
+    /// Describes what the format is for.
     pub fn purpose(self) -> &'static str {
         match self {
             Self::Trace => {
@@ -93,7 +93,7 @@ impl Format {
         }
     }
 
-    /// How a file of it ends, and its type.
+    /// The file extension and MIME type.
     pub const fn file(self) -> (&'static str, &'static str) {
         match self {
             Self::Trace => ("jsonl", "application/jsonl"),
@@ -105,7 +105,7 @@ impl Format {
         }
     }
 
-    /// The run up to the cursor in this format; a sentence says why there is none.
+    /// Exports the run up to the cursor in this format, or returns an error message.
     pub fn write(self, model: &Model) -> Result<Written, String> {
         let (run, record) = (model.session().run(), model.session().record());
         let mut out = Vec::new();

@@ -1,4 +1,4 @@
-//! One branch: a live run, the record that makes it a link, and how far it was seen.
+//! One branch: a live run, the record that its link encodes, and how far it has been viewed.
 
 use std::rc::Rc;
 
@@ -14,58 +14,58 @@ use netsplit_view::outcome::{Outcome, outcome};
 
 use super::budget::{self, IDLE};
 
-/// Names a branch, also after it was deleted and brought back.
+/// Identifies a branch, even after it has been deleted and restored.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub struct BranchId(pub u32);
 
-/// Where a branch left another.
+/// The point where a branch forked from another.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Fork {
-    /// The branch that it left.
+    /// The parent branch.
     pub from: BranchId,
-    /// When.
+    /// The time of the fork.
     pub at: SimTime,
 }
 
-/// Where the cursor is wanted.
+/// A target position for the cursor.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Place {
     /// Everything up to and including this time has happened.
     At(SimTime),
     /// Right after this step.
     After(Step),
-    /// At this time, but no further than right after this step: what the script holds for that very
-    /// instant may be still to come.
+    /// At this time, but no later than just after this step: interventions scheduled for that exact instant
+    /// may still be pending.
     Within(SimTime, Step),
 }
 
-/// A future of a past that it may share with others.
+/// One continuation of a past that may be shared with other branches.
 pub struct Branch {
-    /// Which.
+    /// Identifies the branch.
     pub id: BranchId,
-    /// What it is called.
+    /// The display name.
     pub name: String,
-    /// Whether somebody called it so; else it is called by what sets it apart.
+    /// Whether the user named it; otherwise it is named after what distinguishes it.
     pub(super) named: bool,
-    /// Where it left another branch, unless it is one of its own.
+    /// Where it forked from its parent; `None` for a root branch.
     pub fork: Option<Fork>,
     pub(super) run: Box<dyn Run>,
     /// Shared until one of its owners changes it.
     pub(super) record: Rc<RunRecord>,
     /// The latest moment that the cursor ever reached.
     pub(super) furthest: SimTime,
-    /// What it led to, as it was last seen at the end of what is known of it.
+    /// The outcome last observed at the end of the known part of the run.
     outcome: Option<(Step, Outcome)>,
 }
 
 impl Branch {
-    /// A branch of its own, with its run at time zero.
+    /// A root branch, with its run at time zero.
     pub(super) fn new(id: BranchId, name: String, record: Rc<RunRecord>, run: Box<dyn Run>) -> Self {
         let furthest = SimTime::ZERO;
         Self { id, name, named: false, fork: None, run, record, furthest, outcome: None }
     }
 
-    /// Another future of the past up to the cursor.
+    /// A new branch that shares the past up to the cursor.
     pub(super) fn forked(&self, id: BranchId) -> Self {
         let fork = Some(Fork { from: self.id, at: self.run.now() });
         Self {
@@ -85,23 +85,23 @@ impl Branch {
         &*self.run
     }
 
-    /// What makes the run a link.
+    /// The record that the run's link encodes.
     pub fn record(&self) -> &RunRecord {
         &self.record
     }
 
-    /// Whether something after the cursor is known or scripted already.
+    /// Returns whether anything after the cursor is already known or scheduled.
     pub(super) fn has_future(&self) -> bool {
         self.run.known().step > self.run.step() || self.run.applied() < self.run.script().len()
     }
 
-    /// Where the cursor stands, to be returned to.
+    /// The cursor position, for returning to it later.
     pub fn place(&self) -> Place {
         Place::Within(self.run.now(), self.run.step())
     }
 
-    /// Puts the cursor at once at the nearest kept instant before a place. On the way back from the end of
-    /// what is known it takes note of what that led to.
+    /// Moves the cursor immediately to the nearest stored instant before a place. When seeking back from the
+    /// end of the known run, it first records the outcome.
     pub fn approach(&mut self, place: Place) -> Result<(), Stopped> {
         let back = match place {
             Place::At(time) => time < self.run.now(),
@@ -116,7 +116,7 @@ impl Branch {
         }
     }
 
-    /// Runs on towards a place, over at most `budget` events.
+    /// Advances toward a place by at most `budget` events.
     pub fn run_towards(&mut self, place: Place, budget: u32) -> Result<Progress, Stopped> {
         let before = self.run.step();
         let progress = match place {
@@ -149,22 +149,22 @@ impl Branch {
         if waits { Ok(Progress::Arrived) } else { self.run.run_until(time, budget) }
     }
 
-    /// Over one event or intervention.
+    /// Advances by one event or intervention.
     pub fn step_forward(&mut self) -> Result<Progress, Stopped> {
         let progress = self.run.step_forward();
         self.note_furthest();
         progress
     }
 
-    /// Where one event back leads. At the beginning it stays there.
+    /// The target of stepping back one event. At the start of the run, the cursor stays there.
     pub fn step_before(&self) -> Step {
         let step = self.run.step();
-        // Behind the last event the cursor first goes back to that event.
+        // If the cursor is later than the last event, it first goes back to that event.
         let at_event = self.run.event(step).is_none_or(|event| event.time == self.run.now());
         if at_event { Step(step.0.saturating_sub(1)) } else { step }
     }
 
-    /// Does this to the system now; nothing later is known or scripted any more.
+    /// Applies an intervention now, and discards everything later that was known or scheduled.
     pub(super) fn intervene(
         &mut self,
         what: Intervention,
@@ -181,7 +181,7 @@ impl Branch {
         self.furthest = self.furthest.max(self.run.now());
     }
 
-    /// Replaces the record. What the runs have in common stays known; another experiment begins again.
+    /// Replaces the record. The prefix that both runs share stays known; a different experiment restarts.
     pub(super) fn take(&mut self, record: Rc<RunRecord>) -> Result<(), OpenError> {
         check(&record)?;
         if record.scenario == self.record.scenario {
@@ -195,29 +195,29 @@ impl Branch {
         Ok(())
     }
 
-    /// It is shown from now on, and may keep as much as one run may.
+    /// Called when the branch is shown: it gets the full memory budget of a run.
     pub(super) fn enter(&mut self) {
         self.run.limit(budget::shown(&self.run.memory()));
     }
 
-    /// It is not shown, and its cursor stays.
+    /// Reduces the memory budget of a hidden branch without moving its cursor.
     pub(super) fn keep_less(&mut self) {
         self.run.limit(IDLE);
     }
 
-    /// Takes note of what it led to, going to the end of what is known of it; while it is not shown it
-    /// keeps less.
+    /// Seeks to the end of the known run to record the outcome, and reduces the memory budget while the
+    /// branch is hidden.
     pub(super) fn leave(&mut self) {
         let known = self.run.known();
         let end = Place::At(known.time.max(self.furthest));
-        // What cannot be replayed keeps the outcome that was seen last.
+        // If the replay fails, keep the last observed outcome.
         if self.approach(end).and_then(|()| self.run_towards(end, u32::MAX)).is_ok() {
             self.outcome = Some((self.run.step(), outcome(&*self.run)));
         }
         self.run.limit(IDLE);
     }
 
-    /// What it led to, as far as it is known: at the cursor if nothing later is known.
+    /// The outcome as far as the run is known: at the cursor if nothing later is known.
     pub fn outcome(&self) -> Outcome {
         match &self.outcome {
             Some((step, seen)) if *step >= self.run.known().step => seen.clone(),
@@ -225,7 +225,7 @@ impl Branch {
         }
     }
 
-    /// How far it was seen or is scripted.
+    /// The latest moment that has been viewed or is scheduled.
     pub fn horizon(&self) -> SimTime {
         let scripted = self.run.script().last().map_or(SimTime::ZERO, |last| last.at);
         self.furthest.max(scripted).min(self.run.until())

@@ -1,21 +1,21 @@
-//! How much memory a branch may take.
+//! Memory budgets for branches.
 
 use netsplit_sim::run::{Limits, Memory};
 
-/// What a branch keeps while another is shown: with a dozen of them the page stays below what one run of
-/// a million events takes. A replay brings back what was forgotten.
+/// Limits for a hidden branch: a dozen of them use less memory than one run of a million events. A replay
+/// restores evicted data.
 pub(super) const IDLE: Limits = Limits { stride: 1_024, keyframe_bytes: 3 << 20, log_bytes: 2 << 20 };
 
-/// What events, keyframes and operations of the branch that is shown take together,
+/// Combined budget for the events, keyframes and operations of the current branch.
 const SHOWN_BYTES: usize = 24 << 20;
-/// unless that leaves less than this for events.
+/// Events get at least this much, even if that exceeds the combined budget.
 const FEWEST_EVENT_BYTES: usize = 6 << 20;
 
-/// So many steps lie between two looks at the memory.
+/// Number of steps between two memory checks.
 pub(super) const STEPS: u64 = 4_096;
 
-/// The limits of the branch that is shown. Operations and the logs in keyframes grow for as long as clients ask, and
-/// nothing could bring them back. A replay brings back events, so they make room.
+/// The limits of the current branch. Operations and the logs in keyframes grow as long as clients send
+/// requests, and could not be restored if evicted. A replay can restore events, so they are evicted instead.
 pub(super) fn shown(memory: &Memory) -> Limits {
     let usual = Limits::default();
     let left = SHOWN_BYTES.saturating_sub(memory.keyframe_bytes + memory.row_bytes);

@@ -1,4 +1,4 @@
-//! The same thing in another run: its message, its wall, its line of the script; or why there is none.
+//! Finds the equivalent of a message, wall or fault schedule entry in another run, or explains why there is none.
 
 use netsplit_sim::id::MessageId;
 use netsplit_sim::intervention::Intervention;
@@ -12,7 +12,7 @@ use super::{ScriptEdit, Session, Sketch};
 type Drawn = (Intervention, Option<Sketch>);
 
 impl Session {
-    /// What is about to be done to `other` at the cursor, as it can be done here; or why it cannot.
+    /// Translates an intervention at the cursor of `other` into its equivalent here, or explains why there is none.
     pub fn counterpart(
         &self,
         what: &Intervention,
@@ -36,7 +36,7 @@ impl Session {
         }
     }
 
-    /// The same edit of this run's script as of the other's; or why it cannot be made.
+    /// Translates an edit to the other run's fault schedule into its equivalent here, or explains why there is none.
     pub fn counterpart_of_edit(&self, edit: &ScriptEdit, other: &Self) -> Result<ScriptEdit, String> {
         let line = |index: &usize| {
             self.line_like(other, *index).ok_or_else(|| say!("its script has no such line").to_owned())
@@ -60,7 +60,8 @@ impl Session {
         })
     }
 
-    /// An intervention of the other run among the participants of this one. A wall parts them where its line runs.
+    /// Adapts an intervention from the other run to this run's participants. A wall separates them along its
+    /// drawn line.
     fn fitted(&self, what: &Intervention, sketch: Option<&Sketch>, other: &Self) -> Result<Drawn, String> {
         let (here, there) = (self.run(), other.run());
         let of_protocol =
@@ -79,7 +80,7 @@ impl Session {
         Ok((what, sketch.cloned()))
     }
 
-    /// Why this would do nothing now, if so.
+    /// The reason why an intervention would have no effect now, if any.
     fn idle(&self, what: &Intervention) -> Option<String> {
         let mut trial = self.run().fork();
         if let Err(bad) = trial.intervene(what.clone()) {
@@ -89,8 +90,8 @@ impl Session {
         done.refused.map(|reason| reason.to_string())
     }
 
-    /// The line of this script that is the other's line at `index`; of several alike the one at the same place
-    /// among them.
+    /// The entry in this fault schedule that matches the other's entry at `index`. Among identical entries,
+    /// the nth matches the nth.
     fn line_like(&self, other: &Self, index: usize) -> Option<usize> {
         let theirs = &other.record().script;
         let wanted = theirs.get(index)?;
@@ -103,7 +104,7 @@ impl Session {
     }
 }
 
-/// What kind of message this is, while it is under way.
+/// The kind of a message, while it is in flight.
 fn kind_of(run: &dyn Run, id: MessageId) -> Option<(&'static str, u8)> {
     let mut flights: Vec<FlightView> = Vec::new();
     run.flights(&mut flights);

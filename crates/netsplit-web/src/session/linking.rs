@@ -1,4 +1,4 @@
-//! A session as a link: where its cursor stands, and how a link brings it there again.
+//! A session as a link: encoding the cursor position and restoring it.
 
 use netsplit_scenarios::fingerprint::Fingerprint;
 use netsplit_scenarios::link::{self, Position};
@@ -9,12 +9,12 @@ use netsplit_sim::time::SimTime;
 use super::{Place, Session};
 
 impl Session {
-    /// Where the cursor stands, so that a link finds the same spot again.
+    /// The cursor position, in a form that a link can restore.
     pub fn position(&self) -> Position {
         Position::of(self.run())
     }
 
-    /// Puts the cursor where a link points. The step wins over the time.
+    /// Moves the cursor to a link's position. The step takes precedence over the time.
     pub fn go_to(&mut self, position: &Position) -> Result<(), Stopped> {
         if let Some(micros) = position.micros {
             let place = Place::At(end_of_micro(SimTime(micros.saturating_mul(1_000))));
@@ -26,7 +26,7 @@ impl Session {
         }
     }
 
-    /// What this run shows at a step, for its link. Taken from a fork, so that the cursor stays.
+    /// The run's fingerprint at a step, for its link. Computed on a fork, so that the cursor does not move.
     pub fn fingerprint(&self, step: Step) -> Result<Fingerprint, Stopped> {
         Fingerprint::take(&mut *self.run().fork(), step)
     }
@@ -36,14 +36,14 @@ impl Session {
         link::share(self.record(), position, &self.unknown).to_string()
     }
 
-    /// What else stood in the link.
+    /// The link's unrecognised items.
     pub fn unknown(&self) -> &[(String, Option<String>)] {
         &self.unknown
     }
 }
 
-/// The last instant of a microsecond. Links count microseconds, so a cursor that rests in time rests
-/// here: its link brings back the very same instant.
+/// The last instant of a microsecond. Links have microsecond resolution, so a cursor positioned by time stops
+/// here, and its link restores exactly the same instant.
 pub fn end_of_micro(time: SimTime) -> SimTime {
     SimTime((time.0 / 1_000).saturating_mul(1_000).saturating_add(999))
 }

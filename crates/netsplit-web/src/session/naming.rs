@@ -1,4 +1,4 @@
-//! What branches, and runs beside one another, are called: by what sets them apart.
+//! Names branches and compared runs after what distinguishes them.
 
 use netsplit_scenarios::code;
 use netsplit_scenarios::document::Scenario;
@@ -12,16 +12,16 @@ use netsplit_words::say;
 use super::Session;
 use crate::{language, parameter};
 
-/// Letters of a name at most.
+/// Maximum length of a name, in characters.
 pub(super) const LONGEST_NAME: usize = 40;
 
-/// What a run has that another has not, in a few words: `seed 4`, `design = ap`, `n1 crashes`. Nothing if they
-/// are the same. `run` is the run of the first record.
+/// Briefly describes what one run has that another lacks: `seed 4`, `design = ap`, `n1 crashes`. Returns
+/// `None` if they are the same. `run` is the run of the first record.
 pub fn set_apart(record: &RunRecord, other: &RunRecord, run: &dyn Run) -> Option<String> {
     by_setup(&record.scenario, &other.scenario, run.about()).or_else(|| by_script(record, other, run))
 }
 
-/// The same for what stands before the run begins.
+/// Describes a difference in the initial setup.
 pub(super) fn by_setup(one: &Scenario, other: &Scenario, about: &About) -> Option<String> {
     if one.title != other.title {
         return Some(clipped(language::of_document(&one.title)));
@@ -41,14 +41,14 @@ pub(super) fn by_setup(one: &Scenario, other: &Scenario, about: &About) -> Optio
     (!parts.is_empty()).then(|| clipped(&parts.join(", ")))
 }
 
-/// Of a whole text, what only this one has.
+/// Describes the part of a script that only this scenario has.
 fn text_apart(param: &Param, one: &Scenario, other: &Scenario) -> Option<String> {
     let [mine, theirs] = [one, other]
         .map(|scenario| code::text(scenario).filter(|_| code::param(scenario) == Some(param.name)));
     Some(code::set_apart(&mine?, &theirs?).unwrap_or_else(|| say!("another text").to_owned()))
 }
 
-/// The same for what is done to the system: the first thing that only one of them has.
+/// Describes a difference in the fault schedules: the first intervention that only one of them has.
 fn by_script(record: &RunRecord, other: &RunRecord, run: &dyn Run) -> Option<String> {
     let (mine, theirs) = (record.scheduled(), other.scheduled());
     let shared = mine.iter().zip(&theirs).take_while(|(one, other)| one == other).count();
@@ -60,7 +60,7 @@ fn by_script(record: &RunRecord, other: &RunRecord, run: &dyn Run) -> Option<Str
     if let Some(line) = theirs.iter().find(|line| lacks(mine, line)) {
         return Some(clipped(&say!("without: {what}", what = done(&line.what, run))));
     }
-    // Both have the same, at other times.
+    // Both have the same interventions, at different times.
     mine.first().map(|line| clipped(&say!("{what}, {time}", what = done(&line.what, run), time = line.at)))
 }
 
@@ -83,7 +83,7 @@ fn clipped(name: &str) -> String {
     [head.trim_end_matches([' ', ',']), "…"].concat()
 }
 
-/// What two runs are called beside one another: branches by their names, others by what sets them apart.
+/// Names for two compared runs: branches use their own names, other runs are named after what distinguishes them.
 pub fn side_by_side(first: &Session, second: &Session) -> [String; 2] {
     let branches = [first, second].map(|session| session.branch().name.clone());
     if first.scenario() == second.scenario() && branches[0] != branches[1] {
@@ -96,7 +96,7 @@ pub fn side_by_side(first: &Session, second: &Session) -> [String; 2] {
     }
 }
 
-/// A name that is not taken: with a number if need be.
+/// An unused name, with a number appended if necessary.
 pub(super) fn numbered(wanted: &str, taken: &[String]) -> String {
     let with_number = (2..).map(|number: u32| [wanted, " ", &number.to_string()].concat());
     let mut names = std::iter::once(wanted.to_owned()).chain(with_number);

@@ -1,4 +1,4 @@
-//! Editing the fault script: within the branch that is shown, so that the list stays the same list.
+//! Editing the fault schedule. Edits apply within the current branch, so that the user keeps seeing the same list.
 
 use netsplit_scenarios::error::OpenError;
 use netsplit_scenarios::run_record::{Entry, RunRecord};
@@ -9,26 +9,26 @@ use netsplit_sim::time::SimTime;
 use super::Session;
 use super::branch::Place;
 
-/// A change of the fault script; entries go by their position in the record.
+/// An edit to the fault schedule; entries are identified by their index in the record.
 #[derive(Clone, Debug, PartialEq)]
 pub enum ScriptEdit {
-    /// To another time, before all events of that instant.
+    /// Moves an entry to another time, before all events at that instant.
     Move(usize, SimTime),
-    /// Left out of the run, or taken in again.
+    /// Excludes an entry from the run, or includes it again.
     Mute(usize, bool),
-    /// Taken away.
+    /// Deletes an entry.
     Delete(usize),
-    /// A second one like it, right after it.
+    /// Inserts a copy right after an entry.
     Duplicate(usize),
-    /// Something else is done at the same time; the sketch is how a wall is drawn.
+    /// Replaces an entry's intervention and keeps its time; the sketch is how a wall is drawn.
     Replace(usize, Intervention, Option<Sketch>),
-    /// More is done.
+    /// Adds entries.
     Add(Vec<Entry>),
 }
 
 impl Session {
-    /// Changes the script of the branch that is shown. Returns the place of the changed entry, and
-    /// where the cursor stood if it has to be brought there again.
+    /// Edits the fault schedule of the current branch. Returns the index of the changed entry, and the
+    /// previous cursor position if it must be restored.
     pub fn edit(&mut self, edit: ScriptEdit) -> Result<(usize, Option<Place>), OpenError> {
         let mut record = self.record().clone();
         let at = edited(&mut record, edit);
@@ -41,14 +41,13 @@ impl Session {
         self.branches.current_mut().take(record.into())?;
         self.noted(change);
         let moved = before != (self.run().now(), self.run().step());
-        // What was added at the cursor is done at once.
+        // An entry added at the cursor is applied immediately.
         let due = self.run().next_at().is_some_and(|next| next <= before.0);
         Ok((at, (moved || due).then_some(Place::At(before.0))))
     }
 }
 
-/// Edits a record. An entry that is not there is no reason to fail: the list may have changed since it
-/// was shown.
+/// Edits a record. A missing entry is not an error: the list may have changed since it was displayed.
 fn edited(record: &mut RunRecord, edit: ScriptEdit) -> usize {
     let there = |index: usize| index < record.script.len();
     match edit {

@@ -1,4 +1,4 @@
-//! The branches of a session: which there are, which is shown, and what they share.
+//! The branches of a session: the list, the current branch, and their shared past.
 
 use netsplit_scenarios::run_record::RunRecord;
 use netsplit_sim::time::SimTime;
@@ -6,7 +6,7 @@ use netsplit_sim::time::SimTime;
 use super::branch::{Branch, BranchId, Fork};
 use super::naming::{by_setup, numbered, set_apart};
 
-/// At least one branch, one of which is shown. A branch stands after the one it left.
+/// One or more branches, one of which is shown. Each branch comes after its parent.
 pub struct Branches {
     list: Vec<Branch>,
     current: BranchId,
@@ -21,18 +21,18 @@ pub struct Removed {
 }
 
 impl Branches {
-    /// One branch, shown.
+    /// A tree with one branch, which is shown.
     pub(super) fn new(first: Branch) -> Self {
         let (current, next) = (first.id, first.id.0 + 1);
         Self { list: vec![first], current, next }
     }
 
-    /// All of them.
+    /// All branches.
     pub(super) fn all(&self) -> &[Branch] {
         &self.list
     }
 
-    /// The one of this name, if it is there.
+    /// The branch with this ID, if it exists.
     pub(super) fn get(&self, id: BranchId) -> Option<&Branch> {
         self.list.iter().find(|branch| branch.id == id)
     }
@@ -41,7 +41,7 @@ impl Branches {
         self.list.iter_mut().find(|branch| branch.id == id)
     }
 
-    /// The one that is shown.
+    /// The current branch.
     pub(super) fn current(&self) -> &Branch {
         self.get(self.current).expect("the branch that is shown is never taken out")
     }
@@ -50,15 +50,14 @@ impl Branches {
         self.get_mut(self.current).expect("the branch that is shown is never taken out")
     }
 
-    /// A number for one more branch.
+    /// Allocates a new branch ID.
     pub(super) fn fresh(&mut self) -> BranchId {
         let id = BranchId(self.next);
         self.next += 1;
         id
     }
 
-    /// Shows another branch; the one that was shown takes note of what it led to. Says whether the
-    /// branch is there.
+    /// Shows another branch; the previous one records its outcome. Returns whether the branch exists.
     pub(super) fn show(&mut self, id: BranchId) -> bool {
         if self.get(id).is_none() {
             return false;
@@ -71,15 +70,15 @@ impl Branches {
         true
     }
 
-    /// Puts a new branch after the one it left.
+    /// Inserts a new branch after its parent.
     pub(super) fn insert(&mut self, branch: Branch) {
         let parent = branch.fork.map(|fork| fork.from);
         let place = self.list.iter().position(|other| Some(other.id) == parent);
         self.list.insert(place.map_or(self.list.len(), |place| place + 1), branch);
     }
 
-    /// Takes a branch out. What left it now left what it had left. The last branch stays, and so does
-    /// the one that is shown.
+    /// Removes a branch and attaches its children to its parent. The only branch and the current branch
+    /// cannot be removed.
     pub(super) fn remove(&mut self, id: BranchId) -> Option<Removed> {
         let position = self.list.iter().position(|branch| branch.id == id)?;
         if id == self.current {
@@ -106,8 +105,8 @@ impl Branches {
         self.list.insert(position.min(self.list.len()), branch);
     }
 
-    /// Where a branch left another, as both stand now: an edit may have moved that to an earlier time,
-    /// and another experiment shares nothing.
+    /// Where a branch forks from its parent, given their current records: an edit may have moved the fork
+    /// earlier, and a different experiment shares nothing.
     pub(super) fn fork_of(&self, branch: &Branch) -> Option<Fork> {
         let fork = branch.fork?;
         let parent = self.get(fork.from)?;
@@ -118,7 +117,7 @@ impl Branches {
         Some(Fork { at, ..fork })
     }
 
-    /// Calls every branch that nobody named by what sets it apart now, in the order in which they began.
+    /// Names each branch that the user has not named after what now distinguishes it, in order of creation.
     pub(super) fn name_by_difference(&mut self, opened: &RunRecord, first_name: &str) {
         let named = self.list.iter().filter(|branch| branch.named);
         let mut taken: Vec<String> = named.map(|branch| branch.name.clone()).collect();
@@ -133,8 +132,8 @@ impl Branches {
         }
     }
 
-    /// What sets a branch apart from the one it left, or from the run that was opened. The branch that was opened
-    /// stays that whatever is done in it, unless it becomes another experiment.
+    /// Describes how a branch differs from its parent, or from the run that was opened. The original branch
+    /// keeps its name despite interventions, unless it becomes a different experiment.
     fn difference(&self, branch: &Branch, opened: &RunRecord) -> Option<String> {
         if branch.id == BranchId(0) {
             return by_setup(&branch.record.scenario, &opened.scenario, branch.run.about());
@@ -144,7 +143,7 @@ impl Branches {
     }
 }
 
-/// When two scripts first differ.
+/// The time at which two fault schedules first differ.
 fn parting(one: &RunRecord, other: &RunRecord) -> Option<SimTime> {
     let (one, other) = (one.scheduled(), other.scheduled());
     let shared = one.iter().zip(&other).take_while(|(one, other)| one == other).count();

@@ -1,4 +1,4 @@
-//! Taking changes back and making them again, without limit: each change is kept as what undoes it.
+//! Unlimited undo and redo: each change is stored as its inverse.
 
 use std::rc::Rc;
 
@@ -9,21 +9,21 @@ use super::Session;
 use super::branch::{BranchId, Place};
 use super::tree::Removed;
 
-/// A change, as what it takes to undo it.
+/// A change, represented by the data needed to undo it.
 pub(super) enum UndoableChange {
-    /// A branch had this record, and the cursor stood here.
+    /// A branch had this record, and the cursor was at `place`.
     Record { branch: BranchId, record: Rc<RunRecord>, place: Place },
-    /// This branch was not there; that one was shown, and the cursor stood here.
+    /// `branch` did not exist; `shown` was the current branch, with the cursor at `place`.
     Absent { branch: BranchId, shown: BranchId, place: Place },
-    /// This branch was there.
+    /// This branch existed.
     Present(Box<Removed>),
 }
 
-/// Numbers what people do, the latest highest. What one act changed in two runs is taken back in both.
+/// The sequence number of a user action. Changes that one action made to two runs are undone in both.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
 pub struct Act(pub u64);
 
-/// Changes that can be taken back, and those that were and can be made again, each with its act.
+/// The undo and redo stacks, with the action that made each change.
 #[derive(Default)]
 pub(super) struct History {
     now: Act,
@@ -32,7 +32,7 @@ pub(super) struct History {
 }
 
 impl History {
-    /// Takes note of a change; what was taken back before can no longer be made again.
+    /// Records a change and clears the redo stack.
     pub(super) fn note(&mut self, change: UndoableChange) {
         self.done.push((self.now, change));
         self.undone.clear();
@@ -40,38 +40,37 @@ impl History {
 }
 
 impl Session {
-    /// What is changed from now on is part of this act.
+    /// Attributes subsequent changes to this action.
     pub fn begin(&mut self, act: Act) {
         self.history.now = act;
     }
 
-    /// The act of the last change, which would be taken back first.
+    /// The action of the next change to undo.
     pub fn last_done(&self) -> Option<Act> {
         self.history.done.last().map(|(act, _)| *act)
     }
 
-    /// The act of the change that was taken back last, which would be made again first.
+    /// The action of the next change to redo.
     pub fn last_undone(&self) -> Option<Act> {
         self.history.undone.last().map(|(act, _)| *act)
     }
 
-    /// What was taken back can no longer be made again, since something else was done meanwhile.
+    /// Clears the redo stack after another action.
     pub fn forget_undone(&mut self) {
         self.history.undone.clear();
     }
 
-    /// Whether there is a change to take back.
+    /// Returns whether there is a change to undo.
     pub fn can_undo(&self) -> bool {
         self.last_done().is_some()
     }
 
-    /// Whether there is a change to make again.
+    /// Returns whether there is a change to redo.
     pub fn can_redo(&self) -> bool {
         self.last_undone().is_some()
     }
 
-    /// Takes back the last change. Returns where the cursor stood when it was made, if there was one:
-    /// the caller brings it there.
+    /// Undoes the last change, if any. Returns the cursor position at the time of the change; the caller seeks there.
     pub fn undo(&mut self) -> Result<Option<Place>, OpenError> {
         let Some((act, change)) = self.history.done.pop() else { return Ok(None) };
         let (inverse, place) = self.swap(change)?;
@@ -80,7 +79,7 @@ impl Session {
         Ok(Some(place))
     }
 
-    /// Makes again the change that was taken back last. Returns where the cursor stood before that.
+    /// Redoes the most recently undone change. Returns the cursor position from before the undo.
     pub fn redo(&mut self) -> Result<Option<Place>, OpenError> {
         let Some((act, change)) = self.history.undone.pop() else { return Ok(None) };
         let (inverse, place) = self.swap(change)?;
@@ -89,7 +88,7 @@ impl Session {
         Ok(Some(place))
     }
 
-    /// Undoes a change; returns what undoes that, and where the cursor belongs.
+    /// Undoes a change; returns its inverse and the new cursor position.
     fn swap(&mut self, change: UndoableChange) -> Result<(UndoableChange, Place), OpenError> {
         match change {
             UndoableChange::Record { branch, record, place } => {
@@ -113,7 +112,7 @@ impl Session {
         }
     }
 
-    /// What undoes a change of the record that is shown.
+    /// The undo entry for a change to the current record.
     pub(super) fn record_change(&self) -> UndoableChange {
         let branch = self.branches.current();
         UndoableChange::Record { branch: branch.id, record: Rc::clone(&branch.record), place: branch.place() }

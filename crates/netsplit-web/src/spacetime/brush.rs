@@ -1,5 +1,5 @@
-//! When what is drawn: the picture on one canvas, whenever it is another; the cursor and what is pointed
-//! at on a second one above it, on every frame.
+//! Schedules drawing: the diagram goes on one canvas whenever it changes; the cursor and highlights go on a
+//! second canvas above it, on every frame.
 
 use std::rc::Rc;
 
@@ -37,17 +37,17 @@ pub struct Brush {
     em: f64,
     size: Option<(f64, f64)>,
     shown: Option<Shown>,
-    /// A picture that was made and is perhaps not drawn yet.
+    /// A view model that has been built but may not be drawn yet.
     ready: Option<(Source, Rc<SpaceTime>)>,
-    /// While the run plays, nothing is drawn anew before this time.
+    /// During playback, nothing is redrawn before this time.
     rest_until: f64,
-    /// What the pointer is on.
+    /// The item under the pointer.
     pub hovered: Option<Highlight>,
-    /// What has the focus, and its name.
+    /// The focused item and its name.
     pub focused: Option<(Stop, Highlight)>,
 }
 
-/// What was drawn last, and from what.
+/// The last drawing and its inputs.
 struct Shown {
     source: Source,
     light: Light,
@@ -56,18 +56,18 @@ struct Shown {
     place: Place,
 }
 
-/// Drawing anew takes at most one part in so many of the time while the run plays.
+/// Limits redrawing during playback to at most `1 / SHARE` of the time.
 const SHARE: f64 = 5.0;
 
 impl Brush {
-    /// Takes the canvases: one for the picture, one above it.
+    /// Attaches the canvases: one for the diagram, one above it.
     pub fn take(&mut self, picture: HtmlCanvasElement, above: HtmlCanvasElement) {
         self.em = em(&picture);
         self.canvases = Canvas::new(picture).zip(Canvas::new(above));
         self.shown = None;
     }
 
-    /// From now on the canvases are this large.
+    /// Sets the size of the canvases.
     pub fn resize(&mut self, size: (f64, f64)) {
         if self.size != Some(size) {
             self.size = Some(size);
@@ -75,7 +75,7 @@ impl Brush {
         }
     }
 
-    /// The picture of this, made only if it is not here already; it is drawn next.
+    /// The view model for `source`, built only if it is not cached; it is drawn next.
     pub fn picture(&mut self, source: &Source, make: impl FnOnce() -> SpaceTime) -> Rc<SpaceTime> {
         let drawn = self.shown.as_ref().filter(|shown| shown.source == *source).map(|shown| &shown.picture);
         let ready = self.ready.as_ref().filter(|(other, _)| other == source).map(|(_, picture)| picture);
@@ -84,12 +84,12 @@ impl Brush {
         picture
     }
 
-    /// The picture as it was drawn last, and where it lies.
+    /// The view model that was drawn last, and its placement.
     pub fn seen(&self) -> Option<(Rc<SpaceTime>, Place)> {
         self.shown.as_ref().map(|shown| (shown.picture.clone(), shown.place))
     }
 
-    /// Draws what is not drawn yet.
+    /// Redraws whatever has changed.
     pub fn paint(&mut self, model: &Model) {
         let root =
             window().and_then(|window| window.document()).and_then(|document| document.document_element());
@@ -119,7 +119,7 @@ impl Brush {
         self.shown = Some(Shown { source, light, ratio: ratio(), picture, place });
     }
 
-    /// Draws the cursor and what is pointed at.
+    /// Draws the cursor and the highlights.
     fn point(&self, model: &Model) {
         let (Some((_, above)), Some(shown)) = (&self.canvases, &self.shown) else { return };
         let Shown { picture, place, .. } = shown;
@@ -141,7 +141,7 @@ impl Brush {
         for (highlight, mark) in focused.into_iter().chain(hovered) {
             highlight::mark(&ink, picture, place, highlight.target, mark);
             if selected == Some(highlight.target) {
-                // The inspector tells it.
+                // The inspector already describes it.
                 continue;
             }
             let at = highlight::at(picture, place, highlight.target).unwrap_or(highlight.at);
@@ -150,7 +150,7 @@ impl Brush {
     }
 }
 
-/// What of the picture a selection is.
+/// The diagram item that corresponds to a selection.
 fn target(selection: Selection) -> Option<Target> {
     match selection {
         Selection::Event(step) | Selection::Operation(step) => Some(Target::Event(step)),
@@ -159,7 +159,7 @@ fn target(selection: Selection) -> Option<Target> {
     }
 }
 
-/// The picture, from the ground up.
+/// Draws the diagram, from the background up.
 fn draw(ink: &Ink<'_>, model: &Model, picture: &SpaceTime, place: &Place) {
     let run = model.session().run();
     let filter = CausalFilter::of(run, &model.ui().diagram, model.ui().selection);
@@ -192,7 +192,7 @@ fn handled(arrow: &Arrow) -> Option<Step> {
     arrow.arrived.filter(|_| arrow.end == End::Arrived)
 }
 
-/// The height of letters that the style sheet gives the canvas.
+/// The font size that the style sheet gives the canvas.
 fn em(canvas: &HtmlCanvasElement) -> f64 {
     const USUAL: f64 = 11.5;
     let style = window().and_then(|window| window.get_computed_style(canvas).ok().flatten());

@@ -1,4 +1,4 @@
-//! What fingers and the mouse do on the diagram: press, drag, pinch, click.
+//! Touch and mouse gestures on the diagram: press, drag, pinch, click.
 
 use netsplit_view::geometry::Point;
 
@@ -9,20 +9,20 @@ pub struct Gesture {
     moved: bool,
 }
 
-/// What a movement asks for.
+/// The action that a movement requests.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub enum Move {
-    /// What was at the first pixel is to be at the second.
+    /// Pans so that the content at the first pixel moves to the second.
     Pan(f64, f64),
-    /// Closer, by a factor below one, or farther, about a pixel.
+    /// Zooms around a pixel; a factor below one zooms in.
     Zoom(f64, f64),
 }
 
-/// Less is a click of a hand that is not quite still.
+/// A movement shorter than this counts as a click.
 const STILL: f64 = 4.0;
 
 impl Gesture {
-    /// A pointer goes down.
+    /// Handles a pointer press.
     pub fn press(&mut self, pointer: i32, at: Point) {
         self.down.retain(|(id, _)| *id != pointer);
         if self.down.is_empty() {
@@ -31,7 +31,7 @@ impl Gesture {
         self.down.push((pointer, at));
     }
 
-    /// A pointer moves; nothing while it is not down, or is as good as still.
+    /// Handles a pointer move; `None` if the pointer is not down or has barely moved.
     pub fn drag(&mut self, pointer: i32, at: Point) -> Option<Move> {
         let place = self.down.iter().position(|(id, _)| *id == pointer)?;
         let before = self.down[place].1;
@@ -50,19 +50,19 @@ impl Gesture {
         }
     }
 
-    /// A pointer goes up; where it clicked, if it never moved.
+    /// Handles a pointer release; returns the click position if it never moved.
     pub fn release(&mut self, pointer: i32, at: Point) -> Option<Point> {
         let was_down = self.down.iter().any(|(id, _)| *id == pointer);
         self.down.retain(|(id, _)| *id != pointer);
         (was_down && !self.moved && self.down.is_empty()).then_some(at)
     }
 
-    /// Whatever was under way is not meant.
+    /// Cancels the gesture in progress.
     pub fn interrupt(&mut self) {
         *self = Self::default();
     }
 
-    /// Whether something is dragged.
+    /// Returns whether a drag is in progress.
     pub fn is_moved(&self) -> bool {
         self.moved && !self.down.is_empty()
     }

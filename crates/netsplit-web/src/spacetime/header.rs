@@ -1,4 +1,4 @@
-//! The words above the lanes: the names of walls, and what the sides of a cone mean.
+//! The labels above the lanes: the names of walls, and the meaning of a cone's sides.
 
 use netsplit_view::geometry::Point;
 use netsplit_view::spacetime::SpaceTime;
@@ -11,8 +11,8 @@ use super::ink::Ink;
 use netsplit_view::spacetime::draw::labels::Row;
 use netsplit_view::spacetime::draw::place::{Place, TOP};
 
-/// Writes the words. The names of walls come first, unless that left a side of the cone without any: then
-/// a wall is only called a wall.
+/// Draws the labels. Wall names take priority, unless that leaves a side of the cone unlabelled, in which
+/// case walls get a short generic label.
 pub fn draw(ink: &Ink<'_>, picture: &SpaceTime, place: &Place, influence: Option<&InfluenceEnds>) {
     ink.font(false, 1.0);
     for brief in [false, true] {

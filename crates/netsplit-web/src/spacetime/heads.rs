@@ -1,4 +1,4 @@
-//! The heads of the lanes: who it is, in what role at the cursor, and a way to leave the lane out.
+//! The lane headers: the participant, its role at the cursor, and a button to hide the lane.
 
 use netsplit_sim::id::NodeId;
 use netsplit_sim::run::Run;
@@ -15,7 +15,7 @@ use crate::msg::{Msg, Selection};
 use crate::stage_contract::AppHandle;
 use crate::tone;
 
-/// The heads, from the top.
+/// Renders the headers, from top to bottom.
 pub fn heads(app: &AppHandle, model: &Model) -> Html {
     let run = model.session().run();
     let ui = model.ui();
@@ -37,7 +37,7 @@ fn role(run: &dyn Run, id: NodeId) -> RolePicture {
     node_picture::role(run, &run.node(id))
 }
 
-/// What the participant whose knowledge is shown can know of another.
+/// Describes what the participant whose knowledge is shown can know about another.
 fn words(run: &dyn Run, filter: &CausalFilter, id: NodeId) -> Option<String> {
     let CausalFilter::Knowledge(knowledge) = filter else { return None };
     let known = knowledge.words(run).into_iter().find(|(other, _)| *other == id)?.1;

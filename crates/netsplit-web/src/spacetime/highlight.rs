@@ -1,5 +1,4 @@
-//! What lies over the picture: the cursor, what is selected, what has the focus, and what the pointer is
-//! on, with its name.
+//! The overlay on the diagram: the cursor, and the selected, focused and hovered items with their names.
 
 use netsplit_sim::id::MessageId;
 use netsplit_view::geometry::Point;
@@ -12,18 +11,18 @@ use netsplit_view::spacetime::draw::pen::{Dash, Pen};
 use super::ink::Ink;
 use netsplit_view::spacetime::draw::place::{Place, TOP};
 
-/// A thing that is pointed at, and its name.
+/// A highlighted item and its name.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Highlight {
-    /// What.
+    /// The item.
     pub target: Target,
     /// Its name.
     pub words: String,
-    /// Where, in pixels.
+    /// Its position, in pixels.
     pub at: Point,
 }
 
-/// What comes is veiled, and the cursor stands before it.
+/// Draws the cursor and dims everything after it.
 pub fn cursor(ink: &Ink<'_>, xs: &[f64], place: &Place) {
     let half = place.plot.lane_gap / 2.0;
     let xs: Vec<f64> = xs.iter().map(|x| place.x(*x)).collect();
@@ -54,7 +53,7 @@ pub fn cursor(ink: &Ink<'_>, xs: &[f64], place: &Place) {
     ink.alpha(1.0);
     ink.line(&ink.colours.ink, 1.5, Dash::Solid);
     context.begin_path();
-    // Above the lanes stand words.
+    // The space above the lanes holds labels.
     context.move_to(line[0].x, TOP);
     line.iter().for_each(|p| context.line_to(p.x, p.y));
     context.stroke();
@@ -63,18 +62,18 @@ pub fn cursor(ink: &Ink<'_>, xs: &[f64], place: &Place) {
     ink.fill(&ink.colours.ink);
 }
 
-/// How something is set off.
+/// The kind of highlight.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Mark {
-    /// It is selected.
+    /// The item is selected.
     Selected,
-    /// It has the focus.
+    /// The item has focus.
     Focused,
-    /// The pointer is on it.
+    /// The pointer is over the item.
     Hovered,
 }
 
-/// Sets something off: a ring round an event, a thick line along a message.
+/// Highlights an item: a ring around an event, a thick line along a message.
 pub fn mark(ink: &Ink<'_>, picture: &SpaceTime, place: &Place, target: Target, mark: Mark) {
     let (colour, width) = match mark {
         Mark::Selected => (&ink.colours.ink, 2.0),
@@ -104,7 +103,7 @@ fn along(ink: &Ink<'_>, picture: &SpaceTime, place: &Place, id: MessageId, colou
     ink.alpha(1.0);
 }
 
-/// Where something is, in pixels; nothing if it is not in the picture, or has no place of its own.
+/// An item's position in pixels; `None` if it is not in the diagram or has no position of its own.
 pub fn at(picture: &SpaceTime, place: &Place, target: Target) -> Option<Point> {
     match target {
         Target::Event(step) => {
@@ -123,7 +122,7 @@ pub fn at(picture: &SpaceTime, place: &Place, target: Target) -> Option<Point> {
     }
 }
 
-/// The name of what is pointed at, in a box beside it.
+/// Draws a tooltip with the name of the highlighted item.
 pub fn tip(ink: &Ink<'_>, highlight: &Highlight, place: &Place) {
     const WIDEST: f64 = 300.0;
     const PAD: f64 = 8.0;
@@ -139,7 +138,7 @@ pub fn tip(ink: &Ink<'_>, highlight: &Highlight, place: &Place) {
     let corner =
         Point::new(keep(highlight.at.x - wide / 2.0, wide, place.width), keep(y, tall, place.height));
     ink.context.begin_path();
-    // Firefox has no round corners before 112.
+    // Firefox before 112 does not support rounded rectangles.
     if ink.context.round_rect_with_f64(corner.x + 0.5, corner.y + 0.5, wide, tall, 6.0).is_err() {
         ink.context.rect(corner.x + 0.5, corner.y + 0.5, wide, tall);
     }
@@ -152,7 +151,7 @@ pub fn tip(ink: &Ink<'_>, highlight: &Highlight, place: &Place) {
     }
 }
 
-/// A text in lines no wider than this, broken between words.
+/// Wraps text at word boundaries into lines no wider than `widest`.
 fn wrapped(text: &str, widest: f64, width: impl Fn(&str) -> f64) -> Vec<String> {
     let mut lines: Vec<String> = Vec::new();
     for word in text.split(' ').filter(|word| !word.is_empty()) {

@@ -1,5 +1,5 @@
-//! How far influence reaches: on each lane the last event that could have influenced what is looked at,
-//! and the first that it could influence, with a border across the lanes.
+//! The extent of causal influence: on each lane, the last event that could have influenced the selection and
+//! the first that it could influence, joined by a border across the lanes.
 
 use netsplit_sim::history::Moment;
 use netsplit_sim::id::{NodeId, Step};
@@ -17,18 +17,17 @@ use netsplit_view::spacetime::draw::labels::Row;
 use netsplit_view::spacetime::draw::lanes::Lit;
 use netsplit_view::spacetime::draw::place::{Place, TOP};
 
-/// The lit part of each lane, and what is said of it.
+/// The highlighted part of each lane, and its labels.
 #[derive(Clone, Debug, PartialEq)]
 pub struct InfluenceEnds {
     lanes: Vec<Ends>,
-    /// How far the picture goes, in pixels.
+    /// The end of the diagram's content, in pixels.
     horizon: f64,
-    /// Of the past and the future, the longer words first.
+    /// Labels for the past and the future, longest first.
     words: [Vec<String>; 2],
 }
 
-/// Up to where a lane belongs to the past, and from where to the future, in pixels; or between where it
-/// served an operation.
+/// Where a lane's past ends and its future starts, in pixels, or the range in which it served an operation.
 #[derive(Clone, Copy, Debug, Default, PartialEq)]
 struct Ends {
     past: Option<f64>,
@@ -37,7 +36,7 @@ struct Ends {
 }
 
 impl InfluenceEnds {
-    /// The reach of what is lit, on the lanes of a picture.
+    /// The extent of the highlighting on the lanes of a diagram.
     pub fn of(run: &dyn Run, filter: &CausalFilter, picture: &SpaceTime, place: &Place) -> Self {
         let x = |step: Step| {
             let time = run.event(step)?.time;
@@ -61,7 +60,7 @@ impl InfluenceEnds {
             ],
         };
         let known = |id: NodeId| match filter.knower() {
-            // It knows itself as it is.
+            // A participant knows its own current state.
             Some(knower) if knower == id => Ends {
                 past: Some(place.x(picture.scale.x(run.now())).clamp(place.plot.left, place.right())),
                 ..Ends::default()
@@ -71,7 +70,7 @@ impl InfluenceEnds {
         Self { horizon, lanes: picture.lanes.iter().map(|lane| known(lane.id)).collect(), words }
     }
 
-    /// What of each lane is lit.
+    /// The highlighted ranges of each lane.
     pub fn lit(&self, place: &Place) -> Vec<Lit> {
         let lit = |ends: &Ends| {
             let past = ends.past.map(|x| (place.plot.left, x));
@@ -80,13 +79,13 @@ impl InfluenceEnds {
         self.lanes.iter().map(lit).collect()
     }
 
-    /// A faint ground for each side, and the borders.
+    /// Draws a faint background for each side, and the borders.
     pub fn draw(&self, ink: &Ink<'_>, place: &Place) {
         self.side(ink, place, |ends| ends.past.unwrap_or(place.plot.left), place.plot.left);
         self.side(ink, place, |ends| ends.future.unwrap_or(self.horizon), self.horizon);
     }
 
-    /// What the sides mean, in a word if there is no room for more; and whether every side has its words.
+    /// Labels for the sides, shortened if space is limited, and whether every side got one.
     pub fn names<'a>(&'a self, ink: &'a Ink<'_>, row: &mut Row) -> (Vec<Name<'a>>, bool) {
         let past = self.lanes.iter().filter_map(|ends| ends.past).reduce(f64::max);
         let future = self.lanes.iter().filter_map(|ends| ends.future).reduce(f64::min);
@@ -102,7 +101,7 @@ impl InfluenceEnds {
         (names, complete)
     }
 
-    /// A faint ground on one side of a border, and the border, in a step for each lane.
+    /// Draws a faint background on one side of a border, and the border itself with one step per lane.
     fn side(&self, ink: &Ink<'_>, place: &Place, border: impl Fn(&Ends) -> f64, edge: f64) {
         let half = place.plot.lane_gap / 2.0;
         if self.lanes.iter().all(|ends| border(ends) == edge) {

@@ -1,4 +1,4 @@
-//! The pen: colours and shapes of the canvas.
+//! Drawing primitives: the colours and shapes of the canvas.
 
 use std::f64::consts::TAU;
 
@@ -12,13 +12,13 @@ use web_sys::CanvasRenderingContext2d;
 
 use crate::stage::colours::Colours;
 
-/// What is drawn with. Drawing on a canvas with finite numbers cannot fail, so refusals are ignored.
+/// The drawing state. Canvas operations cannot fail with finite numbers, so errors are ignored.
 pub struct Ink<'a> {
     /// The canvas.
     pub context: &'a CanvasRenderingContext2d,
     /// The colours.
     pub colours: &'a Colours,
-    /// The height of letters in pixels.
+    /// The font size in pixels.
     pub em: f64,
 }
 

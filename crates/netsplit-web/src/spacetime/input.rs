@@ -1,4 +1,4 @@
-//! What pointer and keys do to the diagram: from a pixel or a key to a message.
+//! Translates pointer and keyboard input on the diagram into messages.
 
 use std::cell::RefCell;
 use std::rc::Rc;
@@ -18,26 +18,26 @@ use crate::model::diagram::DiagramChange;
 use crate::msg::{Msg, Selection};
 use crate::stage_contract::AppHandle;
 
-/// Pointer and keys over one diagram. Cloning it clones pointers.
+/// Pointer and keyboard input for one diagram. Clones share their state.
 #[derive(Clone)]
 pub struct DiagramInput {
     /// The model and its messages.
     pub app: AppHandle,
-    /// What is drawn.
+    /// The diagram's renderer.
     pub brush: Rc<RefCell<Brush>>,
     /// The pointers that are down.
     pub gesture: Rc<RefCell<Gesture>>,
     /// The element that is drawn on.
     pub plot: NodeRef,
-    /// Tells what has the focus.
+    /// Announces the focused item.
     pub say: UseStateSetter<String>,
 }
 
-/// A pointer this close means something.
+/// Maximum distance at which the pointer hits an item.
 const NEAR: f64 = 8.0;
 
 impl DiagramInput {
-    /// What is at a pixel, besides lanes.
+    /// The item at a pixel, ignoring lanes.
     fn under(&self, at: Point) -> Option<Target> {
         let (picture, place) = self.brush.borrow().seen()?;
         hit(&picture, place.plot, at, NEAR).filter(|target| !matches!(target, Target::Lane(_)))
@@ -49,7 +49,7 @@ impl DiagramInput {
         Some(picture.scale.at(place.plot.to_place(Point::new(x, 0.0)).x))
     }
 
-    /// Selects what is there, or lets it go if it is selected; where nothing is, goes to that time.
+    /// Toggles the selection of the item at a pixel, or seeks to that time if there is no item.
     pub fn click(&self, at: Point) {
         match self.under(at).and_then(selection) {
             Some(selection) => self.choose(selection),
@@ -67,7 +67,7 @@ impl DiagramInput {
         self.app.send(Msg::Select(wanted));
     }
 
-    /// Goes to the event that is there.
+    /// Seeks to the event at a pixel.
     pub fn go(&self, at: Point) {
         if let Some(target) = self.under(at) {
             self.go_to(target);
@@ -90,7 +90,7 @@ impl DiagramInput {
         }
     }
 
-    /// Shows the name of what the pointer is on, none if it is nowhere; says whether a click would select.
+    /// Shows the name of the item under the pointer, if any. Returns whether a click would select it.
     pub fn hover(&self, at: Option<Point>) -> bool {
         let target = at.and_then(|at| Some((at, self.under(at)?)));
         let selects = target.is_some_and(|(_, target)| selection(target).is_some());
@@ -124,7 +124,7 @@ impl DiagramInput {
         }
     }
 
-    /// What was at one pixel is to be at the other.
+    /// Pans so that the content at one pixel moves to the other.
     fn pan(&self, from: f64, to: f64) -> Option<DiagramChange> {
         let (picture, place) = self.brush.borrow().seen()?;
         let window = picture.scale.window;
@@ -137,7 +137,7 @@ impl DiagramInput {
         Some(DiagramChange::Pan(by))
     }
 
-    /// Moves the focus, or where the way ends the window.
+    /// Moves the focus, or pans the window if there is no further item in that direction.
     pub fn rove(&self, way: Way) {
         let Some((picture, place)) = self.brush.borrow().seen() else { return };
         let stops = keyboard_focus::stops(&picture);
@@ -167,7 +167,7 @@ impl DiagramInput {
             .send(Msg::Diagram(DiagramChange::Pan((window.to.since(window.from).0 as f64 * share) as i64)));
     }
 
-    /// Zooms about what has the focus, or the cursor.
+    /// Zooms around the focused item, or else the cursor.
     pub fn zoom(&self, factor: f64) {
         let focused = self.brush.borrow().focused.as_ref().map(|(stop, _)| stop.x);
         let seen = self.brush.borrow().seen();
@@ -176,7 +176,7 @@ impl DiagramInput {
         self.app.send(Msg::Diagram(DiagramChange::Zoom(about, factor)));
     }
 
-    /// Selects what has the focus, or goes there.
+    /// Selects the focused item, or seeks to it.
     pub fn enter(&self, go: bool) {
         let Some(target) = self.brush.borrow().focused.as_ref().map(|(stop, _)| stop.target) else { return };
         match selection(target) {
@@ -186,7 +186,7 @@ impl DiagramInput {
         }
     }
 
-    /// Lets everything be lit again; says whether anything was dim.
+    /// Clears the highlighting; returns whether anything was dimmed.
     pub fn escape(&self) -> bool {
         let (selected, knows) =
             self.app.read(|model| (model.ui().selection.is_some(), model.ui().diagram.knows.is_some()));
@@ -199,14 +199,14 @@ impl DiagramInput {
         selected || knows
     }
 
-    /// The focus is elsewhere on the page.
+    /// Called when focus leaves the diagram.
     pub fn blur(&self) {
         self.brush.borrow_mut().focused = None;
         self.repaint();
     }
 }
 
-/// What a thing in the picture is to the rest of the page.
+/// The selection that corresponds to a diagram item.
 fn selection(target: Target) -> Option<Selection> {
     match target {
         Target::Event(step) => Some(Selection::Event(step)),

@@ -1,23 +1,23 @@
-//! The keys' way through the picture: along the events of a lane, and from lane to lane.
+//! Keyboard navigation in the diagram: along the events of a lane, and between lanes.
 
 use netsplit_view::spacetime::SpaceTime;
 use netsplit_view::spacetime::hit::Target;
 
-/// A place where the focus can be.
+/// A position that can have focus.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Stop {
-    /// On which lane.
+    /// The lane index.
     pub lane: usize,
-    /// Where across.
+    /// The horizontal position.
     pub x: f64,
-    /// What is there.
+    /// The item at this position.
     pub target: Target,
 }
 
-/// Which way.
+/// A navigation direction.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Way {
-    /// To the event before.
+    /// To the previous event.
     Left,
     /// To the next event.
     Right,
@@ -25,14 +25,14 @@ pub enum Way {
     Up,
     /// To the nearest event of the lane below.
     Down,
-    /// To the first event of the lane in sight.
+    /// To the first visible event of the lane.
     First,
     /// To the last one.
     Last,
 }
 
-/// Everything that can take the focus, by lane and place: what happened on a lane, and what was sent
-/// from it and never arrived.
+/// All focusable items, sorted by lane and position: the events on a lane, and messages sent from it that
+/// never arrived.
 pub fn stops(picture: &SpaceTime) -> Vec<Stop> {
     let is_in_sight = |stop: &Stop| (0.0..=1_000.0).contains(&stop.x);
     let dots =
@@ -52,8 +52,8 @@ pub fn stops(picture: &SpaceTime) -> Vec<Stop> {
     stops
 }
 
-/// Where a key leads from a stop; nothing if it leads nowhere. From nowhere every key leads to the stop
-/// next to the cursor.
+/// The stop that a key moves to, or `None` if there is none. Without a current stop, every key moves to the
+/// stop nearest the cursor.
 pub fn next(stops: &[Stop], from: Option<Stop>, cursor: f64, way: Way) -> Option<Stop> {
     let Some(from) = from else {
         return nearest(stops.iter(), cursor);

@@ -2,24 +2,24 @@
 
 use super::keyboard_focus::Way;
 
-/// What a key asks for.
+/// The action bound to a key.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub enum KeyAction {
     /// Moves the focus.
     Rove(Way),
-    /// Selects what has the focus.
+    /// Selects the focused item.
     Select,
-    /// Goes to what has the focus.
+    /// Seeks to the focused item.
     Go,
-    /// Closer, by a factor below one, or farther.
+    /// Zooms; a factor below one zooms in.
     Zoom(f64),
     /// Shows the whole run.
     Whole,
-    /// Lets everything be lit again.
+    /// Clears the highlighting.
     Escape,
 }
 
-/// What a key asks for, with or without Shift.
+/// The action for a key, with or without Shift.
 pub fn key_action(key: &str, shift: bool) -> Option<KeyAction> {
     Some(match key {
         "ArrowLeft" => KeyAction::Rove(Way::Left),

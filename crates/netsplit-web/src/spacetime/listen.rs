@@ -1,5 +1,5 @@
-//! Pointer and wheel, heard by the plot itself: the browser must be kept from scrolling and zooming the
-//! page, which a listener of the component tree cannot do.
+//! Pointer and wheel listeners, attached directly to the plot: they must prevent the browser from scrolling
+//! and zooming the page, which a listener in the component tree cannot do.
 
 use gloo::events::{EventListener, EventListenerOptions};
 use netsplit_view::geometry::Point;
@@ -77,7 +77,7 @@ fn drag(input: &DiagramInput, plot: &Element, event: &PointerEvent) {
     } else if event.pointer_type() == "mouse" && !was_moved {
         let cursor = if input.hover(Some(at)) { "pointer" } else { "" };
         if plot.get_attribute("data-cursor").as_deref() != Some(cursor) {
-            // An attribute of that name is always allowed.
+            // This attribute name is always valid.
             let _ = plot.set_attribute("data-cursor", cursor);
         }
     }
@@ -90,8 +90,8 @@ fn release(input: &DiagramInput, plot: &Element, event: &PointerEvent) {
     }
 }
 
-/// With Ctrl, as a pinch on a touchpad tells it, the wheel zooms; else it pans, unless the lanes do not fit
-/// and it scrolls them.
+/// With Ctrl, which is how a touchpad reports a pinch, the wheel zooms. Otherwise it pans, or scrolls the
+/// lanes if they do not fit.
 fn wheel(input: &DiagramInput, plot: &Element, event: &WheelEvent) {
     let (across, down) = (event.delta_x(), event.delta_y());
     let scrolls = plot.parent_element().is_some_and(|view| view.scroll_height() > view.client_height());

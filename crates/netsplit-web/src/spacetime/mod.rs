@@ -1,14 +1,14 @@
-//! The space-time diagram: time to the right, a lane for each participant, a slanted arrow for each
-//! message; what could have influenced what, and what one participant can know.
+//! The space-time diagram: time runs to the right, with a lane for each participant and a slanted arrow for
+//! each message. It shows what could have influenced what, and what one participant can know.
 //!
-//! | concept | room |
+//! | concept | module |
 //! |---|---|
-//! | what is looked at, and how that changes | `model/diagram.rs`, `model/causal_filter.rs` |
-//! | the component, its tools and the heads of its lanes | [`root`], [`tools`], [`heads`] |
+//! | view state, and changes to it | `model/diagram.rs`, `model/causal_filter.rs` |
+//! | the component, its tools and its lane headers | [`root`], [`tools`], [`heads`] |
 //! | from pointer and keys to messages | [`gesture`], [`listen`], [`input`], [`keys`], [`keyboard_focus`] |
-//! | when is drawn what, and where | [`brush`], [`canvas`], [`source`] |
-//! | what is drawn | `netsplit_view::spacetime::draw`, and over it [`influence`], [`header`], [`highlight`] |
-//! | with what it is drawn | [`ink`] |
+//! | when and where to draw | [`brush`], [`canvas`], [`source`] |
+//! | the drawing itself | `netsplit_view::spacetime::draw`, overlaid with [`influence`], [`header`], [`highlight`] |
+//! | drawing primitives | [`ink`] |
 
 pub mod brush;
 pub mod canvas;

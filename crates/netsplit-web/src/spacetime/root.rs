@@ -1,4 +1,4 @@
-//! The diagram as one component: heads of lanes, and the picture beside them.
+//! The diagram component: the lane headers, and the plot beside them.
 
 use std::rc::Rc;
 
@@ -23,16 +23,16 @@ use crate::msg::{Msg, Selection};
 use crate::stage::size::use_size;
 use crate::stage_contract::AppHandle;
 
-/// What the diagram shows.
+/// The properties of the diagram.
 #[derive(Clone, PartialEq, Properties)]
 pub struct SpaceTimeProps {
     /// The model and its messages.
     pub app: AppHandle,
-    /// Grows, now and then while it plays, when the run shows something else.
+    /// Increases when the view of the run changes, at intervals during playback.
     pub revision: u64,
-    /// What is selected.
+    /// The current selection.
     pub selection: Option<Selection>,
-    /// What of the run is shown.
+    /// The diagram's view state.
     pub diagram: Diagram,
 }
 
@@ -70,7 +70,7 @@ pub fn SpaceTimePanel(props: &SpaceTimeProps) -> Html {
     }
 }
 
-/// Draws on every frame, and whenever the canvas has another size.
+/// Draws on every frame, and whenever the canvas is resized.
 #[hook]
 fn use_canvases(input: &DiagramInput, below: &NodeRef, above: &NodeRef, props: &SpaceTimeProps) {
     let size = use_size(&input.plot);
@@ -122,7 +122,7 @@ fn name(picture: &SpaceTime) -> String {
     name
 }
 
-/// What is left out; or that there is nothing yet.
+/// Notes what is omitted, or that nothing has happened yet.
 fn remarks(picture: &SpaceTime) -> Html {
     let empty = picture.arrows.is_empty() && picture.dots.is_empty() && picture.density.is_empty();
     html! {

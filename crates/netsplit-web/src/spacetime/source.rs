@@ -1,4 +1,4 @@
-//! What a drawing is made of: everything that, if it stays the same, leaves the drawing as it is.
+//! The inputs of a drawing: if they are unchanged, so is the drawing.
 
 use netsplit_sim::id::{NodeId, Step};
 use netsplit_sim::run::Run;
@@ -9,10 +9,10 @@ use netsplit_view::spacetime::{Reach, SpaceTime, View, space_time};
 use crate::model::Model;
 use crate::model::diagram::{Bounds, Diagram};
 
-/// More arrows than this are drawn together where they are alike.
+/// Above this number of arrows, similar ones are merged.
 const ROOM: usize = 2_000;
 
-/// What a picture is made of. Two that are equal give the same picture.
+/// The inputs of the view model. Equal sources give the same view model.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Source {
     runs: u64,
@@ -24,7 +24,7 @@ pub struct Source {
 }
 
 impl Source {
-    /// What the model shows now.
+    /// The inputs for the model's current state.
     pub fn of(model: &Model) -> Self {
         let (session, diagram) = (model.session(), &model.ui().diagram);
         let run = session.run();
@@ -37,33 +37,33 @@ impl Source {
             runs: model.runs(),
             known: run.known().step,
             horizon: run.known().time.max(run.now()),
-            // Where places are not times, where the cursor crosses a lane is part of the picture.
+            // In causal order, the points where the cursor crosses the lanes are part of the view model.
             cursor: diagram.causal.then_some(run.step()),
             view: view(diagram, Bounds::of(model)),
             moved: run.topology().everyone().map(at).collect(),
         }
     }
 
-    /// The picture.
+    /// Builds the view model.
     pub fn picture(&self, model: &Model) -> SpaceTime {
         let session = model.session();
         space_time(session.run(), &self.view, session.layout(), &session.record().script)
     }
 }
 
-/// What lights up in a picture.
+/// The inputs that determine the highlighting.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Light {
     selection: Option<Selection>,
     plain: bool,
-    /// Who knows, and up to when.
+    /// The participant whose knowledge is shown, and up to which step.
     knows: Option<(NodeId, Step)>,
-    /// An operation is answered when the cursor is behind its answer.
+    /// An operation counts as answered once the cursor is past its response.
     answered: Option<Step>,
 }
 
 impl Light {
-    /// What the model lights now.
+    /// The model's current highlighting.
     pub fn of(model: &Model) -> Self {
         let (diagram, selection) = (&model.ui().diagram, model.ui().selection);
         let cursor = model.session().run().step();
@@ -86,7 +86,7 @@ fn view(diagram: &Diagram, bounds: Bounds) -> View {
     }
 }
 
-/// Who has a lane, from the top.
+/// The participants that have a lane, from top to bottom.
 pub fn lanes(run: &dyn Run, diagram: &Diagram) -> Vec<NodeId> {
     let topology = run.topology();
     let above = usize::from(topology.clients.div_ceil(2));

@@ -1,4 +1,4 @@
-//! The tools of the diagram: closer and farther, what a step to the right means, whose eyes.
+//! The diagram's tools: zoom, the scale of the horizontal axis, and whose knowledge is shown.
 
 use netsplit_sim::id::NodeId;
 use netsplit_words::say;
@@ -11,7 +11,7 @@ use crate::model::diagram::DiagramChange;
 use crate::msg::Msg;
 use crate::stage_contract::AppHandle;
 
-/// The tools, for the head of the drawer.
+/// Renders the tools, for the drawer's header.
 pub fn tools(app: &AppHandle) -> Html {
     app.read(|model| {
         let diagram = &model.ui().diagram;
@@ -48,7 +48,7 @@ fn toggle(words: &'static str, meaning: &'static str, on: bool, onclick: Callbac
     }
 }
 
-/// Whose knowledge is shown.
+/// The drop-down list for choosing whose knowledge is shown.
 fn eyes(app: &AppHandle, everyone: impl Iterator<Item = NodeId>, knows: Option<NodeId>) -> Html {
     let app = app.clone();
     let onchange = Callback::from(move |event: Event| {

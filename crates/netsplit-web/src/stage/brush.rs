@@ -1,4 +1,4 @@
-//! What is drawn on every frame, past the component tree: messages on the canvas, and timer arcs.
+//! Per-frame drawing that bypasses the component tree: messages on the canvas, and timer arcs.
 
 use std::f64::consts::FRAC_PI_4;
 use std::mem;
@@ -22,7 +22,7 @@ use super::shown::Shown;
 use crate::stage_contract::Redraw;
 use netsplit_view::board::Board;
 
-/// What the stage hands over at each render, and the memory that frames reuse.
+/// The data that the stage passes in on each render, and buffers that are reused across frames.
 pub struct Brush {
     canvas: Option<(HtmlCanvasElement, CanvasRenderingContext2d)>,
     colours: Colours,
@@ -32,26 +32,26 @@ pub struct Brush {
     flights: Option<Flights>,
     dim: Rc<Dim>,
     dots: Vec<Dot>,
-    /// Those of the frame before.
+    /// The dots of the previous frame.
     earlier_dots: Vec<Dot>,
-    /// Pixels of the screen per pixel of the page when the dots were drawn; none once they are to look otherwise.
+    /// The device pixel ratio at which the dots were drawn; `None` once their appearance has changed.
     drawn_at_ratio: Option<f64>,
     arcs: Vec<Arc>,
     discs: Discs,
 }
 
-/// A timer's arc and what was last written into the document for it.
+/// A timer's arc and the value last written to the DOM for it.
 struct Arc {
     node: NodeId,
     timer: TimerArc,
-    /// Found when it is first turned.
+    /// Looked up on the first update.
     circle: Option<Element>,
-    /// How much is left as it is drawn.
+    /// The remaining fraction as currently drawn.
     shown: f64,
 }
 
 impl Brush {
-    /// Ready to draw this scene.
+    /// Creates a brush for this scene.
     pub fn new(scene: Scene, board: Board) -> Self {
         Self {
             canvas: None,
@@ -69,7 +69,7 @@ impl Brush {
         }
     }
 
-    /// Takes the canvas to draw on.
+    /// Attaches the canvas to draw on.
     pub fn take(&mut self, canvas: HtmlCanvasElement) {
         let context = canvas.get_context("2d").ok().flatten();
         let context = context.and_then(|context| context.dyn_into().ok());
@@ -77,7 +77,7 @@ impl Brush {
         self.drawn_at_ratio = None;
     }
 
-    /// From now on this is to be drawn.
+    /// Sets the content to draw.
     pub fn set(&mut self, shown: &Shown, board: Board, motion: Motion) {
         self.flights = None;
         self.drawn_at_ratio = None;
@@ -94,7 +94,7 @@ impl Brush {
         &self.dots
     }
 
-    /// Draws what moves.
+    /// Draws the moving elements.
     pub fn paint(&mut self, run: &dyn Run, redraw: Redraw) {
         let Some(document) = window().and_then(|window| window.document()) else { return };
         let Some(root) = document.document_element() else { return };
@@ -110,7 +110,7 @@ impl Brush {
         mem::swap(&mut self.dots, &mut self.earlier_dots);
         flights.dots(run, &self.scene, now, self.motion, &mut self.dots);
         let ratio = window().map_or(1.0, |window| window.device_pixel_ratio()).clamp(1.0, 3.0);
-        // A canvas that was touched is copied to the screen as a whole, even if it is empty.
+        // A canvas that was touched is copied to the screen in full, even if it is empty.
         if self.drawn_at_ratio.replace(ratio) != Some(ratio) || self.dots != self.earlier_dots {
             self.draw_dots(ratio);
         }
@@ -128,7 +128,7 @@ impl Brush {
                 arc.circle = stage.as_ref().and_then(|stage| arc_of(stage, arc.node));
             }
             if let Some(circle) = &arc.circle {
-                // An attribute of that name is always allowed.
+                // This attribute name is always valid.
                 let _ = circle.set_attribute("stroke-dasharray", &drawing::arc(radius, left));
                 arc.shown = left;
             }
@@ -164,15 +164,15 @@ impl Brush {
     }
 }
 
-/// How much is left of what does not matter now.
+/// Opacity of dimmed messages.
 const DIM: f64 = 0.22;
 
-/// The number of messages that one dot stands for, beside it.
+/// Draws the number of messages that a dot represents beside it.
 fn number(context: &CanvasRenderingContext2d, at: Point, count: u32, radius: f64, ink: &str) {
     context.set_global_alpha(1.0);
     context.set_fill_style_str(ink);
     set_font(context, radius);
-    // Text of a number can always be drawn.
+    // Drawing a number cannot fail.
     let _ = context.fill_text(&format!("×{count}"), at.x + radius * 2.1, at.y - radius * 1.1);
 }
 
@@ -181,7 +181,7 @@ fn arc_of(stage: &Element, node: NodeId) -> Option<Element> {
     stage.query_selector(&format!("[data-arc=\"{node}\"]")).ok().flatten()
 }
 
-/// Gives the canvas one pixel per pixel of the screen.
+/// Gives the canvas one pixel per device pixel.
 fn fit(canvas: &HtmlCanvasElement, board: &Board, ratio: f64) {
     let pixels = |length: f64| (length * ratio).round().clamp(1.0, 8_192.0) as u32;
     let (width, height) = (pixels(board.element.width), pixels(board.element.height));
@@ -191,7 +191,7 @@ fn fit(canvas: &HtmlCanvasElement, board: &Board, ratio: f64) {
     }
 }
 
-/// A short line behind a message: where it comes from.
+/// Draws a short trail behind a message to show where it comes from.
 fn tail(context: &CanvasRenderingContext2d, at: Point, heading: f64, radius: f64, colour: &str, fade: f64) {
     let (sin, cos) = heading.sin_cos();
     let point = |distance: f64| Point::new(at.x - cos * distance, at.y - sin * distance);

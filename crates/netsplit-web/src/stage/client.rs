@@ -1,4 +1,4 @@
-//! A client: outside the cluster, with its last operation and what came of it.
+//! A client: drawn outside the cluster, with its last operation and the result.
 
 use netsplit_view::board::Board;
 use netsplit_view::drawing::client as drawing;
@@ -14,22 +14,22 @@ use crate::drawing::{drawn, part};
 use crate::tone;
 use netsplit_view::path_data as svg;
 
-/// What a client is drawn from.
+/// The properties of a client.
 #[derive(Clone, Debug, PartialEq)]
 pub struct ClientProps {
     /// The client.
     pub picture: ClientPicture,
-    /// The stage, which the text must not leave.
+    /// The stage, within which the text must stay.
     pub board: Board,
-    /// How large things are.
+    /// The element sizes.
     pub sizes: Sizes,
     /// Whether it is selected.
     pub selected: bool,
-    /// The group it is in while a wall is made.
+    /// Its group while a wall is being created.
     pub group: Option<Group>,
-    /// Whether Tab leads to it.
+    /// Whether it is the current tab stop.
     pub stop: bool,
-    /// Whether it is dim.
+    /// Whether it is dimmed.
     pub dim: bool,
 }
 

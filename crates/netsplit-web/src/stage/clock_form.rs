@@ -1,4 +1,4 @@
-//! How a node's clock is off: by how much, and how fast it runs.
+//! The form for a node's clock error: offset and drift.
 
 use netsplit_sim::clock::MAX_DRIFT_PPM;
 use netsplit_sim::id::NodeId;
@@ -10,29 +10,29 @@ use super::decimal::Decimal;
 use super::field::field;
 use super::link_values::{BadValue, in_range};
 
-/// What is typed about a clock so far.
+/// The current input of the clock form.
 #[derive(Clone, Debug, PartialEq)]
 pub struct ClockEntry {
     /// The node.
     pub node: NodeId,
-    /// How fast its clock runs now, in parts per million more than true time.
+    /// The clock's current drift, in parts per million faster than true time.
     before: i32,
     offset: String,
     drift: String,
 }
 
 impl ClockEntry {
-    /// A clock as it is: how fast it runs, in parts per million more than true time.
+    /// Initialises the form from the clock's drift, in parts per million faster than true time.
     pub fn new(node: NodeId, drift_ppm: i32) -> Self {
         let drift = Decimal(i64::from(drift_ppm) * 100).to_string();
         Self { node, before: drift_ppm, offset: "0".to_owned(), drift }
     }
 
-    /// What it does to the system: only what differs from how the clock is.
+    /// The resulting interventions, only for values that changed.
     pub fn done(&self) -> Result<Vec<Intervention>, BadValue> {
         let hour = Decimal::whole(3_600_000);
         let most = Decimal(i64::from(MAX_DRIFT_PPM) * 100);
-        // A millionth of a millisecond is a nanosecond, and of a percent a hundredth of a ppm.
+        // A millionth of a millisecond is a nanosecond; a millionth of a percent is a hundredth of a ppm.
         let nanos = in_range(word!("the shift"), &self.offset, Decimal(-hour.0), hour)?.0;
         let ppm = (in_range(word!("the drift"), &self.drift, Decimal(-most.0), most)?.0 / 100) as i32;
         let mut done = Vec::new();
@@ -45,7 +45,7 @@ impl ClockEntry {
         Ok(done)
     }
 
-    /// Its fields; `put` takes the entry as it is typed.
+    /// Renders the fields; `put` receives the updated entry.
     pub fn fields(&self, put: &Callback<Self>) -> Html {
         let (one, other) = (self.clone(), self.clone());
         let offset = put.reform(move |offset| Self { offset, ..one.clone() });

@@ -11,40 +11,40 @@ pub struct Colours {
     tones: [String; 6],
     /// Letters on a message.
     pub on_message: String,
-    /// The ground of the stage.
+    /// The background of the stage.
     pub stage: String,
-    /// Walls, and what died at one.
+    /// Walls, and messages lost at a wall.
     pub wall: String,
     /// Text.
     pub ink: String,
-    /// Text that matters less.
+    /// Secondary text.
     pub soft: String,
-    /// Text that warns.
+    /// Warning text.
     pub bad_text: String,
-    /// The ground of panels.
+    /// The background of panels.
     pub panel: String,
-    /// What lies above a panel.
+    /// Raised surfaces above a panel.
     pub raise: String,
-    /// Its border.
+    /// The border of a raised surface.
     pub edge: String,
-    /// Thin lines that only divide.
+    /// Thin divider lines.
     pub line: String,
-    /// Thin lines that mean something.
+    /// Thin lines that carry meaning.
     pub link: String,
-    /// What is neither good nor bad.
+    /// Neutral status.
     pub info: String,
-    /// What is as it should be.
+    /// Healthy status.
     pub ok: String,
-    /// What is broken.
+    /// Error status.
     pub bad: String,
-    /// What has the focus.
+    /// The focus indicator.
     pub focus: String,
 }
 
 const TONES: [&str; 6] = ["--lead", "--contend", "--assent", "--client", "--soft", "--info"];
 
 impl Colours {
-    /// Reads the tokens again if the theme is another than last time; says whether it was.
+    /// Rereads the tokens if the theme has changed; returns whether it has.
     pub fn refresh(&mut self, root: &Element) -> bool {
         let theme = root.get_attribute("data-theme");
         if theme == self.theme && !self.ink.is_empty() {
@@ -74,7 +74,7 @@ impl Colours {
         true
     }
 
-    /// The colour for a purpose, as far as canvases have it.
+    /// The canvas's closest colour for a purpose.
     pub fn role(&self, role: Role) -> &str {
         match role {
             Role::Panel | Role::Node => &self.panel,

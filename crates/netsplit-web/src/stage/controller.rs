@@ -1,4 +1,4 @@
-//! Where gestures, clicks and keys meet the run: each becomes a message or a change of what is in hand.
+//! Translates gestures, clicks and keys into messages or changes to the stage's interaction state.
 
 use std::cell::RefCell;
 use std::rc::Rc;
@@ -37,17 +37,17 @@ pub struct StageController {
     pub app: AppHandle,
     /// Which run the stage shows.
     pub side: Side,
-    /// The tool in hand.
+    /// The selected tool.
     pub tool: Tool,
-    /// Where stage coordinates lie.
+    /// Maps stage coordinates to pixels.
     pub board: Board,
-    /// What the picture was made of.
+    /// The scene from which the view model was built.
     pub scene: Rc<Scene>,
-    /// What is shown.
+    /// The view model.
     pub picture: Rc<StagePicture>,
-    /// What else is in hand.
+    /// The remaining interaction state.
     pub hand: UseReducerHandle<Hand>,
-    /// The gesture under way.
+    /// The gesture in progress.
     pub gesture: Rc<RefCell<Gesture>>,
     /// The messages as they were last drawn.
     pub brush: Rc<RefCell<Brush>>,
@@ -56,7 +56,7 @@ pub struct StageController {
 }
 
 impl StageController {
-    /// Asks for something about the run of this stage, which is in hand from then on.
+    /// Makes this stage's run the active one, and sends a message about it.
     pub fn send(&self, msg: Msg) {
         if self.app.read(Model::in_hand) != self.side {
             self.app.send(Msg::TakeUp(self.side));
@@ -64,14 +64,14 @@ impl StageController {
         self.app.send(msg);
     }
 
-    /// The lines of the walls that stand, in pixels, except of one that is being moved.
+    /// The lines of the active walls in pixels, except for one that is being moved.
     pub fn wall_lines(&self, lifted: Option<WallId>) -> Vec<Vec<Point>> {
         let standing = self.picture.walls.iter().filter(|wall| Some(wall.id) != lifted);
         let drawn = standing.filter(|wall| !wall.path.is_empty());
         drawn.map(|wall| wall.path.iter().map(|&at| self.board.to_px(at)).collect()).collect()
     }
 
-    /// What lies under a pixel: what its element says, or else a message on the canvas.
+    /// The item under a pixel: the one that its element names, or else a message on the canvas.
     pub fn grip(&self, name: Option<GripName>, at: Point) -> Grip {
         match name {
             Some(GripName::Node(id)) => Grip::Node(id),
@@ -95,7 +95,7 @@ impl StageController {
         tool_click::grip_of_message(self.tool, found)
     }
 
-    /// What a stroke that begins there draws. While the run plays, messages pass under strokes.
+    /// The pen for a stroke that starts on `grip`. During playback, strokes ignore messages.
     pub fn pen(&self, grip: Grip) -> Pen {
         match (grip, tool_click::pen(self.tool)) {
             (Grip::Message(_), Pen::OnGround(way)) if self.app.read(|model| model.playback().playing()) => {
@@ -113,7 +113,7 @@ impl StageController {
     /// Shows what the gesture would do now.
     pub fn show_preview(&self) {
         let off = |preview: &Preview| matches!(preview, Preview::Wall { edit: Edit::New { .. }, off: true });
-        // Beside the one stage may be the other, where the same wall is shown.
+        // The area beside this stage may be the other stage, which shows the same wall.
         let comparing = self.app.read(|model| model.versus().is_some());
         let preview = self.gesture.borrow().preview().filter(|preview| !(comparing && off(preview)));
         if matches!(preview, Some(Preview::Wall { .. })) {
@@ -122,7 +122,7 @@ impl StageController {
         self.hand.dispatch(HandChange::Preview(preview));
     }
 
-    /// The gesture is over: does what it asks for.
+    /// Ends the gesture and runs its command.
     pub fn finish(&self) {
         let command = self.gesture.borrow_mut().release();
         self.hand.dispatch(HandChange::Preview(None));
@@ -138,7 +138,7 @@ impl StageController {
         }
     }
 
-    /// Lets a message arrive when it would if it were at this pixel now.
+    /// Reschedules a message to arrive as if it were at this pixel now.
     fn retime(&self, id: MessageId, at: Point) {
         let to = self.board.to_stage(at);
         let found = self.app.read(|model| retiming(model.side(self.side).run(), &self.scene, id, to));
@@ -151,13 +151,13 @@ impl StageController {
         }
     }
 
-    /// The gesture is over and changes nothing.
+    /// Cancels the gesture.
     pub fn interrupt(&self) {
         self.gesture.borrow_mut().cancel();
         self.hand.dispatch(HandChange::Preview(None));
     }
 
-    /// A click, or Enter on what has the focus.
+    /// Handles a click, or Enter on the focused item.
     pub fn click(&self, grip: Grip, at: Point) {
         let action = self.app.read(|model| {
             let session = model.side(self.side);
@@ -188,10 +188,10 @@ impl StageController {
         self.app.send(Msg::Announce(say!("{node} on side {side}.", node, side)));
     }
 
-    /// Selects something and opens its menu.
+    /// Selects an item and opens its menu.
     pub fn menu(&self, selection: Selection, at: Point) {
         self.send(Msg::Select(Some(selection)));
-        // Beside a node rather than beside the pointer on it, so that the node stays in sight.
+        // Open beside the node rather than at the pointer, so that the node stays visible.
         let at = match selection {
             Selection::Node(id) => self.pixel(GripName::Node(id)),
             _ => at,
@@ -203,7 +203,7 @@ impl StageController {
         self.hand.dispatch(HandChange::Open(Some((open, at))));
     }
 
-    /// Raises or moves a wall; a new one that would cut nothing is not raised.
+    /// Creates or moves a wall; a new wall that would cut nothing is not created.
     pub fn edit(&self, edit: &Edit) {
         let (wall, standing) = match edit {
             Edit::New { .. } => (self.app.read(Model::free_wall), None),
@@ -222,7 +222,7 @@ impl StageController {
         }
     }
 
-    /// Raises the wall between the nodes clicked and the others.
+    /// Creates the wall between the clicked nodes and the others.
     pub fn raise_sides(&self) {
         let topology = self.scene.layout.topology();
         let group = |id: &NodeId| usize::from(!self.hand.side_a.contains(id));
@@ -235,18 +235,18 @@ impl StageController {
         self.send(Msg::Select(Some(Selection::Wall(wall))));
     }
 
-    /// Does this to the system.
+    /// Applies an intervention.
     pub fn intervene(&self, what: Intervention, sketch: Option<Sketch>) {
         self.hand.dispatch(HandChange::Invited);
         self.send(Msg::Intervene { what, sketch });
     }
 
-    /// What can be done to something. What is locked on this page says why.
+    /// The menu for an item. Locked actions show the reason.
     pub fn menu_of(&self, selection: Selection) -> Option<Menu> {
         self.app.read(|model| model.menu(self.side, &self.scene, selection))
     }
 
-    /// Does what an item of a menu says.
+    /// Runs a menu item's action.
     pub fn act(&self, action: Action, at: Point) {
         self.close(false);
         match action {
@@ -278,13 +278,13 @@ impl StageController {
 
     fn inspect(&self, selection: Selection) {
         self.send(Msg::Select(Some(selection)));
-        // The message that shows a panel closes the one that is shown already.
+        // The panel message toggles, so it would close an inspector that is already shown.
         if self.app.read(|model| model.ui().shown_beside()) != Some(Panel::Inspector) {
             self.send(Msg::Panel(Panel::Inspector));
         }
     }
 
-    /// Closes menu or form; `back` gives the focus back to what it was opened from.
+    /// Closes the menu or form; `back` returns focus to the item that it was opened from.
     pub fn close(&self, back: bool) {
         let selection = match self.hand.open {
             Some((Open::Menu(selection), _)) => Some(selection),
@@ -300,7 +300,7 @@ impl StageController {
         }
     }
 
-    /// Takes hold of something, to be moved by keys.
+    /// Grabs an item to move it with the keyboard.
     pub fn grab(&self, selection: Selection) {
         let (grab, told) = match selection {
             Selection::Wall(wall) if self.scene.sketches.contains_key(&wall) => {
@@ -328,7 +328,7 @@ impl StageController {
     }
 }
 
-/// The element that stands for what is selected; an event has none on the stage.
+/// The element that represents a selection; an event has none on the stage.
 fn grip_of(selection: Selection) -> Option<GripName> {
     Some(match selection {
         Selection::Node(id) => GripName::Node(id),

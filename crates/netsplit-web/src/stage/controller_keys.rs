@@ -1,4 +1,5 @@
-//! What keys do on the stage: the focus roves, what has it is used or grabbed, what is grabbed moves.
+//! Keyboard handling on the stage: moving the focus, activating or grabbing the focused item, and moving the
+//! grabbed item.
 
 use netsplit_sim::id::Link;
 use netsplit_sim::intervention::Intervention;
@@ -15,7 +16,7 @@ use super::roving::{Arrow, neighbour};
 use crate::msg::{Msg, Selection, Tool};
 
 impl StageController {
-    /// A key on what has the focus; `fine` moves by less.
+    /// Handles a key on the focused item; `fine` moves in smaller steps.
     pub fn key(&self, action: KeyAction, focus: Option<GripName>, fine: bool) {
         match (action, focus) {
             (KeyAction::Leave, _) => self.leave(),
@@ -93,7 +94,7 @@ impl StageController {
         dom::focus(&self.root, all[there].0);
     }
 
-    /// What belongs to a Tab stop, and where it is.
+    /// The items of a tab stop, with their positions.
     fn members(&self, stop: Stop) -> Vec<(GripName, Point)> {
         let picture = &self.picture;
         match stop {
@@ -119,7 +120,7 @@ impl StageController {
         }
     }
 
-    /// Where something is, in pixels.
+    /// An item's position in pixels.
     pub fn pixel(&self, name: GripName) -> Point {
         let members = name.stop().map_or_else(Vec::new, |stop| self.members(stop));
         let found = members.into_iter().find(|(member, _)| *member == name);
@@ -127,7 +128,7 @@ impl StageController {
     }
 }
 
-/// The grip without regard to what lies on it: the keyboard means what has the focus.
+/// The grip for an element, ignoring anything on top of it: the keyboard always targets the focused item.
 const fn plain_grip(name: GripName) -> Grip {
     match name {
         GripName::Node(id) => Grip::Node(id),

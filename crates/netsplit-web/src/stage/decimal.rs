@@ -1,4 +1,4 @@
-//! Decimal numbers as people type them into the stage's forms: signed, kept as whole millionths.
+//! Decimal numbers as typed into the stage's forms: signed, and stored as whole millionths.
 
 use std::fmt;
 
@@ -8,7 +8,7 @@ use crate::decimal;
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
 pub struct Decimal(pub i64);
 
-/// Digits after the point.
+/// Number of decimal places.
 const PLACES: u32 = 6;
 
 impl Decimal {
@@ -17,8 +17,8 @@ impl Decimal {
         Self(number * 10_i64.pow(PLACES))
     }
 
-    /// The number that a text means; a comma is taken for a decimal point, digits beyond the sixth
-    /// after it are dropped.
+    /// Parses a number. A comma is accepted as the decimal point, and digits beyond the sixth decimal place
+    /// are dropped.
     pub fn parse(text: &str) -> Option<Self> {
         let text = text.trim();
         let (sign, digits) = match text.strip_prefix(['-', '−']) {
@@ -31,7 +31,7 @@ impl Decimal {
 }
 
 impl fmt::Display for Decimal {
-    /// Without needless digits: `0.5`, `40`, `-1.25`.
+    /// Formats without trailing zeros: `0.5`, `40`, `-1.25`.
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         if self.0 < 0 {
             f.write_str("-")?;

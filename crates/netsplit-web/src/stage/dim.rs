@@ -1,4 +1,4 @@
-//! What is dim on the stage while the space-time diagram looks at something: what is not part of it.
+//! Dims the items on the stage that are outside the space-time diagram's causal filter.
 
 use std::collections::BTreeSet;
 use std::rc::Rc;
@@ -11,19 +11,19 @@ use crate::model::Model;
 use crate::model::causal_filter::CausalFilter;
 use crate::stage_contract::Side;
 
-/// What is dim.
+/// The dimmed items.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Dim {
-    /// Participants that are, at the cursor, not as anything lit has seen them.
+    /// Participants whose state at the cursor has not been seen by any highlighted event.
     pub nodes: BTreeSet<NodeId>,
-    /// The messages under way that are lit; all, if nothing is dim.
+    /// The highlighted messages in flight; `None` means all, when nothing is dimmed.
     pub lit: Option<BTreeSet<MessageId>>,
-    /// Whether it is what one participant can know: nobody sees walls, nor what they do to links.
+    /// Whether one participant's knowledge is shown. Participants cannot see walls or their effect on links.
     pub blind: bool,
 }
 
 impl Dim {
-    /// What is dim at the cursor. The diagram looks at the run in hand.
+    /// The dimmed items at the cursor. The diagram's filter applies only to the active run.
     pub fn of(model: &Model, side: Side) -> Rc<Self> {
         let run = model.session().run();
         let filter = CausalFilter::of(run, &model.ui().diagram, model.ui().selection);
@@ -42,13 +42,13 @@ impl Dim {
         }
     }
 
-    /// Whether a message is lit.
+    /// Returns whether a message is highlighted.
     pub fn is_lit(&self, id: MessageId) -> bool {
         self.lit.as_ref().is_none_or(|lit| lit.contains(&id))
     }
 }
 
-/// The name of something, and that it is dim.
+/// An item's name, with a note if it is dimmed.
 pub fn named(name: &str, dim: bool) -> String {
     if dim { say!("{name}, dim", name) } else { name.to_owned() }
 }

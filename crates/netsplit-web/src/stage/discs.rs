@@ -1,5 +1,5 @@
-//! Discs with a letter, as messages are drawn. Each is drawn once and copied from then on, since letters cost more than
-//! all else that is drawn on the canvas.
+//! The lettered discs that represent messages. Each is drawn once and then copied, since drawing letters
+//! costs more than everything else on the canvas.
 
 use std::f64::consts::TAU;
 
@@ -12,7 +12,7 @@ use web_sys::{CanvasRenderingContext2d, HtmlCanvasElement, window};
 
 use super::colours::Colours;
 
-/// The discs that were drawn, in one size.
+/// A cache of drawn discs, all of one size.
 #[derive(Default)]
 pub struct Discs {
     known: Vec<(Kind, HtmlCanvasElement)>,
@@ -20,19 +20,19 @@ pub struct Discs {
     ratio: f64,
 }
 
-/// All that decides what a disc looks like.
+/// The values that determine a disc's appearance.
 type Kind = (char, Tone, DotLook);
 
 /// Smaller discs have no room for a letter.
 const LEAST_WITH_LETTER: f64 = 6.0;
 
 impl Discs {
-    /// Forgets those of other colours.
+    /// Clears the cache after a change of colours.
     pub fn clear(&mut self) {
         self.known.clear();
     }
 
-    /// From now on they have this radius, on a screen with so many pixels per pixel of the page.
+    /// Sets the radius and the device pixel ratio.
     pub fn fit(&mut self, radius: f64, ratio: f64) {
         if (self.radius, self.ratio) != (radius, ratio) {
             (self.radius, self.ratio) = (radius, ratio);
@@ -40,7 +40,7 @@ impl Discs {
         }
     }
 
-    /// Draws the disc of a message with its middle here.
+    /// Draws a message's disc centred at `at`.
     pub fn draw(&mut self, context: &CanvasRenderingContext2d, dot: &Dot, at: Point, colours: &Colours) {
         let kind = (dot.letter, dot.tone, dot.look);
         let place = match self.known.iter().position(|(known, _)| *known == kind) {
@@ -52,9 +52,9 @@ impl Discs {
             }
         };
         let side = f64::from(self.pixels()) / self.ratio;
-        // Between two pixels of the screen a letter would be blurred.
+        // Snap to device pixels, or the letter would be blurred.
         let sharp = |middle: f64| ((middle - side / 2.0) * self.ratio).round() / self.ratio;
-        // A canvas that has a size can always be copied.
+        // Copying a canvas of nonzero size cannot fail.
         let _ = context.draw_image_with_html_canvas_element_and_dw_and_dh(
             &self.known[place].1,
             sharp(at.x),
@@ -64,7 +64,7 @@ impl Discs {
         );
     }
 
-    /// The side of a canvas that has room for a disc with a ring around it, in pixels of the screen.
+    /// The side length of a canvas that fits a disc with a ring around it, in device pixels.
     fn pixels(&self) -> u32 {
         (2.0 * (self.radius + 5.0) * self.ratio).ceil().clamp(1.0, 1_024.0) as u32
     }
@@ -82,14 +82,14 @@ impl Discs {
         if self.radius >= LEAST_WITH_LETTER {
             set_font(&context, self.radius);
             context.set_fill_style_str(if is_hollow(look) { &colours.ink } else { &colours.on_message });
-            // Text of a letter or a number can always be drawn.
+            // Drawing a letter or a digit cannot fail.
             let _ = context.fill_text(letter.encode_utf8(&mut [0; 4]), 0.0, 0.5);
         }
         Some(canvas)
     }
 }
 
-/// Filled for what is on its way, a ring for a second copy, two rings for what waits.
+/// Draws a filled disc for a message in flight, a ring for a duplicate, and two rings for a held message.
 fn disc(context: &CanvasRenderingContext2d, look: DotLook, radius: f64, colour: &str, stage: &str) {
     circle(context, radius);
     context.set_fill_style_str(if is_hollow(look) { stage } else { colour });
@@ -109,7 +109,7 @@ fn disc(context: &CanvasRenderingContext2d, look: DotLook, radius: f64, colour: 
 
 fn circle(context: &CanvasRenderingContext2d, radius: f64) {
     context.begin_path();
-    // A circle of positive radius is always allowed.
+    // Drawing a circle with a positive radius cannot fail.
     let _ = context.arc(0.0, 0.0, radius.max(0.0), 0.0, TAU);
 }
 
@@ -117,7 +117,7 @@ const fn is_hollow(look: DotLook) -> bool {
     matches!(look, DotLook::Duplicate | DotLook::Held)
 }
 
-/// Sets how letters on discs of this radius, and numbers beside them, are drawn.
+/// Sets the font for letters on discs of this radius and for the numbers beside them.
 pub fn set_font(context: &CanvasRenderingContext2d, radius: f64) {
     context.set_font(&["700 ", &svg::num(radius * 1.08), "px system-ui, sans-serif"].concat());
     context.set_text_align("center");

@@ -1,4 +1,4 @@
-//! The stage's few direct looks into the document.
+//! The stage's few direct DOM accesses.
 
 use netsplit_view::geometry::Point;
 use wasm_bindgen::JsCast;
@@ -18,19 +18,19 @@ fn grip_of_target(target: Option<EventTarget>) -> Option<GripName> {
     GripName::parse(&holder.get_attribute("data-grip")?)
 }
 
-/// Whether the event happened on something that matches the selector, or inside of it.
+/// Returns whether the event's target matches the selector or is inside an element that does.
 pub fn is_inside(event: &Event, selector: &str) -> bool {
     let element = event.target().and_then(|target| target.dyn_into::<Element>().ok());
     element.is_some_and(|element| element.closest(selector).ok().flatten().is_some())
 }
 
-/// Whether the event happened on this stage, or on something in it.
+/// Returns whether the event's target is this stage or is inside it.
 pub fn is_of(root: &NodeRef, event: &Event) -> bool {
     let element = event.target().and_then(|target| target.dyn_into::<Element>().ok());
     root.cast::<Element>().is_some_and(|root| root.contains(element.as_deref()))
 }
 
-/// Where the pointer is, in pixels of the stage.
+/// The pointer position, in pixels relative to the stage.
 pub fn pixel(root: &NodeRef, event: &MouseEvent) -> Option<Point> {
     let bounds = root.cast::<Element>()?.get_bounding_client_rect();
     Some(Point::new(f64::from(event.client_x()) - bounds.x(), f64::from(event.client_y()) - bounds.y()))
@@ -41,7 +41,7 @@ pub fn drawing(root: &NodeRef) -> Option<Element> {
     root.cast::<Element>()?.query_selector(".stage-svg").ok().flatten()
 }
 
-/// Lets the drawing have all further events of this pointer.
+/// Captures all further events of this pointer on the drawing.
 pub fn capture(root: &NodeRef, pointer: i32) {
     if let Some(drawing) = drawing(root) {
         // Fails only for a pointer that is gone, whose gesture is over anyway.
@@ -49,12 +49,12 @@ pub fn capture(root: &NodeRef, pointer: i32) {
     }
 }
 
-/// Gives the focus to what stands for the grip.
+/// Focuses the element that represents the grip.
 pub fn focus(root: &NodeRef, grip: GripName) {
     let selector = format!(".stage-svg [data-grip=\"{grip}\"][tabindex]");
     let found = root.cast::<Element>().and_then(|root| root.query_selector(&selector).ok().flatten());
     if let Some(element) = found.and_then(|element| element.dyn_into::<SvgElement>().ok()) {
-        // An element that cannot take the focus keeps it where it is.
+        // If the element cannot be focused, focus stays where it is.
         let _ = element.focus();
     }
 }

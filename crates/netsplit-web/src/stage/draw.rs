@@ -23,20 +23,20 @@ use netsplit_view::path_data as svg;
 use netsplit_view::wall_lines::wall_lines;
 use netsplit_view::words_place::WordsPlace;
 
-/// What the layers are drawn from.
+/// The inputs for drawing the layers.
 pub struct Layers<'a> {
-    /// Where things lie, and what is in hand.
+    /// The geometry and the interaction state.
     pub controller: &'a StageController,
-    /// What the run shows.
+    /// The displayed state of the run.
     pub shown: &'a Shown,
-    /// What a wall under way adds.
+    /// The preview of a wall in progress.
     pub look: &'a Look,
-    /// What is selected.
+    /// The current selection.
     pub selection: Option<Selection>,
 }
 
 impl Layers<'_> {
-    /// Everything, in order of drawing.
+    /// Renders all layers in drawing order.
     pub fn draw(&self) -> Html {
         html! {
             <>
@@ -63,7 +63,7 @@ impl Layers<'_> {
         if self.shown.queues.is_empty() { Html::default() } else { drawn(self.shown.queues.clone()) }
     }
 
-    /// The element of a Tab stop that Tab leads to.
+    /// The element of a tab stop that receives focus on Tab.
     fn tab(&self, stop: Stop) -> Option<GripName> {
         let picture = &self.shown.picture;
         let there = |name: &GripName| match *name {
@@ -103,7 +103,7 @@ impl Layers<'_> {
         let Some(sketch) = self.controller.scene.sketches.get(&picture.id) else { return Html::default() };
         let lifted = self.look.lifted == Some(picture.id);
         let (lines, name, stance) = match &self.look.ghost {
-            // Grabbed by keys it stays one element, so that it keeps the focus.
+            // A wall grabbed with the keyboard remains the same element, so that it keeps the focus.
             Some((lines, name, Stance::Grabbed)) if lifted => (lines.clone(), name.clone(), Stance::Grabbed),
             _ => {
                 let lines = wall_lines(sketch, &self.controller.scene.layout, &self.controller.board);
@@ -136,7 +136,7 @@ impl Layers<'_> {
         }
     }
 
-    /// What each side can do: of the wall under way if there is one, else of those that stand.
+    /// What each side can do: for the wall in progress if there is one, otherwise for the active walls.
     fn sides(&self) -> &[SideText] {
         if self.look.ghost.is_some() { &self.look.sides } else { &self.shown.picture.sides }
     }
@@ -157,7 +157,7 @@ impl Layers<'_> {
         drawn(placed.collect())
     }
 
-    /// The message in hand: where it is put, the way that is left, and when it would arrive.
+    /// The dragged message: its position, its remaining path, and when it would arrive.
     fn retiming(&self) -> Html {
         let Some(retiming) = &self.look.retiming else { return Html::default() };
         let board = &self.controller.board;

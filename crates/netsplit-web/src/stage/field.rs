@@ -4,7 +4,7 @@ use netsplit_words::told;
 use web_sys::{Event, HtmlInputElement, HtmlSelectElement, InputEvent};
 use yew::prelude::{Callback, Html, TargetCast, html};
 
-/// A labelled field for a number, its label told here; `typed` is told what stands in it now.
+/// A number field whose label is translated here; `typed` receives its current content.
 pub fn field(label: &'static str, value: &str, typed: Callback<String>) -> Html {
     let oninput = typed.reform(|event: InputEvent| event.target_unchecked_into::<HtmlInputElement>().value());
     html! {
@@ -15,7 +15,7 @@ pub fn field(label: &'static str, value: &str, typed: Callback<String>) -> Html 
     }
 }
 
-/// A labelled tick box; `ticked` is told what it is now.
+/// A labelled checkbox; `ticked` receives its new state.
 pub fn tick(label: String, checked: bool, ticked: Callback<bool>) -> Html {
     let onchange = ticked.reform(move |_| !checked);
     html! {
@@ -26,12 +26,12 @@ pub fn tick(label: String, checked: bool, ticked: Callback<bool>) -> Html {
     }
 }
 
-/// A labelled list, its label told here; `chosen` is told the position of the choice.
+/// A drop-down list whose label is translated here; `chosen` receives the selected index.
 pub fn choice(label: &'static str, names: &[String], selected: usize, chosen: Callback<usize>) -> Html {
     list(told(label), names, selected, chosen)
 }
 
-/// The same with a label that is shown as it is.
+/// Like `choice`, but the label is not translated.
 pub fn list(label: &str, names: &[String], selected: usize, chosen: Callback<usize>) -> Html {
     let onchange = chosen.reform(|event: Event| {
         let index = event.target_unchecked_into::<HtmlSelectElement>().selected_index();
@@ -42,7 +42,7 @@ pub fn list(label: &str, names: &[String], selected: usize, chosen: Callback<usi
             <span>{ label }</span>
             <select {onchange}>
                 { for names.iter().enumerate().map(|(index, name)| html! {
-                    // An option that somebody has chosen once ignores its attribute, so it is made anew.
+                    // An option that the user has selected once ignores its attribute, so it is recreated.
                     <option key={2 * index + usize::from(index == selected)} selected={index == selected}>{ name }</option>
                 }) }
             </select>

@@ -1,4 +1,4 @@
-//! While paused, messages can take the focus: unseen circles over the canvas, with names.
+//! Makes messages focusable while paused, using invisible named circles over the canvas.
 
 use netsplit_sim::id::MessageId;
 use netsplit_view::geometry::Point;
@@ -7,23 +7,23 @@ use yew::prelude::{Html, classes, html};
 use super::grip_name::GripName;
 use netsplit_view::path_data as svg;
 
-/// A message that can take the focus.
+/// A focusable message.
 #[derive(Clone, Debug, PartialEq)]
 pub struct FlightStop {
-    /// Which.
+    /// Identifies the message.
     pub id: MessageId,
-    /// Where it is, in pixels.
+    /// Its position, in pixels.
     pub at: Point,
-    /// What it is, in words.
+    /// Its accessible name.
     pub name: String,
 }
 
-/// What they are made of.
+/// The properties of the focusable messages.
 #[derive(Clone, Debug, PartialEq)]
 pub struct FlightProps<'a> {
-    /// The messages, at most as many as can be listened to.
+    /// The messages, limited to a number that is practical with a screen reader.
     pub stops: &'a [FlightStop],
-    /// The message that Tab leads to.
+    /// The message that is the current tab stop.
     pub stop: Option<MessageId>,
     /// The message that is selected.
     pub selected: Option<MessageId>,

@@ -1,4 +1,4 @@
-//! The small forms of the stage: what is typed so far, and what it does to the system.
+//! The stage's small forms: their current input, and the resulting interventions.
 
 use netsplit_sim::intervention::Intervention;
 use netsplit_view::geometry::Point;
@@ -16,16 +16,16 @@ use super::place::{Anchor, Place};
 use super::request_form::RequestEntry;
 use super::retime_form::RetimeEntry;
 
-/// What is typed into a form so far.
+/// The current input of a form.
 #[derive(Clone, Debug, PartialEq)]
 pub enum Entry {
     /// How a link behaves.
     Link(LinkEntry),
-    /// How a clock is off.
+    /// A clock's offset and drift.
     Clock(ClockEntry),
     /// When a message arrives.
     Retime(RetimeEntry),
-    /// An operation of a client.
+    /// A client operation.
     Request(RequestEntry),
 }
 
@@ -66,16 +66,16 @@ impl Entry {
     }
 }
 
-/// What a form is made of.
+/// The properties of a form.
 #[derive(Clone, PartialEq, Properties)]
 pub struct FormProps {
-    /// What stands in it at first.
+    /// The initial input.
     pub entry: Entry,
     /// Where it opens.
     pub at: Point,
-    /// Does this to the system.
+    /// Called with the interventions to apply.
     pub on_do: Callback<Vec<Intervention>>,
-    /// It is to be closed; `true` gives the focus back.
+    /// Called to close the form; `true` restores the focus.
     pub on_close: Callback<bool>,
 }
 
@@ -129,7 +129,7 @@ pub fn Form(props: &FormProps) -> Html {
 fn keys(close: &Callback<bool>) -> Callback<KeyboardEvent> {
     let close = close.clone();
     Callback::from(move |event: KeyboardEvent| {
-        // Keys typed into a form are nobody else's.
+        // Keys typed into a form must not reach other handlers.
         event.stop_propagation();
         if event.key() == "Escape" {
             close.emit(true);

@@ -1,7 +1,8 @@
-//! What a hand does on the stage, as one pure state machine: pointer events in, preview and command out.
+//! Pointer gestures on the stage as a pure state machine: pointer events in, preview and command out.
 //!
-//! Everything here is in pixels of the stage element, so that distances and angles are what the hand
-//! feels. It knows no run: what a wall would cut is worked out from the [`Edit`] it tells.
+//! All values are in pixels of the stage element, so that distances and angles match what the user perceives.
+//! The machine is independent of runs: the links that a wall would cut are computed from the [`Edit`] that it
+//! returns.
 
 use netsplit_sim::id::{Link, MessageId, NodeId, WallId};
 use netsplit_view::geometry::Point;
@@ -20,7 +21,7 @@ pub enum Way {
     One,
 }
 
-/// What lies under the pointer when it is pressed.
+/// The item under the pointer when it is pressed.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub enum Grip {
     /// Nothing.
@@ -33,54 +34,54 @@ pub enum Grip {
     Message(MessageId),
     /// A wall.
     Wall(WallId),
-    /// A handle of a wall, which turns it about the pivot.
+    /// A handle of a wall, which rotates it around the pivot.
     Handle {
         /// The wall.
         wall: WallId,
-        /// What stays where it is.
+        /// The centre of rotation.
         pivot: Point,
     },
     /// A wall in the palette, ready to be dragged out.
     Palette(Way),
 }
 
-/// What a stroke over the ground draws with the tool in hand.
+/// What the selected tool draws when the pointer is dragged over the background.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Pen {
     /// Nothing.
     None,
-    /// A wall, where the stroke begins on the ground; nodes and messages are moved.
+    /// A wall, if the stroke starts on the background; nodes and messages are moved instead.
     OnGround(Way),
-    /// A wall, wherever the stroke begins.
+    /// A wall, wherever the stroke starts.
     Anywhere(Way),
 }
 
 /// A wall as it was just drawn, in pixels.
 #[derive(Clone, Debug, PartialEq)]
 pub enum Drawn {
-    /// An endless line through this point.
+    /// An infinite line through this point.
     Line(Point),
-    /// A stroke, to be drawn on to the edges.
+    /// A stroke, to be extended to the edges.
     Stroke(Vec<Point>),
     /// A closed line.
     Lasso(Vec<Point>),
 }
 
-/// What a gesture does to the walls.
+/// The change that a gesture makes to the walls.
 #[derive(Clone, Debug, PartialEq)]
 pub enum Edit {
-    /// A new one.
+    /// A new wall.
     New {
         /// Whether it stops both directions.
         way: Way,
         /// Its line.
         drawn: Drawn,
     },
-    /// One that stands, turned about a point and then moved.
+    /// An existing wall, rotated around a point and then moved.
     Reshape {
-        /// Which.
+        /// Identifies the wall.
         wall: WallId,
-        /// The point that turning leaves where it is.
+        /// The centre of rotation.
         about: Point,
         /// Clockwise, in radians.
         angle: f64,
@@ -92,9 +93,9 @@ pub enum Edit {
 /// What a gesture would do if it ended now.
 #[derive(Clone, Debug, PartialEq)]
 pub enum Preview {
-    /// This to the walls; `off` the stage it would go away.
+    /// A change to the walls; a wall released `off` the stage is removed.
     Wall {
-        /// What.
+        /// The change.
         edit: Edit,
         /// Whether the pointer has left the stage.
         off: bool,
@@ -105,18 +106,18 @@ pub enum Preview {
     Message(MessageId, Point),
 }
 
-/// What a gesture asks for when it ends.
+/// The command that a gesture produces when it ends.
 #[derive(Clone, Debug, PartialEq)]
 pub enum Command {
-    /// What was pressed was clicked.
+    /// A click on the pressed item.
     Click(Grip, Point),
     /// Changes the walls.
     Edit(Edit),
     /// A wall was dragged off the stage.
     Remove(WallId),
-    /// Puts a node elsewhere; no cut changes.
+    /// Moves a node; no cut changes.
     MoveNode(NodeId, Point),
-    /// Lets a message arrive when it would if it were here now.
+    /// Reschedules a message to arrive as if it were at this point now.
     Retime(MessageId, Point),
 }
 
@@ -144,7 +145,7 @@ impl Gesture {
         self.held = Some(Held { grip, pen, from: at, at, moved: false, off: false, stroke });
     }
 
-    /// The pointer moved; `off` tells that it is beyond the stage. Returns whether the picture changes.
+    /// The pointer moved; `off` means that it is outside the stage. Returns whether the preview changes.
     pub fn drag(&mut self, at: Point, off: bool) -> bool {
         let Some(held) = &mut self.held else { return false };
         held.at = at;
@@ -169,7 +170,7 @@ impl Gesture {
         self.held.is_some()
     }
 
-    /// Whether it is more than a click already.
+    /// Returns whether the pointer has moved too far for a click.
     pub fn is_moved(&self) -> bool {
         self.held.as_ref().is_some_and(|held| held.moved)
     }
@@ -201,8 +202,7 @@ impl Held {
             Some(Preview::Wall { edit: Edit::Reshape { wall, .. }, off: true }) => {
                 Some(Command::Remove(wall))
             }
-            // A new wall that was dropped beside the stage was not wanted after all; a stroke may well
-            // end beyond the edge.
+            // Dropping a new wall outside the stage cancels it, but a stroke may end beyond the edge.
             Some(Preview::Wall { edit: Edit::New { drawn: Drawn::Line(_), .. }, off: true }) => None,
             Some(Preview::Wall { edit, .. }) => Some(Command::Edit(edit)),
         }
@@ -235,7 +235,7 @@ impl Held {
     }
 }
 
-/// The angle from one arm to another, clockwise on screen, at most half a turn.
+/// The angle from one vector to another, clockwise on screen, at most half a turn.
 fn turn_between(from: Point, to: Point) -> f64 {
     let cross = from.x * to.y - from.y * to.x;
     let dot = from.x * to.x + from.y * to.y;

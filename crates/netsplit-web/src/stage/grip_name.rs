@@ -1,5 +1,5 @@
-//! Grips as they are written into the document: `data-grip="node:n1"`, so that one handler at the root
-//! knows what was pressed, without a callback in every element.
+//! Grips as encoded in the DOM: `data-grip="node:n1"`. This lets a single handler at the root identify what
+//! was pressed, without a callback on every element.
 
 use std::fmt;
 
@@ -8,14 +8,14 @@ use netsplit_view::wall::HandleKind;
 
 use super::gesture::Way;
 
-/// What an element of the stage stands for.
+/// The item that an element of the stage represents.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum GripName {
     /// A server or client.
     Node(NodeId),
-    /// A link, from the end that orders first.
+    /// A link, starting from the endpoint that sorts first.
     Link(Link),
-    /// A message under way.
+    /// A message in flight.
     Message(MessageId),
     /// A wall.
     Wall(WallId),
@@ -25,7 +25,7 @@ pub enum GripName {
     Palette(Way),
 }
 
-/// One Tab stop of the stage; arrows rove within it.
+/// One tab stop of the stage; arrow keys move the focus within it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Stop {
     /// Nodes, clients and links.
@@ -37,7 +37,7 @@ pub enum Stop {
 }
 
 impl GripName {
-    /// The Tab stop it belongs to; handles and the palette are reached otherwise.
+    /// The tab stop that it belongs to; handles and the palette are reached in other ways.
     pub const fn stop(self) -> Option<Stop> {
         match self {
             Self::Node(_) | Self::Link(_) => Some(Stop::Net),
@@ -47,7 +47,7 @@ impl GripName {
         }
     }
 
-    /// The grip whose written form this is.
+    /// Parses a grip from its string form.
     pub fn parse(text: &str) -> Option<Self> {
         let mut parts = text.split(':');
         let (kind, first) = (parts.next()?, parts.next()?);

@@ -1,4 +1,4 @@
-//! What the stage remembers between two events of a person: presentation only, nothing of the run.
+//! The stage's state between two user events: presentation only, not part of the run.
 
 use std::collections::BTreeSet;
 use std::rc::Rc;
@@ -12,73 +12,73 @@ use super::grip_name::{GripName, Stop};
 use super::roving::Arrow;
 use crate::msg::Selection;
 
-/// What a person has in hand.
+/// The state of the user's interaction with the stage.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Hand {
-    /// What the gesture under way would do.
+    /// The preview of the gesture in progress.
     pub preview: Option<Preview>,
-    /// Who was put on side A by clicks with the wall tool; everybody else is on side B.
+    /// The nodes put on side A by clicks with the wall tool; all others are on side B.
     pub side_a: BTreeSet<NodeId>,
     /// The first of two nodes that name a link.
     pub first: Option<NodeId>,
-    /// The menu or form that is open, and its pixel.
+    /// The open menu or form, and its position in pixels.
     pub open: Option<(Open, Point)>,
-    /// What is held by the keyboard.
+    /// The item grabbed with the keyboard.
     pub grabbed: Option<Grab>,
-    /// The element of each Tab stop that Tab leads to.
+    /// For each tab stop, the element that receives focus on Tab.
     pub stops: [Option<GripName>; 3],
-    /// Whether the invitation has been taken up.
+    /// Whether the user has acted on the invitation.
     pub invited: bool,
 }
 
 /// A menu or form.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub enum Open {
-    /// What can be done to something.
+    /// The menu for an item.
     Menu(Selection),
     /// How a link behaves.
     LinkForm(Link),
-    /// How a clock is off.
+    /// A clock's offset and drift.
     ClockForm(NodeId),
     /// When a message arrives.
     RetimeForm(MessageId),
-    /// An operation: of this client, and through this server.
+    /// An operation by this client, sent through this server.
     RequestForm {
-        /// The client, if one is meant.
+        /// The client, if specified.
         client: Option<NodeId>,
-        /// Whom it asks, if one is meant.
+        /// The server that receives the request, if specified.
         via: Option<NodeId>,
     },
 }
 
-/// Something held by the keyboard.
+/// An item grabbed with the keyboard.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub enum Grab {
-    /// A wall, and how far it has come.
+    /// A wall, and its movement so far.
     Wall {
-        /// Which.
+        /// Identifies the wall.
         wall: WallId,
-        /// Its middle, about which it turns, in pixels.
+        /// Its centre of rotation, in pixels.
         about: Point,
         /// How far it was moved, in pixels.
         by: Point,
         /// How far it was turned, in radians, clockwise.
         angle: f64,
     },
-    /// A node, and where it stood, as a stage point.
+    /// A node and its original position, as a stage point.
     Node {
-        /// Which.
+        /// Identifies the node.
         node: NodeId,
-        /// Where it goes back to.
+        /// The position to restore on cancel.
         from: Point,
     },
 }
 
-/// How far one key moves what is grabbed.
+/// Distance that one key press moves the grabbed item.
 const STEP: f64 = 16.0;
-/// The same with Shift.
+/// The distance with Shift held.
 const FINE: f64 = 4.0;
-/// How far one key turns a wall, in radians: a twelfth of half a turn.
+/// Angle by which one key press rotates a wall, in radians: a twelfth of half a turn.
 const TURN: f64 = std::f64::consts::PI / 12.0;
 
 impl Grab {
@@ -98,7 +98,7 @@ impl Grab {
         }
     }
 
-    /// A wall turned by one key, clockwise or back.
+    /// A wall rotated by one key press, clockwise or counterclockwise.
     pub fn turned(self, clockwise: bool, fine: bool) -> Self {
         let turn = if fine { TURN / 5.0 } else { TURN } * if clockwise { 1.0 } else { -1.0 };
         match self {
@@ -107,7 +107,7 @@ impl Grab {
         }
     }
 
-    /// What letting go of a wall does; nothing if it is where it was.
+    /// The edit that results from dropping a wall; `None` if it has not moved.
     pub fn edit(self) -> Option<Edit> {
         match self {
             Self::Wall { wall, about, by, angle } if by != Point::default() || angle != 0.0 => {
@@ -118,24 +118,24 @@ impl Grab {
     }
 }
 
-/// A change of what is in hand.
+/// A change to the interaction state.
 #[derive(Clone, Debug, PartialEq)]
 pub enum HandChange {
-    /// A gesture goes on, or is over.
+    /// A gesture continues or ends.
     Preview(Option<Preview>),
-    /// A node changes between the sides of the wall that is made by clicks.
+    /// A node switches sides of the wall that is being defined by clicks.
     SwapSide(NodeId),
-    /// The first of two nodes was chosen, or is forgotten.
+    /// The first of two nodes is chosen or cleared.
     First(Option<NodeId>),
     /// Opens a menu or form, or closes it.
     Open(Option<(Open, Point)>),
-    /// Something is grabbed by the keyboard, or let go.
+    /// An item is grabbed with the keyboard, or released.
     Grab(Option<Grab>),
-    /// The focus is here.
+    /// The focus has moved to this item.
     Focus(Stop, GripName),
-    /// The invitation has been taken up.
+    /// The user has acted on the invitation.
     Invited,
-    /// Another tool: what was begun with the last one is forgotten.
+    /// The tool has changed: unfinished input for the previous tool is discarded.
     Tool,
 }
 

@@ -50,7 +50,7 @@ impl Icon {
     }
 }
 
-/// An icon with an edge of `size` pixels, hidden from those who hear the page: the name stands beside it.
+/// An icon `size` pixels square, hidden from screen readers because its name is shown beside it.
 pub fn glyph(icon: Icon, size: u32) -> Html {
     let size = size.to_string();
     html! {

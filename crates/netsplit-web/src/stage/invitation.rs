@@ -1,4 +1,4 @@
-//! Once, on a page nobody has touched yet: a wall that waits to be dragged onto the cluster.
+//! Shown once, on an untouched page: a wall that invites the user to drag it onto the cluster.
 
 use netsplit_view::board::Board;
 use netsplit_view::layout::Layout;
@@ -15,10 +15,10 @@ pub enum Corner {
     Lower,
 }
 
-/// How much of a corner it takes, in pixels, with a node's radius.
+/// The corner area that the invitation needs, in pixels, including a node's radius.
 const ROOM: (f64, f64) = (190.0, 200.0);
 
-/// Where nobody stands; nowhere in a crowd.
+/// A corner without nodes; `None` if the stage is crowded.
 pub fn free_corner(layout: &Layout, board: &Board) -> Option<Corner> {
     let width = ROOM.0.min(board.element.width * 0.4);
     let places = layout.topology().everyone().map(|id| board.to_px(layout.at(id)));

@@ -5,32 +5,32 @@ use netsplit_sim::id::WallId;
 use super::grip_name::GripName;
 use super::roving::Arrow;
 
-/// What a key asks for.
+/// The action bound to a key.
 #[derive(Clone, Debug, PartialEq)]
 pub enum KeyAction {
     /// Moves the focus.
     Rove(Arrow),
     /// Does what a click does.
     Click,
-    /// Takes hold of what has the focus.
+    /// Grabs the focused item.
     Grab,
-    /// Takes the wall away.
+    /// Removes the wall.
     Remove(WallId),
-    /// The menu's item with this key.
+    /// Runs the menu item with this shortcut.
     Shortcut(String),
-    /// Lets go of the tool, or of the selection.
+    /// Deselects the tool or clears the selection.
     Leave,
-    /// Moves what is grabbed.
+    /// Moves the grabbed item.
     Move(Arrow),
-    /// Turns the grabbed wall, clockwise or back.
+    /// Rotates the grabbed wall, clockwise or counterclockwise.
     Turn(bool),
-    /// Lets go of what is grabbed, here.
+    /// Drops the grabbed item at its current position.
     Drop,
-    /// Lets go of what is grabbed, where it was.
+    /// Returns the grabbed item to its original position.
     PutBack,
 }
 
-/// The meaning of a key pressed without Ctrl, Alt or Meta, on what has the focus.
+/// The action for a key pressed on the focused item without Ctrl, Alt or Meta.
 pub fn key_action(key: &str, shift: bool, focus: Option<GripName>, grabbed: bool) -> Option<KeyAction> {
     if grabbed {
         return while_grabbed(key, shift);
@@ -63,7 +63,7 @@ fn while_grabbed(key: &str, shift: bool) -> Option<KeyAction> {
     }
 }
 
-/// Space, comma and full stop belong to the transport.
+/// Space, comma and period are reserved for the playback controls.
 fn is_letter(key: &str) -> bool {
     key.len() == 1 && key.bytes().all(|byte| byte.is_ascii_alphanumeric())
 }

@@ -10,7 +10,7 @@ use super::grip_name::GripName;
 use crate::drawing::{drawn, part};
 use netsplit_view::path_data as svg;
 
-/// What a link is drawn from.
+/// The properties of a link.
 #[derive(Clone, PartialEq, Properties)]
 pub struct LinkProps {
     /// The link.
@@ -21,7 +21,7 @@ pub struct LinkProps {
     pub selected: bool,
     /// Whether the wall being drawn would cut it.
     pub will_cut: bool,
-    /// Whether Tab leads to it.
+    /// Whether it is the current tab stop.
     pub stop: bool,
 }
 

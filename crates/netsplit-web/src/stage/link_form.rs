@@ -9,30 +9,30 @@ use yew::prelude::{Callback, Html, html};
 use super::field::{choice, field, tick};
 use super::link_values::{BadValue, DelayKind, LinkValues, PRESETS, Preset};
 
-/// What is typed about a link so far.
+/// The current input of the link form.
 #[derive(Clone, Debug, PartialEq)]
 pub struct LinkEntry {
     /// The link.
     pub link: Link,
-    /// How it behaves.
+    /// Its current behaviour.
     before: LinkModel,
     values: LinkValues,
-    /// Whether the other direction is changed too; `None` if that is not asked.
+    /// Whether the other direction is changed too; `None` if the form does not offer that.
     both: Option<bool>,
 }
 
 impl LinkEntry {
-    /// A link as it is, to be changed in both directions.
+    /// Initialises the form from a link, to change both directions.
     pub fn new(link: Link, before: LinkModel) -> Self {
         Self { link, values: LinkValues::of(&before), before, both: Some(true) }
     }
 
-    /// One direction of a link as it is.
+    /// Initialises the form for one direction of a link.
     pub fn alone(link: Link, before: LinkModel) -> Self {
         Self { both: None, ..Self::new(link, before) }
     }
 
-    /// What it does to the system.
+    /// The resulting interventions.
     pub fn done(&self) -> Result<Vec<Intervention>, BadValue> {
         let model = self.values.model(&self.before)?;
         let mut done = vec![Intervention::SetLink(self.link, model.clone())];
@@ -42,7 +42,7 @@ impl LinkEntry {
         Ok(done)
     }
 
-    /// Its fields; `put` takes the entry as it is typed.
+    /// Renders the fields; `put` receives the updated entry.
     pub fn fields(&self, put: &Callback<Self>) -> Html {
         let label = say!("also {link}", link = self.link.reversed());
         html! {
@@ -58,7 +58,7 @@ impl LinkEntry {
         }
     }
 
-    /// A callback that puts the entry with one part changed.
+    /// A callback that passes the entry to `put` with one field changed.
     fn change<T: 'static>(&self, put: &Callback<Self>, set: fn(&mut Self, T)) -> Callback<T> {
         let entry = self.clone();
         put.reform(move |value| {

@@ -1,5 +1,5 @@
-//! What a person types about a link, and the behaviour it means: milliseconds and percentages outside,
-//! nanoseconds and parts per million inside.
+//! Converts between the link form's input and a link's behaviour: milliseconds and percentages in the form,
+//! nanoseconds and parts per million internally.
 
 use netsplit_sim::latency::Delay;
 use netsplit_sim::network::LinkModel;
@@ -10,7 +10,7 @@ use thiserror::Error;
 use super::decimal::Decimal;
 use crate::decimal;
 
-/// The texts of the form.
+/// The contents of the form's fields.
 #[derive(Clone, Debug, PartialEq)]
 pub struct LinkValues {
     /// The delay model.
@@ -23,13 +23,13 @@ pub struct LinkValues {
     pub loss: String,
     /// Percentage that arrives twice.
     pub duplicate: String,
-    /// Percentage that later ones overtake.
+    /// Percentage that is overtaken by later messages.
     pub reorder: String,
-    /// The longest such wait, in milliseconds.
+    /// The maximum extra delay of such a message, in milliseconds.
     pub reorder_by: String,
     /// Whether messages arrive in order.
     pub fifo: bool,
-    /// Kilobytes a second; empty for no limit.
+    /// Kilobytes per second; empty for no limit.
     pub bandwidth: String,
 }
 
@@ -50,7 +50,7 @@ pub enum DelayKind {
     Kept,
 }
 
-/// Why what was typed is no behaviour.
+/// The reason why the input is invalid.
 #[derive(Clone, Debug, PartialEq, Eq, Error)]
 pub enum BadValue {
     /// Not a number, or out of range.
@@ -58,12 +58,12 @@ pub enum BadValue {
     OutOfRange {
         /// The field.
         name: &'static str,
-        /// Least.
+        /// The minimum.
         least: Decimal,
-        /// Most.
+        /// The maximum.
         most: Decimal,
     },
-    /// The upper end of a range below its lower end.
+    /// The upper end of a range is below its lower end.
     #[error("{}", say!("the longest delay must not be shorter than the shortest"))]
     Backwards,
 }
@@ -72,11 +72,11 @@ fn out_of_range(name: &'static str, least: &Decimal, most: &Decimal) -> String {
     say!("{name} must be a number from {least} to {most}", name = told(name), least, most)
 }
 
-/// The names of a delay model's numbers.
+/// The labels of a delay model's parameters.
 pub struct Labels {
-    /// Of the first.
+    /// The label of the first parameter.
     pub first: &'static str,
-    /// Of the second, if it has one.
+    /// The label of the second parameter, if there is one.
     pub second: Option<&'static str>,
 }
 
@@ -97,7 +97,7 @@ impl DelayKind {
         }
     }
 
-    /// The names of its numbers.
+    /// The labels of its parameters.
     pub const fn labels(self) -> Labels {
         let (first, second) = match self {
             Self::Constant => (word!("delay, ms"), None),
@@ -111,7 +111,7 @@ impl DelayKind {
     }
 }
 
-/// A usual kind of network.
+/// A typical kind of network.
 pub struct Preset {
     /// Its name.
     pub name: &'static str,
@@ -120,7 +120,7 @@ pub struct Preset {
     second: &'static str,
 }
 
-/// Some usual kinds of network.
+/// Some typical kinds of network.
 pub const PRESETS: [Preset; 5] = [
     Preset { name: word!("same room"), kind: DelayKind::Uniform, first: "0.2", second: "0.5" },
     Preset { name: word!("same city"), kind: DelayKind::Uniform, first: "2", second: "4" },
@@ -130,13 +130,13 @@ pub const PRESETS: [Preset; 5] = [
 ];
 
 impl Preset {
-    /// The form with this delay.
+    /// The form's values with this preset's delay.
     pub fn put_into(&self, values: &LinkValues) -> LinkValues {
         let (kind, first, second) = (self.kind, decimal::local(self.first), decimal::local(self.second));
         LinkValues { kind, first, second, ..values.clone() }
     }
 
-    /// Whether the form says just this.
+    /// Returns whether the form's delay matches this preset exactly.
     pub fn is_chosen(&self, values: &LinkValues) -> bool {
         let (first, second) = (decimal::local(self.first), decimal::local(self.second));
         (self.kind, first, second) == (values.kind, values.first.clone(), values.second.clone())
@@ -144,7 +144,7 @@ impl Preset {
 }
 
 impl LinkValues {
-    /// The texts for a behaviour.
+    /// The field contents for a link's behaviour.
     pub fn of(model: &LinkModel) -> Self {
         let (kind, first, second) = shown_delay(&model.delay);
         Self {
@@ -160,8 +160,8 @@ impl LinkValues {
         }
     }
 
-    /// The behaviour that the texts mean; `before` is the link's own, of which a delay that the form
-    /// cannot show is kept.
+    /// Parses the fields into a link's behaviour. `before` is its current behaviour, whose delay is kept if
+    /// the form cannot show it.
     pub fn model(&self, before: &LinkModel) -> Result<LinkModel, BadValue> {
         let limit = self.bandwidth.trim();
         let most = Decimal::whole(1_000_000_000);
@@ -227,18 +227,18 @@ fn shown_delay(delay: &Delay) -> (DelayKind, String, String) {
     }
 }
 
-/// A number in range.
+/// Parses a number and checks its range.
 pub fn in_range(name: &'static str, text: &str, least: Decimal, most: Decimal) -> Result<Decimal, BadValue> {
     let parsed = Decimal::parse(text).filter(|value| (least..=most).contains(value));
     parsed.ok_or(BadValue::OutOfRange { name, least, most })
 }
 
-/// A percentage, in parts per million.
+/// Parses a percentage into parts per million.
 fn ppm(name: &'static str, text: &str) -> Result<u32, BadValue> {
     in_range(name, text, Decimal(0), Decimal::whole(100)).map(|share| (share.0 / 100) as u32)
 }
 
-/// Milliseconds up to an hour. A millionth of a millisecond is a nanosecond.
+/// Parses milliseconds, up to an hour. A millionth of a millisecond is a nanosecond.
 fn duration(name: &'static str, text: &str) -> Result<SimDuration, BadValue> {
     in_range(name, text, Decimal(0), Decimal::whole(3_600_000)).map(|ms| SimDuration(ms.0 as u64))
 }

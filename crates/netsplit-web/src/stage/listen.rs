@@ -1,5 +1,4 @@
-//! Pointer events, taken from the whole document so that a drag may begin in the palette and end
-//! anywhere.
+//! Pointer listeners, attached to the whole document so that a drag can start in the palette and end anywhere.
 
 use std::cell::RefCell;
 use std::rc::Rc;
@@ -56,7 +55,7 @@ fn listener(
 ) -> EventListener {
     let latest = latest.clone();
     EventListener::new(document, name, move |event| {
-        // Handling may render, which puts a new controller here.
+        // The handler may trigger a render, which stores a new controller here.
         let controller = latest.borrow().clone();
         if let Some(controller) = controller {
             handle(&controller, event);
@@ -75,7 +74,7 @@ fn press(controller: &StageController, event: &PointerEvent) {
     let name = dom::grip_of_event(event);
     let from_palette = matches!(name, Some(GripName::Palette(_)));
     let on_stage = || dom::is_inside(event, ".stage-svg, .wall-label") && dom::is_of(&controller.root, event);
-    // What comes out of the palette may go to either of two stages.
+    // A wall dragged from the palette may go to either of two stages.
     if !from_palette && !on_stage() {
         return;
     }
@@ -93,7 +92,7 @@ fn drag(controller: &StageController, event: &PointerEvent) {
     let moved = controller.gesture.borrow_mut().drag(at, controller.board.is_off(at));
     if moved {
         if !was_moved {
-            // Only now: a press that does not move must stay a click on what was pressed.
+            // Capture only now: a press that does not move must remain a click on the pressed item.
             dom::capture(&controller.root, event.pointer_id());
         }
         controller.show_preview();
@@ -118,7 +117,7 @@ fn escape(controller: &StageController, event: &Event) {
     }
 }
 
-/// What a right click or a long press is on, and where.
+/// The target and position of a right click or long press.
 pub fn asked_for_menu(controller: &StageController, event: &MouseEvent) -> Option<(Selection, Point)> {
     let at = dom::pixel(&controller.root, event)?;
     let selection = match controller.grip(dom::grip_of_event(event), at) {

@@ -1,5 +1,5 @@
-//! What is shown besides the run's own picture: the wall that is being drawn, and whom it would part;
-//! the message that is being dragged, and when it would arrive.
+//! Previews shown on top of the run: the wall being drawn and the nodes that it would separate, and the
+//! message being dragged and when it would arrive.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -20,24 +20,24 @@ use super::wall_view::Stance;
 use netsplit_view::board::Board;
 use netsplit_view::wall_lines::{WallLines, wall_lines};
 
-/// What a wall under way adds to the picture.
+/// The preview of a wall in progress.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Look {
-    /// Who would be on which side.
+    /// The side that each node would be on.
     pub groups: BTreeMap<NodeId, Group>,
     /// The links it would cut.
     pub cuts: BTreeSet<Link>,
     /// What each side could still do.
     pub sides: Vec<SideText>,
-    /// The wall itself: its lines, its name by sides, and how it stands there.
+    /// The wall itself: its lines, its name derived from its sides, and its display state.
     pub ghost: Option<(WallLines, String, Stance)>,
-    /// The standing wall that it takes the place of.
+    /// The existing wall that it replaces.
     pub lifted: Option<WallId>,
-    /// What dropping the message in hand would do.
+    /// The effect of dropping the dragged message.
     pub retiming: Option<Retiming>,
 }
 
-/// What is under way in this hand.
+/// The preview for the interaction in progress.
 pub fn look(run: &dyn Run, scene: &Scene, hand: &Hand, board: &Board) -> Look {
     match (&hand.preview, hand.grabbed) {
         (Some(Preview::Message(id, at)), _) => {
@@ -82,16 +82,16 @@ fn of_sketch(
     let WallPreview { left, right, cuts, name, sides, .. } =
         wall_picture::preview(run, scene, sketch, lifted);
     let lines = wall_lines(sketch, &scene.layout, board);
-    // Side A is the tinted one, so that rings and tint say the same.
+    // Side A is the tinted one, so that the rings and the tint agree.
     let (a, b) = if lines.tinted == Side::Left { (left, right) } else { (right, left) };
-    // Extending an empty map does not sort, which collecting one would; sorts are large in a module.
+    // Unlike collecting, extending an empty map does not sort; sorting code would make the module larger.
     let mut groups = BTreeMap::new();
     groups.extend(a.into_iter().map(|id| (id, Group::A)));
     groups.extend(b.into_iter().map(|id| (id, Group::B)));
     Look { groups, cuts, sides, ghost: Some((lines, name, stance)), ..Look::default() }
 }
 
-/// The wall that clicks on nodes have made so far, with its line if there is one.
+/// The wall defined so far by clicks on nodes, with its line if there is one.
 fn by_clicks(run: &dyn Run, scene: &Scene, side_a: &BTreeSet<NodeId>, board: &Board) -> Look {
     let everyone = scene.layout.topology().everyone();
     let group = |id: NodeId| if side_a.contains(&id) { Group::A } else { Group::B };
@@ -101,6 +101,6 @@ fn by_clicks(run: &dyn Run, scene: &Scene, side_a: &BTreeSet<NodeId>, board: &Bo
     numbers.extend(groups.iter().map(|(&id, &group)| (id, group as usize)));
     let made = groups::sketch_for_groups(&numbers, &scene.layout);
     let drawn = made.sketch.map(|sketch| of_sketch(run, scene, &sketch, None, Stance::Ghost, board));
-    // The letters follow the clicks, whatever side is tinted.
+    // The letters follow the clicks, whichever side is tinted.
     Look { groups, cuts: made.cuts, ..drawn.unwrap_or_default() }
 }

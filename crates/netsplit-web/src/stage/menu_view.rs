@@ -1,5 +1,4 @@
-//! A context menu: arrow keys move, Enter does, Escape gives the focus back, and what would do
-//! nothing says why.
+//! A context menu: arrow keys move, Enter activates, Escape restores the focus, and disabled items show the reason.
 
 use netsplit_view::geometry::Point;
 use netsplit_view::menu::{Action, Item, Menu};
@@ -12,16 +11,16 @@ use yew::prelude::{
 
 use super::place::{Anchor, Place};
 
-/// What a menu is drawn from.
+/// The properties of a menu.
 #[derive(Clone, PartialEq, Properties)]
 pub struct MenuProps {
     /// Its items.
     pub menu: Menu,
     /// Where it opens.
     pub at: Point,
-    /// An item was chosen.
+    /// Called when an item is chosen.
     pub on_choose: Callback<Action>,
-    /// It is to be closed; `true` gives the focus back.
+    /// Called to close the menu; `true` restores the focus.
     pub on_close: Callback<bool>,
 }
 
@@ -112,7 +111,7 @@ fn on_key(list: &NodeRef, close: &Callback<bool>, event: &KeyboardEvent) {
         "ArrowUp" => Some(Move::Back),
         "Home" => Some(Move::First),
         "End" => Some(Move::Last),
-        // Enter and Space are the button's own; nothing else may reach the stage.
+        // The button handles Enter and Space itself; no other key may reach the stage.
         _ => return event.stop_propagation(),
     };
     event.prevent_default();

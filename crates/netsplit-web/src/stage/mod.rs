@@ -1,14 +1,14 @@
-//! The stage: nodes, links, walls and messages under way, and everything that is done to them there.
+//! The stage: nodes, links, walls and messages in flight, and all interaction with them.
 //!
-//! | concept | room |
+//! | concept | module |
 //! |---|---|
 //! | the component, and what it shows | [`root`], [`look`], [`words`] |
-//! | nodes, clients, links, walls as drawn | [`node`], [`client`], [`link`], [`wall_view`], [`wall_label`], [`flight_stops`] |
-//! | what is dim | [`dim`] |
-//! | what moves on every frame | [`brush`], [`colours`] |
+//! | drawing nodes, clients, links and walls | [`node`], [`client`], [`link`], [`wall_view`], [`wall_label`], [`flight_stops`] |
+//! | dimming | [`dim`] |
+//! | per-frame animation | [`brush`], [`colours`] |
 //! | from pointer and keys to messages | [`listen`], [`gesture`], [`stroke`], [`drawn`], [`keys`], [`roving`], [`tool_click`], [`controller`], [`controller_keys`], [`hand`] |
 //! | tools, menus, forms, the partition dialog | [`palette`], [`tool_bar`], [`invitation`], [`menu_view`], [`forms`], [`link_form`], [`clock_form`], [`request_form`], [`retime_form`], [`partition`] |
-//! | pixels, the document | [`size`], [`place`], [`icon`], [`dom`], [`grip_name`]; what standalone pictures need too stands in `netsplit_view::{board, outline, path_data, wall_lines}` |
+//! | pixels, the DOM | [`size`], [`place`], [`icon`], [`dom`], [`grip_name`]; code shared with standalone images is in `netsplit_view::{board, outline, path_data, wall_lines}` |
 
 pub mod brush;
 pub mod client;

@@ -1,4 +1,4 @@
-//! A server: outline by role, name and badge, letter, what is wrong with it, and what it stores.
+//! A server: its outline by role, name and badge, letter, faults, and stored data.
 
 use netsplit_view::drawing::node as drawing;
 use netsplit_view::drawing::store::store;
@@ -13,7 +13,7 @@ use crate::drawing::{drawn, part};
 use crate::tone;
 use netsplit_view::path_data as svg;
 
-/// The group that a node is put into while a wall is drawn or made by clicks.
+/// The group that a node is assigned to while a wall is being drawn or defined by clicks.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Group {
     /// Left of a stroke, inside a lasso, or the first group.
@@ -31,7 +31,7 @@ impl Group {
         }
     }
 
-    /// Its letter, since it is not told by colour alone.
+    /// Its letter, so that groups are not distinguished by colour alone.
     pub const fn letter(self) -> &'static str {
         match self {
             Self::A => "A",
@@ -40,24 +40,24 @@ impl Group {
     }
 }
 
-/// What a server is drawn from.
+/// The properties of a server.
 #[derive(Clone, PartialEq, Properties)]
 pub struct NodeProps {
     /// The server.
     pub picture: NodePicture,
-    /// Where it stands, in pixels.
+    /// Its position, in pixels.
     pub at: Point,
-    /// How large things are.
+    /// The element sizes.
     pub sizes: Sizes,
     /// Whether it is selected.
     pub selected: bool,
-    /// The group it is in while a wall is made.
+    /// Its group while a wall is being created.
     pub group: Option<Group>,
-    /// Whether a wall has a door for it.
+    /// Whether a wall lets it through.
     pub door: bool,
-    /// Whether Tab leads to it.
+    /// Whether it is the current tab stop.
     pub stop: bool,
-    /// Whether it is dim.
+    /// Whether it is dimmed.
     pub dim: bool,
 }
 
@@ -77,7 +77,7 @@ pub fn Node(props: &NodeProps) -> Html {
     html! {
         <g {class} transform={svg::translate(props.at)} data-grip={grip.clone()}>
             { face(props, grip) }
-            // The arc of the timer turns past the component tree.
+            // The timer's arc is animated outside the component tree.
             { drawn(drawing::round(picture, sizes, 0.0, props.door)) }
             if let Some(group) = props.group {
                 <g class="node-group" transform={svg::translate(Point::new(0.0, -1.39 * sizes.node))}>
@@ -90,8 +90,8 @@ pub fn Node(props: &NodeProps) -> Html {
     }
 }
 
-/// What takes the focus: the outline and the name. Everything else about the server is told by the
-/// label, so it stands beside this element and not inside (WCAG 2.5.3).
+/// The focusable part: the outline and the name. The label describes everything else about the server, so the
+/// rest is drawn beside this element rather than inside it (WCAG 2.5.3).
 fn face(props: &NodeProps, grip: String) -> Html {
     let NodeProps { picture, sizes, .. } = props;
     html! {

@@ -1,4 +1,4 @@
-//! What floats over the drawing: labels of walls, the menu, and small forms.
+//! The overlays above the drawing: wall labels, the menu, and small forms.
 
 use netsplit_sim::id::WallId;
 use netsplit_sim::intervention::Intervention;
@@ -24,7 +24,7 @@ use crate::msg::Selection;
 use crate::options::Lock;
 use netsplit_view::words_place::WordsPlace;
 
-/// The labels of all walls that stand, except one that is being moved.
+/// The labels of all active walls, except one that is being moved.
 pub fn labels(controller: &StageController, look: &Look) -> Html {
     if controller.picture.walls.is_empty() {
         return Html::default();
@@ -102,7 +102,7 @@ pub fn opened(controller: &StageController) -> Html {
     entry.map_or_else(Html::default, |entry| html! { <Form {entry} {at} {on_do} {on_close} /> })
 }
 
-/// What stands in a form at first.
+/// The initial input of a form.
 fn entry(open: Open, run: &dyn Run) -> Option<Entry> {
     match open {
         Open::Menu(_) => None,

@@ -1,4 +1,4 @@
-//! The palette: tools that a click takes in hand, and walls that can be dragged out of it.
+//! The palette: tools that are selected by a click, and walls that can be dragged out of it.
 
 use netsplit_words::{say, told, word};
 use yew::prelude::{Callback, Html, KeyboardEvent, classes, component, html};

@@ -1,4 +1,4 @@
-//! The dialog that makes a partition by names: ticks instead of a drawn line.
+//! The dialog for defining a partition by ticking nodes instead of drawing a line.
 
 use netsplit_sim::id::{NodeId, WallId};
 use netsplit_sim::intervention::Intervention;
@@ -11,23 +11,23 @@ use crate::msg::Msg;
 use crate::session::ScriptEdit;
 use crate::stage_contract::AppHandle;
 
-/// What the dialog is made of.
+/// The properties of the dialog.
 #[derive(Clone, PartialEq, Properties)]
 pub struct PartitionProps {
     /// The model and its messages.
     pub app: AppHandle,
-    /// The wall that is meant.
+    /// The wall to edit.
     pub wanted: Wanted,
 }
 
-/// The wall that a partition is made of.
+/// The wall that the dialog edits.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Wanted {
-    /// A new one.
+    /// A new wall.
     New,
-    /// One that stands.
+    /// An active wall.
     Standing(WallId),
-    /// The one that a line of the fault script raises.
+    /// The wall that a fault schedule entry creates.
     Line(usize),
 }
 
@@ -40,7 +40,7 @@ impl Wanted {
     }
 }
 
-/// What is ticked so far.
+/// The dialog's current choices.
 type Ticked = UseStateHandle<Plan>;
 
 /// The content of the dialog.

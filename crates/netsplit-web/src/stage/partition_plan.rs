@@ -1,4 +1,5 @@
-//! A partition by names: who is in which group, which way it cuts, and what that leaves.
+//! A partition defined by node names: the group of each node, the direction of the cut, and what each side
+//! can still do.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -13,31 +14,31 @@ use netsplit_view::wall::{self, Side};
 /// Groups that can be ticked.
 pub const GROUPS: [&str; 3] = ["A", "B", "C"];
 
-/// Which way it cuts.
+/// The direction of the cut.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum Ways {
     /// Both.
     #[default]
     Both,
-    /// What goes from group A to group B.
+    /// Messages from group A to group B.
     FromA,
-    /// What goes from group B to group A.
+    /// Messages from group B to group A.
     FromB,
 }
 
-/// What was ticked.
+/// The choices made in the dialog.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Plan {
-    /// Everybody, in order.
+    /// All participants, in order.
     pub everyone: Vec<NodeId>,
-    /// The group of each participant; who is in none keeps all links.
+    /// The group of each participant; a participant in no group keeps all its links.
     pub groups: BTreeMap<NodeId, usize>,
-    /// Which way it cuts; one way only between two groups.
+    /// The direction of the cut; it can be one-way only between two groups.
     pub ways: Ways,
 }
 
 impl Plan {
-    /// Everybody in group A, or as the wall's sketch has it.
+    /// Puts all participants in group A, or groups them as the wall's sketch does.
     pub fn new(topology: Topology, standing: Option<(&Sketch, &Layout)>) -> Self {
         let everyone: Vec<NodeId> = topology.everyone().collect();
         let Some((sketch, layout)) = standing else {
@@ -57,7 +58,7 @@ impl Plan {
         Self { groups, ways, everyone }
     }
 
-    /// Puts somebody into a group, or into none.
+    /// Assigns a participant to a group, or to none.
     pub fn put(&mut self, id: NodeId, group: Option<usize>) {
         match group {
             Some(group) => self.groups.insert(id, group),
@@ -71,7 +72,7 @@ impl Plan {
         uses(0) && uses(1) && !uses(2)
     }
 
-    /// What it cuts, with a line if one parts just these groups.
+    /// The resulting cuts, with a line if one separates exactly these groups.
     pub fn partition(&self, layout: &Layout) -> Partition {
         let whole = groups::sketch_for_groups(&self.groups, layout);
         let from = match self.ways {
@@ -93,7 +94,7 @@ fn directed(sketch: Sketch, cuts: &BTreeSet<Link>, layout: &Layout) -> Option<Sk
     ways.into_iter().find(|sketch| &wall::cuts(sketch, layout, layout.topology()) == cuts)
 }
 
-/// What the servers could still do, one line per part that talks among itself.
+/// What the servers could still do, with one line per connected component.
 pub fn sides(run: &dyn Run, cuts: &BTreeSet<Link>, instead_of: Option<WallId>) -> Vec<(String, String)> {
     let mut standing = run.walls();
     standing.retain(|(id, _)| Some(*id) != instead_of);

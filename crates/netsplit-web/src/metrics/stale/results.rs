@@ -1,4 +1,4 @@
-//! What was found out: the curve, latencies, the time that makes reads see writes, and the paper beside.
+//! The results: the curve, latencies, the time after which reads see writes, and the paper's values for comparison.
 
 use netsplit_explore::pbs::legs::Legs;
 use netsplit_explore::pbs::paper::{self, Compared, Row, TABLES};
@@ -15,13 +15,13 @@ use crate::button::{Look, button};
 use crate::decimal::{self, percent};
 use crate::metrics::plot::plot;
 
-/// Of the curve, in pixels.
+/// Height of the curve, in pixels.
 const HEIGHT: u32 = 190;
 /// The percentiles of the table, in parts per million.
 const QUANTILES: [(&str, u32); 4] =
     [("p50", 500_000), ("p95", 950_000), ("p99", 990_000), ("p99.9", 999_000)];
 
-/// Everything; `trying` begins and ends trials of the protocol itself.
+/// Renders all results; `trying` starts and stops trials of the protocol itself.
 pub(super) fn draw(study: &Study, trying: &Callback<bool>) -> Html {
     let seen = study.sampled();
     html! {
@@ -68,7 +68,7 @@ fn curve(picture: &CurvePicture) -> Html {
     }
 }
 
-/// The button, the progress, or what the dots mean.
+/// Renders the start button or the progress bar, and the legend for the dots.
 fn trials(points: Option<&Points>, trying: &Callback<bool>) -> Html {
     let going = points.filter(|points| points.goes_on());
     let set = |on: bool| trying.reform(move |_| on);
@@ -98,7 +98,7 @@ fn trials(points: Option<&Points>, trying: &Callback<bool>) -> Html {
     }
 }
 
-/// Per-mille as a plain number of hundred, for points of a line.
+/// Formats a per-mille value as a percentage without the sign, for polyline points.
 fn percent_of(per_mille: f64) -> String {
     percent(per_mille).trim_end_matches('%').to_owned()
 }
@@ -140,13 +140,13 @@ fn latencies(seen: &Seen) -> Html {
     }
 }
 
-/// Two digits after the point, or as many as a large number needs.
+/// Formats a duration in milliseconds with two decimal places.
 fn millis(length: SimDuration) -> String {
     let hundredths = length.0.saturating_add(5_000) / 10_000;
     decimal::local(&format!("{}.{:02} ms", hundredths / 100, hundredths % 100))
 }
 
-/// What the paper prints for this very setting, if it does.
+/// Renders the paper's values for this exact setting, if it has any.
 fn papers(study: &Study) -> Html {
     let setting = &study.asked().setting;
     let of = |table: &'static paper::Table| {

@@ -1,5 +1,5 @@
-//! What is being found out about a setting: the model is sampled for the curve and, if asked for, the protocol
-//! itself is tried at some points of it. Both go on in pieces.
+//! The analysis of one setting: the model is sampled for the curve and, on request, the protocol itself is
+//! run at some points of the curve. Both proceed incrementally.
 
 use netsplit_explore::pbs::sampler::Sampler;
 use netsplit_explore::pbs::seen::Seen;
@@ -11,16 +11,16 @@ use super::form::Asked;
 use super::points::Points;
 use crate::frame::Again;
 
-/// So many are sampled: enough that the curve no longer moves visibly.
+/// Number of samples: enough that the curve no longer moves visibly.
 const SAMPLES: u64 = 200_000;
-/// A piece takes a fraction of a millisecond.
+/// Samples per increment; an increment takes a fraction of a millisecond.
 const PIECE: u64 = 1_000;
-/// The same at every opening, so that two people see the same.
+/// A fixed seed, so that all users see the same result.
 const SEED: u64 = 1;
 /// 99.9 %.
 const NEARLY_ALL: u32 = 999_000;
 
-/// What is being found out about a setting.
+/// The ongoing analysis of one setting.
 pub struct Study {
     asked: Asked,
     sampler: Sampler,
@@ -28,40 +28,40 @@ pub struct Study {
 }
 
 impl Study {
-    /// Begins to sample.
+    /// Starts sampling.
     pub fn new(asked: Asked) -> Result<Self, BadSetting> {
         let sampler = Sampler::new(&asked.setting, SEED)?;
         Ok(Self { asked, sampler, points: None })
     }
 
-    /// What is studied.
+    /// The parameters of the study.
     pub fn asked(&self) -> &Asked {
         &self.asked
     }
 
-    /// What sampling has shown so far.
+    /// The sampling results so far.
     pub fn sampled(&self) -> &Seen {
         self.sampler.seen()
     }
 
-    /// The points of the protocol itself, if they were asked for.
+    /// The points measured with the protocol itself, if requested.
     pub fn points(&self) -> Option<&Points> {
         self.points.as_ref()
     }
 
-    /// Begins to try the protocol itself at some points of the curve.
+    /// Starts trials of the protocol itself at some points of the curve.
     pub fn try_protocol(&mut self) {
         self.points = Some(Points::new(self.asked.setting.clone(), self.until()));
     }
 
-    /// Tries no more; the points that are there stay.
+    /// Stops the trials and keeps the points measured so far.
     pub fn stop(&mut self) {
         if let Some(points) = &mut self.points {
             points.stop();
         }
     }
 
-    /// Does a little, the curve first.
+    /// Does one increment of work, starting with the curve.
     pub fn piece(&mut self) -> Again {
         if self.sampler.seen().trials() < SAMPLES {
             self.sampler.run(PIECE);

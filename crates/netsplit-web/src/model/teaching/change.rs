@@ -1,55 +1,55 @@
-//! What can be asked of a lesson, and what it tells.
+//! Commands for a lesson, and the results that it reports.
 
 use netsplit_scenarios::lesson::Control;
 use netsplit_scenarios::lesson::content::LessonPlace;
 use netsplit_sim::time::SimTime;
 
-/// Something that is asked of the lesson.
+/// A command for the lesson.
 #[derive(Clone, Debug, PartialEq)]
 pub enum LessonChange {
-    /// Another lesson, or another step of one.
+    /// Opens another lesson, or another step of one.
     Open(LessonPlace),
-    /// Another step of this one.
+    /// Goes to another step of this lesson.
     Step(usize),
-    /// The run of this step from its beginning, as the lesson has it.
+    /// Restarts this step's run as the lesson defines it.
     Again,
     /// An answer to a prediction.
     Choose(Spot, usize),
-    /// Lets the run tell.
+    /// Plays the run to reveal the outcome of a prediction.
     Reveal(Spot),
     /// An answer to a question.
     Answer(Spot, String),
-    /// A word in the prose.
+    /// Activates an inline control in the prose.
     Do(Control),
-    /// No lesson any more.
+    /// Closes the lesson.
     Close,
 }
 
-/// A prediction, a goal or a question: the step, and its place in the step's body.
+/// The location of a prediction, goal or question: the step, and the index in the step's body.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub struct Spot {
-    /// Counted from zero.
+    /// Zero-based step index.
     pub step: usize,
-    /// Counted from zero.
+    /// Zero-based block index.
     pub block: usize,
 }
 
-/// A goal that was met by a run that counts.
+/// A goal that was met by a qualifying run.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct GoalMet {
-    /// From one on, in the order in which goals are met while the page lives.
+    /// Counts from one, in the order in which goals were met since the page was loaded.
     pub serial: u32,
     /// The lesson's name.
     pub lesson: String,
     /// The goal's name.
     pub goal: String,
-    /// The goal in words.
+    /// The goal's description.
     pub text: String,
-    /// When it was met, in the time of the run.
+    /// When it was met, in simulated time.
     pub at: SimTime,
-    /// So many goals of the lesson are met.
+    /// Number of the lesson's goals that are met.
     pub met: u32,
-    /// So many there are.
+    /// Total number of the lesson's goals.
     pub of: u32,
     /// The fragment that proves it.
     pub link: String,

@@ -1,5 +1,5 @@
-//! Which goals are met. A walk of its own follows the run, a few events at a time, so that no goal is missed
-//! however fast the run plays, and nobody's cursor moves.
+//! Tracks which goals are met. A separate walk follows the run a few events at a time, so that no goal is
+//! missed at any playback speed and the user's cursor does not move.
 
 use netsplit_scenarios::lesson::admit::differences;
 use netsplit_scenarios::lesson::content::{Goal, Lesson};
@@ -11,63 +11,63 @@ use netsplit_sim::run::Run;
 
 use super::wall_lines::with_wall_lines;
 
-/// What is known of the goals of a lesson, in the order in which they stand.
+/// The state of a lesson's goals, in order of appearance.
 pub struct Goals {
     states: Vec<State>,
     walk: Option<Walk>,
 }
 
-/// What is known of one.
+/// The state of one goal.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct State {
     /// When it was met, and the fragment that proves it. Once met it stays met.
     pub met: Option<(Moment, String)>,
-    /// Why the run that is shown does not count for it.
+    /// Why the current run does not qualify for it.
     pub differences: Vec<String>,
 }
 
 /// A walk over the run that is shown.
 struct Walk {
-    /// The run that the lesson has here.
+    /// The lesson step that defines the run.
     run_of: usize,
     record: RunRecord,
     watch: Watch,
-    /// Which goals it looks out for, by number.
+    /// Indices of the goals being watched.
     numbers: Vec<usize>,
-    /// Whether nobody has changed anything about the run yet.
+    /// Whether the run is still unmodified.
     untouched: bool,
 }
 
 impl Goals {
-    /// Of a lesson that was just opened.
+    /// The initial state for a newly opened lesson.
     pub fn new(lesson: &Lesson) -> Self {
         Self { states: vec![State::default(); lesson.goals().count()], walk: None }
     }
 
-    /// What is known of each.
+    /// The state of each goal.
     pub fn states(&self) -> &[State] {
         &self.states
     }
 
-    /// How many are met.
+    /// Number of goals that are met.
     pub fn count_met(&self) -> usize {
         self.states.iter().filter(|state| state.met.is_some()).count()
     }
 
-    /// What the run that is shown lacks for a goal, each in a few words; nothing before anybody has tried.
+    /// Short descriptions of what the current run lacks for a goal; empty until the user has changed the run.
     pub fn missing(&self, number: usize) -> Vec<String> {
         let Some(walk) = self.walk.as_ref().filter(|walk| !walk.untouched) else { return Vec::new() };
         let place = walk.numbers.iter().position(|known| *known == number);
         place.map_or_else(Vec::new, |place| walk.watch.missing(place))
     }
 
-    /// Another run is shown.
+    /// Called when another run is shown.
     pub fn forget_run(&mut self) {
         self.walk = None;
     }
 
-    /// Walks on behind the cursor of the run that is shown, which the lesson has from the step `run_of` on.
-    /// Returns the goals that were met, each with its moment, and whether the walk has caught up.
+    /// Advances the walk toward the cursor of the current run, which the lesson uses from step `run_of`
+    /// onward. Returns the goals that were met, each with its moment, and whether the walk has caught up.
     pub fn follow(
         &mut self,
         lesson: &Lesson,
@@ -82,7 +82,7 @@ impl Goals {
             return (Vec::new(), true);
         }
         let Some(walk) = &mut self.walk else { return (Vec::new(), true) };
-        // A run that cannot go on is told elsewhere; what was found so far counts.
+        // A run that cannot continue is reported elsewhere; the results so far still count.
         let there = walk.watch.walk((run.now(), run.step()), goes_on).unwrap_or(true);
         let found = walk.numbers.iter().copied().zip(walk.watch.met());
         let new = |(number, met): (usize, Option<Moment>)| {
@@ -92,13 +92,13 @@ impl Goals {
         (found.filter_map(new).collect(), there)
     }
 
-    /// Takes note of the proof.
+    /// Records the proof.
     pub fn take(&mut self, number: usize, at: Moment, link: String) {
         self.states[number].met = Some((at, link));
     }
 
-    /// Begins to walk over another run, or goes on where the one before was the same. Says whether there is
-    /// anything to look out for.
+    /// Starts a walk over another run, or continues from the prefix that it shares with the previous one.
+    /// Returns whether there are goals to watch.
     fn begin(
         &mut self,
         lesson: &Lesson,

@@ -1,4 +1,4 @@
-//! Goals: looked for behind the cursor, and proved by a link once they are met.
+//! Goals: detected behind the cursor, and proved by a link once they are met.
 
 use std::cell::Cell;
 
@@ -12,12 +12,11 @@ use super::change::GoalMet;
 use crate::parts::CHECKERS;
 use crate::stage_contract::Side;
 
-/// So many events a message may look at for goals.
+/// Number of events checked for goals per UI message.
 const LITTLE: u32 = 24;
 
 impl Model {
-    /// Looks for goals that are met, while `goes_on`, and for the end of a reveal. Says whether something is
-    /// still to be looked at.
+    /// Checks for met goals while `goes_on` returns true, and for the end of a reveal. Returns whether work remains.
     pub(crate) fn learn(&mut self, goes_on: &dyn Fn() -> bool) -> bool {
         if self.lesson.is_none() {
             return false;
@@ -33,7 +32,7 @@ impl Model {
         !there
     }
 
-    /// The same for as long as nobody would notice.
+    /// Like `learn`, but with a budget too small to notice.
     pub(in crate::model) fn learn_a_little(&mut self) -> bool {
         let left = Cell::new(LITTLE);
         let Ok(checkers) = CHECKERS.get() else { return false };

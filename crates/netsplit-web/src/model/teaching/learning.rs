@@ -1,4 +1,4 @@
-//! Where in a lesson somebody is, what they said, and the runs that they left on the way.
+//! The user's position in a lesson, their answers, and the saved runs of other steps.
 
 use std::collections::BTreeMap;
 
@@ -20,11 +20,11 @@ pub struct Learning {
     student: Option<Student>,
     /// The step that is shown.
     pub(crate) step: usize,
-    /// The step whose run is shown; nothing while the page shows another run.
+    /// The step whose run is shown; `None` while the page shows another run.
     pub(crate) shows: Option<usize>,
-    /// What was predicted.
+    /// The user's predictions.
     pub(crate) predicted: BTreeMap<Spot, Predicted>,
-    /// What was answered.
+    /// The user's answers.
     pub(crate) answers: BTreeMap<Spot, String>,
     /// Which goals are met.
     pub(crate) goals: Goals,
@@ -39,12 +39,12 @@ pub struct Learning {
 pub struct Predicted {
     /// The choice.
     pub choice: usize,
-    /// The one that came true, once the run has told.
+    /// The choice that came true, once the run has revealed it.
     pub right: Option<usize>,
 }
 
 impl Learning {
-    /// A lesson from its beginning.
+    /// Starts a lesson at its first step.
     pub(crate) fn new(lesson: Lesson, student: Option<Student>) -> Self {
         Self {
             goals: Goals::new(&lesson),
@@ -64,22 +64,22 @@ impl Learning {
         &self.lesson
     }
 
-    /// Who learns.
+    /// The student, if any.
     pub fn student(&self) -> Option<&Student> {
         self.student.as_ref()
     }
 
-    /// The step that is shown, from zero.
+    /// Zero-based index of the current step.
     pub fn step(&self) -> usize {
         self.step
     }
 
-    /// What the step says.
+    /// The content of the current step.
     pub fn shown(&self) -> &Step {
         &self.lesson.steps[self.step]
     }
 
-    /// Where it is, as links name it.
+    /// The current position, in the form used in links.
     pub fn place(&self) -> LessonPlace {
         LessonPlace { name: self.lesson.name.clone(), step: Some(self.step as u16 + 1) }
     }
@@ -89,17 +89,17 @@ impl Learning {
         self.shows == Some(self.lesson.run_of(self.step))
     }
 
-    /// What was predicted here.
+    /// The prediction made at this spot.
     pub fn predicted(&self, spot: Spot) -> Option<Predicted> {
         self.predicted.get(&spot).copied()
     }
 
-    /// What was answered here.
+    /// The answer given at this spot.
     pub fn answer(&self, spot: Spot) -> &str {
         self.answers.get(&spot).map_or("", String::as_str)
     }
 
-    /// What is known of the goals.
+    /// The state of the goals.
     pub fn goals(&self) -> &Goals {
         &self.goals
     }
@@ -112,7 +112,7 @@ impl Learning {
         }
     }
 
-    /// The prediction whose run is on its way.
+    /// The prediction that is being revealed.
     pub fn reveals(&self) -> Option<Spot> {
         self.reveals
     }
@@ -126,19 +126,19 @@ impl Learning {
         open.next().is_some()
     }
 
-    /// The run that the step has before anybody has touched it.
+    /// The step's unmodified run.
     pub fn original(&self, step: usize) -> Option<RunRecord> {
         self.lesson.record(step, self.student()).ok()
     }
 
-    /// Whether a run is that of this step, or counts for one of its goals.
+    /// Returns whether a run is this step's own, or qualifies for one of its goals.
     pub(crate) fn is_about(&self, run_of: usize, record: &RunRecord) -> bool {
         let Some(ours) = self.original(run_of).map(with_wall_lines) else { return false };
         let mut here = self.lesson.goals().filter(|(step, _)| self.lesson.run_of(*step) == run_of);
         ours == *record || here.any(|(_, goal)| differences(&ours, record, self.lesson.may(goal)).is_empty())
     }
 
-    /// Walks on behind the run that is shown: which goals it meets, and whether the walk has caught up.
+    /// Advances the walk over the current run. Returns the goals that it meets, and whether the walk has caught up.
     pub(crate) fn follow(
         &mut self,
         shown: (&RunRecord, &dyn Run),
@@ -148,7 +148,7 @@ impl Learning {
         self.goals.follow(&self.lesson, self.student.as_ref(), run_of, shown, goes_on)
     }
 
-    /// Keeps the run that was shown for whoever comes back.
+    /// Saves the run that was shown, in case the user returns to it.
     pub(crate) fn keep(&mut self, mut session: Session) {
         if let Some(run_of) = self.shows.take() {
             session.put_away();
@@ -157,7 +157,7 @@ impl Learning {
         self.goals.forget_run();
     }
 
-    /// The run of a step as it was left, if it was.
+    /// Restores a step's saved run, if there is one.
     pub(crate) fn come_back(&mut self, run_of: usize) -> Option<Session> {
         let mut session = self.left.remove(&run_of)?;
         session.take_up();

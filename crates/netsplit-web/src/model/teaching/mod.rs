@@ -1,14 +1,14 @@
-//! What a lesson does to the page.
+//! How a lesson drives the page.
 //!
-//! | concept | room |
+//! | concept | module |
 //! |---|---|
-//! | opening it, and words in its prose | here |
+//! | opening a lesson, and inline controls in its prose | here |
 //! | its steps and their runs | `steps` |
 //! | its predictions | `predictions` |
-//! | its goals: which are met, and by which link | `goals`, [`met`] |
-//! | where somebody is in it, and what they said | [`learning`] |
-//! | how a wall of a lesson is drawn | `wall_lines` |
-//! | what can be asked of it, and what it tells | [`change`] |
+//! | its goals: which are met, and the links that prove it | `goals`, [`met`] |
+//! | the user's position and answers | [`learning`] |
+//! | how a lesson's walls are drawn | `wall_lines` |
+//! | its commands and reported results | [`change`] |
 
 pub mod change;
 pub mod goal_progress;
@@ -43,7 +43,7 @@ impl Model {
         self.lesson.as_ref()
     }
 
-    /// Goals that were met while the page lives, the oldest first.
+    /// The goals met since the page was loaded, oldest first.
     pub fn met(&self) -> &[GoalMet] {
         &self.met
     }
@@ -53,8 +53,8 @@ impl Model {
         self.lesson.as_ref().is_some_and(Learning::predicts)
     }
 
-    /// Which panels there are: the lesson's while one is open, and that of a text where the protocol is one, unless the
-    /// address has left them out.
+    /// The available panels. They include the lesson panel while a lesson is open and the code panel for a
+    /// scripted protocol, unless the URL excludes them.
     pub fn shown_panels(&self) -> Panels {
         let wanted = |panel| self.options.panels.as_ref().is_none_or(|panels| panels.has(panel));
         let panels = self.options.shown_panels();
@@ -76,7 +76,7 @@ impl Model {
         let effects = self.open_run(fragment, origin);
         if let Some(learning) = &mut self.lesson {
             learning.step = step;
-            // A run that counts for a goal of the step, or is the step's own, is the step's run.
+            // A run that qualifies for one of the step's goals, or is the step's own, is treated as the step's run.
             let run_of = learning.lesson().run_of(step);
             learning.shows = learning.is_about(run_of, self.session.record()).then_some(run_of);
         }
@@ -84,7 +84,7 @@ impl Model {
         effects
     }
 
-    /// Takes up a lesson, unless it is open already; says what is wrong with its name or step.
+    /// Starts a lesson unless it is already open. Returns an error for an invalid name or step.
     fn begin_lesson(&mut self, place: &LessonPlace, student: Option<Student>) -> Result<(), String> {
         let lesson = find(&place.name).and_then(LessonItem::lesson).map_err(|error| error.to_string())?;
         let steps = lesson.steps.len();
@@ -100,7 +100,7 @@ impl Model {
         Ok(())
     }
 
-    /// Does what the lesson's panel asks.
+    /// Handles a command from the lesson panel.
     pub(crate) fn change_lesson(&mut self, change: LessonChange) -> Result<Effects, Missing> {
         if let LessonChange::Open(place) = &change {
             needs::of_lesson(&place.name)?;
@@ -132,7 +132,7 @@ impl Model {
         })
     }
 
-    /// A word in the prose does something, as if the person had done it.
+    /// Runs an inline control from the prose, as if the user had performed the action.
     fn control(&mut self, control: Control) -> Effects {
         let about = self.session.run().about();
         match control {
@@ -177,7 +177,7 @@ impl Model {
         effects
     }
 
-    /// Names the lesson in a fragment of the run that is shown. The untouched run of a step needs no other name.
+    /// Adds the lesson to a fragment for the current run. For a step's unmodified run, the lesson alone identifies it.
     pub(super) fn with_lesson(&self, mut fragment: Fragment) -> Fragment {
         let Some(learning) = &self.lesson else { return fragment };
         let unmoved = (fragment.t, fragment.step) == (None, None) && fragment.versus.is_none();

@@ -1,4 +1,4 @@
-//! Predictions: said, then revealed by the run itself.
+//! Predictions: made by the user, then revealed by the run itself.
 
 use netsplit_scenarios::lesson::content::Predict;
 use netsplit_scenarios::lesson::solution::comes_true;
@@ -14,7 +14,7 @@ use super::steps::session_of;
 impl Model {
     pub(super) fn choose(&mut self, spot: Spot, choice: usize) -> Effects {
         let Some(learning) = &mut self.lesson else { return Effects::default() };
-        // Whoever has seen the answer has predicted.
+        // A prediction cannot be changed once the answer has been revealed.
         let open = learning.predicted(spot).is_none_or(|said| said.right.is_none());
         if open && learning.predict(spot).is_some_and(|predict| choice < predict.choices.len()) {
             learning.predicted.insert(spot, Predicted { choice, right: None });
@@ -23,7 +23,7 @@ impl Model {
         Effects::default()
     }
 
-    /// Runs what the prediction is about, from where it begins to where it is judged.
+    /// Plays the run that the prediction is about, from its start time to the time at which it is checked.
     pub(super) fn reveal(&mut self, spot: Spot) -> Effects {
         let Some(learning) = &mut self.lesson else { return Effects::default() };
         let Some(predict) = learning.predict(spot).cloned() else { return Effects::default() };
@@ -47,7 +47,7 @@ impl Model {
         Effects { link: true, address: Address::Replace, ..self.hurry_to(predict.at) }
     }
 
-    /// Once the run has come to where a prediction is judged, it has told.
+    /// Reveals the outcome once the run reaches the time at which the prediction is checked.
     pub(super) fn tell_revealed(&mut self) {
         let Some(learning) = &mut self.lesson else { return };
         let Some(spot) = learning.reveals else { return };
@@ -70,7 +70,7 @@ impl Model {
     }
 }
 
-/// Which choice comes true, in a run that nobody has touched.
+/// The choice that comes true in the unmodified run.
 fn right_choice(record: &RunRecord, predict: &Predict) -> Option<usize> {
     let mut run = open(record).ok()?;
     run.seek(predict.at.min(run.until())).ok()?;

@@ -1,4 +1,4 @@
-//! Going from step to step: which run is shown, from which moment on, and what happens to the one before.
+//! Moving between steps: which run is shown, from which moment, and what happens to the previous run.
 
 use netsplit_scenarios::error::LinkError;
 use netsplit_scenarios::run_record::RunRecord;
@@ -65,7 +65,7 @@ impl Model {
         self.tell_of_here([&told, " ", said].concat().trim_end().to_owned());
     }
 
-    /// Puts another run on the page; the one that was shown is kept if it was the lesson's.
+    /// Shows another run; the previous one is saved if it was the lesson's.
     pub(super) fn show_session(&mut self, session: Session) {
         self.playback.go(Drive::Rest);
         self.playback.speed = self.options.speed.unwrap_or(session.scenario().speed);
@@ -96,7 +96,7 @@ impl Model {
             Some(at) => self.go_at_once(at),
             None => self.rest(),
         };
-        // What the address opens inside another page waits for its reader.
+        // A lesson opened by URL in an embedded page does not autoplay.
         let waits = origin != Origin::Inside && !self.options.play.unwrap_or(!self.options.embed);
         if let Some(to) = stage.play.filter(|_| !waits) {
             effects = self.play_to(to);
@@ -113,12 +113,12 @@ impl Model {
         Effects::rested()
     }
 
-    /// Plays up to a moment; under reduced motion it goes there.
+    /// Plays up to a moment, or jumps there under reduced motion.
     pub(super) fn play_to(&mut self, to: SimTime) -> Effects {
         self.play_by(to, |playback, to, _| playback.play_to(to))
     }
 
-    /// The same for somebody who waits for that moment.
+    /// Like `play_to`, for when the user is waiting for that moment.
     pub(super) fn hurry_to(&mut self, to: SimTime) -> Effects {
         self.play_by(to, Playback::hurry_to)
     }
@@ -132,7 +132,7 @@ impl Model {
         Effects::moving()
     }
 
-    /// The step's run as the lesson has it; Undo brings back what was there.
+    /// Restores the step's run as the lesson defines it; Undo brings back the previous run.
     pub(super) fn begin_step_again(&mut self) -> Effects {
         let Some(learning) = &mut self.lesson else { return Effects::default() };
         learning.reveals = None;
@@ -162,7 +162,7 @@ impl Model {
         Effects { link: true, address: Address::Push, ..effects }
     }
 
-    /// The session goes on with this record, from its beginning.
+    /// Switches the session to this record and seeks to its start.
     pub(super) fn take_record(&mut self, record: RunRecord) {
         let record = with_wall_lines(record);
         let another = *self.session.record() != record;
@@ -184,7 +184,7 @@ impl Model {
         }
     }
 
-    /// Another run than the lesson's is about to be shown.
+    /// Called before showing a run that is not the lesson's.
     pub(in crate::model) fn leave_lesson_run(&mut self, before: Session) {
         if let Some(learning) = &mut self.lesson {
             learning.reveals = None;
@@ -197,7 +197,7 @@ fn first_session(learning: &Learning, step: usize) -> Result<Session, LinkError>
     session_of(learning.lesson().record(step, learning.student())?)
 }
 
-/// A run by itself, whose walls can be seen.
+/// A standalone session whose walls are visible.
 pub(super) fn session_of(record: RunRecord) -> Result<Session, LinkError> {
     let record = with_wall_lines(record);
     Ok(Session::alone(record)?)

@@ -1,4 +1,4 @@
-//! How a wall is drawn that a lesson raises: a lesson names sides, not lines.
+//! Draws the walls that a lesson creates: a lesson specifies sides, not lines.
 
 use std::collections::BTreeSet;
 
@@ -9,7 +9,7 @@ use netsplit_sim::intervention::Intervention;
 use netsplit_view::groups;
 use netsplit_view::layout::Layout;
 
-/// Gives walls without a drawing one, where a line parts just their sides.
+/// Adds a drawing to each wall that has none, if a line can separate exactly its sides.
 pub fn with_wall_lines(mut record: RunRecord) -> RunRecord {
     let layout = Layout::of(&record);
     for entry in &mut record.script {
@@ -20,9 +20,9 @@ pub fn with_wall_lines(mut record: RunRecord) -> RunRecord {
     record
 }
 
-/// A line that cuts exactly these links where everybody stands now, if there is one.
+/// A line that cuts exactly these links in the current layout, if there is one.
 pub fn sketch(cuts: &BTreeSet<Link>, layout: &Layout) -> Option<Sketch> {
-    // A server's own links show the whole other side; a client has none to other clients.
+    // A server's links reveal the whole other side; a client has no links to other clients.
     let first = cuts.iter().find(|link| !link.from.is_client())?.from;
     let across = |id: NodeId| cuts.contains(&Link::new(first, id)) || cuts.contains(&Link::new(id, first));
     let mentioned = |id: NodeId| cuts.iter().any(|link| link.from == id || link.to == id);

@@ -1,12 +1,12 @@
-//! What a text can use besides the language itself: a list to read, and what the editor offers while somebody types.
+//! The API available to scripts besides the language itself: a reference list, and the editor's completions.
 
 use netsplit_words::{told, word};
 use serde_json::{Value, json};
 use yew::prelude::{Html, html};
 
-/// Things that are used alike.
+/// A group of names that are used in the same way.
 struct Use {
-    /// What the editor offers.
+    /// The names that the editor offers as completions.
     names: &'static [&'static str],
     example: &'static str,
     meaning: &'static str,
@@ -127,7 +127,7 @@ const USES: [Use; 22] = [
     },
 ];
 
-/// The list.
+/// Renders the reference list.
 pub(super) fn list() -> Html {
     let item = |one: &Use| {
         html! { <><dt><code translate="no">{ one.example }</code></dt><dd>{ told(one.meaning) }</dd></> }
@@ -135,7 +135,7 @@ pub(super) fn list() -> Html {
     html! { <dl>{ for USES.iter().map(item) }</dl> }
 }
 
-/// The same for the editor, as it wants it.
+/// The same list in the editor's completion format.
 pub(super) fn completions() -> String {
     let offer = |one: &'static Use| {
         one.names

@@ -1,4 +1,4 @@
-//! The protocol's text: read it, change it, and the run goes on with what it says.
+//! The Code panel: shows the protocol's script for editing, and continues the run with the edited code.
 
 mod functions;
 
@@ -51,7 +51,7 @@ fn draw(app: &AppHandle, model: &Model) -> Html {
                 oninput={hears(app, "value", |value| value.as_string().map(Msg::Code))}
                 onselect={hears(app, "line", |line| line.as_f64().map(|line| Msg::ChooseLine(line as usize)))}
             >
-                // Until the editor is there, and where there is none.
+                // Fallback until the editor has loaded, and where it is unavailable.
                 <textarea aria-label={say!("Code")} spellcheck="false" rows={text.lines().count().to_string()} value={text.to_owned()} />
             </script-editor>
             <div class="code-state">
@@ -76,14 +76,14 @@ fn draw(app: &AppHandle, model: &Model) -> Html {
     }
 }
 
-/// Brings the editor when a text is first shown.
+/// Loads the editor when a script is first shown.
 #[component]
 fn Editor() -> Html {
     use_effect_with((), |()| browser::bring_editor());
     Html::default()
 }
 
-/// Tells the model what a property of the editor says by now. The text box that stands in for it has no lines.
+/// Sends the current value of an editor property to the model. The fallback text area does not report lines.
 fn hears<E: AsRef<web_sys::Event> + 'static>(
     app: &AppHandle,
     property: &'static str,
@@ -99,7 +99,7 @@ fn hears<E: AsRef<web_sys::Event> + 'static>(
     })
 }
 
-/// When the chosen line ran, and the way to the events before and after this one.
+/// Shows how often the selected line ran, with buttons for the previous and next event that ran it.
 fn ran(app: &AppHandle, model: &Model, line: usize, moments: &[Moment]) -> Html {
     let run = model.session().run();
     let (count, here) = (moments.len(), run.step());
@@ -120,7 +120,7 @@ fn ran(app: &AppHandle, model: &Model, line: usize, moments: &[Moment]) -> Html 
     }
 }
 
-/// The way back to the text that was opened, and to both beside each other.
+/// Buttons to restore the original script and to compare with it side by side.
 fn original(app: &AppHandle, model: &Model, text: &str) -> Html {
     let opened = &model.session().opened().scenario;
     let Some((name, original)) =
