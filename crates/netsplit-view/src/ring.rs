@@ -1,4 +1,4 @@
-//! A ring of hash values as a drawing: whose arc each part is, and where the keys lie.
+//! View model of a hash ring: the owner of each arc and the position of each key.
 
 use std::f64::consts::TAU;
 
@@ -13,56 +13,56 @@ use crate::geometry::Point;
 /// the unit circle.
 #[derive(Clone, Debug, PartialEq)]
 pub struct RingPicture {
-    /// What the ring is.
+    /// The title of the ring.
     pub title: &'static str,
-    /// Who sees it so.
+    /// The server whose view of the ring this is.
     pub seen_by: NodeId,
-    /// The parts, clockwise from the top.
+    /// The arcs, clockwise from the top.
     pub arcs: Vec<Arc>,
     /// The keys.
     pub keys: Vec<KeyDot>,
-    /// How much of the circle each owner has, in parts per million, by node.
+    /// Each owner's share of the circle, in parts per million, sorted by node.
     pub shares: Vec<(NodeId, u32)>,
 }
 
-/// One part of the ring.
+/// One arc of the ring.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Arc {
-    /// Whose.
+    /// The node that owns the arc.
     pub owner: NodeId,
-    /// Whether it is the part of the server whose view this is.
+    /// Whether the arc belongs to the server whose view this is.
     pub own: bool,
-    /// Where it begins, on the unit circle.
+    /// The start point, on the unit circle.
     pub from: Point,
-    /// Where it ends: at the owner's point.
+    /// The end point, which is the owner's position.
     pub to: Point,
-    /// Whether it is more than half of the circle.
+    /// Whether the arc spans more than half of the circle.
     pub large: bool,
-    /// Where its label stands.
+    /// The position of the label.
     pub label_at: Point,
 }
 
 /// A key on the ring.
 #[derive(Clone, Debug, PartialEq)]
 pub struct KeyDot {
-    /// What it is called.
+    /// The name of the key.
     pub label: String,
-    /// Where it lies, inside of the ring.
+    /// The position of the key, inside the ring.
     pub at: Point,
-    /// Who is responsible for it, the first first.
+    /// The nodes responsible for the key, in order of preference.
     pub homes: Vec<NodeId>,
-    /// Whether the server whose view this is holds it.
+    /// Whether the server whose view this is stores the key.
     pub held: bool,
-    /// All of it in words.
+    /// A text description of all of the above.
     pub title: String,
 }
 
-/// Arcs shorter than this have no label of their own: a sixtieth of the circle.
+/// Arcs shorter than this (a sixtieth of the circle) have no label.
 const LABELLED: u32 = 16_000;
 const OUTSIDE: f64 = 1.14;
 const INSIDE: f64 = 0.84;
 
-/// The ring as the selected server sees it, or the first that has one and runs.
+/// The ring as seen by the selected server, or else by the first server that has a ring and has not crashed.
 pub fn ring(run: &dyn Run, selected: Option<NodeId>) -> Option<RingPicture> {
     let up = |id: &NodeId| run.status(*id) != Status::Crashed;
     let first = selected.filter(|id| !id.is_client() && up(id));
@@ -96,7 +96,7 @@ fn draw(seen_by: NodeId, panel: RingPanel) -> RingPicture {
 
 const WHOLE: u32 = 1_000_000;
 
-/// From one position clockwise to another; the whole circle if they are the same.
+/// The clockwise distance between two positions; the whole circle if they are equal.
 fn span(from: u32, to: u32) -> u32 {
     if from == to { WHOLE } else { (to + WHOLE - from) % WHOLE }
 }
@@ -108,7 +108,7 @@ fn on_circle(at: f64, radius: f64) -> Point {
 
 fn arc(from: u32, point: &RingPoint) -> Arc {
     let length = span(from, point.at);
-    // A full circle has no ends to be drawn between: it stops short of itself.
+    // An arc whose ends coincide cannot be drawn, so a full circle stops just short of its start.
     let end = f64::from(from) + f64::from(length.min(WHOLE - 1));
     let middle = f64::from(from) + f64::from(length) / 2.0;
     Arc {
@@ -122,7 +122,7 @@ fn arc(from: u32, point: &RingPoint) -> Arc {
 }
 
 impl Arc {
-    /// Whether it is long enough for a label.
+    /// Returns whether the arc is long enough for a label.
     pub fn is_labelled(&self) -> bool {
         self.label_at.x.hypot(self.label_at.y) > 1.0
     }

@@ -1,4 +1,4 @@
-//! What the page keeps of presentation: positions, sketches of walls, the size of the stage.
+//! The page's presentation state: positions, wall sketches and the size of the stage.
 
 use std::collections::BTreeMap;
 
@@ -9,22 +9,22 @@ use netsplit_sim::intervention::Intervention;
 
 use crate::layout::{Layout, StageSize};
 
-/// The sketches of all walls of the run, those that no longer stand included.
+/// The sketches of all walls in the run, including removed walls.
 pub type Sketches = BTreeMap<WallId, Sketch>;
 
 /// Everything besides the run that the stage depends on.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Scene {
-    /// Where everybody stands.
+    /// The position of every participant.
     pub layout: Layout,
-    /// How each wall was drawn, as it stands at the cursor; a wall without a sketch is legal.
+    /// How each wall was drawn, as of the cursor. A wall need not have a sketch.
     pub sketches: Sketches,
-    /// The stage in pixels.
+    /// The size of the stage in pixels.
     pub size: StageSize,
 }
 
-/// The sketches as they stand after the first `applied` entries of a record's script that are not muted.
-/// A wall keeps its last sketch when it goes away, so that messages lost to it still die where it stood.
+/// The sketches after the first `applied` unmuted entries of a record's fault schedule. A removed wall keeps
+/// its last sketch, so that messages lost to it still end where it was.
 pub fn sketches_at(script: &[Entry], applied: usize) -> Sketches {
     let mut sketches = Sketches::new();
     for entry in script.iter().filter(|entry| !entry.muted).take(applied) {

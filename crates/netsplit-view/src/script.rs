@@ -1,4 +1,4 @@
-//! The fault script: everything done to the system, in words.
+//! The fault schedule as text: every intervention in the run.
 
 use netsplit_sim::event::{Event, EventKind};
 use netsplit_sim::id::Step;
@@ -10,26 +10,26 @@ use crate::format;
 use crate::intervention_text;
 use crate::sentence::wall_stood;
 
-/// One intervention of the script.
+/// One intervention in the fault schedule.
 #[derive(Clone, Debug, PartialEq)]
 pub struct ScriptLine {
-    /// Its position in the script.
+    /// The index in the fault schedule.
     pub index: usize,
-    /// When.
+    /// The scheduled time.
     pub at: SimTime,
     /// `0.912 s`.
     pub time: String,
-    /// What, in a sentence.
+    /// A one-sentence description.
     pub text: String,
-    /// Why it changed nothing, if it is known to have changed nothing.
+    /// Why the intervention had no effect, if it is known to have had none.
     pub refused: Option<String>,
-    /// Whether it lies behind the cursor.
+    /// Whether the intervention is before the cursor.
     pub past: bool,
     /// The step at which it was applied, once known.
     pub step: Option<Step>,
 }
 
-/// The whole script, in order.
+/// The whole fault schedule, in order.
 pub fn script(run: &dyn Run) -> Vec<ScriptLine> {
     (0..run.script().len()).filter_map(|index| line(run, index)).collect()
 }
@@ -49,7 +49,7 @@ fn line(run: &dyn Run, index: usize) -> Option<ScriptLine> {
     })
 }
 
-/// Why an intervention changed nothing, if it changed nothing.
+/// Why an intervention had no effect, if it had none.
 pub fn refusal(event: &Event) -> Option<NoEffect> {
     match event.kind {
         EventKind::Intervene { refused, .. } => refused,

@@ -1,4 +1,4 @@
-//! What happened, in sentences: the headline of the stage and the list of events.
+//! Text descriptions of events: the stage headline and the event list.
 
 use netsplit_sim::describe::{Mark, Rule, Weight};
 use netsplit_sim::event::{Arrival, Event, EventKind, Fate, Loss};
@@ -12,43 +12,43 @@ use netsplit_words::say;
 use crate::format;
 use crate::intervention_text;
 
-/// The one sentence that says what is going on.
+/// The sentence that summarises what is happening.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Headline {
     /// `n4 asks all four others for their votes in term 3.`
     pub text: String,
-    /// What the network made of it: `The wall stops two of its four requests.`; often empty.
+    /// What the network did with the messages: `The wall stops two of its four requests.` Often empty.
     pub detail: String,
-    /// Where the paper states the rule; empty if nowhere.
+    /// The section of the paper that states the rule; empty if there is none.
     pub section: &'static str,
-    /// When it happened.
+    /// The time of the event.
     pub at: SimTime,
     /// The event.
     pub step: Step,
 }
 
-/// One event of the list.
+/// One entry in the event list.
 #[derive(Clone, Debug, PartialEq)]
 pub struct EventLine {
-    /// Which.
+    /// Identifies the event.
     pub step: Step,
-    /// When.
+    /// The time of the event.
     pub at: SimTime,
     /// `0.731 s`.
     pub time: String,
     /// One or more plain sentences.
     pub text: String,
-    /// Where the paper states the rules applied; empty if nowhere.
+    /// The sections of the paper that state the applied rules; empty if there are none.
     pub sections: Vec<&'static str>,
-    /// At whom it happened; nobody for most interventions.
+    /// The participant at which the event happened; `None` for most interventions.
     pub node: Option<NodeId>,
-    /// Whether it is worth reading for everybody.
+    /// Whether the event is of general interest.
     pub notable: bool,
-    /// What kind of moment it is, if people look for it.
+    /// The kind of mark, if the event is marked.
     pub mark: Option<Mark>,
-    /// The event that led to it.
+    /// The event that caused this one.
     pub cause: Option<Step>,
-    /// Whether it is an intervention that changed nothing.
+    /// Whether the event is an intervention that had no effect.
     pub refused: bool,
 }
 
@@ -57,15 +57,15 @@ pub struct EventLine {
 pub enum Filter {
     /// Every event.
     All,
-    /// What is worth reading for everybody.
+    /// Events of general interest.
     #[default]
     Notable,
-    /// What happened at one participant.
+    /// Events at one participant.
     Node(NodeId),
 }
 
-/// The headline at the cursor: the last notable thing that happened or was done, of several at once
-/// the moment people look for. Nothing before anything did.
+/// The headline at the cursor: the latest notable event or intervention. Of several notes on that event, a
+/// marked one is preferred. Returns `None` if nothing notable has happened yet.
 pub fn headline(run: &dyn Run) -> Option<Headline> {
     let event = run.past().rev().find(|event| is_notable(run, event))?;
     let marked = notable_notes(run, event).find(|(_, rule)| rule.mark.is_some());
@@ -104,7 +104,7 @@ fn passes(run: &dyn Run, event: &Event, filter: Filter) -> bool {
     }
 }
 
-/// One event in sentences.
+/// Describes one event.
 pub fn line(run: &dyn Run, event: &Event) -> EventLine {
     let notes = run.notes(event.step);
     let sentences: Vec<String> =
@@ -146,13 +146,13 @@ fn is_notable(run: &dyn Run, event: &Event) -> bool {
     matches!(event.kind, EventKind::Intervene { .. }) || notable_notes(run, event).next().is_some()
 }
 
-/// Whom an intervention concerns, if only one.
+/// The participant that an intervention targets, if there is exactly one.
 fn intervention_node(run: &dyn Run, event: &Event) -> Option<NodeId> {
     let EventKind::Intervene { index, .. } = event.kind else { return None };
     run.script().get(index as usize)?.what.target()
 }
 
-/// An event in words that need no rule of the protocol.
+/// Describes an event without reference to the protocol's rules.
 fn base(run: &dyn Run, event: &Event) -> String {
     match event.kind {
         EventKind::Deliver { message, kind, arrival } => {
@@ -203,22 +203,22 @@ fn base(run: &dyn Run, event: &Event) -> String {
     }
 }
 
-/// The described name of a timer.
+/// The name of a timer in the protocol's description.
 pub fn timer_name(run: &dyn Run, timer: TimerName) -> &'static str {
     run.about().timers.get(usize::from(timer.0)).map_or(say!("timer"), |kind| kind.name)
 }
 
-/// The described name of an order.
+/// The name of an order in the protocol's description.
 pub fn order_name(run: &dyn Run, order: OrderName) -> &'static str {
     run.about().orders.get(usize::from(order.0)).map_or(say!("do something"), |order| order.name)
 }
 
-/// The described name of a way to tamper with a message.
+/// The name of a way to tamper with a message in the protocol's description.
 pub fn tamper_name(run: &dyn Run, how: TamperName) -> &'static str {
     run.about().tampers.get(usize::from(how.0)).map_or(say!("change it"), |tampering| tampering.name)
 }
 
-/// Whether the wall set by this entry of the script stood before it, so that it moves.
+/// Returns whether the wall set by this entry of the fault schedule already existed, in which case the entry moves it.
 pub fn wall_stood(script: &[Scheduled], index: usize) -> bool {
     let Some(Scheduled { what: Intervention::SetWall(id, _), .. }) = script.get(index) else { return false };
     let earlier = script[..index].iter().rev().find_map(|entry| match &entry.what {
@@ -229,7 +229,7 @@ pub fn wall_stood(script: &[Scheduled], index: usize) -> bool {
     earlier.unwrap_or(false)
 }
 
-/// What the network made of the messages an event sent, as far as decided at once.
+/// Describes what the network did with the messages an event sent, as far as that was decided at send time.
 fn network_facts(run: &dyn Run, step: Step) -> String {
     let sent = run.sent(step);
     let originals = sent.iter().filter(|message| message.id.copy == 0).count();
@@ -244,7 +244,7 @@ fn network_facts(run: &dyn Run, step: Step) -> String {
     facts.into_iter().filter_map(|(fact, some, all)| fact.told(some, all)).collect::<Vec<_>>().join(" ")
 }
 
-/// What the network does to messages.
+/// An effect of the network on messages.
 #[derive(Clone, Copy)]
 enum Fact {
     Stops,
@@ -256,7 +256,7 @@ enum Fact {
 impl Fact {
     /// `The wall stops two of its four messages.`
     fn told(self, some: usize, all: usize) -> Option<String> {
-        // Of several messages all are met, or some.
+        // Of several messages, either all or only some are affected.
         let met = match (some, all) {
             (0, _) => return None,
             (1, 1) => "one",

@@ -1,4 +1,4 @@
-//! The stage at the cursor: everything on it except the messages under way.
+//! The stage at the cursor: everything on it except messages in flight.
 
 use netsplit_sim::describe::{About, MessageKind, Role, Tone};
 use netsplit_sim::id::{NodeId, Step};
@@ -9,16 +9,16 @@ use crate::node_picture::{self, ClientPicture, NodePicture};
 use crate::scene::Scene;
 use crate::wall_picture::{self, SideText, WallPicture};
 
-/// Everything that stands on the stage.
+/// The view model of the stage.
 #[derive(Clone, Debug, PartialEq)]
 pub struct StagePicture {
     /// Servers, in order.
     pub nodes: Vec<NodePicture>,
     /// Clients, in order.
     pub clients: Vec<ClientPicture>,
-    /// Links worth drawing, servers' first.
+    /// Links worth drawing, those between servers first.
     pub links: Vec<LinkPicture>,
-    /// Walls that stand.
+    /// Active walls.
     pub walls: Vec<WallPicture>,
     /// What each side of the walls can still do; empty while nothing is separated.
     pub sides: Vec<SideText>,
@@ -31,9 +31,8 @@ pub fn stage(run: &dyn Run, scene: &Scene) -> StagePicture {
     round(nodes.collect(), clients.collect(), run, scene)
 }
 
-/// The stage after the same run has gone on from step `from`, at which it looked like `before`, with
-/// the same scene: participants that have not changed since are not asked again, for a long log takes
-/// long to tell.
+/// Updates `before`, the stage at step `from`, after the same run has advanced with the same scene. Unchanged
+/// participants are reused, because describing a long log is slow.
 pub fn stage_after(before: &StagePicture, from: Step, run: &dyn Run, scene: &Scene) -> StagePicture {
     let kept = |id: NodeId| run.changed_at(id) <= from;
     let nodes = before.nodes.iter().map(|old| match old.id {
@@ -47,7 +46,7 @@ pub fn stage_after(before: &StagePicture, from: Step, run: &dyn Run, scene: &Sce
     round(nodes.collect(), clients.collect(), run, scene)
 }
 
-/// Everything else round the participants.
+/// Completes the stage around the given participants.
 fn round(nodes: Vec<NodePicture>, clients: Vec<ClientPicture>, run: &dyn Run, scene: &Scene) -> StagePicture {
     let links = link_picture::links(run, scene);
     let (walls, sides) = (wall_picture::walls(run, scene), wall_picture::sides(run, scene));
@@ -57,13 +56,13 @@ fn round(nodes: Vec<NodePicture>, clients: Vec<ClientPicture>, run: &dyn Run, sc
 /// One entry of the legend.
 #[derive(Clone, Debug, PartialEq)]
 pub struct LegendItem {
-    /// What it explains.
+    /// The kind of item that the entry explains.
     pub kind: LegendKind,
     /// Colour role.
     pub tone: Tone,
     /// The letter on the node or dot.
     pub letter: char,
-    /// In a word or two.
+    /// A label of one or two words.
     pub text: &'static str,
 }
 
@@ -81,8 +80,8 @@ pub fn legend(about: &About) -> Vec<LegendItem> {
     about.roles.iter().map(role_item).chain(about.messages.iter().map(message_item)).collect()
 }
 
-/// The legend without what this run has not shown so far: roles of servers, and the kinds of messages
-/// sent in what is known of it, so that it grows but never flickers.
+/// The legend limited to what this run has used so far: server roles, and the message kinds sent in the known
+/// part of the run. It therefore grows but never flickers.
 pub fn legend_so_far(run: &dyn Run) -> Vec<LegendItem> {
     let clients: Vec<u16> = run.topology().clients().map(|id| run.node(id).role).collect();
     let about = run.about();

@@ -1,5 +1,4 @@
-//! What servers store, key by key, side by side: where replicas differ, and where several versions stand
-//! beside each other.
+//! The servers' stores side by side, key by key, showing where replicas differ and where several versions coexist.
 
 use std::collections::BTreeMap;
 
@@ -12,28 +11,28 @@ use crate::node_picture::{self, RolePicture};
 /// The first table of every server, aligned by its first column.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct StoreTable {
-    /// What the rows are: the table's title.
+    /// The table's title, which describes the rows.
     pub title: &'static str,
-    /// What the first column holds.
+    /// The heading of the first column.
     pub key: &'static str,
-    /// What stands in a cell: the other columns' headings.
+    /// The headings of the other columns, which describe the contents of a cell.
     pub columns: Vec<&'static str>,
     /// The servers that show such a table.
     pub servers: Vec<StoreServer>,
-    /// One row a key, in the order of the keys' first appearance.
+    /// One row per key, in order of first appearance.
     pub rows: Vec<StoreRow>,
 }
 
-/// The head of a column.
+/// A column header.
 #[derive(Clone, Debug, PartialEq)]
 pub struct StoreServer {
-    /// Who.
+    /// The server.
     pub node: NodeId,
     /// Its role.
     pub role: RolePicture,
     /// Its badge.
     pub badge: String,
-    /// Whether it runs.
+    /// Whether the server is running.
     pub status: Status,
 }
 
@@ -45,13 +44,13 @@ pub type Cell = Option<Vec<String>>;
 pub struct StoreRow {
     /// The key.
     pub key: String,
-    /// What each server holds under it.
+    /// Each server's versions of the key.
     pub cells: Vec<Cell>,
-    /// Whether those that should hold it hold different things.
+    /// Whether the replicas that should hold the key disagree.
     pub differs: bool,
 }
 
-/// The stores of all servers. Without rows if nobody stores anything yet, without servers if the protocol
+/// The stores of all servers. There are no rows if nothing is stored yet, and no servers if the protocol
 /// shows no table.
 pub fn store_table(run: &dyn Run) -> StoreTable {
     let mut table = StoreTable::default();
@@ -95,7 +94,7 @@ fn shown(cells: &[String]) -> String {
     said.map(String::as_str).collect::<Vec<_>>().join(" · ")
 }
 
-/// The keys, as they are shown, on which replicas differ.
+/// The keys on which replicas differ, formatted for display.
 fn differing(run: &dyn Run) -> Vec<String> {
     let keys = netsplit_scenarios::judge::differing(&run.replicas());
     keys.into_iter().map(netsplit_sim::describe::shown_key).collect()

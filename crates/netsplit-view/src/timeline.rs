@@ -1,4 +1,4 @@
-//! The timeline: moments people look for, faults as bands, and the mapping of times to places.
+//! The timeline: marks, faults as bands, and the mapping from time to position.
 
 use std::collections::BTreeMap;
 
@@ -13,7 +13,7 @@ use netsplit_words::{language, say, told};
 use crate::groups;
 use crate::order;
 
-/// The stretch of time shown.
+/// The visible time range.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Window {
     /// The left end.
@@ -22,14 +22,14 @@ pub struct Window {
     pub to: SimTime,
 }
 
-/// The timeline in a window. Places are per-mille of its width.
+/// The timeline in a window. Positions are in per-mille of its width.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Timeline {
-    /// What is shown.
+    /// The visible time range.
     pub window: Window,
-    /// Moments, in order, thinned so that none covers another.
+    /// Marks in order, merged so that none covers another.
     pub marks: Vec<MarkPicture>,
-    /// Faults while they last.
+    /// The durations of faults.
     pub bands: Vec<Band>,
     /// Labelled times.
     pub ticks: Vec<Tick>,
@@ -37,33 +37,33 @@ pub struct Timeline {
     pub known_x: f64,
 }
 
-/// A moment people look for, or several close together.
+/// A marked moment, or several close together.
 #[derive(Clone, Debug, PartialEq)]
 pub struct MarkPicture {
-    /// Its place.
+    /// The horizontal position.
     pub x: f64,
-    /// What kind; of several the gravest.
+    /// The kind of mark; for merged marks, the most severe.
     pub mark: Mark,
-    /// The moment; of several the first of that kind.
+    /// The moment; for merged marks, the first of that kind.
     pub moment: Moment,
-    /// How many moments it stands for.
+    /// How many moments the mark represents.
     pub count: u32,
     /// `election at 0.415 s`.
     pub label: String,
 }
 
-/// A fault while it lasts.
+/// The duration of a fault.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Band {
-    /// Where it begins.
+    /// The start position.
     pub from_x: f64,
-    /// Where it ends.
+    /// The end position.
     pub to_x: f64,
-    /// When it begins.
+    /// The start time.
     pub from: SimTime,
-    /// When it ends; `None` if nothing in the script ends it.
+    /// The end time; `None` if nothing in the fault schedule ends the fault.
     pub to: Option<SimTime>,
-    /// What it is.
+    /// The kind of fault.
     pub kind: BandKind,
     /// `wall: n1, n5, c1 | n2, n3, n4, c2`.
     pub label: String,
@@ -72,7 +72,7 @@ pub struct Band {
 /// What a band shows.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum BandKind {
-    /// A wall stands.
+    /// A wall is active.
     Wall(WallId),
     /// A server is crashed.
     Crash(NodeId),
@@ -80,14 +80,14 @@ pub enum BandKind {
     Pause(NodeId),
     /// A clock drifts.
     Clock(NodeId),
-    /// A link behaves otherwise than set up.
+    /// A link deviates from its initial configuration.
     Link(Link),
 }
 
 /// A labelled time.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Tick {
-    /// Its place.
+    /// The horizontal position.
     pub x: f64,
     /// `1.5 s`.
     pub label: String,
@@ -99,21 +99,21 @@ impl Window {
         Self { from: SimTime::ZERO, to: run.until().max(SimTime(1)) }
     }
 
-    /// The place of a time: per-mille of the width, outside of 0 to 1000 for times not shown.
+    /// The position of a time in per-mille of the width; outside 0 to 1000 for times not shown.
     pub fn x(self, at: SimTime) -> f64 {
         let length = self.to.since(self.from).0.max(1) as f64;
         (at.0 as f64 - self.from.0 as f64) * 1_000.0 / length
     }
 
-    /// The time at a place.
+    /// The time at a position.
     pub fn at(self, x: f64) -> SimTime {
         let length = self.to.since(self.from).0 as f64;
         let nanos = self.from.0 as f64 + length * x.clamp(0.0, 1_000.0) / 1_000.0;
         SimTime(nanos.max(0.0) as u64)
     }
 
-    /// The window zoomed by a factor about a place, kept within the run and no shorter than a
-    /// millisecond; a factor below one zooms in.
+    /// The window zoomed by a factor around a position, kept within the run and no shorter than a
+    /// millisecond. A factor below one zooms in.
     pub fn zoomed(self, x: f64, factor: f64, until: SimTime) -> Self {
         const SHORTEST: f64 = 1e6;
         let longest = (until.0 as f64).max(SHORTEST);
@@ -155,14 +155,14 @@ fn marks(run: &dyn Run, window: Window, spacing: f64) -> Vec<MarkPicture> {
             None => shown.push(MarkPicture { x, mark, moment, count: 1, label: String::new() }),
         }
     }
-    // Only now: an hour has tens of thousands of marks, and a few dozen are shown.
+    // Format labels only after merging: an hour has tens of thousands of marks, but only a few dozen are shown.
     for one in &mut shown {
         one.label = label(one.mark, one.moment, one.count);
     }
     shown
 }
 
-/// The later kinds of [`Mark`] are the rarer and graver ones, except that a violation tops all.
+/// Ranks the kinds of [`Mark`]: rarer and more severe kinds rank higher, and a violation ranks highest.
 pub(crate) fn gravity(mark: Mark) -> u8 {
     match mark {
         Mark::Commit => 0,
@@ -208,17 +208,17 @@ fn band(window: Window, fault: Fault) -> Band {
     }
 }
 
-/// A fault while it lasts.
+/// The duration of a fault.
 pub(crate) struct Fault {
     pub(crate) kind: BandKind,
     pub(crate) label: String,
-    /// When, and by which line of the script.
+    /// The start time, and the index of the fault schedule entry that starts the fault.
     pub(crate) began: (SimTime, usize),
-    /// When, and by which line; `None` if nothing in the script ends it.
+    /// The end time and the index of its entry; `None` if nothing in the fault schedule ends the fault.
     pub(crate) ended: Option<(SimTime, usize)>,
 }
 
-/// Faults of the whole script, past and to come, by their beginning; what had no effect makes none.
+/// All past and future faults in the fault schedule, sorted by start. Entries that had no effect are skipped.
 pub(crate) fn faults(run: &dyn Run) -> Vec<Fault> {
     let mut open: BTreeMap<BandKind, usize> = BTreeMap::new();
     let mut faults: Vec<Fault> = Vec::new();
@@ -239,7 +239,7 @@ pub(crate) fn faults(run: &dyn Run) -> Vec<Fault> {
     faults
 }
 
-/// Which band an intervention begins (with a label) or ends (without one).
+/// The band that an intervention starts (with a label) or ends (without one).
 fn change(run: &dyn Run, entry: &Scheduled) -> Option<(BandKind, Option<String>)> {
     Some(match &entry.what {
         Intervention::SetWall(id, cuts) => {
@@ -280,7 +280,8 @@ pub(crate) fn tick_times(window: Window) -> Vec<(SimTime, String)> {
     times.map(|at| (at, tick_label(at, step))).collect()
 }
 
-/// Seconds with as many digits as tell neighbours apart. The beginning needs none, and stands close to its neighbour.
+/// Formats seconds with enough digits to distinguish adjacent ticks. Zero needs no decimals, and is close to
+/// the next label.
 fn tick_label(at: SimTime, step: u64) -> String {
     if at == SimTime::ZERO {
         return "0 s".to_owned();

@@ -1,4 +1,4 @@
-//! Verdicts at the cursor. They are claims, so the wording is that of the interface's table.
+//! Verdicts at the cursor. They are claims, so their wording follows the interface's table.
 
 use std::collections::BTreeSet;
 
@@ -16,37 +16,37 @@ use crate::wall;
 /// One claim.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Chip {
-    /// How it is meant.
+    /// The status of the claim.
     pub mood: Mood,
-    /// What it says.
+    /// The text of the claim.
     pub text: String,
-    /// The moment it is about: a click goes there.
+    /// The moment that the claim refers to. A click seeks to it.
     pub moment: Option<Moment>,
-    /// One more sentence: what the property says, which rule is broken on purpose; may be empty.
+    /// An extra sentence, such as what the property means or which rule is broken on purpose. May be empty.
     pub meaning: String,
-    /// Whether it is about what the clients saw, which the history shows.
+    /// Whether the claim is about what clients observed, which the history shows.
     pub history: bool,
 }
 
-/// How a claim is meant.
+/// The status of a claim.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Mood {
     /// Nothing wrong so far.
     Good,
     /// Something is broken.
     Bad,
-    /// An answer is missing.
+    /// A response is missing.
     Waiting,
-    /// A condition under which all claims stand.
+    /// A caveat that applies to all claims.
     Note,
 }
 
-/// All claims at the cursor, conditions last. `flaws` are the names of the flaws switched on.
+/// All claims at the cursor, with caveats last. `flaws` are the names of the enabled flaws.
 pub fn chips<'a>(run: &dyn Run, flaws: impl IntoIterator<Item = &'a str>) -> Vec<Chip> {
     chips_with(run, flaws, Vec::new())
 }
 
-/// All claims, with those that `judged` makes of the client history, which count its operations, too.
+/// All claims, including those about the client history in `judged`, which also count its operations.
 pub fn chips_with<'a>(
     run: &dyn Run,
     flaws: impl IntoIterator<Item = &'a str>,
@@ -61,7 +61,7 @@ pub fn chips_with<'a>(
     chips
 }
 
-/// That no safety property is broken, or each broken one by the first violation found.
+/// A claim that no safety property is violated, or else the first violation found of each violated property.
 fn safety(run: &dyn Run) -> Vec<Chip> {
     let mut seen = BTreeSet::new();
     let first = run.violations().iter().filter(|(_, found)| seen.insert(found.property));
@@ -105,8 +105,7 @@ fn broken(run: &dyn Run, moment: Moment, found: &Violation) -> Chip {
     }
 }
 
-/// How the clients' operations stand: those that have waited long one by one while they are few, and
-/// all of them in numbers.
+/// The status of client operations: one claim each for the first few that have waited long, and the totals.
 fn operations(run: &dyn Run, counted: bool) -> Vec<Chip> {
     const MOST: usize = 2;
     let rows = run.history();
@@ -122,8 +121,7 @@ fn operations(run: &dyn Run, counted: bool) -> Vec<Chip> {
     waiting
 }
 
-/// An operation that waits longer than a few ways there and back would take deserves a word of its
-/// own; a shorter wait is how every operation begins.
+/// How long an operation may wait before it gets its own claim: a few round trips. Shorter waits are normal.
 fn patience(run: &dyn Run) -> SimDuration {
     const WAYS: u64 = 8;
     let link = wall::links(run.topology()).next();
@@ -190,7 +188,7 @@ fn modified<'a>(run: &dyn Run, flaws: impl IntoIterator<Item = &'a str>) -> Opti
     })
 }
 
-/// Assumptions of the protocol that something done to the system has broken, or puts to the test.
+/// Assumptions of the protocol that an intervention has violated or put at risk.
 fn assumptions(run: &dyn Run) -> Vec<Chip> {
     let mut chips = lost_disks(run);
     chips.extend(drift(run));
@@ -198,7 +196,7 @@ fn assumptions(run: &dyn Run) -> Vec<Chip> {
     chips
 }
 
-/// What the protocol says of an assumption, if it makes it.
+/// The protocol's description of an assumption, if it makes that assumption.
 fn banner(run: &dyn Run, assumption: Assumption) -> Option<&'static str> {
     let found = run.about().intolerable.iter().find(|(known, _)| *known == assumption);
     found.map(|(_, banner)| *banner)
@@ -225,7 +223,7 @@ fn lost_disks(run: &dyn Run) -> Vec<Chip> {
     .collect()
 }
 
-/// The first message that somebody tampered with.
+/// The first message that was tampered with.
 fn forged(run: &dyn Run) -> Option<Chip> {
     let banner = banner(run, Assumption::GenuineMessages)?;
     let tampered = |(index, entry): (usize, &Scheduled)| {
@@ -243,8 +241,8 @@ fn forged(run: &dyn Run) -> Option<Chip> {
     })
 }
 
-/// Clocks that run fast or slow, now or earlier. How much is too much is the protocol's own
-/// parameter, so this only says that they do.
+/// Clocks that run, or have run, fast or slow. The tolerated drift is a parameter of the protocol, so this
+/// only reports that they drift.
 fn drift(run: &dyn Run) -> Option<Chip> {
     let banner = banner(run, Assumption::BoundedDrift)?;
     let made = run.script().iter().take(run.applied()).filter_map(|entry| match entry.what {

@@ -1,4 +1,4 @@
-//! What a drawn wall cuts, where links meet it, and how it is moved and turned.
+//! Geometry of a drawn wall: which links it cuts, where they cross it, and how it is moved and rotated.
 
 use std::collections::BTreeSet;
 
@@ -12,12 +12,12 @@ use crate::layout::{Layout, StageSize};
 use crate::order::set_of;
 use crate::scene::Sketches;
 
-/// Which side of a wall.
+/// A side of a wall.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Side {
-    /// Left of the stroke's direction, or inside of a lasso.
+    /// Left of the stroke's direction, or inside a lasso.
     Left,
-    /// Right of the stroke's direction, or outside of a lasso.
+    /// Right of the stroke's direction, or outside a lasso.
     Right,
 }
 
@@ -27,14 +27,13 @@ pub fn palette(through: Point, one_way: bool) -> Sketch {
     new(vec![(x, 250), (x, 750)], WallShape::Line, one_way)
 }
 
-/// A wall along a stroke. Points closer than a few per-mille are left out; a stroke without length
-/// gives none.
+/// A wall along a stroke. Points closer than a few per-mille are dropped. Returns `None` for a stroke of zero length.
 pub fn stroke(points: &[Point], one_way: bool) -> Option<Sketch> {
     let path = thinned(points);
     (path.len() >= 2).then(|| new(path, WallShape::Stroke, one_way))
 }
 
-/// A wall round what a stroke encloses; a stroke that encloses nothing gives none.
+/// A wall around the area that a stroke encloses; `None` if it encloses nothing.
 pub fn lasso(points: &[Point], one_way: bool) -> Option<Sketch> {
     let path = thinned(points);
     (path.len() >= 3).then(|| new(path, WallShape::Lasso, one_way))
@@ -44,14 +43,14 @@ fn new(path: Vec<(i32, i32)>, shape: WallShape, one_way: bool) -> Sketch {
     Sketch { path, shape, one_way, flipped: false, doors: Vec::new() }
 }
 
-/// Whether the wall goes round some nodes.
+/// Returns whether the wall is a closed loop.
 pub fn is_closed(sketch: &Sketch) -> bool {
     sketch.shape == WallShape::Lasso
 }
 
-/// Points of a stroke this close to the last one kept carry no shape.
+/// Points of a stroke this close to the last retained point add nothing to its shape.
 const CLOSE: f64 = 8.0;
-/// A stroke keeps at most this many points, so that links stay short.
+/// A stroke keeps at most this many points, so that shared links stay short.
 const MOST_POINTS: usize = 24;
 
 fn thinned(points: &[Point]) -> Vec<(i32, i32)> {
@@ -77,7 +76,7 @@ pub fn points(sketch: &Sketch) -> Vec<Point> {
     sketch.path.iter().map(|&(x, y)| Point::new(f64::from(x), f64::from(y))).collect()
 }
 
-/// The line as it divides the stage: a lasso closed, a stroke drawn on far beyond the edges.
+/// The line that divides the stage: a lasso is closed, and a stroke is extended far beyond the edges.
 pub fn extended_path(sketch: &Sketch) -> Vec<Point> {
     let mut path = points(sketch);
     if !is_closed(sketch) {
@@ -87,12 +86,12 @@ pub fn extended_path(sketch: &Sketch) -> Vec<Point> {
     path
 }
 
-/// The line to draw: cut off well outside the stage's box, which is smaller than the stage.
+/// The line to draw, clipped well outside the stage's box, which is smaller than the stage.
 pub fn drawn_path(sketch: &Sketch) -> Vec<Point> {
     path_within(sketch, 400.0)
 }
 
-/// The line as far as it lies in the box, or a margin round it.
+/// The line, clipped to the box plus a margin.
 fn path_within(sketch: &Sketch, margin: f64) -> Vec<Point> {
     let mut path = extended_path(sketch);
     if is_closed(sketch) || path.len() < 4 {
@@ -130,7 +129,7 @@ pub fn links(topology: Topology) -> impl Iterator<Item = Link> {
     all.filter(|link| exists(*link))
 }
 
-/// Whether there is such a link: none from a node to itself, none between clients.
+/// Returns whether a link exists. There are no links from a node to itself or between clients.
 pub fn exists(link: Link) -> bool {
     link.from != link.to && !(link.from.is_client() && link.to.is_client())
 }
@@ -141,7 +140,7 @@ pub fn cuts(sketch: &Sketch, layout: &Layout, topology: Topology) -> BTreeSet<Li
     cuts_between(&sides(sketch, layout).0, sketch, topology)
 }
 
-/// What a wall of this kind cuts if these stand left of it, or inside.
+/// The links that a wall of this kind cuts if the given nodes are left of it, or inside it.
 pub fn cuts_between(left: &BTreeSet<NodeId>, kind: &Sketch, topology: Topology) -> BTreeSet<Link> {
     let from_left = !kind.flipped;
     let cut = links(topology)
@@ -151,17 +150,17 @@ pub fn cuts_between(left: &BTreeSet<NodeId>, kind: &Sketch, topology: Topology) 
     set_of(cut)
 }
 
-/// How far along the way from `a` to `b` it first meets the wall.
+/// The fraction of the way from `a` to `b` at which the segment first crosses the wall.
 pub fn crossing(sketch: &Sketch, a: Point, b: Point) -> Option<f64> {
     geometry::first_meeting(a, b, &extended_path(sketch))
 }
 
-/// The wall's name by its sides: `n1, n2 | n3, n4, n5`.
+/// The wall's name, made from its sides: `n1, n2 | n3, n4, n5`.
 pub fn name(cuts: &BTreeSet<Link>, topology: Topology) -> String {
     crate::groups::words(cuts, topology)
 }
 
-/// A number for a new wall: one that no wall of the run, standing or gone, has had.
+/// An id for a new wall that no current or former wall of the run has used.
 pub fn next_id(run: &dyn Run, sketches: &Sketches) -> WallId {
     use netsplit_sim::intervention::Intervention;
     let scripted = run.script().iter().filter_map(|entry| match &entry.what {
@@ -172,18 +171,18 @@ pub fn next_id(run: &dyn Run, sketches: &Sketches) -> WallId {
     WallId(taken.map_or(0, |id| id.saturating_add(1)))
 }
 
-/// The wall moved by so much.
+/// The wall moved by an offset.
 pub fn moved(sketch: &Sketch, by: Point) -> Sketch {
     mapped(sketch, |p| p + by)
 }
 
-/// The wall turned about its middle by an angle in radians, clockwise as seen on a stage of this size.
+/// The wall rotated about its middle by an angle in radians, clockwise as seen on a stage of this size.
 pub fn turned(sketch: &Sketch, size: StageSize, angle: f64) -> Sketch {
     let middle = size.to_px(middle(sketch));
     mapped(sketch, |p| size.to_stage(size.to_px(p).turned(middle, angle)))
 }
 
-/// The wall turned about its middle so that the handle taken hold of comes to point at `to`.
+/// The wall rotated about its middle so that the dragged handle points at `to`.
 pub fn turned_towards(sketch: &Sketch, size: StageSize, handle: HandleKind, to: Point) -> Sketch {
     let Some(held) = handles(sketch).into_iter().find(|h| h.kind == handle) else {
         return sketch.clone();
@@ -193,12 +192,12 @@ pub fn turned_towards(sketch: &Sketch, size: StageSize, handle: HandleKind, to: 
     turned(sketch, size, angle(to) - angle(held.at))
 }
 
-/// A wall cutting the other way.
+/// The wall with the direction of its cut reversed.
 pub fn flipped(sketch: &Sketch) -> Sketch {
     Sketch { flipped: !sketch.flipped, ..sketch.clone() }
 }
 
-/// A wall with a door for this node, or without it if it had one.
+/// The wall with this node added to its `doors`, or removed if it was there.
 pub fn with_door_toggled(sketch: &Sketch, node: NodeId) -> Sketch {
     let mut sketch = sketch.clone();
     match sketch.doors.binary_search(&node) {
@@ -213,7 +212,7 @@ fn mapped(sketch: &Sketch, place: impl Fn(Point) -> Point) -> Sketch {
     Sketch { path: path.collect(), ..sketch.clone() }
 }
 
-/// Whether a wall has been dragged off the stage, which takes it away.
+/// Returns whether a wall has been dragged off the stage, which removes it.
 pub fn is_off_stage(sketch: &Sketch) -> bool {
     let path = extended_path(sketch);
     !path.windows(2).any(|pair| geometry::clipped(pair[0], pair[1], -10.0).is_some())
@@ -224,22 +223,22 @@ pub fn is_off_stage(sketch: &Sketch) -> bool {
 pub enum HandleKind {
     /// Moves the wall.
     Move,
-    /// Turns it, by its beginning.
+    /// Rotates the wall by its start.
     TurnStart,
-    /// Turns it, by its end.
+    /// Rotates the wall by its end.
     TurnEnd,
 }
 
-/// Where a wall can be taken hold of.
+/// A point at which a wall can be dragged.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Handle {
-    /// What it does.
+    /// The action of the handle.
     pub kind: HandleKind,
-    /// Where it is drawn.
+    /// The position of the handle.
     pub at: Point,
 }
 
-/// The handles of a wall: one to move it and two to turn it; a lasso is only moved.
+/// The handles of a wall: one to move it and two to rotate it. A lasso can only be moved.
 pub fn handles(sketch: &Sketch) -> Vec<Handle> {
     let path = path_within(sketch, 0.0);
     if path.len() < 2 {
@@ -254,7 +253,7 @@ pub fn handles(sketch: &Sketch) -> Vec<Handle> {
     vec![start, grip, end]
 }
 
-/// The point that far along the path, from 0 to 1.
+/// The point at a fraction (0 to 1) of the path's length.
 pub fn along(path: &[Point], fraction: f64) -> Point {
     let total: f64 = path.windows(2).map(|pair| pair[0].distance(pair[1])).sum();
     let mut left = total * fraction;
@@ -268,7 +267,7 @@ pub fn along(path: &[Point], fraction: f64) -> Point {
     path.last().copied().unwrap_or(geometry::MIDDLE)
 }
 
-/// The middle of the wall as drawn, about which it turns.
+/// The middle of the wall as drawn, which is its centre of rotation.
 pub fn middle(sketch: &Sketch) -> Point {
     if is_closed(sketch) { geometry::centroid(points(sketch)) } else { along(&path_within(sketch, 0.0), 0.5) }
 }

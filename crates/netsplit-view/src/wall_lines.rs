@@ -12,22 +12,22 @@ use netsplit_sim::id::NodeId;
 use crate::board::Board;
 use crate::words_place::{Area, WordsPlace};
 
-/// What a wall is drawn from. Everything is in pixels.
+/// The geometry needed to draw a wall, in pixels.
 #[derive(Clone, Debug, PartialEq)]
 pub struct WallLines {
-    /// Its line.
+    /// The line of the wall.
     pub line: Vec<Point>,
     /// Whether the line is closed.
     pub closed: bool,
-    /// The direction of its hatch, in degrees.
+    /// The direction of the hatching, in degrees.
     pub hatch: f64,
-    /// The side that is tinted: inside a lasso, else where fewer servers are.
+    /// The tinted side: the inside of a lasso, otherwise the side with fewer servers.
     pub tinted: Side,
-    /// That side as a polygon.
+    /// The tinted side as a polygon.
     pub region: Vec<Point>,
-    /// The handles that turn it; a lasso has none.
+    /// The rotation handles; a lasso has none.
     pub handles: Vec<(HandleKind, Point)>,
-    /// On a one-way wall: where arrows stand, and the direction in degrees in which messages pass.
+    /// For a one-way wall: the positions of its arrows, and the direction in degrees in which messages pass.
     pub passing: Vec<(Point, f64)>,
 }
 
@@ -64,7 +64,7 @@ fn to_the_edges(sketch: &Sketch, board: &Board) -> Vec<Point> {
     path.into_iter().map(|p| board.to_px(p)).collect()
 }
 
-/// Half a right angle off the direction from its first point to its last.
+/// The direction from the line's first point to its last, rotated by 45 degrees.
 fn hatch(line: &[Point]) -> f64 {
     let ends = line.first().zip(line.last());
     ends.map_or(45.0, |(a, b)| (b.y - a.y).atan2(b.x - a.x).to_degrees() - 45.0)
@@ -92,7 +92,7 @@ fn handles(sketch: &Sketch, board: &Board) -> Vec<(HandleKind, Point)> {
     turning.map(|handle| (handle.kind, board.to_px(handle.at))).collect()
 }
 
-/// Arrows at some places of the line that is in sight, across it.
+/// Arrows across the line at a few points of its visible part.
 fn passing(sketch: &Sketch, board: &Board) -> Vec<(Point, f64)> {
     let line: Vec<Point> = wall::drawn_path(sketch).into_iter().map(|p| board.to_px(p)).collect();
     let places = [0.1, 0.32, 0.68, 0.95].into_iter().map(|along| (along, along + 0.01));
@@ -101,7 +101,7 @@ fn passing(sketch: &Sketch, board: &Board) -> Vec<(Point, f64)> {
         let along = wall::along(&line, ahead) - at;
         let across = Point::new(-along.y, along.x) * (6.0 / along.length().max(f64::MIN_POSITIVE));
         let leads_left = wall::side_of(sketch, board.to_stage(at + across)) == Side::Left;
-        // Cut is what goes from left to right, so what goes to the left passes, unless flipped.
+        // Messages from left to right are cut, so those going left pass, unless the wall is flipped.
         let passes = across * if leads_left != sketch.flipped { 1.0 } else { -1.0 };
         (at, passes.y.atan2(passes.x).to_degrees())
     });
@@ -118,7 +118,7 @@ pub fn taken(picture: &StagePicture, board: &Board, sizes: Sizes) -> Vec<Point> 
     nodes.flat_map(|at| [at, at + below]).chain(clients).chain(sides).collect()
 }
 
-/// Where a wall's label covers least: its upper left corner, for a label of this size.
+/// The upper left corner at which a wall label of this size covers the least.
 #[deprecated(note = "`WordsPlace::label` knows how large things are")]
 pub fn label_place(line: &[Point], taken: &[Point], board: &Board, width: f64, height: f64) -> Point {
     let taken = taken.iter().map(|&at| Area::around(at, 0.0, 0.0)).collect();
@@ -163,7 +163,7 @@ mod tests {
 
     #[test]
     fn arrows_show_what_passes_and_turn_when_flipped() {
-        // Downwards, the left is the right of the screen; what goes from there to the left is cut.
+        // For a downward stroke, its left is the screen's right; messages from there to the screen's left are cut.
         let one_way = upright(400, true);
         let shape = wall_lines(&one_way, &layout(), &board());
         assert!(shape.passing.iter().all(|(_, turn)| turn.abs() < 1.0), "{:?}", shape.passing);

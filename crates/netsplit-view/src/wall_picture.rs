@@ -15,48 +15,47 @@ use crate::placing;
 use crate::scene::Scene;
 use crate::wall::{self, Handle, HandleKind, Side};
 
-/// A wall that stands.
+/// An active wall.
 #[derive(Clone, Debug, PartialEq)]
 pub struct WallPicture {
-    /// Which.
+    /// Identifies the wall.
     pub id: WallId,
     /// The line to draw, from edge to edge or closed; empty for a wall that was not drawn.
     pub path: Vec<Point>,
     /// Whether the line is closed.
     pub closed: bool,
-    /// Where it can be taken hold of.
+    /// The handles by which the wall can be dragged.
     pub handles: Vec<Handle>,
     /// `wall, both ways`.
     pub label: String,
-    /// Where the label stands.
+    /// The position of the label.
     pub label_at: Point,
-    /// Where an arrow stands on a one-way wall and the direction, of length one, in which nothing
-    /// passes.
+    /// For a one-way wall: the position of its arrow, and the blocked direction as a unit vector.
     pub stops: Option<(Point, Point)>,
     /// `n1, n2 | n3, n4, n5`.
     pub name: String,
-    /// The nodes whose links it leaves alone.
+    /// The nodes whose links the wall does not cut.
     pub doors: Vec<NodeId>,
-    /// Whether nodes were moved since, so that the line no longer shows what is cut.
+    /// Whether nodes have moved since the wall was drawn, so that the line no longer shows what is cut.
     pub stale: bool,
-    /// How many directed links it cuts.
+    /// How many directed links the wall cuts.
     pub cuts: usize,
 }
 
-/// What some servers can do among themselves.
+/// A label that describes what a group of servers can do on its own.
 #[derive(Clone, Debug, PartialEq)]
 pub struct SideText {
-    /// Where it stands.
+    /// The position of the label.
     pub at: Point,
     /// `2 of 5: cannot commit`.
     pub text: String,
-    /// Whether they can go on without the others.
+    /// Whether the group can make progress without the other servers.
     pub able: bool,
-    /// Who is meant.
+    /// The servers in the group.
     pub members: Vec<NodeId>,
 }
 
-/// The walls that stand at the cursor.
+/// The walls that are active at the cursor.
 pub fn walls(run: &dyn Run, scene: &Scene) -> Vec<WallPicture> {
     let pictures = run.walls().into_iter().map(|(id, cuts)| match scene.sketches.get(&id) {
         Some(sketch) => drawn(run, scene, id, &cuts, sketch),
@@ -100,14 +99,14 @@ fn undrawn(run: &dyn Run, scene: &Scene, id: WallId, cuts: &BTreeSet<Link>) -> W
     }
 }
 
-/// Where the wall is taken hold of, far enough inside the stage for the words.
+/// The position of the wall's move handle, clamped far enough inside the stage for the label to fit.
 fn label_place(sketch: &Sketch) -> Point {
     let grip = wall::handles(sketch).into_iter().find(|handle| handle.kind == HandleKind::Move);
     let at = grip.map_or(geometry::MIDDLE, |grip| grip.at);
     Point::new(at.x.clamp(40.0, 860.0), at.y.clamp(60.0, 920.0))
 }
 
-/// Where nothing passes: from the left of the direction to its right, unless flipped.
+/// The blocked direction: from the left of the stroke to its right, unless the wall is flipped.
 fn stops(sketch: &Sketch, path: &[Point]) -> (Point, Point) {
     let (at, ahead) = (wall::along(path, 0.35), wall::along(path, 0.36));
     let along = ahead - at;
@@ -117,14 +116,14 @@ fn stops(sketch: &Sketch, path: &[Point]) -> (Point, Point) {
     (at, across * if leaves != sketch.flipped { 1.0 } else { -1.0 })
 }
 
-/// What a wall would do if it stood: the same words and places as once it is raised.
+/// A preview of a wall, with the same labels and positions as after it is raised.
 #[derive(Clone, Debug, PartialEq)]
 pub struct WallPreview {
-    /// Who stands left of it, or inside.
+    /// The participants left of the wall, or inside it.
     pub left: BTreeSet<NodeId>,
-    /// Who stands right of it, or outside.
+    /// The participants right of the wall, or outside it.
     pub right: BTreeSet<NodeId>,
-    /// The links it would cut.
+    /// The links that the wall would cut.
     pub cuts: BTreeSet<Link>,
     /// `n1, n2 | n3, n4, n5`.
     pub name: String,
@@ -134,7 +133,7 @@ pub struct WallPreview {
     pub sides: Vec<SideText>,
 }
 
-/// What this wall would do; `instead_of` is the standing wall that is being dragged.
+/// Previews this wall. `instead_of` is the active wall that is being dragged.
 pub fn preview(run: &dyn Run, scene: &Scene, sketch: &Sketch, instead_of: Option<WallId>) -> WallPreview {
     let (left, right) = wall::sides(sketch, &scene.layout);
     let cuts = wall::cuts(sketch, &scene.layout, run.topology());
@@ -153,8 +152,7 @@ pub fn preview(run: &dyn Run, scene: &Scene, sketch: &Sketch, instead_of: Option
     }
 }
 
-/// What the servers of each side can do, as long as the walls separate any; those that are crashed
-/// count on no side.
+/// What the servers on each side can do, if the walls separate any. Crashed servers do not count on any side.
 pub fn sides(run: &dyn Run, scene: &Scene) -> Vec<SideText> {
     let standing = run.walls();
     if standing.is_empty() {
@@ -182,7 +180,7 @@ fn sides_under(
     texts
 }
 
-/// What these servers can do among themselves; those that are crashed do not count.
+/// What these servers can do on their own. Crashed servers do not count.
 pub(crate) fn side_view(run: &dyn Run, part: &BTreeSet<NodeId>) -> SideView {
     run.side(&set_of(part.iter().copied().filter(|&id| run.status(id) != Status::Crashed)))
 }

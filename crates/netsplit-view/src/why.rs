@@ -1,5 +1,6 @@
-//! "Why?" and "why not?": what can be asked, and how an event came about. The chain of its causes back to a root, and for a timer the messages
-//! that would have kept it from falling due, with what became of each.
+//! "Why?" and "why not?": the available questions, and the explanation of an event. An explanation is the
+//! causal chain back to a root and, for a timer, the messages that would have kept it from firing, with the
+//! fate of each.
 
 mod asked;
 mod missed;
@@ -18,42 +19,42 @@ use crate::sentence;
 
 pub use asked::{Asked, Offer, Told, offered, told};
 
-/// How an event came about.
+/// The explanation of an event.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Why {
-    /// The event itself first, then what led to each, back to the root.
+    /// The event itself, followed by each cause in turn, back to the root.
     pub chain: Vec<Cause>,
-    /// Why nothing led to the last of the chain.
+    /// Why the chain ends at its last event.
     pub root: &'static str,
 }
 
 /// One event of the chain.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Cause {
-    /// When; the link goes there.
+    /// The moment of the event, which its link seeks to.
     pub moment: Moment,
     /// `0.731 s`.
     pub time: String,
     /// What happened, in whole sentences.
     pub text: String,
-    /// Where the paper states the rules applied; empty if nowhere.
+    /// The sections of the paper that state the applied rules; empty if there are none.
     pub sections: Vec<&'static str>,
-    /// How it led to the one before it in the chain; empty for the event itself.
+    /// How this event caused the previous one in the chain; empty for the event being explained.
     pub how: Sentence,
     /// For the latest timer of the chain, the messages that would have reset it, and what became of them.
     pub missed: Vec<Sentence>,
-    /// How many causes between this one and the one before it are left out, to keep the chain short.
+    /// How many causes between this one and the previous one are omitted to keep the chain short.
     pub left_out: usize,
 }
 
-/// A chain longer than this is shown by its ends.
+/// A chain longer than this is shown without its middle.
 const MOST: usize = 10;
-/// How much of a long chain's beginning is shown: the root and what followed from it.
+/// How many events are shown at the root end of a long chain, including the root.
 const ROOT: usize = 3;
-/// Causes followed at most.
+/// Maximum number of causes to follow.
 const FOLLOWED: usize = 5_000;
 
-/// How an event came about; `None` if it is not known, or was forgotten.
+/// Explains an event; `None` if it is not known or was evicted.
 pub fn why(run: &dyn Run, step: Step) -> Option<Why> {
     let events = followed(run, *run.event(step)?);
     let root = events.last().map_or("", |event| root(run, event));
@@ -66,13 +67,13 @@ pub fn why(run: &dyn Run, step: Step) -> Option<Why> {
     Some(Why { chain: shortened(chain), root })
 }
 
-/// The event and its causes, as far as they are kept.
+/// The event and its causes, as far as they are retained.
 fn followed(run: &dyn Run, event: Event) -> Vec<Event> {
     let next = |event: &Event| event.cause.and_then(|step| run.event(step)).copied();
     std::iter::successors(Some(event), next).take(FOLLOWED).collect()
 }
 
-/// The causes as lines. A timer that ran out many times in a row is one of them.
+/// Describes each cause. Consecutive firings of the same timer are merged into one entry.
 fn chain(run: &dyn Run, events: &[Event]) -> Vec<Cause> {
     let mut chain = Vec::new();
     let mut at = 0;
@@ -165,7 +166,7 @@ fn root(run: &dyn Run, event: &Event) -> &'static str {
     }
 }
 
-/// A long chain without its middle.
+/// Removes the middle of a long chain.
 fn shortened(mut chain: Vec<Cause>) -> Vec<Cause> {
     let left_out = chain.len().saturating_sub(MOST);
     if left_out > 0 {

@@ -1,5 +1,4 @@
-//! Where words stand on the drawn stage so that they cover nothing. In pixels, since words do not shrink with
-//! the stage.
+//! Places labels on the stage so that they cover nothing. Works in pixels, because text does not shrink with the stage.
 
 use crate::board::Board;
 use crate::geometry::{self, Point};
@@ -9,18 +8,18 @@ use crate::path_data::{nudge, text_width};
 use crate::stage::StagePicture;
 use crate::wall_picture::SideText;
 
-/// How large the words about a side are.
+/// The font size of side labels.
 const SIDE_FONT: f64 = 13.0;
-/// From one line of them to the next.
+/// The line height of side labels.
 pub(crate) const LINE: f64 = 16.0;
-/// Below this width of the stage they take two lines.
+/// Below this stage width, side labels take two lines.
 pub(crate) const NARROW: f64 = 560.0;
-/// How far words keep from the line of a wall, which is broad.
+/// The clearance between a label and a wall's line, which is thick.
 const BESIDE_WALL: f64 = 18.0;
-/// How far from where they belong words may go, in steps of [`STEP`].
+/// How far a label may move from its preferred position, in steps of [`STEP`].
 const REACH: i32 = 16;
 const STEP: f64 = 13.0;
-/// Words of which more than this would lie over something are left out: on a small stage there is not room for all.
+/// A label is omitted if more than this fraction of it would cover something: a small stage has no room for all labels.
 const MOST_COVERED: f64 = 0.05;
 
 /// A rectangle in pixels.
@@ -35,19 +34,19 @@ pub struct Area {
 }
 
 impl Area {
-    /// The area with this middle.
+    /// The area centred on this point.
     pub fn around(middle: Point, width: f64, height: f64) -> Self {
         Self { corner: middle - Point::new(width / 2.0, height / 2.0), width, height }
     }
 
-    /// How much of this the other covers, in square pixels.
+    /// The overlap of the two areas, in square pixels.
     pub fn covered(&self, other: &Self) -> f64 {
         let shared = |a: f64, long: f64, b: f64, other: f64| ((a + long).min(b + other) - a.max(b)).max(0.0);
         shared(self.corner.x, self.width, other.corner.x, other.width)
             * shared(self.corner.y, self.height, other.corner.y, other.height)
     }
 
-    /// How far apart the two are; zero if they touch.
+    /// The distance between the two areas; zero if they touch.
     fn gap(&self, other: &Self) -> f64 {
         let apart = |a: f64, long: f64, b: f64, other: f64| (a - b - other).max(b - a - long).max(0.0);
         apart(self.corner.x, self.width, other.corner.x, other.width).hypot(apart(
@@ -58,7 +57,7 @@ impl Area {
         ))
     }
 
-    /// How far it reaches beyond the box of a board.
+    /// How far the area extends beyond the box of a board.
     fn outside(&self, board: &Board) -> f64 {
         let (low, high) = (board.origin, board.to_px(Point::new(1_000.0, 1_000.0)));
         (low.x + 6.0 - self.corner.x)
@@ -69,17 +68,17 @@ impl Area {
     }
 }
 
-/// The free space of a stage, and where the words about each side of its walls stand in it.
+/// The free space on a stage, and the position of the label for each side of its walls.
 #[derive(Clone, Debug)]
 pub struct WordsPlace<'board> {
     board: &'board Board,
     taken: Vec<Area>,
-    /// For each side the middle of its words, if there is room for them: a small stage has none for all.
+    /// The centre of each side's label, if it fits. A small stage has no room for all of them.
     pub sides: Vec<Option<Point>>,
 }
 
 impl<'board> WordsPlace<'board> {
-    /// The words about these sides, near where they belong; `walls` are the lines of the walls in pixels.
+    /// Places the labels of these sides near their preferred positions. `walls` are the wall lines in pixels.
     pub fn new(
         picture: &StagePicture,
         sides: &[SideText],
@@ -90,7 +89,7 @@ impl<'board> WordsPlace<'board> {
         Self::among(taken(picture, board, sizes), board).with_sides(sides, walls)
     }
 
-    /// The same on the stage of a layout, clear of the names of its regions.
+    /// The same for the stage of a layout, keeping clear of its region names.
     pub fn in_layout(
         picture: &StagePicture,
         sides: &[SideText],
@@ -127,13 +126,13 @@ impl<'board> WordsPlace<'board> {
         place
     }
 
-    /// A stage on which these areas are taken.
+    /// A stage on which these areas are occupied.
     pub(crate) fn among(taken: Vec<Area>, board: &'board Board) -> Self {
         Self { board, taken, sides: Vec::new() }
     }
 
-    /// The nearest place for words of this size that covers nothing and lies on the same side of every wall; if
-    /// there is none, the one that covers least.
+    /// The nearest position for a label of this size that covers nothing and is on the same side of every
+    /// wall. If there is none, the position that covers the least.
     fn free_place(&self, wanted: Point, width: f64, height: f64, walls: &[Vec<Point>]) -> Point {
         let mut best = (f64::INFINITY, wanted);
         for ring in 0..=REACH {
@@ -142,7 +141,7 @@ impl<'board> WordsPlace<'board> {
                 let area = Area::around(at, width, height);
                 let covered: f64 = self.taken.iter().map(|other| area.covered(other)).sum();
                 let mut cost = covered + area.outside(self.board) * 1_000.0 + f64::from(ring);
-                // Walls take longer to ask, and most places are out of the question without them.
+                // Checking walls is slower, and most positions are already ruled out without it.
                 if cost < best.0 {
                     cost += walls.iter().map(|wall| across(wanted, at, width, wall)).sum::<f64>();
                 }
@@ -150,7 +149,7 @@ impl<'board> WordsPlace<'board> {
                     best = (cost, at);
                 }
             }
-            // Everything farther out is worse than a place that is free.
+            // Every position farther out is worse than a free one.
             if best.0 <= f64::from(ring) {
                 break;
             }
@@ -158,13 +157,13 @@ impl<'board> WordsPlace<'board> {
         best.1
     }
 
-    /// Where a wall's label covers least: its upper left corner, for a label of this size. Later labels keep
-    /// clear of it. It keeps off the middle of the wall, by which that is taken hold of.
+    /// The upper left corner at which a wall label of this size covers the least. Later labels keep clear of
+    /// it. The label avoids the middle of the wall, where the wall is dragged.
     pub fn label(&mut self, line: &[Point], width: f64, height: f64) -> Point {
         const GRIP: f64 = 28.0;
         self.taken.push(Area::around(crate::wall::along(line, 0.5), GRIP, GRIP));
         let mut best = (f64::NEG_INFINITY, Area::around(Point::default(), width, height));
-        // From the middle outwards: among places that are free enough the most central one wins.
+        // Search from the middle outwards, so that the most central position with enough clearance wins.
         for step in 0..37 {
             let aside = f64::from((step + 1) / 2) / 40.0;
             let on_wall = crate::wall::along(line, 0.5 + if step % 2 == 0 { aside } else { -aside });
@@ -182,19 +181,19 @@ impl<'board> WordsPlace<'board> {
         best.1.corner
     }
 
-    /// How far this is from everything else; negative if it covers something or leaves the box.
+    /// The distance from this area to everything else; negative if it covers something or leaves the box.
     fn freedom(&self, area: &Area) -> f64 {
         let covered: f64 = self.taken.iter().map(|other| area.covered(other)).sum();
         let bad = area.outside(self.board) * 10.0 + covered.sqrt();
         if bad > 0.0 {
             return -bad;
         }
-        // Beyond this it is free enough, and the middle of the wall is where one looks.
+        // This much clearance is enough; beyond it, prefer the middle of the wall, where the user looks.
         self.taken.iter().map(|other| area.gap(other)).fold(30.0, f64::min)
     }
 }
 
-/// The words about a side in lines: two on a narrow stage, `2 of 5:` and `cannot commit`.
+/// Splits a side label into lines: two on a narrow stage, `2 of 5:` and `cannot commit`.
 pub(crate) fn side_lines<'text>(text: &'text str, board: &Board) -> Vec<&'text str> {
     match text.find(": ").filter(|_| board.element.width < NARROW) {
         Some(colon) => vec![&text[..=colon], &text[colon + 2..]],
@@ -202,12 +201,12 @@ pub(crate) fn side_lines<'text>(text: &'text str, board: &Board) -> Vec<&'text s
     }
 }
 
-/// Whether a stage is that of a phone held upright, with more room above and below than beside.
+/// Returns whether the stage is that of a phone in portrait orientation, with more vertical than horizontal room.
 fn is_tall(board: &Board) -> bool {
     board.element.width < NARROW && board.element.height > board.element.width
 }
 
-/// What a client asked for and how it stands, in lines: two on a tall stage, `x=D` and `✓ 68 ms`.
+/// Splits a client's operation and its status into lines: two on a tall stage, `x=D` and `✓ 68 ms`.
 pub(crate) fn operation_lines<'text>(text: &'text str, board: &Board) -> Vec<&'text str> {
     match text.find(['✓', '✗', '…', '?']).filter(|at| *at > 0 && is_tall(board)) {
         Some(mark) => vec![text[..mark].trim_end(), &text[mark..]],
@@ -215,20 +214,20 @@ pub(crate) fn operation_lines<'text>(text: &'text str, board: &Board) -> Vec<&'t
     }
 }
 
-/// Whether the words of a client at this place stand above it: below it they would lie over the log of a server on a
-/// tall stage. At the top there are other words.
+/// Returns whether the label of a client at this position goes above it. On a tall stage, a label below would
+/// cover a server's log. The top of the stage is taken by other text.
 pub(crate) fn is_above(at: Point, board: &Board) -> bool {
     is_tall(board) && at.y > board.element.height * 0.3
 }
 
-/// The offsets whose larger distance is this.
+/// The offsets whose Chebyshev distance from the origin is `ring`.
 fn on_ring(ring: i32) -> impl Iterator<Item = (i32, i32)> {
     let edge = move |row: i32| if row.abs() == ring { 1 } else { (2 * ring).max(1) };
     (-ring..=ring)
         .flat_map(move |row| (-ring..=ring).step_by(edge(row) as usize).map(move |column| (column, row)))
 }
 
-/// What it costs to go from one place to another past a wall, or to stand on it.
+/// The penalty for moving a label across a wall or placing it on one.
 fn across(from: Point, to: Point, width: f64, wall: &[Point]) -> f64 {
     let crossed = geometry::first_meeting(from, to, wall).is_some();
     let ends = [-0.5, -0.25, 0.0, 0.25, 0.5].map(|share| to + Point::new(width * share, 0.0));
@@ -236,8 +235,8 @@ fn across(from: Point, to: Point, width: f64, wall: &[Point]) -> f64 {
     (if crossed { 100_000.0 } else { 0.0 }) + (BESIDE_WALL - nearest).max(0.0) * 100.0
 }
 
-/// What nodes and clients take, with the words beneath them. It does not depend on what these say, so that other
-/// words stay where they are while the run goes on.
+/// The areas occupied by nodes and clients, including the labels beneath them. They do not depend on the
+/// label text, so that other labels stay in place as the run advances.
 fn taken(picture: &StagePicture, board: &Board, sizes: Sizes) -> Vec<Area> {
     const ROW: f64 = 14.0;
     let mut taken = Vec::new();
@@ -319,12 +318,12 @@ mod tests {
                     let mut words = WordsPlace::new(&picture, &picture.sides, &lines, &board, sizes);
                     words.label(&lines[0], 170.0, 30.0);
                     let nodes = taken(&picture, &board, sizes).len();
-                    // All but the middle of the wall, which is no words.
+                    // Skip the middle of the wall, which is not a label.
                     let added = words.taken.iter().enumerate().skip(nodes);
                     for (place, own) in added.filter(|(_, area)| area.width > 100.0) {
                         let covered: f64 = words.taken[..place].iter().map(|other| own.covered(other)).sum();
                         let share = covered / (own.width * own.height);
-                        // On half a stage and on a phone some angles leave no room for all.
+                        // On a half-size stage and on a phone, some angles leave no room for all labels.
                         let most = if width > 1_000.0 { 0.001 } else { 0.3 };
                         assert!(share < most, "{path} at {width}, turned {turn}: {share:.2} of {own:?}");
                     }

@@ -1,4 +1,4 @@
-//! The integration tests of the pictures, as one program. `cargo xtask accept` rewrites their snapshots.
+//! The integration tests of the view models, as one binary. `cargo xtask accept` rewrites their snapshots.
 
 mod history;
 mod pictures;

@@ -1,4 +1,4 @@
-//! The address bar, and the link that is kept where a panic cannot reach it.
+//! The address bar, and the link that is stored where it survives a panic.
 
 use std::cell::RefCell;
 use std::rc::Rc;
@@ -20,11 +20,11 @@ struct Inner {
     wanted: RefCell<Option<String>>,
 }
 
-/// Browsers refuse more than some hundred changes of the address in half a minute.
+/// Browsers reject more than about a hundred URL changes in half a minute.
 const PATIENCE_MS: u32 = 500;
 
 impl AddressBar {
-    /// The address bar as it is.
+    /// Wraps the address bar in its current state.
     pub fn new(embedded: bool) -> Self {
         let inner = Rc::new(Inner { embedded, shown: RefCell::new(fragment()), wanted: RefCell::default() });
         let later = {
@@ -34,7 +34,7 @@ impl AddressBar {
         Self { inner, later }
     }
 
-    /// The fragment, if somebody else than this page changed it.
+    /// The fragment, if something other than this page changed it.
     pub fn changed(&self) -> Option<String> {
         let now = fragment();
         let other = *self.inner.shown.borrow() != now;
@@ -42,7 +42,7 @@ impl AddressBar {
         other.then_some(now)
     }
 
-    /// Shows this fragment, soon.
+    /// Shows this fragment after a short delay.
     pub fn replace(&self, fragment: String) {
         self.inner.wanted.replace(Some(fragment));
         if !self.inner.embedded {
@@ -50,7 +50,7 @@ impl AddressBar {
         }
     }
 
-    /// Shows this fragment as a new entry, so that Back returns to the old one.
+    /// Pushes this fragment as a new history entry, so that Back returns to the old one.
     pub fn push(&self, fragment: String) {
         self.inner.wanted.replace(None);
         self.inner.write(fragment, web_sys::History::push_state_with_url);
@@ -72,33 +72,33 @@ impl Inner {
         }
         let history = web_sys::window().and_then(|window| window.history().ok());
         let url = if fragment.is_empty() { "#" } else { &fragment };
-        // A sandbox may refuse: then the address stays as it is, and sharing still works.
+        // A sandbox may reject this. The URL then stays unchanged, and sharing still works.
         if history.is_some_and(|history| write(&history, &JsValue::NULL, "", Some(url)).is_ok()) {
             self.shown.replace(fragment);
         }
     }
 }
 
-/// The fragment of the address, with its `#`.
+/// The fragment of the URL, with its `#`.
 pub fn fragment() -> String {
     location().and_then(|location| location.hash().ok()).unwrap_or_default()
 }
 
-/// The query of the address, with its `?`.
+/// The query of the URL, with its `?`.
 pub fn query() -> String {
     location().and_then(|location| location.search().ok()).unwrap_or_default()
 }
 
-/// The address of the page without query and fragment.
+/// The URL of the page without query and fragment.
 pub fn page() -> String {
     let href = location().and_then(|location| location.href().ok()).unwrap_or_default();
     href.split(['?', '#']).next().unwrap_or_default().to_owned()
 }
 
-/// Opens the page anew with another query.
+/// Reloads the page with a different query.
 pub fn visit(query: &str, fragment: &str) {
     let Some(location) = location() else { return };
-    // A sandbox may refuse: then the page stays as it is.
+    // A sandbox may reject this, in which case the page stays unchanged.
     let _gone = location.set_href(&[&page(), query, fragment].concat());
 }
 
@@ -106,15 +106,15 @@ fn location() -> Option<web_sys::Location> {
     web_sys::window().map(|window| window.location())
 }
 
-/// Calls a function of `window.netsplit`, which lives outside the module. Without it nothing happens:
-/// tests mount the page alone.
+/// Calls a function of `window.netsplit`, which is defined outside the module. Does nothing if that object is
+/// missing, because tests mount the page without it.
 pub fn call_outside(name: &str, argument: &str) {
     let host =
         web_sys::window().and_then(|window| Reflect::get(&window, &JsValue::from_str("netsplit")).ok());
     let Some(host) = host.filter(JsValue::is_object) else { return };
     let function = Reflect::get(&host, &JsValue::from_str(name)).ok();
     if let Some(function) = function.and_then(|function| function.dyn_into::<Function>().ok()) {
-        // What it throws has no one here to tell.
+        // There is nowhere to report an exception from the call.
         let _answer = function.call1(&host, &JsValue::from_str(argument));
     }
 }

@@ -1,5 +1,4 @@
-//! The page as one component: it owns the model, wires the browser's events to messages, and gives its
-//! children what they show.
+//! The root component: it owns the model, turns browser events into messages, and passes its children their data.
 
 mod hosting;
 mod listeners;
@@ -37,46 +36,46 @@ pub struct App {
     frames: FrameLoop,
     address: AddressBar,
     schedule: Rc<RefCell<FrameSchedule>>,
-    /// What is painted once the page is rendered.
+    /// What to paint after the page is rendered.
     redraw: Redraw,
     said: Announcement,
     visit: Option<HostSession>,
-    /// What the visit has not dealt with yet.
+    /// Events that the host session has not handled yet.
     from_host: VecDeque<HostSessionEvent>,
-    /// The link and the address that are still to be written, since what writes them has not arrived.
+    /// Link and URL updates that are pending because the part that writes them has not loaded.
     unwritten: Effects,
     /// Whether the page has been rendered, so that a host can measure it.
     is_rendered: bool,
-    /// Whether the browser was asked to keep the page for when there is no network.
+    /// Whether the browser was asked to cache the page for offline use.
     is_kept: bool,
     _cursor: Painter,
     _listeners: listeners::Listeners,
 }
 
-/// What reaches the page.
+/// A message to the root component.
 pub enum Wake {
     /// A request.
     Do(Msg),
-    /// A part of the page has arrived, or failed to.
+    /// A lazily loaded part has finished loading, or failed.
     Loaded,
     /// A frame has moved the cursor.
     Moved(Effects),
-    /// A frame is the drawer's alone.
+    /// A frame is reserved for the drawer.
     Drawer,
-    /// Enough time has passed since something was said.
+    /// Enough time has passed since the last announcement.
     Say,
-    /// Something of the page around this one.
+    /// An event from the host page.
     HostSession(HostSessionEvent),
 }
 
-/// What the live region says: of several sentences within a second only the last.
+/// The text of the live region. Of several announcements within a second, only the last is made.
 struct Announcement {
     sentence: (u32, String),
     at: f64,
     later: DelayedTask,
 }
 
-/// Between two sentences of the live region.
+/// Minimum interval between two announcements in the live region.
 const SAY_MS: f64 = 1_000.0;
 
 impl Component for App {
@@ -92,7 +91,7 @@ impl Component for App {
         present(&options);
         loading::pause();
         let mut model = opened(inline.text, options, still);
-        // Not as a message, which would come after a first picture for a desk.
+        // Update directly: a message would arrive only after a first render with the desktop layout.
         model.update(Msg::Compact(browser::matches(listeners::COMPACT)));
         let handle = AppHandle::new(model, ctx.link().callback(Wake::Do));
         let link = ctx.link().clone();
@@ -131,7 +130,7 @@ impl Component for App {
         match wake {
             Wake::Do(Msg::Open(_, Origin::Address)) => match self.address.changed() {
                 Some(fragment) => self.ask(Msg::Open(fragment, Origin::Address)),
-                // It is what this page itself wrote.
+                // This page wrote the fragment itself.
                 None => return false,
             },
             Wake::Do(msg) => self.ask(msg),
@@ -170,18 +169,18 @@ impl Component for App {
     }
 }
 
-/// What of the options the document itself shows.
+/// Applies the options that affect the document itself.
 fn present(options: &Options) {
     if options.zoom != 100 {
         browser::set_zoom(options.zoom);
     }
-    // The start script has read the theme of the address, but not of a document without one.
+    // The boot script has applied the theme from the URL, but not that of a document without a URL.
     if address::query().is_empty() && options.theme != Theme::Auto {
         address::call_outside("setTheme", options.theme.name());
     }
 }
 
-/// The page as its address asks for it; without a fragment, as the document in it does.
+/// Opens the run that the URL specifies or, without a fragment, the document embedded in the page.
 fn opened(document: Option<String>, options: Options, still: bool) -> Model {
     let fragment = address::fragment();
     let mut model = model::cold_start(&fragment, options, still);
@@ -191,7 +190,7 @@ fn opened(document: Option<String>, options: Options, still: bool) -> Model {
     model
 }
 
-/// Moves the cursor, and wakes the page if the run has changed, or if somebody still shows an older one.
+/// Moves the cursor, and wakes the page if the run has changed or a component still shows an older revision.
 fn frame_loop(handle: &AppHandle, ctx: &Context<App>, schedule: Rc<RefCell<FrameSchedule>>) -> FrameLoop {
     let (handle, link) = (handle.clone(), ctx.link().clone());
     FrameLoop::new(move |elapsed| {
@@ -200,7 +199,7 @@ fn frame_loop(handle: &AppHandle, ctx: &Context<App>, schedule: Rc<RefCell<Frame
             handle.write(|model| (model.tick(elapsed, &frame::clock), model.revision()));
         let frame = (effects == Effects::moving()).then(|| schedule.borrow_mut().next(now, elapsed));
         let is_behind = schedule.borrow().is_behind(revision, now);
-        // A message ends with painting, still in this frame.
+        // Handling a message ends with a paint, still within this frame.
         match frame {
             Some(Frame::Canvas) => handle.paint(Redraw::Canvas),
             Some(Frame::Drawer) => link.send_message(Wake::Drawer),
@@ -212,27 +211,27 @@ fn frame_loop(handle: &AppHandle, ctx: &Context<App>, schedule: Rc<RefCell<Frame
 }
 
 impl App {
-    /// Does what has waited for the parts that are there now.
+    /// Performs the actions that were waiting for parts that have now loaded.
     fn resume(&mut self) {
         while let Some(msg) = self.handle.write(Model::take_ready) {
             self.ask(msg);
         }
         let effects = self.handle.write(Model::refresh);
         self.perform(effects);
-        // Keeping the page takes the line, so it comes last.
+        // Caching the page uses the network connection, so it comes last.
         if !self.is_kept && loading::is_complete() {
             self.is_kept = true;
             offline::keep(&self.handle);
         }
     }
 
-    /// Has the model do what is asked, and the world outside what follows from it.
+    /// Applies a message to the model and performs the resulting effects.
     fn ask(&mut self, msg: Msg) {
         let dialog = |model: &Model| model.ui().dialog.as_ref().map(std::mem::discriminant);
         let before = self.handle.read(dialog);
         let effects = self.handle.write(|model| model.update(msg));
         if before.is_some() && before != self.handle.read(dialog) {
-            // Closed before it goes away, so that the focus returns to where it was.
+            // Close the dialog before it is removed, so that the focus returns to where it was.
             browser::close_dialog();
         }
         self.perform(effects);
@@ -245,7 +244,7 @@ impl App {
         if effects.theme {
             address::call_outside("setTheme", self.handle.read(|model| model.ui().theme.name()));
         }
-        // What was opened from the address is kept as it was opened: no link is written before something has changed.
+        // A run opened from the URL keeps that URL: no link is written until something changes.
         if effects.link && effects.address == Address::Keep {
             self.unwritten = Effects::default();
             address::call_outside("setLink", &address::fragment());
@@ -256,10 +255,10 @@ impl App {
         }
     }
 
-    /// Writes the address, and keeps the link to this moment where a panic cannot reach it.
+    /// Updates the URL, and stores the link to this moment where it survives a panic.
     fn write_links(&mut self) {
         let Ok(controls) = CONTROLS.get() else { return };
-        // The address may name the next run already.
+        // The URL may already refer to the next run.
         if self.handle.read(Model::is_opening) {
             return;
         }
@@ -278,7 +277,7 @@ impl App {
         }
     }
 
-    /// Lets the live region say what was told last, once it has been silent for a while.
+    /// Announces the latest message in the live region, once the region has been silent for a while.
     fn say(&mut self) {
         let told = self.handle.read(|model| model.ui().told.clone());
         if told.0 == self.said.sentence.0 {

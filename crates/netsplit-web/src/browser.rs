@@ -1,4 +1,4 @@
-//! Small services of the browser, each of which may be refused: nothing here is required.
+//! Small browser services. Any of them may be denied, and none is required.
 
 use js_sys::Array;
 use netsplit_words::say;
@@ -8,15 +8,15 @@ use web_sys::{
     ScrollIntoViewOptions, ScrollLogicalPosition, Url,
 };
 
-/// A seed that nobody chose, short enough to be read out.
+/// A random seed that is short enough to read aloud.
 pub fn fresh_seed() -> u64 {
     (js_sys::Math::random() * 1e6) as u64
 }
 
-/// Shows or hides the line on top of the page which says that something is on its way.
+/// Shows or hides the loading indicator at the top of the page.
 pub fn set_busy(is_busy: bool) {
     if let Some(body) = document().and_then(|document| document.body()) {
-        // An attribute of this name can always be set.
+        // Setting this attribute cannot fail.
         let _set = body.set_attribute("aria-busy", if is_busy { "true" } else { "false" });
     }
 }
@@ -30,17 +30,17 @@ pub fn document() -> Option<Document> {
 pub fn show_dialog() {
     let found = |selector| document().and_then(|document| document.query_selector(selector).ok().flatten());
     if let Some(dialog) = found("dialog.modal:not([open])") {
-        // What is shown already cannot be shown again, and need not be.
+        // Showing a dialog that is already open fails, which is harmless.
         let _shown = dialog.unchecked_into::<HtmlDialogElement>().show_modal();
     }
     if let Some(popover) = found(".popover:not(:focus-within):not([data-shown])") {
-        // Once: a surface that loses the focus is about to close.
+        // Focus only once: a popover that loses the focus is about to close.
         let _marked = popover.set_attribute("data-shown", "");
         let _taken = popover.unchecked_into::<HtmlElement>().focus();
     }
 }
 
-/// Scrolls as little as needed for the element of this name to be seen.
+/// Scrolls as little as needed to make the element with this id visible.
 pub fn bring_into_view(id: &str) {
     if let Some(element) = document().and_then(|document| document.get_element_by_id(id)) {
         let options = ScrollIntoViewOptions::new();
@@ -49,7 +49,7 @@ pub fn bring_into_view(id: &str) {
     }
 }
 
-/// Brings the editor for texts of protocols, which has a file of its own. Without it they stand in a plain text box.
+/// Loads the editor for protocol scripts, which is a separate file. Without it, scripts appear in a plain text box.
 pub fn bring_editor() {
     const ID: &str = "editor";
     let Some(document) = document().filter(|document| document.get_element_by_id(ID).is_none()) else {
@@ -59,14 +59,14 @@ pub fn bring_editor() {
     let file = named.and_then(|meta| meta.get_attribute("content"));
     let made = document.create_element("script").ok().zip(document.head()).zip(file);
     if let Some(((script, head), file)) = made {
-        // Attributes of these names can always be set, and a head takes any element.
+        // Setting these attributes cannot fail, and the head accepts any element.
         let set = [("id", ID), ("type", "module"), ("src", &*file)]
             .map(|(name, value)| script.set_attribute(name, value));
         let _brought = set.into_iter().all(|set| set.is_ok()).then(|| head.append_child(&script));
     }
 }
 
-/// Closes the dialog that is shown.
+/// Closes the open dialog.
 pub fn close_dialog() {
     let shown = document().and_then(|document| document.query_selector("dialog.modal[open]").ok().flatten());
     if let Some(dialog) = shown {
@@ -74,9 +74,9 @@ pub fn close_dialog() {
     }
 }
 
-/// Names the window after the run that it shows.
+/// Sets the window title from the run that is shown.
 pub fn set_title(run: &str) {
-    // A browser cuts off the space before the dash, so that the title would seem to be another each time.
+    // Browsers trim a leading space before the dash, so the title would never compare equal.
     let title = if run.is_empty() { "Netsplit".to_owned() } else { say!("{run} – Netsplit", run) };
     if let Some(document) = document()
         && document.title() != title
@@ -85,15 +85,15 @@ pub fn set_title(run: &str) {
     }
 }
 
-/// Says which language the page is in, for screen readers, hyphenation and translators.
+/// Declares the language of the page, for screen readers, hyphenation and translation tools.
 pub fn set_language(code: &str) {
     if let Some(root) = document().and_then(|document| document.document_element()) {
-        // An attribute of this name can always be set.
+        // Setting this attribute cannot fail.
         let _set = root.set_attribute("lang", code);
     }
 }
 
-/// Offers a text as a file.
+/// Offers text as a file download.
 pub fn download(name: &str, text: &str) -> Result<(), JsValue> {
     let parts = Array::of1(&JsValue::from_str(text));
     let kind = BlobPropertyBag::new();
@@ -108,26 +108,26 @@ pub fn download(name: &str, text: &str) -> Result<(), JsValue> {
     Url::revoke_object_url(&url)
 }
 
-/// How large words and controls are, in percent: everything with words in it is measured in the root's type.
+/// Sets the size of text and controls, in percent. Everything that contains text is sized relative to the root font.
 pub fn set_zoom(percent: u32) {
     let root = document().and_then(|document| document.document_element());
     if let Some(root) = root.and_then(|root| root.dyn_into::<HtmlElement>().ok()) {
-        // Without it words are as large as ever.
+        // If this fails, text keeps its size.
         let _set = root.style().set_property("font-size", &[&percent.to_string(), "%"].concat());
     }
 }
 
-/// A media query, to be told when it changes.
+/// A media query that can be watched for changes.
 pub fn media(query: &str) -> Option<web_sys::MediaQueryList> {
     web_sys::window()?.match_media(query).ok().flatten()
 }
 
-/// Whether a media query holds now.
+/// Returns whether a media query currently matches.
 pub fn matches(query: &str) -> bool {
     media(query).is_some_and(|list| list.matches())
 }
 
-/// The origin of an https address.
+/// The origin of an https URL.
 pub fn origin(address: &str) -> Option<String> {
     let url = Url::new(address).ok()?;
     (url.protocol() == "https:").then(|| url.origin())

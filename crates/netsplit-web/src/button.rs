@@ -1,22 +1,22 @@
-//! Buttons: every one has a name, and a target of at least 24 pixels.
+//! Buttons. Each has an accessible name and a target size of at least 24 pixels.
 
 use yew::prelude::{Callback, Html, MouseEvent, html};
 
 use crate::icon::Icon;
 
-/// How a button with words looks.
+/// The style of a text button.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Look {
-    /// Words only, until the pointer is on it.
+    /// Text only, until hovered.
     Quiet,
-    /// With a frame.
+    /// With a border.
     Framed,
-    /// The one that matters most.
+    /// The primary action.
     Primary,
 }
 
 impl Look {
-    /// As the style sheet calls it.
+    /// The CSS class.
     pub const fn class(self) -> &'static str {
         match self {
             Self::Quiet => "button",
@@ -26,17 +26,17 @@ impl Look {
     }
 }
 
-/// A button with words.
+/// A button with a text label.
 pub fn button(look: Look, words: &'static str, onclick: Callback<MouseEvent>) -> Html {
     html! { <button type="button" class={look.class()} {onclick}>{ words }</button> }
 }
 
-/// A button with an icon only; its name is told and shown as a hint.
+/// An icon-only button. Its name is exposed to screen readers and shown as a tooltip.
 pub fn icon_button(icon: Icon, name: &'static str, onclick: Callback<MouseEvent>) -> Html {
     icon_key(icon, name, None, onclick)
 }
 
-/// The same with the key that does as much, as `aria-keyshortcuts` has it.
+/// An icon button with a keyboard shortcut, in the format of `aria-keyshortcuts`.
 pub fn icon_key(
     icon: Icon,
     name: &'static str,
@@ -57,7 +57,7 @@ pub fn icon_key(
     }
 }
 
-/// One of several buttons of which one is pressed.
+/// A button in a group where exactly one is pressed.
 pub fn toggle(words: &str, is_pressed: bool, onclick: Callback<MouseEvent>) -> Html {
     html! { <button type="button" class="button option" aria-pressed={is_pressed.to_string()} {onclick}>{ words }</button> }
 }

@@ -1,8 +1,8 @@
-//! Decimal numbers without floats: formatting and parsing those would weigh more than a panel.
+//! Decimal numbers without floats: float formatting and parsing would add more code than a whole panel.
 
 pub use netsplit_view::path_data::percent;
 
-/// `12.5`, or `12,5`, in units of the `digits`-th place after the point; nothing if it is no such number.
+/// Parses `12.5` or `12,5` as a fixed-point number with `digits` decimal places; `None` if the text is invalid.
 pub fn parse(text: &str, digits: u32) -> Option<u64> {
     let (whole, part) = text.trim().split_once(['.', ',']).unwrap_or((text.trim(), ""));
     let is_number = !(whole.is_empty() && part.is_empty())
@@ -19,7 +19,7 @@ pub fn parse(text: &str, digits: u32) -> Option<u64> {
     Some(value)
 }
 
-/// A number as people read it: `12.5`, or `12,5` where that is usual.
+/// Formats a number for display: `12.5`, or `12,5` in languages that use a comma.
 pub fn format_decimal(value: u64, digits: u32) -> String {
     local(&show(value, digits))
 }
@@ -32,8 +32,8 @@ pub fn local(text: &str) -> String {
     }
 }
 
-/// A number in units of the `digits`-th place after the point, without idle zeros: `12.5`. For addresses and
-/// drawings; people are [`told`] numbers.
+/// Formats a fixed-point number with `digits` decimal places, without trailing zeros: `12.5`. Meant for URLs
+/// and drawings; numbers shown to users are localised ([`told`]).
 pub fn show(value: u64, digits: u32) -> String {
     let unit = 10_u64.pow(digits);
     let mut text = (value / unit).to_string();

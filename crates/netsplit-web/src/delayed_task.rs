@@ -1,11 +1,11 @@
-//! Something that is done a while later, once however often it was asked for.
+//! A task that runs once after a delay, however often it was requested.
 
 use std::cell::Cell;
 use std::rc::Rc;
 
 use gloo::timers::callback::Timeout;
 
-/// What is to be done, and whether it is about to be.
+/// A task, and whether it is scheduled.
 pub struct DelayedTask(Rc<Waiting>);
 
 struct Waiting {
@@ -14,19 +14,19 @@ struct Waiting {
 }
 
 impl DelayedTask {
-    /// Ready to wait; nothing runs yet.
+    /// Creates the task without scheduling it.
     pub fn new(task: impl Fn() + 'static) -> Self {
         Self(Rc::new(Waiting { task: Box::new(task), waits: Cell::new(false) }))
     }
 
-    /// Does it after this many milliseconds, unless it is about to be done anyway.
+    /// Runs the task after this many milliseconds, unless it is already scheduled.
     pub fn after(&self, millis: u32) {
         if self.0.waits.replace(true) {
             return;
         }
         let waiting = Rc::downgrade(&self.0);
         Timeout::new(millis, move || {
-            // Whoever wanted it may be gone.
+            // The owner may have been dropped.
             if let Some(waiting) = waiting.upgrade() {
                 waiting.waits.set(false);
                 (waiting.task)();

@@ -1,4 +1,4 @@
-//! Elements that pictures share with the page, as nodes of it.
+//! Converts the elements shared by exported images and the page into Yew nodes.
 
 use std::borrow::Cow;
 
@@ -11,7 +11,7 @@ pub fn drawn(content: Vec<Content>) -> Html {
     content.into_iter().map(part).collect()
 }
 
-/// The same for one part of it.
+/// The nodes for one item of content.
 pub fn part(content: Content) -> Html {
     match content {
         Content::Element(element) => tag(*element).into(),

@@ -1,5 +1,5 @@
-//! The only place that asks for animation frames. A frame moves a cursor and lets painters draw; the
-//! run knows nothing of it. While nothing moves, no frame is asked for.
+//! The only module that requests animation frames. A frame moves the cursor and lets painters draw; the run
+//! is unaware of frames. No frame is requested while nothing moves.
 
 use std::cell::{Cell, RefCell};
 use std::rc::Rc;
@@ -7,7 +7,7 @@ use std::rc::Rc;
 use wasm_bindgen::JsCast;
 use wasm_bindgen::closure::Closure;
 
-/// A loop that runs for as long as its callback says so.
+/// A loop that runs for as long as its callback asks for another frame.
 pub struct FrameLoop {
     inner: Rc<Inner>,
 }
@@ -20,20 +20,20 @@ struct Inner {
     held: Cell<Option<Again>>,
 }
 
-/// What the browser calls, with the time in milliseconds.
+/// The callback that the browser invokes, with the time in milliseconds.
 type OnFrame = Closure<dyn FnMut(f64)>;
 
 /// Whether another frame is wanted.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Again {
-    /// It is.
+    /// Request another frame.
     Yes,
-    /// It is not: the loop stops until it is started again.
+    /// Stop the loop until it is started again.
     No,
 }
 
 impl FrameLoop {
-    /// A loop at rest. The callback is given the milliseconds since the frame before, zero at first.
+    /// A stopped loop. The callback receives the milliseconds since the previous frame, or zero for the first frame.
     pub fn new(on_frame: impl Fn(f64) -> Again + 'static) -> Self {
         let inner = Rc::new(Inner {
             on_frame: Box::new(on_frame),
@@ -52,7 +52,7 @@ impl FrameLoop {
         Self { inner }
     }
 
-    /// Runs until the callback has had enough. Starting twice is starting once.
+    /// Runs until the callback stops the loop. Starting a running loop has no effect.
     pub fn start(&self) {
         if self.inner.held.get().is_some() {
             self.inner.held.set(Some(Again::Yes));
@@ -62,7 +62,8 @@ impl FrameLoop {
         }
     }
 
-    /// Asks for no frames until it is released, whoever starts it: nobody can see what they would show.
+    /// Suspends frame requests until released, even if the loop is started meanwhile. Used while the page is
+    /// not visible.
     pub fn hold(&self) {
         if self.inner.held.get().is_none() {
             let running = self.inner.requested.get().is_some();
@@ -71,7 +72,7 @@ impl FrameLoop {
         }
     }
 
-    /// Goes on if it ran when it was held, or was started since.
+    /// Resumes the loop if it was running when it was held, or has been started since.
     pub fn release(&self) {
         if self.inner.held.take() == Some(Again::Yes) {
             self.start();
@@ -91,7 +92,7 @@ impl Inner {
 
     fn cancel(&self) {
         if let (Some(id), Some(window)) = (self.requested.take(), web_sys::window()) {
-            // A frame that cannot be taken back finds nobody: the closure holds a weak pointer.
+            // A frame that cannot be cancelled is harmless: the closure holds only a weak pointer.
             let _gone = window.cancel_animation_frame(id);
         }
     }
@@ -112,7 +113,7 @@ impl Drop for FrameLoop {
     }
 }
 
-/// Milliseconds of real time, for slices; never part of a run.
+/// Milliseconds of real time, for time slicing; never part of a run.
 pub fn clock() -> f64 {
     web_sys::window().and_then(|window| window.performance()).map_or(0.0, |performance| performance.now())
 }

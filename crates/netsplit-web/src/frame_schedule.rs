@@ -1,19 +1,20 @@
-//! Which frame draws what while a run plays.
+//! Decides what each frame draws during playback.
 //!
-//! Every frame paints the canvases. A change of the document makes the browser lay it out and paint it, so it comes only
-//! in every seventh frame, or less often where that drops frames: the stage, and with it the one part that has waited
-//! longest. The drawer costs more than the stage, so its turn is a frame of its own. No frame draws two parts.
+//! Every frame paints the canvases. A DOM change triggers layout and paint, so the DOM changes only every
+//! seventh frame, or less often if that drops frames. Each change updates the stage and the one part that has
+//! waited longest. The drawer costs more than the stage, so it gets a frame of its own. No frame draws two
+//! parts.
 
-/// Between two changes of the stage, in milliseconds: seven frames at 60 a second, less what they vary by.
+/// Minimum interval between stage updates, in milliseconds: seven frames at 60 per second, minus their jitter.
 const SHORTEST_PAUSE_MS: f64 = 110.0;
-/// Above this the page would seem to hang.
+/// Maximum interval between stage updates. Above this, the page would appear to hang.
 const LONGEST_PAUSE_MS: f64 = 240.0;
-/// The drawer's frame comes so long after its turn: between two changes of the stage.
+/// The delay from the drawer's turn to its frame, which places that frame between two stage updates.
 const DRAWER_DELAY_MS: f64 = 40.0;
-/// A frame that comes so much later than usual was dropped before.
+/// A frame interval this many times longer than usual means that a frame was dropped.
 const LATE: f64 = 1.5;
 
-/// What a frame draws beside the canvases.
+/// What a frame draws besides the canvases.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Frame {
     /// Nothing.
@@ -35,33 +36,33 @@ pub struct PartRevisions {
     pub drawer: u64,
     /// The side panel.
     pub side: u64,
-    /// The state in words.
+    /// The text view of the state.
     pub words: u64,
 }
 
-/// Gives every part of the page its frames.
+/// Assigns frames to the parts of the page.
 pub struct FrameSchedule {
     stage: u64,
     stage_at: f64,
-    /// Between two changes of the stage.
+    /// The current interval between stage updates.
     pause: f64,
-    /// Transport, drawer, side panel and words.
+    /// Transport, drawer, side panel and text view.
     parts: [Part; 4],
     /// When the drawer's frame is due, if it has had its turn and not yet its frame.
     drawer_at: Option<f64>,
     last: Frame,
-    /// Between two frames when only canvases are drawn.
+    /// The frame interval when only canvases are drawn.
     usual: f64,
 }
 
-/// Its place among the parts.
+/// The index of the drawer among the parts.
 const DRAWER: usize = 1;
 
 struct Part {
     shows: u64,
-    /// At least so many milliseconds lie between two of its turns.
+    /// Minimum interval between two turns of this part, in milliseconds.
     interval: f64,
-    /// When its next turn may be.
+    /// The earliest time of the part's next turn.
     next: f64,
 }
 
@@ -73,7 +74,7 @@ impl Default for FrameSchedule {
             stage: 0,
             stage_at: f64::NEG_INFINITY,
             pause: SHORTEST_PAUSE_MS,
-            // Words are there for those who ask for them, and nobody reads them as fast as they change.
+            // The text view is shown on request, and cannot be read as fast as it changes.
             parts: [every(200.0), every(200.0), every(200.0), every(1_000.0)],
             drawer_at: None,
             last: Frame::Canvas,
@@ -83,14 +84,14 @@ impl Default for FrameSchedule {
 }
 
 impl FrameSchedule {
-    /// What each part shows.
+    /// The revision that each part shows.
     pub fn revisions(&self) -> PartRevisions {
         let [transport, drawer, side, words] = self.parts.each_ref().map(|part| part.shows);
         PartRevisions { stage: self.stage, transport, drawer, side, words }
     }
 
-    /// What the frame draws that comes `now`, so many milliseconds after the one before it. The drawer goes first
-    /// where both are due, or a slow machine would never get to it.
+    /// Decides what to draw in the frame at `now`, `elapsed` milliseconds after the previous one. If both are
+    /// due, the drawer goes before the stage; otherwise a slow machine would never draw it.
     pub fn next(&mut self, now: f64, elapsed: f64) -> Frame {
         self.adapt(elapsed);
         self.last = if self.drawer_at.take_if(|due| *due <= now).is_some() {
@@ -105,10 +106,10 @@ impl FrameSchedule {
         self.last
     }
 
-    /// Learns from how long the last frame took.
+    /// Adapts the interval to the duration of the last frame.
     fn adapt(&mut self, elapsed: f64) {
         if elapsed == 0.0 {
-            // Nothing came before the first frame.
+            // The first frame has no predecessor.
         } else if self.last == Frame::Canvas {
             self.usual = elapsed;
         } else if elapsed > self.usual * LATE {
@@ -118,12 +119,13 @@ impl FrameSchedule {
         }
     }
 
-    /// Whether a look at this revision would change anything.
+    /// Returns whether calling `look` with this revision would change anything.
     pub fn is_behind(&self, revision: u64, now: f64) -> bool {
         self.stage != revision || self.longest_waiting(revision, now).is_some()
     }
 
-    /// The stage shows this revision. At rest so does every part; while the run plays, one part has its turn.
+    /// Advances the stage to this revision. While paused, all parts advance too; during playback, one part
+    /// has its turn.
     pub fn look(&mut self, revision: u64, playing: bool, now: f64) {
         self.stage = revision;
         if !playing {
@@ -142,7 +144,7 @@ impl FrameSchedule {
         }
     }
 
-    /// The place of the part whose turn it is, if any shows an older revision and may have one.
+    /// The index of the part whose turn it is, if any part shows an older revision and is due.
     fn longest_waiting(&self, revision: u64, now: f64) -> Option<usize> {
         let waiting =
             self.parts.iter().enumerate().filter(|(_, part)| part.shows != revision && part.next <= now);
@@ -161,8 +163,8 @@ mod tests {
         [transport, drawer, side, words]
     }
 
-    /// Ten seconds of a run that changes all the time, on a machine whose frames take as long as `cost` says. For
-    /// each frame what it is, and which parts it draws.
+    /// Simulates ten seconds of a constantly changing run, with frame durations given by `cost`. Returns the
+    /// kind of each frame and the parts that it draws.
     fn play(cost: impl Fn(Frame) -> f64) -> Vec<(Frame, Vec<usize>)> {
         let mut schedule = FrameSchedule::default();
         let (mut now, mut elapsed, mut frames) = (0.0, 0.0, Vec::new());

@@ -1,4 +1,4 @@
-//! The bar on top: where we are, the seed, and what can be done with the whole run.
+//! The header bar: the current scenario, the seed, and actions on the whole run.
 
 use netsplit_words::say;
 use yew::prelude::{Html, MouseEvent, html};
@@ -13,7 +13,7 @@ use crate::options::{Lock, Theme};
 use crate::seed::seed;
 use crate::stage_contract::AppHandle;
 
-/// The bar on top.
+/// The header bar.
 pub fn header(app: &AppHandle, model: &Model) -> Html {
     let (session, ui) = (model.session(), model.ui());
     let theme = match ui.theme {
@@ -44,7 +44,7 @@ pub fn header(app: &AppHandle, model: &Model) -> Html {
                         <span class="sep protocol" aria-hidden="true">{ "›" }</span>
                     }
                     <span class="where">{ title }</span>
-                    // Where a phone has no room for the title, this says what the button opens.
+                    // On a phone with no room for the title, this label shows what the button opens.
                     <span class="opens">{ say!("Lessons") }</span>
                     { Icon::Down.draw() }
                 </button>
@@ -97,7 +97,7 @@ pub fn language_switch(app: &AppHandle, class: &'static str) -> Html {
     }
 }
 
-/// Chooses a second run to show beside this one, or ends that.
+/// The button that starts or ends a comparison with a second run.
 fn compare(app: &AppHandle, model: &Model) -> Html {
     let comparing = model.versus().is_some();
     let msg = if comparing { Msg::EndComparison } else { Msg::OpenDialog(Dialog::Compare) };

@@ -1,8 +1,8 @@
-//! The icons of the shell, as paths on a grid of sixteen.
+//! The icons of the shell, as paths on a 16×16 grid.
 
 use yew::prelude::{Html, html};
 
-/// An icon. It never stands alone: the button that carries it has a name.
+/// An icon. It is never the only label: its button always has a name.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Icon {
     /// A triangle.
@@ -13,7 +13,7 @@ pub enum Icon {
     StepForward,
     /// A triangle, then a bar.
     StepBack,
-    /// A triangle to a bar.
+    /// A triangle pointing at a bar.
     NextMark,
     /// A bar before a triangle.
     PreviousMark,
@@ -27,17 +27,17 @@ pub enum Icon {
     Settings,
     /// A question mark.
     Help,
-    /// Closer.
+    /// A plus sign.
     ZoomIn,
-    /// Further.
+    /// A minus sign.
     ZoomOut,
-    /// Down.
+    /// A downward chevron.
     Down,
-    /// An arrow back.
+    /// A backward arrow.
     Undo,
-    /// An arrow on.
+    /// A forward arrow.
     Redo,
-    /// Two arrows, there and back.
+    /// Two arrows in opposite directions.
     Compare,
 }
 
@@ -70,7 +70,7 @@ impl Icon {
         }
     }
 
-    /// The drawing.
+    /// Renders the icon.
     pub fn draw(self) -> Html {
         html! {
             <svg width="16" height="16" viewBox="0 0 16 16" fill="currentColor" aria-hidden="true">

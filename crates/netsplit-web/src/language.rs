@@ -1,5 +1,5 @@
-//! Which language the page speaks. That is settled before the first picture and stays: `www/boot/boot.js` fetches
-//! the sentences while the module is fetched, and a page in English waits for nothing.
+//! The language of the page. It is chosen before the first render and does not change. `www/boot/boot.js`
+//! fetches the translations in parallel with the module, and a page in English does not wait.
 
 use std::cell::Cell;
 
@@ -15,7 +15,7 @@ thread_local! {
     static MISSED: Cell<bool> = const { Cell::new(false) };
 }
 
-/// Goes on once the language is settled: at once in English.
+/// Calls `go_on` once the language is determined: immediately for English.
 pub fn settle(go_on: impl FnOnce() + 'static) {
     if let Some(pseudo) = Pseudo::of_code(&wish()) {
         pseudo.speak();
@@ -29,7 +29,7 @@ pub fn settle(go_on: impl FnOnce() + 'static) {
     });
 }
 
-/// Speaks the language of this table, if it is one.
+/// Switches to the language of this translation table, if it parses.
 fn take(text: &str) {
     match Table::parse(text) {
         Ok(table) => {
@@ -40,7 +40,8 @@ fn take(text: &str) {
     }
 }
 
-/// What to tell a reader whose language could not be had: in that language, which no table could bring.
+/// The notice for a user whose translations failed to load. It is hard-coded in that language, because no
+/// table is available.
 pub fn apology() -> Option<String> {
     let told =
         "Die deutschen Texte kamen nicht an, deshalb spricht die Seite Englisch. Zum Wiederholen neu laden.";
@@ -50,31 +51,30 @@ pub fn apology() -> Option<String> {
 /// A language that the page can be switched to.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Other {
-    /// As `lang` has it.
+    /// The language code, as used in `lang`.
     pub code: &'static str,
-    /// What it calls itself.
+    /// The language's own name for itself.
     pub name: &'static str,
-    /// What the switch says, in that language.
+    /// The tooltip of the switch, in that language.
     pub offer: &'static str,
 }
 
 const ENGLISH: Other = Other { code: "en", name: "English", offer: "Read this page in English" };
 const GERMAN: Other = Other { code: "de", name: "Deutsch", offer: "Diese Seite auf Deutsch lesen" };
 
-/// The language that the switch offers. None where the page has no address of its own to open anew, as in
-/// `srcdoc`.
+/// The language that the switch offers. `None` if the page has no URL of its own to reload, as in `srcdoc`.
 pub fn other() -> Option<Other> {
     let has_address = ["http", "file:"].iter().any(|scheme| address::page().starts_with(scheme));
     let other = if language() == Language::GERMAN { ENGLISH } else { GERMAN };
     has_address.then_some(other)
 }
 
-/// Opens the page anew in another language, with this fragment.
+/// Reloads the page in another language, with this fragment.
 pub fn switch_to(other: Other, fragment: &str) {
     address::visit(&with_language(&address::query(), other.code), fragment);
 }
 
-/// The query with another language in it.
+/// The query with its language replaced.
 fn with_language(query: &str, code: &str) -> String {
     let others = query.trim_start_matches('?').split('&');
     let kept = others.filter(|item| !item.is_empty() && !item.starts_with("lang="));
@@ -82,19 +82,20 @@ fn with_language(query: &str, code: &str) -> String {
     ["?", &kept.chain([&*asked]).collect::<Vec<_>>().join("&")].concat()
 }
 
-/// A text of a document, such as a title: the gallery's own are translated, those of others stay as they are.
+/// Translates a string from a document, such as a title. Only the gallery's strings are translated; others
+/// are unchanged.
 pub fn of_document(text: &str) -> &str {
     found(text).unwrap_or(text)
 }
 
-/// What the address asks for.
+/// The language that the URL requests.
 fn wish() -> String {
     let query = address::query();
     let wish = query.trim_start_matches('?').split('&').find_map(|item| item.strip_prefix("lang="));
     wish.unwrap_or_default().to_owned()
 }
 
-/// What boot.js is fetching, if the reader's language is another than English.
+/// The translations that boot.js is fetching, if the user's language is not English.
 fn sentences() -> Option<Promise> {
     let window = web_sys::window()?;
     let outside = Reflect::get(&window, &JsValue::from_str("netsplit")).ok()?;

@@ -1,28 +1,28 @@
-//! The page: components over one model, and the only crate that knows a browser.
+//! The page: components over one model. This is the only crate that depends on a browser.
 //!
-//! | concept | room |
+//! | concept | module |
 //! |---|---|
 //! | the run, and what a message does to it | [`session`], [`playback`], [`model`], [`msg`] |
-//! | what the address asks for, and shows | [`options`], [`address`] |
-//! | which language is spoken | [`language`] |
-//! | a page inside another one | [`embed`] |
+//! | reading and writing the URL | [`options`], [`address`] |
+//! | the language of the page | [`language`] |
+//! | embedding in another page | [`embed`] |
 //! | real time, long work between frames, and which part is drawn when | [`frame`], [`slices`], [`frame_schedule`] |
-//! | the page, and who is given what | [`app`] |
-//! | what the shell and the stage agree on | [`stage_contract`], [`stage`] |
+//! | the root component and its children's data | [`app`] |
+//! | the interface between the shell and the stage | [`stage_contract`], [`stage`] |
 //! | parts of the shell | [`header`], [`seed`], [`notices`], [`transport`], [`panel`], [`dialog`] |
-//! | what happened, by time and participant | [`spacetime`] |
-//! | what clients saw, and verdicts over it | [`mod@history`], [`judging`] |
+//! | events by time and participant | [`spacetime`] |
+//! | client histories and their verdicts | [`mod@history`], [`judging`] |
 //! | latency, availability, staleness, cost | [`metrics`] |
-//! | a lesson beside it all | [`lesson`] |
-//! | shapes they share | [`button`], [`copying`], [`icon`], [`tone`], [`popover`], [`decimal`], [`parameter`], [`later`] |
-//! | for those who do not look | [`text_view`], and the live regions of [`app`] |
-//! | files and addresses that somebody opens | [`opening`] |
-//! | where a release is split, and how its parts arrive | `parts`, `loading` |
-//! | what outlives a panic, and services of the browser | [`outside`], [`offline`], [`browser`] |
+//! | lessons | [`lesson`] |
+//! | shared widgets and helpers | [`button`], [`copying`], [`icon`], [`tone`], [`popover`], [`decimal`], [`parameter`], [`later`] |
+//! | screen reader support | [`text_view`], and the live regions of [`app`] |
+//! | opening files and URLs | [`opening`] |
+//! | how a release is split, and how its parts are lazily loaded | `parts`, `loading` |
+//! | state that survives a panic, and browser services | [`outside`], [`offline`], [`browser`] |
 //!
 //! No protocol's name occurs here: everything shown comes from `dyn Run` and `sim::describe`.
 
-// Unit tests run natively. wasm-pack builds every test target, and this spares it the whole crate a second time.
+// Unit tests run natively. wasm-pack builds every test target, and this saves it from compiling the crate twice.
 #![cfg(not(all(test, target_arch = "wasm32")))]
 
 pub mod address;
@@ -72,8 +72,8 @@ pub mod transport;
 
 use yew::{Callback, Renderer};
 
-/// Mounts the page in `#app`, or in the body if there is no such element, once its language is settled and what its address
-/// opens can run.
+/// Mounts the page in `#app`, or in the body if there is no such element, once the language is determined and
+/// the parts that its URL needs are loaded.
 pub fn start() {
     panic_hook::catch_panics();
     loading::listen(Callback::from(|()| {

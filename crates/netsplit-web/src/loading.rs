@@ -1,5 +1,5 @@
-//! Loads the [parts](crate::parts) of a release: at once those that somebody waits for, and the others one after
-//! another while the page is in use. Nothing here blocks. A page in one piece has nothing to load.
+//! Loads the [parts](crate::parts) of a release: requested parts immediately, and the others one at a time
+//! while the page is in use. Nothing here blocks. An unsplit build has nothing to load.
 
 use std::cell::RefCell;
 
@@ -15,41 +15,41 @@ thread_local! {
     static LOADER: RefCell<Loader> = RefCell::default();
 }
 
-/// Something that could not be done yet, and is tried again whenever a part has arrived.
+/// An action that is waiting for a part, and is retried whenever a part has loaded.
 type Attempt = Box<dyn FnMut() -> Result<(), Missing>>;
 
 #[derive(Default)]
 struct Loader {
     under_way: Vec<Missing>,
     failed: Vec<Missing>,
-    /// Somebody waits for these, so the page shows that they are under way or have failed.
+    /// The requested parts. The page shows that they are loading or have failed.
     awaited: Vec<Missing>,
     attempts: Vec<Attempt>,
-    /// Told whenever a part has arrived or failed.
+    /// Notified whenever a part has loaded or failed.
     listener: Option<Callback<()>>,
     phase: Phase,
 }
 
 #[derive(Default)]
 enum Phase {
-    /// Only what the address needs is loaded.
+    /// Only the parts that the URL needs are loaded.
     #[default]
     Starting,
-    /// Nothing is, until the next frame: the first picture shall have the processor.
+    /// Nothing is loaded until the next frame, so that the first render has the CPU to itself.
     Drawing { _frame: Option<FrameLoop> },
-    /// Everything is.
+    /// All parts are loaded, one after another.
     Running,
 }
 
-/// A page that is out of sight gets no frame, and goes on after so long.
+/// A hidden page gets no animation frames, so loading resumes after this timeout.
 const NO_FRAME_MS: u32 = 1_000;
 
-/// A part's table; if it is missing, nothing, and it is loaded at once.
+/// Returns a part's table. If the part is missing, returns `None` and starts loading it immediately.
 pub(crate) fn need<T: Sync>(part: &'static Part<T>) -> Option<&'static T> {
     part.get().map_err(request).ok()
 }
 
-/// Does something as soon as it misses no part: at once, or after some have arrived.
+/// Runs an action as soon as all the parts it needs are available: immediately, or after they have loaded.
 pub(crate) fn when_possible(mut attempt: impl FnMut() -> Result<(), Missing> + 'static) {
     if let Err(part) = attempt() {
         LOADER.with_borrow_mut(|loader| loader.attempts.push(Box::new(attempt)));
@@ -57,7 +57,7 @@ pub(crate) fn when_possible(mut attempt: impl FnMut() -> Result<(), Missing> + '
     }
 }
 
-/// Somebody waits for this part. One that has failed them stays failed until [`retry`].
+/// Requests a part. A requested part that has failed stays failed until [`retry`].
 pub(crate) fn request(part: Missing) {
     LOADER.with_borrow_mut(|loader| {
         if !loader.awaited.contains(&part) {
@@ -67,17 +67,17 @@ pub(crate) fn request(part: Missing) {
     });
 }
 
-/// Names who is told whenever a part has arrived or failed.
+/// Sets the listener that is notified whenever a part has loaded or failed.
 pub(crate) fn listen(listener: Callback<()>) {
     LOADER.with_borrow_mut(|loader| loader.listener = Some(listener));
 }
 
-/// The page is about to be drawn for the first time.
+/// Pauses loading, because the page is about to be drawn for the first time.
 pub(crate) fn pause() {
     LOADER.with_borrow_mut(|loader| loader.phase = Phase::Drawing { _frame: None });
 }
 
-/// It stands in the document. Once the browser has painted it, parts are loaded before anybody asks for them.
+/// Called once the page is in the document. After the browser has painted it, the remaining parts are prefetched.
 pub(crate) fn load_all_after_next_frame() {
     let run_after = |millis| {
         Timeout::new(millis, || {
@@ -98,7 +98,7 @@ pub(crate) fn load_all_after_next_frame() {
     LOADER.with_borrow_mut(|loader| loader.phase = Phase::Drawing { _frame: Some(frame) });
 }
 
-/// Loads what somebody waits for, and goes on with the rest, also with what has failed before.
+/// Loads the requested parts and continues with the rest, including any that failed before.
 pub(crate) fn retry() {
     LOADER.with_borrow_mut(|loader| {
         loader.failed.clear();
@@ -110,12 +110,12 @@ pub(crate) fn retry() {
     tell();
 }
 
-/// A part that somebody waits for and that did not arrive.
+/// A requested part that failed to load.
 pub(crate) fn failure() -> Option<Missing> {
     LOADER.with_borrow(|loader| loader.awaited.iter().copied().find(|part| loader.failed.contains(part)))
 }
 
-/// Whether all parts are there.
+/// Returns whether all parts are loaded.
 pub(crate) fn is_complete() -> bool {
     parts::all().all(|part| part.missing().is_none())
 }
@@ -130,7 +130,7 @@ impl Loader {
         self.show_progress();
     }
 
-    /// One at a time, so that most of the line is free for whatever is asked for next.
+    /// Prefetches one part at a time, so that most of the bandwidth is free for the next request.
     fn go_on(&mut self) {
         let next = parts::all().filter_map(AnyPart::missing).find(|part| !self.failed.contains(part));
         if let Some(part) = next.filter(|_| matches!(self.phase, Phase::Running) && self.under_way.is_empty())
@@ -160,7 +160,7 @@ fn ended(part: Missing, outcome: Result<(), LoadFailed>) {
 }
 
 fn tell() {
-    // The listener may draw the page, which asks for parts.
+    // The listener may render the page, which requests parts.
     if let Some(listener) = LOADER.with_borrow(|loader| loader.listener.clone()) {
         listener.emit(());
     }

@@ -1,4 +1,4 @@
-//! Messages as slanted arrows: from the lane that sent to the lane that received, or to where they died.
+//! Messages as slanted arrows, from the sender's lane to the receiver's lane or to where they were lost.
 
 use netsplit_sim::describe::Tone;
 use netsplit_sim::event::{Arrival, Event, EventKind, Fate, Sent};
@@ -17,7 +17,7 @@ use crate::geometry::Point;
 /// A message.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Arrow {
-    /// Which; of several drawn together the first.
+    /// Identifies the message; for a bundle, the first one.
     pub id: MessageId,
     /// Position in [`About::messages`](netsplit_sim::describe::About::messages).
     pub kind: u8,
@@ -25,43 +25,43 @@ pub struct Arrow {
     pub tone: Tone,
     /// The letter of its kind.
     pub letter: char,
-    /// Where it begins; like all its places, possibly outside of the window.
+    /// The start point. Like all points of the arrow, it may be outside the window.
     pub from: Point,
-    /// Where it changed its course: held, released, re-timed.
+    /// The points at which the message was held, released or re-timed.
     pub bends: Vec<Point>,
-    /// Where it ends.
+    /// The end point.
     pub to: Point,
-    /// How it ended.
+    /// How the message ended.
     pub end: End,
-    /// The event that sent it; of a copy made by hand, the intervention.
+    /// The event that sent the message; for a manual duplicate, the intervention.
     pub sent: Moment,
-    /// The event of its arrival, if it arrived.
+    /// The arrival event, if the message arrived.
     pub arrived: Option<Step>,
-    /// When it ended, or how far the picture goes.
+    /// When the message ended, or else the diagram's horizon.
     pub ended: SimTime,
-    /// Whether an intervention held it or changed when it arrives.
+    /// Whether an intervention held the message or changed its arrival time.
     pub changed: bool,
-    /// Whether one of its lanes is hidden: only a stub at the other is drawn.
+    /// Whether one of the two lanes is hidden, so that only a stub is drawn at the other.
     pub stub: bool,
-    /// How many messages it stands for.
+    /// How many messages the arrow represents.
     pub count: u32,
 }
 
 impl Arrow {
-    /// Who sent it, and by which event: one end of its influence.
+    /// The sender and the send event: one end of the causal edge.
     pub fn sender(&self) -> (NodeId, Step) {
         (self.id.link.from, self.sent.step)
     }
 
-    /// Who handled it, and by which event; nothing if nobody has, or it waited before.
+    /// The receiver and the event that handled the message; `None` if it was not handled or had to wait first.
     pub fn handler(&self) -> Option<(NodeId, Step)> {
         let step = self.arrived.filter(|_| self.end == End::Arrived)?;
         Some((self.id.link.to, step))
     }
 }
 
-/// Every message that is under way at some time of the window; and the events that deliver one whose
-/// arrow ends where it waited for them.
+/// Returns an arrow for every message in flight during the window, and the delivery events of messages whose
+/// arrows end where they started waiting.
 pub(super) fn arrows(
     shown: Shown<'_>,
     scale: &Scale,
@@ -85,18 +85,18 @@ pub(super) fn arrows(
     (arrows, late)
 }
 
-/// What every arrow of a picture is drawn from.
+/// The shared inputs for building a diagram's arrows.
 struct Weaver<'a> {
     shown: Shown<'a>,
     scale: &'a Scale,
     order: &'a Lanes,
     messages: Messages<'a>,
-    /// Whether some events of the window were forgotten.
+    /// Whether some events in the window were evicted.
     holes: bool,
 }
 
 impl Weaver<'_> {
-    /// The arrow of the message that this event delivers; nothing if it was drawn to where it waited.
+    /// The arrow of the message that this event delivers; `None` if the arrow already ends where the message waited.
     fn arrival(&self, event: &Event, id: MessageId, kind: u8, arrival: Arrival) -> Option<Arrow> {
         let Some(course) = self.messages.delivered(id, event) else {
             let arrow = self.arrow(id, kind, &Course::tail(event.time), &Ended::by(event))?;
@@ -108,9 +108,9 @@ impl Weaver<'_> {
         self.arrow(id, kind, &course, &Ended::by(event))
     }
 
-    /// The arrow of a message sent by this step, unless it arrives in the window, or is over before it.
+    /// The arrow of a message sent at this step, unless it arrives in the window or ends before it.
     fn without_arrival(&self, step: Step, row: &Sent) -> Option<Arrow> {
-        // Nearly all messages of a wide window end here.
+        // In a wide window, nearly all messages take this early return.
         if row.fate == Fate::Deliver
             && self.is_drawn_or_over(Some(row.deliver_at))
             && self.messages.is_left_alone(row.id)
@@ -127,7 +127,7 @@ impl Weaver<'_> {
             match due.filter(|at| *at <= horizon.time).map(|at| (at, self.messages.arrival(row.id, at))) {
                 Some((_, Some(event))) if event.time <= self.scale.window.to => return None,
                 Some((_, Some(event))) => Ended::by(event),
-                // It arrived, and that was forgotten.
+                // The message arrived, but its arrival event was evicted.
                 Some((at, None)) if at < horizon.time => {
                     Ended { end: End::Arrived, at: (at, 1.0), arrived: None }
                 }
@@ -137,13 +137,13 @@ impl Weaver<'_> {
         self.arrow(row.id, row.kind, &course, &ended).filter(|_| shows)
     }
 
-    /// Whether a message that arrives at this time is drawn by its arrival, or was over before the window.
+    /// Returns whether a message arriving at this time is drawn from its arrival event, or ended before the window.
     fn is_drawn_or_over(&self, arrives: Option<SimTime>) -> bool {
         let by_arrival = |at| !self.holes && at <= self.scale.window.to && at < self.shown.horizon.time;
         arrives.is_some_and(|at| at < self.scale.window.from || by_arrival(at))
     }
 
-    /// An arrow along a course; nothing if both its lanes are hidden.
+    /// An arrow along a course; `None` if both of its lanes are hidden.
     fn arrow(&self, id: MessageId, kind: u8, course: &Course, ended: &Ended) -> Option<Arrow> {
         let link = id.link;
         let shown = [link.from, link.to].map(|end| self.order.of(end).is_some());
@@ -173,7 +173,7 @@ impl Weaver<'_> {
         Some(if shown == [true, true] { arrow } else { self.stub(arrow) })
     }
 
-    /// Under causal spacing an arrow goes from event to event; one that reaches nobody goes half a rank.
+    /// With causal spacing, an arrow runs from event to event; one that does not arrive spans half a rank.
     fn ranked(&self, arrow: Arrow) -> Arrow {
         let from = Point::new(self.scale.x_of(arrow.sent), arrow.from.y);
         let x = match arrow.arrived {
@@ -183,7 +183,7 @@ impl Weaver<'_> {
         Arrow { from, bends: Vec::new(), to: Point::new(x, arrow.to.y), ..arrow }
     }
 
-    /// What is left of an arrow beside the lane that is shown.
+    /// Shortens an arrow to a stub next to its visible lane.
     fn stub(&self, arrow: Arrow) -> Arrow {
         const LENGTH: f64 = 0.4;
         let share = LENGTH / (arrow.to.y - arrow.from.y).abs().max(LENGTH);

@@ -1,4 +1,4 @@
-//! Bands: walls, crashes and pauses while they last; and where on its way a message meets a wall.
+//! Bands that show the duration of walls, crashes and pauses, and the point at which a message hits a wall.
 
 use std::collections::BTreeSet;
 
@@ -17,26 +17,26 @@ use crate::layout::Layout;
 use crate::timeline::{self, BandKind, Fault};
 use crate::wall;
 
-/// A fault while it lasts.
+/// The duration of a fault.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Band {
-    /// Where it begins, within the window.
+    /// The start position, clamped to the window.
     pub from_x: f64,
-    /// Where it ends, within the window.
+    /// The end position, clamped to the window.
     pub to_x: f64,
-    /// When it begins.
+    /// The start time.
     pub from: SimTime,
-    /// When it ends; `None` if nothing ends it.
+    /// The end time; `None` if nothing ends the fault.
     pub to: Option<SimTime>,
-    /// What it is.
+    /// The kind of fault.
     pub kind: BandKind,
-    /// The lane it concerns; `None` for walls and links, which lie behind all lanes.
+    /// The affected lane; `None` for walls and links, which are drawn behind all lanes.
     pub lane: Option<usize>,
-    /// For a wall, of each lane: which part it is in. Those in different parts do not hear each other.
+    /// For a wall, the partition that each lane is in. Lanes in different partitions cannot communicate.
     pub parts: Vec<usize>,
     /// `wall: n1, n5, c1 | n2, n3, n4, c2`.
     pub label: String,
-    /// The line of the script that began it.
+    /// The index of the fault schedule entry that started the fault.
     pub index: usize,
 }
 
@@ -45,7 +45,7 @@ pub(super) fn bands(shown: Shown<'_>, scale: &Scale, order: &Lanes) -> Vec<Band>
     faults.filter_map(|fault| band(shown, scale, order, fault)).collect()
 }
 
-/// A fault that reaches into the window; nothing if it concerns a hidden lane only.
+/// The band of a fault that overlaps the window; `None` if it affects only a hidden lane.
 fn band(shown: Shown<'_>, scale: &Scale, order: &Lanes, fault: Fault) -> Option<Band> {
     let Fault { kind, label, began, ended } = fault;
     let window = scale.window;
@@ -74,7 +74,7 @@ fn band(shown: Shown<'_>, scale: &Scale, order: &Lanes, fault: Fault) -> Option<
     })
 }
 
-/// Of each lane, which part of the system a wall leaves it in; empty for what is no wall.
+/// The partition that a wall puts each lane in; empty for other faults.
 fn parts(run: &dyn Run, order: &Lanes, index: usize) -> Vec<usize> {
     let Some(Intervention::SetWall(_, cuts)) = run.script().get(index).map(|entry| &entry.what) else {
         return Vec::new();
@@ -89,13 +89,13 @@ fn parts(run: &dyn Run, order: &Lanes, index: usize) -> Vec<usize> {
     order.shown().iter().map(part).collect()
 }
 
-/// Every wall that stands or stood, and how it was drawn.
+/// Every current or former wall, with its sketch.
 pub(crate) struct Walls<'a> {
     layout: &'a Layout,
     standings: Vec<Standing<'a>>,
 }
 
-/// A wall from one intervention to the next on it.
+/// A wall between two consecutive interventions on it.
 struct Standing<'a> {
     from: Step,
     to: Option<Step>,
@@ -110,7 +110,7 @@ impl<'a> Walls<'a> {
         let walls = timeline::faults(run).into_iter().filter_map(|fault| {
             let scheduled = run.script().get(fault.began.1)?;
             let Intervention::SetWall(_, cuts) = &scheduled.what else { return None };
-            // The record's script may hold muted lines that the run's does not.
+            // The record's fault schedule may contain muted entries that the run's does not.
             let drawn = script.iter().find(|entry| entry.at == scheduled.at && entry.what == scheduled.what);
             Some(Standing {
                 from: step(fault.began.1)?,
@@ -122,8 +122,8 @@ impl<'a> Walls<'a> {
         Self { layout, standings: walls.collect() }
     }
 
-    /// How far along its way a message dies that was lost to a cut by this step: where the link meets
-    /// the last wall that went up across it, or half-way if nobody drew one.
+    /// How far along its link a message gets if it is lost to a cut at this step: to where the link crosses
+    /// the latest wall that cuts it, or halfway if that wall has no sketch.
     pub(super) fn meets(&self, link: Link, lost: Step) -> f64 {
         let stands = |wall: &&Standing<'_>| {
             wall.from <= lost && wall.to.is_none_or(|to| lost < to) && wall.cuts.contains(&link)

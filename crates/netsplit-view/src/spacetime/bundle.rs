@@ -1,5 +1,5 @@
-//! When more is to be drawn than can be told apart: what is alike and close together becomes one, with
-//! its number. Nothing is left out.
+//! Bundling for crowded diagrams: similar items that are close together are merged into one with a count. No
+//! item is omitted.
 
 use netsplit_sim::id::NodeId;
 
@@ -7,7 +7,7 @@ use super::arrows::Arrow;
 use super::course::End;
 use super::dots::{Dot, DotKind};
 
-/// At most about `room` arrows, each standing for messages of one kind with one end on one link.
+/// Returns at most about `room` arrows, each representing messages with the same kind, ending and link.
 pub(super) fn arrows(arrows: Vec<Arrow>, room: usize) -> Vec<Arrow> {
     type Alike = (NodeId, NodeId, u8, End, bool);
     let alike = |arrow: &Arrow| -> Alike {
@@ -16,14 +16,13 @@ pub(super) fn arrows(arrows: Vec<Arrow>, room: usize) -> Vec<Arrow> {
     joined(arrows, room, alike, |arrow| arrow.to.x, |arrow| &mut arrow.count)
 }
 
-/// At most about `room` dots, each standing for events of one kind on one lane.
+/// Returns at most about `room` dots, each representing events of one kind on one lane.
 pub(super) fn dots(dots: Vec<Dot>, room: usize) -> Vec<Dot> {
     let alike = |dot: &Dot| -> (usize, DotKind) { (dot.lane, dot.kind) };
     joined(dots, room, alike, |dot| dot.at.x, |dot| &mut dot.count)
 }
 
-/// Joins what is alike and falls into the same slice of the window; slices are as narrow as the room
-/// allows.
+/// Merges similar items that fall into the same slice of the window. Slices are as narrow as `room` allows.
 fn joined<T, K: Ord>(
     items: Vec<T>,
     room: usize,
@@ -34,7 +33,7 @@ fn joined<T, K: Ord>(
     if items.len() <= room {
         return items;
     }
-    // Of each kind the slice of the last one kept, and where that is. Kinds are few, items come in order.
+    // For each kind, the slice and index of the last item kept. There are few kinds, and items arrive in order.
     let mut kinds: Vec<(K, i64, usize)> = Vec::new();
     for item in &items {
         let kind = alike(item);

@@ -1,70 +1,70 @@
-//! The course of a message: how far along its way it was when, and how it ended.
+//! The course of a message: its progress along the link over time, and how it ended.
 
 use netsplit_sim::event::{Arrival, Event, EventKind, Fate, Loss, Sent};
 use netsplit_sim::history::Moment;
 use netsplit_sim::id::Step;
 use netsplit_sim::time::SimTime;
 
-/// How a message ended, as far as the picture goes.
+/// How a message ended, as of the diagram's horizon.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum End {
-    /// Its destination handled it.
+    /// The destination handled the message.
     Arrived,
-    /// It reached a paused destination, and waited there.
+    /// The message reached a paused destination and waited there.
     Waited,
-    /// It found its destination crashed.
+    /// The destination had crashed.
     NobodyThere,
-    /// It was lost on its way.
+    /// The message was lost in transit.
     Lost(Loss),
-    /// It waits for a cut to end.
+    /// The message is held until a cut heals.
     Held,
-    /// It is under way: drawn dashed as far as it is.
+    /// The message is in flight, and is drawn dashed up to its current position.
     UnderWay,
-    /// It was queued for a worker of its destination.
+    /// The message was queued for a worker at the destination.
     Queued,
-    /// It found the queue of its destination full.
+    /// The destination's queue was full.
     QueueFull,
 }
 
 impl End {
-    /// Whether it reached the lane of its destination.
+    /// Returns whether the message reached its destination's lane.
     pub fn is_arrival(self) -> bool {
         matches!(self, Self::Arrived | Self::Waited | Self::NobodyThere | Self::Queued | Self::QueueFull)
     }
 
-    /// Whether it never reached anybody: its arrow ends in a cross.
+    /// Returns whether the message was never received, so that its arrow ends in a cross.
     pub fn is_lost(self) -> bool {
         matches!(self, Self::NobodyThere | Self::Lost(_))
     }
 }
 
-/// A share of a message's way, and when it was there.
+/// A time, and the fraction of its link that a message had covered by then.
 pub(super) type At = (SimTime, f64);
 
-/// Where a message was, as far as it is decided.
+/// The path of a message, as far as it has been decided.
 #[derive(Clone, Debug, PartialEq)]
 pub(super) struct Course {
-    /// The event that sent it; of a copy made by hand, the intervention.
+    /// The event that sent the message; for a manual duplicate, the intervention.
     pub(super) sent: Moment,
     pub(super) began: At,
-    /// Where it was when something was done to it.
+    /// The positions at which interventions affected the message.
     pub(super) bends: Vec<At>,
-    /// Whether something besides its loss was done to it.
+    /// Whether an intervention affected the message other than by losing it.
     pub(super) changed: bool,
     due: SimTime,
     fate: Fate,
 }
 
-/// Where and how a message ended, as far as the picture goes.
+/// Where and how a message ended, as of the diagram's horizon.
 pub(super) struct Ended {
     pub(super) end: End,
     pub(super) at: At,
-    /// The event of its arrival.
+    /// The arrival event.
     pub(super) arrived: Option<Step>,
 }
 
 impl Ended {
-    /// It reached the lane of its destination by this event.
+    /// The ending of a message that reached its destination's lane with this event.
     pub(super) fn by(event: &Event) -> Self {
         let end = match event.kind {
             EventKind::Deliver { arrival: Arrival::Waits, .. } => End::Waited,
@@ -78,32 +78,32 @@ impl Ended {
 }
 
 impl Course {
-    /// From how far along its way it began, as decided then.
+    /// A course that starts at the fraction `along` of the link, with the fate decided at that time.
     pub(super) fn begin(sent: Moment, along: f64, row: &Sent) -> Self {
         let began = (sent.time, along);
         Self { sent, began, bends: Vec::new(), changed: false, due: row.deliver_at, fate: row.fate }
     }
 
-    /// The end of one whose beginning was forgotten.
+    /// The last stretch of a message whose send event was evicted.
     pub(super) fn tail(at: SimTime) -> Self {
         let sent = Moment { step: Step(0), time: at };
         let fate = Fate::Deliver;
         Self { sent, began: (at, 0.8), bends: Vec::new(), changed: false, due: at, fate }
     }
 
-    /// An intervention did something to it.
+    /// Applies an intervention's change to the message.
     pub(super) fn change(&mut self, at: SimTime, row: &Sent) {
         self.bends.push((at, self.along(at)));
         (self.due, self.fate) = (row.deliver_at, row.fate);
         self.changed |= !matches!(row.fate, Fate::Lost(_));
     }
 
-    /// Where it last began or changed.
+    /// The point of the last change, or else the start.
     fn latest(&self) -> At {
         self.bends.last().copied().unwrap_or(self.began)
     }
 
-    /// How far along it is at a time after its last change.
+    /// The fraction of the link covered at a time after the last change.
     pub(super) fn along(&self, at: SimTime) -> f64 {
         let (since, along) = self.latest();
         if self.fate == Fate::Held {
@@ -113,20 +113,20 @@ impl Course {
         along + (1.0 - along) * (at.since(since).0 as f64 / span).min(1.0)
     }
 
-    /// The time at which it will be so far along.
+    /// The time at which the message will have covered this fraction of the link.
     fn when(&self, share: f64) -> SimTime {
         let (since, along) = self.latest();
         let left = self.due.since(since).0 as f64;
         SimTime(since.0 + (left * ((share - along) / (1.0 - along)).clamp(0.0, 1.0)) as u64)
     }
 
-    /// Whether and when it arrives.
+    /// The arrival time, if the message will arrive.
     pub(super) fn arrives(&self) -> Option<SimTime> {
         (self.fate == Fate::Deliver).then_some(self.due)
     }
 
-    /// How and where it is by the horizon, if it has not arrived. `meets` says how far along its way a
-    /// cut lies.
+    /// The state and position at the horizon of a message that has not arrived. `meets` returns how far along
+    /// the link the cut is.
     pub(super) fn stop(&self, horizon: SimTime, meets: impl FnOnce() -> f64) -> Ended {
         let ended = |end, at| Ended { end, at, arrived: None };
         let here = (horizon, self.along(horizon));
@@ -138,7 +138,7 @@ impl Course {
             Fate::Lost(Loss::Dropped) => (Loss::Dropped, latest.1),
             Fate::Lost(Loss::Cut) => (Loss::Cut, meets()),
         };
-        // One that was past the wall already when the wall went up dies where it was then.
+        // A message that was already past the wall when the wall was raised is lost where it was at that time.
         let share = share.max(latest.1);
         let at = self.when(share);
         if at > horizon { ended(End::UnderWay, here) } else { ended(End::Lost(why), (at, share)) }

@@ -1,4 +1,4 @@
-//! Events along the lanes that are no arrival of an arrow, and the moments people look for.
+//! Dots on the lanes for marks and for events other than arrow arrivals.
 
 use netsplit_sim::describe::Mark;
 use netsplit_sim::event::{Event, EventKind};
@@ -13,48 +13,48 @@ use crate::events_by_time;
 use crate::geometry::Point;
 use crate::timeline::gravity;
 
-/// An event on its lane, or several of a kind close together.
+/// An event on its lane, or several nearby events of the same kind.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Dot {
-    /// Which; of several the first.
+    /// Identifies the event; for a bundle, the first one.
     pub step: Step,
-    /// Where.
+    /// The position.
     pub at: Point,
-    /// On which lane.
+    /// The index of the lane.
     pub lane: usize,
-    /// What kind.
+    /// The kind of event.
     pub kind: DotKind,
-    /// How many events it stands for.
+    /// How many events the dot represents.
     pub count: u32,
 }
 
-/// What kind of event; each has a form of its own.
+/// The kind of event. Each kind has its own shape.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum DotKind {
-    /// A timer fell due.
+    /// A timer fired.
     Timer,
     /// Writes became durable.
     Disk,
-    /// A client was asked for an operation.
+    /// A client was given an operation to perform.
     Request,
-    /// Something was done to the participant.
+    /// An intervention targeted the participant.
     Intervention,
     /// A message that had waited was handled.
     Late,
 }
 
-/// A moment people look for.
+/// A marked moment.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct MarkDot {
-    /// Where across.
+    /// The horizontal position.
     pub x: f64,
-    /// On which lane; `None` for what concerns all, such as a wall, and for hidden lanes.
+    /// The lane; `None` for system-wide marks, such as a wall, and for hidden lanes.
     pub lane: Option<usize>,
-    /// What kind; of several the gravest.
+    /// The kind of mark; for merged marks, the most severe.
     pub mark: Mark,
-    /// Which moment; of several the first of that kind.
+    /// The moment; for merged marks, the first of that kind.
     pub moment: Moment,
-    /// How many moments it stands for.
+    /// How many moments the dot represents.
     pub count: u32,
 }
 
@@ -75,7 +75,7 @@ pub(super) fn dots(shown: Shown<'_>, scale: &Scale, order: &Lanes, late: &[Step]
     events.filter_map(dot).collect()
 }
 
-/// Moments of one lane closer than this are shown as one.
+/// Marks on one lane that are closer than this are merged.
 const SPACING: f64 = 8.0;
 
 pub(super) fn marks(shown: Shown<'_>, scale: &Scale, order: &Lanes) -> Vec<MarkDot> {
@@ -89,9 +89,9 @@ pub(super) fn marks(shown: Shown<'_>, scale: &Scale, order: &Lanes) -> Vec<MarkD
     marks
 }
 
-/// Adds a moment to those before it on its lane, or beside them.
+/// Merges a mark into the previous one on its lane, or appends it.
 fn add(marks: &mut Vec<MarkDot>, scale: &Scale, order: &Lanes, marked: &Marked) {
-    /// Lanes are few, so that the last mark of a lane is not far back.
+    /// There are few lanes, so a lane's last mark is never far back.
     const BACK: usize = 64;
     let &Marked { moment, mark, node } = marked;
     let (x, lane) = (scale.x_of(moment), node.and_then(|id| order.of(id)));

@@ -1,4 +1,4 @@
-//! What is under a pointer.
+//! Hit testing for the space-time diagram.
 
 use netsplit_sim::history::Moment;
 use netsplit_sim::id::{MessageId, NodeId, Step};
@@ -8,48 +8,48 @@ use super::arrows::Arrow;
 use crate::geometry::{self, Point};
 use crate::timeline::BandKind;
 
-/// Where the picture lies on its canvas, in pixels.
+/// The position of the diagram on its canvas, in pixels.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Plot {
-    /// Where the window begins.
+    /// The left edge of the window.
     pub left: f64,
-    /// Where the first lane lies.
+    /// The vertical position of the first lane.
     pub top: f64,
-    /// How wide the window is.
+    /// The width of the window.
     pub width: f64,
-    /// From one lane to the next.
+    /// The distance between adjacent lanes.
     pub lane_gap: f64,
 }
 
 impl Plot {
-    /// A place of the picture in pixels.
+    /// Converts diagram coordinates to pixels.
     pub fn to_px(self, place: Point) -> Point {
         Point::new(self.left + place.x * self.width / 1_000.0, self.top + place.y * self.lane_gap)
     }
 
-    /// A pixel as a place of the picture.
+    /// Converts pixels to diagram coordinates.
     pub fn to_place(self, px: Point) -> Point {
         let (width, gap) = (self.width.max(1.0), self.lane_gap.max(1.0));
         Point::new((px.x - self.left) * 1_000.0 / width, (px.y - self.top) / gap)
     }
 }
 
-/// Something in the picture.
+/// An element of the diagram.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Target {
-    /// An event, the arrival of a message included.
+    /// An event, which may be the arrival of a message.
     Event(Step),
-    /// A message; found again in [`SpaceTime::arrows`].
+    /// A message, which can be looked up in [`SpaceTime::arrows`].
     Message(MessageId),
-    /// A moment people look for.
+    /// A marked moment.
     Mark(Moment),
     /// A participant's lane.
     Lane(NodeId),
-    /// A fault while it lasts.
+    /// The band of a fault.
     Band(BandKind),
 }
 
-/// What is at a point, in pixels: the nearest event within `reach` (at least 6), else the nearest
+/// Returns the element at a pixel position: the nearest event within `reach` (at least 6), else the nearest
 /// message, else a lane or band.
 pub fn hit(picture: &SpaceTime, plot: Plot, px: Point, reach: f64) -> Option<Target> {
     let reach = reach.max(6.0);
@@ -73,7 +73,7 @@ fn nearest(found: impl Iterator<Item = (f64, Target)>) -> Option<Target> {
     found.min_by(|(one, _), (other, _)| one.total_cmp(other)).map(|(_, target)| target)
 }
 
-/// How far from an arrow a point lies, in pixels.
+/// The distance from a point to an arrow, in pixels.
 fn distance(arrow: &Arrow, plot: Plot, px: Point) -> f64 {
     let middle = arrow.bends.iter().copied();
     let points: Vec<Point> =
@@ -90,7 +90,7 @@ fn lane(picture: &SpaceTime, plot: Plot, px: Point, reach: f64) -> Option<Target
     picture.lanes.get(place as usize).map(|lane| Target::Lane(lane.id))
 }
 
-/// The last band that began before the point, for a later one lies over an earlier one.
+/// The last band that started before the point, because later bands are drawn over earlier ones.
 fn band(picture: &SpaceTime, plot: Plot, px: Point) -> Option<Target> {
     let place = plot.to_place(px);
     if place.y < -1.0 || place.y > picture.lanes.len() as f64 {

@@ -1,4 +1,4 @@
-//! Lanes: who is shown from the top down, the role along each lane, and what clients asked for.
+//! Lanes: the visible participants from top to bottom, their roles over time, and client operations.
 
 use std::collections::BTreeSet;
 
@@ -15,34 +15,34 @@ use crate::node_picture::{self, Answer, RolePicture};
 /// A participant's lane.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Lane {
-    /// Who.
+    /// The participant.
     pub id: NodeId,
     /// `n1`.
     pub name: String,
-    /// Its roles, one after the other.
+    /// The participant's roles, in order.
     pub roles: Vec<RoleSegment>,
     /// A client's operations.
     pub operations: Vec<OperationBar>,
-    /// `n1: follower, then leader from 0.415 s`, for those who listen.
+    /// Text for screen readers: `n1: follower, then leader from 0.415 s`.
     pub accessible: String,
 }
 
-/// A role while it lasts. Draw its letter at the beginning, so that the colour does not stand alone.
+/// The duration of a role. Draw its letter at the start, so that colour is not the only cue.
 #[derive(Clone, Debug, PartialEq)]
 pub struct RoleSegment {
-    /// Where it begins, within the window.
+    /// The start position, clamped to the window.
     pub from_x: f64,
-    /// Where it ends, within the window.
+    /// The end position, clamped to the window.
     pub to_x: f64,
-    /// When it was taken on.
+    /// When the participant took on the role.
     pub since: Moment,
-    /// The role by shape, letter and colour role.
+    /// The role's shape, letter and colour role.
     pub role: RolePicture,
     /// How the lane is drawn.
     pub stroke: Stroke,
 }
 
-/// How a lane is drawn while a role lasts: the second cue beside its colour.
+/// The line style of a lane during a role: a second cue besides colour.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Stroke {
     /// A thin line.
@@ -53,34 +53,34 @@ pub enum Stroke {
     Dashed,
 }
 
-/// A client's operation from its invocation to its answer.
+/// A client's operation from invocation to response.
 #[derive(Clone, Debug, PartialEq)]
 pub struct OperationBar {
-    /// Where it begins; may lie left of the window.
+    /// The start position, which may be left of the window.
     pub from_x: f64,
-    /// Where it ends, or how far the picture goes.
+    /// The end position, or else the diagram's horizon.
     pub to_x: f64,
     /// `x=D ✓ 0.73 s`.
     pub label: String,
-    /// How it stands as far as the picture goes.
+    /// The status of the operation as of the diagram's horizon.
     pub answer: Answer,
-    /// The event of its invocation.
+    /// The invocation event.
     pub invoked: Moment,
-    /// The event of its answer.
+    /// The response event.
     pub returned: Option<Moment>,
 }
 
-/// Who has a lane, and where.
+/// The assignment of participants to lanes.
 pub(crate) struct Lanes {
     topology: Topology,
     shown: Vec<NodeId>,
-    /// By position in the topology: the lane, or for the hidden the one that would come next.
+    /// Indexed by position in the topology: the lane or, for a hidden participant, the next visible lane.
     lane: Vec<Result<usize, usize>>,
     hidden: Vec<NodeId>,
 }
 
 impl Lanes {
-    /// Clients stand outside, as on the stage: half of them above the servers, half below.
+    /// Clients are on the outside, as on the stage: half of them above the servers, half below.
     pub(super) fn new(topology: Topology, hidden: &BTreeSet<NodeId>) -> Self {
         let above = usize::from(topology.clients.div_ceil(2));
         let clients = || topology.clients();
@@ -101,17 +101,17 @@ impl Lanes {
         lanes
     }
 
-    /// Everybody who has a lane, from the top.
+    /// The participants that have a lane, from the top.
     pub(super) fn shown(&self) -> &[NodeId] {
         &self.shown
     }
 
-    /// The lane of a participant; nothing if it is hidden.
+    /// The lane of a participant; `None` if it is hidden.
     pub(super) fn of(&self, id: NodeId) -> Option<usize> {
         self.lane[self.topology.position(id)].ok()
     }
 
-    /// Where a participant's lane lies, or between which lanes it would lie.
+    /// The vertical position of a participant's lane. A hidden participant is between two lanes.
     pub(super) fn y(&self, id: NodeId) -> f64 {
         match self.lane[self.topology.position(id)] {
             Ok(lane) => lane as f64,
@@ -139,7 +139,7 @@ fn lane(shown: Shown<'_>, scale: &Scale, id: NodeId) -> Lane {
     Lane { id, name: id.to_string(), roles, operations, accessible }
 }
 
-/// The roles that reach into the window.
+/// The roles that overlap the window.
 fn roles(shown: Shown<'_>, scale: &Scale, id: NodeId) -> Vec<RoleSegment> {
     let always = [(Moment::default(), if id.is_client() { shown.run.node(id).role } else { 0 })];
     let changes = if id.is_client() { &always } else { shown.run.roles(id) };
@@ -164,8 +164,8 @@ fn stroke(tone: Tone) -> Stroke {
     }
 }
 
-/// The operations that reach into the window. Few enough to look at all of them from the window's end
-/// back to the first that a client had answered before it: one is in flight at a time.
+/// The operations that overlap the window. A client has one operation in flight at a time, so it is enough to
+/// scan back from the end of the window to the first one that completed before the window.
 fn operations(shown: Shown<'_>, scale: &Scale, id: NodeId) -> Vec<OperationBar> {
     let history = shown.run.history();
     let begun = history.partition_point(|row| row.invoked.time <= scale.window.to);

@@ -1,5 +1,5 @@
-//! What the log tells of messages round a window: how each began, what was done to it, and when it
-//! arrived.
+//! Reconstructs the messages around a window from the event log: how each started, which interventions
+//! affected it, and when it arrived.
 
 use netsplit_sim::event::{Event, EventKind, Sent};
 use netsplit_sim::history::Moment;
@@ -12,16 +12,16 @@ use super::bands::Walls;
 use super::course::Course;
 use crate::events_by_time;
 
-/// How far back from the window senders are looked for. A message that was sent earlier and has not
-/// arrived in the window is not drawn.
+/// How far back from the window to search for send events. A message that was sent earlier and does not
+/// arrive in the window is not drawn.
 const LOOK_BACK: u64 = 2_000;
 
 pub(super) struct Messages<'a> {
     shown: Shown<'a>,
     walls: &'a Walls<'a>,
-    /// The earliest step whose messages are looked for.
+    /// The earliest step that is searched for sent messages.
     pub(super) earliest: u64,
-    /// What interventions did to messages, by message and time.
+    /// Changes that interventions made to messages, sorted by message and time.
     changes: Vec<(MessageId, Moment, Sent)>,
 }
 
@@ -31,11 +31,11 @@ impl<'a> Messages<'a> {
         Self { shown, walls, earliest, changes: changes(shown, Step(earliest)) }
     }
 
-    /// The course of a message that this event delivers; nothing if its sending was forgotten.
+    /// The course of a message that this event delivers; `None` if its send event was evicted.
     pub(super) fn delivered(&self, id: MessageId, event: &Event) -> Option<Course> {
         let of = |step: Step| self.shown.run.sent(step).iter().find(|row| row.id == id);
         let cause = event.cause?;
-        // A copy made by hand is caused by what sent the original, and told by the intervention.
+        // A manual duplicate has the original's send event as its cause, but is recorded under the intervention.
         let sent = match of(cause) {
             Some(_) => cause,
             None => (cause.0..event.step.0).rev().map(Step).find(|step| of(*step).is_some())?,
@@ -43,7 +43,7 @@ impl<'a> Messages<'a> {
         self.course(sent, of(sent)?, event.step)
     }
 
-    /// The course of a message sent by this step, with all that was done to it up to another.
+    /// The course of a message sent at step `sent`, including all changes to it up to step `until`.
     pub(super) fn course(&self, sent: Step, row: &Sent, until: Step) -> Option<Course> {
         let mut course = self.begun(sent, row)?;
         for (_, moment, row) in self.changes_of(row.id).iter().filter(|(_, moment, _)| moment.step <= until) {
@@ -52,7 +52,7 @@ impl<'a> Messages<'a> {
         Some(course)
     }
 
-    /// How a message began.
+    /// The initial course of a message.
     fn begun(&self, step: Step, row: &Sent) -> Option<Course> {
         if step.0 == 0 {
             return Some(Course::begin(Moment::default(), 0.0, row));
@@ -61,7 +61,7 @@ impl<'a> Messages<'a> {
         Some(Course::begin(Moment { step, time: event.time }, self.copied(event).unwrap_or(0.0), row))
     }
 
-    /// How far along the original was, if this event is the making of a copy.
+    /// How far along its link the original was, if this event duplicates a message.
     fn copied(&self, event: &Event) -> Option<f64> {
         let EventKind::Intervene { index, .. } = event.kind else { return None };
         let run = self.shown.run;
@@ -78,19 +78,19 @@ impl<'a> Messages<'a> {
         &self.changes[first..first + count]
     }
 
-    /// Whether nothing was done to a message after it was sent.
+    /// Returns whether no intervention affected a message after it was sent.
     pub(super) fn is_left_alone(&self, id: MessageId) -> bool {
         self.changes_of(id).is_empty()
     }
 
-    /// Where on its way a lost message met a wall: one that stood when its loss was decided.
+    /// How far along its link a lost message hit a wall, using the walls that were active when the loss was decided.
     pub(super) fn meets(&self, id: MessageId, sent: Step) -> f64 {
         let decided = self.changes_of(id).last().map_or(sent, |(_, moment, _)| moment.step);
         self.walls.meets(id.link, decided)
     }
 
-    /// The event by which a message due at this time arrived, if it did by the horizon: of those due at
-    /// that very instant some may still be to come.
+    /// The arrival event of a message due at this time, if it arrived by the horizon. Messages due exactly at
+    /// the horizon may still be pending.
     pub(super) fn arrival(&self, id: MessageId, due: SimTime) -> Option<&'a Event> {
         let Shown { run, horizon, .. } = self.shown;
         let then = events_by_time::events(run, events_by_time::first_at(run, due).0..=horizon.step.0);
@@ -100,7 +100,7 @@ impl<'a> Messages<'a> {
     }
 }
 
-/// What interventions of these steps did to messages, by message and time.
+/// Changes that interventions in these steps made to messages, sorted by message and time.
 fn changes(shown: Shown<'_>, earliest: Step) -> Vec<(MessageId, Moment, Sent)> {
     let mut changes: Vec<(MessageId, Moment, Sent)> = Vec::new();
     let applied = (0..shown.run.script().len()).map_while(|index| shown.run.outcome(index));

@@ -1,19 +1,19 @@
 //! The space-time diagram: a window of virtual time with a lane for each participant and a slanted
 //! arrow for each message.
 //!
-//! | concept | room |
+//! | concept | module |
 //! |---|---|
-//! | what is shown, and the whole picture | here |
-//! | which stretch, and from time to place | [`paging`], [`scale`] |
-//! | lanes, roles along them, operations of clients | [`lanes`] |
-//! | walls, crashes, pauses while they last | [`bands`] |
-//! | messages | [`arrows`], [`course`], `messages`; many together `bundle` |
-//! | events that are no arrival | [`dots`] |
-//! | drawing it, on a canvas or in a picture | [`draw`] |
-//! | what is under a pointer, and its name | [`hit`], [`words`] |
+//! | view options, and the complete view model | here |
+//! | choosing the window, and mapping time to position | [`paging`], [`scale`] |
+//! | lanes, roles along them, client operations | [`lanes`] |
+//! | durations of walls, crashes and pauses | [`bands`] |
+//! | messages | [`arrows`], [`course`], `messages`; merged by `bundle` |
+//! | events other than arrivals | [`dots`] |
+//! | drawing on a canvas or into an image | [`draw`] |
+//! | hit testing, and descriptions of elements | [`hit`], [`words`] |
 //!
-//! Places are per-mille of the window's width across and lanes down: lane 0 lies at 0, the next at 1.
-//! A picture costs what its window holds, not what the run holds.
+//! Horizontal positions are in per-mille of the window's width, and vertical ones in lanes: lane 0 is at 0,
+//! the next at 1. The cost of a diagram depends on the contents of its window, not on the size of the run.
 
 pub mod arrows;
 pub mod bands;
@@ -48,83 +48,82 @@ use dots::{Dot, MarkDot};
 use lanes::{Lane, Lanes};
 use scale::{Break, Scale};
 
-/// What is shown, and how it is laid out.
+/// Options for the contents and layout of the diagram.
 #[derive(Clone, Debug, PartialEq)]
 pub struct View {
-    /// The stretch of time.
+    /// The time range.
     pub window: Window,
-    /// What a step to the right means.
+    /// The meaning of horizontal distance.
     pub spacing: Spacing,
     /// Participants without a lane.
     pub hidden: BTreeSet<NodeId>,
-    /// Whether what is known to come after the cursor is shown.
+    /// Whether known events after the cursor are shown.
     pub reach: Reach,
-    /// How many arrows, and how many dots, are drawn one by one; more are drawn together, with their
-    /// number.
+    /// How many arrows, and how many dots, are drawn individually. Above this limit they are bundled, with a count.
     pub room: usize,
 }
 
-/// What a step to the right means.
+/// The meaning of horizontal distance.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum Spacing {
-    /// Always the same time.
+    /// Proportional to time.
     #[default]
     Even,
-    /// Time, but stretches in which nothing happens are narrow.
+    /// Proportional to time, but periods without events are compressed.
     Quiet,
-    /// One event later in the longest chain of causes.
+    /// One unit per event in the longest causal chain.
     Causal,
 }
 
-/// How far the picture goes.
+/// How far the diagram extends.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum Reach {
-    /// To the end of what is known.
+    /// To the end of the known part of the run.
     #[default]
     Known,
-    /// To the cursor: what comes is still to be predicted.
+    /// To the cursor, because the user has yet to predict what follows.
     Cursor,
 }
 
 /// A window of a run.
 #[derive(Clone, Debug, PartialEq)]
 pub struct SpaceTime {
-    /// From time to place.
+    /// The mapping from time to position.
     pub scale: Scale,
-    /// Who is shown, from the top.
+    /// The visible participants, from the top.
     pub lanes: Vec<Lane>,
-    /// Who is not: `n4, n5 and c2 are hidden`.
+    /// Names the hidden participants: `n4, n5 and c2 are hidden`.
     pub hidden: Option<String>,
     /// Labelled times.
     pub ticks: Vec<Tick>,
-    /// Quiet stretches drawn narrow.
+    /// Compressed quiet periods.
     pub breaks: Vec<Break>,
-    /// Faults while they last.
+    /// The durations of faults.
     pub bands: Vec<Band>,
     /// Messages.
     pub arrows: Vec<Arrow>,
-    /// Events that are no arrival.
+    /// Events other than arrivals.
     pub dots: Vec<Dot>,
-    /// Moments people look for, violations included.
+    /// Marked moments, including violations.
     pub marks: Vec<MarkDot>,
-    /// How many events lie where, if there are too many to draw any message.
+    /// The distribution of events, if there are too many to draw any messages.
     pub density: Vec<Density>,
     /// Where the cursor crosses each lane.
     pub cursor: Vec<f64>,
-    /// How far the run is shown.
+    /// The position up to which the run is shown.
     pub horizon_x: f64,
-    /// What is left out, in sentences.
+    /// Notes on what is omitted.
     pub remarks: Vec<String>,
 }
 
-/// How many events lie in a part of the window.
+/// The number of events in a slice of the window.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Density {
-    /// Where the part begins.
+    /// The start of the slice.
     pub from_x: f64,
-    /// Where it ends.
+    /// The end of the slice.
     pub to_x: f64,
-    /// How many events.
+    /// The number of events.
     pub events: u64,
 }
 
@@ -132,13 +131,13 @@ pub struct Density {
 pub const MOST_EVENTS: u64 = 20_000;
 
 impl View {
-    /// Everybody over this window, as far as it is known.
+    /// A view of all participants over this window, as far as the run is known.
     pub fn new(window: Window) -> Self {
         Self { window, spacing: Spacing::Even, hidden: BTreeSet::new(), reach: Reach::Known, room: 2_000 }
     }
 }
 
-/// The run as far as the picture goes, and the steps of its window.
+/// The run up to the diagram's horizon, and the steps in the window.
 #[derive(Clone, Copy)]
 pub(crate) struct Shown<'a> {
     pub(crate) run: &'a dyn Run,
@@ -146,7 +145,7 @@ pub(crate) struct Shown<'a> {
     pub(crate) first: Step,
     /// The step after the window's last.
     pub(crate) end: Step,
-    /// How far the picture goes: no later event is shown, nor anything it tells.
+    /// The end of the diagram: later events, and any information from them, are not shown.
     pub(crate) horizon: Moment,
 }
 
@@ -175,14 +174,14 @@ impl<'a> Shown<'a> {
         events_by_time::events(self.run, self.first.0..=self.end.0 - 1)
     }
 
-    /// Whether some events of the window were forgotten.
+    /// Returns whether some events in the window were evicted.
     fn has_holes(self) -> bool {
         self.kept().count() as u64 != self.events()
     }
 }
 
-/// A window of the run. `layout` and the record's `script` say where on its link a message meets a
-/// wall.
+/// Builds the diagram for a window of the run. `layout` and the record's `script` determine where on its link
+/// a message hits a wall.
 pub fn space_time(run: &dyn Run, view: &View, layout: &Layout, script: &[Entry]) -> SpaceTime {
     let shown = Shown::new(run, view);
     let crowded = shown.events() > MOST_EVENTS;
@@ -214,7 +213,7 @@ pub fn space_time(run: &dyn Run, view: &View, layout: &Layout, script: &[Entry])
     }
 }
 
-/// How many events lie in each of some parts of the window; none is looked at.
+/// Counts the events in each slice of the window without inspecting them.
 fn density(shown: Shown<'_>, window: Window, scale: &Scale) -> Vec<Density> {
     const PARTS: u32 = 200;
     let edge = |part: u32| 1_000.0 * f64::from(part) / f64::from(PARTS);
@@ -227,8 +226,8 @@ fn density(shown: Shown<'_>, window: Window, scale: &Scale) -> Vec<Density> {
     (0..PARTS).map(part).filter(|part| part.events > 0).collect()
 }
 
-/// Where the cursor crosses each lane. Under causal spacing it is a cut: behind it lies, on every lane,
-/// what happened before.
+/// Where the cursor crosses each lane. With causal spacing the cursor is a cut: on every lane, earlier events
+/// are to its left.
 fn cursor(shown: Shown<'_>, scale: &Scale, order: &Lanes) -> Vec<f64> {
     order.shown().iter().map(|&id| scale.cursor_x(shown, id)).collect()
 }

@@ -1,32 +1,32 @@
-//! Which stretch of time is shown: as long as is easy to read, and turned over like a page.
+//! Chooses the visible time range: a readable length that advances page by page.
 
 use netsplit_scenarios::document::Speed;
 use netsplit_sim::time::{SimDuration, SimTime};
 
 use crate::timeline::Window;
 
-/// The length that is shown at first: forty seconds of play at the opening speed, where there is room for
-/// little twenty, so that some thirty messages one after the other have room.
+/// The initial window length: forty seconds of playback at the opening speed, or twenty on a narrow screen.
+/// This leaves room for about thirty consecutive messages.
 pub fn span(speed: Speed, until: SimTime, narrow: bool) -> SimDuration {
-    // At a millionth of real time a second of play is a thousand nanoseconds.
+    // At a millionth of real time, one second of playback is a thousand nanoseconds.
     let nanos = u64::from(speed.0) * if narrow { 20_000 } else { 40_000 };
     SimDuration(nanos.clamp(1_000_000, until.0.max(1_000_000)))
 }
 
-/// The stretch shown while nobody has looked elsewhere. It depends on nothing but where the cursor is.
+/// The default window, used until the user chooses another. It depends only on the cursor position.
 pub fn usual(span: SimDuration, cursor: SimTime, until: SimTime) -> Window {
     paged(Window { from: SimTime::ZERO, to: SimTime::ZERO + span }, cursor, until)
 }
 
-/// The window, or as many pages before or after it as show the cursor. A page is half a window, so that
-/// what led to the cursor is in sight.
+/// The window, shifted by as many pages as needed to show the cursor. A page is half a window, so that the
+/// events leading up to the cursor stay visible.
 pub fn paged(window: Window, cursor: SimTime, until: SimTime) -> Window {
     if window.from <= cursor && cursor <= window.to {
         return window;
     }
     let length = window.to.since(window.from).0;
     let page = (length / 2).max(1);
-    // So far across the cursor may go, until the page turns.
+    // How far across the window the cursor can move before the page turns.
     let reach = length / 20 * 19;
     let from = if cursor < window.from {
         let pages = window.from.since(cursor).0.div_ceil(page);

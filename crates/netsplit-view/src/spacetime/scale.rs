@@ -1,4 +1,4 @@
-//! From time to place: even, with quiet stretches drawn narrow, or by chains of causes.
+//! Maps time to position: linearly, with quiet periods compressed, or by causal chains.
 
 use netsplit_sim::event::EventKind;
 use netsplit_sim::history::Moment;
@@ -9,31 +9,31 @@ use super::{Shown, Spacing};
 use crate::events_by_time;
 use crate::timeline::{self, Tick, Window};
 
-/// From time to place. What is earlier never lies farther right.
+/// The mapping from time to position. An earlier time never maps farther right.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Scale {
-    /// What is shown.
+    /// The visible time range.
     pub window: Window,
     course: Course,
 }
 
 #[derive(Clone, Debug, PartialEq)]
 enum Course {
-    /// Straight between these: both columns grow.
+    /// Linear interpolation between these knots, which increase in both time and position.
     Knots(Vec<(SimTime, f64)>),
-    /// By longest chains of causes.
+    /// Positions by longest causal chain.
     Ranks(Ranks),
 }
 
-/// The events of the window by the longest chain of causes that leads to each. What is done to the
-/// whole system, such as a wall, comes after everything before it and before everything after it.
+/// The events in the window, ranked by the longest causal chain that leads to each. A system-wide
+/// intervention, such as a wall, ranks after all earlier events and before all later ones.
 #[derive(Clone, Debug, PartialEq)]
 struct Ranks {
     topology: Topology,
     first: Step,
-    /// Of each event: time, participant, rank, and the highest rank up to here.
+    /// For each event: time, participant, rank, and the highest rank so far.
     rows: Vec<RankRow>,
-    /// The highest of all, at least one.
+    /// The highest rank overall, at least one.
     last: u32,
 }
 
@@ -45,22 +45,22 @@ struct RankRow {
     front: u32,
 }
 
-/// A quiet stretch drawn narrow.
+/// A compressed quiet period.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Break {
-    /// Its place.
+    /// The horizontal position.
     pub x: f64,
-    /// When it begins.
+    /// The start time.
     pub from: SimTime,
-    /// When it ends.
+    /// The end time.
     pub to: SimTime,
     /// `120 ms`.
     pub label: String,
 }
 
-/// A stretch without events is quiet if it takes more than this share of the window.
+/// A period without events is quiet if it is longer than the window divided by this.
 const QUIET: u64 = 24;
-/// A quiet stretch is drawn as wide as this share of the window would be.
+/// A quiet period is drawn as if its length were the window divided by this.
 const NARROW: u64 = 96;
 
 impl Scale {
@@ -73,8 +73,8 @@ impl Scale {
         Self { window, course }
     }
 
-    /// The place of a time: per-mille of the width, outside of 0 to 1000 for times not shown. Under
-    /// causal spacing the farthest place of anything up to then.
+    /// The position of a time in per-mille of the width; outside 0 to 1000 for times not shown. With causal
+    /// spacing, this is the rightmost position of any event up to that time.
     pub fn x(&self, at: SimTime) -> f64 {
         match &self.course {
             Course::Knots(knots) => knots_x(knots, self.window, at),
@@ -82,7 +82,7 @@ impl Scale {
         }
     }
 
-    /// The place of an event.
+    /// The position of an event.
     pub fn x_of(&self, moment: Moment) -> f64 {
         match &self.course {
             Course::Knots(_) => self.x(moment.time),
@@ -90,7 +90,7 @@ impl Scale {
         }
     }
 
-    /// The time at a place.
+    /// The time at a position.
     pub fn at(&self, x: f64) -> SimTime {
         match &self.course {
             Course::Knots(knots) => knots_at(knots, x),
@@ -98,12 +98,12 @@ impl Scale {
         }
     }
 
-    /// Whether places are times: a straight arrow is as steep as its message is fast.
+    /// Returns whether positions represent time, so that the slope of a straight arrow shows its message's speed.
     pub fn is_time(&self) -> bool {
         matches!(self.course, Course::Knots(_))
     }
 
-    /// How far apart two ranks lie; nothing where places are times.
+    /// The distance between two ranks; zero if positions represent time.
     pub(super) fn rank_width(&self) -> f64 {
         match &self.course {
             Course::Knots(_) => 0.0,
@@ -131,7 +131,7 @@ impl Scale {
         times.map(|(at, label)| Tick { x: self.x(at), label }).collect()
     }
 
-    /// Quiet stretches drawn narrow.
+    /// Compressed quiet periods.
     pub(super) fn breaks(&self) -> Vec<Break> {
         let Course::Knots(knots) = &self.course else { return Vec::new() };
         let narrow = |pair: &&[(SimTime, f64)]| is_narrow(self.window, pair);
@@ -145,7 +145,7 @@ impl Scale {
     }
 }
 
-/// Stretches of the window in which nothing happens for long. What is not known yet is not quiet.
+/// Long periods in the window without events. The unknown part of the run does not count as quiet.
 fn quiet_stretches(shown: Shown<'_>, window: Window) -> Vec<(SimTime, SimTime)> {
     let least = SimDuration(length(window) / QUIET);
     let margin = SimDuration(length(window) / NARROW / 2);
@@ -165,7 +165,7 @@ fn length(window: Window) -> u64 {
     window.to.since(window.from).0.max(1)
 }
 
-/// Straight pieces: quiet stretches narrow, the rest shares what they leave.
+/// Builds a piecewise linear scale: quiet periods are compressed, and the rest shares the remaining width.
 fn knots(window: Window, quiet: &[(SimTime, SimTime)]) -> Vec<(SimTime, f64)> {
     let narrow = length(window) as f64 / NARROW as f64;
     let hidden: f64 = quiet.iter().map(|(from, to)| to.since(*from).0 as f64 - narrow).sum();
@@ -185,13 +185,13 @@ fn knots(window: Window, quiet: &[(SimTime, SimTime)]) -> Vec<(SimTime, f64)> {
     knots
 }
 
-/// Whether a piece is one of the narrow ones: those that stand are all equally steep and steeper.
+/// Returns whether a segment is compressed. Uncompressed segments all have the same, steeper slope.
 fn is_narrow(window: Window, pair: &[(SimTime, f64)]) -> bool {
     let even = 1_000.0 / length(window) as f64;
     (pair[1].1 - pair[0].1) < even * pair[1].0.since(pair[0].0).0 as f64 * 0.999
 }
 
-/// The piece that holds a place in one of the columns.
+/// The segment that contains a given time or position.
 fn piece(knots: &[(SimTime, f64)], before: impl Fn(&(SimTime, f64)) -> bool) -> [(SimTime, f64); 2] {
     let after = knots.partition_point(before).clamp(1, knots.len() - 1);
     [knots[after - 1], knots[after]]
@@ -199,7 +199,7 @@ fn piece(knots: &[(SimTime, f64)], before: impl Fn(&(SimTime, f64)) -> bool) -> 
 
 fn knots_x(knots: &[(SimTime, f64)], window: Window, at: SimTime) -> f64 {
     if at < window.from || at > window.to {
-        // Outside, time runs as if nothing were narrow.
+        // Outside the window, time maps as if nothing were compressed.
         return window.x(at);
     }
     let [from, to] = piece(knots, |(time, _)| *time <= at);
@@ -231,7 +231,7 @@ impl Ranks {
         let before = self.rows.last().copied();
         let front = before.map_or(0, |row| row.front);
         let Some(event) = shown.run.event(step) else {
-            // Forgotten: it keeps its place in the row, and nothing is known of it.
+            // An evicted event keeps its row, although nothing is known about it.
             let time = before.map_or(SimTime::ZERO, |row| row.time);
             self.rows.push(RankRow { time, node: None, rank: front, front });
             return;
@@ -252,7 +252,7 @@ impl Ranks {
         self.rows.push(RankRow { time: event.time, node, rank, front: front.max(rank) });
     }
 
-    /// The rank of the event that sent what arrived; what the participant did itself counts already.
+    /// The rank of the event that sent a delivered message. The participant's own events are already counted.
     fn rank_of_cause(&self, kind: EventKind, cause: Option<Step>) -> u32 {
         match (kind, cause) {
             (EventKind::Deliver { .. }, Some(cause)) => self.row(cause).map_or(0, |row| row.rank),
@@ -290,7 +290,7 @@ impl Ranks {
         self.rows.get(after.saturating_sub(1)).map(|row| row.time)
     }
 
-    /// Half-way between the last event of a lane behind the cursor and the next.
+    /// Halfway between a lane's last event before the cursor and its next event.
     fn cut_x(&self, cursor: Step, id: NodeId) -> f64 {
         let behind = (cursor.0 + 1).saturating_sub(self.first.0).min(self.rows.len() as u64) as usize;
         let touches = |row: &&RankRow| row.node.is_none_or(|node| node == id);
@@ -299,7 +299,7 @@ impl Ranks {
         (last + next) / 2.0
     }
 
-    /// The time up to here, at some places.
+    /// Ticks at a few ranks, labelled with the time reached there.
     fn ticks(&self) -> Vec<Tick> {
         const COUNT: u32 = 8;
         let every = self.last.div_ceil(COUNT).max(1);

@@ -1,4 +1,4 @@
-//! Names of what is in the picture, for tips and for those who listen. Made when somebody asks.
+//! Descriptions of diagram elements for tooltips and screen readers, generated on demand.
 
 use netsplit_sim::describe::Mark;
 use netsplit_sim::event::Loss;
@@ -13,7 +13,7 @@ use super::hit::Target;
 use crate::format;
 use crate::sentence;
 
-/// What is under a pointer, in words; nothing if it is no longer there.
+/// Describes the element under the pointer; `None` if it no longer exists.
 pub fn target(run: &dyn Run, picture: &SpaceTime, target: Target) -> Option<String> {
     match target {
         Target::Event(step) => {
@@ -72,8 +72,7 @@ pub fn end(arrow: &Arrow) -> String {
     }
 }
 
-/// A moment people look for: its event in sentences, or what was found broken, and how many more it
-/// stands for.
+/// Describes a mark: its event or the violation found, and how many more marks it represents.
 pub fn mark(run: &dyn Run, mark: &MarkDot) -> String {
     let happened = || run.event(mark.moment.step).map(|event| sentence::line(run, event).text);
     let found = run.violations().iter().find(|(moment, _)| *moment == mark.moment);

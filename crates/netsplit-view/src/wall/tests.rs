@@ -1,4 +1,4 @@
-//! Walls on the ordinary five: what they cut, and how they are moved.
+//! Walls in the default five-server cluster: what they cut, and how they move.
 
 use super::*;
 
@@ -9,7 +9,7 @@ fn layout() -> Layout {
 }
 
 fn down_the_middle(one_way: bool) -> Sketch {
-    // Right of the first server: with it on the left stand n1, n4, n5 and c1.
+    // Just right of the first server, so that n1, n4, n5 and c1 are on the left.
     palette(Point::new(560.0, 500.0), one_way)
 }
 
@@ -36,7 +36,7 @@ fn a_wall_cuts_links_between_its_sides_and_clients_too() {
 
 #[test]
 fn a_one_way_palette_wall_cuts_from_the_left_of_downwards_to_its_right() {
-    // Who walks down the screen has the screen's right on the left hand.
+    // For a stroke drawn down the screen, its left side is the screen's right.
     let sketch = down_the_middle(true);
     assert_eq!(name(&cut(&sketch), FIVE), "n2, n3, c2 → n1, n4, n5, c1");
     assert_eq!(name(&cut(&flipped(&sketch)), FIVE), "n1, n4, n5, c1 → n2, n3, c2");

@@ -1,4 +1,4 @@
-//! "Why?" and "why not?" at the cursor: what can be asked about a selection, and what is told then.
+//! "Why?" and "why not?" at the cursor: the questions available for a selection, and their answers.
 
 use netsplit_sim::describe::{Ask, Question, Sentence, Subject};
 use netsplit_sim::history::Moment;
@@ -10,7 +10,7 @@ use crate::inspector::Selection;
 
 use super::{Cause, why};
 
-/// Something asked.
+/// The subject of a question.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Asked {
     /// Why an event happened.
@@ -19,23 +19,23 @@ pub enum Asked {
     Absence(Ask),
 }
 
-/// A question to choose.
+/// A question that the user can choose.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Offer {
-    /// A whole sentence.
+    /// The question as a complete sentence.
     pub label: String,
-    /// What it asks.
+    /// The subject of the question.
     pub asked: Asked,
 }
 
-/// What is told. It holds at the cursor where it was asked, and is kept as it is when the cursor moves on.
+/// An answer. It is valid for the cursor position at which it was asked, and does not change when the cursor moves.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Told {
     /// The question.
     pub title: String,
-    /// Where it was asked.
+    /// The cursor position at which the question was asked.
     pub at: Moment,
-    /// For an event, what led to it, back to the root.
+    /// For an event, its causes back to the root.
     pub chain: Vec<Cause>,
     /// Why the chain ends there; empty without a chain.
     pub root: &'static str,
@@ -43,7 +43,7 @@ pub struct Told {
     pub sentences: Vec<Sentence>,
 }
 
-/// What can be asked about the selection, or about the whole run.
+/// The questions available for the selection, or for the whole run.
 pub fn offered(run: &dyn Run, selection: Option<Selection>) -> Vec<Offer> {
     match selection {
         None => {
@@ -78,14 +78,14 @@ fn absences(questions: Vec<Question>) -> impl Iterator<Item = Offer> {
     questions.into_iter().map(|question| Offer { label: question.label, asked: Asked::Absence(question.ask) })
 }
 
-/// What happened last at a participant.
+/// A question about a participant's latest event.
 fn last_event(run: &dyn Run, id: NodeId) -> Option<Offer> {
     let step = run.changed_at(id);
     run.event(step)?;
     Some(Offer { label: say!("What led to the last thing that {id} did?", id), asked: Asked::Event(step) })
 }
 
-/// The answer at the cursor; `None` if the event is not known, or was forgotten.
+/// The answer at the cursor; `None` if the event is not known or was evicted.
 pub fn told(run: &dyn Run, offer: &Offer) -> Option<Told> {
     let at = Moment { step: run.step(), time: run.now() };
     match offer.asked {
@@ -102,7 +102,7 @@ pub fn told(run: &dyn Run, offer: &Offer) -> Option<Told> {
 }
 
 impl Told {
-    /// What the live region says: the question and the most important sentence of the answer.
+    /// The text for the live region: the question and the most important sentence of the answer.
     pub fn in_short(&self) -> String {
         // The first sentence about a timer says when it was started, the second what it missed.
         let missed = self.chain.first().and_then(|event| event.missed.get(1));

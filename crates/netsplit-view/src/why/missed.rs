@@ -13,12 +13,12 @@ use netsplit_words::say;
 use crate::format;
 use crate::sentence;
 
-/// Steps looked through for messages that were under way when the timer was started.
+/// How many steps to search for messages that were in flight when the timer was started.
 const LOOKED_THROUGH: u64 = 20_000;
-/// Messages told of one by one.
+/// Maximum number of messages described individually.
 const MOST: usize = 6;
 
-/// A timer that fell due.
+/// A timer that fired.
 struct Due {
     node: NodeId,
     reset_by: &'static [u8],
@@ -42,12 +42,12 @@ fn reset_by(run: &dyn Run, timer: TimerName) -> &'static [u8] {
     run.about().timers.get(usize::from(timer.0)).map_or(&[], |kind| kind.reset_by)
 }
 
-/// What would have reset the timer that falls due by this event, and what became of it.
+/// Describes the messages that would have reset the timer that fires in this event, and their fates.
 pub(super) fn missed(run: &dyn Run, event: &Event) -> Vec<Sentence> {
     let Some((node, timer)) = timer(event) else { return Vec::new() };
     let started = event.cause.unwrap_or_default();
     if started > Step(0) && run.event(started).is_none() {
-        // When it was started is no longer kept, so that nobody can say what came too late.
+        // The timer's start was evicted, so there is no way to tell which messages came too late.
         return Vec::new();
     }
     let set = run.moment(started);
@@ -76,7 +76,7 @@ impl Due {
         run.about().messages.get(usize::from(kind)).map_or(say!("a message"), |kind| kind.name).to_owned()
     }
 
-    /// Messages that did not arrive in time, or arrived and changed nothing.
+    /// Describes messages that did not arrive in time, or that arrived but had no effect.
     fn fates(&self, run: &dyn Run, journeys: &[Journey]) -> Vec<Sentence> {
         let missed: Vec<&Journey> = journeys.iter().filter(|journey| self.is_missed(journey)).collect();
         let earlier = missed.len().saturating_sub(MOST);
@@ -92,7 +92,7 @@ impl Due {
         told
     }
 
-    /// Whether a message would have reset the timer, had it arrived, or been heeded.
+    /// Returns whether a message would have reset the timer if it had arrived or had not been ignored.
     fn is_missed(&self, journey: &Journey) -> bool {
         let in_time = |time: SimTime| time > self.set.time && time <= self.due.time;
         match journey.ending {
@@ -126,7 +126,7 @@ impl Due {
         }
     }
 
-    /// Why none was sent while the timer ran, if none was.
+    /// Explains why no such message was sent while the timer ran, if none was.
     fn silence(&self, run: &dyn Run, journeys: &[Journey]) -> Option<Sentence> {
         let Some(last) = journeys.last() else {
             return Some(sentence!("No server had sent it such a message."));

@@ -1,4 +1,4 @@
-//! What waited in the queue of a busy server.
+//! Explanations of waits in a busy server's queue.
 
 use netsplit_sim::describe::Sentence;
 use netsplit_sim::event::{Arrival, Event, EventKind};
@@ -9,12 +9,12 @@ use netsplit_sim::sentence;
 use crate::format;
 use crate::sentence::timer_name;
 
-/// The events from one step up to before another, as far as they are kept.
+/// The retained events from step `from` up to, but not including, step `to`.
 fn between(run: &dyn Run, from: Step, to: Step) -> impl DoubleEndedIterator<Item = &Event> {
     (from.0..to.0).filter_map(|step| run.event(Step(step)))
 }
 
-/// The event by which what is handled here joined a queue, if it did.
+/// The event at which the message or timer handled here was queued, if it was.
 pub(super) fn since(run: &dyn Run, handled: &Event) -> Option<Event> {
     run.load(handled.kind.node()?)?;
     let joined = match handled.kind {
@@ -40,7 +40,7 @@ fn handled(run: &dyn Run, server: Option<NodeId>, from: Step, to: Step) -> usize
     between(run, from, to).filter(is_handled).filter(|event| event.kind.node() == server).count()
 }
 
-/// How long it stayed, and behind how much.
+/// Describes how long an item was queued, and behind how many messages.
 pub(super) fn wait(run: &dyn Run, joined: &Event, done: &Event) -> Sentence {
     let took = format::duration(done.time.since(joined.time));
     let count = format::grouped(handled(run, done.kind.node(), joined.step, done.step) as u64);
@@ -51,7 +51,8 @@ pub(super) fn wait(run: &dyn Run, joined: &Event, done: &Event) -> Sentence {
     )
 }
 
-/// That a server sent nothing since `from` because one of its timers still waited in its queue at `to`, if so.
+/// Explains that a server has sent nothing since `from` because one of its timers was still queued at `to`,
+/// if that is the case.
 pub(super) fn too_busy(run: &dyn Run, server: NodeId, from: Step, to: Step) -> Option<Sentence> {
     run.load(server)?;
     let last = between(run, from, to)

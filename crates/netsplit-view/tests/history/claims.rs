@@ -1,4 +1,4 @@
-//! What is claimed of a run's history while a wall stands, and once it has gone.
+//! Claims about a run's history while a wall is active and after it is removed.
 
 use std::sync::Arc;
 
@@ -21,7 +21,7 @@ use netsplit_view::verdict::{Chip, Mood};
 const RAISED: SimTime = SimTime::from_millis(500);
 const GONE: SimTime = SimTime::from_millis(3_000);
 
-/// A lab of the gallery with n1, n2 and c1 behind a wall for a while.
+/// A gallery lab with n1, n2 and c1 behind a wall for a while.
 fn lab(path: &str) -> (Box<dyn Run>, Consistency) {
     let mut record = gallery::find(path).expect("it is in the gallery").record().expect("it is well-formed");
     let small = [NodeId::server(0), NodeId::server(1), NodeId::client(0)];
@@ -78,7 +78,7 @@ fn behind_the_same_wall_the_consistent_design_answers_nothing_wrong() {
     assert!(behind[0].moment.is_none() && behind[0].history);
 }
 
-/// The headline of the quorum lab before, behind and after its wall, and at the end.
+/// The headline of the quorum lab before, during and after its wall, and at the end.
 fn quorum_lab(reconciliation: &str, replicas: u64) -> [String; 4] {
     let lab = gallery::find("quorum-replication/lab").expect("it is in the gallery");
     let mut record = lab.record().expect("it is well-formed");
@@ -114,7 +114,7 @@ fn the_quorum_lab_says_what_quorums_promise_and_when_it_is_broken() {
     }
 }
 
-/// What is told as lost when the point of a story has shown, or else at its end.
+/// The losses reported once a scenario has reached its `point`, or else at its end.
 fn lost(path: &str, at_point: bool) -> Vec<String> {
     let record = gallery::find(path).expect("it is in the gallery").record().expect("it is well-formed");
     let mut run = open(&record).expect("it opens");

@@ -1,4 +1,4 @@
-//! Histories in one line each.
+//! Helpers that build a history in one line.
 
 use std::sync::Arc;
 
@@ -22,7 +22,7 @@ pub fn read(process: u32, saw: i64, called: u64, returned: u64) -> Operation {
     operation(process, Request::Read, called, Some((returned, ok)))
 }
 
-/// Told up to a time; each client has the processes given.
+/// An account of the history up to a time, in which each client has the given processes.
 pub fn account(operations: Vec<Operation>, clients: &[&[u32]], until: u64) -> Account {
     let people = clients.iter().enumerate().map(|(at, own)| Person {
         name: format!("c{}", at + 1),

@@ -1,4 +1,4 @@
-//! Pictures of client histories, from plain values.
+//! View models of client histories, built from plain values.
 
 mod claims;
 mod common;

@@ -1,4 +1,4 @@
-//! What is drawn of a history, and where.
+//! The contents and layout of a history's view model.
 
 use netsplit_checkers::history::{Outcome, Request, Time, Value};
 use netsplit_checkers::model::Model;

@@ -1,4 +1,4 @@
-//! Messages under way, from real runs.
+//! Messages in flight, from real runs.
 
 use netsplit_sim::describe::Mark;
 use netsplit_sim::event::Fate;
@@ -25,7 +25,7 @@ fn dots(story: &Story, now: SimTime, motion: Motion) -> Vec<Dot> {
     dots
 }
 
-/// Half-way through what is under way after the leader's first messages.
+/// A run with the leader's first messages halfway along their links.
 fn busy() -> Story {
     let mut story = stories::first(Mark::Election);
     while under_way(&*story.run).len() < 3 {
@@ -102,7 +102,7 @@ fn a_pointer_finds_the_message_within_a_target_of_24_pixels() {
     assert_eq!(dot_at(&dots, netsplit_view::geometry::Point::new(-50.0, -50.0), size, 4.0), None);
 }
 
-/// A message dragged to this share of its link, counted from its sender.
+/// A message dragged to this fraction of its link, measured from its sender.
 fn dragged(story: &Story, id: MessageId, along: f64) -> Retiming {
     let (from, to) = (story.scene.layout.at(id.link.from), story.scene.layout.at(id.link.to));
     retiming(&*story.run, &story.scene, id, from.towards(to, along)).expect("it is under way")

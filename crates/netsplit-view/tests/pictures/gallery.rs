@@ -1,4 +1,4 @@
-//! What must hold of the pictures of every scenario in the gallery.
+//! Invariants of the view models of every scenario in the gallery.
 
 use netsplit_scenarios::gallery::{GalleryItem, gallery};
 use netsplit_scenarios::open::open;
@@ -13,7 +13,7 @@ use netsplit_view::stage::stage;
 use netsplit_view::verdict::{Mood, chips};
 use netsplit_view::wall;
 
-/// A scenario at some share of its length.
+/// A scenario advanced to a percentage of its length.
 fn at(item: &GalleryItem, percent: u64) -> (Box<dyn Run>, Scene) {
     let record = item.record().expect("the gallery is well-formed");
     let homes: Vec<_> = record.scenario.clients.iter().map(|client| client.home).collect();

@@ -1,4 +1,4 @@
-//! Pictures of real runs, as text.
+//! View models of real runs, as text.
 
 mod flights;
 mod gallery;

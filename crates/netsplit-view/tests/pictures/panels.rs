@@ -1,4 +1,4 @@
-//! Events, script, log table, timeline, menus and inspector, as text.
+//! Events, fault schedule, log table, timeline, menus and inspector, as text.
 
 use expect_test::expect_file;
 use netsplit_sim::describe::Mark;

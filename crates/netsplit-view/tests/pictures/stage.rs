@@ -18,7 +18,7 @@ fn picture(story: &Story) -> StagePicture {
     stage(&*story.run, &story.scene)
 }
 
-/// The stage in lines, places rounded.
+/// The stage as lines of text, with positions rounded.
 fn shown(story: &Story) -> String {
     let picture = picture(story);
     let mut lines = Vec::new();

@@ -1,4 +1,4 @@
-//! Runs that the pictures are taken of, each brought to its state by steps.
+//! Runs used as fixtures for the view models, each stepped to the required state.
 
 use std::collections::BTreeSet;
 
@@ -16,14 +16,14 @@ use netsplit_view::layout::{Layout, StageSize};
 use netsplit_view::scene::{Scene, Sketches};
 use netsplit_view::wall;
 
-/// A run and how it is shown.
+/// A run and its scene.
 pub struct Story {
     pub run: Box<dyn Run>,
     pub scene: Scene,
 }
 
-/// Five servers and two clients with work, at their beginning. The document is the pictures' own, so
-/// that a change of the gallery changes none of them.
+/// Five servers and two clients with workloads, at the start of the run. These tests have their own document,
+/// so that changes to the gallery do not affect them.
 pub fn beginning() -> Story {
     let record = RunRecord::from_json(include_str!("scenario.json")).expect("it is well-formed");
     let homes: Vec<_> = record.scenario.clients.iter().map(|client| client.home).collect();
@@ -32,14 +32,14 @@ pub fn beginning() -> Story {
     Story { run, scene: Scene { layout, sketches: Sketches::new(), size: StageSize::default() } }
 }
 
-/// Right after the first moment of a kind.
+/// The run right after the first mark of a kind.
 pub fn first(mark: Mark) -> Story {
     let mut story = beginning();
     story.go_to(mark, 1);
     story
 }
 
-/// The first of those in charge is walled off with one neighbour, and the others have chosen anew.
+/// The first leader is walled off with one neighbour, and the others have elected a new one.
 pub fn walled_off() -> Story {
     let mut story = first(Mark::Election);
     story.pass(500);
@@ -52,13 +52,13 @@ pub fn walled_off() -> Story {
 }
 
 impl Story {
-    /// Lets time pass.
+    /// Advances time.
     pub fn pass(&mut self, millis: u64) {
         let target = self.run.now() + SimDuration::from_millis(millis);
         self.run.seek(target).expect("time passes");
     }
 
-    /// Steps until the run has had that many moments of a kind.
+    /// Steps until the run has `count` marks of a kind.
     pub fn go_to(&mut self, mark: Mark, count: usize) {
         while self.marks(mark) < count {
             assert!(self.run.now() < self.run.until(), "no {} number {count}", mark.name());
@@ -66,18 +66,18 @@ impl Story {
         }
     }
 
-    /// Does this to the system.
+    /// Applies an intervention.
     pub fn does(&mut self, what: Intervention) {
         self.run.intervene(what).expect("it can be part of the run");
     }
 
-    /// A client asks for a write.
+    /// Makes a client send a write request.
     pub fn write(&mut self, client: u16, number: i64, via: Option<NodeId>) {
         let operation = Operation::write(0, number);
         self.does(Intervention::Request { client: NodeId::client(client), operation, via });
     }
 
-    /// Who is in charge: the first server whose role is the one that elections lead to.
+    /// The leader: the first server whose role is the one that an election confers.
     pub fn leader(&self) -> NodeId {
         let leads = |id: &NodeId| {
             let role = self.run.node(*id).role;

@@ -1,4 +1,4 @@
-//! How events came about, told of stories of the gallery, as text that a person has read.
+//! Explanations of events in gallery scenarios, as text snapshots.
 
 use expect_test::expect_file;
 use netsplit_scenarios::gallery::find;
@@ -11,7 +11,7 @@ use netsplit_sim::time::SimTime;
 use netsplit_view::inspector::Selection;
 use netsplit_view::why::{Why, offered, told, why};
 
-/// A story of the gallery, played to this millisecond.
+/// A gallery scenario, played to this millisecond.
 pub fn story(path: &str, millis: u64) -> Box<dyn Run> {
     let record = find(path).expect("it is in the gallery").record().expect("it is well-formed");
     let mut run = open(&record).expect("it opens");
@@ -19,13 +19,13 @@ pub fn story(path: &str, millis: u64) -> Box<dyn Run> {
     run
 }
 
-/// The last moment of a kind before the cursor.
+/// The last mark of a kind before the cursor.
 fn last(run: &dyn Run, mark: Mark) -> Step {
     let past = run.known_marks().iter().filter(|marked| marked.moment.step <= run.step());
     past.rev().find(|marked| marked.mark == mark).expect("there is one").moment.step
 }
 
-/// The last timer before the cursor that fell due at a node.
+/// The last timer that fired at a node before the cursor.
 fn last_timer(run: &dyn Run, node: NodeId) -> Step {
     let at = |kind: &EventKind| matches!(kind, EventKind::Timer { node: at, .. } if *at == node);
     run.past().rev().find(|event| at(&event.kind)).expect("there is one").step
@@ -35,7 +35,7 @@ pub fn sentences(told: &[Sentence]) -> String {
     told.iter().map(|sentence| format!("  - {}\n", shown(sentence))).collect()
 }
 
-/// A sentence with what its words point to in brackets.
+/// A sentence with its linked parts in brackets.
 fn shown(sentence: &Sentence) -> String {
     let part = |part: &netsplit_sim::describe::Part| match part.target {
         None => part.text.clone(),
@@ -84,7 +84,7 @@ fn causes_are_told_back_to_their_root_and_timers_with_what_they_missed() {
     expect_file!["snapshots/why.txt"].assert_eq(&shown.concat());
 }
 
-/// Every question about these, with its answer.
+/// Every question about these subjects, with its answer.
 fn asked(path: &str, millis: u64, about: &[Subject]) -> String {
     let run = story(path, millis);
     let questions = about.iter().flat_map(|subject| run.questions(*subject));

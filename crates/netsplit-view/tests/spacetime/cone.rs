@@ -12,8 +12,8 @@ use netsplit_view::cone::{Cone, Influence, Knowledge};
 
 use super::told::gallery_story;
 
-/// The events from which arrows of influence lead straight to each event: the last one at the same
-/// participant, and the sender's. To what reached nobody only its cause leads.
+/// The direct causal predecessors of each event: the previous event at the same participant, and the send
+/// event. A delivery that reached no participant has only its cause.
 fn edges(run: &dyn Run) -> Vec<BTreeSet<u64>> {
     let mut latest = std::collections::BTreeMap::new();
     let mut edges = vec![BTreeSet::new()];
@@ -40,7 +40,7 @@ fn acting(run: &dyn Run, event: &Event) -> Option<NodeId> {
     }
 }
 
-/// The whole past of an event by following every edge.
+/// The whole causal past of an event, computed by following every edge.
 fn past_by_hand(edges: &[BTreeSet<u64>], step: u64) -> BTreeSet<u64> {
     let (mut past, mut open) = (BTreeSet::new(), vec![step]);
     while let Some(step) = open.pop() {

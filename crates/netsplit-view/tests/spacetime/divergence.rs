@@ -1,4 +1,4 @@
-//! Where two runs part.
+//! Where two runs diverge.
 
 use expect_test::expect;
 use netsplit_scenarios::gallery;
@@ -27,7 +27,7 @@ fn compared(one: &dyn Run, other: &dyn Run) -> Comparison {
     compare(named(one, "main"), named(other, "second"), SimTime::ZERO)
 }
 
-/// A fork of the story at this time, in which something else is done, played to its end.
+/// A fork of the scenario with a different intervention at this time, played to its end.
 fn forked(at: u64, what: Intervention) -> (Box<dyn Run>, Box<dyn Run>) {
     let told = gallery_story("raft/minority-leader", at);
     let mut fork = told.run.fork();

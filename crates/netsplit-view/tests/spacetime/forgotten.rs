@@ -1,4 +1,4 @@
-//! What was forgotten is said to be forgotten, and nothing is made up in its place.
+//! Evicted events are reported as evicted, and nothing is made up in their place.
 
 use netsplit_sim::id::{NodeId, Step};
 use netsplit_sim::intervention::{CrashKind, Intervention, Scheduled};
@@ -12,7 +12,7 @@ use netsplit_view::timeline::Window;
 
 use super::told::forgetful;
 
-/// The first stretch after the cursor that was forgotten, and the next event kept.
+/// The start of the first evicted range after the cursor, and the next retained event.
 fn hole(run: &dyn Run) -> (Step, Step) {
     let kept = |step: u64| run.event(Step(step)).is_some();
     let known = run.known().step.0;
@@ -31,13 +31,13 @@ fn a_window_over_a_forgotten_stretch_says_so_and_draws_the_rest() {
     let gone = told.run.event(Step(before.0 - 1)).expect("it is kept").time.0;
     let edge =
         told.picture(&View::new(Window { from: SimTime(gone - 5_000_000), to: SimTime(gone + 100_000_000) }));
-    // What arrived in the stretch that was forgotten is known to have arrived from its sending.
+    // For a message that arrived in the evicted range, the send event shows that it arrived.
     assert!(edge.arrows.iter().any(|arrow| arrow.end == End::Arrived && arrow.arrived.is_none()));
     for spacing in [Spacing::Even, Spacing::Quiet, Spacing::Causal] {
         let picture = told.picture(&View { spacing, ..View::new(near) });
         assert!(picture.remarks.iter().any(|remark| remark.contains("forgotten")), "{:?}", picture.remarks);
         assert!(picture.arrows.iter().any(|arrow| arrow.end == End::Arrived));
-        // All of this is long past: whatever is not known to have arrived is at least not under way.
+        // All of this is long past, so even a message that is not known to have arrived is not in flight.
         assert!(picture.arrows.iter().all(|arrow| arrow.end != End::UnderWay), "{spacing:?}");
     }
     let time = |step: u64| told.run.event(Step(step)).expect("it is kept").time;

@@ -1,4 +1,4 @@
-//! What is under a pointer, and what it is called.
+//! Hit testing, and the descriptions of the elements hit.
 
 use netsplit_sim::id::{NodeId, WallId};
 use netsplit_view::geometry::Point;
@@ -22,7 +22,7 @@ fn a_pointer_on_an_arrow_finds_its_message_and_at_its_end_the_arrival() {
     let (told, picture) = story();
     let arrow = picture.arrows.iter().find(|arrow| arrow.from.x > 700.0 && arrow.end == End::Arrived);
     let arrow = arrow.expect("a reply arrives late in the window");
-    // A third of the way down a lane, where no other lane is near.
+    // A third of the way to the next lane, away from any lane.
     let on_way =
         PLOT.to_px(arrow.from.towards(arrow.to, 1.0 / 3.0 / (arrow.to.y - arrow.from.y).abs() + 0.25));
     assert_eq!(hit(&picture, PLOT, on_way, 6.0), Some(Target::Message(arrow.id)));

@@ -1,4 +1,4 @@
-//! The space-time diagram and what is read from it, from stories of the gallery, as text.
+//! The space-time diagram of gallery scenarios and the data derived from it, as text.
 
 mod cone;
 mod divergence;

@@ -8,7 +8,7 @@ use netsplit_view::spacetime::{SpaceTime, View, words};
 
 use super::told::{gallery_story, troubled, window};
 
-/// A picture as text, one line a thing.
+/// A diagram as text, one line per element.
 fn shown(run: &dyn Run, picture: &SpaceTime) -> String {
     let mut lines = vec![format!("cursor {:.1?}, shown to {:.1}", picture.cursor, picture.horizon_x)];
     lines.extend(picture.hidden.clone());

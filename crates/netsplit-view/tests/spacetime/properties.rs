@@ -1,4 +1,4 @@
-//! What must hold of every window of every story.
+//! Invariants of every window of every scenario.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -22,14 +22,14 @@ fn stories() -> impl Iterator<Item = (&'static str, Told)> {
     told.chain([("troubled", troubled()), ("cut late", cut_late())])
 }
 
-/// Wide and narrow ones: a message may be under way for all of a narrow one.
+/// Both wide and narrow windows: a message may be in flight for the whole of a narrow one.
 fn windows(run: &dyn Run) -> impl Iterator<Item = Window> + use<> {
     let until = run.until().0 / 1_000_000;
     sample((0..until).step_by(370))
         .flat_map(|from| [window(from, from + 260), window(from + 113, from + 118)])
 }
 
-/// Of every message: when it was sent, and when it arrived first, was lost at once, or would arrive.
+/// For every message: when it was sent, and when it first arrived, was lost immediately, or would arrive.
 fn journeys(run: &dyn Run) -> BTreeMap<MessageId, (SimTime, SimTime, bool)> {
     let mut journeys = BTreeMap::new();
     for step in (0..=run.known().step.0).map(Step) {
@@ -62,7 +62,7 @@ fn every_message_of_a_window_is_drawn_exactly_once() {
             for (id, &(sent, ended, arrived)) in &journeys {
                 let meets = sent <= window.to && ended >= window.from;
                 assert!(meets || !drawn.contains(id), "{path} {window:?}: {id} is not under way");
-                // What was lost may have died before the window.
+                // A lost message may have ended before the window.
                 let must = meets && (arrived || sent >= window.from);
                 assert!(!must || drawn.contains(id), "{path} {window:?}: {id} is missing");
             }

@@ -1,4 +1,4 @@
-//! Stories of the gallery, played to their end.
+//! Gallery scenarios, played to their end.
 
 use std::collections::BTreeSet;
 
@@ -15,7 +15,7 @@ use netsplit_view::layout::Layout;
 use netsplit_view::spacetime::{SpaceTime, View, space_time};
 use netsplit_view::timeline::Window;
 
-/// A story of the gallery, played to its end, with the cursor put back to `cursor`.
+/// A gallery scenario, played to its end, with the cursor moved back to `cursor`.
 pub struct Told {
     pub run: Box<dyn Run>,
     pub layout: Layout,
@@ -41,8 +41,8 @@ impl Told {
     }
 }
 
-/// A run in which messages meet every end: the network loses and doubles some, one is dropped, one
-/// doubled, one re-timed, a wall holds some, one server is paused for a while and one crashes.
+/// A run with every kind of message ending: the network loses and duplicates some, one is dropped, one
+/// duplicated, one re-timed, a wall holds some, one server is paused for a while and one crashes.
 pub fn troubled() -> Told {
     let found = gallery::find("raft/minority-leader").expect("it is in the gallery");
     let mut record = found.record().expect("it is well-formed");
@@ -79,7 +79,7 @@ pub fn troubled() -> Told {
     Told { layout: Layout::new(run.topology(), &homes), run, script: Vec::new() }
 }
 
-/// A wall goes up when messages are more than half of their way, so that they are past it.
+/// A wall is raised when messages are more than halfway along their links, so that they are already past it.
 pub fn cut_late() -> Told {
     let mut told = gallery_story("raft/minority-leader", 620);
     let everyone: Vec<NodeId> = told.run.topology().servers().skip(1).collect();
@@ -89,7 +89,7 @@ pub fn cut_late() -> Told {
     told
 }
 
-/// A run of some thousand events of which only those near the cursor are kept.
+/// A run of a few thousand events, of which only those near the cursor are retained.
 pub fn forgetful(until: u64, cursor: u64) -> Told {
     let found = gallery::find(gallery::FIRST).expect("it is in the gallery");
     let mut record = found.record().expect("it is well-formed");
@@ -102,7 +102,7 @@ pub fn forgetful(until: u64, cursor: u64) -> Told {
     Told { layout: Layout::new(run.topology(), &[]), run, script: record.script }
 }
 
-/// A message that is under way and will arrive, as soon as there is one.
+/// Advances to the first message that is in flight and will arrive, and returns it.
 fn under_way(run: &mut dyn Run) -> MessageId {
     let mut flights = Vec::new();
     loop {

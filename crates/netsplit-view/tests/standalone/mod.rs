@@ -1,4 +1,4 @@
-//! Standalone pictures of real runs.
+//! Standalone images of real runs.
 
 use expect_test::expect_file;
 use netsplit_scenarios::gallery::{self, gallery};
@@ -53,7 +53,7 @@ fn every_picture_of_the_gallery_is_well_formed_and_needs_nothing_from_elsewhere(
     }
 }
 
-/// Well-formed, without script, style sheet, names, addresses, or numbers that are none.
+/// Asserts that the image is well-formed and has no script, style sheet, names, URLs or invalid numbers.
 fn stands_alone(picture: &str, name: &str) {
     let document = roxmltree::Document::parse(picture).unwrap_or_else(|error| panic!("{name}: {error}"));
     for node in document.descendants().filter(roxmltree::Node::is_element) {

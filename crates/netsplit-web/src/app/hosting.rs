@@ -1,4 +1,4 @@
-//! The page's side of a visit to a host page.
+//! The page's side of a session with a host page.
 
 use netsplit_parts::Missing;
 use yew::html::Scope;
@@ -8,7 +8,7 @@ use crate::embed::host_session::{self, HostSession, HostSessionEvent};
 use crate::loading;
 
 impl App {
-    /// Begins the visit, does what the host has told, and tells it what is new.
+    /// Starts the session, handles the host's requests, and reports changes to it.
     pub(crate) fn serve_host(&mut self, link: &Scope<Self>) {
         let begin = || self.handle.read(|model| HostSession::begin(model, &link.callback(Wake::HostSession)));
         let Some(mut visit) = self.visit.take().or_else(begin) else { return };
@@ -19,7 +19,8 @@ impl App {
         self.visit = Some(visit);
     }
 
-    /// Nothing overtakes what waits for a part: a host that says `load` and `play` means the run that it has loaded.
+    /// Handles events in order, even if one must wait for a part: a host that sends `load` and then `play`
+    /// means to play the run it loaded.
     fn hear_host(&mut self, visit: &mut HostSession) -> Result<(), Missing> {
         loop {
             if let Some(HostSessionEvent::Heard(asked)) = self.from_host.front() {

@@ -1,4 +1,4 @@
-//! What reaches the page from outside its components: address, keys, size, the system's wishes.
+//! Listeners for events from outside the page's components: URL, keyboard, size and system preferences.
 
 use gloo::events::{EventListener, EventListenerOptions};
 use wasm_bindgen::JsCast;
@@ -17,19 +17,19 @@ use crate::options::Motion;
 use crate::picture::drop_overlay;
 use crate::stage_contract::AppHandle;
 
-/// Whether the system asks for little motion.
+/// Matches if the system prefers reduced motion.
 pub(super) const STILL: &str = "(prefers-reduced-motion: reduce)";
-/// Whether drawer and side panel do not fit beside the stage.
+/// Matches if the drawer and side panel do not fit beside the stage.
 pub(super) const COMPACT: &str = "(max-width: 760px)";
-/// Whether a frame has room for an open panel below its stage.
+/// Matches if an iframe has room for an open panel below its stage.
 const TALL: &str = "(min-height: 600px)";
 
-/// Keeps the listeners for as long as the page lives.
+/// Keeps the listeners registered for the lifetime of the page.
 pub(super) struct Listeners {
     kept: Vec<EventListener>,
 }
 
-/// Wires everything.
+/// Registers all listeners.
 pub(super) fn listen(app: &AppHandle, link: &Scope<App>) -> Listeners {
     let mut listeners = Listeners { kept: Vec::new() };
     let Some(window) = web_sys::window() else { return listeners };
@@ -73,7 +73,7 @@ impl Listeners {
         self.kept.push(EventListener::new_with_options(target, name, options, move |event| hear(event)));
     }
 
-    /// What the page around this one tells, and the end of the visit.
+    /// Listens for messages from the host page and for the end of the session.
     fn visit(&mut self, window: &Window, link: &Scope<App>) {
         let (hear, leave) = (link.clone(), link.clone());
         self.add(window, "message", move |event| {
@@ -84,7 +84,7 @@ impl Listeners {
         self.add(window, "pagehide", move |_| leave.send_message(Wake::HostSession(HostSessionEvent::Leave)));
     }
 
-    /// Tells whether a media query holds, whenever that changes.
+    /// Sends a message whenever the result of a media query changes.
     fn media(&mut self, app: &AppHandle, query: &str, msg: fn(bool) -> Msg) {
         let Some(list) = browser::media(query) else { return };
         let app = app.clone();
@@ -97,7 +97,8 @@ impl Listeners {
     }
 }
 
-/// Alt with K, J, L, R works anywhere, Ctrl with Z and Y too; Space, comma and full stop only where they mean nothing else.
+/// Alt+K, J, L and R work anywhere, as do Ctrl+Z and Y. Space, comma and full stop work only where they have
+/// no other meaning.
 fn key(app: &AppHandle, event: &KeyboardEvent) {
     if event.default_prevented() || leave(app, event) {
         return;
@@ -127,7 +128,7 @@ fn anywhere(code: &str) -> Option<Msg> {
     }
 }
 
-/// Undo and redo, but not of what is typed into a field: that is the browser's.
+/// Undo and redo, except in text fields, where the browser handles them.
 fn with_control(event: &KeyboardEvent) -> Option<Msg> {
     if focus(event)
         .is_some_and(|focus| within(&focus, "input:not([type=checkbox]):not([type=range]), textarea, dialog"))

@@ -1,5 +1,5 @@
-//! The stage, or two of them side by side: each with its name and the verdict on it, above them where they part and
-//! what is done to which.
+//! The stage, or two stages side by side. Each has its name and verdict; above them are the point of
+//! divergence and the choice of which runs a change applies to.
 
 use netsplit_sim::run::Run;
 use netsplit_view::divergence::Comparison;
@@ -15,8 +15,8 @@ use crate::msg::Msg;
 use crate::stage::{About, Stage, claim, claimed};
 use crate::stage_contract::{AppHandle, Side, StageProps};
 
-/// The stage, and what tests read: the time and the step at the cursor, and while the run rests its digest, and that of a
-/// second run. A digest reads the whole state, too much for every frame.
+/// The stage, with attributes for tests: the time and step at the cursor and, while paused, the digest of
+/// each run. A digest reads the whole state, which is too expensive for every frame.
 pub(super) fn main(model: &Model, stage: &StageProps) -> Html {
     let run = model.side(Side::First).run();
     let versus = model.versus();
@@ -52,7 +52,7 @@ fn pair(model: &Model, versus: &Versus, stage: &StageProps) -> Html {
     }
 }
 
-/// Whether what is done reaches both runs.
+/// The switch for whether changes apply to both runs.
 fn target(app: &AppHandle, only_here: bool) -> Html {
     let choice = |words: &'static str, only: bool| {
         let pressed = if only == only_here { "true" } else { "false" };
@@ -102,7 +102,7 @@ fn pane(model: &Model, stage: &StageProps, side: Side, name: &str) -> Html {
     }
 }
 
-/// What the clients saw, judged, after whatever else is broken.
+/// The verdicts on the client history, after any other violations.
 fn verdicts(model: &Model, side: Side) -> Vec<Chip> {
     let session = model.side(side);
     let flaws = session.scenario().flaws.iter().map(String::as_str);
@@ -119,11 +119,11 @@ fn on_claim(app: &AppHandle, side: Side) -> Callback<About> {
     })
 }
 
-/// Where the two part, in words, and the way there.
+/// Describes where the two runs diverge, with a button that seeks there.
 fn parting(model: &Model, found: Option<&Comparison>, app: &AppHandle) -> Html {
     let moment = found.and_then(|found| found.event.as_ref().or(found.done.as_ref()));
     let run: &dyn Run = model.session().run();
-    // The moment before it, where both are still the same, shows best what sets them apart.
+    // The preceding moment, when both runs are still identical, shows best what sets them apart.
     let go = moment.map(|difference| {
         let here = if model.in_hand() == Side::First { difference.here } else { difference.there };
         match here {

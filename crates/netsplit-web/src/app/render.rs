@@ -1,5 +1,5 @@
-//! What each part of the page is given. Parts are plain functions; those that are components are drawn
-//! anew only when what they are given differs.
+//! Passes data to each area of the page. Most areas are plain functions; those that are components re-render
+//! only when their properties change.
 
 use netsplit_words::say;
 use yew::prelude::{Html, classes, html};
@@ -63,12 +63,12 @@ impl App {
         }
     }
 
-    /// What is read aloud: one polite region, and one for what is grave.
+    /// The live regions for screen readers: a polite one, and one for urgent messages.
     fn spoken(&self, ui: &Ui) -> Html {
         let (polite, grave) = (&self.said.sentence, &ui.urgent);
         html! {
             <>
-                // The key makes the same sentence said twice two sentences.
+                // The key ensures that a repeated sentence is announced again.
                 <div class="unseen" role="status" aria-live="polite"><span key={polite.0}>{ &polite.1 }</span></div>
                 <div class="unseen" role="alert" aria-live="assertive"><span key={grave.0}>{ &grave.1 }</span></div>
             </>

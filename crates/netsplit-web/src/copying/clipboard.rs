@@ -1,4 +1,4 @@
-//! The clipboard, which an old browser, a frame or a page without https may lack.
+//! The clipboard, which may be unavailable in an old browser, in an iframe or without https.
 
 use std::future::Future;
 use std::pin::Pin;
@@ -13,19 +13,19 @@ use crate::browser;
 
 type Picture = Pin<Box<dyn Future<Output = Result<Blob, JsValue>>>>;
 
-/// The only kind of picture that every clipboard takes.
+/// The only image format that every clipboard accepts.
 const PNG: &str = "image/png";
 
-/// Something to be copied.
+/// Content to copy.
 pub enum Clip {
-    /// A text.
+    /// Plain text.
     Text(String),
-    /// A picture that is still to be made.
+    /// An image that has yet to be rendered.
     Png(Picture),
 }
 
 impl Clip {
-    /// What to do where the browser refuses.
+    /// Advice for the user if the browser denies the copy.
     pub(super) fn refusal(&self) -> &'static str {
         match self {
             Self::Text(_) => {
@@ -37,8 +37,8 @@ impl Clip {
         }
     }
 
-    /// Copies it, and says whether that worked. The browser is asked at once, because some allow it only during a
-    /// click; a picture is promised to it then, and made afterwards.
+    /// Copies the content and returns whether that succeeded. The browser is called immediately, because some
+    /// allow copying only during a click. An image is passed as a promise and rendered afterwards.
     pub(super) fn copy(self) -> impl Future<Output = bool> {
         let (asked, text) = match self {
             Self::Text(text) => (write_text(&text), Some(text)),
@@ -54,10 +54,10 @@ impl Clip {
     }
 }
 
-/// A service of the clipboard, where there is one.
+/// Looks up a clipboard method, if it is available.
 fn service(name: &str) -> Option<(JsValue, Function)> {
     let navigator = web_sys::window()?.navigator();
-    // Outside https there is no clipboard at all, whatever its type says.
+    // Without https there is no clipboard at all, although its type is not optional.
     let clipboard = Reflect::get(&navigator, &JsValue::from_str("clipboard")).ok()?;
     let service = Reflect::get(&clipboard, &JsValue::from_str(name)).ok()?.dyn_into().ok()?;
     Some((clipboard, service))
@@ -74,7 +74,8 @@ fn write_png(picture: Picture) -> Option<Promise> {
     let make: Function = Reflect::get(&window, &JsValue::from_str("ClipboardItem")).ok()?.dyn_into().ok()?;
     let promised = future_to_promise(async move { picture.await.map(JsValue::from) });
     let watched = JsFuture::from(promised.clone());
-    // A browser that refuses at once never looks whether the picture could be made, and then would report an error.
+    // A browser that denies the copy immediately never awaits the promise, and would report a failure to
+    // render the image as unhandled.
     spawn_local(async move { drop(watched.await) });
     let parts = Object::new();
     Reflect::set(&parts, &JsValue::from_str(PNG), &promised).ok()?;
@@ -82,7 +83,7 @@ fn write_png(picture: Picture) -> Option<Promise> {
     write.call1(&clipboard, &Array::of1(&item)).ok()?.dyn_into().ok()
 }
 
-/// The old way, for pages without a secure origin.
+/// The legacy method, for pages without a secure origin.
 fn copy_selected(text: &str) -> bool {
     let Some(document) = browser::document() else { return false };
     let area =

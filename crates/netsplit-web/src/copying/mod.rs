@@ -1,6 +1,6 @@
-//! Copying: a button that says what came of it, on itself and to a screen reader.
+//! A copy button that reports its result, both visibly and to screen readers.
 //!
-//! What it says stands beside it, since a browser keeps quiet about everything outside of an open dialog.
+//! The status message is next to the button, because browsers announce nothing outside an open dialog.
 
 mod clipboard;
 
@@ -14,7 +14,7 @@ use crate::button::Look;
 
 pub use clipboard::Clip;
 
-/// How long a button says that it has copied.
+/// How long a button shows that it has copied.
 const SAID_MS: u32 = 2_500;
 
 /// A button that copies something.
@@ -22,39 +22,39 @@ pub struct CopyButton {
     outcome: Option<Outcome>,
 }
 
-/// What came of it, in a sentence.
+/// The result of a copy, with its message.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Outcome {
-    /// It was copied.
+    /// The copy succeeded.
     Copied(&'static str),
-    /// It was not: how to help oneself.
+    /// The copy failed; the message suggests a workaround.
     Refused(&'static str),
 }
 
-/// What it is given.
+/// The properties of the button.
 #[derive(Clone, PartialEq, Properties)]
 pub struct CopyProps {
-    /// How it looks.
+    /// The button style.
     #[prop_or(Look::Framed)]
     pub look: Look,
-    /// What stands on it.
+    /// The label.
     pub words: &'static str,
-    /// What it is called, if its words alone do not tell it from others.
+    /// The accessible name, if the label alone does not distinguish the button from others.
     #[prop_or_default]
     pub name: Option<String>,
-    /// What is copied, made when it is asked for; nothing if there is none, which somebody else explains.
+    /// Produces the content on demand. Returns `None` if there is none, which is explained to the user elsewhere.
     pub what: Callback<(), Option<Clip>>,
-    /// The sentence once it is copied.
+    /// The message shown after a successful copy.
     pub done: &'static str,
 }
 
-/// Something that happens to it.
+/// A message to the button.
 pub enum CopyMsg {
     /// The browser was asked to copy.
     Begun,
-    /// The browser has copied, or has not.
+    /// The copy succeeded or failed.
     Ended(Outcome),
-    /// It has been said for long enough.
+    /// The result has been shown for long enough.
     Rest,
 }
 
@@ -68,10 +68,10 @@ impl Component for CopyButton {
 
     fn update(&mut self, _ctx: &Context<Self>, change: CopyMsg) -> bool {
         match change {
-            // What was said before goes, so that the same sentence is heard again.
+            // Clear the previous message, so that the same sentence is announced again.
             CopyMsg::Begun => self.outcome = None,
             CopyMsg::Ended(outcome) => self.outcome = Some(outcome),
-            // How to help oneself stays until the next try.
+            // The workaround stays visible until the next attempt.
             CopyMsg::Rest if matches!(self.outcome, Some(Outcome::Refused(_))) => return false,
             CopyMsg::Rest => self.outcome = None,
         }
@@ -96,7 +96,7 @@ impl Component for CopyButton {
     }
 }
 
-/// Asks the browser at once, not by a message: some allow it only while they tell of the click.
+/// Calls the browser directly rather than through a message: some browsers allow copying only during the click event.
 fn copy(CopyProps { what, done, .. }: &CopyProps, link: &Scope<CopyButton>) {
     let Some(clip) = what.emit(()) else { return };
     let (done, refusal, link) = (*done, clip.refusal(), link.clone());

@@ -1,4 +1,4 @@
-//! Choosing what to show beside the run: the same with one thing changed, another scenario, or a branch.
+//! Choosing a run to compare with: the same run with one change, another scenario, or a branch.
 
 use netsplit_scenarios::alternatives::alternatives;
 use netsplit_scenarios::gallery::{GalleryItem, gallery};
@@ -16,7 +16,7 @@ use crate::msg::Msg;
 use crate::parameter;
 use crate::stage_contract::AppHandle;
 
-/// What can be shown beside the run.
+/// The choices of runs to compare with.
 pub(super) fn compare(app: &AppHandle) -> Html {
     app.read(|model| {
         html! {
@@ -53,7 +53,7 @@ fn branches(app: &AppHandle, model: &Model) -> Html {
     html! { <section><h3>{ say!("A branch") }</h3><ul>{ rows }</ul></section> }
 }
 
-/// A button with a few words on what it shows; if it is locked, with the reason.
+/// A button with a short description, or with the reason if it is locked.
 fn choice(app: &AppHandle, model: &Model, with: With, name: &str, meaning: &str) -> Html {
     let msg = Msg::Compare(with);
     let locked = model.locked(&msg);
@@ -66,7 +66,7 @@ fn choice(app: &AppHandle, model: &Model, with: With, name: &str, meaning: &str)
     }
 }
 
-/// Other values of parameters that are a choice between designs, each with what it means.
+/// Alternative values of parameters that choose between designs, each with its meaning.
 fn designs(app: &AppHandle, model: &Model) -> Html {
     let scenario = model.session().scenario();
     let params = model.session().run().about().params.iter();
@@ -94,8 +94,8 @@ struct Entry {
     with: With,
 }
 
-/// A list whose first line says what it is for; choosing another one shows it. What is locked cannot be chosen, and
-/// if nothing can, the reason stands beside it.
+/// A drop-down list whose first option is its label; choosing any other option shows that run. Locked options
+/// are disabled, and if all are locked, the reason appears next to the list.
 fn list(app: &AppHandle, model: &Model, label: &'static str, groups: Vec<(String, Vec<Entry>)>) -> Html {
     let locked = |with: &With| model.locked(&Msg::Compare(with.clone()));
     let all = || groups.iter().flat_map(|(_, entries)| entries);
@@ -150,7 +150,7 @@ fn params(app: &AppHandle, model: &Model) -> Html {
     list(app, model, say!("Another parameter…"), vec![(String::new(), entries.collect())])
 }
 
-/// Values worth comparing with: the other of a switch, half and twice a number.
+/// Values worth comparing with: the opposite of a switch, and half and twice a number.
 fn others(param: &Param, now: &ParamValue) -> Vec<ParamValue> {
     match (param.kind, now) {
         (ParamKind::Switch { .. }, ParamValue::Switch(on)) => vec![ParamValue::Switch(!on)],
@@ -218,7 +218,7 @@ fn protocols(app: &AppHandle, model: &Model) -> Html {
     }
 }
 
-/// The gallery, by folders; that of the run on the page comes first.
+/// The gallery, grouped by folder, with the current run's folder first.
 fn scenarios(app: &AppHandle, model: &Model) -> Html {
     let scenario = model.session().scenario();
     let folder = |item: &GalleryItem| item.path.split('/').next().unwrap_or_default().to_owned();

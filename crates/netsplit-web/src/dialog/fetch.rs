@@ -1,4 +1,4 @@
-//! Asking before a file is fetched: the only request that the page ever makes to another origin.
+//! Asks for confirmation before fetching a file. This is the only cross-origin request that the page makes.
 
 use netsplit_words::say;
 use yew::prelude::{Callback, Html, html};
@@ -9,7 +9,7 @@ use crate::msg::Msg;
 use crate::opening;
 use crate::stage_contract::AppHandle;
 
-/// Asking before a file is fetched. The address comes from a link: it is hostile until shown.
+/// Asks for confirmation before fetching a file. The URL comes from a link, so it is untrusted until shown to the user.
 pub(super) fn fetch(app: &AppHandle, address: &str, fragment: &str) -> Html {
     let Some(origin) = browser::origin(address) else {
         return html! { <p>{ say!("The link names a file that is not at an https address, so it is not fetched. The run on the page is as it was.") }</p> };

@@ -26,7 +26,7 @@ use gallery::Gallery;
 use modal::modal;
 use share::Sharing;
 
-/// The dialog that is open. Its frame is there at once, its content when that has arrived.
+/// The open dialog. Its frame appears immediately, and its content once that has loaded.
 pub fn open(app: &AppHandle, ui: &Ui) -> Html {
     let Some(dialog) = &ui.dialog else { return Html::default() };
     let (name, title) = match dialog {
@@ -42,14 +42,14 @@ pub fn open(app: &AppHandle, ui: &Ui) -> Html {
         Dialog::WallOfLine(_) => ("partitioning", say!("The wall of this line")),
     };
     let content = match dialog {
-        // It need not wait for the other dialogs.
+        // The gallery need not wait for the other dialogs to load.
         Dialog::Gallery => need(&LESSONS).map(|lessons| (lessons.gallery)(app)),
         _ => need(&DIALOGS).and_then(|dialogs| (dialogs.content)(app, dialog)),
     };
     modal(app, name, title, content.unwrap_or_else(|| awaited(app)))
 }
 
-/// What stands in a dialog; nothing while it needs yet another part.
+/// The content of a dialog; `None` while it needs a further part to load.
 pub(crate) fn content(app: &AppHandle, dialog: &Dialog) -> Option<Html> {
     Some(match dialog {
         Dialog::Gallery => (need(&LESSONS)?.gallery)(app),

@@ -1,5 +1,5 @@
-//! The frame of every dialog: the browser's own `<dialog>`, which keeps focus inside and closes by Esc.
-//! The page shows it once it is in the document.
+//! The frame of every dialog: the native `<dialog>`, which traps the focus and closes on Esc. The page shows
+//! it once it is in the document.
 
 use netsplit_words::say;
 use wasm_bindgen::JsCast;
@@ -11,14 +11,14 @@ use crate::icon::Icon;
 use crate::msg::Msg;
 use crate::stage_contract::AppHandle;
 
-/// A dialog. `name` tells it from others, so that none becomes another while it is open.
+/// A dialog. `name` is its key, so that an open dialog's element is never reused for another dialog.
 pub(super) fn modal(app: &AppHandle, name: &'static str, title: &'static str, content: Html) -> Html {
     let onclose: Callback<Event> = app.sends(Msg::CloseDialog);
     let backdrop = {
         let app = app.clone();
         Callback::from(move |event: MouseEvent| {
             let hit = event.target().and_then(|target| target.dyn_into::<Element>().ok());
-            // The content covers the dialog whole, so only its backdrop is the dialog itself.
+            // The content fills the dialog, so only a click on the backdrop targets the dialog itself.
             if hit.is_some_and(|hit| hit.tag_name() == "DIALOG") {
                 app.send(Msg::CloseDialog);
             }

@@ -1,4 +1,4 @@
-//! Opening what somebody sent: a link, a fragment, or a document.
+//! Opening a shared link, fragment or document.
 
 use netsplit_words::say;
 use wasm_bindgen::JsCast;
@@ -9,7 +9,7 @@ use crate::msg::Msg;
 use crate::opening;
 use crate::stage_contract::AppHandle;
 
-/// Opening what somebody sent.
+/// The form for opening shared content.
 pub(super) fn paste(app: &AppHandle) -> Html {
     let (pasted, chosen) = (app.clone(), app.clone());
     let onsubmit = Callback::from(move |event: SubmitEvent| {

@@ -1,19 +1,19 @@
-//! What this page tells its host, as data. Verbs are called as xAPI calls them, so that a host can forward them.
+//! The events that this page sends to its host. Verbs use xAPI names, so that a host can forward them.
 
 use serde_json::{Value, json};
 
-/// What a person did, or what came of it.
+/// A user action or its result.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Verb {
-    /// Did something with the run for the first time.
+    /// The user interacted with the run for the first time.
     Attempted,
-    /// Did something to the system.
+    /// The user applied an intervention.
     Interacted,
-    /// Said what they expect.
+    /// The user made a prediction.
     Answered,
-    /// Saw a rule break.
+    /// The user saw a rule violated.
     Experienced,
-    /// Met every goal.
+    /// The user met every goal.
     Completed,
 }
 
@@ -29,76 +29,77 @@ impl Verb {
     }
 }
 
-/// Something for the host.
+/// An event for the host.
 #[derive(Clone, Debug, PartialEq)]
 pub enum HostEvent {
-    /// The page stands: what it shows.
+    /// The page is ready; carries its state.
     Ready(Value),
-    /// A person did something, or something came of it: in a sentence, and where the run stands.
+    /// A user action or its result, with a description and the state of the run.
     Event {
-        /// What kind of thing.
+        /// The kind of event.
         verb: Verb,
-        /// A sentence.
+        /// A one-sentence description.
         text: String,
-        /// Where the run stands.
+        /// The state of the run.
         state: Value,
     },
-    /// A goal was met; whoever opens the link sees that it was.
+    /// A goal was met. Opening the link shows the proof.
     Goal {
-        /// Its lesson.
+        /// The goal's lesson.
         lesson: String,
-        /// Its name.
+        /// The goal's name.
         goal: String,
-        /// What it asks for.
+        /// The goal's description.
         text: String,
-        /// The fragment that proves it.
+        /// The fragment that proves the goal was met.
         link: String,
-        /// How many goals are met, of how many.
+        /// The number of goals met, and the total.
         met: (u32, u32),
     },
-    /// Something went wrong, in a sentence.
+    /// An error, with a one-sentence message.
     Error(String),
-    /// What became of a command.
+    /// The response to a command.
     Answer {
         /// The id of the command.
         id: Value,
-        /// What it called itself.
+        /// The type of the command.
         of: String,
-        /// What it led to, or why it did not.
+        /// The result, or why the command failed.
         outcome: Result<Value, String>,
     },
-    /// How high the page would like to be, in pixels.
+    /// The preferred height of the page, in pixels.
     Resize(u32),
-    /// The state that was reported last time is wanted.
+    /// Requests the last reported state from the host.
     AskState,
-    /// How far somebody has come, and what brings them back there.
+    /// The user's progress, and the fragment that restores it.
     Report {
-        /// How many goals are met, of how many.
+        /// The number of goals met, and the total.
         met: (u32, u32),
         /// The fragment that opens this moment.
         fragment: String,
     },
-    /// What was to be reported is, as the host wished in a message of this id.
+    /// Confirms that the state was reported, as the host requested in the message with this id.
     Flushed(Value),
-    /// A key that means nothing here, for a host that turns pages or slides by keys.
+    /// A key press that this page does not use, for a host that turns pages or slides by keyboard.
     Key(Key),
 }
 
-/// A key that was pressed, as a browser's event has it.
+/// A key press, with the fields of the browser's event.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Key {
-    /// What it means: `ArrowRight`.
+    /// The key value: `ArrowRight`.
     pub key: String,
-    /// Where it is on the keyboard.
+    /// The physical key.
     pub code: String,
-    /// The number that older scripts know it by.
+    /// The legacy key code, for older scripts.
     pub key_code: u32,
     /// Whether Shift was held.
     pub shift: bool,
 }
 
 impl HostEvent {
-    /// As it is sent. `number` tells messages of one page apart; some become two messages, one for each set.
+    /// The messages to send. `number` distinguishes the messages of one page. Some events produce two
+    /// messages, one for each message set.
     pub fn messages(&self, number: u32) -> Vec<Value> {
         match self {
             Self::Ready(state) => vec![own("ready", json!({ "state": state }))],
@@ -155,8 +156,8 @@ fn answer(id: &Value, of: &str, outcome: &Result<Value, String>) -> Value {
     own("answer", joined(head, rest))
 }
 
-/// SPLICE wants a score in each report, and a host that misses one takes it for a zero. So whoever has used a run
-/// without goals has done all that there is to do.
+/// SPLICE expects a score in each report, and hosts treat a missing score as zero. A user who has used a run
+/// without goals therefore gets the full score.
 fn report(number: u32, (met, of): (u32, u32), fragment: &str) -> Value {
     let score = if of == 0 { 1.0 } else { f64::from(met) / f64::from(of) };
     let state = json!({ "netsplit": 1, "fragment": fragment, "met": met, "of": of });

@@ -1,4 +1,4 @@
-//! What a host page may tell this page, as data. Subjects that are not ours are nothing.
+//! The requests that a host page can send to this page. Unknown subjects are ignored.
 
 use netsplit_words::say;
 use serde_json::Value;
@@ -6,27 +6,27 @@ use serde_json::Value;
 use crate::options::Theme;
 use crate::options::choice::Named;
 
-/// Something that the host told.
+/// A request from the host.
 #[derive(Clone, Debug, PartialEq)]
 pub enum HostRequest {
-    /// One of our own commands; it is answered with the same id, whatever becomes of it.
+    /// One of our own commands. It always gets a response with the same id, whatever the outcome.
     HostCommand {
-        /// The id of the answer.
+        /// The id to use in the response.
         id: Value,
-        /// What it calls itself.
+        /// The type of the command.
         of: String,
-        /// What is wanted, or why that cannot be read.
+        /// The command, or why it cannot be parsed.
         command: Result<HostCommand, String>,
     },
     /// The slide with this page is shown: `slide:start` of reveal.js.
     SlideStart,
-    /// It is no longer: `slide:stop`.
+    /// The slide is no longer shown: `slide:stop`.
     SlideStop,
-    /// The state that was reported last time, if there was one: `SPLICE.getState.response`.
+    /// The last reported state, if any: `SPLICE.getState.response`.
     State(Option<String>),
-    /// The state is wanted now: `SPLICE.flushState`.
+    /// The host requests the state now: `SPLICE.flushState`.
     Flush {
-        /// The id of the answer.
+        /// The id to use in the response.
         message_id: Value,
     },
 }
@@ -38,29 +38,29 @@ pub enum HostCommand {
     Load(String),
     /// Open this document.
     LoadDocument(String),
-    /// Run.
+    /// Start playback.
     Play,
-    /// Rest.
+    /// Pause playback.
     Pause,
-    /// Over one event.
+    /// Step forward one event.
     Forward,
-    /// Back before the last event.
+    /// Step back one event.
     Back,
-    /// Everything up to and including this microsecond has happened.
+    /// Seek to just after everything up to and including this microsecond.
     SeekTime(u64),
-    /// So many events and interventions have happened.
+    /// Seek to just after this many events and interventions.
     SeekStep(u64),
-    /// The run as it was opened.
+    /// Reset the run to how it was opened.
     Reset,
-    /// Nothing but the state.
+    /// Only return the state.
     GetState,
-    /// The stage as a picture.
+    /// Export the stage as an image.
     ExportSvg,
-    /// Other colours.
+    /// Change the theme.
     Theme(Theme),
 }
 
-/// Reads a message, if it is one for this page.
+/// Parses a message, if it is meant for this page.
 pub fn read(message: &Value) -> Option<HostRequest> {
     if let Some(plain) = message.as_str() {
         return match plain {
@@ -77,13 +77,13 @@ pub fn read(message: &Value) -> Option<HostRequest> {
     }
 }
 
-/// The fragment in a state that the host has kept. Runestone gives it back as the text that it has stored.
+/// The fragment in a state that the host has stored. Runestone returns the state as the string that it stored.
 fn kept(state: &Value) -> Option<String> {
     let stored = state.as_str().and_then(|text| serde_json::from_str::<Value>(text).ok());
     stored.as_ref().unwrap_or(state)["fragment"].as_str().map(str::to_owned)
 }
 
-/// A message of our own set, of the version that we know.
+/// Parses a message from our own message set, if its version is supported.
 fn own(message: &Value) -> Option<HostRequest> {
     if message["netsplit"] != 1 {
         return None;

@@ -1,4 +1,4 @@
-//! A visit to a host page: everything that goes on between it and this page while that stands.
+//! A session with a host page: all communication between the host and this page while the page is open.
 
 use netsplit_parts::Missing;
 use web_sys::Element;
@@ -18,37 +18,37 @@ use crate::model::{Effects, Model, needs_to_open};
 use crate::msg::{Msg, Origin};
 use crate::parts::ANALYSIS;
 
-/// What the visit itself is woken by.
+/// An event for the session.
 pub enum HostSessionEvent {
-    /// The host tells something.
+    /// The host sent a request.
     Heard(HostRequest),
     /// Whether the page is on the screen.
     Seen(bool),
     /// The page has this height in pixels.
     High(u32),
-    /// It is time to report how far somebody has come.
+    /// A progress report is due.
     Report,
-    /// The page goes away.
+    /// The page is unloading.
     Leave,
 }
 
-/// A visit to a host page.
+/// A session with a host page.
 pub struct HostSession {
     host: Host,
     known: ReportedState,
     height: u32,
-    /// Whether the run played when its slide went away.
+    /// Whether the run was playing when its slide was hidden.
     resumes: bool,
     report: DelayedTask,
     _sight: Option<VisibilityObserver>,
     _height: Option<HeightObserver>,
 }
 
-/// Reports come at most this often.
+/// Minimum interval between reports.
 const REPORT_MS: u32 = 5_000;
 
 impl HostSession {
-    /// Begins once the page stands. Without a host there is none to visit.
+    /// Starts the session once the page is rendered. Returns `None` if there is no host.
     pub fn begin(model: &Model, tell: &Callback<HostSessionEvent>) -> Option<Self> {
         let mut host = Host::find()?;
         host.tell(&HostEvent::Ready(state(model)));
@@ -66,7 +66,7 @@ impl HostSession {
         })
     }
 
-    /// Tells what is new.
+    /// Reports changes to the host.
     pub fn follow(&mut self, model: &Model) {
         let news = self.known.news(model);
         if news.iter().any(|said| matches!(said, HostEvent::Event { .. } | HostEvent::Goal { .. })) {
@@ -75,7 +75,7 @@ impl HostSession {
         news.iter().for_each(|said| self.host.tell(said));
     }
 
-    /// The host tells something.
+    /// Handles a request from the host.
     pub fn hear(&mut self, asked: HostRequest, model: &mut Model) -> Effects {
         match asked {
             HostRequest::HostCommand { id, of, command } => self.answer(id, of, command, model),
@@ -86,7 +86,7 @@ impl HostSession {
                 self.resumes = model.playback().playing();
                 model.update(Msg::Pause)
             }
-            // Somebody who has begun already is not taken elsewhere.
+            // Do not restore a saved state if the user has already started.
             HostRequest::State(Some(fragment)) if !self.known.touched() => {
                 model.update(Msg::Open(fragment, Origin::Host))
             }
@@ -114,7 +114,7 @@ impl HostSession {
         effects
     }
 
-    /// Reports how far somebody has come. A run without goals that nobody has used is nothing to grade.
+    /// Reports the user's progress. An unused run without goals has nothing to grade.
     pub fn report(&mut self, model: &Model) {
         let met = score(model);
         if met.1 > 0 || self.known.touched() {
@@ -122,14 +122,14 @@ impl HostSession {
         }
     }
 
-    /// The page goes away: the last report, if anything has happened.
+    /// Sends a final report when the page unloads, if anything has happened.
     pub fn leave(&mut self, model: &Model) {
         if self.known.touched() {
             self.report(model);
         }
     }
 
-    /// Tells how high the page is, once for each height.
+    /// Reports the height of the page when it changes.
     pub fn high(&mut self, height: u32) {
         if height != self.height {
             self.height = height;
@@ -138,7 +138,7 @@ impl HostSession {
     }
 }
 
-/// What has to be loaded before [`HostSession::hear`] can do this.
+/// Checks that the parts [`HostSession::hear`] needs for this request are loaded.
 pub(crate) fn needs(asked: &HostRequest) -> Result<(), Missing> {
     match asked {
         HostRequest::HostCommand { command: Ok(HostCommand::Load(fragment)), .. }

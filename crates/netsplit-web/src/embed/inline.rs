@@ -1,17 +1,17 @@
-//! A scenario that stands in the page itself: frames made by `srcdoc` and files have no fragment.
+//! A scenario embedded in the page itself, for `srcdoc` iframes and files, which have no fragment.
 
 use crate::{address, browser};
 
-/// A document that this page was made with, and the query that goes with it.
+/// The document embedded in this page, and the query that goes with it.
 pub struct Inline {
     /// The document, if there is one.
     pub text: Option<String>,
-    /// The query of the address, or what stands in its place.
+    /// The query of the URL, or its substitute.
     pub query: String,
 }
 
-/// Reads `<script type="application/json" id="netsplit-scenario" data-query="theme=dark">`. In a frame made
-/// by `srcdoc` the page is embedded unless that says otherwise.
+/// Reads `<script type="application/json" id="netsplit-scenario" data-query="theme=dark">`. In a `srcdoc`
+/// iframe, the page is in embedded mode unless that element specifies otherwise.
 pub fn read() -> Inline {
     let element = browser::document().and_then(|document| document.get_element_by_id("netsplit-scenario"));
     let text = element.as_ref().and_then(|element| element.text_content());

@@ -1,4 +1,4 @@
-//! Leaving an embedded page by the keyboard.
+//! Leaving an embedded page with the keyboard.
 
 use wasm_bindgen::JsCast;
 use web_sys::{HtmlElement, KeyboardEvent};
@@ -8,7 +8,7 @@ use crate::browser;
 use crate::msg::Tool;
 use crate::stage_contract::AppHandle;
 
-/// Esc gives the focus back to the host, where it means nothing else; says whether it did.
+/// Gives the focus back to the host on Esc, unless Esc has another meaning here. Returns whether it did.
 pub fn leave(app: &AppHandle, event: &KeyboardEvent) -> bool {
     let idle = app.read(|model| {
         let ui = model.ui();
@@ -19,7 +19,7 @@ pub fn leave(app: &AppHandle, event: &KeyboardEvent) -> bool {
     }
     let focus = browser::document().and_then(|document| document.active_element());
     if let Some(focus) = focus.and_then(|focus| focus.dyn_into::<HtmlElement>().ok()) {
-        // What cannot lose the focus keeps it.
+        // If this fails, the element keeps the focus.
         let _lost = focus.blur();
     }
     if let Some(host) = Host::find() {

@@ -1,4 +1,5 @@
-//! Keys that mean nothing here, for the host: it may turn slides by them, and hears none while the focus is in its frame.
+//! Forwards unused keys to the host, which may use them to turn slides but receives no key events while its
+//! iframe has the focus.
 
 use wasm_bindgen::JsCast;
 use web_sys::{Element, KeyboardEvent};
@@ -7,13 +8,13 @@ use super::host::Host;
 use super::host_event::{HostEvent, Key};
 use crate::stage_contract::AppHandle;
 
-/// What browsers do by themselves with some keys: typing, choosing, and scrolling in panels.
+/// Elements in which the browser handles keys itself, for typing, choosing, and scrolling in panels.
 const USES_ALL: &str =
     "input, textarea, select, dialog, [role=slider], .area-drawer, .area-side, .area-sheet";
-/// What Enter and Space press.
+/// Elements that Enter and Space activate.
 const IS_PRESSED: &str = "button, summary, a[href], [role=button]";
 
-/// Tells the host of a key, unless it means something here after all.
+/// Forwards a key to the host, unless it has a meaning here after all.
 pub fn pass_on(app: &AppHandle, event: &KeyboardEvent) {
     if !app.read(|model| model.options().embed) || event.ctrl_key() || event.alt_key() || event.meta_key() {
         return;
@@ -25,9 +26,9 @@ pub fn pass_on(app: &AppHandle, event: &KeyboardEvent) {
     };
     let key = event.key();
     let is_used = match key.as_str() {
-        // Tab leads out of the frame in time, and Shift only changes what comes with it.
+        // Tab eventually leaves the iframe by itself, and Shift only modifies other keys.
         "Tab" | "Shift" | "Control" | "Alt" | "Meta" => true,
-        // They step on the stage, and nobody who misses it wants to do something else.
+        // These step the run on the stage, and a user who has missed the stage does not intend anything else.
         "," | "." => true,
         "Enter" | " " if within(IS_PRESSED) => true,
         _ => within(USES_ALL),

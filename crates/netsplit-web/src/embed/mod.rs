@@ -1,14 +1,14 @@
-//! The page inside another one: what it shows instead of a header, and what it and its host tell each other.
+//! The page embedded in another page: what it shows instead of a header, and how it communicates with its host.
 //!
-//! | concept | room |
+//! | concept | module |
 //! |---|---|
-//! | what a host may tell us, what we tell it | [`host_request`], [`host_event`], documented by `www/embed/messages.schema.json` |
-//! | doing it, and where the run stands then | [`run_command`](mod@run_command), [`state`](mod@state), [`reported_state`] |
-//! | the window of the host, being seen in it, going back to it | [`host`], [`observers`], [`leave`](mod@leave) |
+//! | messages from and to the host | [`host_request`], [`host_event`], documented by `www/embed/messages.schema.json` |
+//! | executing commands, and the resulting state | [`run_command`](mod@run_command), [`state`](mod@state), [`reported_state`] |
+//! | the host window, visibility in it, returning the focus to it | [`host`], [`observers`], [`leave`](mod@leave) |
 //! | keys that the host may want | [`keys`] |
-//! | all of it together | [`host_session`] |
-//! | a scenario that stands in the page itself | [`inline`] |
-//! | the way out, and the question before the verdict | `overlay` |
+//! | the session that ties these together | [`host_session`] |
+//! | a scenario embedded in the page itself | [`inline`] |
+//! | the link to the full page, and the prediction before the verdict | `overlay` |
 
 pub mod host;
 pub mod host_event;

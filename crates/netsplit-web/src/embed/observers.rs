@@ -1,18 +1,19 @@
-//! Whether anybody can see an embedded page, and how high it is.
+//! Observes the visibility and height of an embedded page.
 
 use js_sys::Array;
 use wasm_bindgen::JsCast;
 use wasm_bindgen::closure::Closure;
 use web_sys::{Element, IntersectionObserver, IntersectionObserverEntry, ResizeObserver};
 
-/// Watches whether an element is on the screen, for as long as it lives.
+/// Watches whether an element is on the screen, until dropped.
 pub struct VisibilityObserver {
     observer: IntersectionObserver,
     _hear: Closure<dyn FnMut(Array)>,
 }
 
 impl VisibilityObserver {
-    /// Tells `see` at once and whenever it changes. A browser without such observers tells nothing.
+    /// Calls `see` immediately and whenever the visibility changes. In a browser without such observers it is
+    /// never called.
     pub fn watch(element: &Element, see: impl Fn(bool) + 'static) -> Option<Self> {
         let hear = Closure::<dyn FnMut(Array)>::new(move |entries: Array| {
             // The last entry is the newest.
@@ -32,14 +33,14 @@ impl Drop for VisibilityObserver {
     }
 }
 
-/// Watches how high an element is, for as long as it lives.
+/// Watches the height of an element, until dropped.
 pub struct HeightObserver {
     observer: ResizeObserver,
     _hear: Closure<dyn FnMut()>,
 }
 
 impl HeightObserver {
-    /// Tells `see` the height in whole pixels, at once and whenever it changes.
+    /// Calls `see` with the height in whole pixels, immediately and whenever it changes.
     pub fn watch(element: &Element, see: impl Fn(u32) + 'static) -> Option<Self> {
         let watched = element.clone();
         let hear = Closure::<dyn FnMut()>::new(move || {

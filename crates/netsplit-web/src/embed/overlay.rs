@@ -1,5 +1,5 @@
-//! What stands over a corner of the stage: the way out of an embedded page, and the question that keeps
-//! claims back until it is answered.
+//! Overlays in a corner of the stage: the link from an embedded page to the full page, and the question that
+//! hides claims until it is answered.
 
 use netsplit_words::say;
 use wasm_bindgen::JsCast;
@@ -12,7 +12,7 @@ use crate::model::{Model, Prediction};
 use crate::msg::Msg;
 use crate::stage_contract::AppHandle;
 
-/// What stands over a corner of the stage, if anything does.
+/// The overlays in a corner of the stage, if any.
 pub fn corner(app: &AppHandle, model: &Model) -> Html {
     let options = model.options();
     html! {
@@ -34,14 +34,14 @@ fn question(app: &AppHandle) -> Html {
     }
 }
 
-/// Opens the run at this moment in a window of its own. The link is made when it is asked for: while the run
-/// plays it would be another at every frame.
+/// A link that opens this moment of the run in a new window. The URL is built on click, because during
+/// playback it would change every frame.
 fn way_out(app: &AppHandle) -> Html {
     let app = app.clone();
     let onclick = Callback::from(move |event: MouseEvent| {
         let anchor = event.current_target().and_then(|target| target.dyn_into::<HtmlAnchorElement>().ok());
         if let Some(anchor) = anchor {
-            // A click cannot wait: until what writes links has arrived, it opens the run as it was embedded.
+            // A click cannot wait. Until the part that writes links has loaded, open the run as it was embedded.
             let fragment = app.fragment().unwrap_or_else(|_| address::fragment());
             anchor.set_href(&[address::page(), fragment].concat());
         }

@@ -1,4 +1,4 @@
-//! What has happened since the host was told last, as messages for it.
+//! Turns changes since the last report into events for the host.
 
 use netsplit_words::say;
 
@@ -8,7 +8,7 @@ use crate::model::teaching::learning::Learning;
 use crate::model::{Model, NoticeTone, Prediction};
 use crate::stage_contract::Side;
 
-/// What the host knows.
+/// The state last reported to the host.
 #[derive(Clone, Debug, PartialEq)]
 pub struct ReportedState {
     runs: u64,
@@ -18,12 +18,12 @@ pub struct ReportedState {
     /// The serial number of the last goal that was met.
     goal: u32,
     notice: Option<u32>,
-    /// Whether a person has done anything with the run.
+    /// Whether the user has interacted with the run.
     touched: bool,
 }
 
 impl ReportedState {
-    /// Everything as it is now is known, or was done by nobody.
+    /// The current state, treated as already known to the host and not caused by the user.
     pub fn of(model: &Model) -> Self {
         let sides = [Side::First, Side::Second].map(|side| model.side(side));
         Self {
@@ -37,12 +37,12 @@ impl ReportedState {
         }
     }
 
-    /// Whether a person has done anything with the run.
+    /// Returns whether the user has interacted with the run.
     pub fn touched(&self) -> bool {
         self.touched
     }
 
-    /// What is new.
+    /// Returns events for the changes since the last call.
     pub fn news(&mut self, model: &Model) -> Vec<HostEvent> {
         let now = Self { notice: self.notice, touched: self.touched, ..Self::of(model) };
         let mut news = self.actions(&now, model);
@@ -72,7 +72,7 @@ impl ReportedState {
         verbs.into_iter().map(event).collect()
     }
 
-    /// Goals that were met, each with its proof, and the end of the lesson.
+    /// Events for newly met goals, each with its proof, and for the completion of the lesson.
     fn goals(&self, model: &Model) -> Vec<HostEvent> {
         let new = model.met().iter().filter(|goal| goal.serial > self.goal);
         new.flat_map(|goal| {
@@ -93,7 +93,7 @@ impl ReportedState {
         .collect()
     }
 
-    /// Notices of what went wrong, each once.
+    /// Events for error notices, each reported once.
     fn wrongs(&mut self, model: &Model) -> Vec<HostEvent> {
         let known = self.notice;
         let new = model.ui().notices.iter().filter(|notice| known.is_none_or(|known| notice.id > known));
@@ -108,7 +108,7 @@ fn last_goal(model: &Model) -> u32 {
     model.met().last().map_or(0, |goal| goal.serial)
 }
 
-/// How many goals of the lesson are met, of how many; a run without a lesson has none.
+/// The number of the lesson's goals that are met, and the total. A run without a lesson has none.
 pub fn score(model: &Model) -> (u32, u32) {
     let Some(lesson) = model.lesson().map(Learning::lesson) else { return (0, 0) };
     let met = model.met().iter().rev().find(|goal| goal.lesson == lesson.name).map_or(0, |goal| goal.met);

@@ -1,4 +1,4 @@
-//! Doing what the host asks for, and what to answer.
+//! Executes the host's commands and builds the responses.
 
 use netsplit_sim::id::Step;
 use netsplit_sim::time::SimTime;
@@ -15,11 +15,11 @@ use crate::parts::ANALYSIS;
 use crate::playback::Drive;
 use crate::stage_contract::Side;
 
-/// A host may ask for a place far away while nobody looks, so the way there is gone at once, in at most so
-/// many slices: about two seconds.
+/// A host may request a distant seek while the page is not visible, so the seek runs synchronously, in at
+/// most this many slices: about two seconds.
 const MOST_SLICES: u32 = 250;
 
-/// Does what the host asks for. A lock of the page binds its host too: both come from whoever made the link.
+/// Executes a host command. The page's locks also apply to its host, because both come from the author of the link.
 pub fn run_command(
     model: &mut Model,
     command: HostCommand,
@@ -51,7 +51,7 @@ fn answer(model: &Model) -> Value {
     json!({ "playing": model.playback().playing(), "state": state(model) })
 }
 
-/// Opens something; whatever went wrong stands in the newest notice.
+/// Opens a run. If that fails, the newest notice holds the reason.
 fn load(model: &mut Model, msg: Msg) -> (Effects, Result<Value, String>) {
     let runs = model.runs();
     let effects = model.update(msg);
@@ -63,7 +63,7 @@ fn load(model: &mut Model, msg: Msg) -> (Effects, Result<Value, String>) {
 }
 
 fn moved(model: &mut Model, msg: Msg, clock: &dyn Fn() -> f64) -> (Effects, Result<Value, String>) {
-    // A host counts the steps of the first of two runs.
+    // In a comparison, the host's step numbers refer to the first run.
     model.update(Msg::TakeUp(Side::First));
     let mut effects = model.update(msg);
     for _ in 0..MOST_SLICES {
@@ -75,8 +75,8 @@ fn moved(model: &mut Model, msg: Msg, clock: &dyn Fn() -> f64) -> (Effects, Resu
     (effects, Err(say!("The run has not reached that moment yet.").to_owned()))
 }
 
-/// The stage at this moment, in light colours unless the page is dark; its metadata name the run, so that it
-/// opens again where it is dropped.
+/// An image of the stage at this moment, in light colours unless the page is dark. Its metadata identifies
+/// the run, so that dropping the image on the page reopens it.
 fn picture(model: &Model) -> Result<String, String> {
     let analysis = ANALYSIS.get().map_err(|_| {
         say!("A part of the page did not arrive: the connection may be gone, or the site was updated.")

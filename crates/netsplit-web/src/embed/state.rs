@@ -1,11 +1,11 @@
-//! Where a run stands, as a host page is told.
+//! The state of a run, as reported to a host page.
 
 use serde_json::{Value, json};
 
 use crate::model::Model;
 use crate::stage_contract::Side;
 
-/// Where the run stands.
+/// The current state of the run.
 pub fn state(model: &Model) -> Value {
     let session = model.side(Side::First);
     let (run, scenario) = (session.run(), session.scenario());

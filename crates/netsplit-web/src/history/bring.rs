@@ -1,4 +1,4 @@
-//! Bringing in a history: chosen from a dialog, pasted, or dropped on the page.
+//! Importing a history: chosen in a file dialog, pasted, or dropped on the page.
 
 use netsplit_words::{say, told, word};
 use web_sys::{Event, HtmlInputElement};
@@ -9,7 +9,7 @@ use crate::msg::Msg;
 use crate::opening;
 use crate::stage_contract::AppHandle;
 
-/// What a pasted history is called.
+/// The name of a pasted history.
 const PASTED: &str = word!("Pasted history");
 
 /// A button that opens a history from a file.
@@ -34,7 +34,7 @@ pub fn chooser(app: &AppHandle) -> Html {
     }
 }
 
-/// Opens the history in a text.
+/// The message that imports a history from text.
 pub fn history(name: Option<&str>, text: &str) -> Msg {
     Msg::History(HistoryViewChange::Import {
         name: name.unwrap_or(told(PASTED)).to_owned(),
@@ -42,7 +42,7 @@ pub fn history(name: Option<&str>, text: &str) -> Msg {
     })
 }
 
-/// Whether a file is called as histories are.
+/// Returns whether a file name has an extension used for histories.
 pub fn is_named_so(name: Option<&str>) -> bool {
     name.is_some_and(|name| [".edn", ".clj", ".log"].iter().any(|end| name.ends_with(end)))
 }

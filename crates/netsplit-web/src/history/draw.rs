@@ -1,4 +1,4 @@
-//! The drawing: faults behind, lanes, intervals, points of the order, the cursor.
+//! Draws the history: faults in the background, lanes, intervals, points of the order, and the cursor.
 
 use netsplit_checkers::history::Row;
 use netsplit_view::drawing::history as drawing;
@@ -12,13 +12,13 @@ use super::shown::Shown;
 use crate::drawing::drawn;
 use netsplit_view::path_data::num;
 
-/// What the names of processes take on the left.
+/// The width reserved for process names on the left.
 pub const GUTTER: f64 = 56.0;
-/// How high the axis is.
+/// The height of the axis.
 const AXIS: f64 = 18.0;
 
-/// The operations as a list, lane by lane, over everything that only shows.
-/// `stop` is the operation that Tab leads to.
+/// Draws the operations as a list, lane by lane, above the non-interactive elements. `stop` is the operation
+/// that is the tab stop.
 pub fn drawing(shown: &Shown, width: f64, stop: Option<Row>) -> Html {
     let picture = &shown.picture;
     html! {
@@ -35,7 +35,7 @@ pub fn drawing(shown: &Shown, width: f64, stop: Option<Row>) -> Html {
     }
 }
 
-/// The names of processes, left of everything.
+/// Draws a process name in the left gutter.
 fn lane_name(lane: &Lane) -> Html {
     html! {
         <text class="history-name" x="10" y={num(lane.y + 4.0)}>
@@ -45,7 +45,7 @@ fn lane_name(lane: &Lane) -> Html {
     }
 }
 
-/// Labelled times, below what scrolls.
+/// Draws the time labels below the scrolling area.
 pub fn axis(ticks: &[Tick], width: f64) -> Html {
     let shown = ticks.iter().filter(|tick| (14.0..=width - 24.0).contains(&tick.x));
     html! {
@@ -68,7 +68,7 @@ fn group(shown: &Shown, number: usize, lane: &Lane, stop: Option<Row>) -> Html {
     }
 }
 
-/// The id of an operation's element, for the focus.
+/// The DOM id of an operation's element, used to focus it.
 pub fn element_id(row: Row) -> String {
     ["history-op-", &row.to_string()].concat()
 }

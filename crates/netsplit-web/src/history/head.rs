@@ -1,4 +1,4 @@
-//! The head of the history: the claims with how they stand, the verdict on the chosen one, and its proof.
+//! The header of the history panel: the claims and their status, the verdict on the selected claim, and its proof.
 
 use netsplit_checkers::model::Model as Objects;
 use netsplit_checkers::words;
@@ -20,7 +20,7 @@ use crate::model::import::Import;
 use crate::msg::Msg;
 use crate::stage_contract::AppHandle;
 
-/// The head; `shown` is nothing if there is no history.
+/// The header. `shown` is `None` if there is no history.
 pub fn head(app: &AppHandle, shown: Option<&Shown>) -> Html {
     html! {
         <div class="history-head">
@@ -37,7 +37,7 @@ pub fn head(app: &AppHandle, shown: Option<&Shown>) -> Html {
     }
 }
 
-/// Of which file it is, by which model it is judged, and the way back to the run.
+/// The file name, the model that the file is checked against, and a button to return to the run.
 fn file(app: &AppHandle, shown: &Shown) -> Html {
     let Some(name) = &shown.file else { return Html::default() };
     let models = app.read(|model| model.import().map_or_else(Vec::new, |import| import.models().collect()));
@@ -93,7 +93,7 @@ fn claim(app: &AppHandle, claim: Claim) -> Html {
     }
 }
 
-/// Closer and farther: of a run as in the space-time diagram, whose stretch of time it shares.
+/// The zoom buttons. For a run they also zoom the space-time diagram, which shares the time range.
 fn zoom(app: &AppHandle, shown: Option<&Shown>) -> Html {
     let Some(shown) = shown else { return Html::default() };
     let does = |factor: f64| app.sends(zoomed(app, shown, factor));
@@ -106,7 +106,7 @@ fn zoom(app: &AppHandle, shown: Option<&Shown>) -> Html {
     }
 }
 
-/// About the cursor, or the middle of a file.
+/// Zooms around the cursor or, for a file, around the middle of the window.
 pub fn zoomed(app: &AppHandle, shown: &Shown, factor: f64) -> Msg {
     app.read(|model| match model.import().filter(|_| shown.file.is_some()) {
         Some(Import { window: (from, to), .. }) => {
@@ -140,9 +140,9 @@ pub fn verdict(app: &AppHandle, shown: &Shown) -> Html {
     }
 }
 
-/// The proof of a violation, without its first reason: that stands in the verdict.
+/// The proof of a violation without its first reason, which is part of the verdict.
 pub fn proof(shown: &Shown) -> Html {
-    /// More reasons than this are counted only.
+    /// Further reasons are only counted.
     const MOST: usize = 3;
     let proof = shown.proof.get(1..).unwrap_or_default();
     let more = proof.len().saturating_sub(MOST);

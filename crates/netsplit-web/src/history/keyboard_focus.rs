@@ -1,28 +1,28 @@
-//! The keys' way through the operations: along a lane, and from lane to lane.
+//! Keyboard navigation through the operations: along a lane and between lanes.
 
 use netsplit_checkers::history::Row;
 use netsplit_view::history::HistoryPicture;
 use netsplit_view::history::bars::BarPicture;
 
-/// Which way.
+/// A direction of navigation.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Way {
-    /// To the operation before.
+    /// To the previous operation.
     Left,
     /// To the next operation.
     Right,
-    /// To the nearest one of the lane above.
+    /// To the nearest operation in the lane above.
     Up,
-    /// To the nearest one of the lane below.
+    /// To the nearest operation in the lane below.
     Down,
-    /// To the first one in sight.
+    /// To the first visible operation.
     First,
-    /// To the last one.
+    /// To the last visible operation.
     Last,
 }
 
 impl Way {
-    /// The way of a key.
+    /// The direction for a key.
     pub fn of(key: &str) -> Option<Self> {
         Some(match key {
             "ArrowLeft" => Self::Left,
@@ -36,7 +36,7 @@ impl Way {
     }
 }
 
-/// Where a key leads from an operation; nothing if it leads nowhere.
+/// The next operation in a direction; `None` if there is none.
 pub fn next(picture: &HistoryPicture, from: Row, way: Way) -> Option<Row> {
     let from = picture.bars.iter().find(|bar| bar.row == from)?;
     let own = || picture.bars.iter().filter(|bar| bar.lane == from.lane);
@@ -51,7 +51,7 @@ pub fn next(picture: &HistoryPicture, from: Row, way: Way) -> Option<Row> {
     found.map(|bar| bar.row)
 }
 
-/// The operation of a lane that lies nearest to another one.
+/// The operation in a lane that is nearest to `from`.
 fn beside<'a>(picture: &'a HistoryPicture, from: &BarPicture, lane: usize) -> Option<&'a BarPicture> {
     let middle = |bar: &BarPicture| (bar.from + bar.to) / 2.0;
     let far = |bar: &BarPicture| (middle(bar) - middle(from)).abs();

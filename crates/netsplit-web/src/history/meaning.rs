@@ -1,9 +1,9 @@
-//! What each claim about a history means, in a sentence for those who hear its name for the first time.
+//! A one-sentence explanation of each claim about a history, for newcomers.
 
 use netsplit_checkers::verdict::Consistency;
 use netsplit_words::{say, word};
 
-/// The strongest, which the glossary explains as well.
+/// The strongest claim, which the glossary also explains.
 pub const LINEARIZABLE: &str = word!(
     "As if there were one copy of the data: each operation takes effect at one instant between its request and its answer."
 );

@@ -1,16 +1,15 @@
-//! The history: what clients asked for and saw, as intervals, with verdict and witness; of the run, or of a
-//! file.
+//! The history panel: client requests and responses as intervals, with verdict and witness, for the run or for a file.
 //!
-//! | concept | room |
+//! | concept | module |
 //! |---|---|
-//! | what is looked at, and how that changes | `model/history_view.rs` |
-//! | a history from a file | `model/import.rs`; bringing one in [`bring`] |
-//! | what the panel shows, read at once | [`shown`] |
+//! | the view state, and changes to it | `model/history_view.rs` |
+//! | a history from a file | `model/import.rs`; importing it: [`bring`] |
+//! | the panel's data, read in one pass | [`shown`] |
 //! | the component | [`root`] |
-//! | its head: claims, verdict, proof | [`head`] |
+//! | the header: claims, verdict, proof | [`head`] |
 //! | what each claim means | [`mod@meaning`] |
 //! | the drawing | [`draw`] |
-//! | the keys' way through it | [`keyboard_focus`] |
+//! | keyboard navigation | [`keyboard_focus`] |
 
 pub mod bring;
 pub mod draw;

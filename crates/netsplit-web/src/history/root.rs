@@ -1,4 +1,4 @@
-//! The history as one component.
+//! The component of the history panel.
 
 use std::rc::Rc;
 
@@ -26,25 +26,25 @@ use crate::msg::{Msg, Selection};
 use crate::stage::size::use_size;
 use crate::stage_contract::AppHandle;
 
-/// What the history shows.
+/// The properties of the history panel.
 #[derive(Clone, PartialEq, Properties)]
 pub struct HistoryProps {
     /// The model and its messages.
     pub app: AppHandle,
-    /// Grows, now and then while it plays, when the run or what is known of it is another.
+    /// Increases when the run or its known results change; only periodically during playback.
     pub revision: u64,
-    /// What is selected.
+    /// The current selection.
     pub selection: Option<Selection>,
-    /// What is looked at.
+    /// The view state of the history.
     pub looking: Looking,
-    /// The stretch of time, which the space-time diagram shows, too.
+    /// The time range, shared with the space-time diagram.
     pub diagram: Diagram,
 }
 
-/// How wide the drawing is until it is measured.
+/// The width of the drawing until it is measured.
 const WIDTH: f64 = 800.0;
 
-/// The history.
+/// The history panel.
 #[component]
 pub fn HistoryPanel(props: &HistoryProps) -> Html {
     let plot = use_node_ref();
@@ -58,7 +58,7 @@ pub fn HistoryPanel(props: &HistoryProps) -> Html {
         <div class="history">
             { head::head(app, shown.as_deref()) }
             { shown.as_ref().map_or_else(|| empty(app), |shown| head::verdict(app, shown)) }
-            // Always there, since its width is followed from the beginning on.
+            // Always rendered, because its width is observed from the start.
             <div class="history-view">
                 <div
                     ref={plot}
@@ -86,7 +86,7 @@ pub fn HistoryPanel(props: &HistoryProps) -> Html {
     }
 }
 
-/// That there are more operations than are drawn.
+/// A note that some operations are not drawn.
 fn left_out(shown: &Shown) -> Html {
     let count = shown.picture.left_out as u64;
     if count == 0 {
@@ -102,7 +102,7 @@ fn left_out(shown: &Shown) -> Html {
     }
 }
 
-/// What is to be known of how a file was read.
+/// Notes on how a file was parsed.
 fn remarks(model: &Model) -> Vec<String> {
     model.import().map_or_else(Vec::new, |import| import.remarks.clone())
 }
@@ -126,14 +126,14 @@ fn empty(app: &AppHandle) -> Html {
     }
 }
 
-/// The operation that Tab leads to: where the focus was, else what is selected, else the last in sight.
+/// The tab stop: the last focused operation, else the selected one, else the last visible one.
 fn stop_of(shown: &Shown, stop: Option<Row>) -> Option<Row> {
     let bars = &shown.picture.bars;
     let in_sight = |row: &Row| bars.iter().any(|bar| bar.row == *row);
     stop.filter(in_sight).or(shown.selected.filter(in_sight)).or(bars.last().map(|bar| bar.row))
 }
 
-/// What is said of the operation that is pointed at, or selected; else what can be done.
+/// Describes the hovered or selected operation, or else shows a usage hint.
 fn tip(shown: &Shown, row: Option<Row>) -> Html {
     let Some(row) = row.filter(|row| *row < shown.account.operations().len()) else {
         return html! { <span class="soft">{ hint(shown) }</span> };
@@ -153,8 +153,8 @@ fn tip(shown: &Shown, row: Option<Row>) -> Html {
     }
 }
 
-/// What a key held before and after an operation, by the order that was found; a history of one register has no
-/// key.
+/// Describes a key's value before and after an operation, in the order that was found. A single-register
+/// history has no key.
 fn around_words(key: String, around: Around) -> String {
     let Around { number, of, before, after } = around;
     let changed = before != after;
@@ -193,7 +193,7 @@ fn hint(shown: &Shown) -> &'static str {
     }
 }
 
-/// The operation that an event happened on.
+/// The operation that a DOM event targets.
 fn row_of(event: &Event) -> Option<Row> {
     let element = event.target().and_then(|target| target.dyn_into::<Element>().ok())?;
     let holder = element.closest("[data-row]").ok().flatten()?;
@@ -231,7 +231,7 @@ fn on_click(app: &AppHandle, shown: Option<&Rc<Shown>>) -> Callback<MouseEvent> 
     })
 }
 
-/// Goes there, or lets go of what was chosen already.
+/// Selects an operation and seeks to it, or deselects it if it is already selected.
 fn choose(app: &AppHandle, shown: &Shown, row: Row) {
     match shown.invoked(row) {
         Some(_) if shown.selected == Some(row) => app.send(Msg::Select(None)),
@@ -265,7 +265,7 @@ fn on_key(app: &AppHandle, shown: Option<&Rc<Shown>>, stop: Option<Row>) -> Call
     })
 }
 
-/// All of it.
+/// The message that zooms out to the whole history.
 pub fn whole(shown: &Shown) -> Msg {
     match shown.file {
         Some(_) => Msg::History(HistoryViewChange::Look(history_view::Look::Whole)),
@@ -273,12 +273,12 @@ pub fn whole(shown: &Shown) -> Msg {
     }
 }
 
-/// Gives an operation the focus, which brings it in sight.
+/// Focuses an operation, which scrolls it into view.
 pub fn focus(row: Option<Row>) {
     let id = row.map(draw::element_id);
     let found = id.and_then(|id| browser::document()?.get_element_by_id(&id));
     if let Some(element) = found.and_then(|element| element.dyn_into::<SvgElement>().ok()) {
-        // An element that cannot take the focus keeps it where it is.
+        // If the element cannot take the focus, the focus stays where it is.
         let _taken = element.focus();
     }
 }

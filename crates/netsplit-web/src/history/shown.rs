@@ -1,4 +1,4 @@
-//! What the panel shows, read from the model at once.
+//! The data that the panel shows, read from the model in one pass.
 
 use netsplit_checkers::history::{Row, Time};
 use netsplit_checkers::model::Model as Objects;
@@ -18,52 +18,52 @@ use crate::model::Model;
 use crate::model::diagram::Bounds;
 use crate::model::import::Import;
 
-/// What the panel shows.
+/// The data that the panel shows.
 pub struct Shown {
-    /// What is told.
+    /// The history, with the information needed to describe it.
     pub account: Account,
-    /// The picture.
+    /// The view model.
     pub picture: HistoryPicture,
-    /// Claims with how they stand, the strongest first.
+    /// The claims and their status, strongest first.
     pub claims: Vec<Claim>,
-    /// The verdict on the chosen claim, in the words of the terminal.
+    /// The verdict on the selected claim, worded as on the command line.
     pub says: String,
-    /// The same as the stage claims it.
+    /// The same verdict as the stage shows it.
     pub verdict: Option<Chip>,
-    /// The proof of a violation, a sentence a reason.
+    /// The proof of a violation, one sentence per reason.
     pub proof: Vec<String>,
     /// The operation that cannot be explained.
     pub stuck: Option<Row>,
     /// The operation that is selected.
     pub selected: Option<Row>,
-    /// Of what file it is; of the run if of none.
+    /// The name of the imported file; `None` for the run's own history.
     pub file: Option<String>,
     /// The model of the objects.
     pub objects: Objects,
     order: Vec<Row>,
 }
 
-/// A claim and how it stands.
+/// A claim and its status.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Claim {
-    /// What.
+    /// The consistency model.
     pub what: Consistency,
-    /// How it stands.
+    /// The status.
     pub sign: Sign,
-    /// Whether its order and proof are drawn.
+    /// Whether the claim's order and proof are drawn.
     pub chosen: bool,
 }
 
-/// How a claim stands, in one sign.
+/// The status of a claim, shown as one symbol.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Sign {
     /// Nothing wrong so far.
     Holds,
     /// Violated.
     Broken,
-    /// Nobody knows.
+    /// The check was inconclusive.
     Unknown,
-    /// The search has not ended, or there is nothing to judge.
+    /// The search has not finished, or there is nothing to check.
     Open,
 }
 
@@ -77,7 +77,7 @@ impl Sign {
         }
     }
 
-    /// A sign and what it means.
+    /// The symbol and its meaning.
     pub fn symbol_and_name(self) -> (&'static str, &'static str) {
         match self {
             Self::Holds => ("✓", say!("no violation so far")),
@@ -88,7 +88,7 @@ impl Sign {
     }
 }
 
-/// Where a history comes from, and what is known of it.
+/// The source of a history, and the results known for it.
 struct Source<'a> {
     account: Account,
     standings: Vec<(Consistency, Standing<'a>)>,
@@ -100,7 +100,7 @@ struct Source<'a> {
 }
 
 impl Shown {
-    /// Reads the model, for a drawing that is so wide; nothing if there is no history.
+    /// Reads the model for a drawing of this width; `None` if there is no history.
     pub fn read(model: &Model, width: f64) -> Option<Self> {
         let source = model.import().map(of_file).or_else(|| of_run(model))?;
         Some(Self::of(source, model.ui().looking.claim, width))
@@ -148,7 +148,7 @@ impl Shown {
         around(&self.account, &self.order, self.objects, row)
     }
 
-    /// The event by which an operation was called, if it is one of the run.
+    /// The invocation event of an operation, if the operation belongs to the run.
     pub fn invoked(&self, row: Row) -> Option<Step> {
         self.account.moments.get(row).map(|(invoked, _)| invoked.step)
     }

@@ -1,15 +1,16 @@
-//! What tells one client history from another, cheap enough for every frame.
+//! A fingerprint that distinguishes client histories and is cheap enough to compute every frame.
 
 use netsplit_sim::history::{Function, OpRow, Operation, Outcome, Value};
 use netsplit_sim::id::Step;
 
-/// A client history as far as a verdict depends on it: everything that was asked before the last answer, and
-/// every answer. What is asked later can still take effect anywhere after, so it changes no verdict.
+/// A hash of the part of a client history that a verdict depends on: every invocation before the last
+/// response, and every response. A later invocation can still take effect at any later point, so it changes
+/// no verdict.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
 pub struct HistoryFingerprint(u64);
 
 impl HistoryFingerprint {
-    /// The history right after a step.
+    /// The fingerprint of the history right after a step.
     pub fn of(rows: &[OpRow], step: Step) -> Self {
         let Some(last) = last_answer(rows, step) else { return Self::default() };
         let mut print = Self(OFFSET);
@@ -19,7 +20,7 @@ impl HistoryFingerprint {
         print
     }
 
-    /// Whether nothing was answered.
+    /// Returns whether no operation has a response.
     pub fn is_empty(self) -> bool {
         self == Self::default()
     }
@@ -52,13 +53,13 @@ impl HistoryFingerprint {
         }
     }
 
-    /// Like FNV-1a, but eight bytes at a time, so the high bits are brought back down.
+    /// Like FNV-1a, but eight bytes at a time, so the high bits are rotated back down.
     fn add(&mut self, part: u64) {
         self.0 = (self.0 ^ part).wrapping_mul(PRIME).rotate_left(23);
     }
 }
 
-/// Of a history that never changes.
+/// The fingerprint of a history that never changes.
 impl From<u64> for HistoryFingerprint {
     fn from(number: u64) -> Self {
         Self(number)
@@ -68,7 +69,7 @@ impl From<u64> for HistoryFingerprint {
 const OFFSET: u64 = 0xcbf2_9ce4_8422_2325;
 const PRIME: u64 = 0x0000_0100_0000_01b3;
 
-/// The step of the last answer that says something: giving up says nothing.
+/// The step of the last informative response. A client giving up carries no information.
 fn last_answer(rows: &[OpRow], step: Step) -> Option<Step> {
     let answers = rows.iter().filter_map(|row| row.returned_by(step));
     answers.filter(|(_, outcome)| *outcome != Outcome::Info).map(|(moment, _)| moment.step).max()

@@ -1,12 +1,12 @@
-//! What was found of histories: an answer stays for the history it was found of, and a violation of
-//! linearizability or regularity for everything that goes on from there.
+//! A cache of verdicts. A verdict stays valid for the history it was computed for, and a violation of
+//! linearizability or regularity also stays valid for every extension of that history.
 
 use netsplit_checkers::verdict::{Consistency, Verdict};
 use netsplit_sim::id::Step;
 
 use super::fingerprint::HistoryFingerprint;
 
-/// An answer.
+/// A cached verdict.
 struct Found {
     what: Consistency,
     print: HistoryFingerprint,
@@ -14,25 +14,26 @@ struct Found {
     verdict: Verdict,
 }
 
-/// Answers, the oldest first.
+/// Cached verdicts, oldest first.
 #[derive(Default)]
 pub struct Findings {
     found: Vec<Found>,
 }
 
-/// So many answers are kept,
+/// Maximum number of cached verdicts.
 const MOST: usize = 256;
-/// with so many rows: the answer about a long history names them all. The newest answers are kept beyond that if
-/// they are about one history, or they would be searched for again and again.
+/// Maximum total number of rows in cached verdicts: a verdict on a long history lists all its rows. The
+/// newest verdicts may exceed this if they are for the same history; otherwise they would be recomputed again
+/// and again.
 const MOST_ROWS: usize = 100_000;
 
-/// Whether it is a violation that nothing later can mend. Only these two claims are closed under prefixes.
+/// Returns whether this is a violation that no later operation can undo. Only these two claims are prefix-closed.
 pub(super) fn lasts(what: Consistency, verdict: &Verdict) -> bool {
     matches!(what, Consistency::Linearizable(_) | Consistency::Regular(_)) && verdict.witness().is_some()
 }
 
 impl Findings {
-    /// What is known of a history; `is_past` says whether a history as it was after some step is a past of it.
+    /// The cached verdict for a history. `is_past` returns whether the history after some step is a prefix of it.
     pub fn of(
         &self,
         what: Consistency,
@@ -47,7 +48,7 @@ impl Findings {
         found.map(|found| &found.verdict)
     }
 
-    /// Takes an answer about the history after a step.
+    /// Stores a verdict on the history after a step.
     pub fn keep(&mut self, what: Consistency, print: HistoryFingerprint, step: Step, verdict: Verdict) {
         self.found.push(Found { what, print, step, verdict });
         let mut room = MOST_ROWS;
@@ -82,7 +83,7 @@ mod tests {
         findings
     }
 
-    /// Histories with larger prints follow those with smaller ones.
+    /// Histories with larger fingerprints extend those with smaller ones.
     fn of(findings: &Findings, what: Consistency, print: u64) -> Option<&str> {
         let is_past = |_: Step, found: HistoryFingerprint| found <= HistoryFingerprint::from(print);
         findings.of(what, HistoryFingerprint::from(print), &is_past).map(Verdict::name)

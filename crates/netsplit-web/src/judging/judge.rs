@@ -1,4 +1,4 @@
-//! Searching: one claim at a time, in steps, with what was found before.
+//! Checks one claim at a time, in steps, reusing earlier results.
 
 use std::sync::Arc;
 
@@ -12,29 +12,29 @@ use netsplit_view::history::claims::Standing;
 use super::fingerprint::HistoryFingerprint;
 use super::found::Findings;
 
-/// A history to be judged.
+/// A history to check.
 #[derive(Clone, Debug)]
 pub struct Here {
-    /// What tells it from others.
+    /// The fingerprint of the history.
     pub print: HistoryFingerprint,
-    /// The step it goes up to.
+    /// The last step that the history includes.
     pub step: Step,
     /// The history.
     pub history: Arc<History>,
-    /// Whose its processes are.
+    /// The client session that each process belongs to.
     pub sessions: Sessions,
 }
 
-/// What a stretch of searching led to.
+/// The outcome of one slice of searching.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Searched {
-    /// Whether something is still to be found.
+    /// Whether any verdict is still pending.
     pub pending: bool,
-    /// Whether something was found.
+    /// Whether a verdict was found.
     pub found: bool,
 }
 
-/// Claims that are asked about, what was found, and the search for the next.
+/// The claims to check, the verdicts found so far, and the search for the next one.
 #[derive(Default)]
 pub struct Judge {
     asked: Vec<Consistency>,
@@ -48,27 +48,26 @@ struct UnderWay {
     step: Step,
     history: Arc<History>,
     search: Box<dyn Search>,
-    /// A violation that was found without an order of what came before it; that order is being looked for.
+    /// A violation that was found without an order for the operations before it. The search is now for that order.
     proof: Option<Witness>,
 }
 
-/// So many steps lie between two looks at the clock.
+/// The number of search steps between two clock checks.
 const STEPS: u64 = 512;
 
 impl Judge {
-    /// Asks about these claims, the most important first, and gives up the search for any other.
+    /// Sets the claims to check, most important first, and abandons the search for any other claim.
     pub fn ask(&mut self, asked: Vec<Consistency>) {
         self.under_way.take_if(|under_way| !asked.contains(&under_way.what));
         self.asked = asked;
     }
 
-    /// What is asked about.
+    /// The claims being checked.
     pub fn asked(&self) -> &[Consistency] {
         &self.asked
     }
 
-    /// What can be said of a claim about a history; `is_past` says whether a history as it was after some
-    /// step is a past of it.
+    /// The status of a claim about a history. `is_past` returns whether the history after some step is a prefix of it.
     pub fn standing(
         &self,
         what: Consistency,
@@ -81,8 +80,8 @@ impl Judge {
         self.findings.of(what, here.print, is_past).map_or(Standing::Checking, Standing::Known)
     }
 
-    /// Searches for as long as `goes_on`. A search of an earlier history ends before the next begins, since
-    /// a violation it finds stays one; one of another past is given up.
+    /// Searches while `goes_on` returns true. A search on a prefix of the history finishes before the next
+    /// one starts, because any violation it finds remains valid. A search on a diverged history is abandoned.
     pub fn search(
         &mut self,
         here: &Here,
@@ -119,7 +118,7 @@ impl Judge {
         }
     }
 
-    /// The first claim that nothing is known of.
+    /// The first claim that has no verdict yet.
     fn wanted(&self, here: &Here, is_past: &dyn Fn(Step, HistoryFingerprint) -> bool) -> Option<Consistency> {
         let unknown = |what: &Consistency| self.standing(*what, here, is_past) == Standing::Checking;
         self.asked.iter().copied().find(unknown)
@@ -135,7 +134,7 @@ impl Judge {
 }
 
 impl UnderWay {
-    /// The answer; or a further search, for the order that explains what came before a violation.
+    /// Returns the verdict, or a follow-up search for the order that explains the operations before a violation.
     fn end(mut self: Box<Self>, verdict: Verdict) -> Result<Verdict, Box<Self>> {
         match (self.proof.take(), verdict) {
             (Some(proof), Verdict::Ok(best)) => Ok(Verdict::Violation(Witness { best, ..proof })),
@@ -155,7 +154,7 @@ impl UnderWay {
     }
 }
 
-/// What was known right before an operation was answered. Rows keep their places.
+/// The history just before an operation's response. Rows keep their indices.
 fn before(history: &History, stuck: Row) -> Option<History> {
     let (end, _) = history.operations().get(stuck)?.returned.clone()?;
     let called = history.operations().iter().take_while(|operation| operation.called < end).enumerate();

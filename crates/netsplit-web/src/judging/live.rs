@@ -1,4 +1,4 @@
-//! Following the cursor of a run.
+//! Checks a run's history as the cursor moves.
 
 use std::sync::Arc;
 
@@ -15,27 +15,27 @@ use super::fingerprint::HistoryFingerprint;
 use super::judge::{Here, Judge, Searched};
 use super::sequel::Sequel;
 
-/// What is known of a run's history up to its cursor.
+/// The results known for a run's history up to its cursor.
 #[derive(Default)]
 pub struct Live {
     judge: Judge,
     here: Option<(Seen, Here)>,
-    /// So many frames ago the history was taken in.
+    /// The number of frames since the history was last read.
     waited: usize,
-    /// What is known beyond that history, while the run plays on.
+    /// The incremental check that extends that history during playback.
     sequel: Option<Sequel>,
-    /// Whether a sequel was tried after that history: to try again would end the same way.
+    /// Whether an incremental check was already attempted after that history. A retry would give the same result.
     has_tried: bool,
 }
 
-/// From so many operations on, a history is not judged anew with every answer while its run plays.
+/// A history with at least this many operations is not rechecked from scratch after every response during playback.
 const LONG: usize = 400;
 
-/// Where there is no sequel, a history is taken in as a whole, which takes time in proportion to its length. So while
-/// a run plays, a frame goes by in between for each so many operations.
+/// Without an incremental check, the whole history is reread, which takes time proportional to its length.
+/// During playback, reads are therefore spaced out by one frame per `PER_FRAME` operations.
 const PER_FRAME: usize = 400;
 
-/// What the history up to the cursor was made of.
+/// A summary of the history up to the cursor, used to detect changes.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 struct Seen {
     print: HistoryFingerprint,
@@ -44,28 +44,28 @@ struct Seen {
 }
 
 impl Live {
-    /// Asks about these claims, the headline first.
+    /// Sets the claims to check, the headline claim first.
     pub fn ask(&mut self, asked: Vec<Consistency>) {
         self.sequel.take_if(|_| asked != self.judge.asked());
         self.judge.ask(asked);
     }
 
-    /// What is asked about.
+    /// The claims being checked.
     pub fn asked(&self) -> &[Consistency] {
         self.judge.asked()
     }
 
-    /// The history that was last taken in: up to the cursor, unless the run plays.
+    /// The history that was last read. It extends to the cursor unless the run is playing.
     pub fn here(&self) -> Option<&Here> {
         self.here.as_ref().map(|(_, here)| here)
     }
 
-    /// What its picture is made of.
+    /// The input for the history's view model.
     pub fn account(&self, run: &dyn Run) -> Option<Account> {
         self.here().map(|here| Account::of_run(run, Arc::clone(&here.history)))
     }
 
-    /// What can be said of a claim at the cursor.
+    /// The status of a claim at the cursor.
     pub fn standing(&self, run: &dyn Run, what: Consistency) -> Standing<'_> {
         match self.here() {
             Some(here) => self.judge.standing(what, here, &is_past(run.history(), run.step())),
@@ -73,7 +73,7 @@ impl Live {
         }
     }
 
-    /// What the stage claims: the first of what is asked about.
+    /// The claims that the stage shows, for the first claim being checked.
     pub fn claims(&self, run: &dyn Run) -> Vec<Chip> {
         let Some(&what) = self.asked().first() else { return Vec::new() };
         if let Some(counts) = self.sequel.as_ref().and_then(Sequel::counts) {
@@ -83,7 +83,8 @@ impl Live {
         self.account(run).map(claims).unwrap_or_default()
     }
 
-    /// Follows the cursor, and searches for as long as `goes_on`. Behind a run that `plays` on it may stay a little.
+    /// Follows the cursor, and searches while `goes_on` returns true. If `plays` is set, the result may lag
+    /// slightly behind the run.
     pub fn follow(&mut self, run: &dyn Run, plays: bool, goes_on: &dyn Fn() -> bool) -> Searched {
         self.waited += 1;
         let before = self.sequel.as_ref().map(Sequel::counts);
@@ -102,14 +103,14 @@ impl Live {
         Searched { found: moved || searched.found || before.is_some(), ..searched }
     }
 
-    /// Whoever looks at the history asks about more than one claim, and needs all of it.
+    /// Requires a single claim: the history panel checks several, and needs the whole history.
     fn begin_sequel(&self, run: &dyn Run, here: &Here) -> Option<Sequel> {
         let &[what] = self.asked() else { return None };
         let Standing::Known(verdict) = self.standing(run, what) else { return None };
         Sequel::after(what, here, verdict, run)
     }
 
-    /// Takes in the history up to the cursor; says whether it is another.
+    /// Reads the history up to the cursor, and returns whether it changed.
     fn come(&mut self, run: &dyn Run) -> bool {
         (self.waited, self.has_tried) = (0, false);
         let (rows, step) = (run.history(), run.step());
@@ -119,7 +120,7 @@ impl Live {
         if self.here.as_ref().is_some_and(|(before, _)| *before == seen) {
             return false;
         }
-        // The old history goes first, so that the new one can use its memory.
+        // Drop the old history first, so that the new one can reuse its memory.
         self.here = None;
         let history = judge::history(run, step).map(Arc::new);
         self.here =
@@ -128,7 +129,7 @@ impl Live {
     }
 }
 
-/// Whether a history as it was after some step is a past of these rows.
+/// Returns a test for whether the history after some step is a prefix of these rows.
 fn is_past(rows: &[OpRow], cursor: Step) -> impl Fn(Step, HistoryFingerprint) -> bool {
     move |step, print| step <= cursor && HistoryFingerprint::of(rows, step) == print
 }

@@ -1,12 +1,12 @@
-//! Verdicts over client histories, found in slices between frames and never wrong meanwhile.
+//! Verdicts on client histories, computed in slices between frames. Intermediate results are never wrong.
 //!
-//! | concept | room |
+//! | concept | module |
 //! |---|---|
-//! | what tells one history from another | [`fingerprint`] |
-//! | what was found, and what stays found | [`found`] |
-//! | searching, one claim at a time | [`judge`] |
+//! | distinguishing histories | [`fingerprint`] |
+//! | cached verdicts, and when they stay valid | [`found`] |
+//! | checking one claim at a time | [`judge`] |
 //! | following the cursor of a run | [`live`] |
-//! | a long history while its run plays on | [`sequel`] |
+//! | incremental checks of a long history during playback | [`sequel`] |
 
 pub mod fingerprint;
 pub mod found;

@@ -1,4 +1,5 @@
-//! The verdict on a long history, carried on while its run plays, in time and memory that do not grow with it.
+//! Updates the verdict on a long history incrementally during playback, in time and memory that do not grow
+//! with the history.
 
 use netsplit_checkers::linear::Incremental;
 use netsplit_checkers::verdict::{Consistency, Verdict};
@@ -9,16 +10,16 @@ use netsplit_sim::run::Run;
 use super::found::lasts;
 use super::judge::Here;
 
-/// What is known of the operations after a history that was judged as a whole.
+/// The incremental result for the operations that follow a fully checked history.
 pub struct Sequel {
-    /// `None` after a violation, which stays one whatever follows.
+    /// `None` after a violation, which remains valid whatever follows.
     linearizable: Option<Incremental>,
-    /// The latest operation that was seen, by its row and its call: a run that lacks it has another past.
+    /// The row and invocation of the latest operation seen. A run without that operation has diverged.
     latest: (usize, Moment),
 }
 
 impl Sequel {
-    /// After this verdict on a past of the run; `None` if it says nothing about what follows.
+    /// Continues from this verdict on a prefix of the run; `None` if the verdict says nothing about what follows.
     pub fn after(what: Consistency, here: &Here, verdict: &Verdict, run: &dyn Run) -> Option<Self> {
         let linearizable = match (what, verdict) {
             (Consistency::Linearizable(model), Verdict::Ok(order)) => {
@@ -30,7 +31,7 @@ impl Sequel {
         Self { linearizable, latest: latest(run)? }.follow(run)
     }
 
-    /// The same up to the cursor; `None` if the history has to be judged as a whole.
+    /// Extends the check to the cursor; `None` if the whole history has to be rechecked.
     pub fn follow(self, run: &dyn Run) -> Option<Self> {
         let (rows, (row, invoked)) = (run.history(), self.latest);
         rows.get(row).filter(|row| row.invoked == invoked)?;
@@ -41,7 +42,7 @@ impl Sequel {
         Some(Self { linearizable, latest: latest(run)? })
     }
 
-    /// How many operations were answered and how many were not, if there is no violation among them.
+    /// The numbers of operations with and without a response, if there is no violation among them.
     pub fn counts(&self) -> Option<(usize, usize)> {
         self.linearizable.as_ref().map(Incremental::counts)
     }

@@ -1,4 +1,4 @@
-//! What a lesson asks: predictions, goals, questions.
+//! The interactive blocks of a lesson: predictions, goals and questions.
 
 use netsplit_scenarios::lesson::Control;
 use netsplit_scenarios::lesson::content::{Choice, Goal, Predict, Question};
@@ -19,7 +19,7 @@ use crate::msg::Msg;
 use crate::parts::CHECKERS;
 use crate::stage_contract::AppHandle;
 
-/// A prediction: choices, then what the run says.
+/// A prediction: the choices, followed by the actual outcome of the run.
 pub(super) fn predict(app: &AppHandle, learning: &Learning, spot: Spot, predict: &Predict) -> Html {
     let said = learning.predicted(spot);
     let choices = predict.choices.iter().enumerate();
@@ -68,7 +68,7 @@ fn choice(
     }
 }
 
-/// The button that lets the run tell.
+/// The button that plays the run to reveal the outcome.
 fn reveal(app: &AppHandle, learning: &Learning, spot: Spot, said: Option<Predicted>) -> Html {
     if learning.reveals() == Some(spot) {
         return running(app, learning.predict(spot));
@@ -89,7 +89,7 @@ fn reveal(app: &AppHandle, learning: &Learning, spot: Spot, said: Option<Predict
     }
 }
 
-/// The run tells, and one sees how far it is; whoever does not want to watch goes to the answer.
+/// Shows progress while the run plays, with a button to skip to the answer.
 fn running(app: &AppHandle, predict: Option<&Predict>) -> Html {
     let Some(predict) = predict else { return Html::default() };
     let (from, at) = (predict.from.unwrap_or_default(), predict.at);
@@ -107,7 +107,7 @@ fn running(app: &AppHandle, predict: Option<&Predict>) -> Html {
     }
 }
 
-/// A goal: what to bring about, and how far that is.
+/// A goal: what to achieve, and its status.
 pub(super) fn goal(app: &AppHandle, learning: &Learning, goal: &Goal) -> Html {
     let number = learning.lesson().goals().position(|(_, other)| other.name == goal.name);
     let state = number.and_then(|number| learning.goals().states().get(number)).cloned().unwrap_or_default();
@@ -154,7 +154,7 @@ fn how_far(state: &State) -> Html {
     }
 }
 
-/// While the run rests: what is missing, and that the run has to go on for a goal to be met.
+/// While paused: lists what is missing, and explains that the run must continue for the goal to be met.
 fn way_on(app: &AppHandle, goal: &Goal, missing: &[String]) -> Html {
     let (rests, now, until) = app.read(|model| {
         let run = model.session().run();
@@ -185,7 +185,7 @@ fn way_on(app: &AppHandle, goal: &Goal, missing: &[String]) -> Html {
     }
 }
 
-/// A question with room for an answer.
+/// A question with a field for the answer.
 pub(super) fn question(app: &AppHandle, learning: &Learning, spot: Spot, question: &Question) -> Html {
     let oninput = {
         let app = app.clone();

@@ -1,11 +1,11 @@
-//! A lesson beside the stage: its prose, predictions, goals, and the sheet of answers.
+//! A lesson beside the stage: its prose, predictions, goals, and the answer sheet.
 //!
-//! | concept | room |
+//! | concept | module |
 //! |---|---|
 //! | the answers as a file | [`sheet`] |
-//! | what it looks like | [`panel`], `prose`, `blocks` |
+//! | rendering | [`panel`], `prose`, `blocks` |
 //!
-//! Where somebody is in it, what they said, and what it does to the run is in `model/teaching/`.
+//! The user's position in the lesson, their answers, and the lesson's effects on the run are in `model/teaching/`.
 
 mod blocks;
 pub mod panel;

@@ -1,4 +1,4 @@
-//! The lesson as it stands beside the stage: where one is, what the step says, and the way on.
+//! The lesson panel beside the stage: the current position, the text of the step, and navigation.
 
 use netsplit_scenarios::lesson::all;
 use netsplit_scenarios::lesson::content::LessonPlace;
@@ -18,12 +18,12 @@ use crate::model::teaching::learning::Learning;
 use crate::msg::{Dialog, Msg};
 use crate::stage_contract::{AppHandle, Side};
 
-/// What it is given.
+/// The properties of the lesson panel.
 #[derive(Clone, PartialEq, Properties)]
 pub struct LessonProps {
     /// The model and its messages.
     pub app: AppHandle,
-    /// Grows when the run or the lesson shows something else.
+    /// Increases when the run or the lesson changes what it shows.
     pub revision: u64,
 }
 
@@ -35,7 +35,7 @@ pub fn LessonPanel(props: &LessonProps) -> Html {
     let revealed = use_mut_ref(|| None);
     let reveals = props.app.read(|model| model.lesson().and_then(Learning::reveals));
     use_effect_with(reveals, move |reveals| {
-        // The answer stands below what was asked, often out of sight.
+        // The answer appears below the question, often out of view.
         let told = revealed.replace(*reveals).filter(|_| reveals.is_none());
         if let Some(spot) = told {
             browser::bring_into_view(&id(spot, "because"));
@@ -44,7 +44,7 @@ pub fn LessonPanel(props: &LessonProps) -> Html {
     let place = props.app.read(|model| model.lesson().map(Learning::place));
     let target = heading.clone();
     use_effect_with(place, move |place| {
-        // Who goes on to another step reads on at its heading; who opens a lesson is not dragged there.
+        // Move the focus to the heading when the step changes, but not when a lesson is first opened.
         let turned = before.borrow().as_ref().is_some_and(|before| before != place);
         before.replace(Some(place.clone()));
         if let Some(heading) = target.cast::<HtmlElement>().filter(|_| turned) {
@@ -80,7 +80,7 @@ fn where_one_is(learning: &Learning) -> String {
     say!("{title} · step {number} of {of}", title, number, of)
 }
 
-/// Another run is on the page.
+/// A notice that the page shows a different run.
 fn elsewhere(app: &AppHandle, step: usize) -> Html {
     html! {
         <p class="lesson-away">
@@ -92,7 +92,7 @@ fn elsewhere(app: &AppHandle, step: usize) -> Html {
     }
 }
 
-/// Back, a bar of progress, next.
+/// The Back button, a progress bar and the Next button.
 fn ways(app: &AppHandle, step: usize, of: usize) -> Html {
     let to = |step: usize| app.sends(Msg::Lesson(LessonChange::Step(step)));
     html! {
@@ -126,7 +126,7 @@ fn next_lesson(app: &AppHandle, name: &str) -> Html {
     }
 }
 
-/// All steps, the run of this one again, the answers, and the way out.
+/// The list of steps, and buttons to restart this step's run, export the answers and close the lesson.
 fn all_steps(app: &AppHandle, learning: &Learning) -> Html {
     let steps = learning.lesson().steps.iter().enumerate().map(|(number, step)| {
         let current = (number == learning.step()).then_some("step");
@@ -190,7 +190,7 @@ fn answers(app: &AppHandle) -> String {
     app.read(write).unwrap_or_default()
 }
 
-/// The page with all lessons as one file, where there is a place to fetch it from.
+/// A link that downloads the page with all lessons as one file, if the page is served over HTTP.
 fn whole_page() -> Html {
     if !address::page().starts_with("http") {
         return Html::default();
@@ -202,7 +202,7 @@ fn whole_page() -> Html {
     }
 }
 
-/// The names of parts of the page belong to what they are about.
+/// Builds a DOM id from the lesson block that the element belongs to.
 pub(super) fn id(spot: Spot, part: &str) -> String {
     format!("lesson-{}-{}-{part}", spot.step + 1, spot.block + 1)
 }

@@ -1,4 +1,4 @@
-//! Prose as elements: text nodes only, nothing is ever parsed in the page.
+//! Renders prose as elements. Only text nodes are used; no markup is ever parsed in the page.
 
 use netsplit_scenarios::lesson::Control;
 use netsplit_scenarios::lesson::content::{Block, Span};
@@ -10,7 +10,7 @@ use crate::model::teaching::learning::Learning;
 use crate::msg::{Msg, Origin};
 use crate::stage_contract::AppHandle;
 
-/// Blocks one after the other. Without a step they are the lesson's introduction, in which nothing is asked.
+/// Renders blocks in order. Without a step they are the lesson's introduction, which has no interactive blocks.
 pub(super) fn blocks(app: &AppHandle, learning: &Learning, step: Option<usize>, body: &[Block]) -> Html {
     let draw = |(block, content): (usize, &Block)| {
         let spot = step.map(|step| Spot { step, block });
@@ -36,7 +36,7 @@ fn one(app: &AppHandle, learning: &Learning, spot: Option<Spot>, block: &Block) 
 
 fn list(app: &AppHandle, learning: &Learning, ordered: bool, items: &[Vec<Block>]) -> Html {
     let items = items.iter().map(|item| match &item[..] {
-        // A line of a list needs no paragraph.
+        // A single-paragraph list item needs no paragraph element.
         [Block::Paragraph(text)] => html! { <li>{ spans(app, learning, text) }</li> },
         item => html! { <li>{ blocks(app, learning, None, item) }</li> },
     });
@@ -88,7 +88,7 @@ fn does(app: &AppHandle, label: &str, control: &Control) -> Html {
     html! { <button type="button" class="do" {onclick}>{ label.to_owned() }</button> }
 }
 
-/// A link into this page: it opens here, or where the person wants it.
+/// A link within this page. It opens in place, unless a modifier key asks for a new tab or window.
 fn opens(app: &AppHandle, learning: &Learning, inner: &[Span], fragment: String) -> Html {
     let onclick = {
         let (app, fragment) = (app.clone(), fragment.clone());

@@ -1,6 +1,5 @@
-//! The sheet of answers, as Markdown: what was predicted, met and answered, with the links that prove it.
-//! `netsplit check-solution` reads it again: links are those in angle brackets, predictions the words in
-//! backticks.
+//! The answer sheet as Markdown: predictions, goals met and answers, with the links that prove them.
+//! `netsplit check-solution` parses it: links are in angle brackets, and predictions are in backticks.
 
 use netsplit_scenarios::lesson::content::{Block, plain};
 use netsplit_sim::encode::Digest;
@@ -9,7 +8,7 @@ use netsplit_words::say;
 use crate::model::teaching::change::Spot;
 use crate::model::teaching::learning::Learning;
 
-/// The sheet. `page` is the address of the page, `link` the fragment of the run that is shown.
+/// The answer sheet. `page` is the URL of the page, and `link` is the fragment of the current run.
 pub fn sheet(learning: &Learning, page: &str, link: &str, digest: Digest) -> String {
     let lesson = learning.lesson();
     let mut lines = vec![["# ", &lesson.title].concat(), String::new()];

@@ -1,4 +1,4 @@
-//! Cost: messages and bytes per answered operation, by kind of message.
+//! Cost: messages and bytes per completed operation, by message kind.
 
 use netsplit_view::metrics::cost::{CostBar, CostPicture, CostRow};
 use netsplit_words::{say, word};
@@ -7,7 +7,7 @@ use yew::prelude::{Html, classes, html};
 use super::plot::{empty, figure, of_run};
 use crate::decimal::percent;
 
-/// Cost.
+/// Draws the cost table.
 pub(super) fn draw(picture: Option<&CostPicture>) -> Html {
     const CLASS: &str = "metric-cost";
     const TITLE: &str = word!("Cost per operation");

@@ -1,4 +1,4 @@
-//! Latency: the distribution, where its percentiles stand in it, and what they are.
+//! Latency: the distribution, with the positions and values of its percentiles.
 
 use netsplit_view::drawing::plot::distribution;
 use netsplit_view::metrics::latency::{LatencyPicture, LatencyRow};
@@ -10,12 +10,12 @@ use crate::drawing::drawn;
 
 const CLASS: &str = "metric-latency";
 const TITLE: &str = word!("Latency");
-/// Of a distribution, in pixels.
+/// The height of a distribution, in pixels.
 const HEIGHT: u32 = 74;
-/// Where two stand one above the other.
+/// The height when two distributions are stacked.
 const LOW: u32 = 46;
 
-/// Latency.
+/// Draws the latency plot.
 pub(super) fn draw(picture: Option<&LatencyPicture>) -> Html {
     let Some(picture) = picture else {
         return empty(CLASS, TITLE, say!("No client has asked for anything yet."));

@@ -9,10 +9,10 @@ use yew::prelude::{Html, html};
 use super::plot::plot;
 use crate::drawing::drawn;
 
-/// Of each plot, in pixels.
+/// The height of each plot, in pixels.
 const HEIGHT: u32 = 30;
 
-/// Nothing if work takes no time.
+/// Draws the load of each server, or nothing if work takes no time.
 pub(super) fn draw(axis: &TimeAxis, rows: &[LoadRow]) -> Html {
     html! { if !rows.is_empty() { <div class="metrics loads">{ for rows.iter().map(|row| server(axis, row)) }</div> } }
 }

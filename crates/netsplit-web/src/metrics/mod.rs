@@ -1,5 +1,5 @@
-//! The metrics of the run at the cursor, drawn: latency, throughput, availability, staleness and cost; of two
-//! runs that are compared both in the same plots.
+//! Plots of the run's metrics at the cursor: latency, throughput, availability, staleness and cost. In a
+//! comparison, both runs share the same plots.
 
 mod cost;
 mod latency;
@@ -26,31 +26,31 @@ use crate::stage_contract::{AppHandle, Side};
 
 use seeds::ManySeeds;
 
-/// What the metrics are drawn from.
+/// The properties of the metrics panel.
 #[derive(Clone, PartialEq, Properties)]
 pub struct MetricsProps {
     /// The model and its messages.
     pub app: AppHandle,
-    /// Grows, now and then while it plays, when the run shows something else.
+    /// Increases when the run changes; only periodically during playback.
     pub revision: u64,
 }
 
-/// The metrics. While the run plays they are measured twice a second, and less often if that takes long.
+/// The metrics panel. During playback it measures twice a second, or less often if measuring is slow.
 pub struct MetricsPanel {
     shown: Metrics,
-    /// Of the run in hand.
+    /// The server loads of the active run.
     loads: Vec<LoadRow>,
     next_look: f64,
-    /// Looks again at what was skipped.
+    /// Measures again after a skipped update.
     later: DelayedTask,
 }
 
-/// Enough time has passed since the last look.
+/// Enough time has passed since the last measurement.
 pub struct Remeasure;
 
-/// Between two looks at a playing run.
+/// Minimum interval between measurements during playback.
 const CALM_MS: f64 = 500.0;
-/// Measuring takes at most this part of the time.
+/// Measuring takes at most 1/`PART` of the elapsed time.
 const PART: f64 = 100.0;
 
 impl Component for MetricsPanel {
@@ -96,7 +96,7 @@ impl Component for MetricsPanel {
 }
 
 impl MetricsPanel {
-    /// Measures, and says whether anything is another than before.
+    /// Measures, and returns whether anything changed.
     fn look(&mut self, app: &AppHandle) -> bool {
         let begun = frame::clock();
         let before = std::mem::replace(&mut self.shown, app.read(measure));

@@ -1,4 +1,4 @@
-//! Throughput and availability over time, with the walls behind.
+//! Throughput and availability over time, with walls in the background.
 
 use netsplit_view::drawing::Content;
 use netsplit_view::drawing::plot::{edge, requests, top, walls};
@@ -10,12 +10,12 @@ use yew::prelude::{Html, classes, html};
 use super::plot::{empty, figure, of_run, plot, run_name};
 use crate::drawing::drawn;
 
-/// Of a plot that stands alone, in pixels.
+/// The height of a single plot, in pixels.
 const HEIGHT: u32 = 74;
-/// Of one among several.
+/// The height of one plot among several.
 const LOW: u32 = 28;
 
-/// Answers a second.
+/// Responses per second.
 pub(super) fn throughput(axis: &TimeAxis, picture: Option<&ThroughputPicture>) -> Html {
     const CLASS: &str = "metric-throughput";
     const TITLE: &str = word!("Throughput");
@@ -38,7 +38,7 @@ pub(super) fn throughput(axis: &TimeAxis, picture: Option<&ThroughputPicture>) -
     figure(CLASS, TITLE, html! { { for rows } })
 }
 
-/// Answered of asked, a row for each side of the wall.
+/// The share of requests that got a response, with a row for each side of the wall.
 pub(super) fn availability(axis: &TimeAxis, picture: Option<&AvailabilityPicture>) -> Html {
     const CLASS: &str = "metric-availability";
     const TITLE: &str = word!("Availability");
@@ -78,7 +78,7 @@ fn side(run: usize, runs: usize, row: &TimeRow) -> Html {
     }
 }
 
-/// What the hatchings mean.
+/// The legend for the hatch patterns.
 fn key() -> Html {
     html! {
         <p class="metric-key soft">

@@ -1,4 +1,4 @@
-//! What all plots are made of: a figure with its title, an axis, walls, and the two hatchings.
+//! Building blocks for all plots: a titled figure, an axis, walls, and the two hatch patterns.
 
 use netsplit_view::drawing::plot as drawing;
 use netsplit_view::timeline::Tick;
@@ -9,7 +9,7 @@ use crate::drawing::drawn;
 
 pub(super) use netsplit_view::drawing::plot::of_run;
 
-/// A plot with its title and what stands below it; `class` is the plot's own.
+/// A plot with its title and the content below it. `class` is the plot's own CSS class.
 pub(super) fn figure(class: &'static str, title: &'static str, content: Html) -> Html {
     html! {
         <section class={classes!("metric", class)} aria-label={told(title)}>
@@ -19,17 +19,17 @@ pub(super) fn figure(class: &'static str, title: &'static str, content: Html) ->
     }
 }
 
-/// What stands in place of a plot that has nothing to show yet.
+/// The placeholder for a plot that has no data yet.
 pub(super) fn empty(class: &'static str, title: &'static str, words: &'static str) -> Html {
     figure(class, title, nothing(words))
 }
 
-/// That there is nothing to show yet.
+/// A message that there is no data yet.
 pub(super) fn nothing(words: &'static str) -> Html {
     html! { <p class="soft metric-empty">{ words }</p> }
 }
 
-/// The hatchings of what was not answered; once a page, since all plots name them.
+/// The hatch patterns for requests without a response. Defined once per page, because all plots refer to them by id.
 pub(super) fn patterns() -> Html {
     let hatch = |id: &'static str, class: &'static str, turn: &'static str| {
         html! {
@@ -49,7 +49,7 @@ pub(super) fn patterns() -> Html {
     }
 }
 
-/// How one of two runs is called, in its colour; nothing where there is one.
+/// The name of one of two runs, in its colour; empty if there is only one run.
 pub(super) fn run_name(index: usize, name: &str) -> Html {
     if name.is_empty() {
         return Html::default();
@@ -57,7 +57,7 @@ pub(super) fn run_name(index: usize, name: &str) -> Html {
     html! { <b class={classes!("run-name", of_run(index))}>{ name }</b> }
 }
 
-/// A plot of `height` pixels, with labelled places below it if there are any.
+/// A plot of `height` pixels, with tick labels below it if there are any.
 pub(super) fn plot(height: u32, told: &str, ticks: &[Tick], content: Html) -> Html {
     let axis = if ticks.is_empty() { 1 } else { AXIS };
     let whole = height + axis;

@@ -1,4 +1,5 @@
-//! The scenario over many seeds, in slices: how its numbers are spread, and links to the seeds far out.
+//! Runs the scenario over many seeds, in slices, and shows the distributions of its metrics with links to
+//! outlier seeds.
 
 use std::cell::RefCell;
 use std::rc::Rc;
@@ -23,25 +24,25 @@ use crate::msg::Msg;
 use crate::slices::{self, SliceLoop};
 use crate::stage_contract::AppHandle;
 
-/// How many seeds can be asked for.
+/// The seed counts that the user can choose.
 const COUNTS: [u64; 4] = [100, 300, 1_000, 3_000];
-/// By what each history is judged.
+/// The claim that each history is checked against.
 const LINEARIZABLE: Claim = Claim("linearizable");
-/// Steps of one judgement of one history.
+/// The step budget for one check of one history.
 const BUDGET: Budget = Budget(20_000);
-/// Events of a piece: a fraction of a millisecond.
+/// Events per unit of work, which takes a fraction of a millisecond.
 const PIECE: u32 = 256;
-/// Between two drawings while seeds come in.
+/// Minimum interval between redraws while results come in.
 const CALM_MS: f64 = 250.0;
 
-/// What the distributions are made of.
+/// The properties of the seed sweep component.
 #[derive(Clone, PartialEq, Properties)]
 pub struct SeedsProps {
     /// The model and its messages.
     pub app: AppHandle,
 }
 
-/// Many seeds of one scenario.
+/// The component that runs one scenario over many seeds.
 pub struct ManySeeds {
     count: u64,
     work: Rc<RefCell<Work>>,
@@ -49,24 +50,24 @@ pub struct ManySeeds {
     slices: SliceLoop,
 }
 
-/// The sweep, and whether it goes on.
+/// The sweep, and whether it is running.
 #[derive(Default)]
 struct Work {
     sweep: Option<Sweep>,
     runs: bool,
-    /// Why there are no rows, or no more.
+    /// The error that prevented or stopped the sweep.
     wrong: Option<String>,
 }
 
-/// What reaches it.
+/// A message to the component.
 pub enum SeedsMsg {
-    /// So many seeds are wanted.
+    /// Sets the number of seeds.
     Count(u64),
-    /// Begin.
+    /// Starts the sweep.
     Begin,
-    /// Stop; what is there stays.
+    /// Stops the sweep and keeps the results so far.
     Cancel,
-    /// A slice was done, and whether another is wanted.
+    /// A slice has finished; carries whether another is needed.
     Sliced(Again),
 }
 
@@ -114,7 +115,7 @@ impl Component for ManySeeds {
 }
 
 impl Work {
-    /// A little of the sweep.
+    /// Advances the sweep by one unit of work.
     fn piece(&mut self) -> Again {
         let Some(sweep) = self.sweep.as_mut().filter(|_| self.runs) else { return Again::No };
         match sweep.go_on(PIECE) {
@@ -174,7 +175,7 @@ fn sweep(record: &RunRecord, count: u64) -> Result<Sweep, String> {
     Ok(Sweep::new(plan, seeds))
 }
 
-/// What is drawn of each run, if it has it.
+/// Extracts the plotted value from a run's row, if it has one.
 type Number = fn(&Row) -> Option<u64>;
 
 /// The distributions.
@@ -187,7 +188,7 @@ const DRAWN: [(&str, Unit, Number); 6] = [
     (word!("Versions behind at worst"), Unit::Count, |row| (row.reads > 0).then_some(row.stalest.versions)),
 ];
 
-/// Properties of the protocol that were violated, and consistency if it was.
+/// Counts the violated protocol properties, plus consistency if it was violated.
 fn violations(row: &Row) -> Option<u64> {
     let inconsistent = row.verdicts.iter().filter(|answer| **answer == Answer::Violation);
     Some((row.violated.len() + inconsistent.count()) as u64)
@@ -207,7 +208,7 @@ fn distributions(app: &AppHandle, sweep: &Sweep) -> Html {
 }
 
 fn one(app: &AppHandle, plan: &Plan, spread: &Spread) -> Html {
-    /// Of a distribution, in pixels.
+    /// The height of a distribution, in pixels.
     const HEIGHT: u32 = 44;
     let bars = html! {
         <>
@@ -231,12 +232,12 @@ fn one(app: &AppHandle, plan: &Plan, spread: &Spread) -> Html {
     }
 }
 
-/// Opens the run of a seed; its address is the link to it.
+/// A link that opens the run for a seed. Its URL is the shareable link to that run.
 fn seed_link(app: &AppHandle, plan: &Plan, seed: u64) -> Html {
     let open: Callback<yew::prelude::MouseEvent> = {
         let app = app.clone();
         Callback::from(move |event: yew::prelude::MouseEvent| {
-            // In a new tab the address opens it.
+            // With a modifier key, let the browser open the URL in a new tab.
             if !(event.ctrl_key() || event.meta_key() || event.shift_key()) {
                 event.prevent_default();
                 app.send(Msg::Seed(seed));
@@ -247,7 +248,7 @@ fn seed_link(app: &AppHandle, plan: &Plan, seed: u64) -> Html {
     html! { <a {href} onclick={open}>{ say!("seed {seed}", seed) }</a> }
 }
 
-/// The first seeds with something wrong, each with what it is.
+/// The first few failing seeds, each with the reason.
 fn reasons(app: &AppHandle, sweep: &Sweep) -> Html {
     const MOST: usize = 6;
     let wrong = sweep.rows().iter().filter_map(|row| Some((row.seed, reason(row)?)));

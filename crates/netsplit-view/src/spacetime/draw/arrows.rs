@@ -1,4 +1,4 @@
-//! Messages: a slanted arrow each, with a dot where it arrived and a cross where it died.
+//! Draws each message as a slanted arrow, ending in a dot if it arrived and in a cross if it was lost.
 
 use std::collections::BTreeSet;
 
@@ -13,16 +13,17 @@ use super::pen::{Dash, Pen};
 use super::place::Place;
 use crate::picture::Role;
 
-/// How much of an arrow is left where it is dim.
+/// The opacity of a dimmed arrow.
 const DIM: f64 = 0.14;
-/// With more arrows than this none has a letter: they would cover the lines.
+/// With more arrows than this, letters are omitted because they would cover the lines.
 const LETTERED: usize = 600;
 
 const TONES: [Tone; 6] = [Tone::Plain, Tone::Info, Tone::Assent, Tone::Lead, Tone::Contend, Tone::Client];
 const DASHES: [Dash; 4] = [Dash::Solid, Dash::Dashed, Dash::Dotted, Dash::Long];
 
-/// All arrows, the dim ones below; `lies` tells how each lies to what is looked at,
-/// `blind` whether it is what somebody knows: that a message died is known to nobody.
+/// Draws all arrows, with the dimmed ones underneath. `lies` gives each arrow's causal relation to the
+/// selection. `blind` is set when showing what one participant knows: no participant knows that a message was
+/// lost.
 pub fn draw(
     ink: &dyn Pen,
     arrows: &[Arrow],
@@ -53,8 +54,7 @@ pub fn draw(
     }
 }
 
-/// Broken while under way or held, dotted for a copy, in long strokes for what lies in the future of what
-/// is looked at.
+/// Dashed while in flight or held, dotted for a duplicate, and long dashes in the causal future of the selection.
 fn dash_of(arrow: &Arrow, lies: Option<Influence>) -> Dash {
     match (arrow.end, lies) {
         (End::UnderWay | End::Held, _) => Dash::Dashed,
@@ -64,7 +64,7 @@ fn dash_of(arrow: &Arrow, lies: Option<Influence>) -> Dash {
     }
 }
 
-/// One path for all that look alike: a stroke each would cost most of the time.
+/// Draws all arrows of the same style as one path; stroking each separately would dominate the drawing time.
 fn lines<'a>(
     ink: &dyn Pen,
     arrows: impl Iterator<Item = &'a Arrow>,
@@ -88,8 +88,8 @@ fn lines<'a>(
     ink.trace();
 }
 
-/// A dot where it arrived, a box where it waits, a ring where a copy arrived or where it is now; a small
-/// box at every bend.
+/// Draws a dot where a message arrived, a box where it waits, a ring where a duplicate arrived or a message
+/// is now, and a small box at every bend.
 fn ends<'a>(ink: &dyn Pen, arrows: impl Iterator<Item = &'a Arrow> + Clone, place: &Place, tone: Tone) {
     let px = |point: Point| place.plot.to_px(point);
     ink.begin();
@@ -120,7 +120,7 @@ fn ends<'a>(ink: &dyn Pen, arrows: impl Iterator<Item = &'a Arrow> + Clone, plac
     ink.trace();
 }
 
-/// A cross where it died.
+/// Draws a cross where a message was lost.
 fn crosses<'a>(ink: &dyn Pen, arrows: impl Iterator<Item = &'a Arrow>, place: &Place) {
     ink.line(ink.colour(Role::Wall), 1.8, Dash::Solid);
     ink.begin();
@@ -130,12 +130,12 @@ fn crosses<'a>(ink: &dyn Pen, arrows: impl Iterator<Item = &'a Arrow>, place: &P
     ink.trace();
 }
 
-/// The letter of its kind on one arrow of each fan, unless it is too short or another letter is there; and
-/// the number of those that stand for several.
+/// Draws the letter of the message kind on one arrow of each fan-out, unless the arrow is too short or
+/// another letter is in the way. Bundled arrows also get their count.
 fn words<'a>(ink: &dyn Pen, arrows: impl Iterator<Item = &'a Arrow>, place: &Place, letters: &mut Letters) {
     const RADIUS: f64 = 6.0;
     const LEAST: f64 = 30.0;
-    // Off the middle, where two that cross would meet.
+    // Off centre, because crossing arrows meet in the middle.
     const ALONG: f64 = 0.42;
     ink.font(true, 0.78);
     let mut fans = BTreeSet::new();

@@ -1,4 +1,4 @@
-//! Times below the lanes, quiet stretches that are drawn narrow, and how crowded it is.
+//! Draws the time axis below the lanes, compressed quiet periods, and event density.
 
 use crate::geometry::Point;
 use crate::spacetime::SpaceTime;
@@ -8,7 +8,7 @@ use super::pen::{Dash, Pen};
 use super::place::{Place, TOP};
 use crate::picture::Role;
 
-/// Lines behind everything, and the words below.
+/// Draws the background grid lines and the labels below them.
 pub fn draw(ink: &dyn Pen, picture: &SpaceTime, place: &Place) {
     let mut row = Row::default();
     ink.font(false, 1.0);
@@ -26,7 +26,7 @@ pub fn draw(ink: &dyn Pen, picture: &SpaceTime, place: &Place) {
     density(ink, picture, place);
 }
 
-/// Words below a place, if there is room.
+/// Draws a label below a position, if there is room.
 fn label(ink: &dyn Pen, place: &Place, row: &mut Row, x: f64, text: &str) {
     let width = ink.width(text);
     let from = (x - width / 2.0).clamp(2.0, (place.width - width - 2.0).max(2.0));
@@ -35,7 +35,7 @@ fn label(ink: &dyn Pen, place: &Place, row: &mut Row, x: f64, text: &str) {
     }
 }
 
-/// Two strokes across the foot of a dotted line: here time is left out.
+/// Draws an axis break, where time is omitted: two strokes across the foot of a dotted line.
 fn torn(ink: &dyn Pen, place: &Place, x: f64) {
     let foot = place.floor();
     ink.line(ink.colour(Role::Soft), 1.0, Dash::Dotted);
@@ -48,7 +48,7 @@ fn torn(ink: &dyn Pen, place: &Place, x: f64) {
     }
 }
 
-/// With too many events to draw any, their number as the height of bars.
+/// Draws event counts as bars when there are too many events to draw individually.
 fn density(ink: &dyn Pen, picture: &SpaceTime, place: &Place) {
     const SHARE: f64 = 0.8;
     let most = picture.density.iter().map(|part| part.events).max().unwrap_or(1).max(1) as f64;

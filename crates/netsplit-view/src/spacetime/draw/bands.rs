@@ -10,7 +10,8 @@ use super::pen::{Dash, Pen};
 use super::place::{Place, TOP};
 use crate::picture::Role;
 
-/// What concerns all lanes. `blind`: somebody's knowledge is shown, and nobody knows of a wall.
+/// Draws the bands that span all lanes. `blind` is set when showing what one participant knows: no
+/// participant knows about a wall.
 pub fn draw_walls(ink: &dyn Pen, picture: &SpaceTime, place: &Place, blind: bool) {
     const DIM: f64 = 0.3;
     let seen = if blind { DIM } else { 1.0 };
@@ -25,7 +26,7 @@ pub fn draw_walls(ink: &dyn Pen, picture: &SpaceTime, place: &Place, blind: bool
     }
 }
 
-/// A line where it begins, a thinner one where it ends; none where the window ends.
+/// Draws a line at the start of a band and a thinner one at its end, but none at the edges of the window.
 fn edges(ink: &dyn Pen, band: &Band, place: &Place, (from, to): (f64, f64), (top, floor): (f64, f64)) {
     let colour = colour(ink, band);
     if band.from_x > 0.0 {
@@ -40,19 +41,19 @@ fn edges(ink: &dyn Pen, band: &Band, place: &Place, (from, to): (f64, f64), (top
     }
 }
 
-/// Words, and where they begin.
+/// A label and its start position.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Name<'a> {
-    /// What is written.
+    /// The text of the label.
     pub text: &'a str,
-    /// Where, in pixels from the left.
+    /// The position, in pixels from the left.
     pub at: f64,
-    /// In which colour.
+    /// The text colour.
     pub colour: &'a str,
 }
 
-/// The names of what concerns all lanes, as far as there is room; `brief`, or where the window ends
-/// before a name does, only of what kind it is.
+/// The labels of the bands that span all lanes, as far as they fit. A label shows only the kind of band if
+/// `brief` is set or the full text would run past the window.
 pub fn names<'a>(
     ink: &'a dyn Pen,
     picture: &'a SpaceTime,
@@ -78,7 +79,7 @@ const fn kind(band: &Band) -> &'static str {
     }
 }
 
-/// What concerns one lane: a box over its row, with a sign where it begins.
+/// Draws single-lane bands: a box over the lane's row, with a symbol at its start.
 pub fn draw_own(ink: &dyn Pen, picture: &SpaceTime, place: &Place) {
     let bands = picture.bands.iter().filter_map(|band| Some((band, band.lane?)));
     for (band, lane) in bands {
@@ -93,7 +94,7 @@ pub fn draw_own(ink: &dyn Pen, picture: &SpaceTime, place: &Place) {
     }
 }
 
-/// A cross for a crash, bars for a pause, a clock's hands for a clock; and the words if there is room.
+/// Draws a cross for a crash, bars for a pause or clock hands for a clock, and the label if there is room.
 fn sign(ink: &dyn Pen, band: &Band, at: Point, width: f64) {
     const ROOM: f64 = 18.0;
     if width < ROOM {

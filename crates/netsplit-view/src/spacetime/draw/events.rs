@@ -1,4 +1,4 @@
-//! Events on a lane that are no arrival, and the moments people look for above it.
+//! Draws events other than arrivals on a lane, and marks above it.
 
 use crate::cone::Influence;
 use crate::geometry::Point;
@@ -12,10 +12,10 @@ use super::place::Place;
 use crate::picture::Role;
 
 const DIM: f64 = 0.2;
-/// Marks stand so far above their lane.
+/// How far above its lane a mark is drawn.
 const ABOVE: f64 = 9.0;
 
-/// All of them; `lies` tells how the event of each lies to what is looked at.
+/// Draws all dots and marks. `lies` gives each event's causal relation to the selection.
 pub fn draw(ink: &dyn Pen, picture: &SpaceTime, place: &Place, lies: impl Fn(Step) -> Option<Influence>) {
     let dimmed = |step| if lies(step) == Some(Influence::Apart) { DIM } else { 1.0 };
     for dot in &picture.dots {
@@ -30,10 +30,10 @@ pub fn draw(ink: &dyn Pen, picture: &SpaceTime, place: &Place, lies: impl Fn(Ste
     ink.alpha(1.0);
 }
 
-/// Where a mark stands; those that concern everybody are told by the edge of a wall.
+/// The position of a mark. System-wide marks have none, because the edge of a wall shows them.
 pub fn spot(mark: &MarkDot, place: &Place) -> Option<Point> {
     let lane = mark.lane.filter(|_| (0.0..=1_000.0).contains(&mark.x))?;
-    // Above a client's lane stand words.
+    // The space above a client's lane is used for labels.
     let above = if mark.mark == Mark::Client { 0.0 } else { ABOVE };
     Some(Point::new(place.x(mark.x), place.y(lane) - above))
 }
@@ -66,7 +66,7 @@ fn event(ink: &dyn Pen, dot: &Dot, at: Point) {
     }
 }
 
-/// The shapes of the timeline, half as large.
+/// Draws the same shapes as the timeline, at half the size.
 fn moment(ink: &dyn Pen, mark: Mark, at: Point) {
     ink.begin();
     let colour = match mark {

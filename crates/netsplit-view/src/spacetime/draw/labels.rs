@@ -1,10 +1,10 @@
-//! Where there is room for words and letters: what would cover another is left out.
+//! Collision detection for labels and letters: one that would overlap another is omitted.
 
 use std::collections::BTreeSet;
 
 use crate::geometry::Point;
 
-/// Places taken by letters, on a grid as wide as one.
+/// The cells occupied by letters, on a grid whose cells are one letter wide.
 #[derive(Debug)]
 pub struct Letters {
     cell: f64,
@@ -12,12 +12,12 @@ pub struct Letters {
 }
 
 impl Letters {
-    /// Letters on discs of this radius.
+    /// An empty grid for letters on discs of this radius.
     pub fn new(radius: f64) -> Self {
         Self { cell: radius * 2.4, taken: BTreeSet::new() }
     }
 
-    /// Takes a place, unless a letter is there or beside it.
+    /// Reserves a position, unless a letter is at or next to it.
     pub fn take(&mut self, at: Point) -> bool {
         let (x, y) = ((at.x / self.cell).floor() as i32, (at.y / self.cell).floor() as i32);
         let near = (x - 1..=x + 1).flat_map(|x| (y - 1..=y + 1).map(move |y| (x, y)));
@@ -26,14 +26,14 @@ impl Letters {
     }
 }
 
-/// A row of words.
+/// A row of labels.
 #[derive(Debug, Default)]
 pub struct Row {
     taken: Vec<(f64, f64)>,
 }
 
 impl Row {
-    /// Takes this stretch, unless words stand there.
+    /// Reserves this span, unless a label occupies it.
     pub fn take(&mut self, from: f64, width: f64) -> bool {
         const SPACE: f64 = 8.0;
         let free =

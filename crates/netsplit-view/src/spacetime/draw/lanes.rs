@@ -1,4 +1,4 @@
-//! Lanes: a line for each participant, its roles along it, and what a client asked for.
+//! Draws lanes: a line for each participant, with its roles and, for a client, its operations.
 
 use crate::geometry::Point;
 use crate::node_picture::{Answer, RolePicture};
@@ -11,13 +11,13 @@ use super::pen::{Dash, Pen};
 use super::place::Place;
 use crate::picture::Role;
 
-/// How much of a lane is left where it is dim.
+/// The opacity of a dimmed lane.
 pub const DIM: f64 = 0.28;
 
-/// What of a lane is lit, from where to where; all of it if nothing is dim.
+/// The highlighted spans of a lane; the whole lane if nothing is dimmed.
 pub type Lit = Vec<(f64, f64)>;
 
-/// All lanes. `lit` tells for each what is lit.
+/// Draws all lanes. `lit` holds the highlighted spans of each.
 pub fn draw(ink: &dyn Pen, picture: &SpaceTime, place: &Place, lit: &[Lit], letters: &mut Letters) {
     for (number, lane) in picture.lanes.iter().enumerate() {
         let y = place.y(number).round() + 0.5;
@@ -62,14 +62,14 @@ fn line(ink: &dyn Pen, segment: &RoleSegment, (from, to): (f64, f64), y: f64) {
     ink.stroke(Point::new(from, y), Point::new(to, y));
 }
 
-/// The letter of each role that is taken on in sight, and of those that stand out where they come in.
+/// Draws the letter of each role that starts in the window, and of each prominent role that started before it.
 fn names(ink: &dyn Pen, lane: &Lane, place: &Place, lit: Option<&Lit>, (y, letters): (f64, &mut Letters)) {
     const LEAST: f64 = 12.0;
     ink.font(true, 0.8);
     for segment in &lane.roles {
         let (from, to) = (place.x(segment.from_x), place.x(segment.to_x));
         let stands_out = segment.stroke != Stroke::Thin;
-        // What comes in from before stands beside the lane, clear of the events on it.
+        // The letter of a role that started earlier goes beside the lane, clear of its events.
         let at = Point::new(if segment.from_x > 0.0 { from } else { from - 4.0 }, y);
         if to - from < LEAST || !(stands_out || segment.from_x > 0.0) || !letters.take(at) {
             continue;
@@ -92,7 +92,7 @@ fn name(ink: &dyn Pen, role: &RolePicture, at: Point) {
     ink.centred(ink.colour(Role::Ink), role.letter.encode_utf8(&mut [0; 4]), Point::new(at.x, at.y + 0.5));
 }
 
-/// What a client asked for, from its invocation to its answer, with the answer above.
+/// Draws a client's operations, each from invocation to response, with the response above it.
 fn operations(ink: &dyn Pen, lane: &Lane, place: &Place, (y, end): (f64, f64), lit: Option<&Lit>) {
     let mut row = Row::default();
     ink.font(false, 0.92);
@@ -104,7 +104,7 @@ fn operations(ink: &dyn Pen, lane: &Lane, place: &Place, (y, end): (f64, f64), l
         ink.line(ink.tone(Tone::Client), 4.0, dash(bar));
         ink.stroke(Point::new(from, y), Point::new(to, y));
         let width = ink.width(&bar.label);
-        // Words do not go where the picture does not go yet.
+        // Labels must not extend past the diagram's horizon.
         let words = from.min(end - width - 4.0).max(place.plot.left);
         if row.take(words, width) {
             ink.text(ink.colour(Role::Soft), &bar.label, Point::new(words, y - 8.5));
@@ -113,7 +113,7 @@ fn operations(ink: &dyn Pen, lane: &Lane, place: &Place, (y, end): (f64, f64), l
     ink.alpha(1.0);
 }
 
-/// What was answered is a whole line; what was not, or was refused, is broken.
+/// Solid for a completed operation; dashed for one that has no response or was rejected.
 const fn dash(bar: &OperationBar) -> Dash {
     match bar.answer {
         Answer::Done | Answer::Idle => Dash::Solid,

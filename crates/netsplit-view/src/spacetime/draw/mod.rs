@@ -1,10 +1,10 @@
-//! Drawing the diagram with any [pen](pen::Pen): the same lines on the page and in a standalone picture.
+//! Draws the diagram with any [pen](pen::Pen), so that the page and a standalone image show the same lines.
 //!
-//! | concept | room |
+//! | concept | module |
 //! |---|---|
-//! | what draws | [`pen`] |
-//! | where the picture lies, and where there is room for words | [`place`], [`labels`] |
-//! | what is drawn, from the ground up | [`bands`], [`axis`], [`lanes`], [`arrows`], [`events`] |
+//! | the drawing interface | [`pen`] |
+//! | the position of the diagram, and label placement | [`place`], [`labels`] |
+//! | the layers, from back to front | [`bands`], [`axis`], [`lanes`], [`arrows`], [`events`] |
 
 pub mod arrows;
 pub mod axis;

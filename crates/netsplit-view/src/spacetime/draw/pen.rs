@@ -1,19 +1,18 @@
-//! The pen: what the diagram is drawn with, whatever takes the lines: a canvas of the page, or a standalone
-//! picture.
+//! The pen: the drawing interface for the diagram, whether the target is a canvas on the page or a standalone image.
 
 use netsplit_sim::describe::Tone;
 
 use crate::geometry::Point;
 use crate::picture::Role;
 
-/// How a line is broken.
+/// The dash style of a line.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Dash {
-    /// It is not.
+    /// An unbroken line.
     Solid,
-    /// Under way, or to come.
+    /// In flight, or in the future.
     Dashed,
-    /// A copy, or a place without meaning.
+    /// A duplicate, or a position that has no meaning.
     Dotted,
     /// A role that is neither the usual one nor the leading one.
     Long,
@@ -31,57 +30,57 @@ impl Dash {
     }
 }
 
-/// What draws. Lines and shapes are gathered from [`begin`](Self::begin) on, and appear by
-/// [`trace`](Self::trace) or [`fill`](Self::fill).
+/// A drawing backend. Lines and shapes are added to a path started by [`begin`](Self::begin), and are
+/// rendered by [`trace`](Self::trace) or [`fill`](Self::fill).
 pub trait Pen {
     /// The value of a colour.
     fn colour(&self, role: Role) -> &str;
-    /// The value of a colour role of the protocol's.
+    /// The value of one of the protocol's colour roles.
     fn tone(&self, tone: Tone) -> &str;
-    /// Sets how lines look.
+    /// Sets the line style.
     fn line(&self, colour: &str, width: f64, dash: Dash);
-    /// How much of what comes covers what is there.
+    /// Sets the opacity of subsequent drawing.
     fn alpha(&self, alpha: f64);
-    /// Begins to gather.
+    /// Starts a new path.
     fn begin(&self);
-    /// A straight line.
+    /// Adds a straight line to the path.
     fn segment(&self, from: Point, to: Point);
-    /// A circle.
+    /// Adds a circle to the path.
     fn circle(&self, at: Point, radius: f64);
-    /// A closed shape round a point.
+    /// Adds a closed shape around a point to the path.
     fn shape(&self, at: Point, corners: &[(f64, f64)]);
-    /// Draws the outlines of what was gathered.
+    /// Strokes the current path.
     fn trace(&self);
-    /// Fills what was gathered.
+    /// Fills the current path.
     fn fill(&self, colour: &str);
-    /// A filled box.
+    /// Draws a filled rectangle.
     fn block(&self, colour: &str, from: Point, to: Point);
-    /// Sets how letters look: strong or not, and how large compared to usual ones.
+    /// Sets the font: bold or not, and its size relative to the normal size.
     fn font(&self, strong: bool, share: f64);
-    /// How wide a text is.
+    /// Measures the width of a string.
     fn width(&self, text: &str) -> f64;
-    /// Writes from here to the right.
+    /// Draws text left-aligned at a point.
     fn text(&self, colour: &str, text: &str, at: Point);
-    /// Writes about here.
+    /// Draws text centred on a point.
     fn centred(&self, colour: &str, text: &str, at: Point);
-    /// Draws only inside of a box.
+    /// Clips drawing to a rectangle.
     fn inside(&self, from: Point, to: Point, draw: &mut dyn FnMut());
 
-    /// A straight line, at once.
+    /// Draws a straight line immediately.
     fn stroke(&self, from: Point, to: Point) {
         self.begin();
         self.segment(from, to);
         self.trace();
     }
 
-    /// A cross, to be drawn with others.
+    /// Adds a cross to the path.
     fn cross(&self, at: Point, reach: f64) {
         let corner = |x: f64, y: f64| Point::new(at.x + x * reach, at.y + y * reach);
         self.segment(corner(-1.0, -1.0), corner(1.0, 1.0));
         self.segment(corner(-1.0, 1.0), corner(1.0, -1.0));
     }
 
-    /// A letter on a disc.
+    /// Draws a letter on a disc.
     fn letter(&self, letter: char, colour: &str, at: Point, radius: f64) {
         self.begin();
         self.circle(at, radius);

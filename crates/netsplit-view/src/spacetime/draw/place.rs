@@ -1,29 +1,29 @@
-//! Where the picture lies on its canvas. The heads of the lanes stand beside it, so the style sheet has
-//! the same numbers.
+//! The position of the diagram on its canvas. The lane headers are next to it, so the style sheet uses the
+//! same numbers.
 
 use crate::geometry::Point;
 use crate::spacetime::hit::Plot;
 
-/// Above the lanes: the names of walls.
+/// Space above the lanes, for wall labels.
 pub const TOP: f64 = 18.0;
-/// Below the lanes: times.
+/// Space below the lanes, for time labels.
 pub const BOTTOM: f64 = 20.0;
-/// Beside the lanes, so that a letter at either end shows whole.
+/// Space on both sides of the lanes, so that a letter at either end is fully visible.
 pub const MARGIN: f64 = 12.0;
 
-/// The canvas and the picture on it, in pixels.
+/// The canvas and the diagram on it, in pixels.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Place {
     /// The width of the canvas.
     pub width: f64,
-    /// Its height.
+    /// The height of the canvas.
     pub height: f64,
-    /// The picture.
+    /// The area of the diagram.
     pub plot: Plot,
 }
 
 impl Place {
-    /// A canvas of this size with so many lanes, each in the middle of a row.
+    /// A canvas of this size with the given number of lanes, each centred in its row.
     pub fn new((width, height): (f64, f64), lanes: usize) -> Self {
         let gap = (height - TOP - BOTTOM).max(1.0) / lanes.max(1) as f64;
         let plot = Plot {
@@ -35,22 +35,22 @@ impl Place {
         Self { width, height, plot }
     }
 
-    /// A place across, in pixels.
+    /// Converts a horizontal position to pixels.
     pub fn x(&self, x: f64) -> f64 {
         self.plot.to_px(Point::new(x, 0.0)).x
     }
 
-    /// A lane, in pixels from the top.
+    /// The position of a lane, in pixels from the top.
     pub fn y(&self, lane: usize) -> f64 {
         self.plot.to_px(Point::new(0.0, lane as f64)).y
     }
 
-    /// Where the lanes end.
+    /// The bottom edge of the lanes.
     pub fn floor(&self) -> f64 {
         self.height - BOTTOM
     }
 
-    /// Where the window ends.
+    /// The right edge of the window.
     pub fn right(&self) -> f64 {
         self.plot.left + self.plot.width
     }

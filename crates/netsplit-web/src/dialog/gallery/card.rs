@@ -1,4 +1,4 @@
-//! One card: a picture of the run, what it is called, what one will see, how hard it is.
+//! One card: a thumbnail of the run, its title, a summary and its difficulty.
 
 use netsplit_words::say;
 use yew::prelude::{Html, html};
@@ -7,10 +7,10 @@ use super::entry::Entry;
 use crate::msg::{Msg, Origin};
 use crate::stage_contract::AppHandle;
 
-/// Names the entry whose picture stands in an element.
+/// The attribute that names the entry whose thumbnail an element holds.
 pub(super) const PICTURE: &str = "data-picture";
 
-/// The card of an entry. Its picture is drawn when it comes into view.
+/// The card of an entry. Its thumbnail is drawn when it comes into view.
 pub(super) fn card(app: &AppHandle, entry: Entry) -> Html {
     html! {
         <li key={entry.key()}>
@@ -29,7 +29,7 @@ pub(super) fn card(app: &AppHandle, entry: Entry) -> Html {
     }
 }
 
-/// How hard something is, in words.
+/// The label of a difficulty level.
 pub(super) fn level(level: u8) -> &'static str {
     match level {
         1 => say!("For a first look"),

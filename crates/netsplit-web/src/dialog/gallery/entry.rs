@@ -1,4 +1,4 @@
-//! What can be chosen: lessons and scenarios, told alike.
+//! Gallery entries: lessons and scenarios behind one interface.
 
 use netsplit_scenarios::course;
 use netsplit_scenarios::gallery::{self, GalleryItem};
@@ -22,19 +22,19 @@ impl PartialEq for Entry {
     }
 }
 
-/// All of them: lessons first, each kind in the order of a course.
+/// All entries: lessons first, each kind in course order.
 pub(super) fn all() -> Vec<Entry> {
     let lessons = lesson::all().iter().map(Entry::Lesson);
     lessons.chain(gallery::gallery().iter().map(Entry::Scenario)).collect()
 }
 
 impl Entry {
-    /// The one of this key.
+    /// The entry with this key.
     pub(super) fn of(key: &str) -> Option<Self> {
         all().into_iter().find(|entry| entry.key() == key)
     }
 
-    /// Tells it from all others: a lesson's name has no slash.
+    /// The unique key of the entry. Unlike a scenario's path, a lesson's name has no slash.
     pub(super) const fn key(self) -> &'static str {
         match self {
             Self::Lesson(item) => item.name,
@@ -42,7 +42,7 @@ impl Entry {
         }
     }
 
-    /// A few words.
+    /// The short title.
     pub(super) fn title(self) -> &'static str {
         match self {
             Self::Lesson(item) => item.card()[0],
@@ -50,7 +50,7 @@ impl Entry {
         }
     }
 
-    /// What one will see.
+    /// A summary of what the user will see.
     pub(super) fn summary(self) -> &'static str {
         match self {
             Self::Lesson(item) => item.card()[1],
@@ -58,7 +58,7 @@ impl Entry {
         }
     }
 
-    /// What it teaches, in English: shown by [`told`].
+    /// The topic, in English. [`told`] translates it for display.
     pub(super) const fn topic(self) -> &'static str {
         match self {
             Self::Lesson(item) => item.topic,
@@ -66,22 +66,22 @@ impl Entry {
         }
     }
 
-    /// The chapter of the course that it belongs to, in English.
+    /// The course chapter that the entry belongs to, in English.
     pub(super) fn chapter(self) -> &'static str {
         course::chapter(self.topic()).unwrap_or(self.topic())
     }
 
-    /// Its place on the path for beginners, from zero.
+    /// The entry's zero-based position on the path for beginners.
     pub(super) fn on_path(self) -> Option<usize> {
         course::FOR_BEGINNERS.iter().position(|name| *name == self.key())
     }
 
-    /// The one sentence of its card.
+    /// The sentence on the entry's card.
     pub(super) fn sentence(self) -> &'static str {
         course::card(self.key()).map_or_else(|| self.summary(), told)
     }
 
-    /// From 1 to 3.
+    /// The difficulty, from 1 to 3.
     pub(super) const fn level(self) -> u8 {
         match self {
             Self::Lesson(item) => item.level,
@@ -89,7 +89,7 @@ impl Entry {
         }
     }
 
-    /// How long it takes, for a lesson.
+    /// The duration, for a lesson.
     pub(super) fn length(self) -> Option<String> {
         match self {
             Self::Lesson(item) => Some(say!("Lesson, {minutes} min", minutes = item.minutes)),
@@ -97,7 +97,7 @@ impl Entry {
         }
     }
 
-    /// The fragment that opens it.
+    /// The fragment that opens the entry.
     pub(super) fn fragment(self) -> String {
         match self {
             Self::Lesson(item) => ["#lesson=", item.name].concat(),
@@ -105,7 +105,7 @@ impl Entry {
         }
     }
 
-    /// The run that it opens with; nothing if it cannot be read, which a test rules out.
+    /// The entry's initial run; `None` if it cannot be parsed, which a test rules out.
     pub(super) fn record(self) -> Option<RunRecord> {
         match self {
             Self::Lesson(item) => item.lesson().ok()?.record(0, None).ok(),
@@ -113,7 +113,7 @@ impl Entry {
         }
     }
 
-    /// Whether it is what somebody looks for, in their language or in English.
+    /// Returns whether the entry matches a search, in the user's language or in English.
     pub(super) fn is(self, wanted: &Wanted) -> bool {
         let (title, summary) = match self {
             Self::Lesson(item) => (item.title, item.summary()),

@@ -1,5 +1,4 @@
-//! Choosing a lesson or a scenario: by topic, by how hard it is, by word; with pictures of the runs
-//! themselves.
+//! Choosing a lesson or a scenario by topic, difficulty or keyword, with thumbnails of the actual runs.
 
 mod card;
 mod entry;
@@ -31,16 +30,16 @@ pub(super) struct Gallery {
     thumbs: Thumbs,
 }
 
-/// What it is given.
+/// The properties of the gallery.
 #[derive(Clone, PartialEq, Properties)]
 pub(super) struct GalleryProps {
     /// The model and its messages.
     pub app: AppHandle,
 }
 
-/// What reaches it.
+/// A message to the gallery.
 pub(super) enum GalleryMsg {
-    /// Words were typed.
+    /// The search text changed.
     Words(String),
     /// A topic was chosen, or all.
     Topic(Option<&'static str>),
@@ -124,7 +123,7 @@ impl Gallery {
         }
     }
 
-    /// A level can be chosen, and let go again.
+    /// A toggle button for a level; a second click deselects it.
     fn level(&self, ctx: &Context<Self>, of: u8) -> Html {
         let chosen = self.search.level == Some(of);
         let then = (!chosen).then_some(of);
@@ -171,12 +170,12 @@ impl Gallery {
     }
 }
 
-/// Whether a keyboard is likely: on a touch screen the focus would bring one up over the cards.
+/// Returns whether a physical keyboard is likely. On a touch screen, autofocus would open a keyboard over the cards.
 fn has_keys() -> bool {
     !browser::matches("(pointer: coarse)")
 }
 
-/// On which card the pointer or the focus is.
+/// Finds the card that is hovered or focused.
 fn on(event: Event) -> GalleryMsg {
     let target = event.target().and_then(|target| target.dyn_into::<Element>().ok());
     let card = target.and_then(|target| target.closest(".card").ok().flatten());

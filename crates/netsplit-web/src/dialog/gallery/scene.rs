@@ -1,4 +1,4 @@
-//! A small picture of a run, which goes on while somebody points at it.
+//! A thumbnail of a run, which plays while it is hovered.
 
 use netsplit_scenarios::open::open;
 use netsplit_scenarios::run_record::RunRecord;
@@ -9,10 +9,10 @@ use netsplit_view::picture::{Options, Subject, Theme, What};
 use super::entry::Entry;
 use crate::parts::ANALYSIS;
 
-/// At most so many events between two pictures.
+/// Maximum number of events between two frames.
 const EVENTS: u32 = 2_000;
 
-/// A run at a moment that tells something.
+/// A run at a representative moment.
 pub(super) struct Scene {
     record: RunRecord,
     run: Box<dyn Run>,
@@ -21,7 +21,7 @@ pub(super) struct Scene {
 }
 
 impl Scene {
-    /// The run of an entry; nothing while a part that it needs is missing.
+    /// The run of an entry; `None` while a part that it needs is not loaded.
     pub(super) fn of(entry: Entry) -> Option<Self> {
         let svg = ANALYSIS.get().ok()?.svg;
         let record = entry.record()?;
@@ -31,26 +31,26 @@ impl Scene {
         Some(Self { record, run, from, svg })
     }
 
-    /// What it looks like.
+    /// Renders the thumbnail.
     pub(super) fn picture(&self, theme: Theme) -> String {
         (self.svg)(&Subject::new(&self.record, &*self.run), What::Stage, &Options::thumbnail(theme))
     }
 
-    /// Goes on by so much real time at the scenario's own speed; begins again when it is over.
+    /// Advances by this much real time at the scenario's own speed, and restarts at the end of the run.
     pub(super) fn play(&mut self, millis: f64) {
-        // A speed is parts per million of real time, so many nanoseconds in each millisecond.
+        // Speed is in parts per million of real time, which equals nanoseconds per millisecond.
         let ahead = SimDuration((millis * f64::from(self.record.scenario.speed.0)) as u64);
         let target = self.run.now() + ahead;
         let over = target >= self.run.until();
         let moved =
             if over { self.run.seek(self.from) } else { self.run.run_until(target, EVENTS).map(|_| ()) };
-        // A run that stops by itself stays where it is: its last picture is true.
+        // A run that stops by itself stays where it is, so its last frame remains correct.
         let _stopped = moved;
     }
 }
 
-/// The moment to show: when its point has shown, or else soon after something was first done to the system,
-/// or a little way into the run.
+/// The moment to show: the scenario's `point`, or else shortly after the first intervention, or else a little
+/// way into the run.
 fn telling(record: &RunRecord, run: &dyn Run) -> SimTime {
     let soon = |at: SimTime| {
         let rest = run.until().since(at).0;

@@ -1,18 +1,18 @@
-//! What is looked for in the gallery, and what is found.
+//! Gallery search criteria and results.
 
 use netsplit_scenarios::course::{CHAPTERS, FOR_BEGINNERS};
 use netsplit_scenarios::search::Wanted;
 
 use super::entry::{Entry, all};
 
-/// What is looked for.
+/// The search criteria.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub(super) struct GallerySearch {
-    /// Words, as typed.
+    /// The search text, as typed.
     pub words: String,
-    /// Only of this topic.
+    /// Restricts the results to this topic.
     pub topic: Option<&'static str>,
-    /// Only as hard as this.
+    /// Restricts the results to this difficulty.
     pub level: Option<u8>,
 }
 
@@ -21,16 +21,16 @@ pub(super) struct GallerySearch {
 pub(super) struct Group {
     /// The chapter; the path for beginners has none.
     pub topic: Option<&'static str>,
-    /// At least one.
+    /// The entries; never empty.
     pub entries: Vec<Entry>,
 }
 
 impl GallerySearch {
-    /// What is found, under headings.
+    /// The results, grouped under headings.
     pub(super) fn found(&self) -> Vec<Group> {
         let mut left = self.but_topic();
         let mut groups = Vec::new();
-        // Whoever looks for nothing is shown where to begin.
+        // An empty search shows where to start.
         if *self == Self::default() {
             left.retain(|entry| entry.on_path().is_none());
             groups.push(Group {
@@ -48,7 +48,7 @@ impl GallerySearch {
         groups
     }
 
-    /// Every chapter of the course, and how much of it would be found.
+    /// Every chapter of the course, with its number of matches.
     pub(super) fn topics(&self) -> Vec<(&'static str, usize)> {
         let found = self.but_topic();
         CHAPTERS
@@ -57,7 +57,7 @@ impl GallerySearch {
             .collect()
     }
 
-    /// How much would be found of all topics.
+    /// The number of matches across all topics.
     pub(super) fn of_all_topics(&self) -> usize {
         self.but_topic().len()
     }

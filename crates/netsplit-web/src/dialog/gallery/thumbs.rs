@@ -1,5 +1,5 @@
-//! Keeps the pictures of the cards: drawn when a card comes into view, one a frame, so that the dialog is
-//! there at once; the one that is pointed at or has the focus plays.
+//! Manages the card thumbnails. They are drawn when a card comes into view, one per frame, so that the dialog
+//! opens immediately. The thumbnail that is hovered or focused plays.
 
 use std::cell::RefCell;
 use std::collections::BTreeSet;
@@ -20,11 +20,11 @@ use crate::loading;
 use crate::model::needs_to_open;
 use crate::parts::ANALYSIS;
 
-/// The pictures of one dialog.
+/// The thumbnails of one dialog.
 pub(super) struct Thumbs {
     shared: Rc<Shared>,
     observer: Option<IntersectionObserver>,
-    /// Called by the observer for as long as it lives.
+    /// The observer's callback, which must live as long as the observer.
     _seen: Closure<dyn FnMut(Array)>,
 }
 
@@ -53,18 +53,18 @@ impl Thumbs {
             let shared = shared.clone();
             Closure::new(move |entries: Array| saw(&shared, &entries))
         };
-        // Where there is no observer cards have no pictures, and everything else.
+        // Without an observer, cards have no thumbnails, but everything else works.
         let observer = IntersectionObserver::new(seen.as_ref().unchecked_ref()).ok();
         Self { shared, observer, _seen: seen }
     }
 
-    /// Watches the pictures that are in the document now; one that is watched already stays so.
+    /// Observes the thumbnails now in the document. Observing one again has no effect.
     pub(super) fn watch(&self) {
         let Some(observer) = &self.observer else { return };
         for_each(&["[", PICTURE, "]"].concat(), |element| observer.observe(element));
     }
 
-    /// Plays the picture of this entry, or none.
+    /// Plays the thumbnail of this entry, or none.
     pub(super) fn play(&self, key: Option<&str>) {
         let mut state = self.shared.state.borrow_mut();
         if state.playing.as_ref().map(|(playing, _)| playing.as_str()) == key {
@@ -85,7 +85,7 @@ impl Drop for Thumbs {
     }
 }
 
-/// Draws the pictures of these cards, each as soon as what its run needs is there.
+/// Draws the thumbnails of these cards, each as soon as the parts that its run needs are loaded.
 fn saw(shared: &Rc<Shared>, entries: &Array) {
     let entries = entries.iter().filter_map(|entry| entry.dyn_into::<IntersectionObserverEntry>().ok());
     let in_view = entries.filter(IntersectionObserverEntry::is_intersecting).map(|entry| entry.target());
@@ -119,7 +119,7 @@ impl State {
     }
 }
 
-/// The picture is our own text, with everything that came from elsewhere escaped in it.
+/// Inserting the image as HTML is safe: it is our own markup, and all external text in it is escaped.
 fn put(key: &str, picture: &str) {
     for_each(&["[", PICTURE, "=\"", key, "\"]"].concat(), |element| element.set_inner_html(picture));
 }

@@ -1,4 +1,4 @@
-//! The list of keys.
+//! The list of keyboard shortcuts.
 
 use netsplit_words::{say, told, word};
 use yew::prelude::{Html, html};
@@ -43,7 +43,7 @@ const ON_DIAGRAM: [(&str, &str); 6] = [
     ("Esc", word!("Show everything again")),
 ];
 
-/// The list of keys.
+/// The list of keyboard shortcuts.
 pub(super) fn keys() -> Html {
     html! {
         <div class="keys">

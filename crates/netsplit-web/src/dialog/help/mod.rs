@@ -1,4 +1,4 @@
-//! Help: what to try first, what the words mean, and all keys.
+//! Help: what to try first, a glossary, and all keyboard shortcuts.
 
 mod keys;
 mod words;
@@ -28,7 +28,7 @@ const FIRST: [&str; 5] = [
     word!("Share the run: anyone who opens its link sees the same run, event for event."),
 ];
 
-/// What the dialog says.
+/// The content of the dialog.
 pub(super) fn help(app: &AppHandle) -> Html {
     html! {
         <div class="help">

@@ -1,11 +1,11 @@
-//! The glossary: the terms of the field that the page uses, and what the page calls its own things.
+//! The glossary: the technical terms that the page uses, and the page's own terms.
 
 use netsplit_words::{told, word};
 use yew::prelude::{Html, html};
 
 use crate::history::meaning::LINEARIZABLE;
 
-/// Terms of distributed systems, each explained with those before it.
+/// Distributed systems terms, each explained using the ones before it.
 pub(super) const OF_THE_FIELD: [(&str, &str); 12] = [
     (
         word!("Server, or replica"),
@@ -53,7 +53,7 @@ pub(super) const OF_THE_FIELD: [(&str, &str); 12] = [
     (word!("Stale"), word!("Out of date: a read returned a value that had already been replaced.")),
 ];
 
-/// What this page calls its own things.
+/// Terms specific to this page.
 pub(super) const OF_THE_PAGE: [(&str, &str); 9] = [
     (
         word!("Scenario"),
@@ -111,7 +111,7 @@ pub(super) const OF_THE_PAGE: [(&str, &str); 9] = [
     ),
 ];
 
-/// Each word with its meaning.
+/// Renders each term with its definition.
 pub(super) fn list(words: &[(&'static str, &'static str)]) -> Html {
     html! {
         <dl>{ for words.iter().map(|(word, meaning)| html! { <><dt>{ told(word) }</dt><dd>{ told(meaning) }</dd></> }) }</dl>

@@ -33,7 +33,7 @@ fn save(app: &AppHandle) -> Callback<MouseEvent> {
     })
 }
 
-/// The title as a file's name.
+/// Converts the title to a file name.
 fn file_name(title: &str) -> String {
     let letters =
         title.chars().take(60).map(|c| if c.is_ascii_alphanumeric() { c.to_ascii_lowercase() } else { '-' });

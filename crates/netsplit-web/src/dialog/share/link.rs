@@ -1,4 +1,4 @@
-//! The link with lights for where it fits, and the digest at the cursor.
+//! The link, with indicators for where it fits, and the digest at the cursor.
 
 use netsplit_words::{say, told, word};
 use web_sys::HtmlInputElement;
@@ -9,7 +9,7 @@ use crate::button::Look;
 use crate::copying::{Clip, CopyButton};
 use crate::stage_contract::{AppHandle, Side};
 
-/// Where a link of some length still fits: the longest length, and where. A file holds any.
+/// The maximum link length for each medium, with its label. A file has no limit.
 const LIGHTS: [(usize, &str); 4] = [
     (300, word!("fits a QR code")),
     (2_000, word!("fits a chat")),

@@ -1,4 +1,4 @@
-//! Sharing: everything that leaves the page, in sections behind tabs. A section is one file here.
+//! The share dialog: all forms of export, in tabbed sections. Each section has its own file.
 
 mod embed;
 mod file;
@@ -23,23 +23,23 @@ use crate::stage_contract::AppHandle;
 use embed::Embedding;
 use picture::Picturing;
 
-/// The content of the dialog. The run rests while it is open, so that what is shared stays what it is.
+/// The content of the dialog. The run is paused while it is open, so that the shared state does not change.
 pub(super) struct Sharing {
     shown: Section,
     /// The fragment that opens this moment.
     fragment: String,
 }
 
-/// What the dialog is given.
+/// The properties of the dialog.
 #[derive(Clone, PartialEq, Properties)]
 pub(super) struct DialogProps {
     /// The model and its messages.
     pub app: AppHandle,
-    /// Grows when a part of the page has arrived, which a section may have waited for.
+    /// Increases when a part of the page has loaded, which a section may have been waiting for.
     pub revision: u64,
 }
 
-/// What a section is given.
+/// The properties of a section.
 #[derive(Clone, PartialEq, Properties)]
 pub(super) struct SharingProps {
     /// The model and its messages.
@@ -55,17 +55,17 @@ pub(super) enum Section {
     Link,
     /// The link as a QR code.
     Qr,
-    /// What goes into the page of a course.
+    /// Markup for a course page.
     Embed,
-    /// This moment as a picture, and what led to it as a film.
+    /// This moment as an image, and the events leading up to it as a video.
     Picture,
-    /// What happened, for other tools.
+    /// A trace for other tools.
     Trace,
     /// The run as a file.
     File,
 }
 
-/// In the order of their tabs.
+/// The sections in tab order.
 const SECTIONS: [Section; 6] =
     [Section::Link, Section::Qr, Section::Embed, Section::Picture, Section::Trace, Section::File];
 
@@ -81,7 +81,7 @@ impl Section {
         }
     }
 
-    /// Names its tab in the document.
+    /// The DOM id of the section's tab.
     const fn tab_id(self) -> &'static str {
         match self {
             Self::Link => "share-tab-link",
@@ -170,7 +170,7 @@ fn tab(section: Section, chosen: bool, show: &Callback<Section>) -> Html {
     }
 }
 
-/// The section that a key leads to.
+/// The section that a key press moves to.
 fn neighbour(key: &str, shown: Section) -> Option<Section> {
     let at = SECTIONS.iter().position(|section| *section == shown).unwrap_or(0);
     let to = match key {

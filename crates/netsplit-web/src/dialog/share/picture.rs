@@ -1,4 +1,4 @@
-//! This moment as a picture, and what led to it as a film.
+//! Exports this moment as an image, and the events leading up to it as a video.
 
 use std::cell::Cell;
 use std::rc::Rc;
@@ -17,32 +17,32 @@ use crate::picture::film::{self, NoFilm, Shot};
 use crate::picture::render::{self, file_name, short};
 use crate::picture::{raster, save};
 
-/// The section.
+/// The image section.
 pub(super) struct Picturing {
     what: What,
     theme: Theme,
-    /// How much of a film is done, in percent, and what ends it.
+    /// The progress of a recording in percent, and the flag that stops it.
     film: Option<(u32, Rc<Cell<bool>>)>,
 }
 
-/// A change.
+/// A message to the section.
 pub(super) enum PictureMsg {
-    /// Another picture.
+    /// Selects a different image.
     What(What),
-    /// For another ground.
+    /// Selects a different theme.
     Theme(Theme),
-    /// Records so many seconds of play.
+    /// Records this many seconds of playback.
     Film(u64),
-    /// So much of the film is done.
+    /// Reports the progress of the recording.
     Filmed(u32),
-    /// There is a film, or none.
+    /// The recording has ended, with or without a video.
     FilmEnds,
 }
 
-/// Lengths of films, in seconds of play.
+/// Video lengths, in seconds of playback.
 const LENGTHS: [u64; 3] = [5, 10, 20];
 const THEMES: [Theme; 3] = [Theme::Light, Theme::Dark, Theme::Print];
-/// Pixels of a PNG for each of the picture's: for screens, and for paper.
+/// PNG scale factors: one for screens and one for print.
 const SCALES: [(f64, &str); 2] = [(2.0, "×2"), (4.0, "×4")];
 
 impl Component for Picturing {
@@ -120,7 +120,7 @@ impl Picturing {
         }
     }
 
-    /// What can be done with the picture.
+    /// The buttons that save and copy the image.
     fn buttons(&self, ctx: &Context<Self>, svg: &str) -> Html {
         let app = ctx.props().app.clone();
         let name = |ending| app.read(|model| file_name(model, short(self.what), ending));
@@ -194,7 +194,7 @@ impl Picturing {
         }
     }
 
-    /// Begins to record; what is returned ends it.
+    /// Starts recording, and returns the flag that stops it.
     fn record(&self, ctx: &Context<Self>, seconds: u64) -> Rc<Cell<bool>> {
         let enough = Rc::new(Cell::new(false));
         let (app, link, ends) = (ctx.props().app.clone(), ctx.link().clone(), enough.clone());
@@ -221,7 +221,7 @@ impl Picturing {
     }
 }
 
-/// The one of some that a person chose.
+/// A callback that reports which of `all` the user selected.
 fn chosen<T: Copy + 'static>(
     ctx: &Context<Picturing>,
     all: &'static [T],

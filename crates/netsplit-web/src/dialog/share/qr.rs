@@ -8,7 +8,7 @@ use crate::address;
 
 /// Beyond this many characters a code is too dense for a phone across a room.
 const DENSE: usize = 300;
-/// The light margin that readers need, in modules.
+/// The quiet zone that scanners need, in modules.
 const MARGIN: i32 = 4;
 
 /// The link as a QR code.
@@ -33,7 +33,7 @@ pub(super) fn draw(fragment: &str) -> Html {
     }
 }
 
-/// The dark modules, a rectangle for each stretch of a row.
+/// The dark modules, as one rectangle per horizontal run.
 fn modules(code: &QrCode) -> String {
     let mut path = String::new();
     for y in 0..code.size() {

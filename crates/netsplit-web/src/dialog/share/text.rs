@@ -1,9 +1,9 @@
-//! A text to be copied, which selects itself when it gets the focus.
+//! A text box for copying, which selects its content on focus.
 
 use web_sys::HtmlTextAreaElement;
 use yew::prelude::{Callback, FocusEvent, Html, TargetCast, html};
 
-/// A text of some lines, under a name.
+/// A labelled multi-line text box.
 pub(super) fn selectable(name: &'static str, text: &str, rows: u32) -> Html {
     let onfocus = Callback::from(|event: FocusEvent| {
         if let Some(area) = event.target_dyn_into::<HtmlTextAreaElement>() {

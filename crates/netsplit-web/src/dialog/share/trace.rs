@@ -1,4 +1,4 @@
-//! What happened up to this moment, for other tools.
+//! Exports the trace up to this moment for other tools.
 
 use netsplit_formats::trace::SCHEMA;
 use netsplit_words::say;
@@ -12,7 +12,7 @@ use crate::picture::save;
 use crate::picture::traces::{Format, Written};
 use crate::stage_contract::AppHandle;
 
-/// The formats, each with what it is for.
+/// Lists the formats, each with its purpose.
 pub(crate) fn draw(app: &AppHandle) -> Html {
     let schema = {
         let app = app.clone();
@@ -63,7 +63,7 @@ fn entry(app: &AppHandle, format: Format) -> Html {
     }
 }
 
-/// The run in a format; the page says what it lacks, or why there is none.
+/// Writes the run in a format. The page reports anything omitted, or why writing failed.
 fn written(app: &AppHandle, format: Format) -> Option<String> {
     match app.read(|model| format.write(model)) {
         Ok(Written { text, remark }) => {

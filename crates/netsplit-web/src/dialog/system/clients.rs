@@ -1,4 +1,4 @@
-//! Clients: adding and removing them, whom each asks, and how it tries again.
+//! Clients: adding and removing them, the server that each one contacts, and its retry policy.
 
 use std::rc::Rc;
 
@@ -46,7 +46,7 @@ pub(super) fn draw(form: &Form, session: &Session) -> Html {
     }
 }
 
-/// A client of a record. The run beside this one may not have it.
+/// A client of a record. The other run in a comparison may not have it.
 pub(super) fn client(record: &mut RunRecord, id: NodeId) -> Option<&mut ClientSpec> {
     record.scenario.clients.get_mut(usize::from(id.index()))
 }

@@ -1,4 +1,4 @@
-//! Fields that change the record. What cannot be is refused inside the dialog, which covers the page's notices.
+//! Fields that edit the record. Invalid changes are reported inside the dialog, because it covers the page's notices.
 
 use std::ops::RangeInclusive;
 use std::rc::Rc;
@@ -19,34 +19,34 @@ use crate::msg::Msg;
 use crate::stage::field::list;
 use crate::stage_contract::AppHandle;
 
-/// What all fields share.
+/// State shared by all fields.
 #[derive(Clone, PartialEq)]
 pub(super) struct Form {
     pub app: AppHandle,
-    /// Why the last change was not made.
+    /// Why the last change was rejected.
     pub refusal: UseStateHandle<Option<String>>,
     /// The participant whose fields are shown.
     pub chosen: UseStateHandle<Option<NodeId>>,
 }
 
-/// How a number is typed: the digits after the point that its unit has, and what it may be in that unit.
+/// The input format of a number: how many decimal places its unit has, and its valid range in that unit.
 #[derive(Clone)]
 pub(super) struct Unit(pub u32, pub RangeInclusive<u64>);
 
 /// Nanoseconds, typed as milliseconds.
 pub(super) const MILLIS: Unit = Unit(6, 0..=limits::DURATION);
-/// The same where no time at all would stop the run.
+/// The same, for settings where a zero duration would stall the run.
 pub(super) const SOME_MILLIS: Unit = Unit(6, 100_000..=limits::DURATION);
-/// The same for a moment of the run.
+/// The same, for a point in time in the run.
 pub(super) const MOMENT: Unit = Unit(6, 0..=limits::UNTIL);
 /// Parts per million, typed as a percentage.
 pub(super) const PERCENT: Unit = Unit(4, 0..=limits::PPM);
 
-/// Puts a value into a record.
+/// Writes a value into a record.
 pub(super) type Setter<T> = Rc<dyn Fn(&mut RunRecord, T)>;
 
 impl Form {
-    /// Makes a change whenever it is given a value.
+    /// Returns a callback that applies a change with each value it receives.
     pub(super) fn sets<T: Clone + 'static>(&self, set: Setter<T>) -> Callback<T> {
         let form = self.clone();
         Callback::from(move |value: T| {
@@ -63,28 +63,28 @@ impl Form {
         })
     }
 
-    /// Makes a change at a click.
+    /// Returns a callback that applies a change on click.
     pub(super) fn does<E>(&self, edit: impl Fn(&mut RunRecord) + 'static) -> Callback<E> {
         self.sets(Rc::new(move |record, ()| edit(record))).reform(|_| ())
     }
 
-    /// Shows the fields of this participant at a click.
+    /// Returns a callback that shows this participant's fields on click.
     pub(super) fn chooses<E>(&self, id: Option<NodeId>) -> Callback<E> {
         let chosen = self.chosen.clone();
         Callback::from(move |_| chosen.set(id))
     }
 
-    /// A list; the position of what is chosen is set.
+    /// A drop-down list that passes the selected index to `set`.
     pub(super) fn choice(&self, label: &str, names: &[String], selected: usize, set: Setter<u64>) -> Html {
         list(label, names, selected, self.sets(set).reform(|index| index as u64))
     }
 
-    /// A number that has to be there.
+    /// A required number field.
     pub(super) fn number(&self, label: &str, unit: Unit, value: u64, set: Setter<u64>) -> Html {
         self.optional(label, unit, Some(value), "", self.sets(set).reform(Option::unwrap_or_default))
     }
 
-    /// A number that may be left out if `otherwise` says what that means.
+    /// A number field that may be left empty if `otherwise` describes what that means.
     pub(super) fn optional(
         &self,
         label: &str,
@@ -133,12 +133,12 @@ pub(super) fn remark(words: &str) -> Html {
     html! { <p class="soft">{ words }</p> }
 }
 
-/// Words in the reader's language, for a list.
+/// Translates list labels into the user's language.
 pub(super) fn all_told(words: &[&'static str]) -> Vec<String> {
     words.iter().map(|word| told(word).to_owned()).collect()
 }
 
-/// The one number that a form shows of a delay, in nanoseconds: the mean of an exponential one, else the median.
+/// The single number that a form shows for a delay, in nanoseconds: the mean if it is exponential, else the median.
 pub(super) fn typical(delay: &Delay) -> u64 {
     match delay {
         Delay::ShiftedExponential { min, mean } => min.0 + mean.0,

@@ -16,7 +16,7 @@ use crate::msg::Msg;
 use crate::session::Session;
 use crate::stage::field::list;
 
-/// What the form is given.
+/// The properties of the form.
 #[derive(Clone, PartialEq, Properties)]
 pub(super) struct LinksProps {
     pub form: Form,
@@ -24,7 +24,7 @@ pub(super) struct LinksProps {
     pub wall: Option<WallId>,
 }
 
-/// The form. A component, because what is typed is applied only when asked.
+/// The form. It is a component because the input is held until the user applies it.
 #[component]
 pub(super) fn Links(props: &LinksProps) -> Html {
     let form = &props.form;

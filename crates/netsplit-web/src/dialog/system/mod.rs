@@ -1,4 +1,5 @@
-//! Setting the system up: regions, clients, servers, links. A change takes effect at once, and is part of the link.
+//! System setup: regions, clients, servers and links. A change takes effect immediately and is included in
+//! the shared link.
 
 mod clients;
 mod form;
@@ -19,14 +20,14 @@ use crate::stage_contract::AppHandle;
 
 use form::Form;
 
-/// What the dialog is drawn from.
+/// The properties of the dialog.
 #[derive(Clone, PartialEq, Properties)]
 pub(super) struct SystemProps {
     /// The model and its messages.
     pub app: AppHandle,
-    /// What is shown.
+    /// The visible section.
     pub part: SystemPart,
-    /// Grows whenever the run is another.
+    /// Increases whenever the run is replaced.
     pub runs: u64,
 }
 

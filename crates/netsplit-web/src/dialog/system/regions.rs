@@ -1,4 +1,4 @@
-//! Regions: presets, the question what an outage does, the round trips, and who is where.
+//! Regions: presets, the outage experiment, round-trip times, and the placement of participants.
 
 use std::rc::Rc;
 
@@ -18,7 +18,7 @@ use crate::button::{Look, button, icon_button, toggle};
 use crate::icon::Icon;
 use crate::msg::Msg;
 
-/// How far a new region is from the others.
+/// The round-trip time between a new region and the others.
 const APART: SimDuration = SimDuration::from_millis(80);
 
 pub(super) fn draw(form: &Form, record: &RunRecord) -> Html {
@@ -139,7 +139,7 @@ fn members(form: &Form, record: &RunRecord, regions: &Regions) -> Html {
     group(say!("Who is where"), fields)
 }
 
-/// The list that moves a participant.
+/// The drop-down list that moves a participant to a region.
 pub(super) fn place(form: &Form, label: &str, id: NodeId, regions: &Regions) -> Html {
     let names: Vec<String> = regions.0.iter().map(|region| region.name.clone()).collect();
     let list = form.choice(

@@ -1,4 +1,4 @@
-//! What one client asks, and how often.
+//! A client's workload: which requests it sends, and how often.
 
 use std::rc::Rc;
 
@@ -19,7 +19,7 @@ use super::form::{
 use crate::button::{Look, button, icon_button};
 use crate::icon::Icon;
 
-/// When requests come.
+/// The arrival pattern of requests.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 enum Pattern {
     Closed,
@@ -39,17 +39,17 @@ const PATTERNS: [(Pattern, &str); 6] = [
     (Pattern::Pairs, word!("write, then read")),
 ];
 
-/// What the fields begin with where a workload does not say.
+/// The default for the fields if a workload does not specify a value.
 const PAUSE: u64 = 250_000_000;
 const BURST: u64 = 5;
-/// Operations at fixed times that are listed.
+/// Maximum number of fixed-time operations to list.
 const LISTED: usize = 100;
 
-/// When the requests of a workload come, in the numbers of the form.
+/// The timing of a workload's requests, as the form represents it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 struct Pace {
     pattern: Pattern,
-    /// Between two requests, or two bursts.
+    /// The time between two requests or two bursts.
     pause: u64,
     /// The mean number of requests in a burst.
     burst: u64,
@@ -74,7 +74,7 @@ impl Pace {
         }
     }
 
-    /// The workload at this pace. It asks what it did `before`, or else the `usual`.
+    /// The workload at this pace. It keeps the operation mix of `before`, or else uses `usual`.
     fn workload(self, before: &Workload, usual: Mix) -> Workload {
         let (start, mix, count) = match before {
             Workload::Open { start, mix, count, .. } | Workload::Closed { start, mix, count, .. } => {
@@ -88,7 +88,7 @@ impl Pace {
             Pattern::Closed => Workload::Closed { start, think: gap, mix, count },
             Pattern::Even | Pattern::Random => Workload::Open { start, gap, mix, count },
             Pattern::Bursts => {
-                // After each request the burst ends by chance.
+                // After each request, the burst ends with a fixed probability.
                 let ends = (limits::PPM / self.burst.max(2)) as u32;
                 let gap = Delay::Mixture(vec![(limits::PPM as u32 - ends, delay(1_000, false)), (ends, gap)]);
                 Workload::Open { start, gap, mix, count }
@@ -196,7 +196,7 @@ fn mix_fields(form: &Form, id: NodeId, mix: &Mix) -> Vec<Html> {
     ]
 }
 
-/// An operation at its time.
+/// An operation and its scheduled time.
 type Timed = (SimTime, Operation);
 
 fn of_script(id: NodeId, set: impl Fn(&mut Vec<Timed>, u64) + 'static) -> Setter<u64> {
@@ -227,7 +227,7 @@ fn fixed_row(
     (at, operation): &Timed,
     functions: &'static [Function],
 ) -> Html {
-    // Operations stay in the order of their times.
+    // Operations stay sorted by time.
     let of_row = |set: fn(&mut Timed, u64, &[Function])| {
         of_script(id, move |all, value| {
             let Some(before) = all.get(row).copied() else { return };

@@ -1,4 +1,4 @@
-//! The controls of the dialog: published fits, the four legs, N, R and W, and how far replicas are.
+//! The controls of the dialog: published fits, the four legs, N, R and W, and replica distances.
 
 use netsplit_explore::pbs::legs::FITS;
 use netsplit_explore::pbs::setting::REPLICAS;
@@ -8,7 +8,7 @@ use yew::prelude::{Callback, Html, InputEvent, TargetCast, html};
 
 use super::form::{Edit, Field, Form, Wrong};
 
-/// The four legs: letter, and what it is.
+/// The four legs, each with its letter and description.
 const LEGS: [(&str, &str); 4] = [
     ("W", word!("write, to a replica")),
     ("A", word!("its acknowledgement")),
@@ -83,7 +83,7 @@ fn text(
     }
 }
 
-/// Nobody types a longer mixture.
+/// Maximum length of a typed mixture; no realistic input is longer.
 const LONGEST: usize = 400;
 
 fn slider(label: &'static str, value: u8, most: u8, set: fn(u8) -> Edit, edit: &Callback<Edit>) -> Html {

@@ -1,4 +1,4 @@
-//! What is typed and set in the dialog of staleness, and what of it can be sampled.
+//! The inputs of the staleness dialog, and their conversion to a setting that can be sampled.
 
 use netsplit_explore::pbs::legs::{FITS, Legs};
 use netsplit_explore::pbs::setting::{REPLICAS, Setting};
@@ -8,7 +8,7 @@ use netsplit_sim::time::SimDuration;
 use netsplit_view::format;
 use netsplit_words::say;
 
-/// What is typed and set.
+/// The inputs of the form.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Form {
     /// W, A, R and S, as typed.
@@ -19,24 +19,24 @@ pub struct Form {
     pub read: u8,
     /// W.
     pub write: u8,
-    /// How far each replica is, as typed: lengths of time between commas; none are zero.
+    /// The distance of each replica, as typed: comma-separated durations. Missing ones are zero.
     pub offsets: String,
-    /// Up to which t the curve goes, as typed; empty for as far as it rises.
+    /// The largest t of the curve, as typed; empty to continue for as long as the curve rises.
     pub until: String,
 }
 
-/// A part of the form that can be wrong.
+/// A field of the form that can be invalid.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Field {
     /// One of the legs.
     Leg(usize),
     /// The offsets.
     Offsets,
-    /// The longest t.
+    /// The largest t.
     Until,
 }
 
-/// A change of the form.
+/// An edit to the form.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Edit {
     /// Types into a field.
@@ -47,24 +47,24 @@ pub enum Edit {
     Read(u8),
     /// Sets W.
     Write(u8),
-    /// Takes the legs of a fit that was published.
+    /// Uses the legs of a published fit.
     Fit(usize),
 }
 
-/// What the form asks for.
+/// The parsed form.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Asked {
     /// The model.
     pub setting: Setting,
-    /// Up to which t; `None` for as far as the curve rises.
+    /// The largest t; `None` to continue for as long as the curve rises.
     pub until: Option<SimDuration>,
 }
 
-/// Why a field cannot be read.
+/// A field and its parse error.
 pub type Wrong = (Field, String);
 
 impl Default for Form {
-    /// The disks of the paper, with which staleness is plain to see.
+    /// The paper's fit for disks, with which staleness is easy to see.
     fn default() -> Self {
         let mut form = Self {
             legs: Default::default(),
@@ -80,7 +80,7 @@ impl Default for Form {
 }
 
 impl Form {
-    /// Makes a change.
+    /// Applies an edit.
     pub fn edit(&mut self, edit: Edit) {
         match edit {
             Edit::Type(Field::Leg(leg), text) => self.legs[leg] = text,
@@ -101,13 +101,13 @@ impl Form {
         }
     }
 
-    /// Whether these are the legs of a fit, whatever else is set.
+    /// Returns whether the legs match a fit, regardless of the other settings.
     pub fn is_fit(&self, fit: usize) -> bool {
         let legs = self.legs().ok();
         FITS.get(fit).is_some_and(|fit| legs == Some((fit.legs)()))
     }
 
-    /// What it asks for, or every field that cannot be read.
+    /// Parses the form, or returns every invalid field.
     pub fn asked(&self) -> Result<Asked, Vec<Wrong>> {
         match (self.legs(), self.offsets(), self.until()) {
             (Ok(legs), Ok(offsets), Ok(until)) => {
@@ -157,7 +157,7 @@ impl Form {
     }
 }
 
-/// Legs as they would be typed.
+/// Formats legs as they would be typed.
 fn typed_legs(legs: &Legs) -> [String; 4] {
     legs.named().map(|(_, leg)| typed::show(leg))
 }
@@ -166,7 +166,7 @@ fn leg_of(text: &str) -> Result<Delay, String> {
     typed::delay(text).map_err(|bad| sentence(&bad.to_string()))
 }
 
-/// A length of time: what a leg without chance would be.
+/// Parses a duration, using the syntax of a constant leg.
 fn time(text: &str) -> Result<SimDuration, String> {
     match typed::delay(text) {
         Ok(Delay::Constant(length)) => Ok(length),

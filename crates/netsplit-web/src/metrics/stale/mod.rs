@@ -1,4 +1,4 @@
-//! The dialog of staleness: how soon a read sees a write, for any delays and any N, R and W.
+//! The staleness dialog: how soon a read sees a write, for any delays and any N, R and W.
 
 mod controls;
 mod form;
@@ -17,24 +17,24 @@ use crate::slices::{self, SliceLoop};
 use form::{Edit, Form, Wrong};
 use study::Study;
 
-/// The content of the dialog. What it finds out is lost with it.
+/// The content of the dialog. Its results are discarded when it closes.
 pub struct StalenessDialog {
     form: Form,
-    /// What cannot be read; meanwhile the last setting that could be is shown.
+    /// The invalid fields. While there are any, the last valid setting is shown.
     wrong: Vec<Wrong>,
     study: Rc<RefCell<Option<Study>>>,
     slices: SliceLoop,
 }
 
-/// What reaches the dialog.
+/// A message to the dialog.
 pub enum StalenessMsg {
-    /// Something was typed or set.
+    /// The form was edited.
     Edit(Edit),
-    /// The protocol itself is to be tried.
+    /// Starts trials of the actual protocol.
     Try,
-    /// It is to be tried no more.
+    /// Stops the trials.
     Stop,
-    /// A slice was done.
+    /// A slice has finished.
     Sliced,
 }
 
@@ -94,12 +94,12 @@ impl Component for StalenessDialog {
 }
 
 impl StalenessDialog {
-    /// Begins to find out what the form asks for, if it can be read.
+    /// Starts the computation for the form, if it is valid.
     fn begin(&mut self) {
         match self.form.asked() {
             Ok(asked) => {
                 self.wrong = Vec::new();
-                // What the form allows can be sampled.
+                // Any setting that the form accepts can be sampled.
                 *self.study.borrow_mut() = Study::new(asked).ok();
                 self.slices.start();
             }

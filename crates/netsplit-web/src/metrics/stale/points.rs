@@ -1,4 +1,4 @@
-//! Trials of the protocol itself at some points of the curve, in pieces.
+//! Trials of the actual protocol at several points of the curve, run in small units of work.
 
 use netsplit_explore::pbs::setting::Setting;
 use netsplit_explore::pbs::trials::Trials;
@@ -9,19 +9,19 @@ use netsplit_words::say;
 use crate::frame::Again;
 use crate::slices::Progress;
 
-/// Points of the curve.
+/// The number of points on the curve.
 const POINTS: u64 = 10;
-/// Trials of each.
+/// Trials per point.
 const EACH: u64 = 10_000;
-/// Events of a piece: a fraction of a millisecond.
+/// Events per unit of work, which takes a fraction of a millisecond.
 const PIECE: u32 = 512;
-/// The same at every opening, so that two people see the same.
+/// A fixed seed, so that all users see the same results.
 const SEED: u64 = 1;
 
-/// All trials.
+/// The total number of trials.
 pub const TRIALS: u64 = POINTS * EACH;
 
-/// Trials under way, and what the finished points have shown.
+/// The trials in progress, and the results of the finished points.
 pub struct Points {
     setting: Setting,
     until: SimDuration,
@@ -37,12 +37,12 @@ impl Points {
         Self { setting, until, underway: None, measured: Vec::new(), wrong: None, stopped: false }
     }
 
-    /// What the finished points have shown.
+    /// The results of the finished points.
     pub fn measured(&self) -> &[(SimDuration, f64)] {
         &self.measured
     }
 
-    /// Why there are no more points, if something went wrong.
+    /// The error that stopped the trials, if any.
     pub fn wrong(&self) -> Option<&str> {
         self.wrong.as_deref()
     }
@@ -53,18 +53,18 @@ impl Points {
         Progress { done: self.measured.len() as u64 * EACH + here, of: TRIALS }
     }
 
-    /// Whether it goes on.
+    /// Returns whether the trials are still running.
     pub fn goes_on(&self) -> bool {
         !self.stopped && self.wrong.is_none() && self.measured.len() < POINTS as usize
     }
 
-    /// Tries no more.
+    /// Stops the trials.
     pub fn stop(&mut self) {
         self.stopped = true;
         self.underway = None;
     }
 
-    /// Does a little.
+    /// Performs one unit of work.
     pub fn piece(&mut self) -> Again {
         if !self.goes_on() {
             return Again::No;

@@ -1,4 +1,4 @@
-//! The form of the section.
+//! The form of the embed section.
 
 use netsplit_words::say;
 use web_sys::{HtmlInputElement, HtmlSelectElement};
@@ -48,7 +48,7 @@ pub(super) fn draw(form: &Form, choose: &Callback<Choice>) -> Html {
     }
 }
 
-/// A list of names that one is put into or taken out of.
+/// Returns a setter that adds a name to a list or removes it.
 fn toggled(
     list: fn(&mut Form) -> &mut Vec<&'static str>,
     name: &'static str,
@@ -119,7 +119,7 @@ fn check(
     html! { <label class="check"><input type="checkbox" checked={on} {onchange} />{ label }</label> }
 }
 
-/// Nobody types a longer number.
+/// Maximum length of a typed number; no realistic input is longer.
 const LONGEST: usize = 20;
 
 fn text(

@@ -1,4 +1,4 @@
-//! What a teacher chooses, and the address and markup that follow from it.
+//! The embed options that a teacher chooses, and the resulting URL and markup.
 
 use netsplit_scenarios::percent;
 
@@ -8,28 +8,28 @@ use crate::options::locks::LOCKS;
 use crate::options::panels::{PANELS, is_below};
 use crate::options::{Controls, Theme, Verdict, parse_speed};
 
-/// What is chosen. Defaults of the page are left out of the address.
+/// The chosen options. The page's defaults are omitted from the URL.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub(in crate::dialog::share) struct Form {
-    /// A frame, or the element of embed.js.
+    /// An iframe, or the custom element from embed.js.
     pub shape: Shape,
-    /// How wide it is at first.
+    /// The initial width.
     pub size: Size,
-    /// Which colours.
+    /// The colour theme.
     pub theme: Theme,
-    /// Which controls.
+    /// The controls to show.
     pub controls: Controls,
     /// When claims appear.
     pub verdict: Verdict,
-    /// Whether it begins to run by itself.
+    /// Whether playback starts automatically.
     pub play: bool,
-    /// How fast; empty: as the scenario says.
+    /// The playback speed; empty for the scenario's own.
     pub speed: String,
-    /// Whether it begins at this moment rather than where the scenario opens.
+    /// Whether to start at this moment rather than where the scenario opens.
     pub here: bool,
-    /// Whether the way out to the whole page is hidden.
+    /// Whether the link to the full page is hidden.
     pub alone: bool,
-    /// Whether a frame tells its height to the platform around it. The element always does.
+    /// Whether an iframe reports its height to the host platform. The custom element always does.
     pub tells_height: bool,
     /// Names of panels.
     pub panels: Vec<&'static str>,
@@ -39,31 +39,31 @@ pub(in crate::dialog::share) struct Form {
     pub ranges: Vec<Range>,
 }
 
-/// What may be chosen of a parameter.
+/// The allowed range of a parameter.
 #[derive(Clone, Debug, PartialEq)]
 pub(in crate::dialog::share) struct Range {
     /// The parameter.
     pub name: &'static str,
-    /// Whether it is locked at all.
+    /// Whether the parameter is restricted at all.
     pub locked: bool,
-    /// The least, as typed; empty: it is fixed.
+    /// The minimum, as typed. If it is empty, the parameter is fixed.
     pub least: String,
-    /// The most, as typed.
+    /// The maximum, as typed.
     pub most: String,
 }
 
-/// How it is embedded.
+/// The embedding method.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub(in crate::dialog::share) enum Shape {
-    /// A frame, which every page can hold.
+    /// An iframe, which works on any page.
     #[default]
     Frame,
-    /// `<netsplit-lab>`, which loads late, follows the host's theme and prints a poster.
+    /// `<netsplit-lab>`, which loads lazily, follows the host's theme and prints as a poster.
     Element,
 }
 
-/// How wide a frame is at first; it never is wider than its page. The stage in it has 16 to 10, and panels below
-/// the stage come on top of that.
+/// The initial width of an iframe, which never exceeds the width of its page. The stage has an aspect ratio
+/// of 16:10, and panels below the stage add to the height.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub(in crate::dialog::share) enum Size {
     /// For a column.
@@ -100,17 +100,17 @@ impl Size {
         }
     }
 
-    /// Whether a panel finds no place beside the stage. Narrow frames have all of them below.
+    /// Returns whether a panel goes below the stage rather than beside it. In narrow iframes, all panels do.
     fn has_below(self, panel: Panel) -> bool {
         self != Self::Large || is_below(panel)
     }
 }
 
-/// Where it is embedded from.
+/// The page and run to embed.
 pub(in crate::dialog::share) struct Place<'a> {
     /// The page without query and fragment.
     pub page: &'a str,
-    /// What it is called.
+    /// The title.
     pub title: &'a str,
     /// The fragment of this moment.
     pub moment: &'a str,
@@ -119,7 +119,7 @@ pub(in crate::dialog::share) struct Place<'a> {
 }
 
 impl Form {
-    /// With a line for each of these parameters, none of them locked.
+    /// A form with an unlocked row for each of these parameters.
     pub fn with_params(names: impl Iterator<Item = &'static str>) -> Self {
         let free = |name| Range { name, locked: false, least: String::new(), most: String::new() };
         Self { here: true, ranges: names.map(free).collect(), ..Self::default() }
@@ -157,23 +157,23 @@ impl Form {
         if self.here { place.moment } else { place.start }
     }
 
-    /// The address of the embedded page.
+    /// The URL of the embedded page.
     pub fn address(&self, place: &Place<'_>) -> String {
         let options = self.options();
         let query = options.iter().map(|(name, value)| ["&", name, "=", &percent::encode(value)].concat());
         [place.page, "?embed=1", &query.collect::<String>(), self.fragment(place)].concat()
     }
 
-    /// Width and height that show the stage and the panels that are open at first.
+    /// A width and height that fit the stage and the initially open panels.
     fn pixels(&self, place: &Place<'_>) -> (&'static str, &'static str) {
         let chosen = PANELS.iter().filter(|(name, _)| self.panels.contains(name)).map(|(_, panel)| *panel);
-        // A lesson brings its panel along, unless others were chosen instead.
+        // A lesson opens its own panel, unless other panels were chosen.
         let lesson = self.panels.is_empty() && self.fragment(place).contains("lesson=");
         let mut open = chosen.chain(lesson.then_some(Panel::Lesson));
         self.size.pixels(open.any(|panel| self.size.has_below(panel)))
     }
 
-    /// What goes into the course's page.
+    /// The markup to paste into the course page.
     pub fn markup(&self, place: &Place<'_>) -> String {
         match self.shape {
             Shape::Frame => self.frame(place),
@@ -204,7 +204,7 @@ impl Form {
         let options = self.options();
         let look = options.iter().map(|(name, value)| attribute((name, value)));
         let (width, height) = self.pixels(place);
-        // The element has the proportions of a stage by itself.
+        // By default, the element has the aspect ratio of the stage.
         let higher = if (width, height) == self.size.pixels(false) { "" } else { height };
         [
             "<script async src=\"",
@@ -224,7 +224,7 @@ impl Form {
 }
 
 impl Range {
-    /// As the address has it: `R` or `R:1..3`.
+    /// Formats the range for the URL: `R` or `R:1..3`.
     fn lock(&self) -> String {
         let (least, most) = (self.least.trim(), self.most.trim());
         if least.is_empty() || most.is_empty() {
@@ -238,7 +238,7 @@ fn attribute((name, value): (&str, &str)) -> String {
     [" ", name, "=\"", &escaped(&percent::decode(value)), "\""].concat()
 }
 
-/// A text inside of an attribute.
+/// Escapes text for use in an attribute.
 fn escaped(text: &str) -> String {
     text.replace('&', "&amp;").replace('"', "&quot;").replace('<', "&lt;")
 }

@@ -1,4 +1,4 @@
-//! Embedding, for those who write courses: choose what readers may see and touch, copy what goes into the page.
+//! Embedding for course authors: choose what readers may see and change, then copy the markup.
 
 mod fields;
 mod form;
@@ -15,12 +15,12 @@ use crate::options::Lock;
 
 use form::{Form, Place};
 
-/// The section. What is chosen is lost with the dialog.
+/// The embed section. Its choices are discarded when the dialog closes.
 pub(super) struct Embedding {
     form: Form,
 }
 
-/// A choice: what becomes of the form.
+/// An edit to the form.
 type Choice = Box<dyn FnOnce(&mut Form)>;
 
 impl Component for Embedding {
@@ -62,7 +62,7 @@ impl Component for Embedding {
     }
 }
 
-/// What each lock keeps from readers, in a few words.
+/// A short label for what each lock prevents readers from changing.
 fn lock_name(lock: Lock) -> &'static str {
     match lock {
         Lock::Seed => say!("the seed"),
