@@ -18,11 +18,11 @@ mod markdown;
 struct Item {
     path: String,
     document: Value,
-    /// The documents of its earlier revisions, the first first.
+    /// The documents of the scenario's earlier revisions, oldest first.
     earlier: Vec<Value>,
 }
 
-/// What earlier revisions of scenarios had instead, so that links to them open what they were made with.
+/// The fields that differed in earlier revisions of scenarios, so that a link opens the revision it was made with.
 const EARLIER: &str = "gallery/earlier.json";
 
 fn main() {
@@ -48,14 +48,14 @@ fn write(name: &str, code: &str) {
     fs::write(out, code).expect("OUT_DIR can be written");
 }
 
-/// What runs in the page, without what only tests and the command line read.
+/// Whether the build is for the page, which omits data that only tests and the command line read.
 fn for_the_page() -> bool {
     env::var("CARGO_CFG_TARGET_ARCH").is_ok_and(|arch| arch == "wasm32")
 }
 
 const LESSONS: &str = "../../lessons";
 
-/// The table of lessons, as a course.
+/// The table of lessons, in course order.
 fn lessons() -> String {
     let files = entries(Path::new(LESSONS)).into_iter().filter(|file| is_lesson(file));
     let mut lessons: Vec<Value> = files.map(|file| read_lesson(&file)).collect();
@@ -73,7 +73,7 @@ fn lessons() -> String {
     lessons.iter().map(lesson_entry).collect()
 }
 
-/// The lessons in folders of other languages: `lessons/de/first-cut.md`.
+/// The translated lessons, in one folder per language: `lessons/de/first-cut.md`.
 fn translations() -> String {
     let folders = entries(Path::new(LESSONS)).into_iter().filter(|path| path.is_dir());
     folders
@@ -93,7 +93,7 @@ fn translation(file: &Path) -> String {
     )
 }
 
-/// Names in capitals, such as README, are no lessons.
+/// Files with uppercase names, such as README, are not lessons.
 fn is_lesson(file: &Path) -> bool {
     let stem = file.file_stem().and_then(|stem| stem.to_str()).unwrap_or_default();
     file.extension().is_some_and(|ending| ending == "md") && stem.chars().any(char::is_lowercase)
@@ -159,7 +159,7 @@ fn read_json(file: &Path) -> Value {
     serde_json::from_str(&text).unwrap_or_else(|error| panic!("{}: {error}", file.display()))
 }
 
-/// The document with these fields instead of its own.
+/// The document with its fields replaced by those in `change`.
 fn changed(document: &Value, change: &Value) -> Value {
     let mut changed = document.clone();
     for (field, value) in change.as_object().expect("fields of a document") {
@@ -190,7 +190,7 @@ fn text(item: &Item, field: &str) -> String {
     text.to_owned()
 }
 
-/// Without what equals the frozen defaults; they must give the same document back.
+/// Removes fields that equal the frozen defaults, and checks that filling them in restores the same document.
 fn shortened(document: &Value) -> Value {
     let defaults = defaults::Defaults::frozen();
     let (mut short, mut full) = (document.clone(), document.clone());
@@ -216,7 +216,7 @@ fn entry(item: &Item) -> String {
     )
 }
 
-/// A document as the program carries it.
+/// A document in the form in which it is embedded in the program.
 fn embedded(document: &Value) -> String {
     let mut document = document.clone();
     if for_the_page() {

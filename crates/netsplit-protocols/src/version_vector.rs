@@ -1,13 +1,13 @@
-//! Who has seen what of one key: version vectors, dotted versions, and sets of concurrent siblings
-//! (Preguiça, Baquero, Almeida, Fonte and Gonçalves, *Dotted Version Vectors*, 2010; Almeida and
-//! others, *Scalable and Accurate Causality Tracking for Eventually Consistent Stores*, 2014).
+//! Causality tracking for one key: version vectors, dotted versions, and sets of concurrent siblings
+//! (Preguiça, Baquero, Almeida, Fonte and Gonçalves, *Dotted Version Vectors*, 2010; Almeida et al.,
+//! *Scalable and Accurate Causality Tracking for Eventually Consistent Stores*, 2014).
 //!
-//! A plain version vector cannot tell apart two writes that reached one server with the same context.
-//! A *dotted* version has a name of its own, the [`Dot`], beside the [`VersionVector`] of what its
+//! A plain version vector cannot distinguish two writes that reached one server with the same context. A
+//! *dotted* version has its own identifier, the [`Dot`], in addition to the [`VersionVector`] of what its
 //! writer had read. One version follows another if and only if its past covers the other's dot.
 //!
-//! A vector stands for *all* events of an actor up to the last. That is exact as long as whoever names
-//! a write tells it together with everything it holds: see [`Siblings::write`].
+//! A vector represents *all* events of an actor up to the last. This is exact as long as the server that
+//! assigns a dot sends the write together with all versions that it holds: see [`Siblings::write`].
 
 use std::mem::size_of_val;
 use std::rc::Rc;
@@ -16,43 +16,43 @@ use netsplit_sim::encode::{Encode, Encoder};
 use netsplit_sim::footprint::{Footprint, RC_HEADER};
 use netsplit_sim::id::NodeId;
 
-/// Whose events are counted: one life of a server. A server that forgot how far it had counted takes a
-/// new epoch, so that no two writes ever have one name.
+/// A source of events: one incarnation of a server. A server that has lost its counter takes a new epoch, so
+/// that no two writes ever have the same dot.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Encode, Footprint)]
 pub struct Actor {
     /// The server.
     pub node: NodeId,
-    /// Which of its lives.
+    /// Identifies the incarnation.
     pub epoch: u16,
 }
 
-/// One event: the name of a write.
+/// One event: the identifier of a write.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Encode, Footprint)]
 pub struct Dot {
-    /// Who counted it.
+    /// The actor that counted the event.
     pub actor: Actor,
-    /// Which of the actor's events, from one; they need not follow each other without gaps.
+    /// The event's number for this actor, starting at one. There may be gaps.
     pub counter: u32,
 }
 
 impl Dot {
-    /// The `counter`-th event of a server in its first life.
+    /// The `counter`-th event of a server in its first incarnation.
     pub const fn new(node: NodeId, counter: u32) -> Self {
         Self { actor: Actor { node, epoch: 0 }, counter }
     }
 }
 
-/// Per actor the last event that was seen, and with it all before. Cloning shares; the empty vector
-/// allocates nothing.
+/// The last event seen of each actor, which implies all earlier ones. Clones share memory, and the empty
+/// vector does not allocate.
 #[derive(Clone, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct VersionVector(Option<Rc<[Dot]>>);
 
-/// How two vectors, or two versions, stand to each other.
+/// The causal relation between two vectors or two versions.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Causality {
-    /// The same.
+    /// The two are equal.
     Equal,
-    /// The left one is seen by the right one.
+    /// The right one has seen the left one.
     Before,
     /// The left one has seen the right one.
     After,
@@ -77,7 +77,7 @@ impl VersionVector {
         self.0.as_deref().unwrap_or_default()
     }
 
-    /// Whether nothing was seen.
+    /// Whether no event was seen.
     pub fn is_empty(&self) -> bool {
         self.0.is_none()
     }
@@ -93,23 +93,23 @@ impl VersionVector {
         self.counter(dot.actor) >= dot.counter
     }
 
-    /// Whether everything that the other has seen was seen.
+    /// Whether this vector covers every event that the other has seen.
     pub fn dominates(&self, other: &Self) -> bool {
         other.entries().iter().all(|dot| self.covers(*dot))
     }
 
-    /// How they stand to each other.
+    /// The causal relation to the other vector.
     pub fn compare(&self, other: &Self) -> Causality {
         Causality::of(self.dominates(other), other.dominates(self))
     }
 
-    /// What was seen, and this event.
+    /// This vector with the event added.
     #[must_use]
     pub fn with(&self, dot: Dot) -> Self {
         self.merge(&Self(Some(Rc::new([dot]))))
     }
 
-    /// What either has seen.
+    /// The events that either vector has seen.
     #[must_use]
     pub fn merge(&self, other: &Self) -> Self {
         if self.dominates(other) {
@@ -125,37 +125,37 @@ impl VersionVector {
     }
 }
 
-/// A value that was written, with the name of the write and what its writer had seen.
+/// A written value, with the dot of the write and the events that its writer had seen.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Encode, Footprint)]
 pub struct Version<T> {
-    /// The name of the write.
+    /// Identifies the write.
     pub dot: Dot,
-    /// What its writer had read; never covers `dot`.
+    /// The events that the writer had read. Never covers `dot`.
     pub past: VersionVector,
-    /// What was written.
+    /// The written value.
     pub value: T,
 }
 
 impl<T> Version<T> {
-    /// Whether its writer had seen the other.
+    /// Whether this version's writer had seen the other version.
     pub fn follows(&self, other: &Self) -> bool {
         self.past.covers(other.dot)
     }
 
-    /// How they stand to each other.
+    /// The causal relation to the other version.
     pub fn compare(&self, other: &Self) -> Causality {
         let same = self.dot == other.dot;
         Causality::of(same || self.follows(other), same || other.follows(self))
     }
 
-    /// What somebody has seen who read it.
+    /// The events seen by a reader of this version.
     pub fn context(&self) -> VersionVector {
         self.past.with(self.dot)
     }
 }
 
-/// The versions of a key of which none follows another, ordered by name. Cloning shares; no version at
-/// all allocates nothing.
+/// The concurrent versions of a key (none follows another), ordered by dot. Clones share memory, and the
+/// empty set does not allocate.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Siblings<T>(Option<Rc<[Version<T>]>>);
 
@@ -166,12 +166,12 @@ impl<T> Default for Siblings<T> {
 }
 
 impl<T> Siblings<T> {
-    /// One version alone.
+    /// A set with a single version.
     pub fn single(version: Version<T>) -> Self {
         Self(Some(Rc::new([version])))
     }
 
-    /// The versions, ordered by name.
+    /// The versions, ordered by dot.
     pub fn versions(&self) -> &[Version<T>] {
         self.0.as_deref().unwrap_or_default()
     }
@@ -181,18 +181,18 @@ impl<T> Siblings<T> {
         self.0.is_none()
     }
 
-    /// What somebody has seen who read them all.
+    /// The events seen by a reader of all these versions.
     pub fn context(&self) -> VersionVector {
         self.versions().iter().fold(VersionVector::default(), |seen, version| seen.merge(&version.context()))
     }
 
-    /// Whether every version of the other is here, or is followed by one that is: whether the other is
-    /// no news.
+    /// Whether every version of the other set is in this one or is followed by a version in it, so that the
+    /// other adds nothing new.
     pub fn covers(&self, other: &Self) -> bool {
         self.shares(other) || other.versions().iter().all(|version| self.has_or_follows(version))
     }
 
-    /// How they stand to each other.
+    /// The causal relation to the other set.
     pub fn compare(&self, other: &Self) -> Causality {
         Causality::of(self.covers(other), other.covers(self))
     }
@@ -201,7 +201,7 @@ impl<T> Siblings<T> {
         self.versions().iter().any(|own| own.dot == version.dot || own.follows(version))
     }
 
-    /// Whether both are the same memory.
+    /// Whether both sets share the same allocation.
     fn shares(&self, other: &Self) -> bool {
         match (&self.0, &other.0) {
             (Some(left), Some(right)) => Rc::ptr_eq(left, right),
@@ -212,9 +212,9 @@ impl<T> Siblings<T> {
 }
 
 impl<T: Clone> Siblings<T> {
-    /// What its server holds after a write of somebody who had seen `context`. The dot must be later
-    /// than all of that actor's here. Told to others, these versions go together: a version alone would
-    /// let its reader claim to have seen the actor's earlier ones.
+    /// The versions that a server holds after a write by a client that had seen `context`. The dot must be
+    /// later than all of that actor's dots in this set. The resulting versions must be sent together: a
+    /// single version would let its reader claim to have seen the actor's earlier ones.
     #[must_use]
     pub fn write(&self, context: &VersionVector, dot: Dot, value: T) -> Self {
         let written = Version { dot, past: context.clone(), value };
@@ -224,7 +224,7 @@ impl<T: Clone> Siblings<T> {
         self.merge(&Self::single(written))
     }
 
-    /// What is left of both: every version that no other follows.
+    /// Merges both sets, retaining every version that no other follows.
     #[must_use]
     pub fn merge(&self, other: &Self) -> Self {
         if self.covers(other) {
@@ -238,13 +238,13 @@ impl<T: Clone> Siblings<T> {
         Self(Some(ordered(own.chain(theirs).cloned(), |version| version.dot).into()))
     }
 
-    /// Whether a version here follows this one.
+    /// Whether some version in this set follows `version`.
     fn overtakes(&self, version: &Version<T>) -> bool {
         self.versions().iter().any(|own| own.follows(version))
     }
 }
 
-/// A few items, each put where its dot belongs.
+/// Sorts a few items by dot, using insertion sort.
 fn ordered<T>(items: impl Iterator<Item = T>, dot: impl Fn(&T) -> Dot) -> Vec<T> {
     let mut sorted: Vec<T> = Vec::new();
     for item in items {

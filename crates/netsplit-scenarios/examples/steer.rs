@@ -1,12 +1,12 @@
-//! Tells a run in sentences, for those who write a scenario and look for the right moment.
+//! Narrates a run, to help the author of a scenario find the right moment.
 //!
 //! ```text
 //! cargo run -p netsplit-scenarios --example steer -- crates/netsplit-scenarios/gallery/raft/figure-7.json
 //! cargo run -p netsplit-scenarios --example steer -- <file> --from 1500 --to 1800 --all
 //! ```
 //!
-//! Times are milliseconds. `--all` tells routine events too, `--seed 9` runs with another seed, and
-//! `--check` says which expectations are not met. At the end stands what every participant shows.
+//! Times are in milliseconds. `--all` includes routine events, `--seed 9` uses another seed, and `--check`
+//! reports the expectations that are not met. The output ends with the state of every participant.
 
 use std::env;
 use std::fs;

@@ -1,5 +1,5 @@
-//! Other protocols for the clients of a scenario, so that two can be compared: both serve the same requests, on the same
-//! network, under the same faults.
+//! Alternative protocols for the clients of a scenario, so that two can be compared: both serve the same
+//! requests, on the same network, under the same faults.
 
 use netsplit_protocols::script;
 use netsplit_sim::describe::About;
@@ -12,21 +12,21 @@ use crate::error::OpenError;
 use crate::registry;
 use crate::run_record::RunRecord;
 
-/// A protocol that can take the place of another.
+/// A protocol that can replace another.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Alternative {
-    /// What people call it.
+    /// The display name.
     pub title: String,
     protocol: &'static str,
-    /// For a protocol that is a text, its name.
+    /// For a scripted protocol, the name of the script.
     code: Option<&'static str>,
 }
 
-/// What is done to messages, timers and the like of one protocol means nothing to another.
+/// Interventions on one protocol's messages, timers and the like, which have no meaning in another protocol.
 const OF_ONE_PROTOCOL: [&str; 7] =
     ["drop", "duplicate", "deliver_now", "retime", "tamper", "fire_timer", "order"];
 
-/// The protocols that know all that the clients of a scenario ask for; none if there are no clients.
+/// The protocols that support every operation that the scenario's clients request; empty if there are no clients.
 pub fn alternatives(scenario: &Scenario) -> Vec<Alternative> {
     let asked = asked(scenario);
     let serves = |functions: &[Function]| asked.iter().all(|function| functions.contains(function));
@@ -40,7 +40,7 @@ pub fn alternatives(scenario: &Scenario) -> Vec<Alternative> {
         protocol: about.name,
         code: None,
     });
-    // What a text answers is known once it is understood; nearly all are registers.
+    // A script's operations are known only once it is compiled; nearly all scripts are registers.
     let texts = script::that_answer().filter(|_| serves(&[Function::Read, Function::Write]));
     let texts = texts.map(|name| {
         let title = script::title_of(&script::text_of(name));
@@ -55,7 +55,7 @@ pub fn alternatives(scenario: &Scenario) -> Vec<Alternative> {
     others.chain(texts).filter(|other| !is_this(other)).collect()
 }
 
-/// What clients ask for.
+/// The functions that the clients request.
 fn asked(scenario: &Scenario) -> Vec<Function> {
     let mut asked = Vec::new();
     for client in &scenario.clients {
@@ -79,12 +79,12 @@ fn asked(scenario: &Scenario) -> Vec<Function> {
 }
 
 impl Alternative {
-    /// Whether it is a protocol that is a text.
+    /// Whether this protocol is a script.
     pub fn is_text(&self) -> bool {
         self.code.is_some()
     }
 
-    /// The same run with this protocol, with its usual parameters.
+    /// The same run with this protocol and its default parameters.
     pub fn instead(&self, record: &RunRecord) -> Result<RunRecord, OpenError> {
         let mut document: Value =
             serde_json::from_str(&record.to_json()).expect("a record is written as JSON");

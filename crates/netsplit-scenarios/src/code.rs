@@ -1,4 +1,4 @@
-//! Protocols that are a text: what it says, what is wrong with another, and which of its lines an event has run.
+//! Scripted protocols: their source code, the errors in an edited script, and the lines that an event executed.
 
 use std::borrow::Cow;
 use std::collections::BTreeSet;
@@ -21,22 +21,22 @@ use crate::run_record::RunRecord;
 use crate::versions::SCHEMA;
 use crate::{needs, registry};
 
-/// Of a long run, so many events are looked through for those that ran a line.
+/// Maximum number of events that are searched for executions of a line.
 pub const LOOKED_THROUGH: u64 = 5_000;
 
-/// How files with such a text are called.
+/// The file extension of scripts.
 pub const ENDING: &str = ".rhai";
-/// The scenario in which somebody begins a protocol.
+/// The scenario for starting a new protocol.
 pub const NEW: &str = "script/new-protocol";
-/// A text to begin from.
+/// The starter script.
 pub const START: &str = include_str!("start.rhai");
 
-/// Whether a file is called as such texts are.
+/// Whether a file name has the extension of a script.
 pub fn is_named_so(name: &str) -> bool {
     name.to_ascii_lowercase().ends_with(ENDING)
 }
 
-/// The document of a scenario in which servers run this text.
+/// The document of a scenario in which the servers run this script.
 pub fn document(text: &str, servers: u16) -> String {
     let document = json!({
         "schema": SCHEMA, "title": script::title_of(text), "protocol": script::NAME, "behaviour": registry::behaviour(script::NAME),
@@ -45,7 +45,7 @@ pub fn document(text: &str, servers: u16) -> String {
     document.to_string()
 }
 
-/// The clients that a text is given: two that read and update, or none if it answers nobody.
+/// The clients for a script: two that read and update, or none if it does not serve clients.
 fn clients(text: &str) -> Vec<ClientSpec> {
     let texts = registry::find(script::NAME).and_then(|protocol| protocol.texts);
     let Some(model) = texts.and_then(|texts| (texts.model_of)(text)) else { return Vec::new() };
@@ -56,7 +56,7 @@ fn clients(text: &str) -> Vec<ClientSpec> {
     vec![ClientSpec { home: None, roaming: false, workload }; 2]
 }
 
-/// Puts another text into a scenario. The first one that answers clients brings some.
+/// Replaces the script of a scenario. If the scenario has no clients, the first script that serves clients adds some.
 pub fn set(scenario: &mut Scenario, text: &str) {
     let Some(name) = param(scenario) else { return };
     if scenario.clients.is_empty() {
@@ -65,7 +65,7 @@ pub fn set(scenario: &mut Scenario, text: &str) {
     scenario.set_param(name, ParamValue::Name(text.to_owned()));
 }
 
-/// The parameter that holds the text, if the protocol has one.
+/// The parameter that holds the script, if the protocol has one.
 pub fn param(scenario: &Scenario) -> Option<&'static str> {
     param_of(&scenario.protocol)
 }
@@ -76,14 +76,14 @@ fn param_of(protocol: &str) -> Option<&'static str> {
     about.params.iter().find(|param| is_text(&param.kind)).map(|param| param.name)
 }
 
-/// Whether what a fragment opens runs such a text: its run, the one beside it, or a step of its lesson.
+/// Whether a fragment opens a script: in its run, in the run next to it, or in a step of its lesson.
 pub fn is_opened_by(fragment: &str) -> bool {
     let Ok(fragment) = parse_fragment(fragment) else { return false };
     let of_lesson = fragment.lesson.iter().flat_map(|place| needs::protocols_of_lesson(&place.name));
     needs::protocols_of(&fragment).chain(of_lesson).any(|protocol| param_of(&protocol).is_some())
 }
 
-/// What the text says.
+/// The source code of the scenario's script.
 pub fn text(scenario: &Scenario) -> Option<Cow<'_, str>> {
     let text_of = registry::find(&scenario.protocol)?.texts?.text_of;
     match scenario.params.get(param(scenario)?) {
@@ -92,7 +92,7 @@ pub fn text(scenario: &Scenario) -> Option<Cow<'_, str>> {
     }
 }
 
-/// What is wrong with a text, if it stood there instead.
+/// The error, if any, that results from replacing the record's script with `text`.
 pub fn mistake(record: &RunRecord, text: &str) -> Option<String> {
     let scenario = &record.scenario;
     let (protocol, name) = (registry::find(&scenario.protocol)?, param(scenario)?);
@@ -101,24 +101,24 @@ pub fn mistake(record: &RunRecord, text: &str) -> Option<String> {
     let settings = (protocol.about)().settings(&params, &BTreeSet::new());
     let checked = settings.and_then(|settings| (protocol.about_with)(&settings, scenario.topology()));
     checked.err().map(|error| error.to_string()).or_else(|| {
-        // One that stops as soon as it starts does not work either.
+        // A script that stops as soon as it starts does not work either.
         let mut record = record.clone();
         set(&mut record.scenario, text);
         open(&record).ok().and_then(|run| stopped(&*run))
     })
 }
 
-/// Where a mistake is, by line and column from one, if its words say so.
+/// The line and column of an error (both starting at one), if its message includes them.
 pub use script::place_in;
 
-/// The mistake in the text that has stopped a server, in the moment that is shown.
+/// The script error that has stopped a server at the current moment, if any.
 pub fn stopped(run: &dyn Run) -> Option<String> {
     let servers = (0..run.topology().servers).map(|index| run.node(NodeId::server(index)));
     servers.into_iter().find_map(|view| script::mistake_in(&view).map(str::to_owned))
 }
 
-/// What sets a text apart from another, in a few words: where its first line that the other has not differs from the
-/// other's, as in `ANSWERS_WITHIN = 1000`. Nothing if it has no such line, or many.
+/// A short description of how one script differs from another: the differing part of its first line that the
+/// other lacks, as in `ANSWERS_WITHIN = 1000`. `None` if there is no such line, or if there are many.
 pub fn set_apart(text: &str, other: &str) -> Option<String> {
     let mine = own_lines(text, other).next().filter(|_| own_lines(text, other).count() <= FEW)?;
     let theirs = own_lines(other, text).next().unwrap_or_default();
@@ -131,9 +131,9 @@ pub fn set_apart(text: &str, other: &str) -> Option<String> {
     Some(mine[from..].trim_matches([' ', ';', '{']).to_owned())
 }
 
-/// Texts that differ in more lines are two different ones.
+/// Scripts that differ in more lines than this count as unrelated.
 const FEW: usize = 3;
-/// So many letters before a difference say what differs.
+/// Number of characters of context shown before a difference.
 const CONTEXT: usize = 5;
 
 fn own_lines<'a>(text: &'a str, other: &'a str) -> impl Iterator<Item = &'a str> {
@@ -142,7 +142,7 @@ fn own_lines<'a>(text: &'a str, other: &'a str) -> impl Iterator<Item = &'a str>
     text.lines().map(str::trim).filter(is_code).filter(move |line| !is_known(line))
 }
 
-/// The lines that an event or an intervention has run, from one.
+/// The lines that an event or an intervention executed, numbered from one.
 pub fn lines(run: &dyn Run, step: Step) -> BTreeSet<usize> {
     let mut again = run.fork();
     let before = step.0.checked_sub(1).map(Step);
@@ -152,7 +152,7 @@ pub fn lines(run: &dyn Run, step: Step) -> BTreeSet<usize> {
     }
 }
 
-/// Looks for the moments at which a line ran, an event at a time, up to the furthest known one.
+/// Searches for the moments at which a line was executed, one event at a time, up to the last known event.
 pub struct LineSearch {
     line: usize,
     again: Box<dyn Run>,
@@ -161,7 +161,7 @@ pub struct LineSearch {
 }
 
 impl LineSearch {
-    /// Begins at the start of the run, or as many events before its end as are looked through.
+    /// Starts at the beginning of the run, or at most `LOOKED_THROUGH` events before its end.
     pub fn new(run: &dyn Run, line: usize) -> Self {
         let (mut again, known) = (run.fork(), run.known().step);
         let first = Step(known.0.saturating_sub(LOOKED_THROUGH));
@@ -169,7 +169,7 @@ impl LineSearch {
         Self { line, again, until, found: Vec::new() }
     }
 
-    /// Looks at one more event; says whether there are others.
+    /// Examines one more event. Returns whether the search should continue.
     pub fn go_on(&mut self) -> bool {
         let before = self.again.step();
         if before >= self.until {
@@ -181,18 +181,18 @@ impl LineSearch {
         self.again.step() > before
     }
 
-    /// The line, from one.
+    /// The line number, starting at one.
     pub fn line(&self) -> usize {
         self.line
     }
 
-    /// The moments so far, in order.
+    /// The moments found so far, in order.
     pub fn found(&self) -> &[Moment] {
         &self.found
     }
 }
 
-/// Goes one step on, and gives the lines that it ran. Where nothing more happens, nothing runs.
+/// Advances one step and returns the lines that it executed; none if there are no more events.
 fn next_lines(run: &mut dyn Run) -> BTreeSet<usize> {
     script::lines::run_by(|| {
         let _stopped = run.step_forward();

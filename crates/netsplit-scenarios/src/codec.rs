@@ -1,4 +1,4 @@
-//! Payloads of links: `<codec><envelope>.<base64url>.<crc>`, plain (`j`) or deflated (`z`).
+//! Link payloads: `<codec><envelope>.<base64url>.<crc>`, plain (`j`) or deflated (`z`).
 
 use base64ct::{Base64UrlUnpadded, Encoding};
 use miniz_oxide::deflate::compress_to_vec;
@@ -7,13 +7,13 @@ use miniz_oxide::inflate::{TINFLStatus, decompress_to_vec_with_limit};
 use crate::error::{LinkError, clip};
 use crate::limits;
 
-/// The version of the envelope: of everything in a payload but the document.
+/// The version of the envelope, which is everything in a payload except the document.
 const ENVELOPE: u32 = 1;
 
-/// The slowest and smallest: links are short, so it takes no time either.
+/// The slowest level, with the smallest output. Links are short, so the time is negligible.
 const COMPRESSION: u8 = 10;
 
-/// Packs a text, plain or deflated, whichever is shorter.
+/// Encodes a string, plain or deflated, whichever is shorter.
 pub(crate) fn encode(text: &str) -> String {
     let plain = seal('j', text.as_bytes());
     let deflated = seal('z', &compress_to_vec(text.as_bytes(), COMPRESSION));
@@ -26,7 +26,7 @@ fn seal(codec: char, bytes: &[u8]) -> String {
     format!("{codec}{ENVELOPE}.{payload}.{crc:08x}")
 }
 
-/// Unpacks what [`encode`] packed, or says what happened to it on the way.
+/// Decodes the output of [`encode`], or reports how it was damaged.
 pub(crate) fn decode(sealed: &str) -> Result<String, LinkError> {
     let (head, rest) = sealed.split_once('.').ok_or(LinkError::Truncated)?;
     let codec = open_head(head)?;
@@ -41,13 +41,13 @@ pub(crate) fn decode(sealed: &str) -> Result<String, LinkError> {
     String::from_utf8(bytes).map_err(|_| LinkError::NotPacked("what it unpacks to is not text"))
 }
 
-/// Whether this is all of a payload: its checksum fits.
+/// Whether the payload is complete, meaning that its checksum matches.
 pub(crate) fn is_whole(sealed: &str) -> bool {
     let parts = sealed.split_once('.').and_then(|(_, rest)| rest.split_once('.'));
     parts.is_some_and(|(payload, crc)| check_crc(payload, crc).is_ok())
 }
 
-/// CRC-32 as of zip files, bit by bit: a table weighs 16 kB, and payloads are short.
+/// CRC-32 as in zip files, computed bit by bit: a table would add 16 kB, and payloads are short.
 fn crc32(bytes: &[u8]) -> u32 {
     const POLYNOMIAL: u32 = 0xedb8_8320;
     !bytes.iter().fold(u32::MAX, |crc, byte| {
@@ -60,7 +60,7 @@ enum Codec {
     Deflated,
 }
 
-/// A newer envelope may have codecs unknown here, so its number is judged first.
+/// A newer envelope may have unknown codecs, so its version is checked first.
 fn open_head(head: &str) -> Result<Codec, LinkError> {
     let start = head.find(|letter: char| letter.is_ascii_digit()).unwrap_or(head.len());
     let (codec, envelope) = head.split_at(start);

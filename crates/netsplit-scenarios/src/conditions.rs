@@ -1,4 +1,4 @@
-//! The conditions that a run begins with: the lines of its script that set one at time zero.
+//! The initial conditions of a run: the entries of its fault schedule that set a condition at time zero.
 
 use netsplit_sim::conditions::Condition;
 use netsplit_sim::conditions::capacity::Capacity;
@@ -12,19 +12,19 @@ use netsplit_sim::time::SimTime;
 use crate::run_record::{Entry, RunRecord};
 
 impl Entry {
-    /// The condition that it sets before anything happens, if it does.
+    /// The condition that this entry sets before the first event, if any.
     pub fn initial_condition(&self) -> Option<&Condition> {
         self.what.condition().filter(|_| !self.muted && (self.at, self.rank) == (SimTime::ZERO, 0))
     }
 }
 
 impl RunRecord {
-    /// The conditions that it begins with; a later one wins.
+    /// The initial conditions; a later one wins.
     pub fn conditions(&self) -> impl DoubleEndedIterator<Item = &Condition> {
         self.script.iter().filter_map(Entry::initial_condition)
     }
 
-    /// Its regions, if it has any.
+    /// The run's regions, if any.
     pub fn regions(&self) -> Option<&Regions> {
         let last = self.conditions().rev().find_map(|condition| match condition {
             Condition::Regions(regions) => Some(regions),
@@ -33,7 +33,7 @@ impl RunRecord {
         last.filter(|regions| !regions.0.is_empty())
     }
 
-    /// What is assumed in it.
+    /// The run's system model.
     pub fn system_model(&self) -> SystemModel {
         let last = self.conditions().rev().find_map(|condition| match condition {
             Condition::Model(model) => Some(*model),
@@ -42,7 +42,7 @@ impl RunRecord {
         last.unwrap_or_default()
     }
 
-    /// The capacity that is given to just this server, or without one to all.
+    /// The capacity set specifically for this server, or for all servers if `server` is `None`.
     pub fn capacity(&self, server: Option<NodeId>) -> Option<&Capacity> {
         self.conditions().rev().find_map(|condition| match condition {
             Condition::Capacity(capacity) if capacity.server == server => Some(capacity),
@@ -50,7 +50,7 @@ impl RunRecord {
         })
     }
 
-    /// How a client tries again.
+    /// A client's retry policy.
     pub fn retry_policy(&self, client: NodeId) -> RetryPolicy {
         let last = self.conditions().rev().find_map(|condition| match condition {
             Condition::Retries(policy) if policy.client == client => Some(*policy),
@@ -59,7 +59,7 @@ impl RunRecord {
         last.unwrap_or(RetryPolicy::none(client))
     }
 
-    /// Lets it begin with this condition, in place of one of the same kind.
+    /// Sets an initial condition, replacing any of the same kind.
     pub fn set_condition(&mut self, condition: Condition) {
         self.remove_condition(&condition);
         let says_nothing = match &condition {
@@ -69,7 +69,7 @@ impl RunRecord {
             Condition::Capacity(_) => false,
         };
         if !says_nothing {
-            // What is said of one participant stands after what is said of all, and wins.
+            // A condition for one participant comes after the condition for all, and overrides it.
             let is_before = |entry: &Entry| {
                 entry.initial_condition().is_some_and(|other| other.target() <= condition.target())
             };
@@ -78,13 +78,13 @@ impl RunRecord {
         }
     }
 
-    /// Lets it begin without a condition of this kind.
+    /// Removes the initial condition of this kind.
     pub fn remove_condition(&mut self, like: &Condition) {
         self.script.retain(|entry| entry.initial_condition().is_none_or(|own| !own.replaces(like)));
         self.expect.clear();
     }
 
-    /// Moves a participant into a region. A client turns to a server of that region first, if there is one.
+    /// Moves a participant into a region. A client then contacts a server of that region first, if there is one.
     pub fn move_into(&mut self, id: NodeId, region: usize) {
         let Some(mut regions) = self.regions().cloned() else { return };
         regions.put(id, region);

@@ -1,4 +1,4 @@
-//! Lessons and scenarios in the order of a course, and a path through it for beginners.
+//! The course order of lessons and scenarios, and a path through the course for beginners.
 
 use netsplit_words::word;
 
@@ -18,7 +18,7 @@ pub const CHAPTERS: [(&str, &[&str]); 12] = [
     (word!("Write your own"), &["Write your own"]),
 ];
 
-/// Lessons for somebody who is new to the field; each builds on those before it.
+/// Lessons for readers who are new to the field. Each builds on the previous ones.
 pub const FOR_BEGINNERS: [&str; 6] =
     ["what-is-a-distributed-system", "first-cut", "elections", "replication", "cap", "quorums"];
 
@@ -27,7 +27,7 @@ pub fn chapter(topic: &str) -> Option<&'static str> {
     CHAPTERS.iter().find(|(_, topics)| topics.contains(&topic)).map(|(title, _)| *title)
 }
 
-/// What one will see in a scenario, in one sentence, where its summary takes more.
+/// A one-sentence description of a scenario, for scenarios whose summary is longer.
 pub fn card(path: &str) -> Option<&'static str> {
     include_str!("../gallery/cards.txt").lines().find_map(|line| line.strip_prefix(path)?.strip_prefix(" = "))
 }

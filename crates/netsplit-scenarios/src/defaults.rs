@@ -1,11 +1,11 @@
-//! Leaving out of a document what equals the frozen defaults of its schema, and putting it back.
+//! Removes the fields of a document that equal the frozen defaults of its schema, and restores them.
 //!
-//! The build script uses this file too, to embed the gallery in the same short form as links.
+//! The build script also uses this file, to embed the gallery in the same short form as links.
 
 use serde_json::{Map, Value};
 
-/// The frozen defaults of schema 1: never changed, only added to. A link that leaves a field out means
-/// the value written here, whatever is the custom later.
+/// The frozen defaults of schema 1, which are only added to and never changed. A field omitted from a link
+/// has the value given here, even if the usual value changes later.
 pub const DEFAULTS: &str = include_str!("../defaults/1.json");
 
 /// Fields by name.
@@ -15,12 +15,12 @@ type Record = Map<String, Value>;
 pub struct Defaults(Value);
 
 impl Defaults {
-    /// Those of schema 1.
+    /// The defaults of schema 1.
     pub fn frozen() -> Self {
         Self(serde_json::from_str(DEFAULTS).expect("the frozen defaults are valid JSON, as a test sees"))
     }
 
-    /// Removes from a document what equals its default.
+    /// Removes the fields of a document that equal their defaults.
     pub fn slim(&self, document: &mut Value) {
         self.change_elements(document, slim_record);
         let params = self.params_of(document);
@@ -34,7 +34,7 @@ impl Defaults {
         }
     }
 
-    /// Puts in what a document leaves out.
+    /// Fills in the fields that a document omits.
     pub fn fill(&self, document: &mut Value) {
         if let Some(record) = document.as_object_mut() {
             fill_record(record, self.record("document"));
@@ -51,13 +51,13 @@ impl Defaults {
         self.0[name].as_object().expect("the frozen defaults have this record, as a test sees")
     }
 
-    /// The defaults of the protocol's parameters, if it is one that has any.
+    /// The defaults of the protocol's parameters, if it has any.
     fn params_of(&self, document: &Value) -> Option<Record> {
         let protocol = document.get("protocol").unwrap_or(&self.0["document"]["protocol"]);
         self.record("params").get(protocol.as_str()?)?.as_object().cloned()
     }
 
-    /// Lists whose elements have defaults: by where they stand.
+    /// Applies `change` to the elements of each list that has element defaults, located by its JSON pointer.
     fn change_elements(&self, document: &mut Value, change: fn(&mut Record, &Record)) {
         let Some(elements) = self.0["elements"].as_object() else { return };
         for (pointer, defaults) in elements {
@@ -70,8 +70,8 @@ impl Defaults {
     }
 }
 
-/// A record has several fields, each with its default; an object with one field is a choice between
-/// kinds of things, of which half a default would be nonsense.
+/// A record has several fields, each with its own default. An object with one field is an enum variant, for
+/// which a partial default would make no sense.
 fn as_record(value: &Value) -> Option<&Record> {
     value.as_object().filter(|fields| fields.len() > 1)
 }

@@ -1,6 +1,6 @@
-//! A scenario: an experiment as data, in the kernel's own words.
+//! A scenario: an experiment as data, expressed in the kernel's own types.
 //!
-//! The structs here hold what a document says after reading. Nothing in them is checked:
+//! These structs hold a document's contents after parsing. They are not validated here:
 //! [`from_json`](crate::run_record::RunRecord::from_json) and [`open`](crate::open::open) do that.
 
 use std::collections::{BTreeMap, BTreeSet};
@@ -17,14 +17,14 @@ use serde::{Deserialize, Deserializer, Serialize, Serializer};
 
 use crate::limits;
 
-/// What is fixed before a run begins, and how it is presented.
+/// The settings that are fixed before a run starts, and how the run is presented.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Scenario {
     /// The engine that the run was made with.
     #[serde(deserialize_with = "whole::<1, 1_000_000, _, _>")]
     pub engine: u32,
-    /// The protocol's name, as [`About::name`](netsplit_sim::describe::About::name) has it.
+    /// The protocol's name, as in [`About::name`](netsplit_sim::describe::About::name).
     #[serde(deserialize_with = "text::<{ limits::TITLE }, _>")]
     pub protocol: String,
     /// The version of the protocol's behaviour that the run was made with.
@@ -36,13 +36,13 @@ pub struct Scenario {
     /// At most three sentences: what to watch, what to try.
     #[serde(deserialize_with = "text::<{ limits::SUMMARY }, _>")]
     pub summary: String,
-    /// What it teaches, for sorting: `Elections`, `Partitions`, …
+    /// The topic, used for sorting: `Elections`, `Partitions`, …
     #[serde(deserialize_with = "text::<{ limits::TITLE }, _>")]
     pub topic: String,
-    /// From 1, for a first look, to 3, for those who have read the paper.
+    /// The difficulty, from 1 (a first look) to 3 (for readers of the paper).
     #[serde(deserialize_with = "whole::<1, 3, _, _>")]
     pub level: u8,
-    /// The seed of every draw. In quotes, since JavaScript's numbers do not hold them all.
+    /// The seed of all random draws. Quoted, because JavaScript numbers cannot represent every seed.
     #[serde(with = "quoted")]
     pub seed: u64,
     /// The end of the run.
@@ -58,32 +58,32 @@ pub struct Scenario {
     pub network: Network,
     /// How long a sync of the disk takes.
     pub disk: Delay,
-    /// Clocks that are off from the beginning.
+    /// Clocks that are inaccurate from the start.
     #[serde(deserialize_with = "list::<{ limits::EVERYONE }, _, _>")]
     pub clocks: Vec<ClockSpec>,
-    /// The protocol's parameters; those that a document leaves out have their frozen defaults here.
+    /// The protocol's parameters. Any that the document omits have their frozen defaults here.
     pub params: BTreeMap<String, ParamValue>,
-    /// Servers with parameters of their own; a later one wins.
+    /// Per-server parameter overrides; a later one wins.
     #[serde(deserialize_with = "list::<{ limits::NODES as usize }, _, _>")]
     pub rollouts: Vec<Rollout>,
     /// Rules that are broken on purpose.
     #[serde(deserialize_with = "list::<{ limits::NODES as usize }, _, _>")]
     pub flaws: BTreeSet<String>,
-    /// How fast to show it at first.
+    /// The initial playback speed.
     pub speed: Speed,
-    /// The moment at which it opens.
+    /// The moment at which the scenario opens.
     pub opens: SimTime,
-    /// When its point has shown, if it has one: not long after it opens.
+    /// The time by which the scenario has made its point, if it has one; shortly after it opens.
     pub point: Option<SimTime>,
 }
 
 impl Scenario {
-    /// Who takes part.
+    /// The participants.
     pub fn topology(&self) -> Topology {
         Topology { servers: self.nodes, clients: self.clients.len() as u16 }
     }
 
-    /// Gives a parameter another value.
+    /// Sets a parameter.
     pub fn set_param(&mut self, name: &str, value: ParamValue) {
         self.params.insert(name.to_owned(), value);
     }
@@ -109,30 +109,30 @@ mod quoted {
     }
 }
 
-/// Parameters that some servers have of their own: a change that has not reached all.
+/// Parameter overrides for some servers: a change that has not been rolled out to all.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Rollout {
-    /// Which servers.
+    /// The affected servers.
     #[serde(deserialize_with = "list::<{ limits::NODES as usize }, _, _>")]
     pub nodes: BTreeSet<NodeId>,
-    /// What they have instead.
+    /// The overriding values.
     pub params: BTreeMap<String, ParamValue>,
 }
 
-/// How links behave.
+/// The behavior of the links.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Network {
-    /// Every link, unless `links` says otherwise.
+    /// The model of every link that `links` does not override.
     pub link: LinkModel,
     /// Links that behave differently; a later entry wins.
     #[serde(with = "own_links")]
     pub links: Vec<(Link, LinkModel)>,
-    /// What messages of a kind, by its name, take on top of what their link takes.
+    /// Extra delays by name of message kind, added to the delay of the link.
     #[serde(with = "kinds")]
     pub kinds: Vec<(String, Delay)>,
-    /// What a cut does to messages under way.
+    /// The effect of a cut on messages in flight.
     pub under_way: UnderWay,
 }
 
@@ -184,21 +184,21 @@ mod kinds {
     }
 }
 
-/// A clock that is off from the beginning.
+/// A clock that is inaccurate from the start.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct ClockSpec {
-    /// Whose.
+    /// The node that owns the clock.
     pub node: NodeId,
-    /// By how many nanoseconds it is ahead.
+    /// How far the clock is ahead, in nanoseconds.
     #[serde(deserialize_with = "signed::<{ limits::UNTIL as i64 }, _, _>")]
     pub offset: i64,
-    /// By how many parts per million it runs fast.
+    /// How much too fast the clock runs, in parts per million.
     #[serde(rename = "drift", deserialize_with = "signed::<{ MAX_DRIFT_PPM as i64 }, _, _>")]
     pub drift_ppm: i32,
 }
 
-/// Virtual time per real time, in parts per million: at 10,000 a second of the run takes a hundred.
+/// Virtual time per real time, in parts per million: at 10,000, one second of the run takes 100 seconds.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 #[serde(transparent)]
 pub struct Speed(#[serde(deserialize_with = "speed")] pub u32);

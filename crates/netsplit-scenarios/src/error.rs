@@ -1,4 +1,4 @@
-//! What can be wrong with a document or a link, each in a sentence that names it and what is allowed.
+//! Errors in documents and links. Each message names the problem and what is allowed.
 
 use netsplit_words::say;
 use thiserror::Error;
@@ -8,42 +8,42 @@ use crate::versions::SCHEMA;
 /// Why a document cannot be opened.
 #[derive(Clone, Debug, PartialEq, Eq, Error)]
 pub enum OpenError {
-    /// It is no JSON.
+    /// The document is not valid JSON.
     #[error("{}", say!("this is not a scenario: line {line}, column {column} is not valid JSON", line, column))]
     NotJson {
-        /// From one.
+        /// Line number, starting at one.
         line: usize,
-        /// From one.
+        /// Column number, starting at one.
         column: usize,
     },
-    /// Its brackets nest too deeply.
+    /// The document is nested too deeply.
     #[error("{}", say!("this document nests deeper than {it} levels, which no scenario needs", it = _0))]
     TooDeep(usize),
-    /// It is too large.
+    /// The document is too large.
     #[error("{}", say!("this document is larger than {it} bytes, which is the most that is read", it = _0))]
     TooLarge(usize),
-    /// Made by a newer version in a syntax not known here.
+    /// The document was written by a newer version, in an unknown schema.
     #[error("{}", say!("this was written by a newer version of Netsplit (schema {it}; this one reads up to {newest})", it = _0, newest = SCHEMA))]
     NewerSchema(u64),
-    /// Nobody here speaks this protocol.
+    /// The protocol is unknown to this build.
     #[error("{}", say!("this build knows no protocol “{name}”; it knows {known}", name, known))]
     UnknownProtocol {
         /// The name given.
         name: String,
-        /// The names there are.
+        /// The known names.
         known: String,
     },
-    /// A field that means nothing.
+    /// An unknown field.
     #[error("{}", say!("{field} is not a known field; the known ones are {known}", field = path(place, name), known))]
     UnknownField {
-        /// Where it stands; empty for the top.
+        /// The path of the enclosing object; empty at the top level.
         place: String,
-        /// Its name.
+        /// The field's name.
         name: String,
-        /// The names there are.
+        /// The known names.
         known: String,
     },
-    /// A field that is not there.
+    /// A missing field.
     #[error("{}", say!("{it} is missing", it = _0))]
     Missing(String),
     /// A value of the wrong kind or out of range.
@@ -51,17 +51,17 @@ pub enum OpenError {
     Bad {
         /// The field's path.
         place: String,
-        /// What is allowed.
+        /// The allowed values.
         allowed: String,
-        /// What was given.
+        /// The given value.
         given: String,
     },
-    /// Something that makes no sense in this run.
+    /// A value that makes no sense in this run.
     #[error("{}", say!("{place}: {problem}", place, problem))]
     Impossible {
         /// The field's path.
         place: String,
-        /// What is wrong, and what is allowed.
+        /// A description of the problem and of what is allowed.
         problem: String,
     },
 }
@@ -69,28 +69,28 @@ pub enum OpenError {
 /// Why a link cannot be opened.
 #[derive(Clone, Debug, PartialEq, Eq, Error)]
 pub enum LinkError {
-    /// The end is missing.
+    /// The end of the link is missing.
     #[error("{}", say!("this link is cut short: its end is missing, as happens when a chat or a mail breaks a long line"))]
     Truncated,
-    /// Something in it changed on the way.
+    /// The link was altered in transit.
     #[error("{}", say!("this link was damaged on its way: its checksum does not match"))]
     Corrupt,
-    /// Too long.
+    /// The link is too long.
     #[error("{}", say!("this link is longer than {it} bytes, which is the most that is read", it = _0))]
     TooLong(usize),
-    /// Too large once unpacked.
+    /// The payload is too large once unpacked.
     #[error("{}", say!("this link unpacks to more than {it} bytes, which is the most that is read", it = _0))]
     TooLarge(usize),
-    /// Packed in a newer way.
+    /// The payload uses a newer envelope.
     #[error("{}", say!("this link was made by a newer version of Netsplit (envelope {it}; this one reads 1)", it = _0))]
     NewerEnvelope(u32),
-    /// Packed in an unknown way.
+    /// The payload uses an unknown codec.
     #[error("{}", say!("this link is packed in a way unknown here (“{it}”); the known ones are j (plain) and z (deflated)", it = _0))]
     UnknownCodec(String),
-    /// Its checksum fits and it still cannot be unpacked.
+    /// The checksum matches, but the payload cannot be unpacked.
     #[error("{}", say!("this link cannot be unpacked: {it}", it = _0))]
     NotPacked(&'static str),
-    /// Unpacked, it is no run.
+    /// The unpacked payload is not a valid run.
     #[error(transparent)]
     Document(#[from] OpenError),
     /// The gallery has no such scenario.
@@ -98,46 +98,46 @@ pub enum LinkError {
     UnknownName {
         /// The name given.
         name: String,
-        /// Names like it.
+        /// Similar names.
         nearest: String,
     },
-    /// The gallery has the scenario, not this revision.
+    /// The gallery has the scenario, but not this revision.
     #[error("{}", say!("“{name}” is here at revision {has}, not {asked}", name, has, asked))]
     UnknownRevision {
         /// The scenario.
         name: String,
-        /// The revision asked for.
+        /// The requested revision.
         asked: u32,
-        /// The revision there is.
+        /// The available revision.
         has: u32,
     },
-    /// A part of the fragment with a value that it cannot have.
+    /// An item of the fragment has an invalid value.
     #[error("{}", say!("{item} in this link must be {allowed}, not “{given}”", item, allowed, given))]
     BadItem {
-        /// Which part.
+        /// The name of the item.
         item: &'static str,
-        /// What is allowed.
+        /// The allowed values.
         allowed: &'static str,
-        /// What was given.
+        /// The given value.
         given: String,
     },
     /// Two runs in one link.
     #[error("{}", say!("this link names two runs: it has both {it} and {other}, and only one of scenario, s and src may stand in it", it = _0, other = _1))]
     TwoSources(&'static str, &'static str),
-    /// No run, although it seems to want one.
+    /// The link names no run, although its other items need one.
     #[error("{}", say!("this link names no run: it has {it}, and one of scenario, s and src is needed", it = _0))]
     NoSource(String),
-    /// A file, which has to be fetched first.
+    /// The link points to a file, which must be fetched first.
     #[error("{}", say!("this link points to a file at {it}, which has to be fetched first", it = _0))]
     NotFetched(String),
 }
 
-/// `clients.home`; at the top only the name.
+/// A field's path, such as `clients.home`; at the top level, only the name.
 fn path(place: &str, name: &str) -> String {
     if place.is_empty() { name.to_owned() } else { [place, ".", name].concat() }
 }
 
-/// Texts from links are hostile: a sentence quotes no more than a line of one.
+/// Text from links is untrusted, so an error message quotes at most one line of it.
 pub(crate) fn clip(text: &str) -> String {
     const MOST: usize = 60;
     let mut letters = text.chars();
@@ -148,7 +148,7 @@ pub(crate) fn clip(text: &str) -> String {
     one_line(&clipped)
 }
 
-/// Line breaks and other control characters have no place in a sentence.
+/// Replaces line breaks and other control characters, which do not belong in a message.
 pub(crate) fn one_line(text: &str) -> String {
     text.chars()
         .map(|letter| if letter.is_control() { char::REPLACEMENT_CHARACTER } else { letter })

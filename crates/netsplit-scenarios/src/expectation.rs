@@ -1,4 +1,4 @@
-//! What a run is expected to show, as data that can be asserted.
+//! Expectations about a run, as data that can be asserted.
 
 use std::fmt;
 
@@ -19,176 +19,176 @@ use crate::limits;
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case", deny_unknown_fields)]
 pub enum Expectation {
-    /// How often a kind of moment comes.
+    /// How often a kind of mark occurs.
     Mark {
-        /// Which kind.
+        /// The kind of mark.
         kind: Mark,
-        /// At whom; anyone if `None`.
+        /// The node; any node if `None`.
         node: Option<NodeId>,
-        /// Counted from here on.
+        /// Start of the counting period.
         #[serde(default, deserialize_with = "or_default")]
         after: SimTime,
-        /// Counted up to here; to the end if `None`.
+        /// End of the counting period; the end of the run if `None`.
         by: Option<SimTime>,
-        /// At least so often.
+        /// Minimum count.
         #[serde(default = "once", deserialize_with = "at_least")]
         at_least: u32,
-        /// At most so often, if limited.
+        /// Maximum count, if any.
         #[serde(default, deserialize_with = "at_most")]
         at_most: Option<u32>,
     },
     /// How often a rule of the protocol was applied.
     Rule {
-        /// Its name, as the trace has it.
+        /// The rule's name, as in the trace.
         #[serde(deserialize_with = "text::<{ limits::TEXT }, _>")]
         name: String,
-        /// By whom; anyone if `None`.
+        /// The node that applied the rule; any node if `None`.
         node: Option<NodeId>,
-        /// At least so often.
+        /// Minimum count.
         #[serde(default = "once", deserialize_with = "at_least")]
         at_least: u32,
-        /// At most so often, if limited.
+        /// Maximum count, if any.
         #[serde(default, deserialize_with = "at_most")]
         at_most: Option<u32>,
     },
-    /// How many running servers show something at one moment.
+    /// How many running servers show a given value at one moment.
     Together {
         /// A name as in [`Field`](Self::Field).
         #[serde(deserialize_with = "text::<{ limits::TEXT }, _>")]
         name: String,
-        /// The text they show.
+        /// The expected text.
         #[serde(deserialize_with = "text::<{ limits::TEXT }, _>")]
         is: String,
-        /// At least so many.
+        /// Minimum count.
         #[serde(default = "once", deserialize_with = "at_least")]
         at_least: u32,
-        /// At most so many, if limited.
+        /// Maximum count, if any.
         #[serde(default, deserialize_with = "at_most")]
         at_most: Option<u32>,
-        /// A name as above: of those that differ in it pairwise, so many.
+        /// A field name, as above. If set, only servers with pairwise different values of this field are counted.
         differ: Option<String>,
-        /// When; at the end if `None`.
+        /// The time of the check; the end of the run if `None`.
         at: Option<SimTime>,
     },
-    /// What a participant shows.
+    /// The displayed value of a participant's field.
     Field {
-        /// Who.
+        /// The participant.
         node: NodeId,
-        /// A field by its name, an item of one that is a list (`clock[1]` is the first), or `role`, `badge`, `status`,
-        /// `log.labels`, `log.epochs`, `log.settled`.
+        /// The name of a field, an item of a list field (`clock[1]` is the first), or `role`, `badge`,
+        /// `status`, `log.labels`, `log.epochs`, `log.settled`.
         #[serde(deserialize_with = "text::<{ limits::TEXT }, _>")]
         name: String,
-        /// The text it shows.
+        /// The expected text.
         #[serde(deserialize_with = "text::<{ limits::TEXT }, _>")]
         is: String,
-        /// When; at the end if `None`.
+        /// The time of the check; the end of the run if `None`.
         at: Option<SimTime>,
     },
-    /// Whether a property was never broken.
+    /// Whether a property was never violated.
     Property {
-        /// Its name in documents.
+        /// The property's name in documents.
         #[serde(deserialize_with = "text::<{ limits::TEXT }, _>")]
         name: String,
-        /// `true`: never broken. `false`: broken at some point.
+        /// `true`: never violated. `false`: violated at some point.
         holds: bool,
     },
     /// How a client's operation ended.
     Op {
-        /// Whose.
+        /// The client.
         client: NodeId,
-        /// Which of its operations, from one.
+        /// The number of the client's operation, starting at one.
         #[serde(deserialize_with = "whole::<1, { limits::COUNT }, _, _>")]
         n: u32,
-        /// How.
+        /// The expected outcome.
         outcome: ExpectedOutcome,
     },
-    /// How many operations ended so.
+    /// How many operations ended with a given outcome.
     Ops {
-        /// Whose; anyone's if `None`.
+        /// The client; any client if `None`.
         client: Option<NodeId>,
-        /// How.
+        /// The outcome to count.
         outcome: ExpectedOutcome,
-        /// Of those asked for from here on.
+        /// Earliest invocation time of the counted operations.
         #[serde(default, deserialize_with = "or_default")]
         after: SimTime,
-        /// Of those asked for up to here; to the end if `None`.
+        /// Latest invocation time; the end of the run if `None`.
         by: Option<SimTime>,
-        /// At least so many.
+        /// Minimum count.
         #[serde(default = "once", deserialize_with = "at_least")]
         at_least: u32,
-        /// At most so many, if limited.
+        /// Maximum count, if any.
         #[serde(default, deserialize_with = "at_most")]
         at_most: Option<u32>,
     },
-    /// How many operations ended well while walls divided the servers, from the question to the answer.
+    /// How many operations succeeded while walls divided the servers, from request to response.
     ServedBehindWall {
-        /// Whose.
+        /// The client.
         client: NodeId,
-        /// Of those asked for from here on.
+        /// Earliest invocation time of the counted operations.
         #[serde(default, deserialize_with = "or_default")]
         after: SimTime,
-        /// Of those asked for up to here; to the end if `None`.
+        /// Latest invocation time; the end of the run if `None`.
         by: Option<SimTime>,
-        /// At least so many.
+        /// Minimum count.
         #[serde(default = "once", deserialize_with = "at_least")]
         at_least: u32,
     },
-    /// That a client's operation ended well, and took longer than this.
+    /// A client's operation succeeded and took longer than a given duration.
     Took {
-        /// Whose.
+        /// The client.
         client: NodeId,
-        /// Which of its operations, from one.
+        /// The number of the client's operation, starting at one.
         #[serde(deserialize_with = "whole::<1, { limits::COUNT }, _, _>")]
         n: u32,
-        /// From the question to the answer.
+        /// The duration to exceed, from request to response.
         over: SimDuration,
     },
     /// Whether the log of a server holds an entry.
     Entry {
-        /// Whose log.
+        /// The server.
         node: NodeId,
         /// The entry, as the page labels it: `B`.
         #[serde(deserialize_with = "text::<{ limits::TEXT }, _>")]
         label: String,
-        /// When; at the end if `None`.
+        /// The time of the check; the end of the run if `None`.
         at: Option<SimTime>,
     },
-    /// How many acknowledged writes are gone although no later one replaced them, once replicas agree.
+    /// How many acknowledged writes are lost without having been replaced by a later write, once the replicas agree.
     Lost {
-        /// At least so many.
+        /// Minimum count.
         #[serde(default = "once", deserialize_with = "at_least")]
         at_least: u32,
     },
-    /// What the history of the clients is, up to a time.
+    /// The verdict on the clients' history up to a given time.
     Verdict {
-        /// What is claimed of it, by its name in documents: `linearizable`, `causal`, …
+        /// The claimed consistency model, by its name in documents: `linearizable`, `causal`, …
         #[serde(rename = "model")]
         claim: Claim,
-        /// What a checker answers.
+        /// The expected result of the checker.
         is: Answer,
-        /// Operations up to here; up to the end if `None`.
+        /// The end of the checked history; the end of the run if `None`.
         at: Option<SimTime>,
     },
-    /// Whether those replicas that should hold a key hold the same, for every key.
+    /// Whether, for every key, the replicas responsible for it hold the same values.
     Replicas {
-        /// Whether they do.
+        /// Whether the replicas are expected to agree.
         equal: bool,
-        /// When; at the end if `None`.
+        /// The time of the check; the end of the run if `None`.
         at: Option<SimTime>,
     },
-    /// How many crashes, walls, losses and the like the script may use.
+    /// How many crashes, walls, losses and the like the fault schedule may use.
     Faults {
-        /// At most so many interventions that are not client requests.
+        /// Maximum number of interventions, excluding client requests and conditions.
         #[serde(deserialize_with = "whole::<0, { limits::COUNT }, _, _>")]
         at_most: u32,
     },
     /// The digest at the end.
     Digest(Digest),
-    /// Every one of these.
+    /// All of these expectations are met.
     All(#[serde(deserialize_with = "list::<{ limits::EXPECTATIONS }, _, _>")] Vec<Expectation>),
-    /// At least one of these.
+    /// At least one of these expectations is met.
     Any(#[serde(deserialize_with = "list::<{ limits::EXPECTATIONS }, _, _>")] Vec<Expectation>),
-    /// Not one of these.
+    /// None of these expectations is met.
     None(#[serde(deserialize_with = "list::<{ limits::EXPECTATIONS }, _, _>")] Vec<Expectation>),
 }
 
@@ -204,7 +204,7 @@ fn at_least<'de, D: Deserializer<'de>>(from: D) -> Result<u32, D::Error> {
     at_most(from).map(|count| count.unwrap_or_else(once))
 }
 
-/// A consistency model by its name; of which kind of object, the protocol says.
+/// The name of a consistency model. The protocol determines the kind of object.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 #[serde(transparent)]
 pub struct Claim(pub &'static str);
@@ -217,7 +217,7 @@ impl<'de> Deserialize<'de> for Claim {
 }
 
 impl Claim {
-    /// The names that there are.
+    /// The valid names.
     pub fn names() -> impl Iterator<Item = &'static str> {
         Consistency::of(Model::Register).into_iter().map(Consistency::name)
     }
@@ -228,20 +228,20 @@ impl Claim {
     }
 }
 
-/// What a checker answers.
+/// The result of a checker.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "snake_case")]
 pub enum Answer {
-    /// Nothing contradicts it.
+    /// Nothing contradicts the claim.
     Ok,
-    /// It is broken.
+    /// The claim is violated.
     Violation,
-    /// The search stopped before it knew.
+    /// The search stopped before reaching a result.
     Unknown,
 }
 
 impl Answer {
-    /// Its name in documents.
+    /// The result's name in documents.
     pub const fn name(self) -> &'static str {
         match self {
             Self::Ok => "ok",
@@ -250,7 +250,7 @@ impl Answer {
         }
     }
 
-    /// The answer that a verdict is.
+    /// The result that corresponds to a verdict.
     pub fn of(verdict: &Verdict) -> Self {
         match verdict {
             Verdict::Ok(_) => Self::Ok,
@@ -269,22 +269,22 @@ impl<'de> Deserialize<'de> for Answer {
 /// How an operation is expected to end.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum ExpectedOutcome {
-    /// It happened, whatever was seen.
+    /// The operation succeeded, with any result.
     Ok,
-    /// It happened and returned this value.
+    /// The operation succeeded and returned this value.
     OkWith(Value),
-    /// It happened and returned these values side by side.
+    /// The operation succeeded and returned these sibling values.
     OkWithMany(Vec<i64>),
-    /// It did not happen.
+    /// The operation did not take effect.
     Fail,
-    /// Unknown.
+    /// The outcome is unknown.
     Info,
-    /// Never answered.
+    /// The operation never got a response.
     Pending,
 }
 
-/// `"ok"`, `{"ok": 4}`, `{"ok": null}` for nothing read, `{"ok": [1, 2]}` for several values, `"fail"`, `"info"`,
-/// `"pending"`.
+/// `"ok"`, `{"ok": 4}`, `{"ok": null}` for a read that found no value, `{"ok": [1, 2]}` for several values,
+/// `"fail"`, `"info"`, `"pending"`.
 impl Serialize for ExpectedOutcome {
     fn serialize<S: Serializer>(&self, to: S) -> Result<S::Ok, S::Error> {
         match self {
@@ -331,7 +331,7 @@ impl<'de> Visitor<'de> for OutcomeVisitor {
     }
 }
 
-/// What a read saw: nothing, a value, or a list of several.
+/// The result of a read: no value, one value, or a list of several.
 struct Seen(ExpectedOutcome);
 
 #[derive(Deserialize)]

@@ -1,5 +1,5 @@
-//! What can be asked about something that has not happened, and the answers: why an operation is not
-//! answered, why homes do not agree, why a stand-in still keeps what is not its own.
+//! Answers to "why not?" questions: why an operation has no response, why home replicas disagree, and why a
+//! stand-in still holds hints.
 
 use netsplit_sim::describe::{Answer, Ask, Describe, Question, Sentence, Subject, shown_key, shown_value};
 use netsplit_sim::history::{OpRow, Value};
@@ -13,22 +13,22 @@ use super::QuorumReplication;
 use super::coordination::Coordination;
 use super::views::server::kept;
 
-/// Why do homes not agree?
+/// Why do the home replicas disagree?
 const AGREE: u8 = 0;
-/// Why does a stand-in still keep hints?
+/// Why does a stand-in still hold hints?
 const HINTS: u8 = 1;
-/// Why is an operation not answered?
+/// Why does an operation have no response?
 const ANSWERED: u8 = 2;
 
-/// The most keys that an answer names.
+/// Maximum number of keys that an answer lists.
 const MOST_KEYS: usize = 4;
 
-/// What each home of a key holds.
+/// The values held by each home replica of a key.
 type Held = Vec<(NodeId, Vec<i64>)>;
 
 type Worlds<'a> = &'a World<QuorumReplication>;
 
-/// The questions that make sense at the cursor.
+/// The questions that apply at the cursor.
 pub(super) fn questions(world: Worlds<'_>, run: &dyn Run, about: Subject) -> Vec<Question> {
     let question = |number, label: String| vec![Question { ask: Ask { subject: about, number }, label }];
     match about {
@@ -45,7 +45,7 @@ pub(super) fn questions(world: Worlds<'_>, run: &dyn Run, about: Subject) -> Vec
     }
 }
 
-/// The answer at the cursor.
+/// Answers a question at the cursor.
 pub(super) fn answer(world: Worlds<'_>, run: &dyn Run, ask: Ask) -> Answer {
     let sentences = match (ask.subject, ask.number) {
         (Subject::System, AGREE) => disagree(world),
@@ -59,14 +59,14 @@ pub(super) fn answer(world: Worlds<'_>, run: &dyn Run, ask: Ask) -> Answer {
     Answer { sentences }
 }
 
-/// Keys whose homes do not hold the same, with what each holds.
+/// Keys whose home replicas disagree, with the values that each replica holds.
 fn differing(world: Worlds<'_>) -> Vec<(u32, Held)> {
     let replicas = QuorumReplication::replicas(world).into_iter();
     let keys = replicas.map(|(key, held)| (key, held.into_iter().collect::<Held>()));
     keys.filter(|(_, held)| held.iter().any(|(_, numbers)| *numbers != held[0].1)).collect()
 }
 
-/// §4.6, §4.7, §5: what would bring replicas together.
+/// §4.6, §4.7, §5: lists the differences and the mechanisms that would make the replicas converge.
 fn disagree(world: Worlds<'_>) -> Vec<Sentence> {
     let config = world.config();
     let mut told: Vec<Sentence> = Vec::new();
@@ -101,7 +101,7 @@ fn shown_numbers(numbers: &[i64]) -> String {
     if shown.is_empty() { say!("nothing").to_owned() } else { shown.join(" | ") }
 }
 
-/// What a server keeps for others, by home.
+/// The hints that a server holds, as (home, key) pairs.
 fn hints(world: Worlds<'_>, id: NodeId) -> Vec<(NodeId, u32)> {
     let exists = !id.is_client() && world.topology().contains(id);
     let Some(server) = exists.then(|| world.server(id)).flatten() else { return Vec::new() };
@@ -126,7 +126,7 @@ fn keeps(world: Worlds<'_>, run: &dyn Run, id: NodeId) -> Vec<Sentence> {
     told
 }
 
-/// Why nothing has come back from somebody yet, as far as the stage can see and the servers cannot.
+/// Why a node has not replied yet, based on state that is visible on the stage but not to the servers.
 fn silence(run: &dyn Run, from: NodeId, to: NodeId) -> &'static str {
     let cut = run.is_cut(Link::new(from, to)) || run.is_cut(Link::new(to, from));
     match run.status(to) {
@@ -137,7 +137,7 @@ fn silence(run: &dyn Run, from: NodeId, to: NodeId) -> &'static str {
     }
 }
 
-/// An operation that somebody coordinates, and who does.
+/// The coordinator of an operation that is still in progress, and its state for that operation.
 fn waiting<'a>(world: Worlds<'a>, run: &dyn Run, row: u32) -> Option<(NodeId, &'a Coordination)> {
     let row: &OpRow = run.history().get(row as usize)?;
     if row.returned_by(run.step()).is_some() {
@@ -149,7 +149,7 @@ fn waiting<'a>(world: Worlds<'a>, run: &dyn Run, row: u32) -> Option<(NodeId, &'
     server.coordinations.iter().find(mine).map(|coordination| (pending.asked, coordination))
 }
 
-/// §4.5: who has answered, and what is known of those who have not.
+/// §4.5: reports how many replicas have replied, and what is known about the others.
 fn unanswered(world: Worlds<'_>, run: &dyn Run, row: u32) -> Vec<Sentence> {
     let Some((id, coordination)) = waiting(world, run, row) else { return Vec::new() };
     let (count, needed) = (coordination.count(), coordination.needed);

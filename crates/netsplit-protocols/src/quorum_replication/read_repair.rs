@@ -1,4 +1,4 @@
-//! §5: read repair: what a read has found out about stale replicas is put to use.
+//! §5: read repair, which updates the stale replicas that a read has found.
 
 use netsplit_sim::note::{Note, node};
 
@@ -8,7 +8,7 @@ use super::rules;
 use super::server::{Context, Server};
 
 impl Server {
-    /// §5: once nobody else is waited for, replicas that answered with old versions are updated.
+    /// §5: once no more replies are awaited, updates the replicas that replied with old versions.
     pub(super) fn repair(&mut self, coordination: &Coordination, ctx: &mut Context<'_>) {
         let Task::Read { newest, answers } = &coordination.task else { return };
         let rule = ctx.config.reconciliation;

@@ -1,4 +1,4 @@
-//! §4.4, §4.5: a replica stores what it is sent, unless it knows better, and tells what it holds.
+//! §4.4, §4.5: a replica stores the versions it receives, unless it has newer ones, and serves reads.
 
 use netsplit_sim::describe::value_arg;
 use netsplit_sim::history::Value;
@@ -12,13 +12,13 @@ use super::rules;
 use super::server::{Context, Server};
 
 impl Server {
-    /// W: stores, and acknowledges once that is safe.
+    /// W: stores the write and acknowledges it once it is durable.
     pub(super) fn on_write(&mut self, from: NodeId, write: ReplicaWrite, ctx: &mut Context<'_>) {
         self.accept(from, write.key, &write.object, write.hint, ctx);
         acknowledge(from, Message::Ack(write.op), ctx);
     }
 
-    /// Stores as a home, or keeps as a stand-in.
+    /// Stores the object as a home replica, or as a hint if this server is a stand-in.
     pub(super) fn accept(
         &mut self,
         from: NodeId,
@@ -33,7 +33,7 @@ impl Server {
         }
     }
 
-    /// §4.4: a replica keeps what is new to it beside, or instead of, what it has.
+    /// §4.4: a replica stores new versions alongside, or in place of, its existing ones.
     pub(super) fn store(&mut self, from: NodeId, key: u32, object: &Object, ctx: &mut Context<'_>) {
         let rule = ctx.config.reconciliation;
         let held = self.kept(ctx).store.get(key);
@@ -46,7 +46,7 @@ impl Server {
         self.put(key, joined, ctx);
     }
 
-    /// §4.6: a stand-in keeps what it is sent apart, with the home for which it is meant.
+    /// §4.6: a stand-in stores the object separately, tagged with the home replica it is meant for.
     fn keep_hint(&mut self, home: NodeId, key: u32, object: &Object, ctx: &mut Context<'_>) {
         let rule = ctx.config.reconciliation;
         let held = self.kept(ctx).hints.get(&(home, key)).cloned().unwrap_or_default();
@@ -57,15 +57,15 @@ impl Server {
         self.wait_to_hand_over(ctx);
     }
 
-    /// R: tells what it holds, for itself and for others.
+    /// R: replies with the versions that this server holds, including hints.
     pub(super) fn on_read(&mut self, from: NodeId, op: OpId, key: u32, ctx: &mut Context<'_>) {
         ctx.note(Note::new(rules::TELL, [node(ctx.me), node(from), u64::from(key)]));
         let object = self.known(key, ctx);
         ctx.send(from, Message::Reply(op, object));
     }
 
-    /// What it holds of a key, for itself and for others. Where writes go to the disk, only what is there:
-    /// a crash must not take back what somebody has read.
+    /// The versions of a key that this server holds, including hints. If writes go to disk, only durable
+    /// versions count: a crash must not undo a value that has been read.
     pub(super) fn known(&self, key: u32, ctx: &Context<'_>) -> Object {
         let kept = if ctx.config.sync_writes { ctx.durable() } else { &self.memory };
         if kept.hints.is_empty() {
@@ -75,7 +75,7 @@ impl Server {
         kept.known(key).fold(Object::default(), |known, object| rule.join(&known, object))
     }
 
-    /// §5: a coordinator has seen that this replica is behind.
+    /// §5: handles a repair from a coordinator that found this replica stale.
     pub(super) fn on_repair(&mut self, from: NodeId, key: u32, object: &Object, ctx: &mut Context<'_>) {
         if ctx.config.flaws.blind_repair {
             let args = [node(ctx.me), u64::from(key), node(from)];
@@ -87,7 +87,7 @@ impl Server {
     }
 }
 
-/// An answer that vouches for what was stored: it waits for the disk, where there is one to wait for.
+/// Sends an acknowledgement of stored data, after any pending disk writes are durable.
 pub(super) fn acknowledge(to: NodeId, message: Message, ctx: &mut Context<'_>) {
     if ctx.config.flaws.ack_before_durable {
         ctx.send(to, message);

@@ -1,4 +1,4 @@
-//! §4.2, §4.3: keys and virtual nodes on a circle of hash values, and the preference list of a key.
+//! §4.2, §4.3: keys and virtual nodes on the hash ring, and the preference list of a key.
 
 use netsplit_sim::encode::Encode;
 use netsplit_sim::footprint::Footprint;
@@ -6,31 +6,31 @@ use netsplit_sim::id::NodeId;
 
 use crate::quorum::ServerSet;
 
-/// The most replicas that a key can have.
+/// Maximum number of replicas per key.
 pub(super) const MOST_REPLICAS: u8 = 10;
 
-/// A place on the circle of hash values.
+/// A position on the hash ring.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash, Encode, Footprint)]
 pub struct Position(pub u64);
 
 impl Position {
-    /// Where a key stands.
+    /// The position of a key.
     pub fn of_key(key: u32) -> Self {
         Self(mix(u64::from(key) ^ 0x6b65_7900_0000_0000))
     }
 
-    /// Where a server's `token`-th virtual node stands; `ring` is another circle for each number.
+    /// The position of a server's `token`-th virtual node. Each value of `ring` gives a different layout.
     fn of_token(ring: u64, owner: NodeId, token: u64) -> Self {
         Self(mix(mix(ring).wrapping_add(u64::from(owner.raw()) << 32 | token)))
     }
 
-    /// In parts per million of the circle.
+    /// The position in parts per million of the ring.
     pub fn ppm(self) -> u32 {
         ((u128::from(self.0) * 1_000_000) >> 64) as u32
     }
 }
 
-/// The finalizer of SplitMix64: each bit of the input moves half of the output. Frozen, as runs are.
+/// The SplitMix64 finalizer: each input bit flips half of the output bits. Must not change, because runs depend on it.
 fn mix(bits: u64) -> u64 {
     let bits = bits.wrapping_add(0x9e37_79b9_7f4a_7c15);
     let bits = (bits ^ bits >> 30).wrapping_mul(0xbf58_476d_1ce4_e5b9);
@@ -38,23 +38,23 @@ fn mix(bits: u64) -> u64 {
     bits ^ bits >> 31
 }
 
-/// A virtual node: it owns what lies between the one before it and its own position.
+/// A virtual node. It owns the range between its predecessor and its own position.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Footprint)]
 pub struct Token {
-    /// Where it stands.
+    /// Position on the ring.
     pub at: Position,
-    /// Whose it is.
+    /// The server that owns this virtual node.
     pub owner: NodeId,
 }
 
-/// The virtual nodes of all members, in the order of the circle.
+/// The virtual nodes of all members, in ring order.
 #[derive(Clone, Debug, PartialEq, Eq, Footprint)]
 pub struct Ring {
     tokens: Vec<Token>,
 }
 
 impl Ring {
-    /// The ring of these members, each with that many virtual nodes.
+    /// Builds the ring of `members`, each with `virtual_nodes` virtual nodes.
     pub fn new(ring: u64, members: ServerSet, virtual_nodes: u64) -> Self {
         let mut tokens: Vec<Token> = Vec::new();
         for owner in members.iter() {
@@ -67,13 +67,13 @@ impl Ring {
         Self { tokens }
     }
 
-    /// The virtual nodes, in the order of the circle.
+    /// The virtual nodes, in ring order.
     pub fn tokens(&self) -> &[Token] {
         &self.tokens
     }
 
-    /// §4.3: the servers in the order in which they are asked about a key, each once: clockwise from
-    /// the key, skipping positions of servers that are already there.
+    /// §4.3: the distinct servers in the order in which they are contacted for a key: clockwise from the key,
+    /// skipping positions of servers that are already listed.
     pub fn preference_list(&self, key: u32) -> impl Iterator<Item = NodeId> {
         let first = self.tokens.partition_point(|token| token.at < Position::of_key(key));
         let (before, after) = self.tokens.split_at(first);
@@ -85,7 +85,7 @@ impl Ring {
         })
     }
 
-    /// The first `n` of the preference list: the homes of a key.
+    /// The home replicas of a key: the first `n` servers of its preference list.
     pub fn homes(&self, key: u32, n: u8) -> Homes {
         let mut homes = Homes::default();
         self.preference_list(key).take(usize::from(n)).for_each(|id| homes.push(id));
@@ -93,7 +93,7 @@ impl Ring {
     }
 }
 
-/// A few servers in the order of a preference list.
+/// A short list of servers in preference-list order.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Homes {
     nodes: [NodeId; MOST_REPLICAS as usize],
@@ -112,17 +112,17 @@ impl Homes {
         self.len += 1;
     }
 
-    /// The servers, the first first.
+    /// The servers, most preferred first.
     pub fn as_slice(&self) -> &[NodeId] {
         &self.nodes[..usize::from(self.len)]
     }
 
-    /// Whether a server is one of them.
+    /// Whether the list contains this server.
     pub fn contains(&self, id: NodeId) -> bool {
         self.as_slice().contains(&id)
     }
 
-    /// Those of these that are not among the others.
+    /// The servers in this list that are not in `others`.
     pub fn without(&self, others: &Self) -> impl Iterator<Item = NodeId> {
         self.as_slice().iter().copied().filter(move |id| !others.contains(*id))
     }

@@ -1,4 +1,4 @@
-//! §4.8.1, §4.9: servers join and leave the ring, tell everybody, and pass on the keys that moved.
+//! §4.8.1, §4.9: servers join and leave the ring, announce the change, and transfer the keys that moved.
 
 use std::rc::Rc;
 
@@ -15,7 +15,7 @@ use super::rules;
 use super::server::{Context, Server};
 
 impl Server {
-    /// §4.8.1: an administrator adds a server to the ring, or takes it out, at that server.
+    /// §4.8.1: handles an administrator's order for this server to join or leave the ring.
     pub(super) fn obey(&mut self, ordered: OrderName, ctx: &mut Context<'_>) {
         let joins = ordered == order::JOIN;
         if self.membership().of(ctx.me).member == joins {
@@ -30,7 +30,7 @@ impl Server {
         self.gossip(ctx);
     }
 
-    /// Works with another ring from now on, and passes on what it is no home of any more.
+    /// Switches to a new ring and transfers the keys for which this server is no longer a home replica.
     fn adopt(&mut self, membership: Membership, ctx: &mut Context<'_>) {
         let ring = Ring::new(ctx.config.ring, membership.members(), ctx.config.virtual_nodes);
         let before = std::mem::replace(&mut self.ring, Rc::new(ring));
@@ -41,7 +41,7 @@ impl Server {
         self.wait_to_hand_over(ctx);
     }
 
-    /// Tells those who do not know yet how the ring changed, until they say that they do.
+    /// Sends the ring change to the servers that have not acknowledged it, and repeats until they do.
     pub(super) fn gossip(&mut self, ctx: &mut Context<'_>) {
         let membership = self.membership().clone();
         ctx.note(Note::new(rules::GOSSIP, [node(ctx.me), u64::from(membership.members().count())]));
@@ -51,7 +51,7 @@ impl Server {
         }
     }
 
-    /// A restarted server that changed the ring cannot know whom it told.
+    /// A server that changed the ring gossips again after a restart, since it cannot know which peers it notified.
     pub(super) fn resume_gossip(&mut self, ctx: &mut Context<'_>) {
         if self.membership().of(ctx.me).changes > 0 {
             ctx.peers().for_each(|id| self.untold.insert(id));
@@ -76,15 +76,15 @@ impl Server {
                 ctx.cancel_timer(timer::GOSSIP);
             }
         }
-        // It may have known of a change that this server had missed.
+        // The peer may know of a change that this server missed.
         let known = self.membership().merge(knows);
         if known != *self.membership() {
             self.adopt(known, ctx);
         }
     }
 
-    /// §4.9: for every key that has moved, who is no home any more passes it to who has become one. If
-    /// nobody dropped out, the first of those that stayed does.
+    /// §4.9: for every key that has moved, a former home replica transfers it to a new one. If no replica
+    /// dropped out, the first remaining one does.
     fn plan_moves(&mut self, before: &Ring, ctx: &Context<'_>) {
         let n = ctx.config.n;
         let mut moving = (*self.moving).clone();
@@ -96,7 +96,7 @@ impl Server {
         self.moving = Rc::new(moving);
     }
 
-    /// After a restart: whatever it is no home of is on its way to all homes.
+    /// After a restart, schedules every key for which this server is not a home replica for transfer to all its homes.
     pub(super) fn resume_moves(&mut self, ctx: &mut Context<'_>) {
         let mut moving = (*self.moving).clone();
         for (key, _) in self.kept(ctx).store.iter() {
@@ -110,7 +110,7 @@ impl Server {
     }
 }
 
-/// To whom `me` passes a key on.
+/// The servers to which `me` transfers a key.
 fn heirs(me: NodeId, old: &Homes, new: &Homes) -> impl Iterator<Item = NodeId> {
     let gone = old.without(new).count();
     let place = old.without(new).position(|id| id == me);

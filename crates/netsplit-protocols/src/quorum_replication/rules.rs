@@ -1,5 +1,5 @@
-//! Every rule that can be seen at work, with the sentence that says so. Sections are those of DeCandia
-//! et al. 2007 unless they say otherwise.
+//! Every observable rule, with the message that describes it. Section numbers refer to DeCandia et al. 2007
+//! unless stated otherwise.
 
 use crate::kit::tables::rules;
 

@@ -1,4 +1,4 @@
-//! A server: its volatile state, and the one place where each event finds its rule.
+//! A server: its volatile state, and the dispatch of each event to its rule.
 
 use netsplit_sim::encode::Encode;
 use netsplit_sim::footprint::Footprint;
@@ -24,57 +24,57 @@ use super::trail::Trail;
 use crate::quorum::ServerSet;
 use crate::version_vector::{Actor, Dot};
 
-/// What a server's handlers may use.
+/// The context passed to a server's handlers.
 pub(super) type Context<'a> = ServerContext<'a, QuorumReplication>;
 
-/// Purposes of draws.
+/// Purposes of random draws.
 const EPOCH_DRAW: u8 = 0;
 pub(super) const REPLICA_DRAW: u8 = 1;
 pub(super) const COMPARE_DRAW: u8 = 2;
 
-/// What a server keeps in memory; a crash loses it.
+/// A server's in-memory state, which is lost in a crash.
 #[derive(Clone, Debug, Encode, Footprint)]
 pub struct Server {
-    /// Itself.
+    /// This server's id.
     #[encode(skip)]
     pub(super) me: NodeId,
-    /// Which of its lives this is: part of the name of every write it coordinates.
+    /// Identifies this incarnation. Part of the dot of every write that the server coordinates.
     pub(super) epoch: u16,
-    /// How many writes it has named in this life.
+    /// Number of dots assigned to writes in this incarnation.
     pub(super) named: u32,
-    /// How many operations it has coordinated in this life.
+    /// Number of operations coordinated in this incarnation.
     pub(super) coordinated: u32,
-    /// What it keeps if it trusts its memory; empty where writes go to the disk.
+    /// The stored data if writes stay in memory. Empty if writes go to disk.
     pub(super) memory: Kept,
-    /// The members and their positions, as far as it knows.
+    /// This server's view of the members and their positions.
     #[encode(skip)]
     pub(super) ring: Rc<Ring>,
-    /// What it has named for keys that it is no home of: told with every later write of the key, so
-    /// that a version vector stands for all that came before.
+    /// Versions that this server created for keys of which it is not a home replica. They are sent with every
+    /// later write of the key, so that a version vector covers all earlier writes.
     pub(super) named_for_others: Store,
-    /// The last request of each client process: the network may double requests, and a write must not
-    /// come back to life. Of writes the disk knows it, too, so that it outlives a crash.
+    /// The last request of each client process. The network may duplicate requests, and a write must not be
+    /// applied again. For writes this is also on disk, so that it survives a crash.
     pub(super) taken: BTreeMap<ProcessId, u32>,
-    /// The operations that it coordinates now.
+    /// The operations that this server is currently coordinating.
     pub(super) coordinations: Vec<Coordination>,
-    /// Whether the patience timer runs.
+    /// Whether the patience timer is running.
     pub(super) is_patient: bool,
-    /// Those that did not answer, and were not heard from since.
+    /// Servers that did not reply and have not been heard from since.
     pub(super) suspected: ServerSet,
-    /// Keys that left it and are on their way to another home.
+    /// Keys that are being transferred from this server to another home replica.
     pub(super) moving: Rc<BTreeSet<(NodeId, u32)>>,
-    /// Whether the handoff timer runs.
+    /// Whether the handoff timer is running.
     pub(super) hands_over: bool,
-    /// Those that do not know yet how the ring changed.
+    /// Servers that have not yet acknowledged the ring change.
     pub(super) untold: ServerSet,
-    /// With whom it compared its Merkle tree last.
+    /// The peer of the most recent Merkle tree comparison.
     pub(super) compared_with: NodeId,
-    /// What the last event changed, for those who check it.
+    /// The changes made by the last event, for the property checks.
     #[encode(skip)]
     pub(super) trail: Trail,
 }
 
-// The ring follows from the membership, and the trail decides nothing.
+// The ring is derived from the membership, and the trail does not affect behavior.
 
 impl protocol::Server<QuorumReplication> for Server {
     fn boot(ctx: &mut Context<'_>) -> Self {
@@ -108,7 +108,7 @@ impl protocol::Server<QuorumReplication> for Server {
             Message::GossipAck(membership) => self.on_gossip_ack(from, &membership, ctx),
             Message::Tree(tree) => self.on_tree(from, &tree, ctx),
             Message::Exchange(exchange) => self.on_exchange(from, &exchange, ctx),
-            // That it came is all it says. Servers ask nobody for operations.
+            // A pong only shows that its sender is up. Servers never send client requests.
             Message::Pong | Message::Answer(_) => {}
         }
     }
@@ -137,7 +137,7 @@ impl protocol::Server<QuorumReplication> for Server {
 }
 
 impl Server {
-    /// A server as every start finds it: with its disk, a name for its new life, and no memory.
+    /// The state of a server at every start: its disk, a new epoch, and empty memory.
     fn reborn(ctx: &mut Context<'_>) -> Self {
         let epoch = if ctx.config.flaws.dots_reused { 0 } else { ctx.draw(EPOCH_DRAW).below(1 << 16) as u16 };
         let known = &ctx.disk().membership;
@@ -164,12 +164,12 @@ impl Server {
         }
     }
 
-    /// What it keeps: on its disk, or in the memory that it trusts.
+    /// The stored data: on disk, or in memory if writes are not synced.
     pub(super) fn kept<'a>(&'a self, ctx: &'a Context<'_>) -> &'a Kept {
         if ctx.config.sync_writes { ctx.disk() } else { &self.memory }
     }
 
-    /// Writes to where it keeps things.
+    /// Applies a write to the stored data, on disk or in memory.
     pub(super) fn keep(&mut self, write: Write, ctx: &mut Context<'_>) {
         if ctx.config.sync_writes {
             ctx.persist(write);
@@ -178,34 +178,34 @@ impl Server {
         }
     }
 
-    /// Who is a member, as far as it knows.
+    /// This server's view of the membership.
     pub(super) fn membership(&self) -> &Membership {
         &self.memory.membership
     }
 
-    /// Whether it owns a part of the ring, as far as it knows.
+    /// Whether this server owns part of the ring, in its own view.
     pub(super) fn is_member(&self) -> bool {
         self.membership().of(self.me).member
     }
 
-    /// Whether it is one of the homes of a key.
+    /// Whether this server is a home replica of the key.
     pub(super) fn is_home(&self, key: u32, ctx: &Context<'_>) -> bool {
         self.ring.homes(key, ctx.config.n).contains(ctx.me)
     }
 
-    /// A name for the next write that it coordinates.
+    /// Assigns a dot to the next write that this server coordinates.
     pub(super) fn next_dot(&mut self, ctx: &Context<'_>) -> Dot {
         self.named += 1;
         Dot { actor: Actor { node: ctx.me, epoch: self.epoch }, counter: self.named }
     }
 
-    /// A name for the next operation that it coordinates.
+    /// Assigns an id to the next operation that this server coordinates.
     pub(super) fn next_op(&mut self) -> OpId {
         self.coordinated += 1;
         OpId { epoch: self.epoch, number: self.coordinated }
     }
 
-    /// Replaces what it stores under a key.
+    /// Replaces the object stored under a key.
     pub(super) fn put(&mut self, key: u32, object: Object, ctx: &mut Context<'_>) {
         let before = self.kept(ctx).store.get(key);
         self.trail.changes(key, before);

@@ -1,8 +1,8 @@
-//! What a server holds, in slices of the circle: cloning shares them, writing copies one. Beside it stands which
-//! writes it has taken on, so that none is done twice.
+//! A server's data, divided into slices of the ring: a clone shares the slices, and a write copies one. The
+//! store also records which writes the server has accepted, so that none is applied twice.
 //!
-//! Each slice keeps the digest of its content, so that neither a digest of the server nor a comparison
-//! walks all keys.
+//! Each slice caches the digest of its content, so that neither a digest of the server nor a comparison
+//! visits every key.
 
 use std::collections::BTreeMap;
 use std::rc::Rc;
@@ -15,10 +15,10 @@ use super::message::Ticket;
 use super::object::Object;
 use super::ring::Position;
 
-/// In how many slices the circle is cut: a power of four.
+/// Number of slices that the ring is divided into; a power of four.
 pub(super) const SLICES: u32 = 64;
 
-/// In which slice a key is.
+/// The slice that contains a key.
 pub(super) fn slice_of(key: u32) -> u32 {
     (Position::of_key(key).0 >> (u64::BITS - SLICES.trailing_zeros())) as u32
 }
@@ -26,11 +26,11 @@ pub(super) fn slice_of(key: u32) -> u32 {
 /// Objects by key.
 #[derive(Clone, Debug, Default, Footprint)]
 pub struct Store {
-    /// None as long as nothing was stored.
+    /// Empty until the first object is stored.
     slices: Vec<Rc<Slice>>,
     /// Number of keys.
     len: u32,
-    /// The last write that each client process asked this server for; only grows.
+    /// The last write that each client process requested from this server. Only grows.
     taken: Rc<BTreeMap<ProcessId, u32>>,
 }
 
@@ -38,7 +38,7 @@ pub struct Store {
 struct Slice {
     /// Ordered by key.
     entries: Vec<(u32, Object)>,
-    /// Of all entries, whatever their order.
+    /// Order-independent digest of all entries.
     digest: u64,
 }
 
@@ -54,7 +54,7 @@ impl Encode for Store {
     }
 }
 
-/// The hash of a key with what is stored under it.
+/// The hash of a key and its object.
 pub(super) fn digest(key: u32, object: &Object) -> u64 {
     let mut out = Encoder::default();
     key.encode(&mut out);
@@ -92,18 +92,18 @@ impl Slice {
 }
 
 impl Store {
-    /// What is stored under a key; nothing if nothing is.
+    /// The object stored under a key, or an empty object if there is none.
     pub fn get(&self, key: u32) -> Object {
         self.find(key).cloned().unwrap_or_default()
     }
 
-    /// What is stored under a key.
+    /// The object stored under a key, if any.
     pub fn find(&self, key: u32) -> Option<&Object> {
         let slice = self.slices.get(slice_of(key) as usize)?;
         slice.place(key).ok().map(|place| &slice.entries[place].1)
     }
 
-    /// Replaces what is stored under a key.
+    /// Replaces the object stored under a key.
     pub fn put(&mut self, key: u32, object: Object) {
         if self.slices.is_empty() {
             self.slices = vec![Rc::default(); SLICES as usize];
@@ -112,19 +112,19 @@ impl Store {
         self.len += u32::from(slice.put(key, object));
     }
 
-    /// Forgets a key.
+    /// Removes a key.
     pub fn remove(&mut self, key: u32) {
         if let Some(slice) = self.slices.get_mut(slice_of(key) as usize) {
             self.len -= u32::from(Rc::make_mut(slice).remove(key));
         }
     }
 
-    /// Remembers that a server has taken on a write.
+    /// Records that the server has accepted a write.
     pub(super) fn take(&mut self, ticket: Ticket) {
         Rc::make_mut(&mut self.taken).insert(ticket.process, ticket.serial);
     }
 
-    /// The last write that each client process asked for.
+    /// The last write that each client process requested.
     pub(super) fn taken(&self) -> &BTreeMap<ProcessId, u32> {
         &self.taken
     }
@@ -134,18 +134,18 @@ impl Store {
         self.len
     }
 
-    /// What is stored, slice by slice.
+    /// All entries, slice by slice.
     pub fn iter(&self) -> impl Iterator<Item = (u32, &Object)> {
         self.slices.iter().flat_map(|slice| slice.entries.iter().map(|(key, object)| (*key, object)))
     }
 
-    /// What is stored in one slice, by key.
+    /// The entries of one slice, ordered by key.
     pub fn slice(&self, slice: u32) -> impl Iterator<Item = (u32, &Object)> {
         let entries = self.slices.get(slice as usize).map(|slice| &*slice.entries).unwrap_or_default();
         entries.iter().map(|(key, object)| (*key, object))
     }
 
-    /// Holds what equals the other store only once from now on.
+    /// Shares memory with the other store wherever the contents are equal.
     pub fn share_with(&mut self, other: &Self) {
         for (own, other) in self.slices.iter_mut().zip(&other.slices) {
             if own.digest == other.digest && own.entries == other.entries {

@@ -1,4 +1,4 @@
-//! §4.3, §4.6: whom a coordinator turns to for a key.
+//! §4.3, §4.6: the servers that a coordinator contacts for a key.
 
 use netsplit_sim::id::NodeId;
 
@@ -8,12 +8,12 @@ use super::ring::MOST_REPLICAS;
 use super::server::{Context, REPLICA_DRAW, Server};
 use crate::quorum::ServerSet;
 
-/// Servers to turn to, each with the home for which it stands in, if it does.
+/// The servers to contact, each with the home replica that it stands in for, if any.
 #[derive(Clone, Copy, Debug)]
 pub(super) struct Targets {
     list: [(NodeId, Option<NodeId>); MOST_REPLICAS as usize],
     len: u8,
-    /// How many of them seem healthy.
+    /// Number of targets that appear healthy.
     pub(super) healthy: u8,
 }
 
@@ -33,7 +33,7 @@ impl Targets {
 }
 
 impl Server {
-    /// Whom an operation that needs so many answers is sent to.
+    /// The targets of an operation that requires `needed` replies.
     pub(super) fn targets(&self, key: u32, action: Action, needed: u8, ctx: &mut Context<'_>) -> Targets {
         let only_w = ctx.config.propagation == Propagation::OnlyW && action != Action::Get;
         let mut targets = match ctx.config.quorum {
@@ -54,8 +54,8 @@ impl Server {
         targets
     }
 
-    /// §4.6: the first N healthy servers of the preference list. Who is there in place of a home keeps
-    /// a hint for it.
+    /// §4.6: the first N healthy servers of the preference list. A server that stands in for a home replica
+    /// stores a hint for it.
     fn first_healthy(&self, key: u32, ctx: &Context<'_>) -> Targets {
         let homes = self.ring.homes(key, ctx.config.n);
         let mut missing = homes.as_slice().iter().filter(|home| self.suspected.contains(**home));
@@ -67,7 +67,7 @@ impl Server {
         targets
     }
 
-    /// The model of k-staleness: that many of the homes, drawn at random.
+    /// The k-staleness model: `needed` home replicas, chosen at random.
     fn drawn_homes(&self, key: u32, needed: u8, ctx: &mut Context<'_>) -> Targets {
         let homes = self.ring.homes(key, ctx.config.n);
         let mut draw = ctx.draw(REPLICA_DRAW);
@@ -83,7 +83,7 @@ impl Server {
         targets
     }
 
-    /// Who is next to stand in on an operation that was sent to these already.
+    /// The next stand-in for an operation that was already sent to the servers in `asked`.
     pub(super) fn next_stand_in(&self, key: u32, asked: ServerSet) -> Option<NodeId> {
         let free = |id: &NodeId| !asked.contains(*id) && !self.suspected.contains(*id);
         self.ring.preference_list(key).find(free)

@@ -1,33 +1,33 @@
-//! What the last event changed at a server: for the properties only, which keep no copy of a store.
+//! The changes that the last event made on a server. Used only by the properties, which have no copy of the store.
 
 use netsplit_sim::footprint::Footprint;
 
 use super::object::Object;
 
-/// What the last event changed.
+/// The changes made by the last event.
 #[derive(Clone, Debug, Default, Footprint)]
 pub(super) struct Trail {
-    /// Grows with everything noted here, so that nothing is looked at twice.
+    /// Incremented for every recorded change, so that none is checked twice.
     pub(super) noted: u64,
-    /// Keys whose object changed, with what it was before.
+    /// Keys whose object changed, each with its previous object.
     pub(super) changed: Vec<(u32, Object)>,
-    /// Writes that a client was told are done.
+    /// Writes that were acknowledged to a client.
     pub(super) acknowledged: Vec<Acknowledged>,
 }
 
-/// A client was told that a write is done.
+/// A write that was acknowledged to a client.
 #[derive(Clone, Debug, Footprint)]
 pub(super) struct Acknowledged {
     pub(super) key: u32,
-    /// The version that was written, alone.
+    /// Only the version that was written.
     pub(super) object: Object,
-    /// How many replicas have it, as far as the coordinator knows.
+    /// Number of replicas that have the version, as far as the coordinator knows.
     pub(super) by: u8,
 }
 
-// What it holds is held by the store too, but for an instant.
+// Except for an instant, everything that the trail holds is also held by the store.
 impl Trail {
-    /// A new event begins.
+    /// Clears the trail at the start of an event.
     pub(super) fn begin(&mut self) {
         self.changed.clear();
         self.acknowledged.clear();

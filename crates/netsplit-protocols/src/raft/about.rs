@@ -1,4 +1,4 @@
-//! What never changes about Raft: names, shapes, timers and properties.
+//! Raft's static metadata: names, shapes, timers and properties.
 
 use netsplit_sim::describe::About;
 use netsplit_sim::history::Function;
@@ -9,7 +9,7 @@ use super::message::{MESSAGES, kind};
 use super::rules::RULES;
 use crate::kit::tables::{properties, roles, timers};
 
-/// Raft, described.
+/// The description of Raft.
 pub(super) static ABOUT: About = About {
     name: "raft",
     title: "Raft",
@@ -39,23 +39,23 @@ roles! {
     CLIENT: "client", 'c', Client, Square;
 }
 
-/// What a leader sends to keep its authority (§5.2).
+/// The messages that a leader sends to maintain its authority (§5.2).
 const WORD_OF_LEADER: [u8; 2] = [kind::HEARTBEAT, kind::APPEND_ENTRIES];
 
 timers! {
-    // Runs at followers and candidates: at its end they stand for election.
+    // Runs on followers and candidates. When it expires, they start an election.
     ELECTION: "election timer", on_stage: true, reset_by: WORD_OF_LEADER;
-    // Runs at leaders: at its end they send heartbeats.
+    // Runs on leaders. When it expires, they send heartbeats.
     HEARTBEAT: "heartbeat timer", on_stage: true, reset_by: [];
-    // Runs after word from a leader, for the minimum election timeout.
+    // Runs for the minimum election timeout after a message from a leader.
     LEADER_IS_NEAR: "leader-is-near timer", on_stage: false, reset_by: WORD_OF_LEADER;
-    // Runs where the living are counted; at its end a new period of counting begins.
+    // Runs on servers that count their live peers. When it expires, a new counting period starts.
     CONTACT: "contact timer", on_stage: false, reset_by: [];
-    // Runs while a client waits for one server; at its end it asks the next.
+    // Runs while a client waits for one server. When it expires, the client tries the next.
     CLIENT_RETRY: "client retry timer", on_stage: false, reset_by: [kind::CLIENT_REPLY];
-    // Runs from the request on; at its end the client gives up.
+    // Starts with the request. When it expires, the client gives up.
     CLIENT_TIMEOUT: "client timeout", on_stage: true, reset_by: [kind::CLIENT_REPLY];
-    // Runs at leaders that wait for a majority to answer their heartbeats; at its end they step down.
+    // Runs on leaders that wait for a majority to acknowledge their heartbeats. When it expires, they step down.
     QUORUM: "quorum check timer", on_stage: false, reset_by: [kind::APPEND_ENTRIES_REPLY];
 }
 

@@ -15,7 +15,7 @@ impl Server {
     pub(super) fn on_append_entries(&mut self, from: NodeId, append: &AppendEntries, ctx: &mut Context<'_>) {
         let term = ctx.disk().current_term;
         if matches!(self.role, Role::Leader(_)) && append.term == term {
-            // Two leaders of one term: only a lost disk or a flaw gets here. A leader never overwrites
+            // Two leaders in one term are possible only with a lost disk or a flaw. A leader never overwrites
             // or deletes its own entries (§5.3).
             return;
         }
@@ -31,8 +31,8 @@ impl Server {
         Self::reply(from, Message::AppendEntriesReply(reply), ctx);
     }
 
-    /// §5.2: AppendEntries of the current term comes from its leader: a candidate returns to follower,
-    /// and everyone waits a full election timeout again.
+    /// §5.2: an AppendEntries of the current term comes from that term's leader. A candidate returns to
+    /// follower, and every receiver restarts its election timer.
     fn recognize_leader(&mut self, leader: NodeId, ctx: &mut Context<'_>) {
         let term = ctx.disk().current_term;
         ctx.note(Note::new(rules::HEAR_LEADER, [node(ctx.me), node(leader), term.0]));
@@ -45,8 +45,7 @@ impl Server {
         }
     }
 
-    /// Rules 2 to 5: reject what does not fit, delete conflicts, append what is new, and learn what
-    /// is committed.
+    /// Rules 2 to 5: rejects a mismatch, deletes conflicting entries, appends new ones, and updates the commit index.
     fn append_entries(
         &mut self,
         from: NodeId,
@@ -64,9 +63,9 @@ impl Server {
         AppendResult::Matched(append.last_new_index())
     }
 
-    /// Rules 3 and 4: an existing entry that conflicts with a *new* one goes, with all that follow it;
-    /// entries that are there already stay, and so do those beyond the new ones: a heartbeat or
-    /// a late message must not delete what was acknowledged since.
+    /// Rules 3 and 4: an existing entry that conflicts with a *new* one is deleted, along with all that
+    /// follow it. Entries that are already present stay, as do entries beyond the new ones: a heartbeat or a
+    /// delayed message must not delete entries that have been acknowledged since.
     fn store_new_entries(from: NodeId, append: &AppendEntries, ctx: &mut Context<'_>) {
         let known = known_entries(append, &ctx.disk().log);
         if known == append.entries.len() {
@@ -102,7 +101,7 @@ impl Server {
     }
 }
 
-/// How many of the sent entries the log holds already, from the first on.
+/// The number of leading entries of the message that are already in the log.
 fn known_entries(append: &AppendEntries, log: &Log) -> usize {
     let first = append.prev_log_index.next();
     let sent = append.entries.as_slice();
@@ -110,7 +109,7 @@ fn known_entries(append: &AppendEntries, log: &Log) -> usize {
     (0..sent.len()).take_while(|&position| known(position)).count()
 }
 
-/// §5.3: a rejection tells the term of the conflicting entry and the first index of that term.
+/// §5.3: a rejection reports the term of the conflicting entry and the first index of that term.
 fn mismatch(prev_log_index: LogIndex, log: &Log) -> AppendResult {
     let conflict_term = log.term_at(prev_log_index);
     let conflict_index = conflict_term.map_or(log.last_index().next(), |term| log.first_index_since(term));

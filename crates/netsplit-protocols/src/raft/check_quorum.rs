@@ -1,5 +1,5 @@
-//! CheckQuorum (dissertation §6.2): a leader whose heartbeats no majority answers steps down, so that its
-//! clients look for another.
+//! CheckQuorum (dissertation §6.2): a leader steps down if no majority acknowledges its heartbeats, so that
+//! its clients look for another leader.
 
 use netsplit_sim::note::{Note, node};
 
@@ -8,8 +8,8 @@ use super::rules;
 use super::server::{Context, Role, Server};
 
 impl Server {
-    /// A round of heartbeats has begun. A majority has an election timeout to answer it or a later one,
-    /// unless an earlier round is awaited already.
+    /// Called when a round of heartbeats starts. A majority has one election timeout to acknowledge this
+    /// round or a later one, unless an earlier round is already awaited.
     pub(super) fn await_answers(&mut self, ctx: &mut Context<'_>) {
         let answered = self.confirmed_round(ctx);
         let Role::Leader(leadership) = &mut self.role else { return };
@@ -19,8 +19,8 @@ impl Server {
         }
     }
 
-    /// Somebody has answered a round. Only that counts: a candidate's request, for example, says that
-    /// its sender is heard, not that it hears.
+    /// Called when a server acknowledges a round. Only acknowledgements count: a candidate's request, for
+    /// example, shows that its sender can send, not that it can receive.
     pub(super) fn count_answers(&mut self, ctx: &mut Context<'_>) {
         let answered = self.confirmed_round(ctx);
         let Role::Leader(leadership) = &mut self.role else { return };

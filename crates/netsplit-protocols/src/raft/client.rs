@@ -1,5 +1,5 @@
-//! A client (§8): asks the leader, follows redirects, tries the next server on silence, and gives up
-//! in the end without knowing what became of its request.
+//! A client (§8). It sends requests to the leader, follows redirects, tries the next server if there is no
+//! response, and eventually gives up without knowing the outcome.
 
 use netsplit_sim::context::ClientContext;
 use netsplit_sim::describe::value_arg;
@@ -17,26 +17,26 @@ use super::message::{Answer, ClientReply, Message};
 use super::rules;
 use super::types::Serial;
 
-/// What a client's handlers may use.
+/// The context passed to a client's handlers.
 type Context<'a> = ClientContext<'a, Raft>;
 
 /// The state of a client.
 #[derive(Clone, Debug, Encode, Footprint)]
 pub struct Client {
-    /// Whom to ask first: the server that answered last.
+    /// The server to try first: the one that responded last.
     pub(super) leader: NodeId,
-    /// How many commands it has issued.
+    /// Number of commands issued.
     pub(super) serial: Serial,
-    /// The command it waits for.
+    /// The command that is awaiting a response.
     pub(super) pending: Option<Pending>,
 }
 
-/// A command without an answer yet.
+/// A command that has no response yet.
 #[derive(Clone, Copy, Debug, Encode, Footprint)]
 pub struct Pending {
-    /// The command; every retry sends the same, so that it takes effect at most once.
+    /// The command. Every retry sends the same one, so that it takes effect at most once.
     pub command: Command,
-    /// Whom it asked last.
+    /// The server that the command was last sent to.
     pub asked: NodeId,
 }
 
@@ -75,7 +75,7 @@ impl protocol::Client<Raft> for Client {
 }
 
 impl Client {
-    /// §8: a client that hears nothing tries again; with another server, for this one may be down.
+    /// §8: a client that gets no response retries with another server, since this one may be down.
     fn on_silence(&mut self, ctx: &mut Context<'_>) {
         let Some(pending) = &mut self.pending else { return };
         let silent = pending.asked;
@@ -84,7 +84,7 @@ impl Client {
         self.ask(ctx);
     }
 
-    /// An answer to an earlier command is no news.
+    /// Handles a response. Responses to earlier commands are ignored.
     fn on_reply(&mut self, from: NodeId, reply: &ClientReply, ctx: &mut Context<'_>) {
         let Some(pending) = self.pending else { return };
         if (reply.process, reply.serial) != (pending.command.process, pending.command.serial) {
@@ -111,8 +111,9 @@ impl Client {
         }
     }
 
-    /// §8: a client sent on asks the leader it was told of. Whom it asked before, or twice, has no say.
-    /// It is never sent in circles: each server on the way knows of a later term than the one before.
+    /// §8: a redirected client sends its request to the leader named in the redirect. Redirects from any
+    /// server but the one it tried last are ignored. Redirects cannot loop: each server in the chain knows a
+    /// later term than the previous one.
     fn on_redirect(&mut self, from: NodeId, leader: Option<NodeId>, ctx: &mut Context<'_>) {
         let Some(pending) = &mut self.pending else { return };
         if from != pending.asked {

@@ -1,4 +1,4 @@
-//! Commitment (§5.3, §5.4.2) and what follows from it: applying entries and answering clients.
+//! Commitment (§5.3, §5.4.2) and its consequences: applying entries and responding to clients.
 
 use netsplit_sim::describe::value_arg;
 use netsplit_sim::history::Function;
@@ -13,11 +13,11 @@ use super::state_machine::{Applied, Recall};
 use super::types::LogIndex;
 
 impl Server {
-    /// §5.4.2: a leader commits by counting replicas only for entries of its own term; those before
-    /// them are committed with them.
+    /// §5.4.2: a leader commits by counting replicas only for entries of its own term. Earlier entries are
+    /// committed along with them.
     pub(super) fn advance_commit_index(&mut self, ctx: &mut Context<'_>) {
         let Role::Leader(leadership) = &self.role else { return };
-        // The progress holds this leader too, so that a majority is a majority of all servers.
+        // `progress` includes the leader itself, so the majority is taken over all servers.
         let replicated = leadership.progress.iter().map(|progress| progress.match_index);
         let on_majority = quorum::reached_by(replicated, self.majority(ctx)).unwrap_or_default();
         if on_majority <= self.commit_index {
@@ -38,7 +38,7 @@ impl Server {
         self.answer_reads(ctx);
     }
 
-    /// §5.3: whenever commit_index > last_applied, apply the entries between in the order of the log.
+    /// §5.3: whenever commit_index > last_applied, applies the entries in between, in log order.
     pub(super) fn apply_committed(&mut self, ctx: &mut Context<'_>) {
         while self.state_machine.last_applied() < self.commit_index {
             let index = self.state_machine.last_applied().next();
@@ -52,7 +52,7 @@ impl Server {
         }
     }
 
-    /// §8: a leader answers a client once its command is applied.
+    /// §8: a leader responds to a client once its command is applied.
     fn answer_waiting(&mut self, command: &Command, ctx: &mut Context<'_>) {
         let Role::Leader(leadership) = &mut self.role else { return };
         let Some(client) = leadership.waiting.remove(&(command.process, command.serial)) else { return };

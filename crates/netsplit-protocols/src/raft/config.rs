@@ -1,4 +1,4 @@
-//! Raft's parameters: as documents and forms name them, and as servers and clients use them.
+//! Raft's parameters, as named in documents and forms and as used by servers and clients.
 
 use netsplit_sim::describe::{BadSetting, Settings, Tampering};
 use netsplit_sim::id::Topology;
@@ -9,9 +9,9 @@ use super::quorum::MOST_SERVERS;
 use crate::kit::params::{MS, check_election_timeouts, choices, count, duration, flaws, params, switch};
 
 params! {
-    /// The same for everyone, and constant during a run.
+    /// The configuration: the same for all nodes, and constant during a run.
     pub struct Config(settings, topology) {
-        /// How many servers there are; a majority of these decides.
+        /// Number of servers. Decisions require a majority of them.
         servers: u16 = topology.servers,
         /// Rules broken on purpose.
         flaws: Flaws = Flaws::of(settings),
@@ -43,7 +43,7 @@ params! {
         "How long a client waits in all before it gives up, not knowing what became of its request.";
 }
 
-/// Parameters that every server can have of its own: when it acts, and how it answers for itself.
+/// Parameters that can be set per server, because they affect only its own timing and replies.
 pub(super) const ROLLOUTS: &[&str] =
     &["election_timeout_min", "election_timeout_max", "heartbeat_interval", "pre_vote", "check_quorum"];
 
@@ -61,7 +61,7 @@ choices! {
 }
 
 choices! {
-    /// How a leader finds where a follower's log departs from its own (§5.3).
+    /// How a leader finds the point where a follower's log diverges from its own (§5.3).
     pub enum Backtracking {
         One = "one", "One entry back for each refusal, as in Figure 2.";
         ConflictTerm = "conflict_term",
@@ -87,14 +87,14 @@ flaws! {
     }
 }
 
-/// What somebody on the way can do to a message; see [`Message::raise_term`](super::Message::raise_term).
+/// The ways to tamper with a message in flight; see [`Message::raise_term`](super::Message::raise_term).
 pub(super) const TAMPERS: &[Tampering] = &[Tampering {
     name: "raise its term by ten",
     meaning: "The message claims a term that no server has entered; a server that believes the message enters that term (§5.1).",
 }];
 
 impl Config {
-    /// The parameters that checked settings stand for, unless they make no sense together.
+    /// Builds the configuration from validated settings. Fails if their combination is invalid.
     pub(super) fn new(settings: &Settings, topology: Topology) -> Result<Self, BadSetting> {
         let config = Self::of(settings, topology);
         config.check().map(|()| config)
@@ -112,15 +112,16 @@ impl Config {
         check_election_timeouts(self.election_timeout_min, self.election_timeout_max, self.heartbeat_interval)
     }
 
-    /// Whether servers turn RequestVotes away while they hear from a leader (§6). Leases are unsafe
-    /// without that: a majority could elect another leader while the lease runs.
+    /// Whether servers ignore RequestVote while they are hearing from a leader (§6). Leases are unsafe
+    /// without this rule: a majority could elect another leader during the lease.
     pub fn disregards_request_vote(&self) -> bool {
         self.disregard_request_vote || self.read_mode == ReadMode::Lease
     }
 
-    /// How long after it has heard from a leader a server with these parameters leaves it in office, counted
-    /// by the leader's clock: the minimum election timeout, even if the leader's clock runs as slow and its
-    /// own as fast as they may. A leader serves reads for the shortest such time of all servers.
+    /// How long a server with these parameters will not depose a leader after hearing from it, measured on
+    /// the leader's clock. This is the minimum election timeout, adjusted for the slowest allowed leader
+    /// clock and the fastest allowed local clock. A leader serves reads for the minimum of this time over all
+    /// servers.
     pub fn lease(&self) -> SimDuration {
         let bound = u64::from(self.clock_drift_bound);
         let nanos = u128::from(self.election_timeout_min.0) * u128::from(1_000_000 - bound);
@@ -173,7 +174,7 @@ mod tests {
     fn a_lease_ends_before_any_follower_may_vote_again_however_the_clocks_drift() {
         let config = configured(&[("clock_drift_bound", 100_000)], FIVE).unwrap();
         let (lease, timeout) = (config.lease().0 as f64, config.election_timeout_min.0 as f64);
-        // The leader's clock runs 10 % slow, so its lease takes longer; a follower's runs 10 % fast.
+        // The leader's clock runs 10 % slow, so its lease lasts longer; a follower's runs 10 % fast.
         assert!(lease / 0.9 <= timeout / 1.1);
     }
 }

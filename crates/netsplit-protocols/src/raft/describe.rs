@@ -1,4 +1,4 @@
-//! How Raft shows itself: what `Describe` asks for, each answered by a room of its own.
+//! Raft's implementation of `Describe`, which delegates each part to its own module.
 
 use std::collections::BTreeSet;
 

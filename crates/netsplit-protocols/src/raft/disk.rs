@@ -9,7 +9,7 @@ use super::entry::Entries;
 use super::log::Log;
 use super::types::{LogIndex, Term};
 
-/// What a server keeps on disk, and a restart with it.
+/// The state that a server stores on disk, which survives a restart.
 #[derive(Clone, Debug, Default, Encode, Footprint)]
 pub struct Disk {
     /// Latest term the server has seen; zero on first boot, never decreases.
@@ -20,12 +20,12 @@ pub struct Disk {
     pub log: Log,
 }
 
-/// One write, applied whole or not at all.
+/// One atomic write.
 #[derive(Clone, Debug, Footprint, Encode)]
 pub enum Write {
-    /// Enters a term in which no vote was given yet.
+    /// Enters a term in which no vote has been cast yet.
     Term(Term),
-    /// Gives the vote of the current term, or (by a flaw only) takes it back.
+    /// Casts the vote for the current term, or retracts it (only with a flaw).
     Vote(Option<NodeId>),
     /// Deletes the entry at this index and all that follow.
     TruncateFrom(LogIndex),

@@ -13,7 +13,7 @@ use super::rules;
 use super::server::{Context, Role, Server};
 use super::types::Term;
 
-/// What a voter decides, and why.
+/// A voter's decision and its reason.
 enum Verdict {
     Grant,
     StaleTerm,
@@ -22,7 +22,7 @@ enum Verdict {
 }
 
 impl Verdict {
-    /// The sentence of this decision in the voter's `term`.
+    /// The note that describes this decision in the voter's `term`.
     fn note(&self, me: u64, candidate: u64, asked: Term, term: Term) -> Note {
         match self {
             Self::Grant => Note::new(rules::GRANT_VOTE, [me, candidate, term.0]),
@@ -36,8 +36,7 @@ impl Verdict {
 }
 
 impl Server {
-    /// §5.2: a follower or candidate that hears from no leader for an election timeout begins an
-    /// election.
+    /// §5.2: a follower or candidate that hears from no leader for an election timeout starts an election.
     pub(super) fn on_election_timeout(&mut self, ctx: &mut Context<'_>) {
         assert!(!matches!(self.role, Role::Leader(_)), "a leader runs no election timer");
         let waited = ctx.now().since(self.heard_at).0;
@@ -57,23 +56,23 @@ impl Server {
         let term = ctx.disk().current_term.next();
         ctx.persist(Write::Term(term));
         ctx.persist(Write::Vote(Some(ctx.me)));
-        // Its own vote counts like any other: once it is durable.
+        // The server's own vote, like any other, counts only once it is durable.
         self.role = Role::Candidate(ServerSet::default());
         self.leader = None;
         self.restart_election_timer(ctx);
         let request = Self::request_vote(term, ctx.disk());
         for peer in ctx.peers() {
-            // The request vouches for a term, a vote and a log, which a crash must not take back.
+            // The request reports a term, a vote and a log, which must survive a crash.
             ctx.send_after_sync(peer, Message::RequestVote(request));
         }
     }
 
-    /// A request for votes in `term` that tells where this server's log ends.
+    /// A request for votes in `term`, with the index and term of this server's last log entry.
     pub(super) fn request_vote(term: Term, disk: &Disk) -> RequestVote {
         RequestVote { term, last_log_index: disk.log.last_index(), last_log_term: disk.log.last_term() }
     }
 
-    /// RequestVote, receiver (Figure 2): grant the vote if it is still free or was given to this
+    /// RequestVote, receiver (Figure 2): grants the vote if the server has not voted yet or voted for this
     /// candidate, and the candidate's log is at least as up-to-date.
     pub(super) fn on_request_vote(&mut self, from: NodeId, request: &RequestVote, ctx: &mut Context<'_>) {
         let Disk { current_term: term, voted_for, .. } = *ctx.disk();
@@ -144,7 +143,7 @@ impl Server {
         }
     }
 
-    /// Candidate → leader (Figure 4): it tells everyone at once, so that no new election begins.
+    /// Candidate → leader (Figure 4): the new leader notifies all servers immediately, to prevent a new election.
     fn become_leader(&mut self, votes: u32, ctx: &mut Context<'_>) {
         assert!(matches!(self.role, Role::Candidate(_)), "only a candidate becomes leader");
         let term = ctx.disk().current_term;

@@ -1,4 +1,4 @@
-//! What the log holds: entries, each with the term in which a leader received it and a command.
+//! Log entries. Each holds a command and the term in which a leader received it.
 
 use std::rc::Rc;
 
@@ -9,21 +9,21 @@ use netsplit_sim::id::ProcessId;
 
 use super::types::{Serial, Term};
 
-/// A client's command with its session (§8): the same process and serial take effect once only.
+/// A client's command with its session (§8). Each pair of process and serial takes effect at most once.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Encode, Footprint)]
 pub struct Command {
     /// The session.
     pub process: ProcessId,
-    /// Which command of the session.
+    /// Identifies the command within the session.
     pub serial: Serial,
-    /// What to do.
+    /// The operation to perform.
     pub operation: Operation,
 }
 
-/// What an entry does when it is applied.
+/// The effect of an entry when it is applied.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Encode, Footprint)]
 pub enum Payload {
-    /// Nothing: the blank entry with which a leader begins its term (§8).
+    /// No effect: the blank entry with which a leader starts its term (§8).
     Noop,
     /// A client's command.
     Command(Command),
@@ -32,24 +32,23 @@ pub enum Payload {
 /// One entry of the log.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Encode, Footprint)]
 pub struct Entry {
-    /// The term in which a leader received it; it never changes.
+    /// The term in which a leader received the entry. Never changes.
     pub term: Term,
     /// The command for the state machine.
     pub payload: Payload,
 }
 
-/// Some consecutive entries, shared and not copied; none at all take no memory, so that a heartbeat
-/// allocates nothing.
+/// Consecutive entries, shared rather than copied. An empty list takes no memory, so a heartbeat does not allocate.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Entries(Option<Rc<[Entry]>>);
 
 impl Entries {
-    /// These entries in this order.
+    /// Collects the entries in order.
     pub fn new(entries: impl ExactSizeIterator<Item = Entry>) -> Self {
         Self((entries.len() > 0).then(|| entries.collect()))
     }
 
-    /// All but the first `count`.
+    /// All but the first `count` entries.
     pub fn skip(&self, count: usize) -> Self {
         if count == 0 { self.clone() } else { Self::new(self.as_slice()[count..].iter().copied()) }
     }
@@ -59,12 +58,12 @@ impl Entries {
         self.0.as_deref().unwrap_or_default()
     }
 
-    /// How many there are.
+    /// The number of entries.
     pub fn len(&self) -> usize {
         self.as_slice().len()
     }
 
-    /// Whether there are none, as in a heartbeat.
+    /// Whether there are no entries, as in a heartbeat.
     pub fn is_empty(&self) -> bool {
         self.0.is_none()
     }

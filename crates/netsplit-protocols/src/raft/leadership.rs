@@ -1,4 +1,4 @@
-//! Volatile state on leaders (Figure 2), made anew at each election.
+//! Volatile state on leaders (Figure 2), reinitialized after each election.
 
 use std::collections::{BTreeMap, VecDeque};
 
@@ -9,49 +9,49 @@ use netsplit_sim::id::{NodeId, ProcessId};
 use super::lease::Lease;
 use super::types::{LogIndex, Round, Serial};
 
-/// What a server keeps while it leads.
+/// The state that a server holds while it is leader.
 #[derive(Clone, Debug, Footprint)]
 pub struct Leadership {
-    /// Per server, this one included, how far its log is known to be.
+    /// The known replication progress of each server, including this one.
     pub(super) progress: Vec<Progress>,
     /// The latest broadcast.
     pub(super) round: Round,
-    /// Clients to answer once their command is applied; a retry finds itself here.
+    /// Clients to respond to once their command is applied. Also used to recognize retries.
     pub(super) waiting: BTreeMap<(ProcessId, Serial), NodeId>,
-    /// Reads to answer once this server is known to have led after they came, oldest first.
+    /// Reads to serve once this server is known to have been leader after they arrived, oldest first.
     pub(super) reads: VecDeque<PendingRead>,
-    /// Until when reads may be served without asking.
+    /// The period during which reads may be served without contacting other servers.
     pub(super) lease: Lease,
-    /// With CheckQuorum: the round that a majority has to answer in time, or a later one.
+    /// With CheckQuorum: a majority must acknowledge this round, or a later one, in time.
     pub(super) awaited: Option<Round>,
 }
 
-/// How far one server's log is known to be.
+/// The known replication progress of one server.
 #[derive(Clone, Copy, Debug, Encode, Footprint)]
 pub struct Progress {
-    /// Index of the next entry to send there; begins right after the leader's last and moves back
-    /// until the logs match.
+    /// Index of the next entry to send to this server. Starts just after the leader's last entry and moves
+    /// back until the logs match.
     pub next_index: LogIndex,
-    /// Index of the highest entry known to be replicated and durable there; increases monotonically.
+    /// Index of the highest entry known to be replicated and durable on this server. Increases monotonically.
     pub match_index: LogIndex,
-    /// The latest broadcast it answered.
+    /// The latest broadcast that this server replied to.
     pub round: Round,
-    /// The broadcast during which entries were last sent there, while they are unanswered.
+    /// The broadcast in which entries were last sent to this server, as long as they are unacknowledged.
     pub in_flight: Option<Round>,
 }
 
-/// A read that waits for the proof that its leader still leads (§8).
+/// A read that waits for confirmation that this server is still the leader (§8).
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Encode, Footprint)]
 pub struct PendingRead {
-    /// Whom to answer.
+    /// The client to respond to.
     pub client: NodeId,
     /// The session.
     pub process: ProcessId,
-    /// Which command of the session.
+    /// Identifies the command within the session.
     pub serial: Serial,
-    /// What to read.
+    /// The key to read.
     pub key: u32,
-    /// The broadcast that began after the read came.
+    /// The broadcast that started after the read arrived.
     pub round: Round,
 }
 
@@ -62,7 +62,7 @@ impl Encode for Leadership {
         self.waiting.encode(out);
         self.reads.encode(out);
         self.lease.encode(out);
-        // Where CheckQuorum is off, digests know nothing of it.
+        // With CheckQuorum off, this field does not affect digests.
         if let Some(round) = self.awaited {
             round.encode(out);
         }
@@ -70,14 +70,14 @@ impl Encode for Leadership {
 }
 
 impl Progress {
-    /// Whether entries may go out now: none are under way, or for a whole round nobody answered.
+    /// Whether entries may be sent now: none are in flight, or a whole round has passed without a reply.
     pub(super) fn may_send(&self, round: Round) -> bool {
         self.in_flight.is_none_or(|sent| sent.0 + 1 < round.0)
     }
 }
 
 impl Leadership {
-    /// Figure 2: next_index begins at the leader's last log index + 1, match_index at 0.
+    /// Figure 2: next_index starts at the leader's last log index + 1, match_index at 0.
     pub(super) fn new(servers: u16, last_log_index: LogIndex) -> Self {
         let unknown = Progress {
             next_index: last_log_index.next(),
@@ -95,17 +95,17 @@ impl Leadership {
         }
     }
 
-    /// What is known of a server.
+    /// The progress of a server.
     pub(super) fn of(&self, id: NodeId) -> &Progress {
         &self.progress[usize::from(id.index())]
     }
 
-    /// What is known of a server, to be changed.
+    /// Mutable access to the progress of a server.
     pub(super) fn of_mut(&mut self, id: NodeId) -> &mut Progress {
         &mut self.progress[usize::from(id.index())]
     }
 
-    /// How many requests would stay unanswered if it stopped leading now.
+    /// The number of requests that would get no response if the leader stepped down now.
     pub(super) fn unanswered(&self) -> u64 {
         (self.waiting.len() + self.reads.len()) as u64
     }

@@ -1,4 +1,4 @@
-//! Leases (dissertation §6.4.1): while a majority cannot elect another leader, reads need no asking.
+//! Leases (dissertation §6.4.1): while a majority cannot elect another leader, reads need no confirmation.
 
 use netsplit_sim::encode::Encode;
 use netsplit_sim::footprint::Footprint;
@@ -11,24 +11,24 @@ use super::config::Config;
 use super::server::Context;
 use super::types::Round;
 
-/// When recent broadcasts began, and until when the last one that a majority answered still counts.
-/// All times are the leader's own.
+/// The start times of recent broadcasts, and of the last one that a majority acknowledged, from which the
+/// lease runs. All times are on the leader's clock.
 #[derive(Clone, Debug, Default, Encode, Footprint)]
 pub struct Lease {
-    /// Broadcasts not yet answered by a majority, oldest first.
+    /// Broadcasts not yet acknowledged by a majority, oldest first.
     begun: VecDeque<(Round, LocalTime)>,
-    /// When the latest broadcast began that a majority answered.
+    /// Start time of the latest broadcast that a majority acknowledged.
     confirmed: Option<LocalTime>,
 }
 
-/// How long a lease lasts: as the least patient of all servers allows, for any of them may be the one
-/// that stands for election or gives the vote that decides it.
+/// The length of a lease: the minimum over all servers, since any of them may start an election or cast the
+/// deciding vote.
 pub(super) fn shortest_lease(ctx: &Context<'_>) -> SimDuration {
     ctx.server_configs().map(Config::lease).min().unwrap_or_default()
 }
 
 impl Lease {
-    /// A broadcast begins. Those that are too old to be worth a lease are forgotten.
+    /// Records the start of a broadcast, and discards broadcasts that are too old to yield a lease.
     pub(super) fn begin(&mut self, round: Round, now: LocalTime, length: SimDuration) {
         while self.begun.front().is_some_and(|(_, at)| now.since(*at) >= length) {
             self.begun.pop_front();
@@ -36,7 +36,8 @@ impl Lease {
         self.begun.push_back((round, now));
     }
 
-    /// A majority has answered this broadcast: each of them heard from the leader after it began.
+    /// Records that a majority has acknowledged this broadcast: each of its members heard from the leader
+    /// after the broadcast started.
     pub(super) fn confirm(&mut self, round: Round) {
         while let Some(&(begun, at)) = self.begun.front()
             && begun <= round

@@ -1,7 +1,7 @@
-//! The replicated log: entries by index, each with a running hash over all before it.
+//! The replicated log: entries by index, each with a running hash of the log up to that entry.
 //!
-//! The hash makes two logs comparable at an index in one step, and a digest of the log as cheap
-//! as a digest of its last entry: neither a clone nor a digest ever walks the log.
+//! With the hash, two logs can be compared at an index in one step, and a digest of the log is as cheap as a
+//! digest of its last entry. Neither cloning nor computing a digest traverses the log.
 
 use netsplit_sim::encode::{Digest, Encode, Encoder};
 use netsplit_sim::footprint::Footprint;
@@ -24,7 +24,7 @@ struct Stored {
     hash: Digest,
 }
 
-/// What a running hash is made of.
+/// The input of a running hash.
 struct Link<'a> {
     before: Digest,
     entry: &'a Entry,
@@ -53,7 +53,7 @@ impl Log {
         self.entries.last().map_or(Digest::default(), |stored| stored.hash)
     }
 
-    /// The entry at `index`; `None` beyond the last. There is no entry zero to ask for.
+    /// The entry at `index`; `None` beyond the last. Panics if `index` is zero.
     pub fn entry(&self, index: LogIndex) -> Option<&Entry> {
         assert!(index > LogIndex::NONE, "the log has no entry at index 0");
         self.stored(index).map(|stored| &stored.entry)
@@ -72,13 +72,13 @@ impl Log {
         self.stored(index).map(|stored| stored.hash)
     }
 
-    /// Whether an AppendEntries that follows `index` in `term` fits here: there is such an entry, or
-    /// nothing comes before it.
+    /// Whether an AppendEntries whose previous entry has this `index` and `term` matches the log: the log has
+    /// that entry, or there is no previous entry.
     pub fn matches(&self, index: LogIndex, term: Term) -> bool {
         index == LogIndex::NONE || self.term_at(index) == Some(term)
     }
 
-    /// Up to `limit` entries from `from` on.
+    /// Up to `limit` entries, starting at `from`.
     pub fn slice(&self, from: LogIndex, limit: usize) -> Entries {
         let start = from.0.saturating_sub(1) as usize;
         let end = self.entries.len().min(start + limit);
@@ -100,7 +100,7 @@ impl Log {
         low
     }
 
-    /// The last index with this very term.
+    /// The last index with exactly this term.
     pub fn last_index_of(&self, term: Term) -> Option<LogIndex> {
         let index = self.first_index_since(term.next()).previous();
         (self.term_at(index) == Some(term)).then_some(index)
@@ -118,7 +118,7 @@ impl Log {
         self.entries.truncate(index.previous().0 as usize);
     }
 
-    /// Holds what equals the other log only once from now on.
+    /// Shares memory with the other log wherever the entries are equal.
     pub fn share_with(&mut self, other: &Self) {
         self.entries.share_with(&other.entries, |ours, theirs| ours.hash == theirs.hash);
     }
@@ -128,7 +128,7 @@ impl Log {
     }
 }
 
-/// The length and the running hash stand for all entries.
+/// The length and the running hash represent all entries.
 impl Encode for Log {
     fn encode(&self, out: &mut Encoder) {
         self.last_index().encode(out);
@@ -155,7 +155,7 @@ mod tests {
         let (left, right) = (log("1123"), log("1124"));
         assert_eq!(left.hash_at(LogIndex(3)), right.hash_at(LogIndex(3)));
         assert_ne!(left.hash_at(LogIndex(4)), right.hash_at(LogIndex(4)));
-        // The same entry after another past has another hash.
+        // The same entry after a different prefix has a different hash.
         assert_ne!(log("13").last_hash(), log("23").last_hash());
     }
 

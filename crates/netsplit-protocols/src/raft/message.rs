@@ -1,5 +1,5 @@
-//! What servers and clients send each other. The sender's name travels on the envelope, so that
-//! candidateId and leaderId of Figure 2 are no fields here.
+//! The messages between servers and clients. The envelope carries the sender's id, so candidateId and
+//! leaderId of Figure 2 are not fields here.
 
 use netsplit_sim::encode::{Encode, Encoder};
 use netsplit_sim::footprint::Footprint;
@@ -11,31 +11,31 @@ use super::entry::{Command, Entries};
 use super::types::{LogIndex, Round, Serial, Term};
 use crate::kit::tables::messages;
 
-/// A message of Raft.
+/// A Raft message.
 #[derive(Clone, Debug, PartialEq, Eq, Footprint)]
 pub enum Message {
     /// A candidate gathers votes (§5.2).
     RequestVote(RequestVote),
-    /// The answer to it.
+    /// The reply to RequestVote.
     RequestVoteReply(RequestVoteReply),
     /// A server asks whether it could win, without entering the term (dissertation §9.6).
     PreVote(RequestVote),
-    /// The answer to it.
+    /// The reply to PreVote.
     PreVoteReply(PreVoteReply),
     /// A leader replicates entries; without entries, a heartbeat (§5.3, §5.2).
     AppendEntries(AppendEntries),
-    /// The answer to it.
+    /// The reply to AppendEntries.
     AppendEntriesReply(AppendEntriesReply),
-    /// A client asks for a command (§8).
+    /// A client submits a command (§8).
     ClientRequest(Command),
-    /// The answer to it.
+    /// The response to a client request.
     ClientReply(ClientReply),
 }
 
 /// Arguments of RequestVote and PreVote.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Encode, Footprint)]
 pub struct RequestVote {
-    /// The candidate's term; for a PreVote the one it would enter.
+    /// The candidate's term; in a PreVote, the term that it would enter.
     pub term: Term,
     /// Index of the candidate's last log entry (§5.4).
     pub last_log_index: LogIndex,
@@ -55,11 +55,11 @@ pub struct RequestVoteReply {
 /// Results of PreVote.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Encode, Footprint)]
 pub struct PreVoteReply {
-    /// The voter's current term, for the asking server to update itself.
+    /// The voter's current term, for the pre-candidate to update itself.
     pub term: Term,
-    /// The term that was asked about.
+    /// The term proposed in the request.
     pub asked: Term,
-    /// Whether the voter would vote for it there.
+    /// Whether the voter would grant its vote in that term.
     pub vote_granted: bool,
 }
 
@@ -76,12 +76,12 @@ pub struct AppendEntries {
     pub entries: Entries,
     /// The leader's commit index.
     pub leader_commit: LogIndex,
-    /// The leader's latest broadcast when this was sent.
+    /// The leader's latest broadcast when this message was sent.
     pub round: Round,
 }
 
 impl AppendEntries {
-    /// The index of the last *new* entry: what a follower surely shares with the leader after this.
+    /// The index of the last *new* entry. After this message, the follower's log is known to match up to here.
     pub fn last_new_index(&self) -> LogIndex {
         self.prev_log_index.plus(self.entries.len())
     }
@@ -92,49 +92,49 @@ impl AppendEntries {
 pub struct AppendEntriesReply {
     /// The follower's current term, for the leader to update itself.
     pub term: Term,
-    /// The round of the message answered.
+    /// The round of the request.
     pub round: Round,
-    /// What came of it.
+    /// The outcome of the request.
     pub result: AppendResult,
 }
 
-/// What came of an AppendEntries.
+/// The outcome of an AppendEntries.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Encode, Footprint)]
 pub enum AppendResult {
-    /// The follower's log equals the leader's up to here, and is durable so far.
+    /// The follower's log matches the leader's and is durable up to this index.
     Matched(LogIndex),
-    /// The follower has no such entry before the new ones.
+    /// The follower lacks the entry that precedes the new ones.
     Mismatched {
         /// The index at which the logs do not match.
         prev_log_index: LogIndex,
-        /// The term of the follower's entry there; `None` if its log ends before.
+        /// The term of the follower's entry at that index; `None` if its log is shorter.
         conflict_term: Option<Term>,
-        /// The first index it stores for that term; one beyond its log's end if that ends before.
+        /// The follower's first index of that term; one past the end of its log if the log is shorter.
         conflict_index: LogIndex,
     },
     /// The leader's term is over.
     StaleTerm,
 }
 
-/// The answer to a client.
+/// The response to a client.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Encode, Footprint)]
 pub struct ClientReply {
     /// The session.
     pub process: ProcessId,
-    /// Which command of the session.
+    /// Identifies the command within the session.
     pub serial: Serial,
-    /// What came of it.
+    /// The outcome of the command.
     pub answer: Answer,
 }
 
-/// What a client is told.
+/// The outcome reported to a client.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Encode, Footprint)]
 pub enum Answer {
-    /// The command was applied: what was read, or is stored now.
+    /// The command was applied. Holds the value that was read or is now stored.
     Done(Value),
-    /// The compare-and-set was applied and found another value, which it left in place.
+    /// The compare-and-set was applied but found a different value, which it left in place.
     NotExpected,
-    /// This server does not lead; perhaps it knows who does.
+    /// This server is not the leader. Holds the leader, if known.
     NotLeader(Option<NodeId>),
 }
 
@@ -150,11 +150,11 @@ messages! { Message;
     CLIENT_REPLY: Message::ClientReply(_) => "client reply", "answer", '✓', Client;
 }
 
-/// How much a forged term is ahead: more than any election would bring meanwhile.
+/// The amount added to a forged term: more than elections could add in the meantime.
 const FORGED_TERMS: u64 = 10;
 
 impl Message {
-    /// The one way to tamper: the message claims a later term. What clients write has none.
+    /// The only kind of tampering: the message claims a later term. Client messages have no term.
     fn raise_term(&mut self) -> bool {
         let term = match self {
             Self::RequestVote(request) | Self::PreVote(request) => &mut request.term,
@@ -169,7 +169,7 @@ impl Message {
     }
 }
 
-/// Bytes of addresses, lengths and the like in front of every message.
+/// Size in bytes of the header (addresses, lengths and so on) of every message.
 const HEADER: u32 = 40;
 
 impl protocol::Message for Message {
@@ -196,7 +196,7 @@ impl protocol::Message for Message {
     }
 }
 
-/// An empty AppendEntries, a heartbeat, is another kind, so the number of the variant would not do.
+/// An empty AppendEntries (a heartbeat) is a separate kind, so the variant index is not enough.
 impl Encode for Message {
     fn encode(&self, out: &mut Encoder) {
         protocol::Message::kind(self).encode(out);

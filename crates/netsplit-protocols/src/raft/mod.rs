@@ -1,45 +1,46 @@
-//! Raft: a replicated log by a strong leader (Ongaro and Ousterhout, *In Search of an Understandable
-//! Consensus Algorithm (Extended Version)*, 2014; Ongaro's dissertation for PreVote, CheckQuorum and
-//! leases).
+//! Raft: a replicated log with a strong leader (Ongaro and Ousterhout, *In Search of an Understandable
+//! Consensus Algorithm (Extended Version)*, 2014; Ongaro's dissertation for PreVote, CheckQuorum and leases).
 //!
 //! # Rule card
 //!
 //! | where | rule | file |
 //! |---|---|---|
-//! | §5.1 | a higher term is adopted, and its finder becomes a follower | `server.rs` |
-//! | §5.2 | who hears from no leader stands for election; one vote per term; a majority wins | `election.rs` |
-//! | §5.3 | the leader appends and replicates; followers delete only what conflicts with a new entry | `replication.rs`, `append.rs` |
+//! | §5.1 | a server that sees a higher term adopts it and becomes a follower | `server.rs` |
+//! | §5.2 | a server that hears from no leader starts an election; one vote per term; a majority wins | `election.rs` |
+//! | §5.3 | the leader appends and replicates; followers delete only entries that conflict with a new one | `replication.rs`, `append.rs` |
 //! | §5.4.1 | no vote for a candidate whose log is less up-to-date | `election.rs` |
 //! | §5.4.2 | counting replicas commits entries of the leader's own term only | `commit.rs` |
-//! | §8 | clients find the leader; each command takes effect at most once; reads need a proof | `client.rs`, `requests.rs`, `reads.rs` |
+//! | §8 | clients find the leader; each command takes effect at most once; reads need proof of leadership | `client.rs`, `requests.rs`, `reads.rs` |
 //! | Figure 2 | term, vote and log are durable before anything is acknowledged | `disk.rs`, [`Server`] |
 //!
 //! # Model card
 //!
-//! Assumed: messages may be delayed, lost, duplicated and reordered, but not forged; servers may
-//! crash and restart at any time, and what their disks reported durable stays. Promised then: the
-//! five safety properties of Figure 3, always (see [`RaftProperties`]). A leader is elected and requests
-//! are answered while the servers of a majority all reach each other, any other server that reaches one
-//! of them is linked with all in both directions (Howard and Abraham, *Raft does not Guarantee Liveness in
-//! the face of Network Faults*, 2020), and messages, disks and heartbeats take much less time than any
-//! election timeout.
-//! Raft never reads the time of day. Leases read how much time has passed, and are safe only as long
-//! as clocks drift less than `clock_drift_bound` and are not set; a sentence that tells how long
-//! a server has waited reads it too, and decides nothing.
+//! Assumptions: messages may be delayed, lost, duplicated and reordered, but not forged. Servers may crash
+//! and restart at any time, and data that their disks reported as durable survives. Under these assumptions
+//! the five safety properties of Figure 3 always hold (see [`RaftProperties`]).
 //!
-//! # Where we depart from the paper
+//! A leader is elected and requests get responses as long as the servers of a majority can all reach each
+//! other, any other server that reaches one of them is connected to all in both directions (Howard and
+//! Abraham, *Raft does not Guarantee Liveness in the face of Network Faults*, 2020), and messages, disks and
+//! heartbeats take much less time than any election timeout.
 //!
-//! - RPCs are pairs of one-way messages, so AppendEntries replies carry the index they match up to
-//!   (or the index they reject) and the round they answer; candidateId and leaderId are the sender.
-//! - RequestVote leaves once the term, vote and log it vouches for are durable. The paper asks that
-//!   of replies; without it a crash could take back the log that votes were given for.
-//! - A leader has one AppendEntries with entries under way per follower, and repeats it with
-//!   a heartbeat once a whole round has gone unanswered; other heartbeats are empty.
-//! - CheckQuorum gives each round of heartbeats an election timeout to be answered, one round after
-//!   another, so that a leader that is cut off leaves after one such timeout, or two at the latest.
-//! - `commit_index` and the state machine start empty after every restart; there are no snapshots
-//!   (§7) and no membership changes (§6).
-//! - With `read_mode` local, only a server that believes itself leader answers; others send clients on.
+//! Raft never reads the time of day. Leases measure elapsed time, and are safe only as long as clocks drift
+//! less than `clock_drift_bound` and are not set. The note that reports how long a server has waited also
+//! measures elapsed time, but does not affect behavior.
+//!
+//! # Departures from the paper
+//!
+//! - RPCs are pairs of one-way messages, so AppendEntries replies carry the index they match up to (or the
+//!   index they reject) and the round they reply to; candidateId and leaderId are the sender.
+//! - RequestVote is sent only once the term, vote and log that it reports are durable. The paper requires
+//!   this of replies; without it, a crash could lose the log for which votes were granted.
+//! - A leader has at most one non-empty AppendEntries in flight per follower, and resends it with a heartbeat
+//!   once a whole round has passed without a reply; other heartbeats are empty.
+//! - CheckQuorum allows one election timeout for a round of heartbeats to be acknowledged, one round at a
+//!   time, so a leader that is cut off steps down after one such timeout, or two at most.
+//! - `commit_index` and the state machine start empty after every restart; there are no snapshots (§7) and no
+//!   membership changes (§6).
+//! - With `read_mode` local, only a server that believes it is the leader responds; others redirect the client.
 
 mod about;
 mod append;

@@ -22,8 +22,8 @@ impl Server {
         self.count_pre_vote(ctx.me, ctx);
     }
 
-    /// PreVote, receiver: yes if it would be a new term, no leader was heard from within the minimum
-    /// election timeout, and the log is up-to-date.
+    /// PreVote, receiver: grants the vote if the term would be new, no leader was heard from within the
+    /// minimum election timeout, and the sender's log is up-to-date.
     pub(super) fn on_pre_vote(&mut self, from: NodeId, request: &RequestVote, ctx: &mut Context<'_>) {
         let (me, term) = (node(ctx.me), ctx.disk().current_term);
         let refusal = if request.term <= term {
@@ -42,7 +42,7 @@ impl Server {
         Self::reply(from, Message::PreVoteReply(reply), ctx);
     }
 
-    /// PreVote, asking server: count who would vote for it in the next term.
+    /// PreVote, sender: counts the servers that would vote for it in the next term.
     pub(super) fn on_pre_vote_reply(&mut self, from: NodeId, reply: &PreVoteReply, ctx: &mut Context<'_>) {
         if reply.vote_granted && reply.asked == ctx.disk().current_term.next() {
             self.count_pre_vote(from, ctx);

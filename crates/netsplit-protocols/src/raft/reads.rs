@@ -1,5 +1,5 @@
-//! Reads that are no entries of the log (§8, dissertation §6.4): by a leader that has proved that it
-//! still leads, under a lease, or without any proof.
+//! Reads that bypass the log (§8, dissertation §6.4): served after the leader confirms its leadership, under
+//! a lease, or without any confirmation.
 
 use netsplit_sim::describe::value_arg;
 use netsplit_sim::id::NodeId;
@@ -16,7 +16,7 @@ use super::server::{Context, Role, Server};
 use super::types::Round;
 
 impl Server {
-    /// §8: a read is answered from the leader's own state, by what the read mode asks for first.
+    /// §8: serves a read from the leader's own state, after the confirmation that the read mode requires.
     pub(super) fn on_read(&mut self, from: NodeId, command: &Command, ctx: &mut Context<'_>) {
         let read = PendingRead {
             client: from,
@@ -32,8 +32,8 @@ impl Server {
         }
     }
 
-    /// §8: before it answers, the leader exchanges heartbeats with a majority that begin after the
-    /// read came, for another leader may have been elected unnoticed.
+    /// §8: before it responds, the leader exchanges heartbeats with a majority in a round that starts after
+    /// the read arrived, because another leader may have been elected without its knowledge.
     fn confirm_before(&mut self, read: PendingRead, ctx: &mut Context<'_>) {
         let Role::Leader(leadership) = &mut self.role else { return };
         let (me, client) = (node(ctx.me), node(read.client));
@@ -49,7 +49,7 @@ impl Server {
         self.confirm_leadership(ctx);
     }
 
-    /// Learns from answers that a majority has taken this server for the leader since a round began.
+    /// Uses the replies to confirm that a majority has recognized this server as leader since the start of a round.
     pub(super) fn confirm_leadership(&mut self, ctx: &mut Context<'_>) {
         if ctx.config.read_mode == ReadMode::Lease {
             let confirmed = self.confirmed_round(ctx);
@@ -62,9 +62,9 @@ impl Server {
         }
     }
 
-    /// §8: answers the reads that came before a round which a majority has answered. All committed
-    /// entries are applied at once, so that the state is at least as new as the commit index was
-    /// when the read came.
+    /// §8: serves the reads that arrived before a round that a majority has acknowledged. Committed entries
+    /// are applied immediately, so the state is at least as new as the commit index was when the read
+    /// arrived.
     pub(super) fn answer_reads(&mut self, ctx: &mut Context<'_>) {
         if !self.has_committed_in_its_term(ctx) {
             return;
@@ -99,7 +99,7 @@ impl Server {
         disk.log.term_at(self.commit_index) == Some(disk.current_term)
     }
 
-    /// The latest round that a majority, this leader included, has answered.
+    /// The latest round that a majority, including this leader, has acknowledged.
     pub(super) fn confirmed_round(&self, ctx: &Context<'_>) -> Round {
         let Role::Leader(leadership) = &self.role else { return Round(0) };
         let own = leadership.round;

@@ -1,4 +1,4 @@
-//! Log replication, leader side (§5.3): sending AppendEntries and learning from the answers.
+//! Log replication, leader side (§5.3): sending AppendEntries and handling the replies.
 
 use netsplit_sim::id::NodeId;
 use netsplit_sim::note::{Note, node};
@@ -15,8 +15,8 @@ use super::server::{Context, Role, Server};
 use super::types::{LogIndex, Round, Term};
 
 impl Server {
-    /// §5.2: a leader sends a heartbeat to all others, on election and whenever the heartbeat interval
-    /// has passed, to keep its authority. It is empty unless entries wait to be sent or repeated.
+    /// §5.2: to maintain its authority, a leader sends a heartbeat to all other servers on election and after
+    /// every heartbeat interval. The heartbeat is empty unless entries need to be sent or resent.
     pub(super) fn broadcast(&mut self, ctx: &mut Context<'_>) {
         let Role::Leader(leadership) = &mut self.role else { return };
         leadership.round = Round(leadership.round.0 + 1);
@@ -34,8 +34,8 @@ impl Server {
         }
     }
 
-    /// §5.3: a leader sends new entries at once to every server that has answered for those before;
-    /// to the others when they answer.
+    /// §5.3: a leader sends new entries immediately to every server that has acknowledged the previous ones.
+    /// The other servers get them when they reply.
     pub(super) fn replicate(&mut self, ctx: &mut Context<'_>) {
         for peer in ctx.peers() {
             let Role::Leader(leadership) = &self.role else { return };
@@ -45,9 +45,9 @@ impl Server {
         }
     }
 
-    /// §5.3: AppendEntries with the entries from next_index on, and the index and term of the one
-    /// before them. It may leave before the leader's own disk has the entries: the leader counts
-    /// itself only when they are durable.
+    /// §5.3: sends AppendEntries with the entries from next_index on, and the index and term of the preceding
+    /// entry. It may be sent before the entries are on the leader's own disk: the leader counts itself only
+    /// once they are durable.
     fn send_append_entries(&mut self, to: NodeId, ctx: &mut Context<'_>) {
         let Role::Leader(leadership) = &mut self.role else { return };
         let (round, progress) = (leadership.round, leadership.of_mut(to));
@@ -97,13 +97,13 @@ impl Server {
                 let hint = (conflict_term, conflict_index);
                 self.on_mismatched(from, prev_log_index, hint, ctx);
             }
-            // It refuses what this server sent when it led an earlier term. The rounds of that term had numbers
-            // of their own, and prove nothing about this one.
+            // The follower rejects a message that this server sent as leader of an earlier term. That term's
+            // rounds were numbered separately and prove nothing about this term.
             AppendResult::StaleTerm => {}
         }
     }
 
-    /// The follower has taken this server for the leader since this round began.
+    /// Records that the follower has recognized this server as leader since this round started.
     fn on_answered_round(&mut self, from: NodeId, round: Round, ctx: &mut Context<'_>) {
         let Role::Leader(leadership) = &mut self.role else { return };
         let progress = leadership.of_mut(from);
@@ -114,12 +114,11 @@ impl Server {
         self.confirm_leadership(ctx);
     }
 
-    /// §5.3: the follower's log equals the leader's up to `index`. Answers that come late or twice
-    /// tell nothing new.
+    /// §5.3: the follower's log matches the leader's up to `index`. Late or duplicate replies are ignored.
     fn on_matched(&mut self, from: NodeId, index: LogIndex, ctx: &mut Context<'_>) {
         let Role::Leader(leadership) = &mut self.role else { return };
         let progress = leadership.of_mut(from);
-        // next_index exceeds match_index, except at a follower whose disk was lost and is filled again.
+        // next_index exceeds match_index, except for a follower that lost its disk and is catching up.
         if index <= progress.match_index && index < progress.next_index {
             return;
         }
@@ -134,8 +133,8 @@ impl Server {
         }
     }
 
-    /// §5.3: after a rejection, the leader decrements next_index and retries. Only a rejection of
-    /// what was sent last counts.
+    /// §5.3: after a rejection, the leader decrements next_index and retries. Only a rejection of the most
+    /// recent message counts.
     fn on_mismatched(
         &mut self,
         from: NodeId,
@@ -157,12 +156,12 @@ impl Server {
         self.send_append_entries(from, ctx);
     }
 
-    /// §5.3: a leader's own log counts like any other: as far as it is durable.
+    /// §5.3: a leader's own log, like any other, counts only as far as it is durable.
     pub(super) fn count_own_log(&mut self, ctx: &mut Context<'_>) {
         let durable = ctx.durable().log.last_index();
         let Role::Leader(leadership) = &mut self.role else { return };
         let own = leadership.of_mut(ctx.me);
-        // A leader only appends, so that its durable log is a prefix of its log.
+        // A leader only appends, so its durable log is a prefix of its log.
         if durable > own.match_index {
             own.match_index = durable;
             ctx.note(Note::new(rules::OWN_LOG_DURABLE, [node(ctx.me), durable.0]));
@@ -171,7 +170,7 @@ impl Server {
     }
 }
 
-/// §5.3: decrement next_index to bypass all of the conflicting entries in the follower's term there.
+/// §5.3: decrements next_index to bypass all of the follower's entries in the conflicting term.
 fn bypass_conflict(log: &Log, (conflict_term, conflict_index): (Option<Term>, LogIndex)) -> LogIndex {
     match conflict_term.and_then(|term| log.last_index_of(term)) {
         Some(last_of_term) => last_of_term.next(),

@@ -1,4 +1,4 @@
-//! Client interaction, server side (§8): redirects, sessions, and commands on their way into the log.
+//! Client interaction, server side (§8): redirects, sessions, and appending commands to the log.
 
 use netsplit_sim::history::Function;
 use netsplit_sim::id::NodeId;
@@ -12,7 +12,7 @@ use super::server::{Context, Role, Server};
 use super::state_machine::Recall;
 
 impl Server {
-    /// §8: clients send all of their requests to the leader; any other server sends them on to it.
+    /// §8: clients send all of their requests to the leader; any other server redirects them.
     pub(super) fn on_client_request(&mut self, from: NodeId, command: Command, ctx: &mut Context<'_>) {
         if !matches!(self.role, Role::Leader(_)) {
             self.redirect(from, &command, ctx);
@@ -23,7 +23,7 @@ impl Server {
         }
     }
 
-    /// §8: a server that is not the leader tells the client who is, if it knows.
+    /// §8: a server that is not the leader redirects the client to the leader, if it knows one.
     fn redirect(&self, client: NodeId, command: &Command, ctx: &mut Context<'_>) {
         let me = node(ctx.me);
         ctx.note(match self.leader {
@@ -33,8 +33,8 @@ impl Server {
         Self::answer(client, command, Answer::NotLeader(self.leader), ctx);
     }
 
-    /// §8: a command applied before is answered from its session, one under way is waited for, and
-    /// a new one goes into the log.
+    /// §8: an already applied command gets the response stored in its session, a command in progress is
+    /// awaited, and a new one is appended to the log.
     fn on_command(&mut self, from: NodeId, command: Command, ctx: &mut Context<'_>) {
         let Role::Leader(leadership) = &mut self.role else { return };
         let key = (command.process, command.serial);
@@ -44,7 +44,7 @@ impl Server {
                 ctx.note(Note::new(rules::REPEAT_ANSWER, [me, client]));
                 Self::answer(from, &command, answer, ctx);
             }
-            // Its client has moved on and waits for nothing.
+            // The client has moved on and is not waiting for this response.
             Recall::Outdated => {}
             Recall::New if leadership.waiting.contains_key(&key) => {
                 ctx.note(Note::new(rules::REQUEST_KNOWN, [me, client]));
@@ -58,8 +58,8 @@ impl Server {
         }
     }
 
-    /// Tells a client what came of its command. Nothing here waits for the disk: what is told is
-    /// committed, or no more than a hint.
+    /// Sends a client the outcome of its command. Does not wait for the disk, since the response is either
+    /// committed or only a hint.
     pub(super) fn answer(client: NodeId, command: &Command, answer: Answer, ctx: &mut Context<'_>) {
         let Command { process, serial, .. } = *command;
         ctx.send(client, Message::ClientReply(ClientReply { process, serial, answer }));

@@ -1,4 +1,4 @@
-//! Every rule of Raft that can be seen at work, with the sentence that says so.
+//! Every observable rule of Raft, with the message that describes it.
 
 use crate::kit::tables::rules;
 

@@ -1,4 +1,4 @@
-//! A server: its volatile state, its roles, and the one place where each event finds its rule.
+//! A server: its volatile state, its roles, and the dispatch of each event to its rule.
 
 use std::mem;
 
@@ -22,13 +22,13 @@ use super::rules;
 use super::state_machine::StateMachine;
 use super::types::{LogIndex, Term};
 
-/// What a server's handlers may use.
+/// The context passed to a server's handlers.
 pub(super) type Context<'a> = ServerContext<'a, Raft>;
 
-/// Purpose of the only draw that Raft makes.
+/// Purpose of Raft's only random draw.
 const ELECTION_TIMEOUT_DRAW: u8 = 0;
 
-/// Volatile state on all servers (Figure 2); a crash loses it.
+/// Volatile state on all servers (Figure 2), which is lost in a crash.
 #[derive(Clone, Debug, Encode, Footprint)]
 pub struct Server {
     /// Index of the highest entry known to be committed; increases monotonically until a crash.
@@ -37,34 +37,33 @@ pub struct Server {
     pub(super) state_machine: StateMachine,
     /// Follower, candidate or leader (Figure 4).
     pub(super) role: Role,
-    /// The leader of the current term, once heard from; clients are sent on to it.
+    /// The leader of the current term, once heard from. Clients are redirected to it.
     pub(super) leader: Option<NodeId>,
-    /// When a leader was last heard from, or this server began to wait for one: only to tell of it.
+    /// When a leader was last heard from, or when this server started waiting for one. Used only in notes.
     #[encode(skip)]
     pub(super) heard_at: LocalTime,
-    /// The election timeout drawn last.
+    /// The most recently drawn election timeout.
     pub(super) election_timeout: SimDuration,
-    /// Whether a leader was heard from within the minimum election timeout; kept only where
-    /// a parameter asks for it.
+    /// Whether a leader was heard from within the minimum election timeout. Maintained only if a parameter requires it.
     pub(super) leader_is_near: bool,
-    /// Who was heard from lately.
+    /// The servers heard from recently.
     pub(super) contact: Contact,
 }
 
-/// What a server is in its current term.
+/// A server's role in its current term.
 #[derive(Clone, Debug, Footprint, Encode)]
 pub enum Role {
     /// Responds to candidates and leaders.
     Follower,
-    /// Asks whether it could win the next term; these servers said yes.
+    /// Asks whether it could win the next term. Holds the servers that agreed.
     PreCandidate(ServerSet),
-    /// Stands for election; these servers gave their vote.
+    /// Runs for election. Holds the servers that granted their vote.
     Candidate(ServerSet),
-    /// Replicates its log to everyone.
+    /// Replicates its log to all other servers.
     Leader(Leadership),
 }
 
-// `heard_at` decides nothing, and a clock that is set must change no digest.
+// `heard_at` does not affect behavior, and setting a clock must not change any digest.
 
 impl protocol::Server<Raft> for Server {
     fn boot(ctx: &mut Context<'_>) -> Self {
@@ -102,7 +101,7 @@ impl protocol::Server<Raft> for Server {
             Message::AppendEntries(append) => self.on_append_entries(from, &append, ctx),
             Message::AppendEntriesReply(reply) => self.on_append_entries_reply(from, &reply, ctx),
             Message::ClientRequest(command) => self.on_client_request(from, command, ctx),
-            // Servers ask nobody for commands.
+            // Servers never send client requests.
             Message::ClientReply(_) => {}
         }
     }
@@ -128,7 +127,7 @@ impl protocol::Server<Raft> for Server {
 }
 
 impl Server {
-    /// Whether it leads its term.
+    /// Whether this server is the leader of its term.
     pub fn is_leader(&self) -> bool {
         matches!(self.role, Role::Leader(_))
     }
@@ -144,7 +143,7 @@ impl Server {
             ctx.persist(Write::Vote(None));
         }
         if ctx.config.disregards_request_vote() {
-            // It may have heard from a leader right before the crash, and a lease may rest on that.
+            // The server may have heard from a leader just before the crash, and a lease may depend on that.
             self.note_leader_is_near(ctx);
         }
         if ctx.config.flaws.majority_of_live {
@@ -153,8 +152,8 @@ impl Server {
         self.restart_election_timer(ctx);
     }
 
-    /// §5.1: a server that sees a higher term adopts it and becomes a follower. The one place where
-    /// the current term changes, besides standing for election.
+    /// §5.1: a server that sees a higher term adopts it and becomes a follower. Apart from starting an
+    /// election, this is the only place where the current term changes.
     fn adopt_higher_term(&mut self, term: Term, from: NodeId, ctx: &mut Context<'_>) {
         let current = ctx.disk().current_term;
         if term <= current {
@@ -166,8 +165,8 @@ impl Server {
         ctx.persist(Write::Term(term));
     }
 
-    /// Any role → follower (Figure 4), leaving what it was in `term`. What clients asked of a leader
-    /// stays unanswered: it may still be committed by the next.
+    /// Any role → follower (Figure 4), giving up the role held in `term`. A leader's pending client requests
+    /// get no response, since the next leader may still commit them.
     pub(super) fn become_follower(&mut self, term: Term, ctx: &mut Context<'_>) {
         match mem::replace(&mut self.role, Role::Follower) {
             Role::Follower => {}
@@ -185,20 +184,20 @@ impl Server {
         }
     }
 
-    /// §5.2: election timeouts are drawn anew each time, so that split votes are rare.
+    /// §5.2: a new random election timeout is drawn each time, so that split votes are rare.
     pub(super) fn restart_election_timer(&mut self, ctx: &mut Context<'_>) {
         let (min, max) = (ctx.config.election_timeout_min, ctx.config.election_timeout_max);
         self.election_timeout = SimDuration(ctx.draw(ELECTION_TIMEOUT_DRAW).between(min.0, max.0));
         ctx.set_timer(timer::ELECTION, self.election_timeout);
     }
 
-    /// Remembers for the minimum election timeout that a leader is there.
+    /// Records, for the minimum election timeout, that a leader exists.
     pub(super) fn note_leader_is_near(&mut self, ctx: &mut Context<'_>) {
         self.leader_is_near = true;
         ctx.set_timer(timer::LEADER_IS_NEAR, ctx.config.election_timeout_min);
     }
 
-    /// §6: a server that believes a leader is there disregards RequestVote, and its term.
+    /// §6: a server that believes a leader exists disregards RequestVote, including its term.
     fn disregards(&self, from: NodeId, message: &Message, ctx: &mut Context<'_>) -> bool {
         let disregarded = ctx.config.disregards_request_vote()
             && self.believes_in_a_leader()
@@ -209,12 +208,12 @@ impl Server {
         disregarded
     }
 
-    /// Whether a leader was heard from within the minimum election timeout, or is this server.
+    /// Whether this server is the leader or has heard from one within the minimum election timeout.
     pub(super) fn believes_in_a_leader(&self) -> bool {
         self.leader_is_near || matches!(self.role, Role::Leader(_))
     }
 
-    /// How many servers are a majority: of all servers, alive or not.
+    /// The size of a majority of all servers, whether they are up or not.
     pub(super) fn majority(&self, ctx: &Context<'_>) -> u32 {
         if ctx.config.flaws.majority_of_live {
             let mut live = self.contact.lately();
@@ -224,8 +223,8 @@ impl Server {
         quorum::majority(u32::from(ctx.topology.servers))
     }
 
-    /// Figure 2: persistent state is updated on stable storage before responding, so a reply waits
-    /// until every write before it is durable.
+    /// Figure 2: persistent state is updated on stable storage before responding, so a reply waits until all
+    /// earlier writes are durable.
     pub(super) fn reply(to: NodeId, message: Message, ctx: &mut Context<'_>) {
         if ctx.config.flaws.reply_before_durable {
             ctx.send(to, message);
@@ -245,8 +244,8 @@ impl Server {
 }
 
 impl Message {
-    /// The sender's current term, where a message carries it. A PreVote names a term that its sender
-    /// has not entered, and clients have none.
+    /// The sender's current term, if the message carries it. A PreVote names a term that its sender has not
+    /// entered, and clients have no term.
     fn term(&self) -> Option<Term> {
         match self {
             Self::RequestVote(request) => Some(request.term),

@@ -13,7 +13,7 @@ use super::message::Answer;
 use super::types::{LogIndex, Serial};
 use crate::kit::key_values::KeyValues;
 
-/// What the entries applied so far have led to.
+/// The state that results from the entries applied so far.
 #[derive(Clone, Debug, Default, Footprint)]
 pub struct StateMachine {
     /// Index of the last entry applied; increases monotonically, volatile.
@@ -25,29 +25,29 @@ pub struct StateMachine {
 #[derive(Clone, Debug, Default, Footprint)]
 struct State {
     values: KeyValues,
-    /// Per process its latest command and the answer to it.
+    /// The latest command of each process, with its response.
     sessions: BTreeMap<ProcessId, (Serial, Answer)>,
 }
 
-/// What applying an entry did.
+/// The result of applying an entry.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Applied {
     /// The entry was empty.
     Nothing,
-    /// The command took effect, with this answer.
+    /// The command took effect, with this response.
     Effect(Answer),
-    /// The command had been applied before and did nothing this time.
+    /// The command had already been applied and had no effect this time.
     Repeated,
 }
 
-/// What a session knows of a command.
+/// The status of a command according to its session.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Recall {
     /// Not applied yet.
     New,
-    /// Applied, with this answer.
+    /// Applied, with this response.
     Answered(Answer),
-    /// The client has moved on since.
+    /// The client has since issued a later command.
     Outdated,
 }
 
@@ -76,7 +76,7 @@ impl StateMachine {
         }
     }
 
-    /// §8: a command whose serial was applied already is answered without being executed again.
+    /// §8: a command whose serial was already applied gets its response without being executed again.
     fn apply_once(&mut self, command: &Command) -> Applied {
         if self.recall(command.process, command.serial) != Recall::New {
             return Applied::Repeated;
@@ -87,7 +87,7 @@ impl StateMachine {
         Applied::Effect(answer)
     }
 
-    /// What is known of a command.
+    /// Looks up the status of a command.
     pub fn recall(&self, process: ProcessId, serial: Serial) -> Recall {
         match self.state.sessions.get(&process) {
             Some((latest, answer)) if *latest == serial => Recall::Answered(*answer),
@@ -97,7 +97,7 @@ impl StateMachine {
     }
 }
 
-/// The entries up to `last_applied` determine all the rest.
+/// The entries up to `last_applied` determine the rest of the state.
 impl Encode for StateMachine {
     fn encode(&self, out: &mut Encoder) {
         self.last_applied.encode(out);

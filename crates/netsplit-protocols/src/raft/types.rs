@@ -1,4 +1,4 @@
-//! The numbers of Raft, each a type of its own: terms, log indexes, rounds, client serials.
+//! Newtypes for Raft's numbers: terms, log indexes, rounds and client serials.
 
 use netsplit_sim::encode::Encode;
 use std::fmt;
@@ -16,7 +16,7 @@ impl Term {
     }
 }
 
-/// A position in the log, from one. Zero stands before the first entry and means “none”.
+/// A position in the log, starting at one. Zero precedes the first entry and means “none”.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash, Encode, Footprint)]
 pub struct LogIndex(pub u64);
 
@@ -29,7 +29,7 @@ impl LogIndex {
         Self(self.0 + 1)
     }
 
-    /// The position before this one; nothing stands before [`NONE`](Self::NONE).
+    /// The position before this one, saturating at [`NONE`](Self::NONE).
     pub const fn previous(self) -> Self {
         Self(self.0.saturating_sub(1))
     }
@@ -45,8 +45,8 @@ impl LogIndex {
     }
 }
 
-/// The number of a leader's broadcast within its term, so that a reply tells which broadcast it
-/// answers: a read may be served once a majority answered one that began after the read (§8).
+/// The number of a leader's broadcast within its term, which matches a reply to its broadcast. A read may be
+/// served once a majority has acknowledged a broadcast that started after the read (§8).
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash, Encode, Footprint)]
 pub struct Round(pub u64);
 

@@ -1,4 +1,4 @@
-//! What never changes about the register: names, shapes, timers and properties.
+//! The register's static metadata: names, shapes, timers and properties.
 
 use netsplit_sim::describe::About;
 use netsplit_sim::history::Function;
@@ -9,7 +9,7 @@ use super::message::{MESSAGES, kind};
 use super::rules::RULES;
 use crate::kit::tables::{properties, roles, timers};
 
-/// The register, described.
+/// The description of the register.
 pub(super) static ABOUT: About = About {
     name: "register",
     title: "Register",
@@ -31,7 +31,7 @@ pub(super) static ABOUT: About = About {
     ..About::NOTHING
 };
 
-/// In the order in which a form offers them; which of them a key can do is up to the design.
+/// The functions, in the order in which a form offers them. The design determines which of them a key supports.
 const FUNCTIONS: &[Function] =
     &[Function::Read, Function::Write, Function::Cas, Function::Add, Function::Remove];
 
@@ -44,15 +44,15 @@ roles! {
 }
 
 timers! {
-    // Runs while replicas are waited for: at its end they are asked again.
+    // Runs while waiting for replicas. When it expires, the request is resent.
     RETRY: "retry timer", on_stage: true, reset_by: [kind::QUERY_REPLY, kind::STORE_REPLY, kind::TRANSFER_REPLY];
-    // Runs at available replicas: at its end they compare their store with another's.
+    // Runs on available replicas. When it expires, they compare their store with another replica's.
     ANTI_ENTROPY: "anti-entropy timer", on_stage: false, reset_by: [];
-    // Runs at primaries with failover: at its end they send heartbeats.
+    // Runs on primaries with failover. When it expires, they send heartbeats.
     HEARTBEAT: "heartbeat timer", on_stage: false, reset_by: [];
-    // Runs at backups with failover: at its end they take over.
+    // Runs on backups with failover. When it expires, they take over.
     FAILOVER: "failover timer", on_stage: true, reset_by: [kind::HEARTBEAT];
-    // Runs from the request on; at its end the client gives up.
+    // Starts with the request. When it expires, the client gives up.
     CLIENT_TIMEOUT: "client timeout", on_stage: true, reset_by: [kind::CLIENT_REPLY];
 }
 

@@ -1,5 +1,5 @@
-//! Available replicas: each answers from its own store, tells the others afterwards, and compares its
-//! store with theirs now and then, so that they become the same once they can talk.
+//! Available replicas: each responds from its own store, replicates afterwards, and periodically compares its
+//! store with the others, so that they converge once they can communicate.
 
 use std::rc::Rc;
 
@@ -20,7 +20,7 @@ use super::state::{Stamped, State};
 use super::types::Stamp;
 use crate::version_vector::{Dot, Siblings};
 
-/// Purpose of the only draw: when a server first compares its store, so that not all do at once.
+/// Purpose of the only random draw: the time of a server's first comparison, so that the servers are staggered.
 const FIRST_COMPARISON_DRAW: u8 = 0;
 
 /// The rules of `ap`.
@@ -41,7 +41,7 @@ impl Rules for Available {
 }
 
 impl Server {
-    /// A read is answered from what this replica has durably, whatever the others have.
+    /// Serves a read from this replica's durable state, regardless of the other replicas.
     pub(super) fn answer_locally(request: &Request, ctx: &mut Context<'_>) {
         let key = request.operation.key;
         let state = ctx.durable().state(key, ctx.config.kind);
@@ -55,8 +55,8 @@ impl Server {
         Self::reply(request.id, answer_of(&state), seen_in(&state), ctx);
     }
 
-    /// An update is taken at once; the others hear of it, and the client is answered as soon as this
-    /// replica has stored it, or as many as it asked for.
+    /// Accepts an update immediately and sends it to the other replicas. The client gets a response as soon
+    /// as this replica, or the number of replicas it requested, has stored the update.
     pub(super) fn take_update(&mut self, request: &Request, ctx: &mut Context<'_>) {
         let operation = request.operation;
         let own = ctx.disk().state(operation.key, ctx.config.kind);
@@ -78,8 +78,8 @@ impl Server {
         Self::join_in(from, key, state, false, ctx);
     }
 
-    /// Joins what another replica has. `late` if it comes from a comparison: then an older value that
-    /// gives way deserves a sentence.
+    /// Joins another replica's state into this one's. `late` is set if the state comes from a comparison, in
+    /// which case a note reports any older value that is discarded.
     pub(super) fn join_in(from: NodeId, key: u32, told: &State, late: bool, ctx: &mut Context<'_>) {
         let own = ctx.disk().state(key, ctx.config.kind);
         if own == *told {
@@ -97,14 +97,14 @@ impl Server {
         }
     }
 
-    /// Anti-entropy begins at a moment of its own.
+    /// Starts anti-entropy at a random time.
     pub(super) fn start_comparing(&mut self, ctx: &mut Context<'_>) {
         let interval = ctx.config.anti_entropy_interval.0;
         let first = ctx.draw(FIRST_COMPARISON_DRAW).between(interval / 2, interval);
         ctx.set_timer(timer::ANTI_ENTROPY, SimDuration(first));
     }
 
-    /// Compares its store with the next other replica's, by their digests.
+    /// Compares the digest of this store with that of the next replica in turn.
     pub(super) fn compare_with_next(&mut self, ctx: &mut Context<'_>) {
         ctx.set_timer(timer::ANTI_ENTROPY, ctx.config.anti_entropy_interval);
         let others = u32::from(ctx.topology.servers) - 1;
@@ -125,7 +125,7 @@ impl Server {
         ctx.send(from, Message::Exchange(Exchange { store, wants_reply: true }));
     }
 
-    /// Joins another replica's whole store, and tells it what it lacks.
+    /// Joins another replica's whole store, and replies with this store if the other lacks anything.
     pub(super) fn on_exchange(from: NodeId, exchange: &Exchange, ctx: &mut Context<'_>) {
         for (key, state) in exchange.store.iter() {
             Self::join_in(from, *key, state, true, ctx);
@@ -137,7 +137,7 @@ impl Server {
     }
 }
 
-/// What a replica has after an update, and what its client has seen then.
+/// The replica's state after an update, and the versions that the client has then seen.
 fn updated(own: &State, request: &Request, ctx: &Context<'_>) -> (State, Seen) {
     let Operation { function, value, .. } = request.operation;
     let number = number_in(value);
@@ -153,7 +153,7 @@ fn updated(own: &State, request: &Request, ctx: &Context<'_>) -> (State, Seen) {
     }
 }
 
-/// What is written, added or removed; documents say a number everywhere.
+/// The number to write, add or remove. Documents always specify a number.
 fn number_in(value: Value) -> i64 {
     match value {
         Value::Number(number) => number,
@@ -161,8 +161,8 @@ fn number_in(value: Value) -> i64 {
     }
 }
 
-/// A write is stamped by the clock of the server that takes it. Two writes of one server never have
-/// the same stamp.
+/// Timestamps a write with the clock of the server that accepts it. Two writes on one server never have the
+/// same timestamp.
 fn stamped(own: &State, value: Value, ctx: &Context<'_>) -> Stamped {
     let now = Stamp { time: ctx.now(), node: ctx.me };
     let stamp = match own {
@@ -176,9 +176,9 @@ fn stamped(own: &State, value: Value, ctx: &Context<'_>) -> Stamped {
     Stamped { stamp: Some(stamp), value }
 }
 
-/// A write replaces the versions that its client has seen, and stands beside all others. The client has
-/// seen its own write too, unless it stands beside others: a vector that names the write would claim that
-/// the client had been told of those.
+/// A write replaces the versions that its client has seen and becomes a sibling of all others. The client's
+/// context includes its own write only if that has no siblings: a vector that covers the write would claim
+/// that the client had seen them too.
 fn written(siblings: &Siblings<i64>, number: i64, request: &Request, me: NodeId) -> (State, Seen) {
     let actor = Dot::new(me, 0).actor;
     let latest = siblings.context().counter(actor).max(request.context.counter(actor));
@@ -206,7 +206,7 @@ fn take_note(request: &Request, state: &State, own: &State, ctx: &Context<'_>) -
     }
 }
 
-/// What happened as `me` joined what it had with what it was told.
+/// The note for `me` joining its own state with the state it received.
 fn join_note([me, from]: [NodeId; 2], key: u32, [own, told, joined]: [&State; 3], late: bool) -> Note {
     let (me, from, key) = (node(me), node(from), u64::from(key));
     match (own, told, joined) {

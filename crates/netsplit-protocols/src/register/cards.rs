@@ -1,8 +1,8 @@
-//! The register's cards: its rules, its model and its departures in a few lines each.
+//! The register's cards: short summaries of its rules, its model and its departures from the papers.
 
 use netsplit_sim::describe::Assumption;
 
-/// The rules in short.
+/// A summary of the rules.
 pub(super) const RULE_CARD: &[(&str, &str)] = &[
     (
         "cp, §3",
@@ -52,7 +52,7 @@ pub(super) const RULE_CARD: &[(&str, &str)] = &[
     ),
 ];
 
-/// What is assumed, and what is promised as long as that holds.
+/// The assumptions, and the guarantees that apply while they hold.
 pub(super) const MODEL_CARD: &[(&str, &str)] = &[
     (
         "assumes of the network",

@@ -1,5 +1,5 @@
-//! A client: it asks its server and waits. It never asks twice, since a write that counted twice would
-//! bring an old value back; it gives up in the end without knowing what became of its request.
+//! A client: it sends a request to its server and waits. It never retries, since a write applied twice would
+//! restore an old value. Eventually it gives up without knowing the outcome.
 
 use netsplit_sim::encode::Encode;
 use std::collections::BTreeMap;
@@ -20,43 +20,42 @@ use super::state::Kind;
 use super::types::{OpId, Serial, Tag};
 use crate::version_vector::VersionVector;
 
-/// What a client's handlers may use.
+/// The context passed to a client's handlers.
 type Context<'a> = ClientContext<'a, Register>;
 
 /// The state of a client.
 #[derive(Clone, Debug, Encode, Footprint)]
 pub struct Client {
-    /// Its server.
+    /// The client's home server.
     pub(super) home: NodeId,
-    /// How many operations it has begun.
+    /// Number of operations started.
     pub(super) serial: Serial,
-    /// The operation it waits for.
+    /// The operation that is awaiting a response.
     pub(super) pending: Option<Pending>,
-    /// Per key all versions that it has read or written: its next write replaces those.
+    /// For each key, all versions that the client has read or written. Its next write replaces them.
     pub(super) contexts: BTreeMap<u32, VersionVector>,
-    /// The last answer, for those who watch over what clients are told. It decides nothing and stands in
-    /// no digest.
+    /// The last response, for the property checks. It does not affect behavior and is not part of any digest.
     #[encode(skip)]
     pub(super) told: Option<Told>,
 }
 
-/// An operation without an answer yet.
+/// An operation that has no response yet.
 #[derive(Clone, Copy, Debug, Encode, Footprint)]
 pub struct Pending {
-    /// What it asked.
+    /// The requested operation.
     pub operation: Operation,
-    /// Whom.
+    /// The server that the request was sent to.
     pub asked: NodeId,
 }
 
-/// What a client was told last.
+/// The last response that a client received.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Footprint)]
 pub struct Told {
-    /// Of which operation.
+    /// Identifies the operation.
     pub id: OpId,
-    /// What the operation was.
+    /// The requested operation.
     pub operation: Operation,
-    /// The tag of what it read or wrote; `None` if it was refused.
+    /// The tag of the value read or written; `None` if the operation was rejected.
     pub tag: Option<Tag>,
 }
 
@@ -95,7 +94,7 @@ impl protocol::Client<Register> for Client {
 }
 
 impl Client {
-    /// An answer to an earlier operation is no news.
+    /// Handles a response. Responses to earlier operations are ignored.
     fn on_reply(&mut self, from: NodeId, reply: ClientReply, ctx: &mut Context<'_>) {
         let Some(pending) = self.pending.filter(|_| reply.id.serial == self.serial) else { return };
         let operation = pending.operation;
@@ -154,7 +153,7 @@ fn number(value: Value) -> u64 {
     }
 }
 
-/// `counts` if the key holds a count and no letter.
+/// `counts` is set if the key holds a counter rather than a value shown as a letter.
 fn answer_note([me, from]: [NodeId; 2], operation: &Operation, answer: &Answer, counts: bool) -> Note {
     let (me, from, key) = (node(me), node(from), u64::from(operation.key));
     let told = |value: Value| [me, from, key, value_arg(value)];

@@ -1,4 +1,4 @@
-//! The register's parameters: as documents and forms name them, and as servers and clients use them.
+//! The register's parameters, as named in documents and forms and as used by servers and clients.
 
 use netsplit_sim::describe::{BadSetting, ParamKind, Settings};
 use netsplit_sim::history::{Function, Operation};
@@ -11,11 +11,11 @@ use crate::kit::params::{MS, choices, count, duration, flaws, params, switch};
 use crate::quorum::{self, MOST_SERVERS};
 
 params! {
-    /// The same for everyone, and constant during a run.
+    /// The configuration: the same for all nodes, and constant during a run.
     pub struct Config(settings, topology) {
-        /// How many servers there are; each keeps a replica of every key.
+        /// Number of servers. Each stores a replica of every key.
         servers: u16 = topology.servers,
-        /// What is kept under a key.
+        /// The kind of state stored under a key.
         kind: Kind = kind(settings),
         /// Rules broken on purpose.
         flaws: Flaws = Flaws::of(settings),
@@ -40,12 +40,12 @@ params! {
         "How long a client waits before it gives up, not knowing what became of its request.";
 }
 
-/// Parameters that every server can have of its own: how often it asks and compares, and its patience.
+/// Parameters that can be set per server: its retry and comparison intervals and its timeouts.
 pub(super) const ROLLOUTS: &[&str] =
     &["retry_interval", "attempts", "anti_entropy_interval", "heartbeat_interval", "failover_timeout"];
 
 choices! {
-    /// What is given up behind a wall.
+    /// The guarantee that is given up behind a wall.
     pub enum Design {
         Cp = "cp",
             "Availability: reads and writes ask a majority twice, and a side without one does not answer (Lynch and Shvartsman 1997).";
@@ -87,7 +87,7 @@ flaws! {
 }
 
 impl Config {
-    /// The parameters that checked settings stand for, unless they make no sense together.
+    /// Builds the configuration from validated settings. Fails if their combination is invalid.
     pub(super) fn new(settings: &Settings, topology: Topology) -> Result<Self, BadSetting> {
         let config = Self::of(settings, topology);
         config.check().map(|()| config)
@@ -113,14 +113,15 @@ impl Config {
         Ok(())
     }
 
-    /// How many servers are a majority.
+    /// The size of a majority.
     pub fn majority(&self) -> u32 {
         quorum::majority(u32::from(self.servers))
     }
 
-    /// How many replicas have to answer this operation: as many as it names, else a majority where
-    /// consistency comes first and one where availability does. There a write takes a majority whatever it
-    /// names: one that fewer have stored can be overlooked, and can come out on top of a later one.
+    /// The number of replicas that must reply to this operation: the number it specifies, or by default a
+    /// majority if consistency comes first and one if availability does. If consistency comes first, a write
+    /// always requires at least a majority: a write stored on fewer replicas can be missed, and can override
+    /// a later write.
     pub fn needs(&self, operation: &Operation) -> u32 {
         let usual = if self.design == Design::Cp { self.majority() } else { 1 };
         let least = if operation.function == Function::Read { 1 } else { usual };
@@ -128,7 +129,7 @@ impl Config {
     }
 }
 
-/// What is kept under a key; only available replicas have a choice.
+/// The kind of state stored under a key. Only available replicas have a choice.
 fn kind(settings: &Settings) -> Kind {
     match (settings.choice("design"), settings.choice("reconcile"), settings.choice("data_type")) {
         ("cp", _, _) => Kind::Tagged,

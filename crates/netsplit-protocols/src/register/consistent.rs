@@ -1,4 +1,5 @@
-//! `cp`: reads and writes ask a majority twice (Lynch and Shvartsman 1997, §3). `coordination.rs` has both round trips.
+//! `cp`: reads and writes make two round trips to a majority (Lynch and Shvartsman 1997, §3).
+//! `coordination.rs` implements both.
 
 use super::design::Rules;
 

@@ -1,5 +1,5 @@
-//! Carrying out an operation at several replicas: multi-writer ABD (Lynch and Shvartsman 1997, §3), and
-//! with one round trip what an available replica does if a client asks for more than its own word.
+//! Coordinates an operation across several replicas: multi-writer ABD (Lynch and Shvartsman 1997, §3), and
+//! the single round trip that an available replica makes if a client requests more than one replica.
 
 use netsplit_sim::describe::value_arg;
 use netsplit_sim::encode::Encode;
@@ -17,34 +17,35 @@ use super::state::{State, Tagged};
 use super::types::{OpId, Tag};
 use crate::quorum::ServerSet;
 
-/// An operation under way at its coordinator.
+/// An operation in progress on its coordinator.
 #[derive(Clone, Debug, Encode, Footprint)]
 pub struct Coordination {
-    /// Which operation.
+    /// Identifies the operation.
     pub id: OpId,
-    /// What was asked.
+    /// The requested operation.
     pub operation: Operation,
-    /// How many replicas have to answer in each round trip, the coordinator's own among them.
+    /// Number of replicas that must reply in each round trip, including the coordinator's own.
     pub needs: u32,
-    /// How many more times the replicas may be asked.
+    /// Number of attempts remaining.
     pub attempts: u32,
-    /// Which round trip.
+    /// The current round trip.
     pub phase: Phase,
-    /// What an update that is taken already tells its client of versions; all others find out.
+    /// For an update that is already accepted, the version information for its client. Other operations
+    /// determine it when they finish.
     pub seen: Option<Seen>,
 }
 
 /// The two round trips.
 #[derive(Clone, Debug, Encode, Footprint)]
 pub enum Phase {
-    /// These have told what they have; that is the best of it.
+    /// The replicas that have reported their state, and the join of those states.
     Query(ServerSet, State),
-    /// These have stored this, durably.
+    /// The replicas that have durably stored the state, and that state.
     Store(ServerSet, State),
 }
 
 impl Coordination {
-    /// Who has answered in this round trip.
+    /// The replicas that have replied in this round trip.
     pub fn answered(&self) -> ServerSet {
         match self.phase {
             Phase::Query(answered, _) | Phase::Store(answered, _) => answered,
@@ -55,7 +56,7 @@ impl Coordination {
         self.operation.function == Function::Read
     }
 
-    /// What the replicas are asked in this round trip.
+    /// The message sent to the replicas in this round trip.
     fn request(&self) -> Message {
         match &self.phase {
             Phase::Query(..) => Message::Query(self.id, self.operation.key),
@@ -70,7 +71,7 @@ impl Server {
         self.coordinations.iter().position(|coordination| coordination.id == id)
     }
 
-    /// §3: reads and writes both begin by asking a majority what it has.
+    /// §3: reads and writes both start by querying a majority.
     pub(super) fn query(&mut self, request: &Request, needs: u32, ctx: &mut Context<'_>) {
         let Request { id, operation, .. } = *request;
         let own = ctx.durable().state(operation.key, ctx.config.kind);
@@ -95,14 +96,14 @@ impl Server {
         if self.coordinations.is_empty() {
             ctx.set_timer(timer::RETRY, ctx.config.retry_interval);
         } else {
-            // The timer runs for others already: what is left of it is no whole attempt.
+            // The timer is already running for other operations, and its remaining time is not a full attempt.
             attempts += 1;
         }
         self.coordinations.push(Coordination { id, operation, needs, attempts, phase, seen: None });
         self.coordinations.len() - 1
     }
 
-    /// An available replica has taken an update whose client wants more replicas to have it.
+    /// Replicates an update that an available replica has accepted, when its client requires more replicas to store it.
     pub(super) fn store_at_more(
         &mut self,
         request: &Request,
@@ -117,8 +118,9 @@ impl Server {
         self.ask(position, ctx);
     }
 
-    /// Asks all replicas that have not answered. What they are to store leaves once this server has it on
-    /// its own disk, with the note that the request is taken: no crash can make a duplicate of it count.
+    /// Sends the request to all replicas that have not replied. A store request is sent only once its value
+    /// and the record of the accepted request are on this server's disk, so that no crash lets a duplicate
+    /// take effect.
     fn ask(&self, position: usize, ctx: &mut Context<'_>) {
         let coordination = &self.coordinations[position];
         let answered = coordination.answered();
@@ -130,13 +132,13 @@ impl Server {
         }
     }
 
-    /// §3: a replica tells what it has: what is durable, so that no crash takes back what was told.
+    /// §3: a replica reports its durable state, so that a crash cannot undo what it reported.
     pub(super) fn on_query(from: NodeId, id: OpId, key: u32, ctx: &mut Context<'_>) {
         let state = ctx.durable().state(key, ctx.config.kind);
         ctx.send(from, Message::QueryReply(id, state));
     }
 
-    /// §3: of what is told, the highest tag counts.
+    /// §3: of the reported states, the one with the highest tag wins.
     pub(super) fn on_query_reply(&mut self, from: NodeId, id: OpId, told: &State, ctx: &mut Context<'_>) {
         let Some(position) = self.coordinates(id) else { return };
         let coordination = &mut self.coordinations[position];
@@ -147,7 +149,7 @@ impl Server {
         self.proceed(position, ctx);
     }
 
-    /// §3: a replica stores what has a higher tag than its own, and says so once it is durable.
+    /// §3: a replica stores a value with a higher tag than its own, and acknowledges once that is durable.
     pub(super) fn on_store(from: NodeId, id: OpId, key: u32, state: &State, ctx: &mut Context<'_>) {
         match state {
             State::Tagged(tagged) => {
@@ -165,7 +167,7 @@ impl Server {
         ctx.send_after_sync(from, Message::StoreReply(id));
     }
 
-    /// §3: once enough replicas have stored it, the operation is done.
+    /// §3: the operation completes once enough replicas have stored the value.
     pub(super) fn on_store_reply(&mut self, from: NodeId, id: OpId, ctx: &mut Context<'_>) {
         let Some(position) = self.coordinates(id) else { return };
         let coordination = &mut self.coordinations[position];
@@ -176,7 +178,7 @@ impl Server {
         self.proceed(position, ctx);
     }
 
-    /// The coordinator's own replica counts once its disk has stored it.
+    /// The coordinator's own replica counts once the value is durable on its disk.
     pub(super) fn count_own_disk(&mut self, ctx: &mut Context<'_>) {
         let mut position = 0;
         while position < self.coordinations.len() {
@@ -186,7 +188,7 @@ impl Server {
         }
     }
 
-    /// Whether its own replica has just come to count.
+    /// Counts the coordinator's own replica if the value is durable. Returns whether it was newly counted.
     fn counts_own_disk(&mut self, position: usize, ctx: &Context<'_>) -> bool {
         let coordination = &mut self.coordinations[position];
         let Phase::Store(stored, state) = &mut coordination.phase else { return false };
@@ -198,7 +200,7 @@ impl Server {
         counts
     }
 
-    /// Goes on if enough replicas have answered; returns whether the operation has ended by that.
+    /// Proceeds if enough replicas have replied. Returns whether the operation ended as a result.
     fn proceed(&mut self, position: usize, ctx: &mut Context<'_>) -> bool {
         let coordination = &self.coordinations[position];
         if coordination.answered().count() < coordination.needs {
@@ -217,8 +219,8 @@ impl Server {
         }
     }
 
-    /// §3: a write stores its value under a higher tag, and a read what it has read, so that no later
-    /// read sees less. A read that asked fewer than a majority answers without that.
+    /// §3: a write stores its value under a higher tag, and a read writes back the value it read, so that no
+    /// later read sees an older one. A read of fewer replicas than a majority skips the write-back.
     fn end_query(&mut self, position: usize, best: State, ctx: &mut Context<'_>) -> bool {
         let coordination = &self.coordinations[position];
         let is_quick = coordination.needs < ctx.config.majority() || ctx.config.design == Design::Ap;
@@ -235,7 +237,7 @@ impl Server {
         self.store(position, state, ctx)
     }
 
-    /// §3: the new tag has a higher number than any that a majority told, and the writer breaks ties.
+    /// §3: the new tag has a higher number than any that a majority reported, and the writer breaks ties.
     fn tagged(coordination: &Coordination, best: &State, ctx: &mut Context<'_>) -> State {
         let highest = best.tag().unwrap_or_default();
         let writer = Some(coordination.id).filter(|_| !ctx.config.flaws.tag_without_client);
@@ -246,8 +248,8 @@ impl Server {
         State::Tagged(Tagged { tag, value: coordination.operation.value })
     }
 
-    /// The second round trip. Returns whether the operation has ended, as it does if one replica is
-    /// enough and has stored it already.
+    /// Starts the second round trip. Returns whether the operation has ended, which happens if one replica is
+    /// enough and it has already stored the value.
     fn store(&mut self, position: usize, state: State, ctx: &mut Context<'_>) -> bool {
         let key = self.coordinations[position].operation.key;
         self.coordinations[position].phase = Phase::Store(ServerSet::default(), state.clone());
@@ -288,7 +290,7 @@ impl Server {
         Self::reply(coordination.id, answer, seen, ctx);
     }
 
-    /// Silence: those who have not answered are asked again, until the attempts are used up.
+    /// On a timeout, resends to the replicas that have not replied, until no attempts remain.
     pub(super) fn on_replicas_silent(&mut self, ctx: &mut Context<'_>) {
         let mut position = 0;
         while position < self.coordinations.len() {
@@ -308,7 +310,7 @@ impl Server {
         }
     }
 
-    /// Gives up: as long as nobody was told to store anything, that is a refusal; later nobody can tell.
+    /// Gives up. If no store request has been sent, the operation is rejected; otherwise its outcome is unknown.
     fn give_up(&mut self, position: usize, ctx: &mut Context<'_>) {
         let coordination = self.end(position, ctx);
         let calls_it_failed = ctx.config.flaws.timeout_is_failure && !coordination.is_read();

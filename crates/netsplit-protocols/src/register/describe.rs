@@ -1,4 +1,4 @@
-//! How the register shows itself: what `Describe` asks for, each answered by a room of its own.
+//! The register's implementation of `Describe`, which delegates each part to its own module.
 
 use std::collections::BTreeSet;
 
@@ -49,7 +49,7 @@ impl Describe for Register {
         views::message::view(message)
     }
 
-    /// What a side can do is the whole difference between the designs.
+    /// The designs differ precisely in what a side can do.
     fn side(config: &Config, topology: Topology, members: &BTreeSet<NodeId>) -> SideView {
         let mut inside = members.iter().filter(|id| !id.is_client());
         let has_first = inside.clone().any(|id| id.index() == 0);

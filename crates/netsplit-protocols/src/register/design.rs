@@ -1,4 +1,4 @@
-//! What a server does with what happens, by design: each has its own room, and this is where one is chosen.
+//! Dispatches a server's events by design. Each design has its own module.
 
 use netsplit_sim::id::NodeId;
 use netsplit_sim::note::{Note, node};
@@ -15,7 +15,7 @@ use super::state::State;
 use super::types::OpId;
 
 impl Design {
-    /// The rules that its servers follow.
+    /// The rules that servers of this design follow.
     pub(super) fn rules(self) -> &'static dyn Rules {
         match self {
             Self::Cp => &Consistent,
@@ -25,12 +25,12 @@ impl Design {
     }
 }
 
-/// What the designs do in their own ways. Unless they say otherwise any server coordinates, as `coordination.rs` has it.
+/// The behavior that varies between designs. By default any server coordinates, as implemented in `coordination.rs`.
 pub(super) trait Rules {
-    /// A server starts.
+    /// Called when a server starts.
     fn boot(&self, _server: &mut Server, _ctx: &mut Context<'_>) {}
 
-    /// A client asks for what its key can do. Asked twice, a server does it once.
+    /// Handles a client request for an operation that the key supports. A duplicate request is executed only once.
     fn on_request(&self, server: &mut Server, request: Request, ctx: &mut Context<'_>) {
         let id = request.id;
         if ctx.disk().has_taken(id) || server.coordinates(id).is_some() {
@@ -42,27 +42,27 @@ pub(super) trait Rules {
         self.serve(server, &request, ctx);
     }
 
-    /// A client asks for the first time.
+    /// Handles a request that is not a duplicate.
     fn serve(&self, server: &mut Server, request: &Request, ctx: &mut Context<'_>) {
         server.query(request, ctx.config.needs(&request.operation), ctx);
     }
 
-    /// A server is told to store something.
+    /// Handles a request to store a value.
     fn on_store(&self, from: NodeId, id: OpId, key: u32, state: &State, ctx: &mut Context<'_>) {
         Server::on_store(from, id, key, state, ctx);
     }
 
-    /// Another has stored it.
+    /// Handles another server's acknowledgement of a store request.
     fn on_store_reply(&self, server: &mut Server, from: NodeId, id: OpId, ctx: &mut Context<'_>) {
         server.on_store_reply(from, id, ctx);
     }
 
-    /// Others have not answered in time.
+    /// Called when other servers have not replied in time.
     fn on_silence(&self, server: &mut Server, ctx: &mut Context<'_>) {
         server.on_replicas_silent(ctx);
     }
 
-    /// The own disk has stored something.
+    /// Called when a write to the server's own disk becomes durable.
     fn on_durable(&self, server: &mut Server, ctx: &mut Context<'_>) {
         server.count_own_disk(ctx);
     }

@@ -1,4 +1,4 @@
-//! What a server keeps on disk, and a restart with it: its replica, and what it must not forget.
+//! The state that a server stores on disk, which survives a restart: its replica and essential metadata.
 
 use std::collections::BTreeMap;
 use std::rc::Rc;
@@ -15,42 +15,41 @@ use super::types::{OpId, Serial, View};
 /// The persistent state of a server.
 #[derive(Clone, Debug, Default, Encode, Footprint)]
 pub struct Disk {
-    /// What is kept under each key that was ever updated. Shared with messages that tell all of it.
+    /// The state of each key that was ever updated. Shared with messages that carry the whole store.
     pub store: Rc<Store>,
-    /// The latest update taken of each client: a duplicate of its request does nothing.
+    /// The latest update accepted from each client, so that a duplicate request has no effect.
     pub taken: BTreeMap<NodeId, Serial>,
     /// The view that the server is in; never decreases.
     pub view: View,
     /// Whether the server has run before.
     pub started: bool,
-    /// How many writes there were: it tells whether anything changed.
+    /// Number of disk writes so far, used to detect changes.
     #[encode(skip)]
     pub writes: u64,
 }
 
-/// One write, applied whole or not at all.
+/// One atomic write.
 #[derive(Clone, Debug, Footprint, Encode)]
 pub enum Write {
     /// The server runs for the first time.
     Start,
-    /// Takes an update of a client.
+    /// Accepts a client's update.
     Take(OpId),
-    /// Keeps this under a key, instead of what was there.
+    /// Replaces the state of a key.
     Put(u32, State),
     /// Enters a view.
     Enter(View),
-    /// Takes over all that the primary of a view has. What that primary wrote since is kept, should it
-    /// have come first.
+    /// Adopts the full state of a view's primary. Later writes of that primary are retained if they arrived first.
     Adopt(View, Rc<Transfer>),
 }
 
 impl Disk {
-    /// What is kept under a key.
+    /// The state of a key.
     pub fn state(&self, key: u32, kind: Kind) -> State {
         self.store.get(&key).cloned().unwrap_or_else(|| State::empty(kind))
     }
 
-    /// Whether this update was taken before, or a later one of the same client.
+    /// Whether this update, or a later one from the same client, was already accepted.
     pub fn has_taken(&self, id: OpId) -> bool {
         self.taken.get(&id.client).is_some_and(|latest| *latest >= id.serial)
     }

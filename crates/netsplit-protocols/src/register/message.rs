@@ -1,4 +1,4 @@
-//! What servers and clients send each other. The sender's name travels on the envelope.
+//! The messages between servers and clients. The envelope carries the sender's id.
 
 use std::collections::BTreeMap;
 use std::rc::Rc;
@@ -15,57 +15,57 @@ use crate::kit::tables::messages;
 use crate::quorum::ServerSet;
 use crate::version_vector::VersionVector;
 
-/// What is kept under each key.
+/// The state of each key.
 pub type Store = BTreeMap<u32, State>;
 
 /// A message of the register.
 #[derive(Clone, Debug, PartialEq, Eq, Encode, Footprint)]
 pub enum Message {
-    /// First round trip: a coordinator asks what a replica has.
+    /// First round trip: a coordinator queries a replica's state.
     Query(OpId, u32),
-    /// The answer to it.
+    /// The reply to a query.
     QueryReply(OpId, State),
-    /// Second round trip, or a primary's write: store this.
+    /// Second round trip, or a primary's write: a request to store this state.
     Store(OpId, u32, State),
-    /// It is stored, and durable.
+    /// Acknowledges that the state is stored durably.
     StoreReply(OpId),
-    /// A replica tells what it took; nobody waits for an answer.
+    /// A replica propagates an update that it accepted. No reply is expected.
     Replicate(u32, State),
     /// A replica compares its store with another's.
     Compare(Digest),
-    /// The stores differ: here is mine.
+    /// Carries the sender's store, because the stores differ.
     Exchange(Exchange),
-    /// The primary of a view is there, and waits for these when it writes.
+    /// The primary of a view is alive. Lists the servers that it waits for on a write.
     Heartbeat(View, ServerSet),
     /// The view that a server is in.
     HeartbeatReply(View),
     /// A primary brings a server up to date.
     Transfer(View, Rc<Transfer>),
-    /// It is up to date, and durable so.
+    /// Acknowledges that the server is durably up to date.
     TransferReply(View),
-    /// A client's request, sent on to the primary.
+    /// A client's request, forwarded to the primary.
     Forward(Request),
-    /// A client asks for an operation.
+    /// A client requests an operation.
     ClientRequest(Request),
-    /// The answer to it.
+    /// The response to a client request.
     ClientReply(ClientReply),
-    /// A backup in this view may have missed writes, and tells the last that it has.
+    /// A backup in this view may have missed writes, and reports the last one it has.
     Behind(View, Place),
 }
 
-/// A store that another replica takes over what it lacks from.
+/// A store from which another replica takes the updates it lacks.
 #[derive(Clone, Debug, PartialEq, Eq, Encode, Footprint)]
 pub struct Exchange {
-    /// All that the sender has durably.
+    /// The sender's entire durable store.
     pub store: Rc<Store>,
-    /// Whether it wants to be told what it lacks itself.
+    /// Whether the sender wants a reply with the updates that it lacks.
     pub wants_reply: bool,
 }
 
-/// All that a primary has.
+/// The full state of a primary.
 #[derive(Clone, Debug, PartialEq, Eq, Encode, Footprint)]
 pub struct Transfer {
-    /// Its keys.
+    /// The primary's keys.
     pub store: Store,
     /// The latest update of each client.
     pub taken: BTreeMap<NodeId, Serial>,
@@ -74,58 +74,58 @@ pub struct Transfer {
 /// A client's request.
 #[derive(Clone, Debug, PartialEq, Eq, Encode, Footprint)]
 pub struct Request {
-    /// Which operation of which client.
+    /// Identifies the client and the operation.
     pub id: OpId,
-    /// What it asks.
+    /// The requested operation.
     pub operation: Operation,
-    /// What the client has seen of the key: a write replaces that and nothing else.
+    /// The versions of the key that the client has seen. A write replaces exactly these.
     pub context: VersionVector,
 }
 
-/// The answer to a client.
+/// The response to a client.
 #[derive(Clone, Debug, PartialEq, Eq, Encode, Footprint)]
 pub struct ClientReply {
-    /// Which operation.
+    /// Identifies the operation.
     pub id: OpId,
-    /// What came of it.
+    /// The outcome of the operation.
     pub answer: Answer,
-    /// What the client has seen now.
+    /// The versions that the client has now seen.
     pub seen: Seen,
 }
 
-/// What a client is told.
+/// The outcome reported to a client.
 #[derive(Clone, Debug, PartialEq, Eq, Encode, Footprint)]
 pub enum Answer {
-    /// It is done: what was read, or is stored now.
+    /// The operation completed. Holds the value that was read or is now stored.
     Done(Value),
-    /// It is done: a read found these side by side.
+    /// A read completed and found these sibling values.
     Many(Rc<[i64]>),
-    /// It did not happen and never will.
+    /// The operation did not take effect and never will.
     Refused(Refusal),
-    /// Nobody can tell yet whether it will count.
+    /// It is not yet known whether the operation will take effect.
     Unknown,
 }
 
-/// Why an operation was refused.
+/// The reason why an operation was rejected.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Encode, Footprint)]
 pub enum Refusal {
-    /// Too few replicas answered, and none had been told to store anything.
+    /// Too few replicas replied, and no store request had been sent.
     TooFew,
-    /// What the key holds cannot do that.
+    /// The key's data type does not support the operation.
     NotSupported,
-    /// The compare-and-set found another value.
+    /// The compare-and-set found a different value.
     NotExpected,
-    /// The time ran out; by a flaw only, for some replica has stored it.
+    /// The operation timed out. Reported only with a flaw, since some replica has stored the value.
     OutOfTime,
 }
 
-/// What an answer tells of versions.
+/// The version information in a response.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Encode, Footprint)]
 pub enum Seen {
-    /// Nothing.
+    /// No version information.
     #[default]
     Nothing,
-    /// The tag of what was read or written.
+    /// The tag of the value read or written.
     Tag(Tag),
     /// All versions that the client has read or written.
     Context(VersionVector),
@@ -149,7 +149,7 @@ messages! { Message;
     BEHIND: Message::Behind(..) => "behind", "behind", 'b', Contend;
 }
 
-/// Bytes of addresses, lengths and the like in front of every message.
+/// Size in bytes of the header (addresses, lengths and so on) of every message.
 const HEADER: u32 = 40;
 
 fn store_size(store: &Store) -> u32 {
@@ -157,7 +157,7 @@ fn store_size(store: &Store) -> u32 {
 }
 
 impl protocol::Message for Message {
-    /// The header, 8 bytes per number, and what each state takes.
+    /// The header, 8 bytes per number, and the size of each state.
     fn wire_size(&self) -> u32 {
         HEADER
             + match self {
@@ -183,7 +183,7 @@ impl protocol::Message for Message {
 }
 
 impl Seen {
-    /// How many entries of a version vector travel with it.
+    /// The number of version vector entries sent in the response.
     fn entries(&self) -> u32 {
         match self {
             Self::Context(context) => context.entries().len() as u32,

@@ -1,47 +1,49 @@
-//! A replicated register in several honest designs: what does it answer while a wall stands?
+//! A replicated register in several designs, which differ in how they respond while a wall is active.
 //!
-//! Consistency here is an atomic (linearizable) register, availability an answer from every server that
-//! is up (Gilbert and Lynch, *Brewer's Conjecture and the Feasibility of Consistent, Available,
-//! Partition-Tolerant Web Services*, 2002). The parameter `design` chooses:
+//! Here consistency means an atomic (linearizable) register, and availability means a response from every
+//! server that is up (Gilbert and Lynch, *Brewer's Conjecture and the Feasibility of Consistent, Available,
+//! Partition-Tolerant Web Services*, 2002). The parameter `design` selects one of these:
 //!
 //! | design | what it does | given up behind a wall |
 //! |---|---|---|
 //! | `cp` | multi-writer ABD: two majority round trips for reads and writes (Lynch and Shvartsman, *Robust Emulation of Shared Memory Using Dynamic Quorum-Acknowledged Broadcasts*, 1997) | availability |
-//! | `ap` | every replica answers at once and tells the others later; what differs is joined by clocks, version vectors or the data type | consistency |
-//! | `ca` | a primary with synchronous backups, which assumes that it is never cut | availability; with failover, consistency |
+//! | `ap` | every replica responds immediately and replicates later; differences are joined using clocks, version vectors or the data type | consistency |
+//! | `ca` | a primary with synchronous backups, which assumes that there are no partitions | availability; with failover, consistency |
 //!
-//! Without a wall the same choice is one between latency and consistency (Abadi, *Consistency Tradeoffs
-//! in Modern Distributed Database System Design*, 2012); each operation may make it for itself by
-//! naming how many replicas it waits for.
+//! Without a wall, the same choice is a tradeoff between latency and consistency (Abadi, *Consistency
+//! Tradeoffs in Modern Distributed Database System Design*, 2012). Each operation may make its own tradeoff
+//! by specifying how many replicas it waits for.
 //!
 //! # Rule card
 //!
 //! | where | rule | file |
 //! |---|---|---|
-//! | §3 | `cp`: ask a majority, then have a majority store: reads and writes | `consistent.rs`, `coordination.rs` |
-//! | – | `ap`: every replica answers, tells, compares and joins | `available.rs` |
-//! | – | `ca`: the primary does one thing after the other | `primary_backup/` |
-//! | – | `ca`: who is primary, and who takes over | `primary_backup/role.rs` |
-//! | – | `ca`: who may have missed writes leads only if nobody can have more | `primary_backup/catching_up.rs` |
-//! | – | what replicas keep, and how it is joined | `state/` |
-//! | – | a client asks once, and never knows for sure | `client.rs` |
+//! | §3 | `cp`: reads and writes query a majority, then store on a majority | `consistent.rs`, `coordination.rs` |
+//! | – | `ap`: every replica responds, replicates, compares and joins | `available.rs` |
+//! | – | `ca`: the primary handles one job at a time | `primary_backup/` |
+//! | – | `ca`: which server is primary, and which takes over | `primary_backup/role.rs` |
+//! | – | `ca`: a server that may have missed writes leads only if no other can have more | `primary_backup/catching_up.rs` |
+//! | – | the state of a replica, and how states are joined | `state/` |
+//! | – | a client sends a request once, and may never learn the outcome | `client.rs` |
 //!
 //! # Model card
 //!
-//! Assumed: messages may be delayed, lost, duplicated and reordered, but not forged; servers may crash and
-//! restart, and what their disks reported durable stays. Promised then: `cp` is linearizable, and answers
-//! where a majority is up and linked. `ap` answers wherever a server is up, and replicas that were told the
-//! same are the same. `ca` is linearizable, and answers writes only while all servers are up and linked; with
-//! failover it survives crashes, and a live server that is not heard in time costs it consistency.
+//! Assumptions: messages may be delayed, lost, duplicated and reordered, but not forged. Servers may crash
+//! and restart, and data that their disks reported as durable survives.
 //!
-//! # Where we depart from the papers
+//! Guarantees: `cp` is linearizable, and responds wherever a majority is up and connected. `ap` responds
+//! wherever a server is up, and replicas that received the same updates are equal. `ca` is linearizable, and
+//! completes writes only while all servers are up and connected. With failover it survives crashes, but loses
+//! consistency if a live server is not heard from in time.
 //!
-//! - A server coordinates for the client, as stores of today do; the tag still names the client.
-//! - A tag names the client's operation too: a client that never learned what became of a write may take
-//!   the same number again, and is a new client to the algorithm.
-//! - A coordinator gives up after some attempts: it refuses what nobody was told to store, and says of all
-//!   else that it does not know. The paper waits.
-//! - A `cp` read may ask for fewer replicas than a majority, and then stores nothing. A write may not.
+//! # Departures from the papers
+//!
+//! - A server coordinates on behalf of the client, as in modern data stores; the tag still names the client.
+//! - A tag also names the client's operation: a client that never learned the outcome of a write may choose
+//!   the same number again, and the algorithm treats it as a new client.
+//! - A coordinator gives up after several attempts. It rejects the operation if no store request was sent,
+//!   and otherwise reports an unknown outcome. In the paper it keeps waiting.
+//! - A `cp` read may request fewer replicas than a majority, and then stores nothing. A write may not.
 
 mod about;
 mod available;

@@ -1,5 +1,5 @@
-//! What can be asked of the register about something that has not happened: why a request has no answer,
-//! why it was refused, and what became of it.
+//! Answers to "why not?" questions about the register: why a request has no response, why it was rejected,
+//! and what happened to it.
 
 use netsplit_sim::describe::{Answer, Ask, Question, Sentence, Subject};
 use netsplit_sim::history::{Function, OpRow, Outcome};
@@ -18,10 +18,10 @@ use super::views::shown_operation;
 use crate::kit::questions::last_row;
 use crate::quorum::ServerSet;
 
-/// What became of a client's request?
+/// What happened to a client's request?
 const BECAME: u8 = 0;
 
-/// The questions that make sense at the cursor.
+/// The questions that apply at the cursor.
 pub(super) fn questions(world: &World<Register>, run: &dyn Run, about: Subject) -> Vec<Question> {
     let row = match about {
         Subject::Operation(row) => Some(row),
@@ -44,7 +44,7 @@ fn question(run: &dyn Run, row: u32) -> Option<Question> {
     Some(Question { ask: Ask { subject: Subject::Operation(row), number: BECAME }, label })
 }
 
-/// The answer at the cursor.
+/// Answers a question at the cursor.
 pub(super) fn answer(world: &World<Register>, run: &dyn Run, ask: Ask) -> Answer {
     let sentences = match (ask.subject, ask.number) {
         (Subject::Operation(row), BECAME) => became(world, run, row),
@@ -95,7 +95,7 @@ fn received(run: &dyn Run, asked: &OpRow) -> Option<Sentence> {
     asked.received_by(run.step()).is_none().then_some(told)
 }
 
-/// What a server does about an operation, if it is at work on it.
+/// Describes a server's progress on an operation, if it is working on it.
 fn at_work(world: &World<Register>, id: NodeId, operation: OpId) -> Option<Sentence> {
     let server = world.server(id)?;
     if let Some(position) = server.coordinates(operation) {
@@ -142,7 +142,7 @@ fn serves(id: NodeId, primary: &Primary, operation: OpId) -> Option<Sentence> {
     Some(sentence!("{id} does one thing at a time, with {before} ahead of this.", id, before))
 }
 
-/// Which replicas hold what was written.
+/// Reports which replicas hold the written value.
 fn stored(world: &World<Register>, asked: &OpRow, id: OpId) -> Sentence {
     let holds = |server: &NodeId| {
         let state = world.disk(*server).state(asked.operation.key, world.config().kind);

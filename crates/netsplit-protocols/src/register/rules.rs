@@ -1,12 +1,12 @@
-//! Every rule of the register that can be seen at work, with the sentence that says so.
+//! Every observable rule of the register, with the message that describes it.
 
 use crate::kit::tables::rules;
 
-/// Lynch and Shvartsman 1997, where the algorithm is stated.
+/// Lynch and Shvartsman 1997, which states the algorithm.
 const ABD: &str = "Lynch and Shvartsman 1997, §3";
-/// Shapiro and others 2011, where the convergent data types are.
+/// Shapiro et al. 2011, which defines the convergent data types.
 const CRDT: &str = "Shapiro and others 2011, §3";
-/// DeCandia and others 2007, where versions are reconciled.
+/// DeCandia et al. 2007, which describes version reconciliation.
 const DYNAMO: &str = "Dynamo, §4.4";
 
 rules! {

@@ -1,4 +1,4 @@
-//! A server: its volatile state, and the one place where each event finds its rule.
+//! A server: its volatile state, and the dispatch of each event to its rule.
 
 use netsplit_sim::footprint::Footprint;
 use std::collections::BTreeMap;
@@ -20,20 +20,21 @@ use super::rules;
 use super::state::{Reading, State};
 use super::types::{OpId, Place};
 
-/// What a server's handlers may use.
+/// The context passed to a server's handlers.
 pub(super) type Context<'a> = ServerContext<'a, Register>;
 
-/// Volatile state of a server; a crash loses it.
+/// A server's volatile state, which is lost in a crash.
 #[derive(Clone, Debug, Footprint)]
 pub struct Server {
-    /// The operations that it carries out for clients, in order of arrival.
+    /// The operations that this server is coordinating for clients, in order of arrival.
     pub(super) coordinations: Vec<Coordination>,
-    /// How often it compared its store with another's: it takes turns.
+    /// Number of store comparisons so far, used to rotate through the peers.
     pub(super) comparisons: u32,
-    /// What it is to the others; only with a primary.
+    /// This server's role. Used only in the design with a primary.
     pub(super) replica_role: Option<ReplicaRole>,
-    /// The others that may have missed writes, each with the last that it is known to have: at a backup those
-    /// that said so since it last heard a primary, at a primary those that it has yet to bring up to date.
+    /// Peers that may have missed writes, each with its last known write. On a backup, these are the peers
+    /// that reported this since a primary was last heard from. On a primary, they are the peers still to be
+    /// brought up to date.
     pub(super) behind: BTreeMap<NodeId, Place>,
 }
 
@@ -42,7 +43,7 @@ impl Encode for Server {
         self.coordinations.encode(out);
         self.comparisons.encode(out);
         self.replica_role.encode(out);
-        // Last, and only if there are any: runs in which nobody was ever behind keep their digests.
+        // Encoded last and only if non-empty, so that digests are unaffected in runs where no server was ever behind.
         if !self.behind.is_empty() {
             self.behind.encode(out);
         }
@@ -75,7 +76,7 @@ impl protocol::Server<Register> for Server {
             Message::Forward(request) => self.on_forward(from, request, ctx),
             Message::ClientRequest(request) => self.on_request(request, ctx),
             Message::Behind(view, last) => self.on_behind(from, view, last, ctx),
-            // Servers ask nobody for operations.
+            // Servers never send client requests.
             Message::ClientReply(_) => {}
         }
     }
@@ -96,7 +97,7 @@ impl protocol::Server<Register> for Server {
 }
 
 impl Server {
-    /// A client asks: what the key cannot do is refused, and the rest is up to the design.
+    /// Handles a client request. Rejects operations that the key does not support, and passes the rest to the design.
     fn on_request(&mut self, request: Request, ctx: &mut Context<'_>) {
         if ctx.config.kind.supports(request.operation.function) {
             ctx.config.design.rules().on_request(self, request, ctx);
@@ -115,12 +116,12 @@ impl Server {
         Self::reply(request.id, Answer::Refused(Refusal::NotSupported), Seen::Nothing, ctx);
     }
 
-    /// Answers once every write issued before is durable: no crash may take back what a client was told.
+    /// Responds once all earlier writes are durable: a crash must not undo anything that was reported to a client.
     pub(super) fn reply(id: OpId, answer: Answer, seen: Seen, ctx: &mut Context<'_>) {
         ctx.send_after_sync(id.client, Message::ClientReply(ClientReply { id, answer, seen }));
     }
 
-    /// Keeps this too, unless it is no news.
+    /// Joins this state into the stored one, unless that already covers it.
     pub(super) fn put(key: u32, state: &State, ctx: &mut Context<'_>) {
         let own = ctx.disk().state(key, ctx.config.kind);
         if !own.covers(state) {
@@ -129,7 +130,7 @@ impl Server {
     }
 }
 
-/// What a reader of this state is told.
+/// The response to a read of this state.
 pub(super) fn answer_of(state: &State) -> Answer {
     match state.reading() {
         Reading::One(value) => Answer::Done(value),
@@ -137,7 +138,7 @@ pub(super) fn answer_of(state: &State) -> Answer {
     }
 }
 
-/// What a reader of this state has seen.
+/// The versions that a reader of this state has seen.
 pub(super) fn seen_in(state: &State) -> Seen {
     match state {
         State::Tagged(tagged) => Seen::Tag(tagged.tag),

@@ -1,4 +1,4 @@
-//! The numbers of the register, each a type of its own: operations, tags, stamps, views.
+//! Newtypes for the register's numbers: operations, tags, timestamps and views.
 
 use netsplit_sim::encode::Encode;
 use std::fmt;
@@ -11,44 +11,44 @@ use netsplit_sim::id::NodeId;
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash, Encode, Footprint)]
 pub struct Serial(pub u32);
 
-/// One operation of one client: what answers, and duplicates, are recognized by.
+/// Identifies one operation of one client. Used to match responses and to detect duplicates.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Encode, Footprint)]
 pub struct OpId {
     /// The client.
     pub client: NodeId,
-    /// Which of its operations.
+    /// Identifies the operation among those of the client.
     pub serial: Serial,
 }
 
 /// The version of a value: a number, and the writer to break ties (Lynch and Shvartsman 1997, §3). The
 /// initial value has number zero and no writer.
 ///
-/// The writer is named together with its operation, because a client that never learns what became of
-/// a write may take the same number again: to the algorithm it is a new client.
+/// The writer includes its operation, because a client that never learns the outcome of a write may choose
+/// the same number again. The algorithm then treats it as a new client.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash, Encode, Footprint)]
 pub struct Tag {
-    /// One more than the highest that a majority told.
+    /// One more than the highest number that a majority reported.
     pub number: u64,
-    /// Who wrote; left out only by a flaw, and by the initial value.
+    /// The writer. `None` only for the initial value, or with a flaw.
     pub writer: Option<OpId>,
 }
 
-/// When a value was written, by the clock of the server that took the write; of two written at the
-/// same time, the one taken by the server of the higher number counts as later.
+/// When a value was written, by the clock of the server that accepted the write. If two times are equal, the
+/// write on the higher-numbered server counts as later.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Encode, Footprint)]
 pub struct Stamp {
-    /// What that server's clock read.
+    /// The reading of that server's clock.
     pub time: LocalTime,
     /// The server.
     pub node: NodeId,
 }
 
-/// The number of a primary's time in office: it increases whenever a backup takes over.
+/// Numbers the tenure of a primary. Increases whenever a backup takes over.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash, Encode, Footprint)]
 pub struct View(pub u32);
 
 impl View {
-    /// Views go round: each server is primary of every `servers`-th.
+    /// The primary of this view. The role rotates: each server is primary of every `servers`-th view.
     pub fn primary(self, servers: u16) -> NodeId {
         NodeId::server((self.0 % u32::from(servers)) as u16)
     }
@@ -58,20 +58,20 @@ impl View {
         Self(self.0 + u32::from(self.steps_to(server, servers)))
     }
 
-    /// How many views ahead this server comes into office: from one, for the next in line.
+    /// The number of views until this server becomes primary; one for the next in line.
     pub fn steps_to(self, server: NodeId, servers: u16) -> u16 {
         let ahead = (server.index() + servers - self.primary(servers).index()) % servers;
         if ahead == 0 { servers } else { ahead }
     }
 }
 
-/// A write's place in the order of all primaries: a later view goes before a higher number. The default is
-/// before the first write.
+/// A write's position in the order across all primaries, compared by view first and then by number. The
+/// default precedes the first write.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash, Encode, Footprint)]
 pub struct Place {
-    /// The view in which it was written.
+    /// The view in which the write was made.
     pub view: View,
-    /// Which of the writes of that view's primary it is, from one.
+    /// The number of the write within its view, starting at one.
     pub number: u64,
 }
 

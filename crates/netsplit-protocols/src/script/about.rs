@@ -1,4 +1,4 @@
-//! How a script is described: what every script has, and what its text names.
+//! The description of a script: the items common to all scripts, and those that its source code declares.
 
 use netsplit_script::Names;
 use netsplit_sim::describe::{
@@ -11,13 +11,13 @@ use crate::kit::prelude::*;
 
 /// Runs while a client waits.
 pub(super) const CLIENT_TIMEOUT: TimerName = TimerName(0);
-/// Timers that every script has.
+/// Number of timers that every script has.
 pub(super) const OF_CLIENTS: u8 = 1;
-/// The role of clients; those of the text follow.
+/// The role of clients. The script's own roles follow.
 pub(super) const CLIENT: u16 = 0;
 
 pub(super) mod rules {
-    //! Sentences that every script has; those of its text follow.
+    //! The rules that every script has. The script's own rules follow.
 
     use crate::kit::client::rules_with_clients;
 
@@ -25,11 +25,11 @@ pub(super) mod rules {
         violation MISTAKE: "{node} stops: there is a mistake in line {n} of its text. The inspector says which.";
     }
 
-    /// All of them.
+    /// All common rules.
     pub(in crate::script) const ALL: &[netsplit_sim::describe::Rule] = RULES;
 }
 
-/// Properties that every script has; those of its text follow.
+/// The property that every script has. The script's own properties follow.
 pub(super) const NO_MISTAKE: Property = Property {
     name: "no-mistake",
     title: word!("Error-free text"),
@@ -45,12 +45,11 @@ const ANSWER: MessageKind =
 const CLIENT_ROLE: Role =
     Role { name: word!("client"), letter: 'c', tone: Tone::Client, shape: Shape::Square };
 const TIMEOUT: TimerKind = TimerKind { name: word!("client timeout"), on_stage: true, reset_by: &[1] };
-/// Makes an event where nothing else might happen any more, so that somebody looks: at what a text says must be again and
-/// again, and at a mistake at the start.
-/// It follows the timers of the text.
+/// Forces an event when none might otherwise occur, so that the checker runs: for a script's recurring
+/// (liveness) properties, and for an error at startup. Numbered after the script's own timers.
 const LOOK: TimerKind = TimerKind { name: word!("check"), on_stage: false, reset_by: &[] };
 
-/// What is known before there is a text.
+/// The part of the description that does not depend on the source code.
 static ABOUT: About = About {
     name: super::NAME,
 
@@ -76,7 +75,7 @@ static ABOUT: About = About {
     ..About::NOTHING
 };
 
-/// What a text names, described for as long as the program runs.
+/// The description of a script's declared names. Lives as long as the program.
 #[derive(Debug)]
 pub(super) struct Description {
     pub(super) about: About,
@@ -98,14 +97,14 @@ impl Scripted {
     }
 }
 
-/// Describes what a text names. The description lives as long as the program; see `known.rs`.
+/// Builds the description of a script's declared names. It lives as long as the program; see `known.rs`.
 pub(super) fn describe(names: &Names) -> &'static Description {
     let mut letters = String::new();
     let messages = names.messages.iter().enumerate().map(|(place, name)| message(place, name, &mut letters));
     let messages = list([REQUEST, ANSWER].into_iter().chain(messages));
     let mut letters = String::from("c");
     let roles = names.roles.iter().map(|name| role(name, &mut letters));
-    // Of a server that has not said what it is.
+    // The role of a server that has not set one.
     let nameless = role("server", &mut String::new());
     let timers = names.timers.iter().map(|name| TimerKind {
         name: kept(&spaced(name)),
@@ -114,7 +113,7 @@ pub(super) fn describe(names: &Names) -> &'static Description {
     });
     let said = names.sentences.iter().enumerate().map(|(place, text)| rule("said", place, text, None));
     let broken = names.properties.iter().enumerate().map(|(place, property)| {
-        // In a sentence these mean something.
+        // Braces mark placeholders in a message.
         let is_plain = !property.meaning.contains(['{', '}']);
         let text = if is_plain { &property.meaning } else { &[&*property.title, "."].concat() };
         rule("broken", place, text, Some(Mark::Violation))
@@ -154,14 +153,14 @@ fn spaced(name: &str) -> String {
     name.replace('_', " ")
 }
 
-/// Colours follow one another: what a message means is told by its letter and its name.
+/// Colours are assigned in rotation; a message is identified by its letter and its name.
 fn message(place: usize, name: &str, letters: &mut String) -> MessageKind {
     const TONES: [Tone; 5] = [Tone::Contend, Tone::Assent, Tone::Lead, Tone::Info, Tone::Plain];
     let name = kept(&spaced(name));
     MessageKind { name, short: name, letter: letter(name, letters), tone: TONES[place % TONES.len()] }
 }
 
-/// Who is in charge, and who wants to be, look as in other protocols.
+/// Leader-like and candidate-like roles look the same as in other protocols.
 fn role(name: &str, letters: &mut String) -> Role {
     const IN_CHARGE: [&str; 7] =
         ["leader", "commander", "coordinator", "primary", "head", "holder", "elected"];
@@ -177,7 +176,7 @@ fn role(name: &str, letters: &mut String) -> Role {
     Role { name: kept(&spaced(name)), letter, tone, shape }
 }
 
-/// The first letter of a name that no other has, if there is one.
+/// The first letter of the name that is not already taken, if there is one.
 fn letter(name: &str, taken: &mut String) -> char {
     let letters = || name.chars().filter(|letter| letter.is_alphanumeric());
     let letter =
@@ -187,7 +186,7 @@ fn letter(name: &str, taken: &mut String) -> char {
 }
 
 fn rule(kind: &str, place: usize, text: &str, mark: Option<Mark>) -> Rule {
-    // Numbers may be below zero.
+    // Numbers may be negative.
     let text = text.replace("{n}", "{int}");
     let end = if text.ends_with(['.', '!', '?']) { "" } else { "." };
     Rule {

@@ -1,4 +1,4 @@
-//! What the classics promise, and what breaks them.
+//! The guarantees of the classics, and the faults that break them.
 
 use netsplit_seeds::at_least;
 use netsplit_sim::describe::ParamValue;
@@ -68,7 +68,7 @@ fn the_bully_leads_alone_until_a_wall_makes_two() {
     }
 }
 
-/// Chang and Roberts: n·Hₙ messages on average until the highest is known, at most n(n + 1)/2.
+/// Chang and Roberts: n·Hₙ messages on average until the highest id is known, at most n(n + 1)/2.
 #[test]
 fn the_ring_takes_as_many_messages_as_in_the_paper() {
     const SERVERS: u32 = 12;
@@ -118,7 +118,7 @@ fn the_money_is_in_the_picture_once_unless_messages_overtake() {
     assert!((1..=50).any(|seed| broken(seed, false)));
 }
 
-/// What was sent, by whom, to whom and when.
+/// The time, sender, receiver and kind of every message sent.
 fn sent<P: Describe, W: Properties<P>>(lab: &Lab<P, W>) -> Vec<(SimTime, NodeId, NodeId, u8)> {
     let steps = (0..=lab.run.step().0).map(Step);
     let at = |step| lab.run.event(step).map_or(SimTime::ZERO, |event| event.time);
@@ -140,7 +140,7 @@ fn gossip_sends_the_same_messages_at_the_same_times_as_in_rust() {
         let (mut text, mut rust) = (text.start(), rust.start());
         text.ask(C1, n(3), Operation::write(0, 4)).pass(ms(2_000));
         rust.ask(C1, n(3), Operation::write(0, 4)).pass(ms(2_000));
-        // News and feedback come first there, messages of clients here.
+        // In the Rust protocol, news and feedback are the first kinds; in a script, client messages are.
         let places = |kind: u8| [2, 3, 0, 1][usize::from(kind)];
         let expected: Vec<_> =
             sent(&rust).into_iter().map(|(at, from, to, kind)| (at, from, to, places(kind))).collect();
@@ -174,7 +174,8 @@ fn one_traitor_divides_three_generals_and_never_four() {
     assert!(!(1..=at_least(100)).any(|seed| is_broken(4, seed)));
 }
 
-/// Where two-phase commit waits for its coordinator, three-phase commit does not; behind a wall it decides both.
+/// Three-phase commit does not block on its coordinator where two-phase commit does, but behind a wall it can
+/// both commit and abort.
 #[test]
 fn three_phase_commit_locks_nobody_and_needs_timeouts_that_are_right() {
     let mut divided = 0;
@@ -189,7 +190,8 @@ fn three_phase_commit_locks_nobody_and_needs_timeouts_that_are_right() {
     assert!(divided > 3, "in {divided} runs one side committed and the other aborted");
 }
 
-/// One in eight cannot, so three others all can in (7/8)³ = 67 of 100 transactions, however often a vote arrives.
+/// One participant in eight cannot commit, so all three others can in (7/8)³ = 67 of 100 transactions,
+/// however often a vote arrives.
 #[test]
 fn a_transaction_commits_only_if_everybody_can() {
     let (mut committed, mut all) = (0, 0);

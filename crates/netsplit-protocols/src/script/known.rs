@@ -1,5 +1,5 @@
-//! Texts that were understood, each once: a page asks for the same one again and again, and a description lives as long as
-//! the program.
+//! A cache of compiled scripts. A page requests the same script repeatedly, and a description lives as long
+//! as the program.
 
 use std::cell::RefCell;
 use std::rc::Rc;
@@ -9,9 +9,9 @@ use netsplit_words::say;
 
 use super::about::{self, Description};
 
-/// The last texts are kept; two runs side by side have one each, and whoever types makes many.
+/// Number of recent scripts to cache. Two side-by-side runs have one each, and editing produces many.
 const RECENT: usize = 8;
-/// So many descriptions fit into a few megabytes. One is made whenever a text names something new.
+/// Maximum number of descriptions, which fit in a few megabytes. One is created whenever a script declares a new name.
 const DESCRIPTIONS: usize = 5_000;
 
 #[derive(Default)]
@@ -24,7 +24,7 @@ thread_local! {
     static KNOWN: RefCell<Known> = RefCell::default();
 }
 
-/// Understands a text, and describes what it names.
+/// Compiles a script and describes its declared names.
 pub(super) fn understand(text: &str) -> Result<(Rc<Script>, &'static Description), String> {
     KNOWN.with_borrow_mut(|known| {
         if let Some(found) = known.scripts.iter().find(|(script, _)| script.text() == text) {

@@ -1,13 +1,13 @@
-//! Protocols that are a page of text: a server runs the handlers of a [script](netsplit_script), and keeps what it knows as
-//! plain data. The text is a parameter, so that links and files carry it.
+//! Protocols written as a page of code: a server runs the handlers of a [script](netsplit_script) and stores
+//! its state as plain data. The source code is a parameter, so that links and files carry it.
 //!
-//! | what | file |
+//! | concept | file |
 //! |---|---|
 //! | the protocol, its messages and its disk | here |
-//! | a server: its state, and what its handlers want done | `server.rs` |
-//! | how it is described, by what its text names | `about.rs`, `shown.rs` |
-//! | texts that are known, each once | `known.rs` |
-//! | what must always or never be | `properties.rs` |
+//! | a server: its state, and the effects of its handlers | `server.rs` |
+//! | the description, derived from the script's declared names | `about.rs`, `shown.rs` |
+//! | the cache of compiled scripts | `known.rs` |
+//! | conditions that must always or never hold | `properties.rs` |
 
 mod about;
 mod known;
@@ -30,19 +30,20 @@ pub use netsplit_script::text::title_of;
 pub use server::Machine;
 pub use shown::mistake_in;
 
-/// The text that a parameter stands for: a classic is only named, with the constants that differ.
+/// The source code for a parameter value. A classic is given only by its name and the constants that differ.
 pub fn text_of(code: &str) -> Cow<'_, str> {
     classics::text(code).unwrap_or(Cow::Borrowed(code))
 }
 
-/// What clients of a text use, by the name of its consistency model; nothing if it cannot be understood or has no clients.
+/// The name of the consistency model of the object that a script's clients use; `None` if the script does not
+/// compile or has no clients.
 pub fn model_of(code: &str) -> Option<&'static str> {
     let (script, _) = known::understand(&text_of(code)).ok()?;
     let names = script.names();
     (!names.functions.is_empty()).then_some(names.model)
 }
 
-/// Its name in documents.
+/// The protocol's name in documents.
 pub const NAME: &str = "script";
 
 /// The protocol.
@@ -57,32 +58,32 @@ impl Protocol for Scripted {
     type Client = Client;
 }
 
-/// The same for everyone, and constant during a run.
+/// The configuration: the same for all nodes, and constant during a run.
 #[derive(Clone, Debug)]
 pub struct Config {
-    /// The text that was understood.
+    /// The compiled script.
     pub script: Rc<Script>,
-    /// What it names.
+    /// The description of the script's declared names.
     described: &'static about::Description,
     client_timeout: SimDuration,
 }
 
-/// What servers and clients send each other.
+/// A message between servers and clients.
 #[derive(Clone, Debug, Encode, Footprint)]
 pub enum Message {
     /// Between a client and a server.
     Client(ClientMessage),
-    /// Between servers: its name's position in the text, and what it carries.
+    /// Between servers: the index of the message's name in the script, and its body.
     Own(u8, #[encode(skip)] Called, Rc<Data>),
 }
 
-/// What a message is called.
+/// The name of a message.
 #[derive(Clone, Copy, Debug)]
 pub struct Called(&'static str);
 
 impl Footprint for Called {}
 
-/// Kinds of messages that every script has: a client's request, and the answer.
+/// Number of message kinds that every script has: a client's request and the response.
 const OF_CLIENTS: u8 = 2;
 
 impl protocol::Message for Message {
@@ -102,7 +103,7 @@ impl protocol::Message for Message {
     }
 }
 
-/// The fields of a server's state that survive a crash, by position in the text's list.
+/// The fields of a server's state that survive a crash, by index in the script's list.
 #[derive(Clone, Debug, Default, Encode, Footprint)]
 pub struct Kept(BTreeMap<u8, Data>);
 

@@ -1,4 +1,4 @@
-//! What a text says must always or never be, checked after every event.
+//! The conditions that a script requires to hold always or never, checked after every event.
 
 use std::rc::Rc;
 
@@ -10,17 +10,18 @@ use super::about::rules;
 use super::{Config, Scripted};
 use crate::kit::prelude::*;
 
-/// Watches the states of all servers.
+/// Checks the states of all servers.
 #[derive(Clone, Debug, Footprint)]
 pub struct ScriptProperties {
     broken: Broken,
-    /// Since when each property has not held; what must be again and again is broken if that is long ago.
+    /// The time since which each property has been false. A recurring property is violated if it stays false too long.
     missing: Vec<Option<SimTime>>,
-    /// The state of each server when the text was last asked. Many events change none, and asking is slow.
+    /// The state of each server when the properties were last evaluated. Many events change no state, and
+    /// evaluation is slow.
     asked_about: Vec<Option<Rc<Data>>>,
 }
 
-/// What must be again and again may be false for so long.
+/// How long a recurring property may stay false.
 const PATIENCE: SimDuration = SimDuration::from_millis(5_000);
 
 /// The property that every script has.
@@ -72,7 +73,7 @@ impl Properties<Scripted> for ScriptProperties {
     }
 }
 
-/// The states of all servers that run, each with its number.
+/// The states of all running servers, each with its number.
 fn numbered(states: &[Option<Rc<Data>>]) -> Data {
     let running = (1..).zip(states).filter_map(|(number, state)| {
         let mut state = Data::clone(state.as_ref()?);

@@ -15,26 +15,26 @@ use super::{Called, Kept, Message, OF_CLIENTS, Scripted};
 use crate::kit::client::Answer;
 use crate::kit::prelude::*;
 
-/// What a server knows.
+/// The state of a server.
 #[derive(Clone, Debug, Encode, Footprint)]
 pub struct Machine {
-    /// What its handlers see as `this`. It is replaced only by a handler that changes it.
+    /// The value that handlers see as `this`. Replaced only when a handler changes it.
     pub(super) state: Rc<Data>,
-    /// Timers that start again whenever they end.
+    /// Timers that restart whenever they expire.
     again: BTreeMap<u8, SimDuration>,
-    /// Line and column of the mistake after which it does nothing any more.
+    /// Line and column of the error that stopped the server.
     pub(super) stopped: Option<(u16, u16)>,
-    /// The mistake in words.
+    /// The error message.
     #[encode(skip)]
     pub(super) why: Data,
 }
 
 type Context<'a> = ServerContext<'a, Scripted>;
 
-/// How often there is an event at least, if a text says what must be again and again.
+/// Maximum interval between events if the script has a recurring property.
 const LOOKS_EVERY: SimDuration = SimDuration::from_millis(1_000);
 
-/// The timer that makes it one.
+/// The timer that forces these events.
 fn look(ctx: &Context<'_>) -> TimerName {
     TimerName(about::OF_CLIENTS + ctx.config.script.names().timers.len() as u8)
 }
@@ -51,7 +51,7 @@ impl Server<Scripted> for Machine {
         if ctx.config.script.names().expects_again() {
             ctx.set_timer(look(ctx), LOOKS_EVERY);
         } else if machine.stopped.is_some() {
-            // Nothing else might ever happen, and then nobody would hear of the mistake.
+            // There might be no further event, in which case the error would never be reported.
             ctx.set_timer(look(ctx), SimDuration::from_millis(1));
         }
         machine
@@ -86,7 +86,7 @@ impl Server<Scripted> for Machine {
 }
 
 impl Machine {
-    /// Runs a handler, unless an earlier one has failed, and does what it wants done.
+    /// Runs a handler, unless an earlier one has failed, and applies its effects.
     fn run(
         &mut self,
         ctx: &mut Context<'_>,
@@ -124,7 +124,7 @@ impl Machine {
         }
     }
 
-    /// Writes down what has changed of what survives a crash.
+    /// Persists the durable fields that have changed.
     fn keep(&self, ctx: &mut Context<'_>) {
         for (field, name) in (0..).zip(&ctx.config.script.names().on_disk) {
             if !ctx.disk().0.get(&field).is_some_and(|kept| self.state.has(name, kept))
@@ -137,7 +137,7 @@ impl Machine {
 
     fn carry_out(&mut self, effect: Effect, ctx: &mut Context<'_>) {
         match effect {
-            // Nobody hears of what a crash could still undo.
+            // Sent after the sync, so that no node learns of state that a crash could still undo.
             Effect::Send { to, message, body } => {
                 let name = ctx.config.described.about.messages[usize::from(OF_CLIENTS + message)].name;
                 ctx.send_after_sync(to, Message::Own(message, Called(name), body));
@@ -171,7 +171,7 @@ impl Machine {
     }
 }
 
-/// The numbers of a script as the sentence shows them.
+/// Converts a script's numbers to the arguments that the message's placeholders expect.
 fn arguments(sentence: &str, values: [i64; 4]) -> [u64; 4] {
     let mut kinds = sentence.split('{').skip(1).map(|rest| rest.split('}').next().unwrap_or(""));
     values.map(|value| match kinds.next() {

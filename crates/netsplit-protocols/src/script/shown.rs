@@ -1,5 +1,5 @@
-//! A server that runs a script, as it can be shown: what it knows by name, the first short field as its badge, lists beside
-//! those of the others.
+//! The view of a server that runs a script: its state by field name, the first short field as its badge, and
+//! its lists next to those of the other servers.
 
 use netsplit_script::Data;
 use netsplit_script::mistake::place_in;
@@ -9,13 +9,13 @@ use super::about::CLIENT;
 use super::{Config, Kept, Machine, Message, Scripted};
 use crate::kit::prelude::*;
 
-/// The field that says what a server is.
+/// The field that holds a server's role.
 const ROLE: &str = "role";
-/// The field that says why a server has stopped.
+/// The field that holds the reason why a server has stopped.
 const MISTAKE: &str = "mistake";
-/// What is longer is only shown in a panel.
+/// Maximum length of a field's value. Longer values are shown only in a panel.
 const FIELD: usize = 60;
-/// A badge has room for so many characters.
+/// Maximum number of characters in a badge.
 const BADGE: usize = 9;
 
 impl Describe for Scripted {
@@ -51,7 +51,7 @@ impl Describe for Scripted {
             value: machine.why.to_string(),
             meaning: "Why it does nothing any more.",
         });
-        // What is true is shown by its name, and what is not, not at all.
+        // A true field is shown by its name, and a false one is not shown.
         let badge = short().flat_map(|(name, text)| match &*text {
             "true" => [name.clone(), String::new()],
             "false" => [String::new(), String::new()],
@@ -73,7 +73,7 @@ impl Describe for Scripted {
 
     fn role(config: &Config, server: Option<&Machine>) -> u16 {
         let names = &config.script.names().roles;
-        // One that is down looks so anyway.
+        // A crashed server is drawn as crashed regardless of its role.
         let Some(server) = server else { return CLIENT + 1 };
         let role = server.state.get(ROLE).and_then(|role| role.text());
         let place = role.and_then(|role| names.iter().position(|name| *name == role));
@@ -100,13 +100,13 @@ impl Describe for Scripted {
     }
 }
 
-/// The mistake after which a server does nothing any more.
+/// The error that stopped a server, if any.
 pub fn mistake_in(view: &NodeView) -> Option<&str> {
     let first = view.fields.first().filter(|field| field.name == MISTAKE)?;
     place_in(&first.value).map(|_| first.value.as_str())
 }
 
-/// What is left of a crashed server.
+/// The state that remains of a crashed server.
 fn on_disk(config: &Config, disk: &Kept) -> Data {
     let mut state = Data::map();
     for (field, value) in disk.fields() {
@@ -115,7 +115,7 @@ fn on_disk(config: &Config, disk: &Kept) -> Data {
     state
 }
 
-/// Names of fields live as long as the description.
+/// The field name as a string that lives as long as the description.
 fn named(config: &Config, name: &str) -> &'static str {
     config.described.fields.iter().find(|known| **known == name).copied().unwrap_or("")
 }

@@ -1,4 +1,4 @@
-//! What a text becomes among servers.
+//! Tests of scripts running on servers.
 
 use netsplit_sim::describe::{ParamValue, Settings};
 use netsplit_sim::history::Operation;
@@ -132,7 +132,7 @@ fn what_must_be_again_and_again_may_be_missing_for_five_seconds() {
     let mut lab = lab(1, text);
     lab.pass(ms(5_900));
     assert!(lab.broken().is_empty());
-    // Nothing happens any more by then, and it is found all the same.
+    // The violation is detected even though nothing else happens by then.
     lab.pass(ms(1_200));
     assert_eq!(lab.broken(), ["eventually-somebody-leads"].into());
 }

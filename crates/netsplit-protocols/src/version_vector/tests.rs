@@ -1,4 +1,4 @@
-//! Version vectors by small stories, and against the truth: causal histories as plain sets of events.
+//! Tests of version vectors: small examples, and a comparison with causal histories as plain sets of events.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -81,12 +81,12 @@ fn what_is_no_news_is_merged_without_a_copy() {
     assert_eq!(second.clone().heap(Some(&second)), 0);
 }
 
-/// What happens between three servers.
+/// An action among three servers.
 #[derive(Clone, Copy, Debug)]
 enum Action {
-    /// Somebody who read at one server (or nowhere) writes at another.
+    /// A client that read from one server (or from none) writes to another.
     Write { read: Option<u16>, at: u16 },
-    /// One server tells another everything it holds.
+    /// One server sends all its versions to another.
     Tell { from: u16, to: u16 },
 }
 
@@ -99,10 +99,10 @@ fn action() -> impl Strategy<Value = Action> {
     ]
 }
 
-/// The truth: each write's name with the names of all writes its writer knew of, itself included.
+/// The reference model: each write's dot with the dots of all writes that its writer knew of, including its own.
 type Histories = BTreeMap<Dot, BTreeSet<Dot>>;
 
-/// What a server holds, and what it was ever told of.
+/// The versions that a server holds, and all dots that it has ever received.
 #[derive(Clone, Debug, Default)]
 struct Replica {
     siblings: Siblings<u32>,

@@ -1,4 +1,4 @@
-//! What is counted at the cursor of a run.
+//! The counts that expectations need, taken at the cursor of a run.
 
 use netsplit_sim::describe::Mark;
 use netsplit_sim::history::OpRow;
@@ -12,8 +12,8 @@ use super::walls::divided;
 use super::{Tally, field};
 use crate::expectation::{Expectation, ExpectedOutcome};
 
-/// For an expectation that counts something: how many there are, and how many there should be at least and at
-/// most. Nothing for another kind, or for a rule that the protocol does not have.
+/// For a counting expectation, returns the actual count and the expected minimum and maximum. `None` for
+/// other kinds, or for a rule that the protocol does not have.
 pub(crate) fn count_now(
     run: &dyn Run,
     expectation: &Expectation,
@@ -52,7 +52,8 @@ fn count_marks(run: &dyn Run, kind: Mark, node: Option<NodeId>, after: SimTime, 
     wanted.count() as u32
 }
 
-/// How many running servers show this; with `differ`, how many different texts they show there.
+/// Counts the running servers whose field `name` shows `is`. With `differ`, counts their distinct values of
+/// that field instead.
 fn count_together(run: &dyn Run, name: &str, is: &str, differ: Option<&str>) -> u32 {
     let servers = run.topology().servers().filter(|id| run.status(*id) != Status::Crashed);
     let alike = servers.filter(|id| shows(run, *id, name, is));
@@ -67,7 +68,8 @@ fn count_together(run: &dyn Run, name: &str, is: &str, differ: Option<&str>) -> 
     }
 }
 
-/// Roles are asked for after every event, and are known without drawing up all that a server shows.
+/// Whether a server's field shows this value. Roles are queried after every event, so they are looked up
+/// without building the server's full view.
 fn shows(run: &dyn Run, id: NodeId, name: &str, is: &str) -> bool {
     if name != "role" {
         return field(run, id, name) == is;
@@ -78,7 +80,7 @@ fn shows(run: &dyn Run, id: NodeId, name: &str, is: &str) -> bool {
     role.is_some_and(|(_, role)| run.about().roles[usize::from(*role)].name == is)
 }
 
-/// Operations that a client, or anyone, asked for in this time.
+/// The operations that a client, or any client, invoked in this time span.
 fn asked(
     run: &dyn Run,
     client: Option<NodeId>,
@@ -90,7 +92,7 @@ fn asked(
     run.history().iter().filter(whose).filter(move |row| span.contains(&row.invoked.time))
 }
 
-/// Operations that were asked for and answered while the servers were divided all the time.
+/// Counts the operations during which the servers were divided from request to response.
 fn count_served_behind_wall(run: &dyn Run, client: NodeId, after: SimTime, by: Option<SimTime>) -> u32 {
     let divided = divided(run);
     let behind = |row: &&OpRow| {
@@ -102,7 +104,7 @@ fn count_served_behind_wall(run: &dyn Run, client: NodeId, after: SimTime, by: O
     asked(run, Some(client), after, by).filter(behind).count() as u32
 }
 
-/// Interventions so far, requests of clients not counted.
+/// The number of interventions so far, excluding client requests and conditions.
 pub(crate) fn count_faults(run: &dyn Run) -> u32 {
     let applied = run.script().iter().take(run.applied());
     let faults =

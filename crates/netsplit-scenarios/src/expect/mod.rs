@@ -1,4 +1,4 @@
-//! Running a record and comparing it with what it is expected to show.
+//! Runs a record and checks it against its expectations.
 
 mod count;
 mod now;
@@ -20,17 +20,17 @@ pub use now::missing_now;
 pub use shown::{field, log_labels};
 pub use tally::Tally;
 
-/// Something that was expected of a run and did not come.
+/// An expectation that a run did not meet.
 #[derive(Clone, Debug, PartialEq, Eq, Error)]
 #[error("expected {expected}, found {found}")]
 pub struct Unmet {
-    /// The expectation as the document has it.
+    /// The expectation as written in the document.
     pub expected: String,
-    /// What the run shows instead.
+    /// The actual result of the run.
     pub found: String,
 }
 
-/// Runs a record to its end and says which of its expectations are not met.
+/// Runs a record to its end and returns the expectations that are not met.
 pub fn check(record: &RunRecord) -> Result<(), Vec<Unmet>> {
     let unable = |problem: String| vec![Unmet { expected: "a run".to_owned(), found: problem }];
     let mut run = open(record).map_err(|error| unable(error.to_string()))?;
@@ -39,7 +39,7 @@ pub fn check(record: &RunRecord) -> Result<(), Vec<Unmet>> {
     if unmet.is_empty() { Ok(()) } else { Err(unmet) }
 }
 
-/// Which of these expectations a run does not meet. The cursor is left anywhere.
+/// Returns the expectations that a run does not meet. Leaves the cursor at an unspecified position.
 pub fn check_run(
     run: &mut dyn Run,
     scenario: &Scenario,
@@ -58,7 +58,7 @@ fn written(expectation: &Expectation) -> String {
     serde_json::to_string(expectation).expect("an expectation has no keys but texts")
 }
 
-/// What is found instead of what is expected; `None` if it is as expected.
+/// The actual result if it differs from the expectation; `None` if the expectation is met.
 fn missing(
     run: &mut dyn Run,
     scenario: &Scenario,
@@ -85,7 +85,7 @@ fn missing(
     }
 }
 
-/// When it is looked at; at the end if it does not say.
+/// The time at which an expectation is checked; `None` means the end of the run.
 pub(crate) fn moment(expectation: &Expectation) -> Option<SimTime> {
     match expectation {
         Expectation::Field { at, .. }

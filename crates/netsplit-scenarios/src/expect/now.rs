@@ -1,4 +1,4 @@
-//! What a run shows at its cursor, compared with what is expected of it there.
+//! Checks expectations against the state of a run at its cursor.
 
 use netsplit_checkers::history::Key;
 use netsplit_checkers::history::Value as Stored;
@@ -16,10 +16,11 @@ use crate::document::Scenario;
 use crate::expectation::{Answer, Claim, Expectation, ExpectedOutcome};
 use crate::judge;
 
-/// What is found at the cursor instead of what is expected; `None` if it is as expected. Whatever moment the
-/// expectation names is not looked at: it is now. `tally` has counted the rules of all events up to here.
+/// The actual result at the cursor if it differs from the expectation; `None` if the expectation is met. Any
+/// moment that the expectation names is ignored. `tally` must have counted the rules of all events up to the
+/// cursor.
 ///
-/// Documents name roles in English, so it is looked at in English whatever the reader speaks.
+/// Documents name roles in English, so the check runs in English regardless of the reader's language.
 pub fn missing_now(
     run: &dyn Run,
     scenario: &Scenario,
@@ -113,7 +114,7 @@ pub(super) fn is_outcome(run: &dyn Run, row: &OpRow, expected: &ExpectedOutcome)
     }
 }
 
-/// How long an operation took that ended well.
+/// The duration of a successful operation.
 pub(crate) fn duration(run: &dyn Run, client: NodeId, n: u32) -> Option<SimDuration> {
     let row = run.history().iter().filter(|row| row.client == client).nth(n as usize - 1)?;
     let answered = row.returned_by(run.step()).filter(|_| is_outcome(run, row, &ExpectedOutcome::Ok));
@@ -138,7 +139,7 @@ fn missing_replicas(run: &dyn Run, equal: bool) -> Option<String> {
     })
 }
 
-/// Acknowledged writes that are gone. Nothing is final until replicas agree.
+/// Checks the number of acknowledged writes that were lost. Nothing is final until the replicas agree.
 fn missing_losses(run: &dyn Run, at_least: u32) -> Option<String> {
     let replicas = run.replicas();
     if replicas.is_empty() || !judge::differing(&replicas).is_empty() {

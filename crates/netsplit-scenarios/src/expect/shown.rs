@@ -1,12 +1,12 @@
-//! What participants show under a name.
+//! Looks up the displayed fields of participants by name.
 
 use netsplit_sim::describe::{LogPanel, NodeView, Panel, Window};
 use netsplit_sim::id::NodeId;
 use netsplit_sim::run::{Run, Status};
 
-/// What a participant shows under a name: one of its protocol's fields, or of those that all have.
+/// The displayed value of a participant's field: either a field of its protocol or one common to all participants.
 pub fn field(run: &dyn Run, node: NodeId, name: &str) -> String {
-    // Only a log has more to it than its end.
+    // Only the log fields need more than the end of the log.
     let window = if name.starts_with("log.") { Window::ALL } else { Window::END };
     let view = run.node_in(node, window);
     match name {
@@ -20,7 +20,7 @@ pub fn field(run: &dyn Run, node: NodeId, name: &str) -> String {
     }
 }
 
-/// A field of the protocol, or an item of one that is a list: `clock[1]` is the first of `[4, 7, 4]`.
+/// A field of the protocol, or an item of a list field: `clock[1]` is the first item of `[4, 7, 4]`.
 fn own_field(view: &NodeView, name: &str) -> Option<String> {
     let value = |name: &str| view.fields.iter().find(|field| field.name == name).map(|field| &field.value);
     if let Some(value) = value(name) {
@@ -40,7 +40,7 @@ fn shown_status(status: Status) -> &'static str {
     }
 }
 
-/// The labels of the entries of a participant's log, in order; nothing if it has none.
+/// The labels of a participant's log entries, in order; empty if it has no log.
 pub fn log_labels(run: &dyn Run, node: NodeId) -> Vec<String> {
     let view = run.node_in(node, Window::ALL);
     log(&view).map_or_else(Vec::new, |log| log.entries.iter().map(|entry| entry.label.clone()).collect())

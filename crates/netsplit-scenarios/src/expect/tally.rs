@@ -7,20 +7,20 @@ use netsplit_sim::run::Run;
 
 use crate::expectation::Expectation;
 
-/// How often each rule was applied, and by whom.
+/// How often each rule was applied, and by which node.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Tally {
     counts: BTreeMap<(u16, Option<NodeId>), u32>,
 }
 
 impl Tally {
-    /// Up to the cursor, if the expectation asks for it. Events that were forgotten are not counted.
+    /// Counts up to the cursor, if the expectation needs a tally. Evicted events are not counted.
     pub(super) fn of(run: &dyn Run, expectation: &Expectation) -> Self {
         let asks = matches!(expectation, Expectation::Rule { .. });
         if asks { Self::so_far(run) } else { Self::default() }
     }
 
-    /// Up to the cursor. Events that were forgotten are not counted.
+    /// Counts up to the cursor. Evicted events are not counted.
     pub fn so_far(run: &dyn Run) -> Self {
         let mut tally = Self::default();
         run.past().for_each(|event| tally.count_event(run, event.step));
@@ -35,7 +35,7 @@ impl Tally {
         }
     }
 
-    /// How often this rule was applied, by this participant or by anyone.
+    /// How often this rule was applied, by this participant or by any.
     pub(super) fn count(&self, rule: u16, node: Option<NodeId>) -> u32 {
         let wanted = self
             .counts

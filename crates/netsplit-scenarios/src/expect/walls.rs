@@ -1,4 +1,4 @@
-//! When walls divided the servers.
+//! Finds the periods in which walls divided the servers.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::ops::Range;
@@ -8,8 +8,9 @@ use netsplit_sim::intervention::Intervention;
 use netsplit_sim::run::Run;
 use netsplit_sim::time::SimTime;
 
-/// The spans of time, up to the cursor, in which walls divided the servers. A wall that is moved at one
-/// instant, by taking it away and raising another, ends no span; one that still stands ends at no time.
+/// The time spans, up to the cursor, in which walls divided the servers. Moving a wall by removing it and
+/// adding another at the same instant does not end a span. The span of a wall that is still active has no
+/// end.
 pub(super) fn divided(run: &dyn Run) -> Vec<Range<SimTime>> {
     let servers: Vec<NodeId> = run.topology().servers().collect();
     let mut walls: BTreeMap<WallId, &BTreeSet<Link>> = BTreeMap::new();
@@ -33,8 +34,8 @@ pub(super) fn divided(run: &dyn Run) -> Vec<Range<SimTime>> {
     spans
 }
 
-/// Whether the servers fall into sides between which nobody hears an answer: links that carry messages both
-/// ways do not connect them all.
+/// Whether the servers are split into sides with no round trip between them, that is, whether the
+/// bidirectional links fail to connect them all.
 fn are_divided(servers: &[NodeId], is_cut: &dyn Fn(Link) -> bool) -> bool {
     let talk = |one: NodeId, other: NodeId| !is_cut(Link::new(one, other)) && !is_cut(Link::new(other, one));
     let mut reached: Vec<NodeId> = servers.first().copied().into_iter().collect();

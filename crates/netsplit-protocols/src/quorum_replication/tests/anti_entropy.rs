@@ -1,4 +1,4 @@
-//! §4.7: Merkle trees find what differs, and only that travels.
+//! §4.7: Merkle trees find the differences, and only these are transferred.
 
 use netsplit_sim::history::Operation;
 use netsplit_sim::run::Run;
@@ -7,7 +7,7 @@ use super::lab::{C1, Lab, ms, n, plan};
 use crate::quorum_replication::QuorumReplication;
 use netsplit_sim::describe::Describe;
 
-/// Fourteen keys everywhere, of which n3 has missed two later writes.
+/// Fourteen keys on all servers; n3 has missed two later writes.
 fn apart(anti_entropy: bool) -> Lab {
     let mut lab = plan(3).nrw(3, 1, 2).switch("anti_entropy", anti_entropy).start();
     for key in 0..14 {

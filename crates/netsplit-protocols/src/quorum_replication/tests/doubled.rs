@@ -1,4 +1,5 @@
-//! §4.5 on a network that doubles messages: a write is done once, also if its server restarts before the copy comes.
+//! §4.5 on a network that duplicates messages: a write is applied once, even if its server restarts before
+//! the duplicate arrives.
 
 use netsplit_sim::history::{Operation, Outcome};
 use netsplit_sim::id::{Link, MessageId};
@@ -9,7 +10,7 @@ use netsplit_sim::run::Run;
 use super::lab::{C1, C2, Lab, ms, n, ok, plan};
 
 impl Lab {
-    /// A copy of the first client's `index`-th request to n1, which is under way, comes half a second later.
+    /// Duplicates the first client's in-flight `index`-th request to n1. The copy arrives half a second later.
     fn double(&mut self, index: u32) -> &mut Self {
         let request = MessageId { link: Link::new(C1, n(1)), index, copy: 0 };
         let later = self.run.now() + ms(500);
@@ -54,7 +55,7 @@ fn nobody_is_told_of_a_write_before_the_disk_of_its_coordinator_remembers_it() {
     let mut lab = plan.start();
     let home = |key: &u32| lab.server(n(4)).ring.homes(*key, 1).contains(n(2));
     let elsewhere = (1..100).find(home).expect("n2 is the home of some key");
-    // n4 is no home, and its disk is busy with the first write while the home of the second stores that.
+    // n4 is not a home replica. Its disk is busy with the first write while the second is stored at its home.
     lab.ask(C1, n(4), Operation::write(0, 4)).pass(ms(4));
     lab.ask(C2, n(4), Operation::write(elsewhere, 5)).pass(ms(56));
     assert_eq!(lab.outcomes(), [ok(4), None]);

@@ -1,4 +1,4 @@
-//! Each flaw breaks one rule, and the property that says so finds it.
+//! Each flaw breaks one rule, and the corresponding property detects it.
 
 use netsplit_sim::history::Operation;
 use netsplit_sim::intervention::CrashKind;

@@ -1,4 +1,4 @@
-//! Stories of replication by quorums, by the section of the paper they tell.
+//! Tests of quorum replication, grouped by section of the paper.
 
 mod anti_entropy;
 mod description;

@@ -1,4 +1,4 @@
-//! Why has something not happened?
+//! Tests of the "why not?" questions.
 
 use netsplit_sim::describe::{Ask, Sentence, Subject};
 use netsplit_sim::history::Operation;
@@ -7,7 +7,7 @@ use netsplit_sim::run::Run;
 
 use super::lab::{C1, Lab, ms, n, plan};
 
-/// The only question about this, and its answer in sentences.
+/// The only question about this subject, and the sentences of its answer.
 fn asked(lab: &Lab, about: Subject) -> (String, Vec<String>) {
     let questions = lab.run.questions(about);
     let [question] = questions.as_slice() else { panic!("{questions:?}") };

@@ -1,4 +1,4 @@
-//! §4.5: W acknowledge, R answer, and what a coordinator says when they do not.
+//! §4.5: W acknowledgements, R replies, and the coordinator's response when they do not arrive.
 
 use netsplit_sim::history::{Operation, Outcome};
 use netsplit_sim::intervention::CrashKind;
@@ -42,8 +42,8 @@ fn a_coordinator_without_w_says_unknown_once_it_has_asked_and_fail_once_it_knows
     lab.ask(C1, n(1), Operation::write(0, 5)).pass(ms(60));
     assert_eq!(lab.last(), Some(Outcome::Fail), "n1 takes n2 and n3 for down, and asks nobody");
     assert_eq!(lab.held(), [vec![4], vec![], vec![]]);
-    // After the heal n1 hears its probes answered, and goes on as before. The write that nobody knew of
-    // comes true beside the new one: who wrote 6 had not seen 4.
+    // After the heal, n1's probes are answered and it continues as before. The write with the unknown outcome
+    // takes effect alongside the new one, because the writer of 6 had not seen 4.
     lab.heal().pass(ms(600)).ask(C1, n(1), Operation::write(0, 6)).pass(ms(60));
     assert_eq!((lab.last(), lab.held()), (ok(6), vec![vec![4, 6]; 3]));
 }

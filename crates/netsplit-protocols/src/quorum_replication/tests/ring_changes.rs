@@ -6,7 +6,7 @@ use netsplit_sim::intervention::CrashKind;
 use super::lab::{C1, Lab, ms, n, plan};
 use crate::quorum_replication::about::order;
 
-/// Forty keys on the first three of four servers, or on all, two homes each.
+/// Forty keys on the first three of four servers, or on all four, with two home replicas each.
 fn filled(members: u64) -> Lab {
     let plan = plan(4).number("members", members).number("virtual_nodes", 4).number("ring", 0);
     let mut lab = plan.nrw(2, 1, 2).start();
@@ -16,7 +16,7 @@ fn filled(members: u64) -> Lab {
     lab
 }
 
-/// Keys that each server holds; and that each has exactly its homes, as every server sees them.
+/// Counts the keys on each server, and checks that each key is on exactly its home replicas in every server's view.
 fn counts(lab: &Lab) -> Vec<u32> {
     let world = lab.run.world();
     for key in 0..40 {

@@ -1,4 +1,4 @@
-//! §4.6: stand-ins, hints and their way home.
+//! §4.6: stand-ins, hints and hinted handoff.
 
 use std::collections::BTreeSet;
 
@@ -37,8 +37,8 @@ fn a_home_and_who_stood_in_for_it_count_once_also_if_the_home_is_asked_later() {
     let mut lab = plan.number("handoff_interval", 10_000_000).number("probe_interval", 50_000_000).start();
     lab.wall(&[n(1)]).ask(C1, n(4), Operation::write(0, 4)).pass(ms(116));
     assert_eq!(lab.last(), ok(4), "n2 has it, and n3 for n1");
-    // Now n2 is cut off instead. n3 takes the next write for n1, hands it over at once, and forgets it; then n4
-    // hears from n1 again, and asks it to stand in for n2.
+    // Now n2 is cut off instead. n3 accepts the next write for n1, hands it off immediately, and deletes it.
+    // Then n4 hears from n1 again and asks it to stand in for n2.
     lab.wall(&[n(2)]).ask(C1, n(4), Operation::write(0, 5)).pass(ms(450));
     assert_eq!(lab.broken(), BTreeSet::new());
     assert_eq!(lab.last(), Some(Outcome::Info), "only the disk of n1 has it");

@@ -1,5 +1,5 @@
-//! Random faults on random configurations: the properties hold, and replicas that repair themselves come
-//! to hold the same once all is well.
+//! Random faults on random configurations: the properties hold, and replicas with automatic repair converge
+//! once the faults end.
 
 use std::collections::BTreeSet;
 

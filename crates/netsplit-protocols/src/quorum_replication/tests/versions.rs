@@ -1,4 +1,4 @@
-//! §4.4, §5: siblings and who resolves them, timestamps and what they eat, read repair.
+//! §4.4, §5: siblings and their resolution, writes lost to timestamps, and read repair.
 
 use netsplit_sim::history::{Operation, Outcome, Value};
 use netsplit_sim::intervention::{CrashKind, Intervention};

@@ -1,4 +1,4 @@
-//! A client as it can be shown.
+//! The view of a client.
 
 use netsplit_sim::describe::{NodeView, Panel, TablePanel, shown_key};
 use netsplit_words::{say, word};
@@ -7,7 +7,7 @@ use super::{field, shown_object, shown_operation, shown_vector};
 use crate::quorum_replication::about::role;
 use crate::quorum_replication::client::Client;
 
-/// The whole of a client.
+/// Builds the full view of a client.
 pub(in crate::quorum_replication) fn view(client: &Client) -> NodeView {
     let mut fields = vec![
         field("home", client.home, word!("The server that it asks, unless an operation names another.")),

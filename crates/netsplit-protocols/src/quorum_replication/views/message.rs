@@ -1,4 +1,4 @@
-//! Messages as they can be shown.
+//! The views of messages.
 
 use netsplit_sim::describe::{Field, MessageView, shown_key, shown_value};
 use netsplit_sim::history::Value;
@@ -11,7 +11,7 @@ use crate::quorum_replication::message::{
 };
 use crate::quorum_replication::object::Object;
 
-/// The whole of a message.
+/// Builds the full view of a message.
 pub(in crate::quorum_replication) fn view(message: &Message) -> MessageView {
     let (title, fields) = match message {
         Message::Write(write) => (write_title(write), object_fields(&write.object)),

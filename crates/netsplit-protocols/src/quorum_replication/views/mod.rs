@@ -1,4 +1,4 @@
-//! Servers, clients and messages as they can be shown.
+//! The views of servers, clients and messages.
 
 pub(super) mod client;
 pub(super) mod message;
@@ -15,32 +15,32 @@ use crate::kit::shown::{self, field};
 use crate::quorum::ServerSet;
 use crate::version_vector::{Dot, VersionVector};
 
-/// An operation as a phrase: `x = D (2 replicas)`.
+/// Formats an operation: `x = D (2 replicas)`.
 fn shown_operation(operation: &Operation) -> String {
     let replicas =
         operation.replicas.map_or(String::new(), |replicas| say!(" ({replicas} replicas)", replicas));
     shown::shown_operation(operation) + replicas.as_str()
 }
 
-/// Values side by side: `A | B`.
+/// Formats sibling values: `A | B`.
 fn shown_object(object: &Object) -> String {
     let values: Vec<String> =
         object.versions().iter().map(|version| shown_value(Value::Number(version.value.number))).collect();
     if values.is_empty() { say!("nothing").to_owned() } else { values.join(" | ") }
 }
 
-/// The name of a write: `n2:5`.
+/// Formats the dot of a write: `n2:5`.
 fn shown_dot(dot: Dot) -> String {
     format!("{}:{}", dot.actor.node, dot.counter)
 }
 
-/// A version vector: `n1:3 n2:1`.
+/// Formats a version vector: `n1:3 n2:1`.
 fn shown_vector(vector: &VersionVector) -> String {
     let entries: Vec<String> = vector.entries().iter().map(|dot| shown_dot(*dot)).collect();
     if entries.is_empty() { say!("nothing").to_owned() } else { entries.join(" ") }
 }
 
-/// Servers in a list: `n1 n3`.
+/// Formats a set of servers: `n1 n3`.
 fn shown_set(set: ServerSet) -> String {
     shown_list(set.iter())
 }

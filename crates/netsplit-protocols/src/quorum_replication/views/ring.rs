@@ -1,4 +1,4 @@
-//! The ring and the Merkle tree of a server as they can be shown.
+//! The views of a server's ring and Merkle tree.
 
 use netsplit_sim::describe::{RingKey, RingPanel, RingPoint, TablePanel, shown_key};
 use netsplit_sim::id::NodeId;
@@ -9,7 +9,7 @@ use crate::quorum_replication::merkle::MerkleTree;
 use crate::quorum_replication::ring::{Position, Ring};
 use crate::quorum_replication::store::Store;
 
-/// The most keys drawn on a ring.
+/// Maximum number of keys drawn on a ring.
 const MOST_KEYS: usize = 24;
 
 /// The ring as this server knows it, with the keys that it holds.
@@ -30,7 +30,7 @@ pub(super) fn panel(config: &Config, id: NodeId, ring: &Ring, store: &Store) -> 
     RingPanel { title: say!("ring"), points: points.collect(), keys: keys.collect() }
 }
 
-/// The tree over all that a server holds, down to the level below the root.
+/// The Merkle tree over all of a server's data, down to the level below the root.
 pub(super) fn merkle(store: &Store) -> TablePanel {
     let tree = MerkleTree::of(store, |_| true);
     let short = |hash: u64| format!("{:08x}", hash >> 32);

@@ -1,4 +1,4 @@
-//! A server as it can be shown: what it stores, keeps for others, and does now.
+//! The view of a server: its data, its hints and its operations in progress.
 
 use netsplit_sim::describe::{Field, Images, NodeView, Panel, TablePanel, shown_key, shown_value};
 use netsplit_sim::history::Value;
@@ -15,10 +15,10 @@ use crate::quorum_replication::disk::Kept;
 use crate::quorum_replication::server::Server;
 use crate::quorum_replication::store::Store;
 
-/// The most rows of a table.
+/// Maximum number of rows in a table.
 const MOST_ROWS: usize = 64;
 
-/// The whole of a server.
+/// Builds the full view of a server.
 pub(in crate::quorum_replication) fn view(
     config: &Config,
     id: NodeId,
@@ -44,13 +44,13 @@ pub(in crate::quorum_replication) fn view(
     NodeView { role: role(Some(server)), badge: badge(kept), fields, panels }
 }
 
-/// Only the disk is left to show.
+/// The view of a crashed server, which shows only its disk.
 fn crashed(config: &Config, disk: &Kept) -> NodeView {
     let panels = vec![Panel::Table(contents(&disk.store)), Panel::Table(versions(&disk.store))];
     NodeView { role: role(None), badge: badge(disk), fields: settings(config, disk), panels }
 }
 
-/// Where a server keeps things.
+/// A server's stored data, on disk or in memory.
 pub(in crate::quorum_replication) fn kept<'a>(
     config: &Config,
     server: &'a Server,
@@ -59,7 +59,7 @@ pub(in crate::quorum_replication) fn kept<'a>(
     if config.sync_writes { disk } else { &server.memory }
 }
 
-/// What a server is just now.
+/// A server's current role.
 pub(in crate::quorum_replication) fn role(server: Option<&Server>) -> u16 {
     let Some(server) = server else { return role::REPLICA };
     if server.coordinations.iter().any(|coordination| !coordination.told) {
@@ -138,14 +138,14 @@ fn sorted(store: &Store) -> Vec<u32> {
     keys
 }
 
-/// Keys with their values: what the stage shows in small.
+/// Keys and their values, which the stage shows in miniature.
 fn contents(store: &Store) -> TablePanel {
     let keys = sorted(store).into_iter().take(MOST_ROWS);
     let rows = keys.map(|key| vec![shown_key(key), shown_object(&store.get(key))]).collect();
     TablePanel { title: say!("store"), columns: vec![say!("key"), say!("value")], rows }
 }
 
-/// Each version with its name, its past and its timestamp.
+/// Each version with its dot, its causal past and its timestamp.
 fn versions(store: &Store) -> TablePanel {
     let mut rows = Vec::new();
     for key in sorted(store).into_iter().take(MOST_ROWS) {
@@ -166,7 +166,7 @@ fn versions(store: &Store) -> TablePanel {
     }
 }
 
-/// What a clock read: it can lie before the beginning.
+/// Formats a clock reading, which can be negative.
 fn shown_time(nanos: i64) -> String {
     let sign = if nanos < 0 { "−" } else { "" };
     format!("{sign}{}", SimDuration(nanos.unsigned_abs()))

@@ -1,6 +1,6 @@
-//! Leader Completeness (Figure 3), over the ghost fact “committed”: the entry's leader, in that
-//! entry's term, has it durable on a majority, with everything before it. The fact is computed from
-//! disks; what servers believe of it is checked against it.
+//! Leader Completeness (Figure 3), defined over the ghost fact “committed”: the entry's leader, in that
+//! entry's term, has made the entry and all earlier ones durable on a majority. The fact is computed from the
+//! disks, and the servers' commit indexes are checked against it.
 
 use std::collections::BTreeMap;
 
@@ -17,7 +17,7 @@ use crate::raft::log::Log;
 use crate::raft::rules;
 use crate::raft::types::{LogIndex, Term};
 
-/// What is committed, and how far those who lead now have got.
+/// The committed entries, and the replication progress of the current leaders.
 #[derive(Clone, Debug, Footprint)]
 pub(super) struct Committed {
     servers: u16,
@@ -25,22 +25,22 @@ pub(super) struct Committed {
     reigns: BTreeMap<NodeId, Reign>,
 }
 
-/// An entry is committed.
+/// The fact that an entry is committed.
 #[derive(Clone, Copy, Debug, Footprint)]
 struct Fact {
-    /// The leader's term that committed it; never decreases from entry to entry.
+    /// The term of the leader that committed the entry. Never decreases along the log.
     by: Term,
-    /// The log up to and including it.
+    /// Hash of the log up to and including the entry.
     hash: Digest,
 }
 
-/// A server that leads now, and what the others have stored from it.
+/// A current leader's term, and how much of its log each server has stored.
 #[derive(Clone, Debug, Footprint)]
 struct Reign {
     term: Term,
-    /// Per server the last index it stored in this term.
+    /// For each server, the last index that it stored in this term.
     stored: Vec<LogIndex>,
-    /// Per server how much of that is on its disk and equal to the leader's log.
+    /// For each server, how much of `stored` is durable and matches the leader's log.
     durable: Vec<LogIndex>,
 }
 
@@ -49,7 +49,7 @@ impl Committed {
         Self { servers: topology.servers, facts: CowVec::default(), reigns: BTreeMap::new() }
     }
 
-    /// Looks at one server's step: what it stored, whether it leads, what it takes for committed.
+    /// Checks one server's step: what it stored, whether it is leader, and what it considers committed.
     pub(super) fn check(&mut self, step: &Change<'_>, report: &mut Report<'_>) {
         self.follow_reign(step, report);
         self.follow_disk(step);
@@ -57,7 +57,7 @@ impl Committed {
         self.check_belief(step, report);
     }
 
-    /// Notices that the server began or ceased to lead, and checks a new leader's log.
+    /// Detects that the server became or ceased to be leader, and checks a new leader's log.
     fn follow_reign(&mut self, step: &Change<'_>, report: &mut Report<'_>) {
         let term = step.now.term;
         let reigned = self.reigns.get(&step.id).is_some_and(|reign| reign.term == term);
@@ -80,7 +80,7 @@ impl Committed {
         self.check_complete(step.id, step.now.term, log, index, report);
     }
 
-    /// Whether a leader's log holds everything that is committed up to `index`.
+    /// Checks that a leader's log holds all committed entries up to `index`.
     fn check_complete(
         &self,
         leader: NodeId,
@@ -98,13 +98,13 @@ impl Committed {
         report.violated(property::LEADER_COMPLETENESS, note);
     }
 
-    /// Notes how far the server has stored what those who lead sent it, and how much is on its disk.
+    /// Records how much of each current leader's log the server has stored, and how much of that is durable.
     fn follow_disk(&mut self, step: &Change<'_>) {
         let position = usize::from(step.id.index());
         let (live, durable) = (step.world.disk(step.id), step.world.durable(step.id));
         for (leader, reign) in &mut self.reigns {
-            // An entry of this term can only have been stored in this term. One of an older term that
-            // is stored later proves nothing about its own leader (§5.4.2).
+            // An entry of this term can only have been stored in this term. An entry of an older term that is
+            // stored later proves nothing about its own leader (§5.4.2).
             if step.now.term == reign.term && live.log.last_term() == reign.term {
                 reign.stored[position] = step.now.log.index;
             }
@@ -119,8 +119,7 @@ impl Committed {
         }
     }
 
-    /// Records what has become committed by this step, and checks that whoever leads a higher term
-    /// already has it.
+    /// Records the entries that this step committed, and checks that every leader of a higher term already has them.
     fn establish(&mut self, step: &Change<'_>, report: &mut Report<'_>) {
         let majority = quorum::majority(u32::from(self.servers));
         for (leader, reign) in &self.reigns {
@@ -141,7 +140,7 @@ impl Committed {
         }
     }
 
-    /// What a server takes for committed must be.
+    /// Checks that the entries a server considers committed really are.
     fn check_belief(&self, step: &Change<'_>, report: &mut Report<'_>) {
         let believed = step.now.commit_index;
         if believed > step.before.commit_index && !self.agrees(&step.world.disk(step.id).log, believed) {
@@ -150,7 +149,7 @@ impl Committed {
         }
     }
 
-    /// Whether the log up to `index` is what is committed there.
+    /// Whether the log up to `index` matches the committed entries.
     fn agrees(&self, log: &Log, index: LogIndex) -> bool {
         index == LogIndex::NONE || self.fact(index).is_some_and(|fact| log.hash_at(index) == Some(fact.hash))
     }

@@ -1,4 +1,4 @@
-//! The laws beside Figure 2's fields: terms and commit indexes increase, one vote per term.
+//! The invariants noted next to the fields in Figure 2: terms and commit indexes increase; one vote per term.
 
 use netsplit_sim::note::{Note, node};
 
@@ -13,8 +13,8 @@ pub(super) fn check(step: &Change<'_>, report: &mut Report<'_>) {
     commit_index_increases(step, report);
 }
 
-/// §5.1: the current term increases monotonically: on disk always, in memory until a crash. A term
-/// that a crash took back before it was durable was never told to anybody.
+/// §5.1: the current term increases monotonically: always on disk, and in memory until a crash. A term that
+/// was lost in a crash before it became durable was never sent to another node.
 fn terms_increase(step: &Change<'_>, report: &mut Report<'_>) {
     let (before, now) = if step.kept_memory() {
         (step.before.term, step.now.term)

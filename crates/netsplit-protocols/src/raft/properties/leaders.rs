@@ -12,12 +12,12 @@ use crate::raft::about::property;
 use crate::raft::rules;
 use crate::raft::types::Term;
 
-/// Who led each term, also after it stopped leading. Shared between clones until the next election.
+/// The leader of each term, including past leaders. Shared between clones until the next election.
 #[derive(Clone, Debug, Default, Footprint)]
 pub(super) struct Leaders(Rc<BTreeMap<Term, NodeId>>);
 
 impl Leaders {
-    /// Looks whether the server has just begun to lead a term that another led.
+    /// Checks whether the server has just become leader in a term that had another leader.
     pub(super) fn check(&mut self, step: &Change<'_>, report: &mut Report<'_>) {
         if !step.now.leads {
             return;

@@ -21,8 +21,8 @@ pub(super) fn check_append_only(step: &Change<'_>, report: &mut Report<'_>) {
     }
 }
 
-/// §5.3: if two logs contain an entry with the same index and term, then the logs are identical in
-/// all entries up through that index. Only what is new in the changed log is compared.
+/// §5.3: if two logs contain an entry with the same index and term, then the logs are identical in all
+/// entries up through that index. Only the new entries of the changed log are compared.
 pub(super) fn check_matching(step: &Change<'_>, report: &mut Report<'_>) {
     if step.before.log == step.now.log {
         return;
@@ -39,8 +39,9 @@ pub(super) fn check_matching(step: &Change<'_>, report: &mut Report<'_>) {
     }
 }
 
-/// An index after `known` at which both logs have an entry of the same term, but differ up to it.
-/// From the end back, until the logs are found equal: they are equal then all the way down.
+/// Finds an index after `known` at which both logs have an entry of the same term but differ up to that
+/// entry. Searches backward and stops at the first equal hash, since the logs are then equal at all lower
+/// indexes.
 fn first_mismatch(left: &Log, right: &Log, known: LogIndex) -> Option<LogIndex> {
     let mut index = left.last_index().min(right.last_index());
     while index > known && left.hash_at(index) != right.hash_at(index) {
@@ -52,7 +53,7 @@ fn first_mismatch(left: &Log, right: &Log, known: LogIndex) -> Option<LogIndex> 
     None
 }
 
-/// The log up to each index as the first server to get there applied it.
+/// For each index, the hash of the log as applied by the first server to reach that index.
 #[derive(Clone, Debug, Default, Footprint)]
 pub(super) struct Applied(CowVec<Digest>);
 

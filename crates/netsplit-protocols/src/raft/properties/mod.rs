@@ -1,8 +1,8 @@
-//! What must hold after every event: Figure 3's five safety properties and the laws of Figure 2.
+//! The invariants checked after every event: the five safety properties of Figure 3 and the laws of Figure 2.
 //!
-//! Only the server at which something happened is looked at, through a small summary of it; where
-//! the summary is unchanged, as after a heartbeat, nothing more is done. Running hashes compare two
-//! logs at an index in one step, so that no check walks a log.
+//! Only the server on which the event occurred is checked, using a small summary of its state. If the summary
+//! is unchanged, as after a heartbeat, no further work is done. Running hashes compare two logs at an index
+//! in one step, so no check traverses a log.
 
 mod committed;
 mod laws;
@@ -27,18 +27,18 @@ use leaders::Leaders;
 use logs::Applied;
 use summary::Summary;
 
-/// Watches a run of Raft.
+/// Checks the properties during a Raft run.
 #[derive(Clone, Debug, Footprint)]
 pub struct RaftProperties {
-    /// Each server as it was after its last event.
+    /// The summary of each server after its last event.
     servers: Vec<Summary>,
-    /// Who led which term.
+    /// The leader of each term.
     leaders: Leaders,
-    /// Which entries are committed: a fact about disks that no server may know.
+    /// The committed entries: a fact about the disks that may not be known to any server.
     committed: Committed,
-    /// What was applied at each index.
+    /// The log that was applied up to each index.
     applied: Applied,
-    /// Which properties were found broken.
+    /// The properties found to be violated.
     broken: Broken,
 }
 
@@ -87,7 +87,7 @@ struct Change<'a> {
 }
 
 impl Change<'_> {
-    /// Whether the server ran all the time, so that its memory is the same.
+    /// Whether the server ran throughout the step, so that it retained its memory.
     fn kept_memory(&self) -> bool {
         self.before.runs && self.now.runs && self.before.incarnation == self.now.incarnation
     }

@@ -1,4 +1,4 @@
-//! A server in a few numbers: all that a check of the step between two states needs.
+//! A compact summary of a server, with everything needed to check a step between two states.
 
 use netsplit_sim::encode::Digest;
 use netsplit_sim::footprint::Footprint;
@@ -10,7 +10,7 @@ use crate::raft::log::Log;
 use crate::raft::server::Role;
 use crate::raft::types::{LogIndex, Term};
 
-/// Where a log ends, and what it is up to there.
+/// The last index of a log and the running hash at that index.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Footprint)]
 pub(super) struct LogEnd {
     pub(super) index: LogIndex,
@@ -22,24 +22,24 @@ impl LogEnd {
         Self { index: log.last_index(), hash: log.last_hash() }
     }
 
-    /// Whether this log begins as the other was when it ended here.
+    /// Whether the log that ended here is a prefix of `log`.
     pub(super) fn is_prefix_of(self, log: &Log) -> bool {
         log.hash_at(self.index) == Some(self.hash)
     }
 }
 
-/// One server.
+/// The summary of one server.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Footprint)]
 pub(super) struct Summary {
-    /// Not crashed.
+    /// Whether the server is not crashed.
     pub(super) runs: bool,
     pub(super) incarnation: u32,
     pub(super) term: Term,
     pub(super) log: LogEnd,
     pub(super) durable_term: Term,
     pub(super) durable_log: LogEnd,
-    /// The vote of the highest term that ever was on its disk. Unlike all else here it survives
-    /// whatever happens to the server.
+    /// The vote of the highest term that was ever on the server's disk. Unlike the other fields, it survives
+    /// every fault.
     pub(super) vote: Option<(Term, NodeId)>,
     pub(super) leads: bool,
     pub(super) commit_index: LogIndex,
@@ -47,7 +47,7 @@ pub(super) struct Summary {
 }
 
 impl Summary {
-    /// The server now; `before` is how it was.
+    /// Summarizes the server's current state; `before` is its previous summary.
     pub(super) fn of(world: &World<Raft>, id: NodeId, before: &Self) -> Self {
         let (live, durable, server) = (world.disk(id), world.durable(id), world.server(id));
         let vote = durable.voted_for.map(|candidate| (durable.current_term, candidate));

@@ -1,5 +1,5 @@
-//! Properties that no flaw and no fault of this model can break: shown to bite by telling the watcher
-//! another past than the one that was.
+//! Properties that no flaw or fault of this model can violate. The tests trigger them by giving the checker a
+//! false previous state.
 
 use netsplit_sim::encode::Digest;
 use netsplit_sim::property::Properties;
@@ -17,7 +17,7 @@ fn a_leader() -> Lab {
     lab
 }
 
-/// What is found at n1 if `lie` had been its state before.
+/// The violations found on n1 if its previous state is modified by `lie`.
 fn found_after(lab: &Lab, lie: impl Fn(&mut Summary)) -> Vec<&'static str> {
     let world = lab.run.world();
     let mut watch = RaftProperties::new(world.config(), world.topology());

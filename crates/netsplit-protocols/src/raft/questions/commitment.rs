@@ -1,4 +1,4 @@
-//! Why an entry is not committed (§5.3, §5.4.2).
+//! Explains why an entry is not committed (§5.3, §5.4.2).
 
 use netsplit_sim::describe::Sentence;
 use netsplit_sim::id::{Link, NodeId, Step};
@@ -11,11 +11,11 @@ use super::super::types::{LogIndex, Term};
 use super::election;
 use super::facts::{Facts, quoted, share};
 
-/// Kinds of messages: AppendEntries with entries, and the reply.
+/// Message kinds: AppendEntries with entries, and its reply.
 const APPEND_ENTRIES: u8 = 5;
 const REPLY: u8 = 6;
 
-/// An entry as one server has it.
+/// An entry in one server's log.
 struct Held<'a> {
     facts: &'a Facts<'a>,
     holder: NodeId,
@@ -23,13 +23,13 @@ struct Held<'a> {
     term: Term,
 }
 
-/// Whether another server knows this entry of a server's log to be committed.
+/// Whether another server knows that this entry of `holder`'s log is committed.
 pub(super) fn is_known_elsewhere(facts: &Facts<'_>, holder: NodeId, index: LogIndex) -> bool {
     let term = facts.world.disk(holder).log.term_at(index);
     term.is_some_and(|term| Held { facts, holder, index, term }.known_to().is_some())
 }
 
-/// Why the entry at this index of a server's log is not committed.
+/// Explains why the entry at this index of a server's log is not committed.
 pub(super) fn not_committed(facts: &Facts<'_>, holder: NodeId, index: LogIndex) -> Vec<Sentence> {
     let Some(term) = facts.world.disk(holder).log.term_at(index) else {
         return vec![sentence!("The log of {holder} has no entry {index}.", holder, index = index.0)];
@@ -47,7 +47,7 @@ pub(super) fn not_committed(facts: &Facts<'_>, holder: NodeId, index: LogIndex) 
 }
 
 impl Held<'_> {
-    /// A server that knows the very same entry to be committed.
+    /// A server that knows that this same entry is committed.
     fn known_to(&self) -> Option<NodeId> {
         let knows = |id: &NodeId| self.facts.commit_index(*id) >= self.index && self.is_written_at(*id);
         self.facts.world.topology().servers().find(knows)
@@ -58,13 +58,13 @@ impl Held<'_> {
         world.disk(id).log.hash_at(self.index) == world.disk(self.holder).log.hash_at(self.index)
     }
 
-    /// Whether a server has it on its disk.
+    /// Whether the entry is durable on a server.
     fn is_at(&self, id: NodeId) -> bool {
         let world = self.facts.world;
         world.durable(id).log.hash_at(self.index) == world.disk(self.holder).log.hash_at(self.index)
     }
 
-    /// It is committed, and the holder does not know yet.
+    /// Explains that the entry is committed but the holder does not know yet.
     fn not_told(&self, other: NodeId) -> Vec<Sentence> {
         let Self { facts, holder, index, .. } = *self;
         let index = index.0;
@@ -134,7 +134,7 @@ impl Held<'_> {
         told.then(rule).of("§5.3")
     }
 
-    /// Another server leads a later term, and this one's leader does not know.
+    /// Reports that another server leads a later term, unknown to `leader`.
     fn overtaken(&self, leader: NodeId) -> Option<Sentence> {
         let facts = self.facts;
         let later = facts.leader().filter(|later| facts.term(*later) > facts.term(leader))?;
@@ -161,7 +161,7 @@ impl Held<'_> {
         Some(told.of("§5.1"))
     }
 
-    /// The leader's log has something else there, or ends before.
+    /// Reports that the leader's log has a different entry at this index, or is shorter.
     fn doomed(&self, leader: NodeId) -> Sentence {
         let term = self.facts.term(leader).0;
         let told = match self.facts.world.disk(leader).log.term_at(self.index) {
@@ -187,7 +187,7 @@ impl Held<'_> {
         told.then(rule).of("§5.3")
     }
 
-    /// §5.4.2: copies of an entry of an older term count for nothing by themselves.
+    /// §5.4.2: replicas of an entry from an older term do not by themselves commit it.
     fn older_term(&self, leader: NodeId) -> Vec<Sentence> {
         let current = self.facts.term(leader);
         if self.term == current {
@@ -206,7 +206,7 @@ impl Held<'_> {
         std::iter::once(told).chain(noted.map(|(moment, note)| quoted(moment, &note))).collect()
     }
 
-    /// What keeps it from those that do not have it.
+    /// Explains why the entry has not reached the servers that lack it.
     fn missing(&self, leader: NodeId) -> Vec<Sentence> {
         let facts = self.facts;
         let without: Vec<NodeId> = facts.others(leader).filter(|id| !self.is_counted(leader, *id)).collect();
@@ -222,7 +222,7 @@ impl Held<'_> {
         told
     }
 
-    /// A majority has it, and the leader has not heard of that.
+    /// Reports that a majority has the entry but the leader does not know yet.
     fn unheard(&self, leader: NodeId) -> Option<Sentence> {
         let servers = || self.facts.world.topology().servers();
         let copies = servers().filter(|id| self.is_at(*id)).count() as u32;
@@ -246,12 +246,12 @@ impl Held<'_> {
         })
     }
 
-    /// Whether the leader counts a copy of it at a server.
+    /// Whether the leader counts the entry as replicated on a server.
     fn is_counted(&self, leader: NodeId, id: NodeId) -> bool {
         self.facts.leads(leader).is_some_and(|leadership| leadership.of(id).match_index >= self.index)
     }
 
-    /// How far it is on its way to a server that can be reached.
+    /// Describes the entry's progress toward a reachable server.
     fn delivery(&self, leader: NodeId, to: NodeId) -> Sentence {
         let (facts, link) = (self.facts, Link::new(leader, to));
         let began =
@@ -267,7 +267,7 @@ impl Held<'_> {
         }
     }
 
-    /// What became of the reply to the entries.
+    /// Describes what happened to the reply to the entries.
     fn reply(&self, leader: NodeId, to: NodeId, append: &Journey, step: Step) -> Sentence {
         let facts = self.facts;
         match facts.sent(Link::new(to, leader), &[REPLY], step).first() {

@@ -1,4 +1,4 @@
-//! Why a server does not lead, or none does (§5.2, §5.4.1).
+//! Explains why a given server is not the leader, or why there is no leader (§5.2, §5.4.1).
 
 use netsplit_sim::describe::{Sentence, TimerView};
 use netsplit_sim::id::NodeId;
@@ -13,7 +13,7 @@ use super::facts::{Facts, quoted, share};
 use super::{quorum, vote};
 use crate::raft::about::timer;
 
-/// Why nobody leads.
+/// Explains why there is no leader.
 pub(super) fn nobody_leads(facts: &Facts<'_>) -> Vec<Sentence> {
     if let Some(leader) = facts.leader() {
         return vec![leads(facts, leader)];
@@ -35,14 +35,14 @@ pub(super) fn nobody_leads(facts: &Facts<'_>) -> Vec<Sentence> {
     told
 }
 
-/// Whose election timer runs out first.
+/// Describes the server whose election timer expires first.
 fn first_to_stand(facts: &Facts<'_>, among: &[NodeId]) -> Option<Sentence> {
     let timed = among.iter().filter_map(|id| Some((timer(facts, *id)?.due_at, *id)));
     let (_, first) = timed.min()?;
     patience(facts, first)
 }
 
-/// §5.2: several candidates divide the votes between them.
+/// §5.2: explains a vote that is split among several candidates.
 fn split(facts: &Facts<'_>, candidates: &[NodeId]) -> Vec<Sentence> {
     let rule = sentence!(
         "Several servers are asking for votes, and each server votes only once per term. The server whose \
@@ -52,7 +52,7 @@ fn split(facts: &Facts<'_>, candidates: &[NodeId]) -> Vec<Sentence> {
     tallies.chain([rule.of("§5.2")]).chain(first_to_stand(facts, candidates)).collect()
 }
 
-/// How far a candidate has come.
+/// Describes a candidate's progress.
 fn candidacy(facts: &Facts<'_>, id: NodeId) -> Option<Sentence> {
     let term = facts.term(id);
     match &facts.world.server(id)?.role {
@@ -69,7 +69,7 @@ fn candidacy(facts: &Facts<'_>, id: NodeId) -> Option<Sentence> {
     }
 }
 
-/// Why this server does not lead.
+/// Explains why this server is not the leader.
 pub(super) fn does_not_lead(facts: &Facts<'_>, id: NodeId) -> Vec<Sentence> {
     let Some(server) = facts.world.server(id) else { return vec![facts.outage(id)] };
     let mut told: Vec<Sentence> = Vec::new();
@@ -133,14 +133,14 @@ fn follows(facts: &Facts<'_>, id: NodeId, server: &Server) -> Sentence {
     told.of("§5.2")
 }
 
-/// Its last candidacy, if that was for the term it is in.
+/// The server's last candidacy, if it was for the current term.
 fn given_up(facts: &Facts<'_>, id: NodeId) -> Option<Sentence> {
     let (moment, note) = facts.last_note(id, &[rules::GIVE_UP_CANDIDACY])?;
     let recent = note.args[1] + 1 >= facts.term(id).0;
     recent.then(|| quoted(moment, &note))
 }
 
-/// How long it still waits before it stands for election.
+/// Reports the time left until the server starts an election.
 fn patience(facts: &Facts<'_>, id: NodeId) -> Option<Sentence> {
     let left = timer(facts, id)?.due_at.since(facts.run.now());
     let told = sentence!(
@@ -156,7 +156,7 @@ fn timer(facts: &Facts<'_>, id: NodeId) -> Option<TimerView> {
     facts.run.timers(id).into_iter().find(|timer| timer.timer == timer::ELECTION)
 }
 
-/// Why it could not win if it stood now: too few to ask, or too many that would refuse.
+/// Explains why the server could not win an election now: it reaches too few servers, or too many would reject it.
 fn hopeless(facts: &Facts<'_>, id: NodeId) -> Vec<Sentence> {
     let others: Vec<NodeId> = facts.others(id).collect();
     let reached: Vec<NodeId> = others.iter().copied().filter(|other| facts.reaches(id, *other)).collect();

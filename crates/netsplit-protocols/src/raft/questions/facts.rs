@@ -1,5 +1,5 @@
-//! What an answer rests on: the state of all servers, and what the run's past tells of messages. No server
-//! knows as much; the answers are for those who look from outside.
+//! The facts that answers are based on: the state of all servers and the run's message history. No single
+//! server knows all of this; the answers are for an outside observer.
 
 use std::ops::Deref;
 
@@ -45,7 +45,7 @@ impl Facts<'_> {
         self.world.disk(id).current_term
     }
 
-    /// Highest entry that a server knows to be committed; a crashed one knows none.
+    /// The highest entry that a server knows to be committed; none for a crashed server.
     pub(super) fn commit_index(&self, id: NodeId) -> LogIndex {
         self.world.server(id).map_or(LogIndex::NONE, |server| server.commit_index)
     }
@@ -57,7 +57,7 @@ impl Facts<'_> {
         }
     }
 
-    /// The leader of the latest term. Others may believe that they lead.
+    /// The leader of the latest term. Other servers may still believe that they lead.
     pub(super) fn leader(&self) -> Option<NodeId> {
         let leaders = self.world.topology().servers().filter(|id| self.leads(*id).is_some());
         leaders.max_by_key(|id| self.term(*id))
@@ -68,7 +68,7 @@ impl Facts<'_> {
     }
 }
 
-/// The sentence of a rule that was applied, pointing to when.
+/// The message of a rule that was applied, linked to the moment when that happened.
 pub(super) fn quoted(moment: Moment, note: &Note) -> Sentence {
     past::quoted(&ABOUT, moment, note)
 }

@@ -1,5 +1,5 @@
-//! What can be asked of Raft about something that has not happened, and the answers: who did not win and
-//! why, what is not committed and why, who is missing, what became of a request.
+//! Answers to "why not?" questions about Raft: why a server did not win, why an entry is not committed, which
+//! servers are missing, and what happened to a request.
 
 mod commitment;
 mod election;
@@ -22,16 +22,16 @@ use crate::kit::questions::{about_row, last_row};
 
 use facts::Facts;
 
-/// Why does this server, or nobody, lead?
+/// Why is this server not the leader, or why is there no leader?
 const LEADS: u8 = 0;
 /// Which servers are missing for a majority?
 const QUORUM: u8 = 1;
 /// Why is an entry not committed?
 const COMMITTED: u8 = 2;
-/// What became of a client's request?
+/// What happened to a client's request?
 const ANSWERED: u8 = 3;
 
-/// The questions that make sense at the cursor.
+/// The questions that apply at the cursor.
 pub(super) fn questions(world: &World<Raft>, run: &dyn Run, about: Subject) -> Vec<Question> {
     let facts = Facts { world, past: Past { run } };
     if !exists(about, world.topology()) {
@@ -48,7 +48,7 @@ pub(super) fn questions(world: &World<Raft>, run: &dyn Run, about: Subject) -> V
     }
 }
 
-/// The answer at the cursor.
+/// Answers a question at the cursor.
 pub(super) fn answer(world: &World<Raft>, run: &dyn Run, ask: Ask) -> Answer {
     let facts = Facts { world, past: Past { run } };
     let sentences = match (ask.subject, ask.number) {
@@ -87,7 +87,8 @@ fn about_system(facts: &Facts<'_>) -> Vec<Question> {
     if facts.leader().is_some() { vec![quorum] } else { vec![nobody, quorum] }
 }
 
-/// Whether it leads, and the first and the last entry of its log that it does not know to be committed.
+/// Questions about a server's leadership, and about the first and last of its entries that it does not know
+/// to be committed.
 fn about_server(facts: &Facts<'_>, id: NodeId) -> Vec<Question> {
     let subject = Subject::Node(id);
     let first = if facts.leads(id).is_some() {
@@ -109,7 +110,7 @@ fn about_entry(facts: &Facts<'_>, id: NodeId, index: LogIndex) -> Option<Questio
         return None;
     }
     let label = match (commitment::is_known_elsewhere(facts, id, index), facts.world.server(id)) {
-        // What it knew is lost with its memory, and says nothing about the entry.
+        // The server lost its commit index in the crash, which says nothing about the entry.
         (true, None) => return None,
         (true, Some(_)) => say!("Why does {id} not know that entry {index} is committed?", id, index),
         (false, _) => say!("Why is entry {index} of {id} not committed?", index, id),

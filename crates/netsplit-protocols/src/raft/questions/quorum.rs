@@ -1,4 +1,4 @@
-//! Who is missing from a majority.
+//! Explains which servers are missing for a majority.
 
 use netsplit_sim::describe::Sentence;
 use netsplit_sim::id::NodeId;
@@ -8,7 +8,7 @@ use netsplit_sim::sentence;
 use super::super::rules;
 use super::facts::{Facts, share};
 
-/// Who is missing from the majority of the leader; without one, from the best that could be had.
+/// Lists the servers missing from the leader's majority or, without a leader, from that of the best-connected server.
 pub(super) fn missing_anywhere(facts: &Facts<'_>) -> Vec<Sentence> {
     match facts.leader() {
         Some(leader) => missing(facts, leader),
@@ -16,7 +16,7 @@ pub(super) fn missing_anywhere(facts: &Facts<'_>) -> Vec<Sentence> {
     }
 }
 
-/// Who is missing from this server's majority.
+/// Lists the servers missing from this server's majority.
 pub(super) fn missing(facts: &Facts<'_>, id: NodeId) -> Vec<Sentence> {
     if facts.run.status(id) != Status::Up {
         return vec![facts.outage(id)];
@@ -30,7 +30,7 @@ pub(super) fn missing(facts: &Facts<'_>, id: NodeId) -> Vec<Sentence> {
     told
 }
 
-/// Those that a server can work with, itself included, and the others.
+/// Splits the servers into those that `id` can communicate with, including itself, and the rest.
 fn parted(facts: &Facts<'_>, id: NodeId) -> (Vec<NodeId>, Vec<NodeId>) {
     facts.world.topology().servers().partition(|other| *other == id || facts.reaches(id, *other))
 }
@@ -63,7 +63,7 @@ fn tally(facts: &Facts<'_>, id: NodeId, reached: &[NodeId]) -> Sentence {
     told.then(verdict).of("§5.2")
 }
 
-/// Nobody leads: the server that reaches most.
+/// With no leader, describes the server that reaches the most others.
 fn nobody_to_ask(facts: &Facts<'_>) -> Vec<Sentence> {
     let up = facts.world.topology().servers().filter(|id| facts.run.status(*id) == Status::Up);
     let best = up.rev().max_by_key(|id| parted(facts, *id).0.len());

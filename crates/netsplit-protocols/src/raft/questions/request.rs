@@ -1,4 +1,4 @@
-//! What became of a client's request (§8).
+//! Explains what happened to a client's request (§8).
 
 use netsplit_sim::describe::Sentence;
 use netsplit_sim::event::Arrival;
@@ -16,11 +16,11 @@ use super::facts::{Facts, quoted};
 use super::{commitment, quorum};
 use crate::raft::about::timer;
 
-/// Kinds of messages: the client's request, and the answer.
+/// Message kinds: the client's request and the response.
 const REQUEST: u8 = 7;
 const ANSWER: u8 = 8;
 
-/// Why a request is unanswered, was refused, or what is known of it.
+/// Explains why a request has no response or was rejected, or what is known about its outcome.
 pub(super) fn became(facts: &Facts<'_>, row: u32) -> Vec<Sentence> {
     let Some(row) = facts.run.history().get(row as usize) else { return Vec::new() };
     match row.returned_by(facts.run.step()) {
@@ -81,7 +81,7 @@ fn asked(facts: &Facts<'_>, row: &OpRow, pending: &Pending) -> Sentence {
     .of("§8")
 }
 
-/// How far the last request got.
+/// Describes how far the last request got.
 fn at_server(facts: &Facts<'_>, pending: &Pending, request: &Journey) -> Vec<Sentence> {
     let server = request.id.link.to;
     let Ending::Arrived(moment, Arrival::Handled) = request.ending else {
@@ -98,7 +98,7 @@ fn at_server(facts: &Facts<'_>, pending: &Pending, request: &Journey) -> Vec<Sen
     told
 }
 
-/// What a server that has the request still waits for, besides the commitment of an entry.
+/// Describes what a server that has the request is still waiting for, apart from committing an entry.
 fn worked_on(facts: &Facts<'_>, server: NodeId, command: &Command) -> Vec<Sentence> {
     let Some(leadership) = facts.leads(server) else {
         let told = sentence!("{server} does not lead, and has not answered.", server).of("§5.1");
@@ -116,7 +116,7 @@ fn worked_on(facts: &Facts<'_>, server: NodeId, command: &Command) -> Vec<Senten
     std::iter::once(told.of("§8")).chain(quorum::missing(facts, server)).collect()
 }
 
-/// When the client asks the next server.
+/// Reports when the client will try the next server.
 fn patience(facts: &Facts<'_>, client: NodeId, pending: &Pending) -> Option<Sentence> {
     let timer = facts.run.timers(client).into_iter().find(|timer| timer.timer == timer::CLIENT_RETRY)?;
     let left = timer.due_at.since(facts.run.now());
@@ -124,7 +124,7 @@ fn patience(facts: &Facts<'_>, client: NodeId, pending: &Pending) -> Option<Sent
     Some(sentence!("{client} asks {next} in {left} if it hears nothing.", client, next, left).of("§8"))
 }
 
-/// Where a command stands in the logs, at whom it has come furthest; `None` if in none.
+/// Describes a command's log entry on the server where it has progressed furthest; `None` if no log has it.
 fn in_logs(facts: &Facts<'_>, same: impl Fn(&Command) -> bool) -> Option<Vec<Sentence>> {
     let servers = facts.world.topology().servers().rev();
     let holders = servers.filter_map(|id| Some((id, index_of(facts, id, &same)?)));
@@ -151,7 +151,7 @@ fn nowhere() -> Vec<Sentence> {
     vec![sentence!("No log holds it now: it takes effect only if a copy is still under way.").of("§8")]
 }
 
-/// The index of the last entry with such a command in a server's log.
+/// The index of the last entry with a matching command in a server's log.
 fn index_of(facts: &Facts<'_>, id: NodeId, wanted: &impl Fn(&Command) -> bool) -> Option<LogIndex> {
     let log = &facts.world.disk(id).log;
     let holds = |index: &LogIndex| match log.entry(*index).map(|entry| entry.payload) {

@@ -1,4 +1,4 @@
-//! What became of each vote that a candidate did not get.
+//! Explains what happened to each vote that a candidate did not receive.
 
 use netsplit_sim::describe::Sentence;
 use netsplit_sim::event::Arrival;
@@ -11,14 +11,14 @@ use super::super::quorum::ServerSet;
 use super::super::rules;
 use super::facts::{Facts, quoted};
 
-/// One way of asking for votes.
+/// One kind of voting round.
 pub(super) struct Round {
-    /// Notes with which a candidate begins it.
+    /// The notes that mark the start of the round on the candidate.
     begins: &'static [u16],
     /// The kinds of the request and of its reply.
     request: u8,
     reply: u8,
-    /// Notes of voters that say no.
+    /// The notes of voters that reject the request.
     refusals: &'static [u16],
 }
 
@@ -43,7 +43,7 @@ pub(super) const PRE_VOTE: Round = Round {
     refusals: &[rules::PRE_VOTE_REFUSE_LEADER, rules::PRE_VOTE_REFUSE_LOG, rules::REFUSE_STALE_TERM],
 };
 
-/// Why each vote that a candidate has not got is missing.
+/// Explains each vote that a candidate has not received.
 pub(super) fn missing(
     facts: &Facts<'_>,
     candidate: NodeId,
@@ -72,7 +72,7 @@ fn fate(facts: &Facts<'_>, candidate: NodeId, voter: NodeId, round: &Round, bega
     }
 }
 
-/// What the voter decided, or what became of its reply.
+/// Describes the voter's decision, or what happened to its reply.
 fn decided(facts: &Facts<'_>, request: &Journey, round: &Round, step: Step) -> Sentence {
     let Link { from: candidate, to: voter } = request.id.link;
     let refused = |note: &&Note| {

@@ -43,8 +43,8 @@ fn a_command_whose_answer_was_lost_is_answered_again_and_not_applied_again() {
     lab.stand(n(1)).cut(2, [Link::new(n(1), C1)].into());
     lab.ask(C1, n(1), Operation::cas(0, Value::Absent, 4)).pass(ms(15));
     assert_eq!(lab.commit_index(n(1)), 1);
-    // n1 has applied it and cannot tell. When the client tries again another server leads, which has
-    // the entry and does not know yet that it is committed.
+    // n1 has applied the command but cannot respond. When the client retries, the leader is another server,
+    // which has the entry but does not yet know that it is committed.
     lab.crash(n(1), CrashKind::KeepWritten).stand(n(2)).pass(ms(400));
     assert_eq!(lab.outcomes(), [DONE]);
     assert_eq!(lab.log(n(2)), "12", "the retry is an entry of its own");
@@ -81,7 +81,7 @@ fn a_client_on_a_side_without_a_majority_never_learns_what_became_of_its_write()
 #[test]
 fn a_leader_that_steps_down_answers_nothing_of_what_may_yet_be_committed() {
     let mut lab = still(3).number("client_timeout", 900_000_000).start();
-    // n1's entry reaches everybody, but no answer reaches n1 until another leads.
+    // n1's entry reaches all servers, but no reply reaches n1 until another server is leader.
     lab.stand(n(1)).cut(1, [Link::new(n(2), n(1)), Link::new(n(3), n(1))].into());
     lab.ask(C1, n(1), Operation::write(0, 4)).pass(ms(10)).stand(n(2)).heal().pass(ms(400));
     assert_eq!(

@@ -1,4 +1,4 @@
-//! §5.4.2 and Figure 8: what is committed, and what only looks so.
+//! §5.4.2 and Figure 8: entries that are committed, and entries that only appear to be.
 
 use std::collections::BTreeSet;
 
@@ -7,8 +7,8 @@ use netsplit_sim::intervention::CrashKind;
 
 use super::lab::{C1, Lab, Plan, ms, n, still};
 
-/// Figure 8, (a) to (c): n1 led term 2 and replicated entry 2 to n2 only; n5 led term 3 and stored
-/// another entry 2; n1 leads term 4 and has just brought its entry 2 to n3.
+/// Figure 8, (a) to (c): n1 led term 2 and replicated entry 2 to n2 only; n5 led term 3 and stored a
+/// different entry 2; n1 leads term 4 and has just replicated its entry 2 to n3.
 fn figure_8_c(plan: Plan) -> Lab {
     let mut lab = plan.number("max_entries_per_append", 1).start();
     lab.stand(n(1)).write(n(1), 1);
@@ -22,7 +22,7 @@ fn figure_8_c(plan: Plan) -> Lab {
     lab
 }
 
-/// n1 crashes; n5 returns and stands until it leads or has tried three terms.
+/// n1 crashes; n5 restarts and runs for election until it wins or has tried three terms.
 fn n5_returns(lab: &mut Lab) {
     lab.crash(n(1), CrashKind::KeepWritten).heal().restart(n(5)).stand(n(5)).stand(n(5)).stand(n(5));
 }
@@ -91,12 +91,12 @@ fn an_entry_that_no_disk_but_the_leaders_has_commits_nothing_before_it() {
 fn an_entry_that_a_later_leader_spreads_is_not_committed_by_its_own_leader() {
     let mut lab = still(5).number("max_entries_per_append", 1).start();
     lab.stand(n(1)).write(n(1), 1).wall(&[n(1), n(2)]).write(n(1), 2);
-    // n1 leads term 1 on, cut off for the rest of the story. n5 stores another entry 2 in term 2.
+    // n1 remains leader of term 1, cut off for the rest of the test. n5 stores a different entry 2 in term 2.
     lab.wall(&[n(1)]).stand(n(5));
     let around_n5 = lab.across(&[n(5)]);
     lab.cut(2, around_n5);
     lab.write(n(5), 3).crash(n(5), CrashKind::KeepWritten);
-    // n2 leads term 3 and brings entry 2 of term 1 to n3 and n4.
+    // n2 leads term 3 and replicates entry 2 of term 1 to n3 and n4.
     lab.stand(n(2)).pass(ms(200));
     assert_eq!((lab.leads(n(1)), lab.log(n(1)), lab.log(n(4))), (true, "11".into(), "11".into()));
     lab.crash(n(2), CrashKind::KeepWritten).restart(n(5)).cut(2, BTreeSet::new());
@@ -105,14 +105,14 @@ fn an_entry_that_a_later_leader_spreads_is_not_committed_by_its_own_leader() {
     assert!(lab.broken().is_empty());
 }
 
-/// n3 has an entry of term 1 that only it and the crashed n1 know; n2 leads term 2, commits another
-/// entry in its place, and the message that would tell n3 of it is lost; a heartbeat comes through.
+/// Only n3 and the crashed n1 have a certain entry of term 1. n2 leads term 2 and commits a different entry
+/// in its place. The message that carries it to n3 is lost, but a heartbeat arrives.
 fn a_heartbeat_with_a_high_leader_commit(plan: Plan) -> Lab {
     let mut lab = plan.start();
     lab.stand(n(1)).write(n(1), 1);
     lab.wall(&[n(1), n(3)]).write(n(1), 2);
     lab.crash(n(1), CrashKind::KeepWritten).stand(n(2));
-    // The wall falls right after the entry was sent, long before the next heartbeat.
+    // The wall is removed right after the entry is sent, long before the next heartbeat.
     lab.wall(&[n(3)]).ask(C1, n(2), Operation::write(0, 3)).pass(ms(4)).heal().pass(ms(50));
     lab
 }

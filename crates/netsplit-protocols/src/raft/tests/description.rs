@@ -1,4 +1,4 @@
-//! What Raft tells of itself: tables that agree with each other, and views that read well.
+//! Raft's self-description: its tables are consistent, and its views read well.
 
 use std::collections::BTreeSet;
 
@@ -60,7 +60,7 @@ fn a_side_says_whether_it_is_a_majority_of_all_servers() {
     assert_eq!((majority.text.as_str(), majority.able), ("3 of 5: can elect and commit", true));
 }
 
-/// n1 leads term 1 of three, with one entry everywhere and one that only n1 and its disk know.
+/// n1 leads three servers in term 1. One entry is on all servers, and one is only on n1 and its disk.
 fn two_entries() -> Lab {
     let mut lab = still(3).start();
     lab.stand(n(1)).write(n(1), 4).wall(&[n(1)]).ask(C1, n(1), Operation::write(1, 5)).pass(ms(5));

@@ -1,4 +1,4 @@
-//! §5.1, §5.2, §5.4.1: terms, votes and leaders; and the cures for servers that disturb them.
+//! §5.1, §5.2, §5.4.1: terms, votes and leaders, and the defenses against disruptive servers.
 
 use std::collections::BTreeSet;
 
@@ -23,7 +23,7 @@ fn a_leader_is_elected_and_what_a_client_writes_reaches_every_server() {
     assert!(lab.broken().is_empty());
 }
 
-/// The model card says “not forged”; this is what the assumption is for.
+/// Shows why the model card assumes that messages are “not forged”.
 #[test]
 fn one_reply_with_a_forged_term_deposes_a_leader_that_everybody_follows() {
     let mut lab = still(3).start();
@@ -58,7 +58,7 @@ fn a_candidate_asks_and_counts_itself_only_once_its_vote_is_on_its_disk() {
     lab.pass(ms(2));
     assert!(lab.leads(n(1)));
 
-    // The sync that ends first has the vote of term 1 only.
+    // The first sync to complete contains only the vote of term 1.
     let mut lab = still(1).disk(ms(30)).start();
     lab.fire(n(1), timer::ELECTION).pass(ms(10)).fire(n(1), timer::ELECTION).pass(ms(25));
     assert!(!lab.leads(n(1)));
@@ -78,7 +78,7 @@ fn servers_vote_once_per_term_so_that_two_candidates_of_four_split_the_vote() {
     lab.slow(n(1), n(3), ms(5)).fire(n(1), timer::ELECTION).fire(n(4), timer::ELECTION).pass(ms(20));
     assert_eq!(lab.leaders(), []);
     assert_eq!(lab.said("refuse-vote-given").len(), 4);
-    // The next to time out enters another term and wins it.
+    // The next server to time out enters a new term and wins.
     lab.stand(n(4));
     assert_eq!((lab.leaders(), lab.term(n(1))), (vec![n(4)], 2));
 }
@@ -161,7 +161,7 @@ fn with_pre_vote_a_server_cut_off_from_the_leader_only_wins_nobody_over() {
 fn with_pre_vote_a_server_that_could_not_win_enters_no_term() {
     let mut lab = still(3).switch("pre_vote", true).start();
     lab.stand(n(1)).pass(ms(20)).wall(&[n(3)]).write(n(1), 1);
-    // Nobody is near a leader any more when n3 asks.
+    // No server has heard from a leader recently when n3 requests votes.
     lab.crash(n(1), CrashKind::KeepWritten).fire(n(2), timer::LEADER_IS_NEAR).heal().stand(n(3));
     assert_eq!(lab.said("pre-vote-refuse-log").len(), 1);
     assert_eq!(lab.term(n(3)), 1);
@@ -171,7 +171,7 @@ fn with_pre_vote_a_server_that_could_not_win_enters_no_term() {
 fn with_pre_vote_an_answer_about_an_older_term_counts_for_nothing() {
     let mut lab = still(3).switch("pre_vote", true).start();
     lab.cut(1, [Link::new(n(1), n(3)), Link::new(n(3), n(1))].into());
-    // n2's yes about term 1 is slow. Before it arrives n3 leads term 1, and n1 asks about term 2.
+    // n2's pre-vote for term 1 is delayed. Before it arrives, n3 leads term 1 and n1 sends a PreVote for term 2.
     lab.slow(n(2), n(1), ms(100)).stand(n(1)).stand(n(3)).pass(ms(8)).heal().pass(ms(55));
     assert_eq!(lab.term(n(1)), 1);
     lab.stand(n(1)).pass(ms(12));
@@ -216,13 +216,12 @@ fn with_check_quorum_a_leader_that_hears_no_majority_steps_down() {
 #[test]
 fn with_check_quorum_the_votes_that_made_a_leader_do_not_keep_it() {
     let mut lab = still(3).switch("check_quorum", true).start();
-    // n2's vote makes it leader; n3's would arrive after that.
+    // n2's vote makes n1 leader; n3's vote would arrive later.
     lab.slow(n(3), n(1), ms(100)).stand(n(1)).wall(&[n(1)]).pass(ms(20_000));
     assert!(!lab.leads(n(1)));
 }
 
-/// A leader of five whose servers do not reach each other any more, as far as `cuts` says; how long until it
-/// steps down, in milliseconds.
+/// The time in milliseconds until the leader of five servers steps down after the links in `cuts` are cut.
 fn leaves_after(pre_vote: bool, cuts: impl Fn(&Lab, NodeId) -> BTreeSet<Link>) -> Option<u64> {
     let mut lab = plan(5).switch("check_quorum", true).switch("pre_vote", pre_vote).start();
     let leader = lab.pass(ms(500)).leaders()[0];
@@ -235,8 +234,8 @@ fn leaves_after(pre_vote: bool, cuts: impl Fn(&Lab, NodeId) -> BTreeSet<Link>) -
 fn with_check_quorum_a_leader_that_nobody_hears_steps_down_though_it_hears_them_all() {
     let timeout_and_a_round = 300..=300 + 50 + 6 + 1;
     for pre_vote in [false, true] {
-        // It hears the others ask for votes, or whether they would get them, but no answer to a heartbeat. They
-        // are five sides of one, so that nobody else is elected.
+        // The leader receives the others' RequestVote or PreVote messages, but no reply to a heartbeat. The
+        // servers form five sides of one server each, so no other leader is elected.
         let mute = leaves_after(pre_vote, |lab, leader| {
             let everybody = lab.run.world().topology().servers();
             let pairs = everybody.clone().flat_map(|from| everybody.clone().map(move |to| (from, to)));

@@ -1,5 +1,5 @@
-//! Each rule that can be broken on purpose is missed: the property that catches its absence, by name.
-//! `commitment` tells of commit-old-terms and commit-last-index.
+//! Every rule that can be broken on purpose is needed: each test names the property that detects its absence.
+//! `commitment` covers commit-old-terms and commit-last-index.
 
 use netsplit_sim::id::Link;
 use netsplit_sim::intervention::CrashKind;
@@ -8,7 +8,7 @@ use super::lab::{C1, Lab, Plan, ms, n, plan, still};
 use super::swarm::{self, TOLERATED};
 use crate::raft::about::timer;
 
-/// n2 votes for n1 and restarts; then n3 stands in the same term.
+/// n2 votes for n1 and restarts; then n3 runs for election in the same term.
 fn a_voter_restarts(plan: Plan) -> Lab {
     let mut lab = plan.start();
     lab.wall(&[n(3)]).stand(n(1)).crash(n(2), CrashKind::KeepWritten).restart(n(2)).pass(ms(5));
@@ -25,7 +25,7 @@ fn a_vote_that_a_restart_forgets_elects_two_leaders_of_one_term() {
     assert!(lab.broken().contains("one-vote-per-term"));
 }
 
-/// n2's vote for n1 in term 1 is slow; meanwhile it votes for n3 in term 2, for which n1 stands too.
+/// n2's vote for n1 in term 1 is delayed. Meanwhile n2 votes for n3 in term 2, in which n1 is also a candidate.
 fn a_vote_arrives_late(plan: Plan) -> Lab {
     let mut lab = plan.start();
     lab.cut(1, [Link::new(n(1), n(3)), Link::new(n(3), n(1))].into());
@@ -40,13 +40,13 @@ fn a_vote_of_an_older_term_that_counts_elects_two_leaders_of_one_term() {
     let mut lab = a_vote_arrives_late(still(3).flaw("count-stale-votes"));
     assert_eq!((lab.term(n(1)), lab.term(n(3))), (2, 2));
     assert!(lab.broken().contains("election-safety"));
-    // They hear of each other and neither gives in: a leader never takes another's entries.
+    // The two leaders hear from each other and neither steps down: a leader never accepts another's entries.
     assert_eq!(lab.heal().pass(ms(200)).leaders(), [n(1), n(3)]);
     lab.write(n(1), 1).write(n(3), 3);
     assert!(lab.broken().contains("log-matching"));
 }
 
-/// Everyone acknowledges an entry, and the power fails before the slow disks have it.
+/// All servers acknowledge an entry, and the power fails before the slow disks have stored it.
 fn the_power_fails(plan: Plan) -> Lab {
     let mut lab = plan.disk(ms(30)).start();
     lab.fire(n(1), timer::ELECTION).pass(ms(100)).write(n(1), 1);

@@ -1,4 +1,4 @@
-//! The laboratory of `kit`, with what only Raft has.
+//! The test harness of `kit`, extended for Raft.
 
 use netsplit_sim::history::Operation;
 use netsplit_sim::id::NodeId;
@@ -18,8 +18,8 @@ pub(in crate::raft) fn plan(servers: u16) -> Plan {
     Plan::new(servers)
 }
 
-/// A cluster that does nothing by itself: no election timer falls due unless it is fired, no leader
-/// adds an entry of its own, and clients give up before they ask a second server.
+/// A passive cluster: election timers expire only when fired, leaders add no entries of their own, and
+/// clients give up before trying a second server.
 pub(in crate::raft) fn still(servers: u16) -> Plan {
     plan(servers)
         .number("election_timeout_min", 20_000_000_000)
@@ -29,12 +29,12 @@ pub(in crate::raft) fn still(servers: u16) -> Plan {
 }
 
 impl Lab {
-    /// The server's election timer falls due now, and there is time for a round of votes.
+    /// Fires the server's election timer and advances long enough for a round of voting.
     pub(in crate::raft) fn stand(&mut self, candidate: NodeId) -> &mut Self {
         self.fire(candidate, timer::ELECTION).pass(ms(12))
     }
 
-    /// The first client writes at this server, and there is time to replicate it or to give up.
+    /// The first client writes to this server, and the run advances long enough to replicate the write or give up.
     pub(in crate::raft) fn write(&mut self, server: NodeId, number: i64) -> &mut Self {
         self.ask(C1, server, Operation::write(0, number)).pass(ms(60))
     }
@@ -60,7 +60,7 @@ impl Lab {
         self.server(id).commit_index.0
     }
 
-    /// The terms of a server's entries, one digit each, as Figure 7 draws them.
+    /// The terms of a server's entries, one digit each, as shown in Figure 7.
     pub(in crate::raft) fn log(&self, id: NodeId) -> String {
         let log = &self.disk(id).log;
         log.slice(LogIndex(1), 1_000).as_slice().iter().map(|entry| entry.term.to_string()).collect()

@@ -1,4 +1,4 @@
-//! Stories of Raft, by the section of the paper they tell.
+//! Tests of Raft, grouped by section of the paper.
 
 mod clients;
 mod commitment;

@@ -1,4 +1,4 @@
-//! What Raft answers about itself when something has not happened.
+//! Tests of Raft's answers to "why not?" questions.
 
 use expect_test::{Expect, expect};
 use netsplit_sim::describe::{Ask, Subject};
@@ -9,7 +9,7 @@ use netsplit_sim::run::Run;
 
 use super::lab::{C1, Lab, ms, n, still};
 
-/// The questions about a subject and their answers, a sentence a line.
+/// Checks the questions about a subject and their answers, one sentence per line.
 fn check(lab: &Lab, about: Subject, expected: &Expect) {
     let mut text = String::new();
     for question in lab.run.questions(about) {

@@ -1,4 +1,4 @@
-//! §8 and dissertation §6.4: what a read must know before it is answered.
+//! §8 and dissertation §6.4: the conditions for serving a read.
 
 use netsplit_sim::history::{Operation, Outcome, Value};
 use netsplit_sim::id::{Link, NodeId};
@@ -13,8 +13,8 @@ const fn answered(number: i64) -> Option<Outcome> {
     Some(Outcome::Ok(Value::Number(number)))
 }
 
-/// n1 leads and has written 1; a wall cuts it off; n2 leads the others, and the second client writes
-/// 2 there. Then the first client, which reaches n1 only, reads: what is it told?
+/// n1 leads and has written 1; a wall cuts it off; n2 leads the others, and the second client writes 2 there.
+/// Then the first client, which reaches only n1, reads. Returns the outcome of that read.
 fn read_at_the_walled_off_leader(read_mode: &str) -> Option<Outcome> {
     let mut lab = still(5).choice("read_mode", read_mode).start();
     lab.stand(n(1)).write(n(1), 1).wall(&[n(1)]).stand(n(2));
@@ -52,7 +52,7 @@ fn every_read_mode_answers_reads_at_a_healthy_leader() {
 fn a_read_waits_for_heartbeats_that_begin_after_it_came() {
     let mut lab = still(3).choice("read_mode", "read_index").start();
     lab.stand(n(1)).write(n(1), 1);
-    // A heartbeat is answered by everyone while the read is on its way; that proves nothing for it.
+    // All servers acknowledge a heartbeat while the read is in flight, which proves nothing for the read.
     lab.ask(C1, n(1), Operation::read(0)).pass(ms(3)).wall(&[n(1)]).pass(ms(100));
     assert_eq!(lab.outcomes()[1], Some(Outcome::Info));
 
@@ -97,7 +97,7 @@ fn under_its_lease_a_leader_answers_at_once_and_after_it_asks() {
     lab.write(leader, 1).ask(C1, leader, Operation::read(0)).pass(ms(6));
     assert_eq!(lab.outcomes()[1], answered(1));
     assert_eq!(lab.said("read-lease").len(), 1);
-    // Behind a wall the lease runs out: the next read waits for a proof that does not come.
+    // Behind a wall the lease expires: the next read waits for a confirmation that never arrives.
     lab.wall(&[leader]).pass(ms(160)).ask(C1, leader, Operation::read(0)).pass(ms(6));
     assert_eq!(lab.said("read-lease").len(), 1);
     assert_eq!(lab.outcomes()[2], None);
@@ -146,8 +146,8 @@ fn a_lease_ends_before_the_least_patient_server_may_elect_another_leader() {
     assert_eq!(lab.outcomes()[2..], [answered(2), None], "n1 does not answer from what it had");
 }
 
-/// n1 leads by lease; n3 has not heard from it for long, n2 has a moment ago. Then n1 is cut off, and
-/// n3 stands: does n2 help to depose a leader whose lease still runs?
+/// n1 leads with a lease. n3 has not heard from it for a long time, but n2 just has. Then n1 is cut off and
+/// n3 starts an election. Returns whether n2 helps to depose a leader whose lease is still valid.
 fn n3_stands_while_the_lease_runs(between: impl Fn(&mut Lab)) -> bool {
     let mut lab = plan(3).choice("read_mode", "lease").number("election_timeout_max", 60_000_000_000).start();
     lab.pass(ms(200)).stand(n(1)).write(n(1), 1).wall(&[n(3)]).pass(ms(200));

@@ -1,4 +1,4 @@
-//! §5.3: logs grow, conflicts go, and nothing that was acknowledged is lost.
+//! §5.3: logs grow, conflicting entries are deleted, and no acknowledged entry is lost.
 
 use netsplit_sim::intervention::CrashKind;
 use netsplit_sim::latency::Delay;
@@ -8,8 +8,8 @@ use netsplit_sim::time::SimDuration;
 
 use super::lab::{Lab, ms, n, plan, still};
 
-/// n1 leads term 1 and has written one entry everywhere; n5 then led term 2 alone, with `extra`
-/// entries that nobody else has; n1 leads again, in a later term.
+/// n1 leads term 1 and has written one entry to all servers; n5 then led term 2 alone, with `extra` entries
+/// that no other server has; n1 leads again, in a later term.
 fn after_a_lonely_leader(extra: i64, backtracking: &str) -> Lab {
     let mut lab = still(5).choice("backtracking", backtracking).start();
     lab.stand(n(1)).write(n(1), 1);
@@ -18,7 +18,7 @@ fn after_a_lonely_leader(extra: i64, backtracking: &str) -> Lab {
     (2..2 + extra).for_each(|number| {
         lab.write(n(5), number);
     });
-    // n5 crashes, or it would answer a vote with its own term as soon as the wall falls.
+    // n5 crashes; otherwise it would reply to a vote request with its own term as soon as the wall is removed.
     lab.crash(n(5), CrashKind::KeepWritten).stand(n(1)).stand(n(1));
     lab
 }
@@ -45,7 +45,7 @@ fn follower_deletes_what_conflicts_with_a_new_entry_and_all_that_follows() {
 fn an_entry_that_comes_late_or_twice_deletes_nothing() {
     let mut lab = still(3).start();
     lab.stand(n(1)).slow(n(1), n(3), ms(200)).write(n(1), 1);
-    // The first entry is on its way slowly, and repeated by heartbeats; the second overtakes it.
+    // The first entry is delayed in flight and resent by heartbeats; the second overtakes it.
     lab.slow(n(1), n(3), ms(3)).pass(ms(150)).write(n(1), 2).pass(ms(300));
     assert_eq!(lab.log(n(3)), "11");
     assert!(lab.said("delete-conflict").is_empty());
@@ -84,7 +84,7 @@ fn backtracking_by_conflict_term_takes_one_refusal_per_term() {
         (1..=12).for_each(|number| {
             lab.write(n(1), number);
         });
-        // A new leader begins right after its own last entry; n3 has none of the twelve.
+        // A new leader starts right after its own last entry; n3 has none of the twelve entries.
         lab.crash(n(1), CrashKind::KeepWritten).restart(n(1)).stand(n(1)).heal().pass(ms(400));
         assert_eq!(lab.log(n(3)), lab.log(n(1)), "{backtracking}");
         lab.said("backtrack").len()
@@ -115,7 +115,7 @@ fn a_follower_acknowledges_only_what_is_on_its_disk() {
     let committed = lab.run.known_marks().iter().rev().find(|marked| marked.mark.name() == "commit");
     let taken = lab.run.history()[0].invoked.time;
     let waited = committed.expect("it was committed").moment.time.since(taken);
-    // The request, the entry, the follower's disk, its answer.
+    // The request, the entry, the follower's disk write, and its reply.
     assert_eq!(waited, SimDuration::from_millis(3 + 3 + 20 + 3));
 }
 

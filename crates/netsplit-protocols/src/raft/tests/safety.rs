@@ -1,4 +1,4 @@
-//! Figure 3 under whatever the network, the disks and the servers do, and linearizable reads with it.
+//! The properties of Figure 3 and linearizable reads, under arbitrary network, disk and server faults.
 
 use netsplit_seeds::at_least;
 use netsplit_sim::history::{Function, OpRow, Outcome, Value};
@@ -45,7 +45,7 @@ fn a_disk_that_is_lost_breaks_what_disks_are_there_for() {
 
 #[test]
 fn reads_are_stale_only_where_they_ask_nobody() {
-    // Timers are not fired by hand here: a lease rests on them.
+    // Timers are not fired manually here, because leases depend on them.
     let faults: Vec<Fault> = TOLERATED.iter().copied().filter(|fault| *fault != Fault::Timer).collect();
     let stale = |read_mode: &str| {
         let runs = 0..at_least(60);
@@ -58,8 +58,8 @@ fn reads_are_stale_only_where_they_ask_nobody() {
     assert!(stale("local") > 0, "a check that finds nothing anywhere checks nothing");
 }
 
-/// How many reads missed a write that had ended before they began: a necessary condition of
-/// linearizability that needs no search. Written values are distinct.
+/// Counts the reads that missed a write that had ended before they started. This checks a necessary condition
+/// of linearizability without a search. Written values are distinct.
 fn stale_reads(lab: &Lab) -> usize {
     let rows = lab.run.history();
     let is_stale = |read: &&OpRow| match returned(read) {
@@ -73,7 +73,7 @@ fn stale_reads(lab: &Lab) -> usize {
     rows.iter().filter(|row| row.operation.function == Function::Read).filter(is_stale).count()
 }
 
-/// Whether some write to the key began after `since` and ended before the read began.
+/// Whether some write to the key started after `since` and ended before the read started.
 fn overwritten(rows: &[OpRow], since: SimTime, read: &OpRow) -> bool {
     rows.iter()
         .filter(|row| writes(row, read.operation.key).is_some())

@@ -1,5 +1,5 @@
-//! Random fault schedules, swarm style: each seed enables a random subset of what can go wrong, so
-//! that rare combinations get their turn.
+//! Random fault schedules, swarm style: each seed enables a random subset of the fault kinds, so that rare
+//! combinations are also exercised.
 
 use std::collections::BTreeSet;
 
@@ -13,7 +13,7 @@ use netsplit_sim::workload::{ClientSpec, Mix, Workload};
 
 use super::lab::{Lab, Plan, ms, plan};
 
-/// What a schedule may contain.
+/// A kind of fault that a schedule may contain.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(super) enum Fault {
     Crash(CrashKind),
@@ -23,7 +23,7 @@ pub(super) enum Fault {
     Timer,
 }
 
-/// Everything that Raft tolerates.
+/// All faults that Raft tolerates.
 pub(super) const TOLERATED: &[Fault] = &[
     Fault::Crash(CrashKind::KeepWritten),
     Fault::Crash(CrashKind::LoseUnsynced),
@@ -33,7 +33,7 @@ pub(super) const TOLERATED: &[Fault] = &[
     Fault::Timer,
 ];
 
-/// Three to seven servers with two busy clients on a network and disks of a random temper.
+/// Three to seven servers and two busy clients, with random network and disk characteristics.
 pub(super) fn cluster(seed: u64) -> Plan {
     let mut draw = drawn(seed, 0);
     let mut plan = plan([3, 5, 7][draw.below(3) as usize]).seed(seed);
@@ -63,7 +63,7 @@ pub(super) fn cluster(seed: u64) -> Plan {
         .switch("disregard_request_vote", draw.below(3) == 0)
 }
 
-/// Faults from among `faults` for `length`, each undone after a while.
+/// Schedules faults chosen from `faults` over `length`. Each is undone after a while.
 pub(super) fn schedule(seed: u64, servers: u16, faults: &[Fault], length: SimDuration) -> Vec<Scheduled> {
     let mut draw = drawn(seed, 1);
     let enabled: Vec<Fault> = faults.iter().copied().filter(|_| draw.below(2) == 0).collect();
@@ -101,7 +101,7 @@ fn one_fault(
     }
 }
 
-/// The links between two random sides; in one direction half of the time.
+/// The links between two random sides, in one direction only half of the time.
 fn some_links(servers: u16, draw: &mut Draw) -> BTreeSet<Link> {
     let inside: Vec<bool> = (0..servers).map(|_| draw.below(2) == 0).collect();
     let one_way = draw.below(2) == 0;
@@ -125,7 +125,7 @@ fn drawn(seed: u64, index: u64) -> Draw {
     Draw::keyed(seed, Stream::Node(NodeId::client(9)), Purpose::Choice, index)
 }
 
-/// Runs one seed's cluster under its schedule; `change` has the last word on the cluster.
+/// Runs one seed's cluster under its fault schedule. `change` makes final adjustments to the cluster.
 pub(super) fn run(seed: u64, faults: &[Fault], length: SimDuration, change: impl Fn(Plan) -> Plan) -> Lab {
     let plan = change(cluster(seed));
     let script = schedule(seed, plan.setup.servers, faults, length);
@@ -134,7 +134,7 @@ pub(super) fn run(seed: u64, faults: &[Fault], length: SimDuration, change: impl
     lab
 }
 
-/// Ends every fault and makes the network quiet. What the schedule would still undo is discarded.
+/// Ends every fault and makes the network quiet. The remaining undo entries of the schedule are discarded.
 pub(super) fn mend(lab: &mut Lab) {
     let topology = lab.run.world().topology();
     for id in topology.servers() {
@@ -151,7 +151,7 @@ pub(super) fn mend(lab: &mut Lab) {
     }
 }
 
-/// Whether some seed below `seeds` breaks this property.
+/// Whether some seed below `seeds` violates this property.
 pub(super) fn breaks(
     property: &str,
     seeds: u64,

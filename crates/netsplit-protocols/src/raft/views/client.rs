@@ -1,4 +1,4 @@
-//! A client as it can be shown.
+//! The view of a client.
 
 use netsplit_sim::describe::NodeView;
 use netsplit_words::word;
@@ -7,7 +7,7 @@ use super::{field, shown_operation};
 use crate::raft::about::role;
 use crate::raft::client::Client;
 
-/// The whole of a client.
+/// Builds the full view of a client.
 pub(in crate::raft) fn view(client: &Client) -> NodeView {
     let mut fields = vec![
         field("leader", client.leader, word!("Whom it asks first: the server that answered it last.")),

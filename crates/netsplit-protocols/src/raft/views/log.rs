@@ -1,4 +1,4 @@
-//! A log as a row of cells with the positions that matter marked in it.
+//! The view of a log: a row of cells with the important positions marked.
 
 use netsplit_sim::describe::{Images, LogCell, LogMark, LogPanel, Window};
 use netsplit_sim::id::NodeId;
@@ -12,7 +12,7 @@ use crate::raft::entry::{Entry, Payload};
 use crate::raft::server::{Role, Server};
 use crate::raft::types::LogIndex;
 
-/// The log of a server as far as the window shows it; without memory, only what its disk holds.
+/// The part of a server's log that is inside the window. For a crashed server, only the contents of its disk.
 pub(super) fn panel(
     id: NodeId,
     server: Option<&Server>,

@@ -1,4 +1,4 @@
-//! Servers, clients and messages of Raft as they can be shown.
+//! The views of Raft's servers, clients and messages.
 
 pub(super) mod client;
 pub(super) mod log;
@@ -11,12 +11,12 @@ use netsplit_words::say;
 use super::types::LogIndex;
 pub(super) use crate::kit::shown::{field, shown_operation};
 
-/// A participant that may not be there.
+/// Formats an optional node.
 fn shown_node(id: Option<NodeId>) -> String {
     id.map_or_else(|| say!("nobody").to_owned(), |id| id.to_string())
 }
 
-/// An index, where zero means none.
+/// Formats an index, where zero means none.
 fn shown_index(index: LogIndex) -> String {
     if index == LogIndex::NONE { say!("none").to_owned() } else { index.to_string() }
 }

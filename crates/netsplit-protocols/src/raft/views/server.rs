@@ -1,4 +1,4 @@
-//! A server as it can be shown: its state in the order of Figure 2, its log and its store.
+//! The view of a server: its state in the order of Figure 2, its log and its store.
 
 use netsplit_sim::describe::{Field, Images, NodeView, Panel, Window};
 use netsplit_sim::id::NodeId;
@@ -13,7 +13,7 @@ use crate::raft::config::Config;
 use crate::raft::disk::Disk;
 use crate::raft::server::{Role, Server};
 
-/// The whole of a server.
+/// Builds the full view of a server.
 pub(in crate::raft) fn view(
     config: &Config,
     id: NodeId,
@@ -36,7 +36,7 @@ pub(in crate::raft) fn view(
     }
 }
 
-/// What a server is; one that is down would begin as a follower.
+/// A server's role. A crashed server counts as a follower, since it would restart as one.
 pub(in crate::raft) fn role(server: Option<&Server>) -> u16 {
     match server.map(|server| &server.role) {
         None | Some(Role::Follower) => role::FOLLOWER,
@@ -96,7 +96,7 @@ fn volatile(server: &Server) -> Vec<Field> {
     ]
 }
 
-/// What a server keeps in its role only.
+/// The fields specific to a server's role.
 fn role_fields(config: &Config, server: &Server) -> Vec<Field> {
     let tally = |votes: &ServerSet| {
         let servers = u32::from(config.servers);

@@ -1,4 +1,4 @@
-//! What a backup does: it stores what the primary of its view tells it, and says so.
+//! A backup stores the writes of its view's primary and acknowledges them.
 
 use std::rc::Rc;
 
@@ -15,8 +15,8 @@ use crate::register::state::State;
 use crate::register::types::{OpId, View};
 
 impl Server {
-    /// Stores a write of the primary of this view. One of a view that is over does not count, and one
-    /// of a later view is repeated once this server has entered it.
+    /// Stores a write from the primary of the current view. A write of an earlier view is rejected; a write
+    /// of a later view is ignored, and is resent once this server has entered that view.
     pub(in crate::register) fn on_primary_store(
         from: NodeId,
         id: OpId,
@@ -37,15 +37,15 @@ impl Server {
         let values = [node(ctx.me), value_arg(numbered.value), key.into(), numbered.number];
         ctx.note(Note::new(rules::STORE, values));
         if !ctx.disk().has_taken(id) {
-            // Should it take over, a duplicate of the request must do nothing here either.
+            // If this server takes over, a duplicate of the request must have no effect here either.
             ctx.persist(Write::Take(id));
         }
         Self::put(key, state, ctx);
         ctx.send_after_sync(from, Message::StoreReply(id));
     }
 
-    /// Takes over all that the primary has, and forgets what only it had: in this system the primary is
-    /// right.
+    /// Adopts the primary's full state and discards anything that only this server had: in this design the
+    /// primary is authoritative.
     pub(in crate::register) fn on_transfer(
         &mut self,
         from: NodeId,
@@ -58,7 +58,7 @@ impl Server {
         {
             return;
         }
-        // The primary goes on only once it has heard that this is done, and waits for this server then.
+        // The primary proceeds only after the acknowledgement, and from then on waits for this server.
         self.replica_role = Some(ReplicaRole::Backup { up_to_date: true });
         self.behind.clear();
         ctx.note(Note::new(rules::ADOPT_STORE, [node(ctx.me), node(from), all.store.len() as u64]));

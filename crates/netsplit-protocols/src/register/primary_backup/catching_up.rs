@@ -1,8 +1,8 @@
-//! A backup that may have missed writes: it says so, and leads only if nobody can have more.
+//! A backup that may have missed writes announces this, and leads only if no other server can have more.
 //!
-//! Who was down does not know what was acknowledged without it. As long as anybody is up to date, that one leads
-//! and brings it up to date. If nobody is, all have to be back: one of them was there when the last write was
-//! acknowledged, and has the last place in the order of the primaries.
+//! A server that was down does not know which writes were acknowledged without it. If any server is up to
+//! date, that server leads and updates the others. If none is, all servers must be back: one of them was up
+//! when the last write was acknowledged, and has the latest position in the primaries' write order.
 
 use netsplit_sim::id::NodeId;
 use netsplit_sim::note::{Note, node};
@@ -15,7 +15,7 @@ use crate::register::state::State;
 use crate::register::types::{Place, View};
 
 impl Server {
-    /// Tells everybody that this server may have missed writes.
+    /// Announces to all peers that this server may have missed writes.
     pub(in crate::register) fn tell_behind(&self, ctx: &mut Context<'_>) {
         ctx.note(Note::new(rules::TELL_BEHIND, [node(ctx.me)]));
         let message = Message::Behind(ctx.disk().view, last_write(ctx));
@@ -24,7 +24,8 @@ impl Server {
         }
     }
 
-    /// The primary brings it up to date. Who may have missed writes itself remembers what the other has.
+    /// A primary brings the sender up to date. A backup that may itself have missed writes records the
+    /// sender's last write.
     pub(in crate::register) fn on_behind(
         &mut self,
         from: NodeId,
@@ -45,8 +46,8 @@ impl Server {
         }
     }
 
-    /// Whether all others may have missed writes as well, and none has a later one than this server. Of
-    /// several that have the same, the last in order leads.
+    /// Whether all other servers may also have missed writes, and none has a later write than this one. In a
+    /// tie, the last server in order leads.
     pub(in crate::register) fn has_most_of_all(&self, ctx: &Context<'_>) -> bool {
         let own = (last_write(ctx), ctx.me);
         ctx.peers().all(|peer| self.behind.get(&peer).is_some_and(|last| (*last, peer) < own))

@@ -1,5 +1,6 @@
-//! `ca`: a primary decides alone, and answers a write once all backups have stored it. It assumes that the servers are
-//! never cut from each other (Alsberg and Day, *A Principle for Resilient Sharing of Distributed Resources*, 1976).
+//! `ca`: a primary decides alone, and acknowledges a write once all backups have stored it. The design
+//! assumes that the servers are never partitioned (Alsberg and Day, *A Principle for Resilient Sharing of
+//! Distributed Resources*, 1976).
 
 mod backup;
 mod catching_up;

@@ -1,4 +1,4 @@
-//! What a primary does: one thing after the other, and a write is done once every backup has stored it.
+//! A primary handles one job at a time. A write completes once every backup has stored it.
 
 use std::mem;
 use std::rc::Rc;
@@ -19,7 +19,7 @@ use crate::register::state::{Kind, Numbered, Reading, State};
 use crate::register::types::{OpId, Place, View};
 
 impl Server {
-    /// The primary takes the request; everybody else sends it on to the primary.
+    /// The primary accepts the request; any other server forwards it to the primary.
     pub(in crate::register) fn on_request_in_role(&mut self, request: Request, ctx: &mut Context<'_>) {
         if matches!(self.replica_role, Some(ReplicaRole::Primary(_))) {
             return self.enqueue(request, ctx);
@@ -31,7 +31,7 @@ impl Server {
         }
     }
 
-    /// What was sent on comes here once, so that it cannot go round in circles.
+    /// A forwarded request is never forwarded again, so it cannot loop.
     pub(in crate::register) fn on_forward(&mut self, from: NodeId, request: Request, ctx: &mut Context<'_>) {
         match self.replica_role {
             Some(ReplicaRole::Primary(_)) => self.enqueue(request, ctx),
@@ -55,7 +55,7 @@ impl Server {
         self.work(ctx);
     }
 
-    /// Begins what is next, until something has to be waited for.
+    /// Starts queued jobs until one has to wait.
     pub(in crate::register) fn work(&mut self, ctx: &mut Context<'_>) {
         while let Some(ReplicaRole::Primary(primary)) = &mut self.replica_role
             && primary.running.is_none()
@@ -113,8 +113,8 @@ impl Server {
         }
     }
 
-    /// Ends the job if nobody is missing any more. Then all can be reached, and those that are known to have
-    /// missed something are next.
+    /// Ends the job if no acknowledgement is missing. All servers are then reachable, so the next job updates
+    /// those known to have missed writes.
     fn go_on_if_stored(&mut self, ctx: &mut Context<'_>) {
         if let Some(ReplicaRole::Primary(primary)) = &mut self.replica_role
             && primary.running.as_ref().is_some_and(|running| running.missing().is_empty())
@@ -127,13 +127,13 @@ impl Server {
         }
     }
 
-    /// Silence: backups are asked again until the attempts are used up. Then those that do not answer
-    /// are taken for dead if there is failover; if not, the primary cannot go on without them.
+    /// On a timeout, resends to the backups until no attempts remain. Then, with failover, the silent backups
+    /// are presumed dead; without failover, the primary cannot proceed.
     pub(in crate::register) fn on_backups_silent(&mut self, ctx: &mut Context<'_>) {
         let Some(ReplicaRole::Primary(primary)) = &mut self.replica_role else { return };
         let Some(running) = &mut primary.running else { return };
         running.attempts = running.attempts.saturating_sub(1);
-        // Its own disk may be slow, and is not dead.
+        // The primary's own disk may be slow, but is never presumed dead.
         let dead = running.missing().without(just(ctx.me));
         if running.attempts > 0 || dead.count() == 0 {
             return primary.ask(ctx);
@@ -150,13 +150,13 @@ impl Server {
 }
 
 impl Primary {
-    /// Whether this request waits or is under way.
+    /// Whether this request is queued or in progress.
     fn has(&self, id: OpId) -> bool {
         let running = self.running.iter().map(|running| &running.job);
         self.queue.iter().chain(running).any(|job| matches!(job, Job::Serve(request) if request.id == id))
     }
 
-    /// Reads are answered at once, since nobody else decides; a write is numbered and stored.
+    /// Serves a read immediately, since no other server decides. A write is numbered and stored.
     fn serve(&mut self, request: Request, ctx: &mut Context<'_>) {
         let operation = request.operation;
         let (me, client, key) = (node(ctx.me), node(request.id.client), u64::from(operation.key));
@@ -168,7 +168,7 @@ impl Primary {
             }
             Function::Cas if current != operation.expected => {
                 ctx.note(Note::new(rules::PRIMARY_REFUSES, [me, client, key, value_arg(current)]));
-                // A duplicate may come when the key holds the expected value, and must not count then.
+                // A duplicate may arrive when the key holds the expected value, and must not take effect then.
                 ctx.persist(Write::Take(request.id));
                 let answer = Answer::Refused(Refusal::NotExpected);
                 Server::reply(request.id, answer, Seen::Nothing, ctx);
@@ -188,7 +188,7 @@ impl Primary {
         self.run(Job::Serve(request), self.members, Some(state), ctx);
     }
 
-    /// Brings servers up to date with all that it has.
+    /// Brings servers up to date with the primary's full state.
     fn bring(&mut self, joins: ServerSet, ctx: &mut Context<'_>) {
         let (keys, view) = (ctx.disk().store.len() as u64, u64::from(ctx.disk().view.0));
         for server in joins.iter() {
@@ -202,7 +202,7 @@ impl Primary {
         self.running = Some(Box::new(Running { job, awaits, stored, attempts, state }));
     }
 
-    /// Asks everybody who is missing, and sets the time for asking again.
+    /// Sends the request to all servers that have not acknowledged it, and sets the retry timer.
     fn ask(&self, ctx: &mut Context<'_>) {
         let Some(running) = &self.running else { return };
         let view = ctx.disk().view;
@@ -222,8 +222,7 @@ impl Primary {
         ctx.set_timer(timer::RETRY, ctx.config.retry_interval);
     }
 
-    /// A job is done: a client is answered, or those who took over the store are waited for from now
-    /// on.
+    /// Completes a job: responds to the client, or makes the servers that adopted the store members.
     fn end(&mut self, ctx: &mut Context<'_>) {
         let Some(running) = self.running.take() else { return };
         ctx.cancel_timer(timer::RETRY);
@@ -245,8 +244,7 @@ impl Primary {
         }
     }
 
-    /// Takes these for dead and goes on without them. On a network that is cut that is how a brain
-    /// splits.
+    /// Presumes these servers dead and proceeds without them. On a partitioned network this causes split brain.
     fn drop_dead(&mut self, dead: ServerSet, ctx: &mut Context<'_>) {
         for server in dead.iter() {
             ctx.note(Note::new(rules::DROP_BACKUP, [node(ctx.me), node(server)]));
@@ -258,7 +256,7 @@ impl Primary {
         ctx.set_timer(timer::RETRY, ctx.config.retry_interval);
     }
 
-    /// Cannot go on without its backups: nobody knows whether they have stored it.
+    /// Abandons the job, which needs the backups. It is unknown whether they have stored the write.
     fn block(&mut self, ctx: &mut Context<'_>) {
         let Some(running) = self.running.take() else { return };
         ctx.cancel_timer(timer::RETRY);

@@ -1,5 +1,5 @@
-//! Primary and backups, in a system that assumes it is never cut: who holds which office, and how it
-//! passes on (Alsberg and Day, *A Principle for Resilient Sharing of Distributed Resources*, 1976).
+//! The roles of primary and backup, and failover between them, in a system that assumes there are no
+//! partitions (Alsberg and Day, *A Principle for Resilient Sharing of Distributed Resources*, 1976).
 
 use std::collections::VecDeque;
 
@@ -19,33 +19,33 @@ use crate::register::server::{Context, Server};
 use crate::register::state::State;
 use crate::register::types::{Place, View};
 
-/// What a server is to the others.
+/// A server's role.
 #[derive(Clone, Debug, Encode, Footprint)]
 pub enum ReplicaRole {
-    /// Stores what the primary tells it, and takes over if it hears nothing and is up to date.
+    /// Stores the primary's writes, and takes over if it is up to date and the primary is silent.
     Backup {
-        /// Whether it has every write that was ever acknowledged: it has run from the start, or took over
-        /// all that a primary had, and has been waited for ever since.
+        /// Whether this backup has every acknowledged write: it has run from the start or adopted a primary's
+        /// full state, and has been a member ever since.
         up_to_date: bool,
     },
     /// Decides alone.
     Primary(Primary),
 }
 
-/// What a primary keeps in memory.
+/// A primary's in-memory state.
 #[derive(Clone, Debug, Default, Encode, Footprint)]
 pub struct Primary {
-    /// Whom it waits for at every write, itself included.
+    /// The servers that the primary waits for on every write, including itself.
     pub members: ServerSet,
-    /// What is to be done, one after the other.
+    /// Pending jobs, which run one at a time.
     pub queue: VecDeque<Job>,
-    /// What it waits for now.
+    /// The job in progress.
     pub running: Option<Box<Running>>,
-    /// How many writes it has numbered in this view.
+    /// Number of writes numbered in this view.
     pub number: u64,
 }
 
-/// Something for a primary to do.
+/// A unit of work for a primary.
 #[derive(Clone, Debug, Encode, Footprint)]
 pub enum Job {
     /// A client's request.
@@ -54,31 +54,31 @@ pub enum Job {
     Join(ServerSet),
 }
 
-/// A job under way.
+/// A job in progress.
 #[derive(Clone, Debug, Encode, Footprint)]
 pub struct Running {
-    /// Which.
+    /// The job.
     pub job: Job,
-    /// Who has to have stored it.
+    /// The servers that must store the data.
     pub awaits: ServerSet,
-    /// Who has, durably.
+    /// The servers that have stored it durably.
     pub stored: ServerSet,
-    /// How many more times the others may be asked.
+    /// Number of attempts remaining.
     pub attempts: u32,
-    /// What a write stores.
+    /// For a write, the state to store.
     pub state: Option<State>,
 }
 
 impl Running {
-    /// Who is still missing.
+    /// The servers that have not acknowledged yet.
     pub fn missing(&self) -> ServerSet {
         self.awaits.without(self.stored)
     }
 }
 
 impl Server {
-    /// The first primary is the first server. With failover, a server that was down waits to hear how
-    /// things are; without, the primary never changes.
+    /// The first server is the initial primary. With failover, a restarted server waits to learn the current
+    /// state; without failover, the primary never changes.
     pub(in crate::register) fn start_in_role(&mut self, ctx: &mut Context<'_>) {
         let (view, has_run) = (ctx.disk().view, ctx.disk().started);
         let comes_back = ctx.config.failover && has_run;
@@ -90,7 +90,7 @@ impl Server {
             let number = highest_number(view, ctx);
             self.replica_role = Some(ReplicaRole::Primary(Primary { members, number, ..Primary::default() }));
             if has_run {
-                // Its last write may not have left it.
+                // The primary's last write may not have been sent.
                 self.behind = ctx.peers().map(|backup| (backup, Place::default())).collect();
             }
             self.send_heartbeats(ctx);
@@ -103,14 +103,14 @@ impl Server {
         }
     }
 
-    /// Starts to wait for word from the primary, the longer the later it comes into office itself.
+    /// Starts waiting for a message from the primary. The later this server is in the succession, the longer it waits.
     pub(in crate::register) fn wait_for_primary(&mut self, ctx: &mut Context<'_>) {
         if ctx.config.failover {
             ctx.set_timer(timer::FAILOVER, patience(ctx));
         }
     }
 
-    /// The primary tells all others that it is there; only those who may replace it need to know.
+    /// The primary sends heartbeats to all other servers. They are needed only if a backup may replace it.
     pub(in crate::register) fn send_heartbeats(&mut self, ctx: &mut Context<'_>) {
         let Some(ReplicaRole::Primary(primary)) = &self.replica_role else { return };
         if !ctx.config.failover {
@@ -139,7 +139,7 @@ impl Server {
         if let Some(ReplicaRole::Backup { up_to_date }) = &mut self.replica_role {
             let is_member = members.contains(ctx.me);
             *up_to_date &= is_member;
-            // The primary knows who is no member; that one was down in the meantime it has to be told.
+            // The primary knows which servers are not members, but must be told if a member was down in the meantime.
             let reply = if is_member && !*up_to_date {
                 Message::Behind(view, last_write(ctx))
             } else {
@@ -150,8 +150,8 @@ impl Server {
         }
     }
 
-    /// A backup that was dropped is there after all and has to be brought up to date; and a primary
-    /// that hears of a later view was replaced.
+    /// A reply from a dropped backup shows that it is alive and must be brought up to date. A reply with a
+    /// later view shows that this primary was replaced.
     pub(in crate::register) fn on_heartbeat_reply(
         &mut self,
         from: NodeId,
@@ -168,7 +168,7 @@ impl Server {
         }
     }
 
-    /// Primary: a backup takes over all that this server has, once it is its turn.
+    /// On the primary, queues a job that transfers its full state to a backup.
     pub(in crate::register) fn bring_up_to_date(&mut self, backup: NodeId, ctx: &mut Context<'_>) {
         let Some(ReplicaRole::Primary(primary)) = &mut self.replica_role else { return };
         if !primary.is_bringing(backup) {
@@ -177,8 +177,8 @@ impl Server {
         }
     }
 
-    /// Whether a message of a primary counts: one of a view that is over does not, and its sender is
-    /// told; one of a later view makes this server its backup.
+    /// Whether to accept a primary's message. A message of an earlier view is rejected and its sender is
+    /// notified; a message of a later view makes this server a backup in that view.
     pub(in crate::register) fn accepts_view(
         &mut self,
         from: NodeId,
@@ -198,9 +198,9 @@ impl Server {
         true
     }
 
-    /// Any office → backup in a later view. A backup that was up to date still is: the new primary
-    /// acknowledges nothing before it has brought all others up to date or dropped them. A primary may have
-    /// what nobody else has, and what clients asked of it stays unanswered.
+    /// Any role → backup in a later view. A backup that was up to date remains so, because the new primary
+    /// acknowledges nothing until it has updated or dropped all other servers. A former primary may have
+    /// writes that no other server has, and its pending client requests get no response.
     pub(in crate::register) fn enter_view(&mut self, view: View, from: NodeId, ctx: &mut Context<'_>) {
         ctx.persist(Write::Enter(view));
         let up_to_date = matches!(self.replica_role, Some(ReplicaRole::Backup { up_to_date: true }));
@@ -216,7 +216,7 @@ impl Server {
         self.wait_for_primary(ctx);
     }
 
-    /// Backup → primary: silence is taken for death. It begins by bringing all others up to date.
+    /// Backup → primary: a silent primary is presumed dead. The new primary first brings all other servers up to date.
     pub(in crate::register) fn on_primary_silent(&mut self, ctx: &mut Context<'_>) {
         let Some(ReplicaRole::Backup { up_to_date }) = self.replica_role else { return };
         if !up_to_date && !self.has_most_of_all(ctx) {
@@ -238,20 +238,20 @@ impl Server {
     }
 }
 
-/// How long this server waits for word from the primary before it takes over.
+/// How long this server waits for a message from the primary before it takes over.
 fn patience(ctx: &Context<'_>) -> SimDuration {
     let steps = ctx.disk().view.steps_to(ctx.me, ctx.topology.servers);
     SimDuration(ctx.config.failover_timeout.0 * u64::from(steps))
 }
 
-/// How many writes were numbered in this view: a restarted primary goes on from there.
+/// The number of writes numbered in this view. A restarted primary continues from there.
 fn highest_number(view: View, ctx: &Context<'_>) -> u64 {
     let last = last_write(ctx);
     if last.view == view { last.number } else { 0 }
 }
 
 impl Primary {
-    /// Whether it is about to bring this server up to date.
+    /// Whether a job to bring this server up to date is queued or in progress.
     fn is_bringing(&self, server: NodeId) -> bool {
         let running = self.running.iter().map(|running| &running.job);
         self.queue.iter().chain(running).any(|job| match job {
@@ -260,7 +260,7 @@ impl Primary {
         })
     }
 
-    /// How many requests wait for it.
+    /// The number of requests that are queued or in progress.
     pub fn unanswered(&self) -> u64 {
         let running = self.running.iter().map(|running| &running.job);
         self.queue.iter().chain(running).filter(|job| matches!(job, Job::Serve(_))).count() as u64

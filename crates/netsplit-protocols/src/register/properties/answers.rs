@@ -1,4 +1,5 @@
-//! What clients are told of tags is true: acknowledged is on a majority, failed is nowhere.
+//! Checks responses against the stored tags: an acknowledged value is on a majority, and a failed write is
+//! stored nowhere.
 
 use netsplit_sim::history::Function;
 use netsplit_sim::note::{Note, node};
@@ -12,7 +13,7 @@ use crate::register::config::Design;
 use crate::register::rules;
 use crate::register::types::Tag;
 
-/// Looks at an answer that a client has just got.
+/// Checks a response that a client has just received.
 pub(super) fn check(world: &World<Register>, told: &Told, report: &mut Report<'_>) {
     if world.config().design != Design::Cp {
         return;
@@ -24,8 +25,8 @@ pub(super) fn check(world: &World<Register>, told: &Told, report: &mut Report<'_
     }
 }
 
-/// §3: the tag of what a majority wrote or read is on a majority of disks, so that every later query
-/// meets it. A read that asked for fewer replicas was promised less.
+/// §3: the tag of a value that a majority wrote or read is on a majority of disks, so every later query sees
+/// it. A read that requested fewer replicas has a weaker guarantee.
 fn acknowledged_on_majority(world: &World<Register>, told: &Told, tag: Tag, report: &mut Report<'_>) {
     let (config, key) = (world.config(), told.operation.key);
     if told.operation.function == Function::Read && config.needs(&told.operation) < config.majority() {
@@ -39,7 +40,7 @@ fn acknowledged_on_majority(world: &World<Register>, told: &Told, tag: Tag, repo
     }
 }
 
-/// What failed never happens: no replica may have it.
+/// A failed operation never takes effect, so no replica may have its value.
 fn failed_nowhere_stored(world: &World<Register>, told: &Told, report: &mut Report<'_>) {
     let key = told.operation.key;
     let holds = |id| {

@@ -1,4 +1,4 @@
-//! What must hold after every event. A design that another property is about keeps it without trying.
+//! The invariants checked after every event. A property that concerns one design holds trivially in the others.
 
 mod answers;
 mod primaries;
@@ -20,16 +20,16 @@ use crate::kit::findings::{Broken, Report};
 use primaries::Acknowledged;
 use replicas::Replica;
 
-/// Watches a run of the register.
+/// Checks the properties during a run of the register.
 #[derive(Clone, Debug, Footprint)]
 pub struct RegisterProperties {
-    /// What each server had stored durably after its last event.
+    /// The durable state of each server after its last event.
     replicas: Vec<Replica>,
-    /// What each client was told last.
+    /// The last response that each client received.
     told: Vec<Option<Told>>,
-    /// The latest update of each client that it was told is done; only with a primary.
+    /// The latest acknowledged update of each client. Used only with a primary.
     acknowledged: Acknowledged,
-    /// Which properties were found broken.
+    /// The properties found to be violated.
     broken: Broken,
 }
 

@@ -1,4 +1,4 @@
-//! Who acts as primary does so alone, and has lost nothing that a client was promised.
+//! Checks that there is only one primary, and that it has lost no acknowledged update.
 
 use netsplit_sim::footprint::Footprint;
 use std::collections::BTreeMap;
@@ -30,12 +30,12 @@ pub(super) fn check_only_one(world: &World<Register>, id: NodeId, report: &mut R
     }
 }
 
-/// The latest update of each client that it was told is done.
+/// The latest acknowledged update of each client.
 #[derive(Clone, Debug, Default, Footprint)]
 pub(super) struct Acknowledged(BTreeMap<NodeId, Serial>);
 
 impl Acknowledged {
-    /// Takes in what a client was told, and looks at whoever acts as primary then.
+    /// Records a client's response, then checks every server that acts as primary.
     pub(super) fn add(&mut self, world: &World<Register>, told: &Told, report: &mut Report<'_>) {
         let is_done = told.tag.is_some() && told.operation.function != Function::Read;
         if world.config().design == Design::Ca && is_done {
@@ -45,7 +45,7 @@ impl Acknowledged {
         }
     }
 
-    /// An update is taken on the same disk, and at the same time, as what it has written.
+    /// Checks `taken` only, because an update is recorded there on the same disk and at the same time as its value.
     pub(super) fn check(&self, world: &World<Register>, primary: NodeId, report: &mut Report<'_>) {
         let taken = &world.disk(primary).taken;
         let is_gone = |(client, serial): &(&NodeId, &Serial)| taken.get(client) < Some(serial);

@@ -1,4 +1,4 @@
-//! What replicas hold: it only grows, one tag stands for one value, and nobody makes updates for others.
+//! Checks replica state: it only grows, each tag has one value, and no server invents updates for another.
 
 use netsplit_sim::footprint::Footprint;
 use std::rc::Rc;
@@ -15,17 +15,17 @@ use crate::register::rules;
 use crate::register::state::{Kind, State, Tagged};
 use crate::version_vector::{Dot, VersionVector};
 
-/// What a server had stored durably when it was last looked at. States are small or shared.
+/// A server's durable state at the last check. States are small or shared.
 #[derive(Clone, Debug, Default, Footprint)]
 pub(super) struct Replica {
     pub(super) store: Rc<Store>,
-    /// How many writes its disk had done then.
+    /// The number of disk writes at that time.
     writes: u64,
 }
 
 impl Replica {
-    /// Looks at what has changed on the disk of a server. Primaries and backups are not looked at: in
-    /// their system a backup forgets what its primary does not know.
+    /// Checks the changes on a server's disk. Primaries and backups are exempt, because a backup discards
+    /// writes that its primary does not have.
     pub(super) fn check(&mut self, world: &World<Register>, id: NodeId, report: &mut Report<'_>) {
         let durable = world.durable(id);
         if durable.writes == self.writes || world.config().kind == Kind::Numbered {
@@ -48,7 +48,7 @@ impl Replica {
     }
 }
 
-/// §3: tags are unique, so that the value under one is the same everywhere.
+/// §3: tags are unique, so each tag has the same value on all replicas.
 fn one_value_per_tag(world: &World<Register>, id: NodeId, key: u32, now: &State, report: &mut Report<'_>) {
     let State::Tagged(Tagged { tag, value }) = now else { return };
     for other in world.topology().servers().filter(|other| *other != id) {
@@ -62,7 +62,7 @@ fn one_value_per_tag(world: &World<Register>, id: NodeId, key: u32, now: &State,
     }
 }
 
-/// Only a server itself counts what goes through it.
+/// Only a server itself may count the updates made through it.
 fn nothing_invented(world: &World<Register>, id: NodeId, key: u32, now: &State, report: &mut Report<'_>) {
     for owner in world.topology().servers().filter(|owner| *owner != id) {
         let own = world.disk(owner).state(key, world.config().kind);
@@ -82,7 +82,7 @@ fn nothing_invented(world: &World<Register>, id: NodeId, key: u32, now: &State, 
     }
 }
 
-/// Whether the first vector knows of more events of this server than the other.
+/// Whether the first vector covers more of this server's events than the second.
 fn more(told: &VersionVector, made: &VersionVector, owner: NodeId) -> bool {
     let actor = Dot::new(owner, 0).actor;
     told.counter(actor) > made.counter(actor)

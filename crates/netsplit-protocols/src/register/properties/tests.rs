@@ -1,5 +1,5 @@
-//! Properties that no flaw of this model can break: shown to bite by telling the watcher another past
-//! than the one that was.
+//! Properties that no flaw of this model can violate. The tests trigger them by giving the checker a false
+//! previous state.
 
 use std::rc::Rc;
 
@@ -12,7 +12,7 @@ use crate::register::state::{State, Tagged};
 use crate::register::tests::lab::{C1, Lab, n, plan};
 use crate::register::types::Tag;
 
-/// What is found at n1 if this had been under the first key before.
+/// The violations found on n1 if the first key previously had a tag with this number.
 fn found_after(lab: &Lab, number: u64) -> Vec<&'static str> {
     let world = lab.run.world();
     let mut watch = RegisterProperties::new(world.config(), world.topology());

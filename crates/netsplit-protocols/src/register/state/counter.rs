@@ -1,23 +1,23 @@
-//! A counter that everybody may change at once (PN-counter; Shapiro, Preguiça, Baquero and Zawirski,
+//! A counter that all replicas may update concurrently (PN-counter; Shapiro, Preguiça, Baquero and Zawirski,
 //! *A Comprehensive Study of Convergent and Commutative Replicated Data Types*, 2011, §3.1).
 
 use netsplit_sim::encode::Encode;
 use netsplit_sim::footprint::Footprint;
 use netsplit_sim::id::NodeId;
 
-/// Per server what was added and what was taken away through it; the sum over all is the count.
+/// The increments and decrements made through each server. Their overall sum is the count.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Encode, Footprint)]
 pub struct Counter {
-    /// By the server's index; servers beyond the end have added nothing.
+    /// Indexed by server. Servers beyond the end have made no updates.
     tallies: Vec<Tally>,
 }
 
-/// What was added and taken away through one server. Both only grow, and only that server makes them.
+/// The increments and decrements made through one server. Both only grow, and only that server increases them.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Encode, Footprint)]
 pub struct Tally {
-    /// The sum of all that was added.
+    /// The sum of all increments.
     pub added: u64,
-    /// The sum of all that was taken away.
+    /// The sum of all decrements.
     pub taken: u64,
 }
 
@@ -28,12 +28,12 @@ impl Tally {
 }
 
 impl Counter {
-    /// By the server's index.
+    /// The tallies, indexed by server.
     pub fn tallies(&self) -> &[Tally] {
         &self.tallies
     }
 
-    /// What was added and taken away through this server, as far as it is known here.
+    /// The increments and decrements made through this server, as far as this replica knows.
     pub fn tally(&self, server: NodeId) -> Tally {
         self.tallies.get(usize::from(server.index())).copied().unwrap_or_default()
     }
@@ -49,7 +49,7 @@ impl Counter {
     pub fn add(&self, server: NodeId, amount: i64) -> Self {
         let mut counter = self.clone();
         if amount == 0 {
-            // Equal counters look equal: no tally at the end is empty.
+            // Equal counters must have the same representation, so there is no empty tally at the end.
             return counter;
         }
         let place = usize::from(server.index());
@@ -62,12 +62,12 @@ impl Counter {
         counter
     }
 
-    /// Whether the other is no news.
+    /// Whether this counter already includes all updates of the other.
     pub fn covers(&self, other: &Self) -> bool {
         self.pairs(other).all(|(own, other)| own.covers(other))
     }
 
-    /// The higher of each number: a server's own is always the highest, so nothing counts twice.
+    /// Takes the maximum of each number. A server's own value is always the highest, so nothing is counted twice.
     #[must_use]
     pub fn join(&self, other: &Self) -> Self {
         let highest = |(own, other): (Tally, Tally)| Tally {
@@ -77,7 +77,7 @@ impl Counter {
         Self { tallies: self.pairs(other).map(highest).collect() }
     }
 
-    /// By a flaw: the sum of each number, so that what is told twice counts twice.
+    /// Used only by a flaw: adds the numbers, so an update that is received twice is counted twice.
     #[must_use]
     pub fn sum(&self, other: &Self) -> Self {
         let both = |(own, other): (Tally, Tally)| Tally {
@@ -87,7 +87,7 @@ impl Counter {
         Self { tallies: self.pairs(other).map(both).collect() }
     }
 
-    /// The tallies of each server in both.
+    /// Each server's tallies in the two counters.
     fn pairs<'a>(&'a self, other: &'a Self) -> impl Iterator<Item = (Tally, Tally)> + 'a {
         let servers = self.tallies.len().max(other.tallies.len()) as u16;
         (0..servers).map(NodeId::server).map(|server| (self.tally(server), other.tally(server)))

@@ -1,7 +1,7 @@
-//! What a replica keeps under one key. Every kind of state knows how to join another of its kind:
-//! joining is commutative, associative and idempotent, so replicas that were told the same are the
-//! same, however often and in whatever order they were told. The designs differ in how many replicas
-//! they wait for, and in which state comes out on top.
+//! The state that a replica stores under one key. Every kind of state can be joined with another of its kind.
+//! Joining is commutative, associative and idempotent, so replicas that received the same updates are equal,
+//! regardless of order and repetition. The designs differ in how many replicas they wait for, and in which
+//! state wins.
 
 mod counter;
 mod or_set;
@@ -18,24 +18,24 @@ use crate::version_vector::Siblings;
 pub use counter::{Counter, Tally};
 pub use or_set::OrSet;
 
-/// What is kept under a key.
+/// The state of a key.
 #[derive(Clone, Debug, PartialEq, Eq, Footprint, Encode)]
 pub enum State {
-    /// A value under the highest tag (Lynch and Shvartsman 1997).
+    /// The value with the highest tag (Lynch and Shvartsman 1997).
     Tagged(Tagged),
-    /// A value under the latest clock reading: the last writer wins.
+    /// The value with the latest timestamp: the last writer wins.
     Stamped(Stamped),
-    /// All values of which none was written by somebody who had seen the other.
+    /// All concurrent values: none was written by a client that had seen another of them.
     Siblings(Siblings<i64>),
-    /// A counter that knows who added what.
+    /// A counter that tracks the updates made through each server.
     Counter(Rc<Counter>),
     /// A set in which an addition wins over a removal that had not seen it.
     Set(Rc<OrSet>),
-    /// A value as the primary of a view numbered it.
+    /// A value numbered by the primary of a view.
     Numbered(Numbered),
 }
 
-/// Which kind of state a run's keys have.
+/// The kind of state that a run's keys have.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Kind {
     /// [`State::Tagged`].
@@ -55,33 +55,33 @@ pub enum Kind {
 /// A value and its tag.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Encode, Footprint)]
 pub struct Tagged {
-    /// Never decreases at a replica.
+    /// Never decreases on a replica.
     pub tag: Tag,
-    /// What was written under it.
+    /// The value written with this tag.
     pub value: Value,
 }
 
-/// A value and when it was written.
+/// A value and its timestamp.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Encode, Footprint)]
 pub struct Stamped {
-    /// `None` before the first write; never decreases at a replica.
+    /// `None` before the first write; never decreases on a replica.
     pub stamp: Option<Stamp>,
-    /// What was written then.
+    /// The value written at that time.
     pub value: Value,
 }
 
-/// A value and its place in the order of the primaries.
+/// A value and its position in the primaries' write order.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Encode, Footprint)]
 pub struct Numbered {
-    /// The view in which it was written.
+    /// The view in which the value was written.
     pub view: View,
-    /// Which of the primary's writes it is, from one; zero before the first.
+    /// The number of the write within its view, starting at one; zero before the first write.
     pub number: u64,
-    /// What was written.
+    /// The written value.
     pub value: Value,
 }
 
-/// What a state shows to a reader.
+/// The result of reading a state.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Reading {
     /// One value, or none yet.
@@ -91,7 +91,7 @@ pub enum Reading {
 }
 
 impl Kind {
-    /// Whether keys of this kind can do that. A compare-and-set solves consensus, which registers
+    /// Whether keys of this kind support the function. A compare-and-set solves consensus, which registers
     /// cannot (Herlihy 1991); a primary can, since it decides alone.
     pub fn supports(self, function: Function) -> bool {
         match function {
@@ -105,7 +105,7 @@ impl Kind {
 }
 
 impl State {
-    /// What is there before the first update.
+    /// The state before the first update.
     pub fn empty(kind: Kind) -> Self {
         match kind {
             Kind::Tagged => Self::Tagged(Tagged::default()),
@@ -117,7 +117,7 @@ impl State {
         }
     }
 
-    /// Whether the other is no news to a replica that keeps this.
+    /// Whether this state already includes or supersedes the other.
     pub fn covers(&self, other: &Self) -> bool {
         match (self, other) {
             (Self::Tagged(own), Self::Tagged(other)) => own.tag >= other.tag,
@@ -130,7 +130,7 @@ impl State {
         }
     }
 
-    /// What a replica keeps that has been told both.
+    /// The state of a replica that has received both.
     #[must_use]
     pub fn join(&self, other: &Self) -> Self {
         match (self, other) {
@@ -142,7 +142,7 @@ impl State {
         }
     }
 
-    /// What a reader sees.
+    /// The result of a read.
     pub fn reading(&self) -> Reading {
         match self {
             Self::Tagged(tagged) => Reading::One(tagged.value),
@@ -195,7 +195,7 @@ impl State {
 }
 
 impl Numbered {
-    /// Its place in the order of all primaries.
+    /// The write's position in the order across all primaries.
     pub fn place(self) -> Place {
         Place { view: self.view, number: self.number }
     }

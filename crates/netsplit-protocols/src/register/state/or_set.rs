@@ -1,6 +1,6 @@
-//! A set that everybody may change at once: of an addition and a removal that had not seen it, the
-//! addition wins (OR-set, in the form without tombstones of Bieniusa and others, *An Optimized
-//! Conflict-free Replicated Set*, 2012).
+//! A set that all replicas may update concurrently. An addition wins over a removal that had not seen it
+//! (OR-set, in the tombstone-free form of Bieniusa et al., *An Optimized Conflict-free Replicated Set*,
+//! 2012).
 
 use netsplit_sim::encode::Encode;
 use netsplit_sim::footprint::Footprint;
@@ -8,13 +8,13 @@ use netsplit_sim::id::NodeId;
 
 use crate::version_vector::{Dot, VersionVector};
 
-/// The elements, each with the addition that put it there, and every addition ever seen: one that was
-/// seen and is not there was removed.
+/// The elements, each with the addition that inserted it, and every addition ever seen. An addition that was
+/// seen but is not present has been removed.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Encode, Footprint)]
 pub struct OrSet {
-    /// Every addition ever seen, of elements removed since too; only grows.
+    /// Every addition ever seen, including those of elements removed since. Only grows.
     seen: VersionVector,
-    /// What is in the set, ordered by addition.
+    /// The elements of the set, ordered by addition.
     elements: Vec<(Dot, i64)>,
 }
 
@@ -27,7 +27,7 @@ impl OrSet {
         elements
     }
 
-    /// The elements, each with the addition that put it there.
+    /// The elements, each with the addition that inserted it.
     pub fn additions(&self) -> &[(Dot, i64)] {
         &self.elements
     }
@@ -48,7 +48,7 @@ impl OrSet {
         set
     }
 
-    /// The set after `element` was removed: all additions of it that were seen here.
+    /// The set after removing `element`, that is, all its additions seen by this replica.
     #[must_use]
     pub fn remove(&self, element: i64) -> Self {
         let mut set = self.clone();
@@ -56,13 +56,13 @@ impl OrSet {
         set
     }
 
-    /// Whether the other is no news.
+    /// Whether this set already includes all updates of the other.
     pub fn covers(&self, other: &Self) -> bool {
         let removed_there = |dot: Dot| other.seen.covers(dot) && !other.has(dot);
         self.seen.dominates(&other.seen) && !self.elements.iter().any(|(dot, _)| removed_there(*dot))
     }
 
-    /// What is in both, or in one and unknown to the other.
+    /// Retains the additions that are in both sets, or in one and not yet seen by the other.
     #[must_use]
     pub fn join(&self, other: &Self) -> Self {
         let stays = |(dot, _): &&(Dot, i64)| other.has(*dot) || !other.seen.covers(*dot);

@@ -1,4 +1,4 @@
-//! The laws of joining, for every kind of state: told the same, replicas are the same.
+//! The laws of joining, for every kind of state: replicas that received the same updates are equal.
 
 use netsplit_sim::clock::LocalTime;
 use netsplit_sim::id::NodeId;
@@ -41,7 +41,7 @@ fn updated(state: &State, server: NodeId, number: i64, step: u64) -> State {
     }
 }
 
-/// Three replicas after some updates and some telling.
+/// Three replicas after some updates and some state exchanges.
 fn replicas(kind: Kind, actions: &[(bool, u16, u16, i64)]) -> [State; 3] {
     let mut states = [0; 3].map(|_| State::empty(kind));
     for (step, (tells, at, from, number)) in (1..).zip(actions) {
@@ -68,7 +68,7 @@ proptest! {
             let [a, b, c] = replicas(kind, &actions);
             prop_assert_eq!(a.join(&b).join(&c), a.join(&b.join(&c)), "{:?}", kind);
             prop_assert_eq!(a.join(&a), a.clone());
-            // Two writes may have one stamp only here, where time is coarse.
+            // Two writes can have the same timestamp only in this test, where time is coarse.
             if kind != Kind::Stamped && kind != Kind::Numbered {
                 prop_assert_eq!(a.join(&b), b.join(&a), "{:?}", kind);
             }

@@ -1,4 +1,4 @@
-//! Design `ap`: every replica answers, and replicas that can talk become the same.
+//! Design `ap`: every replica responds, and replicas that can communicate converge.
 
 use netsplit_sim::history::{Operation, Outcome, Value};
 use netsplit_sim::id::NodeId;

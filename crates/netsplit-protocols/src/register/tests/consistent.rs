@@ -1,4 +1,4 @@
-//! Design `cp`: two round trips to a majority, and honest words where there is none.
+//! Design `cp`: two round trips to a majority, and accurate responses when there is no majority.
 
 use std::collections::BTreeSet;
 
@@ -67,13 +67,13 @@ fn the_side_with_a_majority_goes_on() {
 #[test]
 fn a_write_cut_between_its_round_trips_is_unknown_and_comes_true_after_the_heal() {
     let mut lab = plan("cp", 5).start();
-    // At 3 ms it reaches n1, at 9 ms a majority has told what it has, and n1 tells all to store.
+    // The request reaches n1 at 3 ms. At 9 ms a majority has replied, and n1 sends store requests to all.
     lab.ask(C1, n(1), write(4)).pass(ms(10)).wall(&[n(1), n(2)]).pass(ms(500));
     assert_eq!(lab.last(), UNKNOWN);
     assert_eq!(lab.held(), [vec![4], vec![4], vec![], vec![], vec![]]);
     lab.done(C2, n(5), read());
     assert_eq!(lab.last(), Some(Outcome::Ok(Value::Absent)), "the other side has not heard of it");
-    // n5 reads through n1 too, and has a majority store what it found.
+    // n5's query reaches n1 too, and n5 writes the value it found back to a majority.
     lab.heal().slow(n(3), n(5), ms(50)).slow(n(4), n(5), ms(50));
     lab.done(C2, n(5), read());
     assert_eq!(lab.last(), ok(4));

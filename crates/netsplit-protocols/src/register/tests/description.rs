@@ -1,4 +1,4 @@
-//! What the register tells of itself: tables that agree with each other, and views that read well.
+//! The register's self-description: its tables are consistent, and its views read well.
 
 use std::collections::BTreeSet;
 

@@ -1,4 +1,4 @@
-//! The laboratory of `kit`, with what only the register has.
+//! The test harness of `kit`, extended for the register.
 
 use netsplit_sim::history::Operation;
 use netsplit_sim::id::NodeId;
@@ -17,8 +17,8 @@ pub(in crate::register) use crate::kit::lab::{C1, C2, many, ms, n, ok};
 pub(in crate::register) type Plan = lab::Plan<Register, RegisterProperties>;
 pub(in crate::register) type Lab = lab::Lab<Register, RegisterProperties>;
 
-/// Servers of this design, with the clients at the first and the last. An operation at a majority takes 20 ms, a local
-/// one 7.
+/// Servers of this design, with clients at the first and the last server. A majority operation takes 20 ms, a
+/// local one 7 ms.
 pub(in crate::register) fn plan(design: &str, servers: u16) -> Plan {
     let mut plan = Plan::new(servers).choice("design", design);
     plan.setup.clients = [1, servers].map(|home| lab::idle(Some(n(home)))).into();
@@ -31,7 +31,7 @@ pub(in crate::register) fn ap(reconcile: &str, data_type: &str, servers: u16) ->
 }
 
 impl Lab {
-    /// A client asks this server, and there is time for two round trips.
+    /// A client sends a request to this server, and the run advances long enough for two round trips.
     pub(in crate::register) fn done(
         &mut self,
         client: NodeId,
@@ -41,23 +41,23 @@ impl Lab {
         self.ask(client, server, operation).pass(ms(30))
     }
 
-    /// A server loses what was not durable.
+    /// Crashes a server, which loses its unsynced writes.
     pub(in crate::register) fn down(&mut self, server: NodeId) -> &mut Self {
         self.crash(server, CrashKind::LoseUnsynced)
     }
 
-    /// What a server keeps under the first key.
+    /// The state of the first key on a server.
     pub(in crate::register) fn state(&self, id: NodeId) -> State {
         let world = self.run.world();
         world.disk(id).state(0, world.config().kind)
     }
 
-    /// What a reader would see under the first key of each server.
+    /// The values that a read of the first key would return on each server.
     pub(in crate::register) fn held(&self) -> Vec<Vec<i64>> {
         self.run.world().topology().servers().map(|id| self.state(id).numbers()).collect()
     }
 
-    /// Whether all servers keep the same under every key.
+    /// Whether all servers have the same state for every key.
     pub(in crate::register) fn agree(&self) -> bool {
         let world = self.run.world();
         let mut stores = world.topology().servers().map(|id| &*world.disk(id).store);

@@ -1,4 +1,4 @@
-//! Data types that merge: no update is lost, and that is no invariant.
+//! Mergeable data types: no update is lost, but that does not enforce any invariant.
 
 use netsplit_sim::history::{Operation, Outcome};
 

@@ -1,4 +1,4 @@
-//! Stories of the register, one file for each design.
+//! Tests of the register, one file for each design.
 
 mod available;
 mod consistent;

@@ -1,4 +1,4 @@
-//! Design `ca`: all is well until a wall falls.
+//! Design `ca`: everything works until a wall appears.
 
 use netsplit_sim::history::{Operation, Outcome, Value};
 use netsplit_sim::id::{Link, MessageId};

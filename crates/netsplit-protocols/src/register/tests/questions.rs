@@ -1,4 +1,4 @@
-//! Why a request has no answer, why it was refused, and what became of it.
+//! Why a request has no response, why it was rejected, and what happened to it.
 
 use netsplit_sim::describe::{Sentence, Subject};
 use netsplit_sim::history::Operation;

@@ -1,4 +1,4 @@
-//! A client as it can be shown.
+//! The view of a client.
 
 use netsplit_sim::describe::{NodeView, Panel, TablePanel, shown_key};
 use netsplit_words::{say, word};
@@ -8,7 +8,7 @@ use crate::register::about::role;
 use crate::register::client::Client;
 use crate::version_vector::VersionVector;
 
-/// The whole of a client.
+/// Builds the full view of a client.
 pub(in crate::register) fn view(client: &Client) -> NodeView {
     let mut fields = vec![
         field("home", client.home, word!("Its server, unless an operation names another.")),
@@ -25,7 +25,7 @@ pub(in crate::register) fn view(client: &Client) -> NodeView {
     NodeView { role: role::CLIENT, badge, fields, panels }
 }
 
-/// What it has seen of each key.
+/// The versions that the client has seen of each key.
 fn contexts(client: &Client) -> TablePanel {
     let row = |(key, context): (&u32, &VersionVector)| {
         let entries = context.entries().iter().map(|dot| format!("{}:{}", dot.actor.node, dot.counter));

@@ -1,4 +1,4 @@
-//! Servers, clients and messages of the register as they can be shown.
+//! The views of the register's servers, clients and messages.
 
 pub(super) mod client;
 pub(super) mod message;
@@ -11,8 +11,7 @@ use netsplit_words::say;
 use super::state::{Numbered, Reading, Stamped, State, Tagged};
 pub(super) use crate::kit::shown::{field, shown_operation};
 
-/// What a reader of this state sees: `B`, `B | C` for siblings, a number for a counter, `{1, 2}` for a
-/// set.
+/// Formats the result of reading this state: `B`, `B | C` for siblings, a number for a counter, `{1, 2}` for a set.
 fn shown_reading(state: &State) -> String {
     let plain = |numbers: &[i64]| numbers.iter().map(i64::to_string).collect::<Vec<_>>().join(", ");
     match (state, state.reading()) {
@@ -26,7 +25,7 @@ fn shown_reading(state: &State) -> String {
     }
 }
 
-/// The version of this state, as its design counts versions.
+/// Formats the version of this state, in the versioning scheme of its design.
 fn shown_version(state: &State) -> String {
     match state {
         State::Tagged(Tagged { tag, .. }) => tag.to_string(),

@@ -1,4 +1,4 @@
-//! A server as it can be shown: its store, and what it is at work on.
+//! The view of a server: its store and its work in progress.
 
 use netsplit_sim::describe::{Field, Images, NodeView, Panel, TablePanel, shown_key};
 use netsplit_words::{say, word};
@@ -13,10 +13,10 @@ use crate::register::disk::Disk;
 use crate::register::primary_backup::{Job, Primary, ReplicaRole, Running};
 use crate::register::server::Server;
 
-/// The first keys as fields of their own, so that stories can name what they hold.
+/// The first keys get their own fields, so that tests and scenarios can refer to their values.
 const NAMED_KEYS: [(u32, &str); 3] = [(0, "x"), (1, "y"), (2, "z")];
 
-/// The whole of a server.
+/// Builds the full view of a server.
 pub(in crate::register) fn view(
     config: &Config,
     server: Option<&Server>,
@@ -38,7 +38,7 @@ pub(in crate::register) fn view(
     NodeView { role: role(config, server), badge: badge(config, disk.live), fields, panels }
 }
 
-/// What a server is; one that is down would begin as a replica or as a backup.
+/// A server's role. A crashed server counts as a replica or a backup, since it would restart as one.
 pub(in crate::register) fn role(config: &Config, server: Option<&Server>) -> u16 {
     match server {
         Some(Server { replica_role: Some(ReplicaRole::Primary(_)), .. }) => role::PRIMARY,
@@ -48,7 +48,7 @@ pub(in crate::register) fn role(config: &Config, server: Option<&Server>) -> u16
     }
 }
 
-/// What is stored under the first key, `x = B`, or with its version where that is short, `B (2, c1)`.
+/// The value of the first key, `x = B`, or the value with its version if that is short, `B (2, c1)`.
 fn badge(config: &Config, disk: &Disk) -> String {
     match (disk.store.first_key_value(), config.design) {
         (None, _) => say!("empty").to_owned(),
@@ -122,7 +122,7 @@ fn primary_fields(primary: &Primary) -> Vec<Field> {
     ]
 }
 
-/// What it carries out for clients.
+/// The operations that the server is coordinating for clients.
 fn coordinations(server: &Server) -> Option<TablePanel> {
     let row = |coordination: &Coordination| {
         let trip = match coordination.phase {
