@@ -1,9 +1,9 @@
 //! Randomness keyed by identity: every draw is a function of (seed, stream, purpose, index).
 //!
-//! A shared generator would let one more message shift every later draw, so that drawing a wall
-//! reshuffles the whole run. Here the k-th message of a link has its delay whatever happens to
-//! the others. Only `next_u64` of the named generator is used; [`unit()`] and [`below()`] are our own
-//! and pinned by test vectors, because a library's ranges may change between releases.
+//! With a shared generator, one extra message would shift every later draw, so adding a wall would reshuffle
+//! the whole run. Here the k-th message on a link keeps its delay no matter what happens to other messages.
+//! Only the generator's `next_u64` is used; [`unit()`] and [`below()`] are implemented here and pinned by
+//! test vectors, because a library's range sampling may change between releases.
 
 use std::convert::Infallible;
 
@@ -12,7 +12,7 @@ use rand_xoshiro::rand_core::{Rng, SeedableRng, TryRng};
 
 use crate::id::{Link, NodeId};
 
-/// Whose randomness a draw is.
+/// The entity that a draw belongs to.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Stream {
     /// One directed link.
@@ -33,36 +33,36 @@ impl Stream {
     }
 }
 
-/// What a draw decides. The numbers are frozen: changing one changes every run.
+/// What a draw is used for. The numeric codes are frozen: changing one changes every run.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Purpose {
     /// The delay of a message's n-th copy.
     Delay(u32),
     /// Whether the network loses the message.
     Loss,
-    /// Whether the network duplicates it.
+    /// Whether the network duplicates the message.
     Duplicate,
-    /// Whether it is overtaken, and for how long it waits.
+    /// Whether the message is reordered, and its extra delay.
     Reorder,
-    /// How long a disk takes.
+    /// The duration of a disk sync.
     Disk,
-    /// When the next operation of a workload comes.
+    /// The arrival time of a workload's next operation.
     Arrival,
-    /// Which operation it is.
+    /// Which operation a workload issues.
     Choice,
-    /// A draw by the protocol itself, numbered by the protocol.
+    /// A draw made by the protocol, which also assigns the number.
     Protocol(u8),
-    /// A fault of a profile.
+    /// A fault in a fault profile.
     Fault,
-    /// Which server a roaming client turns to.
+    /// The server that a roaming client contacts.
     Route,
-    /// What a message's kind adds to the delay of its n-th copy.
+    /// The extra delay that a message's kind adds to its n-th copy.
     Leg(u32),
-    /// How long a server works on a message.
+    /// A server's service time for a message.
     Service,
-    /// How long a client waits before it tries again.
+    /// A client's backoff before a retry.
     Backoff,
-    /// Whether a message is held up where delays have no bound, and for how long.
+    /// Whether a message is held up when delays are unbounded, and for how long.
     HeldUp,
 }
 
@@ -94,15 +94,15 @@ const fn mix(mut word: u64) -> u64 {
     word ^ (word >> 31)
 }
 
-/// The generator of one draw; most draws take a single number from it.
+/// The generator for one draw; most draws take a single number from it.
 #[derive(Clone, Debug)]
 pub struct Draw(SplitMix64);
 
 impl Draw {
-    /// The draw with this key. Equal keys give equal draws, on every machine, for ever.
+    /// Creates the draw for this key. Equal keys give equal draws on every machine and in every version.
     pub fn keyed(seed: u64, stream: Stream, purpose: Purpose, index: u64) -> Self {
-        // Each word is folded before the next is added, so that keys that differ in two words
-        // by amounts that cancel still part.
+        // Mix each word before adding the next, so that two keys still diverge when their differences in two
+        // words would cancel out.
         let mut key = mix(seed.wrapping_add(0x9e37_79b9_7f4a_7c15));
         key = mix(key ^ stream.word());
         key = mix(key ^ purpose.word());
@@ -130,13 +130,13 @@ impl Draw {
         unit(self.next_u64())
     }
 
-    /// True `parts` times in a million.
+    /// Returns `true` with a probability of `parts` per million.
     pub fn chance(&mut self, parts: u32) -> bool {
         self.below(1_000_000) < u64::from(parts)
     }
 }
 
-/// So that searches and tests can use the distributions of the crate `rand`. The kernel and the protocols use the
+/// Lets searches and tests use the distributions of the `rand` crate. The kernel and the protocols use the
 /// functions above, whose values are pinned.
 impl TryRng for Draw {
     type Error = Infallible;
@@ -160,7 +160,7 @@ pub fn below(bits: u64, n: u64) -> u64 {
     ((u128::from(bits) * u128::from(n)) >> 64) as u64
 }
 
-/// Maps 64 random bits to (0, 1): 52 bits and a half step, so that neither end is ever reached.
+/// Maps 64 random bits to (0, 1) using 52 bits plus a half step, so that both endpoints are excluded.
 pub fn unit(bits: u64) -> f64 {
     ((bits >> 12) as f64 + 0.5) * (1.0 / (1u64 << 52) as f64)
 }
@@ -191,7 +191,7 @@ mod tests {
         assert!(others.iter().all(|&other| other != again));
     }
 
-    /// A change of these numbers changes every run ever shared.
+    /// Changing these numbers changes every run that has ever been shared.
     #[test]
     fn the_draws_are_frozen() {
         let client = Stream::Node(NodeId::client(2));
@@ -209,8 +209,8 @@ mod tests {
         assert!(unit(u64::MAX) < 1.0);
     }
 
-    /// Neighbouring keys must look unrelated: each output bit flips half the time when the index,
-    /// the seed or the link moves by one, and the values fill 64 cells evenly.
+    /// Neighbouring keys must look unrelated: each output bit flips half the time when the index, the seed or
+    /// the link changes by one, and the values fill 64 buckets evenly.
     #[test]
     fn neighbouring_keys_look_unrelated() {
         let keys: [fn(u64) -> u64; 3] = [
@@ -229,7 +229,7 @@ mod tests {
                 }
                 cells[below(key(k), 64) as usize] += 1;
             }
-            // Five standard deviations of a fair coin, and chi-square with 63 degrees at 1 in 10^6.
+            // Five standard deviations for a fair coin, and chi-square with 63 degrees of freedom at 1 in 10^6.
             let tolerance = 5.0 * (rounds as f64 / 4.0).sqrt();
             assert!(flips.iter().all(|&n| (n as f64 - rounds as f64 / 2.0).abs() < tolerance));
             let expected = rounds as f64 / 64.0;

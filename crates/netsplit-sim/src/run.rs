@@ -1,4 +1,4 @@
-//! `dyn Run`: a run of any protocol, as the page, the command line and the scenarios see it.
+//! `dyn Run`: the protocol-independent interface to a run, used by the page, the command line and scenarios.
 
 use std::collections::BTreeSet;
 
@@ -21,297 +21,299 @@ use crate::network::LinkModel;
 use crate::note::Note;
 use crate::time::SimTime;
 
-/// A live execution with a cursor in it. What lies behind the cursor's furthest point is known:
-/// events, notes, history and violations are kept, and going back and forth changes none of them.
+/// A live execution with a cursor. Everything up to the furthest point that the cursor has reached is known:
+/// events, notes, history and violations are retained, and moving the cursor changes none of them.
 pub trait Run {
-    /// The protocol.
+    /// The protocol's description.
     fn about(&self) -> &'static About;
-    /// Who takes part.
+    /// The servers and clients of the run.
     fn topology(&self) -> Topology;
 
-    /// Where the cursor stands. Virtual time may lie after the last event.
+    /// The virtual time at the cursor, which may be later than the last event.
     fn now(&self) -> SimTime;
-    /// How many events and interventions lie behind the cursor.
+    /// The number of events and interventions before the cursor.
     fn step(&self) -> Step;
-    /// The time of the next event or intervention; `None` if nothing will ever happen.
+    /// The time of the next event or intervention; `None` if there are no more.
     fn next_at(&self) -> Option<SimTime>;
     /// The end of the run; the cursor never passes it.
     fn until(&self) -> SimTime;
-    /// Moves over one event or intervention.
+    /// Advances by one event or intervention.
     fn step_forward(&mut self) -> Result<Progress, Stopped>;
-    /// Moves forward towards `target`, over at most `budget` events and interventions. Everything up
-    /// to and including `target` has happened once this reports [`Progress::Arrived`].
+    /// Advances towards `target` by at most `budget` events and interventions. Once this returns
+    /// [`Progress::Arrived`], everything up to and including `target` has happened.
     fn run_until(&mut self, target: SimTime, budget: u32) -> Result<Progress, Stopped>;
-    /// Moves forward towards this step, over at most `budget` events and interventions.
+    /// Advances towards `step` by at most `budget` events and interventions.
     fn run_to_step(&mut self, step: Step, budget: u32) -> Result<Progress, Stopped>;
-    /// Puts the cursor at the latest kept instant that is not after `time`, at once: a keyframe, or
-    /// where it stands if that is nearer. [`run_until`](Self::run_until) goes the rest of the way.
+    /// Jumps to the latest stored state at or before `time`: a keyframe, or the current position if that is
+    /// closer. [`run_until`](Self::run_until) covers the remaining distance.
     fn approach(&mut self, time: SimTime) -> Result<(), Stopped>;
-    /// The same for a step; [`run_to_step`](Self::run_to_step) goes the rest of the way.
+    /// Like `approach`, but for a step; [`run_to_step`](Self::run_to_step) covers the remaining distance.
     fn approach_step(&mut self, step: Step) -> Result<(), Stopped>;
-    /// Puts the cursor right after this step, wherever it stood.
+    /// Moves the cursor, forward or backward, to just after `step`.
     fn seek_step(&mut self, step: Step) -> Result<(), Stopped>;
-    /// Puts the cursor at this time, wherever it stood.
+    /// Moves the cursor, forward or backward, to `time`.
     fn seek(&mut self, time: SimTime) -> Result<(), Stopped>;
 
-    /// The script: every intervention, past and to come.
+    /// The fault schedule: all interventions, past and future.
     fn script(&self) -> &[Scheduled];
-    /// How many interventions lie behind the cursor.
+    /// The number of interventions before the cursor.
     fn applied(&self) -> usize;
-    /// Does this now. What the script held for later is discarded and returned, since it was made
-    /// for another future.
+    /// Applies an intervention at the cursor. Later entries of the fault schedule are removed and returned,
+    /// because they were written for a different future.
     fn intervene(&mut self, what: Intervention) -> Result<Vec<Scheduled>, BadIntervention>;
-    /// Replaces the script. What the old and the new one have in common stays known; if the cursor
-    /// stood later than that, it moves back to the latest kept instant that both share.
+    /// Replaces the fault schedule. The part of the run that the old and new schedules share stays known; a
+    /// cursor past that point moves back to the latest stored state that both share.
     fn edit(&mut self, script: Vec<Scheduled>) -> Result<(), BadIntervention>;
-    /// Another run with the same past, script and cursor. It shares what is kept of the past.
+    /// Creates a run with the same past, fault schedule and cursor. The two runs share the stored past.
     fn fork(&self) -> Box<dyn Run>;
 
-    /// The latest step ever computed.
+    /// The furthest step computed so far.
     fn known(&self) -> Moment;
-    /// How much is kept, and what was forgotten.
+    /// Reports memory use and how much was evicted.
     fn memory(&self) -> Memory;
-    /// Sets how much may be kept. Forgets what is too much at once.
+    /// Sets the memory limits and immediately evicts anything beyond them.
     fn limit(&mut self, limits: Limits);
-    /// All events that are kept, in order, also those after the cursor: each slice is without gaps.
+    /// All retained events in order, including those after the cursor. Each slice is contiguous.
     fn pages(&self) -> Vec<&[Event]>;
-    /// An event by its number, also after the cursor; `None` if it is not known, or was forgotten.
+    /// The event at `step`, which may be after the cursor; `None` if it is not computed yet or was evicted.
     fn event(&self, step: Step) -> Option<&Event>;
-    /// The notes of an event; none if it was forgotten.
+    /// The notes of an event; empty if the event was evicted.
     fn notes(&self, step: Step) -> &[Note];
-    /// The messages an event sent; none if it was forgotten.
+    /// The messages that an event sent; empty if the event was evicted.
     fn sent(&self, step: Step) -> &[Sent];
-    /// The messages under way to which an intervention did something, as they were after it: lost,
-    /// held, released, re-timed; none if it was forgotten.
+    /// The in-flight messages that an intervention affected, in their resulting state: lost, held, released
+    /// or retimed. Empty if the step was evicted.
     fn changed(&self, step: Step) -> &[Sent];
-    /// How many messages of each kind were sent in all that is known.
+    /// The number of messages of each kind sent in the known part of the run.
     fn sent_by_kind(&self) -> &[u32];
-    /// What was sent up to the cursor, by kind of message.
+    /// Traffic up to the cursor, by message kind.
     fn traffic(&self) -> &[Traffic];
-    /// The moments people look for, in order, also those after the cursor.
+    /// All known marks in order, including those after the cursor.
     fn known_marks(&self) -> &[Marked];
-    /// The moments at which a server's role changed, with the new one, from the boot on; also those after
-    /// the cursor. None of a client.
+    /// A server's role changes since boot, each with the new role, including those after the cursor. Empty
+    /// for a client.
     fn roles(&self, id: NodeId) -> &[(Moment, u16)];
-    /// What came of an intervention, by its position in the script; `None` if that is not known yet.
+    /// The outcome of the intervention at `index` in the fault schedule; `None` if it is not known yet.
     fn outcome(&self, index: usize) -> Option<Applied>;
     /// Violations found up to the cursor.
     fn violations(&self) -> &[(Moment, Violation)];
-    /// Operations invoked up to the cursor; see [`OpRow::returned_by`] for their outcome there.
+    /// Operations invoked up to the cursor; see [`OpRow::returned_by`] for their outcome at that point.
     fn history(&self) -> &[OpRow];
-    /// Those of them that were invoked later than they were wanted, in order.
+    /// The operations in the history that were invoked later than requested, in order.
     fn deferred(&self) -> &[Deferred] {
         &[]
     }
-    /// The operations that wait at a busy client for their first attempt, and since when.
+    /// The operations queued for their first attempt at a busy client, each with the time it was requested.
     fn backlog(&self, _client: NodeId) -> Vec<(SimTime, Operation)> {
         Vec::new()
     }
-    /// How busy a server is, if its work takes time.
+    /// A server's load; `None` if it has no service time.
     fn load(&self, _server: NodeId) -> Option<Load> {
         None
     }
 
-    /// A participant's state, with the end of its log.
+    /// A participant's state, with the tail of its log.
     fn node(&self, id: NodeId) -> NodeView {
         self.node_in(id, Window::END)
     }
-    /// A participant's state, with what the window shows of its log.
+    /// A participant's state, with the part of its log inside `window`.
     fn node_in(&self, id: NodeId, window: Window) -> NodeView;
-    /// The step that last changed a participant: what it shows is the same while this is.
+    /// The step that last changed a participant. Its view stays the same as long as this value does.
     fn changed_at(&self, id: NodeId) -> Step;
-    /// Whether a participant runs.
+    /// Whether a participant is up, paused or crashed.
     fn status(&self, id: NodeId) -> Status;
-    /// What a participant's clock reads, and by how many parts per million it runs fast.
+    /// A participant's clock reading, and its drift in parts per million (positive if it runs fast).
     fn clock(&self, id: NodeId) -> (LocalTime, i32);
-    /// The timers that run at a participant.
+    /// A participant's active timers.
     fn timers(&self, id: NodeId) -> Vec<TimerView>;
-    /// Fills `out` with the messages under way, ordered by identity; lost ones stay until they would
+    /// Fills `out` with the in-flight messages, ordered by id. Lost messages are included until they would
     /// have arrived.
     fn flights(&self, out: &mut Vec<FlightView>);
-    /// The content of a message under way.
+    /// The content of an in-flight message.
     fn message(&self, id: MessageId) -> Option<MessageView>;
-    /// The walls that stand, and what each cuts.
+    /// The active walls and the links that each one cuts.
     fn walls(&self) -> Vec<(WallId, BTreeSet<Link>)>;
     /// Whether any wall cuts the link.
     fn is_cut(&self, link: Link) -> bool;
-    /// How the link behaves.
+    /// The link's current model.
     fn link_model(&self, link: Link) -> &LinkModel;
-    /// Whether the link still behaves as the scenario set it up.
+    /// Whether the link still has the model that the scenario gave it.
     fn link_is_original(&self, link: Link) -> bool;
-    /// What the replicas hold, key by key; nothing if the protocol does not tell.
+    /// The replicas' contents by key; empty if the protocol does not report them.
     fn replicas(&self) -> Replicas;
     /// What these servers can do among themselves.
     fn side(&self, members: &BTreeSet<NodeId>) -> SideView;
 
-    /// What can be asked at the cursor about something that has not happened.
+    /// The "why not?" questions that can be asked about a subject at the cursor.
     fn questions(&self, about: Subject) -> Vec<Question>;
     /// The protocol's answer at the cursor.
     fn answer(&self, ask: Ask) -> Answer;
 
-    /// The digest of everything that has happened and of the state it led to.
+    /// The digest of all steps so far and of the resulting state.
     fn digest(&self) -> Digest;
 }
 
 impl dyn Run + '_ {
-    /// The events behind the cursor, in order, without those that were forgotten.
+    /// The retained events before the cursor, in order.
     pub fn past<'a>(&'a self) -> impl DoubleEndedIterator<Item = &'a Event> {
         let here = self.step();
         let behind = move |page: &'a [Event]| &page[..page.partition_point(|event| event.step <= here)];
         self.pages().into_iter().flat_map(behind)
     }
 
-    /// All events ever computed, in order, without those that were forgotten.
+    /// All retained events in order, including those after the cursor.
     pub fn known_events(&self) -> impl DoubleEndedIterator<Item = &Event> {
         self.pages().into_iter().flatten()
     }
 
-    /// The first moment of note after a step.
+    /// The first mark after `step`.
     pub fn mark_after(&self, step: Step) -> Option<&Marked> {
         let marks = self.known_marks();
         marks.get(marks.partition_point(|marked| marked.moment.step <= step))
     }
 
-    /// The last moment of note before a step.
+    /// The last mark before `step`.
     pub fn mark_before(&self, step: Step) -> Option<&Marked> {
         let marks = self.known_marks();
         marks[..marks.partition_point(|marked| marked.moment.step < step)].last()
     }
 }
 
-/// How much of a run may be kept in memory.
+/// Memory limits for a run.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Limits {
-    /// Steps from one keyframe to the next, as long as the budget allows. Later only narrower budgets
-    /// widen it; and one of 1,024 or more doubles, up to 4,096, whenever there are more than 256 keyframes.
+    /// Steps between keyframes, as long as the budget allows. Once a run has started, the stride grows only
+    /// to fit the budget, except that a stride of 1,024 or more also doubles, up to 4,096, whenever there are
+    /// more than 256 keyframes.
     pub stride: u64,
-    /// Bytes of keyframes: beyond, every second one is dropped, and in the end the oldest but the first.
+    /// Byte budget for keyframes. When it is exceeded, every second keyframe is dropped, and as a last resort
+    /// the oldest ones except the first.
     pub keyframe_bytes: usize,
-    /// Bytes of events, notes and messages: beyond, those farthest from the cursor are forgotten.
+    /// Byte budget for events, notes and messages. When it is exceeded, those farthest from the cursor are evicted.
     pub log_bytes: usize,
 }
 
 impl Default for Limits {
-    /// A run of a million events fits into 96 MB.
+    /// With these limits, a run of a million events fits in 96 MB.
     fn default() -> Self {
         Self { stride: 1_024, keyframe_bytes: 28 << 20, log_bytes: 16 << 20 }
     }
 }
 
-/// What is kept of a run in memory, and what was forgotten.
+/// A run's memory use and eviction counts.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Memory {
-    /// What was allowed.
+    /// The limits in effect.
     pub limits: Limits,
-    /// Number of keyframes, the start included.
+    /// Number of keyframes, including the initial state.
     pub keyframes: usize,
-    /// Steps from one keyframe to the next.
+    /// Steps between keyframes.
     pub stride: u64,
-    /// Bytes of keyframes; what several of them share counts once.
+    /// Bytes of keyframes; shared data is counted once.
     pub keyframe_bytes: usize,
-    /// Between the start and this step keyframes were given up: seeking there replays from the start.
+    /// Keyframes between the start and this step were dropped, so seeking there replays from the start.
     pub slow_before: Option<Step>,
     /// Bytes of events, notes and messages.
     pub log_bytes: usize,
     /// Bytes of marks and operations.
     pub row_bytes: usize,
-    /// Bytes of the state at the cursor that no keyframe before it shares.
+    /// Bytes of the state at the cursor that are not shared with an earlier keyframe.
     pub state_bytes: usize,
-    /// How many known events are not kept; a replay brings those on its way back.
+    /// Number of known events that were evicted; a replay restores the ones it passes through.
     pub events_forgotten: u64,
-    /// How many marks were forgotten, from the oldest on.
+    /// Number of marks evicted, oldest first.
     pub marks_forgotten: u64,
-    /// How many operations were forgotten, from the oldest on.
+    /// Number of operations evicted, oldest first.
     pub operations_forgotten: u64,
 }
 
-/// Messages of one kind.
+/// Traffic totals for one message kind.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Traffic {
-    /// How many were sent, copies that the network made included.
+    /// Number of messages sent, including duplicates made by the network.
     pub messages: u32,
-    /// Their size on the wire.
+    /// Their total size on the wire.
     pub bytes: u64,
 }
 
 impl Footprint for Traffic {}
 
-/// A moment that people look for.
+/// A notable moment in the run.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Marked {
-    /// When.
+    /// When it occurred.
     pub moment: Moment,
-    /// What kind of moment.
+    /// The kind of mark.
     pub mark: Mark,
-    /// At whom; `None` for an intervention.
+    /// The node where it occurred; `None` for an intervention.
     pub node: Option<NodeId>,
 }
 
 /// An intervention that was applied.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Applied {
-    /// When.
+    /// When it was applied.
     pub moment: Moment,
-    /// Why it changed nothing, if it changed nothing.
+    /// The reason, if it had no effect.
     pub refused: Option<NoEffect>,
 }
 
-/// How far a move got.
+/// The result of moving the cursor.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Progress {
-    /// Where it was asked to go.
+    /// The cursor reached the target.
     Arrived,
-    /// The budget ran out before.
+    /// The budget ran out first.
     Underway,
     /// Nothing more happens before the end of the run.
     Ended,
 }
 
-/// Why a run cannot go on.
+/// Why a run cannot continue.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Error)]
 pub enum Stopped {
-    /// Too much happens at one instant: the system is busy without getting anywhere.
+    /// Too many events occur at one instant: the system is busy but makes no progress.
     #[error("{}", say!("livelock: more than {limit} events at {at}; time no longer advances", limit, at))]
     Livelock {
-        /// When.
+        /// The time of the livelock.
         at: SimTime,
-        /// How many are allowed.
+        /// Maximum number of events per instant.
         limit: u32,
     },
-    /// A replay came to a keyframe and was not as the first time.
+    /// A replay reached a keyframe in a state that differs from the original execution.
     #[error("{}", say!("step {number} of this run was not replayed the same; please report this as a bug", number = step.0))]
     NotTheSame {
-        /// The keyframe's.
+        /// The step of the keyframe.
         step: Step,
     },
-    /// Asked for a step that the run does not have.
+    /// The requested step does not exist.
     #[error("{}", say!("this run has {has} steps; step {asked} does not exist", has, asked))]
     NoSuchStep {
-        /// The step asked for.
+        /// The requested step.
         asked: u64,
-        /// The number of steps there are.
+        /// The number of steps in the run.
         has: u64,
     },
 }
 
-/// Whether a participant runs.
+/// Whether a participant is running.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum Status {
-    /// It runs.
+    /// Running.
     #[default]
     Up,
-    /// It is frozen.
+    /// Frozen.
     Paused,
-    /// It is down.
+    /// Down.
     Crashed,
 }
 
-/// A message under way.
+/// A message in flight.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct FlightView {
-    /// Which.
+    /// Identifies the message.
     pub id: MessageId,
-    /// Position in [`About::messages`].
+    /// Index into [`About::messages`].
     pub kind: u8,
     /// When it was sent.
     pub sent_at: SimTime,
@@ -319,15 +321,15 @@ pub struct FlightView {
     pub deliver_at: SimTime,
     /// The event that sent it.
     pub cause: Step,
-    /// What becomes of it.
+    /// Whether it is delivered, held or lost.
     pub fate: Fate,
-    /// When its arrival was last changed, and how far along it was then, in parts per million: a dot
-    /// drawn from here never jumps back.
+    /// When its arrival time was last changed, and its progress at that time in parts per million. Animating
+    /// from this point keeps its dot from jumping back.
     pub retimed: (SimTime, u32),
 }
 
 impl FlightView {
-    /// How far along it is, from 0 to 1. While held it stays where it was caught.
+    /// The message's progress, from 0 to 1. A held message stays where it was stopped.
     pub fn progress(&self, now: SimTime) -> f64 {
         let start = f64::from(self.retimed.1) / 1e6;
         if self.fate == Fate::Held {

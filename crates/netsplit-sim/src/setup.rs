@@ -1,4 +1,4 @@
-//! What a world is made of: the compiled form of a scenario.
+//! The inputs of a world: the compiled form of a scenario.
 
 use std::collections::BTreeMap;
 
@@ -9,10 +9,10 @@ use crate::protocol::Protocol;
 use crate::time::SimTime;
 use crate::workload::ClientSpec;
 
-/// Everything that is fixed before a run begins, except what the protocol's own config says.
+/// Everything that is fixed before a run starts, except the protocol's own config.
 #[derive(Clone, Debug)]
 pub struct Setup {
-    /// The seed of every draw.
+    /// The seed for all random draws.
     pub seed: u64,
     /// The end of the run.
     pub until: SimTime,
@@ -20,52 +20,51 @@ pub struct Setup {
     pub servers: u16,
     /// The clients.
     pub clients: Vec<ClientSpec>,
-    /// How links behave unless `links` says otherwise.
+    /// The default link model, unless overridden in `links`.
     pub link: LinkModel,
-    /// Links that behave differently; a later entry wins.
+    /// Per-link overrides; a later entry wins.
     pub links: Vec<(Link, LinkModel)>,
-    /// What messages of a kind take on top of what their link takes: the legs of Bailis et al. 2012, where
-    /// writes, acknowledgements, reads and answers each have a distribution of their own.
+    /// Extra delay by message kind, added to the link's delay. These are the legs of Bailis et al. 2012,
+    /// where writes, acknowledgements, reads and responses each have their own distribution.
     pub kinds: Vec<(u8, Delay)>,
-    /// What a cut does to messages under way.
+    /// What a cut does to messages in flight.
     pub under_way: UnderWay,
-    /// How long a sync of the disk takes; at least one nanosecond.
+    /// The duration of a disk sync; at least one nanosecond.
     pub disk: Delay,
-    /// Clocks that are off from the beginning: who, by how many nanoseconds, and drift in parts per
-    /// million.
+    /// Initial clock errors: node, offset in nanoseconds, and drift in parts per million.
     pub clocks: Vec<(NodeId, i64, i32)>,
 }
 
-/// The protocol's parameters: everybody's, and those of servers that have their own.
+/// The protocol's parameters: a shared default and per-server overrides.
 pub struct Configs<P: Protocol> {
     everybody: P::Config,
     own: BTreeMap<NodeId, P::Config>,
 }
 
 impl<P: Protocol> Configs<P> {
-    /// The same for everybody.
+    /// Uses the same parameters for all participants.
     pub fn shared(everybody: P::Config) -> Self {
         Self { everybody, own: BTreeMap::new() }
     }
 
-    /// Gives a server its own.
+    /// Overrides the parameters for one server.
     pub fn give(&mut self, id: NodeId, config: P::Config) {
         self.own.insert(id, config);
     }
 
-    /// What most servers and all clients go by.
+    /// The default parameters, used by all clients and by servers without an override.
     pub fn everybody(&self) -> &P::Config {
         &self.everybody
     }
 
-    /// What this participant goes by.
+    /// The parameters that a participant uses.
     pub fn of(&self, id: NodeId) -> &P::Config {
         self.own.get(&id).unwrap_or(&self.everybody)
     }
 }
 
 impl Setup {
-    /// Who takes part.
+    /// The servers and clients of the run.
     pub fn topology(&self) -> Topology {
         Topology { servers: self.servers, clients: self.clients.len() as u16 }
     }

@@ -10,12 +10,12 @@ use thiserror::Error;
 use crate::bounded::nanoseconds;
 use crate::limits;
 
-/// A point in virtual time, in nanoseconds since the run began.
+/// A point in virtual time, in nanoseconds since the start of the run.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
 #[serde(transparent)]
 pub struct SimTime(#[serde(deserialize_with = "nanoseconds::<0, { limits::UNTIL }, _>")] pub u64);
 
-/// A length of virtual time, in nanoseconds.
+/// A span of virtual time, in nanoseconds.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
 #[serde(transparent)]
 pub struct SimDuration(#[serde(deserialize_with = "nanoseconds::<0, { limits::DURATION }, _>")] pub u64);
@@ -26,43 +26,43 @@ impl SimTime {
     /// Later than any moment a run can reach.
     pub const MAX: Self = Self(u64::MAX);
 
-    /// The moment that many milliseconds after the start.
+    /// The time `millis` milliseconds after the start.
     pub const fn from_millis(millis: u64) -> Self {
         Self(millis * 1_000_000)
     }
 
-    /// How long after `earlier` this is; zero if it is not after it.
+    /// The time elapsed since `earlier`, saturating at zero.
     pub const fn since(self, earlier: Self) -> SimDuration {
         SimDuration(self.0.saturating_sub(earlier.0))
     }
 }
 
 impl SimDuration {
-    /// No time at all.
+    /// The zero duration.
     pub const ZERO: Self = Self(0);
 
-    /// That many microseconds.
+    /// Creates a duration from microseconds.
     pub const fn from_micros(micros: u64) -> Self {
         Self(micros * 1_000)
     }
 
-    /// That many milliseconds.
+    /// Creates a duration from milliseconds.
     pub const fn from_millis(millis: u64) -> Self {
         Self(millis * 1_000_000)
     }
 
-    /// That many seconds.
+    /// Creates a duration from seconds.
     pub const fn from_secs(secs: u64) -> Self {
         Self(secs * 1_000_000_000)
     }
 }
 
-/// A text that is no length of time.
+/// The error for a string that is not a valid duration.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Error)]
 #[error("a time is a number with a unit, such as 1.5s, 300ms, 20us or 2m")]
 pub struct NotADuration;
 
-/// Unit and nanoseconds; longer names first, so that `ms` is not taken for `s`.
+/// Unit suffixes and their nanoseconds. `ms` comes before `s` so that it is not mistaken for it.
 const UNITS: [(&str, u64); 7] = [
     ("ns", 1),
     ("us", 1_000),
@@ -76,7 +76,7 @@ const UNITS: [(&str, u64); 7] = [
 impl FromStr for SimDuration {
     type Err = NotADuration;
 
-    /// As people write it: `1.5s`, `300ms`, `2m`. More than there can be is the most there can be.
+    /// Parses `1.5s`, `300ms` or `2m`. Values that overflow saturate at the maximum.
     fn from_str(text: &str) -> Result<Self, NotADuration> {
         let unit = UNITS.iter().find_map(|(name, nanos)| Some((text.strip_suffix(name)?, *nanos)));
         let (number, nanos) = unit.ok_or(NotADuration)?;
@@ -87,13 +87,13 @@ impl FromStr for SimDuration {
         {
             return Err(NotADuration);
         }
-        // Only a number of twenty digits cannot be read.
+        // Parsing fails only on overflow, which takes twenty digits.
         let whole = whole.parse::<u64>().unwrap_or(u64::MAX).saturating_mul(nanos);
         Ok(Self(whole.saturating_add(part_of(nanos, fraction))))
     }
 }
 
-/// This fraction of a unit, in nanoseconds; what is less than one is cut off.
+/// Converts a decimal fraction of `unit` to nanoseconds, truncating the remainder.
 fn part_of(unit: u64, fraction: &str) -> u64 {
     let (mut rest, mut sum) = (unit, 0);
     for digit in fraction.bytes() {
@@ -107,7 +107,7 @@ fn part_of(unit: u64, fraction: &str) -> u64 {
 impl Add<SimDuration> for SimTime {
     type Output = Self;
     fn add(self, rhs: SimDuration) -> Self {
-        // The limits of a run keep every time far below this; saturating keeps a hostile link harmless.
+        // Run limits keep all times far below overflow; saturating makes a malicious URL harmless.
         Self(self.0.saturating_add(rhs.0))
     }
 }
@@ -133,20 +133,20 @@ impl Add for SimDuration {
 }
 
 impl fmt::Display for SimTime {
-    /// Seconds with milliseconds, as the page and the traces show it: `1.284 s`.
+    /// Formats as seconds with milliseconds, as on the page and in traces: `1.284 s`.
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         seconds(f, self.0)
     }
 }
 
-/// Whole seconds and milliseconds with the mark of the reader's language.
+/// Writes seconds and milliseconds with the current language's decimal separator.
 fn seconds(f: &mut fmt::Formatter<'_>, nanos: u64) -> fmt::Result {
     let mark = netsplit_words::language().decimal;
     write!(f, "{}{mark}{:03} s", nanos / 1_000_000_000, nanos / 1_000_000 % 1_000)
 }
 
 impl fmt::Display for SimDuration {
-    /// In the unit a person would choose: `850 ns`, `12.5 µs`, `407 ms`, `1.284 s`; in German `1,284 s`.
+    /// Formats in a suitable unit: `850 ns`, `12.5 µs`, `407 ms`, `1.284 s`; in German `1,284 s`.
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         let mark = netsplit_words::language().decimal;
         match self.0 {

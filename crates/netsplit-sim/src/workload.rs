@@ -1,4 +1,4 @@
-//! What clients ask, and when: workloads as data, drawn from keyed randomness.
+//! Client workloads as data: which operations are issued and when, drawn from keyed randomness.
 
 use serde::{Deserialize, Deserializer, Serialize};
 
@@ -15,92 +15,93 @@ use crate::zipf::zipf;
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct ClientSpec {
-    /// The server it turns to first; without one it begins with `n1`.
+    /// The server that the client contacts first; defaults to `n1`.
     pub home: Option<NodeId>,
-    /// Whether it turns to a server drawn anew for each operation of its workload.
+    /// Whether the client picks a random server for each operation of its workload.
     pub roaming: bool,
-    /// What it asks.
+    /// The operations that the client issues.
     pub workload: Workload,
 }
 
-/// When a client's operations come and what they are.
+/// The operations that a client issues, and their timing.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(from = "WrittenWorkload", into = "WrittenWorkload")]
 pub enum Workload {
-    /// Operations at given times; one that finds the client busy waits its turn.
+    /// Operations at fixed times; an operation is queued if the client is busy.
     Script(Vec<(SimTime, Operation)>),
-    /// Arrivals that do not wait for answers: gaps are drawn, and those that find the client busy queue.
+    /// Open loop: operations arrive at random intervals without waiting for responses, and are queued if the
+    /// client is busy.
     Open {
-        /// When the first gap begins.
+        /// The start of the first gap.
         start: SimTime,
         /// The gap between arrivals.
         gap: Delay,
-        /// What is asked.
+        /// The operation mix.
         mix: Mix,
-        /// How many operations at most.
+        /// Maximum number of operations.
         count: u32,
     },
-    /// The next operation comes a while after the last answer.
+    /// Closed loop: each operation starts some time after the previous response.
     Closed {
-        /// When the first operation comes.
+        /// The time of the first operation.
         start: SimTime,
-        /// From an answer to the next operation.
+        /// The think time between a response and the next operation.
         think: Delay,
-        /// What is asked.
+        /// The operation mix.
         mix: Mix,
-        /// How many operations at most.
+        /// Maximum number of operations.
         count: u32,
     },
-    /// Writes to a fresh key and, a while after the answer, reads it: one trial after the other of how
-    /// stale a read is (Bailis et al. 2012, §5.1).
+    /// Writes a fresh key and reads it some time after the response. Each pair is one trial that measures
+    /// staleness (Bailis et al. 2012, §5.1).
     Pairs {
-        /// When the first write comes.
+        /// The time of the first write.
         start: SimTime,
-        /// From the answer to a write to its read: the paper's *t*.
+        /// The delay between a write's response and its read: the paper's *t*.
         lag: SimDuration,
-        /// From the answer to a read to the next write.
+        /// The delay between a read's response and the next write.
         gap: SimDuration,
-        /// How many pairs at most.
+        /// Maximum number of pairs.
         count: u32,
     },
 }
 
-/// Which operations a generated workload makes. Written values are distinct across all clients.
+/// The operation mix of a generated workload. Written values are distinct across all clients.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Mix {
     /// Number of keys, at least one.
     pub keys: u32,
     /// How a key is chosen.
     pub choice: KeyChoice,
-    /// Share of reads in parts per million; the rest are updates.
+    /// Fraction of reads in parts per million; the rest are updates.
     pub reads_ppm: u32,
-    /// What an update is.
+    /// The kind of update.
     pub update: Update,
 }
 
 /// How a workload chooses among its keys.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum KeyChoice {
-    /// Each as often as any other.
+    /// All keys are equally likely.
     #[default]
     Uniform,
-    /// By Zipf's law: the k-th with a probability proportional to `1 / k^s`.
+    /// Zipf's law: the k-th key has a probability proportional to `1 / k^s`.
     Zipf {
         /// The exponent s, in thousandths.
         exponent_milli: u32,
     },
 }
 
-/// What an update of a generated workload is.
+/// The kind of update that a generated workload issues.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "snake_case")]
 pub enum Update {
-    /// A write of a fresh value.
+    /// Writes a fresh value.
     #[default]
     Write,
-    /// Adds one, to a counter.
+    /// Increments a counter by one.
     Increment,
-    /// Adds a fresh element, to a set.
+    /// Adds a fresh element to a set.
     Insert,
 }
 
@@ -111,13 +112,13 @@ impl<'de> Deserialize<'de> for Update {
 }
 
 impl Mix {
-    /// Reads and writes of keys chosen evenly.
+    /// Reads and writes with uniformly chosen keys.
     pub const fn uniform(keys: u32, reads_ppm: u32) -> Self {
         Self { keys, choice: KeyChoice::Uniform, reads_ppm, update: Update::Write }
     }
 
-    /// The `index`-th operation of `client`, one of `clients`. Clients take turns with the values they
-    /// write, so that small clusters write small numbers.
+    /// The `index`-th operation of `client`, out of `clients` clients. Written values are assigned
+    /// round-robin, so that small clusters write small numbers.
     pub fn operation(&self, seed: u64, client: NodeId, clients: u16, index: u32) -> Operation {
         let mut draw = Draw::keyed(seed, Stream::Node(client), Purpose::Choice, u64::from(index));
         let key = self.choice.key(self.keys.max(1), &mut draw);
@@ -147,17 +148,17 @@ fn fresh_value(client: NodeId, clients: u16, index: u32) -> i64 {
     i64::from(index) * i64::from(clients) + i64::from(client.index()) + 1
 }
 
-/// An arrival: when the `index`-th operation of a workload comes.
+/// The arrival time of a workload's `index`-th operation.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Arrival {
-    /// At this time, whatever happens.
+    /// At a fixed time.
     At(SimTime),
-    /// That long after the previous answer.
+    /// This long after the previous response.
     AfterAnswer(SimDuration),
 }
 
 impl Workload {
-    /// When operation `index` arrives, given when the one before it arrived; `None` after the last.
+    /// The arrival of operation `index`, given the previous arrival time; `None` after the last operation.
     pub fn arrival(&self, seed: u64, client: NodeId, index: u32, previous: SimTime) -> Option<Arrival> {
         let gap = |model: &Delay| {
             model.sample(&mut Draw::keyed(seed, Stream::Node(client), Purpose::Arrival, u64::from(index)))
@@ -176,12 +177,12 @@ impl Workload {
         }
     }
 
-    /// Whether the next operation waits for the answer to the one before.
+    /// Returns whether each operation waits for the previous response.
     pub fn waits_for_answers(&self) -> bool {
         matches!(self, Self::Closed { .. } | Self::Pairs { .. })
     }
 
-    /// What operation `index` of `client`, one of `clients`, asks; `None` after the last.
+    /// Operation `index` of `client`, out of `clients` clients; `None` after the last operation.
     pub fn operation(&self, seed: u64, client: NodeId, clients: u16, index: u32) -> Option<Operation> {
         match self {
             Self::Script(operations) => operations.get(index as usize).map(|(_, operation)| *operation),

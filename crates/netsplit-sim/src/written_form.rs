@@ -1,4 +1,4 @@
-//! How delays, operations and workloads stand in documents, where that is not what their types look like.
+//! The serialized form of delays, operations and workloads, where it differs from their types.
 
 use serde::de::Error;
 use serde::{Deserialize, Deserializer, Serialize, Serializer};
@@ -26,7 +26,7 @@ impl<'de> Deserialize<'de> for Delay {
     }
 }
 
-/// What makes no sense in a delay whose numbers are all within their bounds.
+/// Returns the error in a delay that is invalid even though all its numbers are in range.
 fn nonsense(delay: &Delay) -> Option<String> {
     match delay {
         Delay::Uniform { min, max } if min > max => {
@@ -48,7 +48,7 @@ fn nonsense(delay: &Delay) -> Option<String> {
     }
 }
 
-/// A part of a mixture.
+/// A component of a mixture.
 #[derive(Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 struct Part<T> {
@@ -57,7 +57,7 @@ struct Part<T> {
     of: T,
 }
 
-/// The parts of a mixture, for `#[serde(with = …)]`.
+/// The components of a mixture, for `#[serde(with = …)]`.
 pub(crate) mod parts {
     use super::{Delay, Deserializer, Part, Serializer, limits, list};
 
@@ -78,13 +78,13 @@ pub(crate) mod parts {
 #[serde(expecting = "a pair [parts per million, nanoseconds]")]
 struct Point(#[serde(deserialize_with = "ppm")] u32, SimDuration);
 
-/// Reads the points of a measured delay.
+/// Deserializes the points of an empirical delay.
 pub(crate) fn points<'de, D: Deserializer<'de>>(from: D) -> Result<Vec<(u32, SimDuration)>, D::Error> {
     let points: Vec<Point> = list::<{ limits::DELAY_PARTS }, _, _>(from)?;
     Ok(points.into_iter().map(|Point(parts, value)| (parts, value)).collect())
 }
 
-/// `{"read": {"key": 0}}`. Without `replicas` the protocol's parameters say how many answer.
+/// `{"read": {"key": 0}}`. Without `replicas`, the protocol's parameters determine how many replicas respond.
 #[derive(Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub(crate) enum WrittenOperation {
@@ -128,7 +128,7 @@ pub(crate) struct Cas {
 #[serde(transparent)]
 struct Key(#[serde(deserialize_with = "whole::<0, { limits::KEYS - 1 }, _, _>")] u32);
 
-/// Reads a number that JavaScript holds exactly.
+/// Deserializes a number that JavaScript can represent exactly.
 fn number<'de, D: Deserializer<'de>>(from: D) -> Result<Value, D::Error> {
     signed::<{ limits::NUMBER as i64 - 1 }, _, _>(from).map(Value::Number)
 }
@@ -173,7 +173,7 @@ impl From<Operation> for WrittenOperation {
     }
 }
 
-/// `{"open": {"start": …, "gap": …, "keys": …, …}}`: what is drawn stands beside when.
+/// `{"open": {"start": …, "gap": …, "keys": …, …}}`: the mix fields are flattened next to the timing fields.
 #[derive(Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub(crate) enum WrittenWorkload {
@@ -183,7 +183,7 @@ pub(crate) enum WrittenWorkload {
     Pairs(Pairs),
 }
 
-/// An operation at its time.
+/// An operation with its scheduled time.
 #[derive(Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub(crate) struct Asked {
@@ -191,7 +191,7 @@ pub(crate) struct Asked {
     op: Operation,
 }
 
-/// Drawn workloads differ in what they call the time between two operations.
+/// Generated workloads differ only in the name of the field for the time between operations.
 macro_rules! drawn {
     ($name:ident, $wait:ident) => {
         #[derive(Serialize, Deserialize)]
@@ -252,7 +252,7 @@ fn zipf<'de, D: Deserializer<'de>>(from: D) -> Result<KeyChoice, D::Error> {
     Ok(exponent.map_or(KeyChoice::Uniform, |exponent_milli| KeyChoice::Zipf { exponent_milli }))
 }
 
-/// The exponent of Zipf's law; keys that are chosen evenly have none.
+/// Serializes as the Zipf exponent, or as none for uniformly chosen keys.
 impl Serialize for KeyChoice {
     fn serialize<S: Serializer>(&self, to: S) -> Result<S::Ok, S::Error> {
         match self {

@@ -1,11 +1,11 @@
-//! Zipf's law: few keys are asked for often, many seldom. Touches floating point through `libm` only, like
-//! [`latency`](crate::latency), so that a draw has the same bits everywhere.
+//! Zipf's law: a few keys are requested often and many rarely. Like [`latency`](crate::latency), this module
+//! uses only `libm` for floating-point functions, so that draws are bit-identical on every platform.
 
 use crate::random::Draw;
 
-/// A number in `0 .. n`, the k-th (from one) with a probability proportional to `1 / k^s`, where `s` is
-/// `exponent_milli` thousandths. Rejection-inversion (Hörmann and Derflinger 1996), so that it takes no
-/// longer for many keys than for few.
+/// Samples a number in `0 .. n`, where the k-th (counting from one) has a probability proportional to `1 /
+/// k^s` and `s` is `exponent_milli` thousandths. Uses rejection-inversion (Hörmann and Derflinger 1996), so
+/// the cost does not depend on the number of keys.
 pub fn zipf(n: u32, exponent_milli: u32, draw: &mut Draw) -> u32 {
     let law = Law { exponent: f64::from(exponent_milli) / 1_000.0 };
     let n = f64::from(n.max(1));
@@ -21,7 +21,7 @@ pub fn zipf(n: u32, exponent_milli: u32, draw: &mut Draw) -> u32 {
     }
 }
 
-/// The hat `h(x) = x^-s`, its integral from one on, and the inverse of that.
+/// The hat function `h(x) = x^-s`, its integral from one, and the inverse of that integral.
 struct Law {
     exponent: f64,
 }
@@ -42,7 +42,7 @@ impl Law {
     }
 }
 
-/// `f(x) / x` for functions that are as steep as `x` at zero, where `s = 1` leads.
+/// `f(x) / x` for functions with slope one at zero, which is the case that `s = 1` produces.
 fn near_zero(x: f64, f: fn(f64) -> f64) -> f64 {
     if x.abs() > 1e-8 { f(x) / x } else { 1.0 }
 }
@@ -53,7 +53,7 @@ mod tests {
     use crate::id::NodeId;
     use crate::random::{Purpose, Stream};
 
-    /// How often each of `n` keys comes up in 100,000 draws.
+    /// The frequency of each of `n` keys in 100,000 draws.
     fn shares(n: u32, exponent_milli: u32) -> Vec<f64> {
         let mut counts = vec![0.0; n as usize];
         for index in 0..100_000 {

@@ -1,9 +1,9 @@
-//! Where stage coordinates lie on the element: a box kept free of the words round its edge.
+//! Maps stage coordinates to the element: a box that excludes the text around its edge.
 
 use crate::geometry::Point;
 use crate::layout::StageSize;
 
-/// The element in pixels, and the box inside it where the system stands.
+/// The element in pixels, and the inner box in which the system is drawn.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Board {
     /// The whole element.
@@ -14,7 +14,7 @@ pub struct Board {
     pub size: StageSize,
 }
 
-/// What the words round the edge take: above, below, and on each side.
+/// The space reserved for text at the top, at the bottom and on each side.
 struct Inset {
     top: f64,
     bottom: f64,
@@ -25,11 +25,11 @@ const WIDE: Inset = Inset { top: 88.0, bottom: 40.0, side: 0.0 };
 const NARROW: Inset = Inset { top: 96.0, bottom: 46.0, side: 6.0 };
 const SHORT: Inset = Inset { top: 56.0, bottom: 26.0, side: 0.0 };
 const TINY: Inset = Inset { top: 30.0, bottom: 20.0, side: 0.0 };
-/// Below this height words need more room than there is.
+/// Below this height there is not enough room for text.
 const LOW: f64 = 340.0;
 
 impl Board {
-    /// A stage element of this size.
+    /// Creates the board for a stage element of this size.
     pub fn new(width: f64, height: f64) -> Self {
         let inset = inset(width, height);
         let size = StageSize {
@@ -39,29 +39,29 @@ impl Board {
         Self { element: StageSize { width, height }, origin: Point::new(inset.side, inset.top), size }
     }
 
-    /// A stage point in pixels of the element.
+    /// Converts a stage point to element pixels.
     pub fn to_px(&self, p: Point) -> Point {
         self.origin + self.size.to_px(p)
     }
 
-    /// A pixel of the element as a stage point.
+    /// Converts element pixels to a stage point.
     pub fn to_stage(&self, px: Point) -> Point {
         self.size.to_stage(px - self.origin)
     }
 
-    /// Whether the stage is too low for words that signs can stand for.
+    /// Returns whether the stage is so short that symbols should replace text.
     pub fn is_low(&self) -> bool {
         self.element.height < LOW
     }
 
-    /// Whether a pixel is so far outside that what is dragged there goes away.
+    /// Returns whether a pixel is far enough outside that an item dragged there is removed.
     pub fn is_off(&self, px: Point) -> bool {
         const MARGIN: f64 = 6.0;
         let beyond = |v: f64, size: f64| v < -MARGIN || v > size + MARGIN;
         beyond(px.x, self.element.width) || beyond(px.y, self.element.height)
     }
 
-    /// The nearest pixel to `px` where something of this size, centred, still shows whole.
+    /// The pixel nearest to `px` at which a centred item of this size is fully visible.
     pub fn keep_inside(&self, px: Point, width: f64, height: f64) -> Point {
         let keep =
             |v: f64, half: f64, size: f64| v.max(half.min(size / 2.0)).min((size - half).max(size / 2.0));
@@ -72,7 +72,7 @@ impl Board {
     }
 }
 
-/// The style sheet sets the words smaller at the same sizes.
+/// The style sheet shrinks the text at the same breakpoints.
 fn inset(width: f64, height: f64) -> Inset {
     match height {
         ..240.0 => TINY,

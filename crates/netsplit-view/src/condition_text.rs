@@ -1,4 +1,4 @@
-//! The conditions of a run in words, and what a protocol promises under them.
+//! Descriptions of a run's conditions, and of what a protocol promises under them.
 
 use netsplit_scenarios::promises::Promise;
 use netsplit_sim::conditions::Condition;
@@ -8,10 +8,10 @@ use netsplit_words::{say, word};
 
 use crate::format;
 
-/// The choices for one part of a system model, from the strongest assumption on: value, name, and what it does to a run.
+/// The choices for one part of a system model, strongest assumption first: value, name, and effect on a run.
 pub type Choices<T> = [(T, &'static str, &'static str); 3];
 
-/// Of time.
+/// Timing assumptions.
 pub const TIMINGS: Choices<Timing> = [
     (
         Timing::Synchronous,
@@ -32,7 +32,7 @@ pub const TIMINGS: Choices<Timing> = [
     ),
 ];
 
-/// Of links.
+/// Link assumptions.
 pub const DELIVERIES: Choices<Delivery> = [
     (Delivery::Reliable, word!("reliable"), word!("Every message arrives, once. There are no walls.")),
     (
@@ -47,7 +47,7 @@ pub const DELIVERIES: Choices<Delivery> = [
     ),
 ];
 
-/// Of servers.
+/// Server failure assumptions.
 pub const FAILURES: Choices<Failures> = [
     (Failures::CrashStop, word!("crash-stop"), word!("A server that has crashed never comes back.")),
     (
@@ -64,7 +64,7 @@ pub const FAILURES: Choices<Failures> = [
     ),
 ];
 
-/// A condition as a sentence.
+/// Describes a condition in a sentence.
 pub fn told(condition: &Condition, run: &dyn Run) -> String {
     match condition {
         Condition::Regions(regions) => {
@@ -104,7 +104,7 @@ pub fn told(condition: &Condition, run: &dyn Run) -> String {
     }
 }
 
-/// The names of the parts that are chosen.
+/// The names of the selected parts.
 fn names(model: &SystemModel) -> Vec<String> {
     let names = [
         model.timing.map(|timing| TIMINGS[timing as usize].1),
@@ -114,7 +114,8 @@ fn names(model: &SystemModel) -> Vec<String> {
     names.into_iter().flatten().map(|name| netsplit_words::told(name).to_owned()).collect()
 }
 
-/// Whether a promise is made in a model, if that is decided by what is chosen; and the same in a sentence.
+/// Returns whether a promise applies in a model (`None` if the selected parts do not decide it), and a
+/// sentence that says so.
 pub fn promised(promise: &Promise, model: &SystemModel) -> (Option<bool>, String) {
     let (timing, delivery, failures) = promise.needs;
     let lacking = |assumed: SystemModel| {

@@ -1,10 +1,9 @@
-//! What could have influenced what: the causal past and future of an event, and what a participant can
-//! know. Influence travels along a participant's own events and from the sending of a message to its
-//! handling (Lamport's happened-before); a wall, a lost message or a clock carries none.
+//! Causality: the causal past and future of an event, and what a participant can know. Influence travels
+//! along a participant's own events and from the sending of a message to its handling (Lamport's
+//! happened-before); walls, lost messages and clocks carry none.
 //!
-//! The past of an event holds, of each participant, everything up to some event, and its future
-//! everything from some event on. So a cone is one step for each participant, and asking whether
-//! something lies in it is one comparison.
+//! An event's past contains a prefix of each participant's events, and its future contains a suffix. A cone
+//! is therefore one step per participant, and testing membership takes one comparison.
 
 use netsplit_sim::event::{Arrival, Event, EventKind};
 use netsplit_sim::id::{NodeId, Step, Topology};
@@ -14,16 +13,16 @@ use netsplit_words::say;
 use crate::events_by_time;
 use crate::format;
 
-/// How something lies to an event.
+/// The causal relation of an event or message to a reference event.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Influence {
     /// It could have influenced the event.
     Past,
-    /// It is the event.
+    /// It is the reference event.
     Itself,
     /// The event could have influenced it.
     Future,
-    /// Neither knew of the other.
+    /// The two are concurrent.
     Apart,
 }
 
@@ -33,34 +32,34 @@ pub struct Cone {
     topology: Topology,
     /// The event.
     pub of: Step,
-    /// The past of this event, itself included; of a message the event that sent it.
+    /// The past of this event, including the event itself; for a message, the past of the event that sent it.
     past: Past,
-    /// By position of the participant: the first event in the future, if there is one.
+    /// The first event in the future, if any, indexed by participant position.
     future: Vec<Option<Step>>,
-    /// Whether the future was followed only so far, or through a stretch that was forgotten.
+    /// Whether tracing the future hit the limit or crossed evicted events.
     pub future_is_cut_short: bool,
 }
 
-/// By position of the participant: the last event in the past.
+/// The last event in the past, indexed by participant position.
 #[derive(Clone, Debug, PartialEq, Eq)]
 struct Past {
     latest: Vec<Option<Step>>,
     cut_short: bool,
 }
 
-/// More events than this are not followed in either direction.
+/// Maximum number of events traced in each direction.
 const MOST: u64 = 50_000;
 
 impl Cone {
-    /// The cone of an event; nothing if it was forgotten. What is done to the whole system, such as a
-    /// wall, has neither past nor future.
+    /// The cone of an event; `None` if the event was evicted. A system-wide intervention, such as a wall, has
+    /// neither past nor future.
     pub fn of(run: &dyn Run, step: Step) -> Option<Self> {
         run.event(step)?;
         Some(Self::between(run, step, step))
     }
 
-    /// The cone of a message: the past of its sending and the future of its handling. Nothing comes of
-    /// one that was not handled.
+    /// The cone of a message: the past of its sending and the future of its handling. An unhandled message
+    /// has no future.
     pub fn of_message(run: &dyn Run, sent: Step, arrived: Option<Step>) -> Self {
         match arrived {
             Some(arrived) => Self::between(run, sent, arrived),
@@ -73,19 +72,19 @@ impl Cone {
         Self { topology: run.topology(), of: last, past: Past::of(run, first), future, future_is_cut_short }
     }
 
-    /// Whether the past was followed only so far, or through a stretch that was forgotten.
+    /// Returns whether tracing the past hit the limit or crossed evicted events.
     pub fn past_is_cut_short(&self) -> bool {
         self.past.cut_short
     }
 
-    /// How an event lies to it.
+    /// Classifies an event relative to the cone.
     pub fn event(&self, run: &dyn Run, event: &Event) -> Influence {
         if event.step == self.of {
             return Influence::Itself;
         }
         match events_by_time::participant(run, event) {
             Some(id) if acts(event) => self.at(id, event.step),
-            // It came of its cause, and nothing came of it.
+            // The event follows from its cause but has no effects of its own.
             _ => match event.cause.and_then(|cause| run.event(cause)).map(|cause| self.event(run, cause)) {
                 Some(Influence::Itself | Influence::Future) => Influence::Future,
                 _ => Influence::Apart,
@@ -93,8 +92,8 @@ impl Cone {
         }
     }
 
-    /// How a message lies to it: one whose handling could have influenced it, or whose sending it could
-    /// have influenced.
+    /// Classifies a message: in the past if its handling could have influenced the event, in the future if
+    /// the event could have influenced its sending.
     pub fn message(&self, from: (NodeId, Step), handled: Option<(NodeId, Step)>) -> Influence {
         let lies =
             |(id, step): (NodeId, Step)| if step == self.of { Influence::Itself } else { self.at(id, step) };
@@ -117,13 +116,14 @@ impl Cone {
         }
     }
 
-    /// The last event of a participant in the past, and the first in the future.
+    /// A participant's last event in the past and its first event in the future.
     pub fn reach(&self, id: NodeId) -> (Option<Step>, Option<Step>) {
         let position = self.topology.position(id);
         (self.past.latest[position], self.future[position])
     }
 
-    /// Both in a sentence each: `Could have been influenced by n1 up to 0.412 s and c1 up to 0.398 s.`
+    /// Describes the past and the future in one sentence each: `Could have been influenced by n1 up to 0.412
+    /// s and c1 up to 0.398 s.`
     pub fn words(&self, run: &dyn Run) -> [String; 2] {
         let of = run.event(self.of).and_then(|event| events_by_time::participant(run, event));
         let (mut past, mut future) = (Vec::new(), Vec::new());
@@ -149,8 +149,8 @@ fn far(sentence: String, cut_short: bool) -> String {
     if cut_short { say!("{sentence} It was not followed any farther.", sentence) } else { sentence }
 }
 
-/// Whether a participant did or learnt anything by this event. What waits at a paused server, or finds
-/// a crashed one, told it nothing.
+/// Returns whether a participant did or learnt anything in this event. An event that waits at a paused server
+/// or reaches a crashed one conveys nothing.
 fn acts(event: &Event) -> bool {
     match event.kind {
         EventKind::Deliver { arrival, .. } => arrival == Arrival::Handled,
@@ -160,14 +160,14 @@ fn acts(event: &Event) -> bool {
     }
 }
 
-/// Who sent what this event handles, and by which event.
+/// The sender of the message that this event handles, and the step that sent it.
 fn sender(event: &Event) -> Option<(NodeId, Step)> {
     let EventKind::Deliver { message, arrival: Arrival::Handled, .. } = event.kind else { return None };
     Some((message.link.from, event.cause?))
 }
 
 impl Past {
-    /// Everything up to and including this event.
+    /// The causal past up to and including this event.
     fn of(run: &dyn Run, step: Step) -> Self {
         let topology = run.topology();
         let mut past = Self { latest: vec![None; topology.len()], cut_short: false };
@@ -179,7 +179,7 @@ impl Past {
         past.latest[topology.position(own)] = Some(step);
         let floor = step.0.saturating_sub(MOST);
         for earlier in (floor + 1..=step.0).rev().map(Step) {
-            // Nothing found below this step could be later than what is found already.
+            // No earlier step can improve on the events already found.
             if past.latest.iter().all(|latest| latest.is_some_and(|latest| latest > earlier)) {
                 return past;
             }
@@ -189,7 +189,7 @@ impl Past {
         past
     }
 
-    /// Takes in what an event learnt of, if the event belongs to the past.
+    /// If the event is in the past, extends the past to the sender of the message that it handled.
     fn take(&mut self, run: &dyn Run, topology: Topology, step: Step) {
         let Some(event) = run.event(step) else {
             self.cut_short = true;
@@ -203,7 +203,7 @@ impl Past {
     }
 }
 
-/// The first event of each participant after this one that it could have influenced.
+/// Each participant's first later event that this event could have influenced.
 fn future(run: &dyn Run, step: Step) -> (Vec<Option<Step>>, bool) {
     let topology = run.topology();
     let mut first = vec![None; topology.len()];
@@ -232,18 +232,18 @@ fn future(run: &dyn Run, step: Step) -> (Vec<Option<Step>>, bool) {
     (first, cut_short || end < known)
 }
 
-/// What a participant can know at the cursor: its causal past. It sees no wall, no crash and nothing
-/// that nobody told it.
+/// What a participant can know at the cursor: its causal past. It cannot see walls, crashes or anything that
+/// no message has told it.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Knowledge {
     topology: Topology,
-    /// Who.
+    /// The observing participant.
     pub of: NodeId,
     past: Past,
 }
 
 impl Knowledge {
-    /// What `id` can know at the cursor.
+    /// Computes what `id` can know at the cursor.
     pub fn of(run: &dyn Run, id: NodeId) -> Self {
         let topology = run.topology();
         let own = |event: &&Event| acts(event) && events_by_time::participant(run, event) == Some(id);
@@ -256,27 +256,27 @@ impl Knowledge {
         Self { topology, of: id, past }
     }
 
-    /// The latest event of a participant that it can know of; nothing before the boot is done.
+    /// The latest event of `id` that the observer can know of; `None` if it knows of nothing since boot.
     pub fn latest(&self, id: NodeId) -> Option<Step> {
         self.past.latest[self.topology.position(id)]
     }
 
-    /// Whether it can know of an event of a participant.
+    /// Returns whether the observer can know of `id`'s event at `step`.
     pub fn knows(&self, id: NodeId, step: Step) -> bool {
         id == self.of || step == Step(0) || self.latest(id).is_some_and(|latest| step <= latest)
     }
 
-    /// Whether it can know of an event.
+    /// Returns whether the observer can know of an event.
     pub fn knows_event(&self, run: &dyn Run, event: &Event) -> bool {
         events_by_time::participant(run, event).is_some_and(|id| acts(event) && self.knows(id, event.step))
     }
 
-    /// Whether a participant is still as it can know it to be.
+    /// Returns whether the observer's knowledge of `id` is up to date.
     pub fn is_current(&self, run: &dyn Run, id: NodeId) -> bool {
         self.knows(id, run.changed_at(id))
     }
 
-    /// Of each other participant, how far it can be known: `n3 as it was at 0.912 s, 188 ms ago`.
+    /// Describes how recent the knowledge of each other participant is: `n3 as it was at 0.912 s, 188 ms ago`.
     pub fn words(&self, run: &dyn Run) -> Vec<(NodeId, String)> {
         let others = self.topology.everyone().filter(|id| *id != self.of);
         others.map(|id| (id, self.words_of(run, id))).collect()

@@ -1,4 +1,4 @@
-//! The stage without looking: tables and lists with names, and what to announce.
+//! A text alternative to the stage: named tables and lists, and announcements.
 
 use netsplit_sim::id::{MessageId, NodeId, Step, WallId};
 use netsplit_sim::run::Run;
@@ -14,33 +14,33 @@ use crate::stage::StagePicture;
 pub struct StateText {
     /// `At 1.284 s, after 214 events.`
     pub heading: String,
-    /// Servers and clients, in words.
+    /// Descriptions of the servers and clients.
     pub nodes: Vec<(NodeId, String)>,
-    /// Links with something to tell.
+    /// Descriptions of the noteworthy links.
     pub links: Vec<String>,
-    /// Walls, by what they separate.
+    /// Walls, described by what they separate.
     pub walls: Vec<(WallId, String)>,
     /// What each side can still do.
     pub sides: Vec<String>,
-    /// Messages under way, at most 200.
+    /// Messages in flight, at most 200.
     pub messages: Vec<MessageText>,
-    /// How many more are under way.
+    /// Number of further messages in flight.
     pub more_messages: usize,
 }
 
-/// A message in words.
+/// The description of a message.
 #[derive(Clone, Debug, PartialEq)]
 pub struct MessageText {
-    /// Which.
+    /// Identifies the message.
     pub id: MessageId,
     /// `RequestVote term 3, from n4 to n2, arrives at 1.303 s`.
     pub text: String,
 }
 
-/// Messages listed at most.
+/// Maximum number of messages listed.
 pub const MOST_MESSAGES: usize = 200;
 
-/// The text view; `stage` is the picture of the same moment.
+/// Builds the text view; `stage` is the view model for the same moment.
 pub fn describe_state(run: &dyn Run, stage: &StagePicture) -> StateText {
     let messages = messages(run);
     let servers = stage.nodes.iter().map(|node| (node.id, node.accessible.clone()));
@@ -69,7 +69,7 @@ pub fn describe_state(run: &dyn Run, stage: &StagePicture) -> StateText {
     }
 }
 
-/// The messages under way in words, at most [`MOST_MESSAGES`].
+/// Describes the messages in flight, at most [`MOST_MESSAGES`].
 pub fn messages(run: &dyn Run) -> Vec<MessageText> {
     let mut flights = Vec::new();
     run.flights(&mut flights);
@@ -86,17 +86,16 @@ pub fn messages(run: &dyn Run) -> Vec<MessageText> {
     words.collect()
 }
 
-/// What to announce.
+/// An announcement.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Narration {
     /// One or two sentences.
     pub text: String,
-    /// Whether it interrupts: a property was broken.
+    /// Whether the announcement interrupts, because a property was violated.
     pub urgent: bool,
 }
 
-/// What happened since a step, coalesced: the last notable sentence and how many came before it; a
-/// violation above all.
+/// Summarizes what happened since a step: a violation if there was one, otherwise the last notable event.
 pub fn narration(run: &dyn Run, since: Step) -> Option<Narration> {
     if let Some((_, found)) = run.violations().iter().rev().find(|(moment, _)| moment.step > since) {
         let title =

@@ -1,8 +1,9 @@
-//! Where two runs part: the first intervention that only one of them has, the first event that only one
-//! of them has, and who is another from then on.
+//! Finds where two runs diverge: the first intervention and the first event that only one of them has, and
+//! the participants that differ from then on.
 //!
-//! Events are the same if time, kind, identity and notes are, and what was decided of the messages sent;
-//! their numbers may differ. They are compared as far as both runs are known, interventions aside.
+//! Two events are equal if their time, kind, identity, notes and the fates of the messages they sent are
+//! equal; their step numbers may differ. Events are compared as far as both runs are known, ignoring
+//! interventions.
 
 mod lanes;
 mod told;
@@ -16,47 +17,47 @@ use netsplit_words::say;
 
 use walk::Walk;
 
-/// A run and what it is called.
+/// A run and its name.
 #[derive(Clone, Copy)]
 pub struct Named<'a> {
     /// The run.
     pub run: &'a dyn Run,
-    /// What sentences call it: `cut off`.
+    /// The name used in messages: `cut off`.
     pub name: &'a str,
 }
 
-/// What comparing two runs found.
+/// The result of comparing two runs.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Comparison {
-    /// What was done to one of them only, or to each another thing, first.
+    /// The first intervention that is in only one run or differs between them.
     pub done: Option<Difference>,
-    /// The first event that only one has, or that is another in each.
+    /// The first event that is in only one run or differs between them.
     pub event: Option<Difference>,
-    /// Participants to whom something else happens, each with when that begins.
+    /// The participants whose events differ, each with the time of its first difference.
     pub lanes: Vec<(NodeId, SimTime)>,
-    /// How far both are known, and so compared.
+    /// The time up to which both runs are known and were compared.
     pub compared_to: SimTime,
-    /// Everything in one or two sentences.
+    /// A summary in one or two sentences.
     pub sentence: String,
-    /// Whether stretches that either run forgot were left out.
+    /// Whether ranges evicted from either run were skipped.
     pub forgot: bool,
 }
 
-/// Something that is in one run only, or another in each.
+/// An event or intervention that is in only one run or differs between them.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Difference {
-    /// When it shows first.
+    /// When the difference first appears.
     pub at: SimTime,
-    /// In the one run, if it is in it.
+    /// Its moment in the first run, if it occurs there.
     pub here: Option<Moment>,
-    /// In the other.
+    /// Its moment in the second run, if it occurs there.
     pub there: Option<Moment>,
-    /// What it is.
+    /// A description of the difference.
     pub sentence: String,
 }
 
-/// Compares two runs from a time on, before which they are known to be the same: that of the fork for
-/// two branches, or zero.
+/// Compares two runs starting at `since`, before which they are known to be identical: the fork time for two
+/// branches, otherwise zero.
 pub fn compare(one: Named<'_>, other: Named<'_>, since: SimTime) -> Comparison {
     let compared_to = frontier(one.run).min(frontier(other.run));
     let done = told::done(one, other, compared_to);
@@ -81,12 +82,12 @@ pub fn compare(one: Named<'_>, other: Named<'_>, since: SimTime) -> Comparison {
     Comparison { sentence, done, event, lanes: lanes.unwrap_or_default(), compared_to, forgot: walk.forgot }
 }
 
-/// How far a run is known.
+/// The time up to which a run is known.
 fn frontier(run: &dyn Run) -> SimTime {
     run.known().time.max(run.now())
 }
 
-/// Runs of different protocols have nothing in common from the beginning.
+/// Runs of different protocols differ from the start.
 fn strangers(one: Named<'_>, other: Named<'_>, done: Option<Difference>, compared_to: SimTime) -> Comparison {
     let titles = [one, other].map(|named| named.run.about().title);
     let everyone = one.run.topology().everyone();

@@ -1,4 +1,4 @@
-//! The kept events of a run by time: what pictures of a window walk instead of the whole run.
+//! Looks up a run's retained events by time, so that views of a window need not scan the whole run.
 
 use std::ops::RangeInclusive;
 
@@ -7,7 +7,7 @@ use netsplit_sim::id::{NodeId, Step};
 use netsplit_sim::run::Run;
 use netsplit_sim::time::SimTime;
 
-/// The first step that is not before `time`; the one after the latest kept if none is.
+/// The first step at or after `time`, or else the step after the last retained one.
 pub(crate) fn first_at(run: &dyn Run, time: SimTime) -> Step {
     partition(run, |event| event.time < time)
 }
@@ -17,15 +17,15 @@ pub(crate) fn first_after(run: &dyn Run, time: SimTime) -> Step {
     partition(run, |event| event.time <= time)
 }
 
-/// The first step kept after `time`; the one after the latest known if none is.
+/// The first retained step after `time`, or else the step after the last known one.
 pub(crate) fn end_after(run: &dyn Run, time: SimTime) -> Step {
     let next = first_after(run, time);
     let known = run.known().step;
     events(run, next.0..=known.0).next().map_or(Step(known.0 + 1), |event| event.step)
 }
 
-/// The step after the last one kept for which `before` holds: what was forgotten next to it counts as
-/// coming after.
+/// The step after the last retained event that satisfies `before`. Evicted events at the boundary count as
+/// coming after it.
 fn partition(run: &dyn Run, before: impl Fn(&Event) -> bool) -> Step {
     let pages = run.pages();
     let ended = |page: &&[Event]| page.last().is_some_and(&before);
@@ -35,7 +35,7 @@ fn partition(run: &dyn Run, before: impl Fn(&Event) -> bool) -> Step {
     Step(last.map_or(0, |event| event.step.0) + 1)
 }
 
-/// The events of these steps, in order, without those that were forgotten.
+/// The retained events in this step range, in order.
 pub(crate) fn events(run: &dyn Run, steps: RangeInclusive<u64>) -> impl DoubleEndedIterator<Item = &Event> {
     let (first, last) = (Step(*steps.start()), Step(*steps.end()));
     let mut pages = run.pages();
@@ -52,7 +52,7 @@ pub(crate) fn events(run: &dyn Run, steps: RangeInclusive<u64>) -> impl DoubleEn
     })
 }
 
-/// At whom an event happened, interventions at one participant included.
+/// The participant at which an event occurred, including the target of an intervention.
 pub(crate) fn participant(run: &dyn Run, event: &Event) -> Option<NodeId> {
     match event.kind {
         EventKind::Intervene { index, .. } => run.script().get(index as usize)?.what.target(),

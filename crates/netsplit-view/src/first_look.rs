@@ -1,4 +1,4 @@
-//! What somebody new to a cluster should look at: what it is for, and after a cut, who feels it.
+//! A hint for newcomers: what the cluster is for and, after a cut, which clients are affected.
 
 use netsplit_sim::id::Link;
 use netsplit_sim::run::Run;
@@ -8,7 +8,7 @@ use crate::format::names;
 use crate::groups::components;
 use crate::wall_picture::side_view;
 
-/// One sentence or two, for the walls that stand at the cursor.
+/// One or two sentences for the walls that are active at the cursor.
 pub fn first_look(run: &dyn Run) -> String {
     let whole =
         say!("These servers keep the same data. Cut the network between them: who still gets answers?");
@@ -48,7 +48,7 @@ mod tests {
     use crate::groups::sketch_for_groups;
     use crate::layout::Layout;
 
-    /// What is told after a cut between these servers with this client, and all others.
+    /// The hint after a cut that separates these servers and clients from all others.
     fn told(servers: &[u16], clients: &[u16]) -> String {
         let record = gallery::find(gallery::FIRST).expect("it is there").record().expect("it opens");
         let mut run = open(&record).expect("it runs");

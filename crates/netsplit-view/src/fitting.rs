@@ -1,12 +1,12 @@
-//! Which claims there is room for on the stage.
+//! Selects the claims that fit on the stage.
 
 use crate::verdict::{Chip, Mood};
 
-/// More claims than this would reach down to the nodes.
+/// More claims than this would overlap the nodes.
 const MOST: usize = 3;
 
-/// The claims there is room for: operations one by one give way first, since their total stands below
-/// them; conditions never do.
+/// The claims that fit. Individual operations are dropped first, because their total is shown below them;
+/// conditions are never dropped.
 pub fn fitting(chips: &[Chip]) -> Vec<&Chip> {
     let is_single = |chip: &Chip| chip.mood == Mood::Waiting && chip.moment.is_some();
     let singles = chips.iter().filter(|chip| is_single(chip)).count();

@@ -1,4 +1,4 @@
-//! Messages under way as dots: drawn on a canvas each frame, found again under a pointer.
+//! In-flight messages as dots, drawn on a canvas every frame and hit-tested against the pointer.
 
 use std::collections::BTreeMap;
 
@@ -17,49 +17,49 @@ use crate::wall;
 /// A message to draw.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Dot {
-    /// Which message; of a crowded link the one that is farthest along.
+    /// Identifies the message; on a crowded link, the one that is farthest along.
     pub id: MessageId,
-    /// Where, in stage coordinates.
+    /// The position, in stage coordinates.
     pub at: Point,
-    /// Its direction of travel in radians, as seen in pixels, clockwise from the right.
+    /// The direction of travel in pixel space, in radians clockwise from the right.
     pub heading: f64,
     /// Colour role.
     pub tone: Tone,
-    /// The letter of its kind.
+    /// The letter of the message's kind.
     pub letter: char,
-    /// How visible it is, from 1 to 0 for one that dies away.
+    /// The opacity, which goes from 1 to 0 as a lost message fades out.
     pub fade: f64,
-    /// What it looks like.
+    /// The dot's style.
     pub look: DotLook,
-    /// How many messages it stands for: more than one on a crowded link.
+    /// The number of messages that the dot represents; more than one on a crowded link.
     pub count: u32,
 }
 
-/// What a dot looks like besides its colour.
+/// A dot's style, apart from its colour.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum DotLook {
-    /// It is on its way.
+    /// In flight.
     Plain,
-    /// A second copy; drawn as a ring.
+    /// A duplicate, drawn as a ring.
     Duplicate,
-    /// It waits for a cut to end.
+    /// Held until a cut ends.
     Held,
-    /// It died where it is drawn; a cross goes over it.
+    /// Lost at this position, and drawn with a cross over it.
     Dying,
 }
 
 /// How messages move.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum Motion {
-    /// They glide.
+    /// Messages move smoothly.
     #[default]
     Glide,
-    /// They sit in three places: sent, under way, delivered.
+    /// Messages jump between three positions: sent, in flight and delivered.
     Slots,
 }
 
-/// Where messages die on each link, and memory that frames reuse. Make a new one whenever the step
-/// changes by an intervention, the layout or a sketch changes.
+/// The points where messages are lost on each link, and a buffer reused across frames. Create a new one
+/// whenever an intervention changes the step, or the layout or a sketch changes.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Flights {
     deaths: BTreeMap<Link, Death>,
@@ -67,19 +67,19 @@ pub struct Flights {
     views: Vec<FlightView>,
 }
 
-/// Where, and since when, messages die on a link.
+/// Where and since when messages are lost on a link.
 #[derive(Clone, Debug, Default, PartialEq)]
 struct Death {
-    /// How far along the link the wall stands.
+    /// The wall's position along the link.
     at: f64,
-    /// Since when the link is cut, or when it was last.
+    /// The start of the link's current or most recent cut.
     since: SimTime,
-    /// The walls that cut it now.
+    /// The walls that currently cut the link.
     walls: Vec<WallId>,
 }
 
 impl Flights {
-    /// Ready to draw the run as it is.
+    /// Prepares to draw the run in its current state.
     pub fn new(run: &dyn Run, scene: &Scene) -> Self {
         let mut flights = Self::default();
         for scheduled in run.script().iter().take(run.applied()) {
@@ -98,7 +98,7 @@ impl Flights {
         flights
     }
 
-    /// A link is cut since the first of the walls that hold it; messages die at the latest.
+    /// Records a cut. The link counts as cut since the first of its walls; messages are lost at the most recent wall.
     fn note_cut(&mut self, scene: &Scene, id: WallId, link: Link, since: SimTime) {
         let (a, b) = (scene.layout.at(link.from), scene.layout.at(link.to));
         let crossing = scene.sketches.get(&id).and_then(|sketch| wall::crossing(sketch, a, b));
@@ -110,14 +110,14 @@ impl Flights {
         death.walls.push(id);
     }
 
-    /// The wall no longer holds what it held.
+    /// Removes a wall from all the links that it cut.
     fn release(&mut self, id: WallId) {
         for death in self.deaths.values_mut() {
             death.walls.retain(|wall| *wall != id);
         }
     }
 
-    /// Fills `dots` with what is under way at `now`, which may lie a little after the run's cursor.
+    /// Fills `dots` with the messages in flight at `now`, which may be slightly after the run's cursor.
     pub fn dots(&mut self, run: &dyn Run, scene: &Scene, now: SimTime, motion: Motion, dots: &mut Vec<Dot>) {
         dots.clear();
         self.views.clear();
@@ -164,7 +164,7 @@ impl Flights {
         dot
     }
 
-    /// Where on the whole link a message that will not arrive dies.
+    /// The position on the whole link at which a message is lost; `None` if it is not lost.
     fn end(&self, way: &Way, flight: &FlightView) -> Option<f64> {
         Some(match flight.fate {
             Fate::Deliver | Fate::Held => return None,
@@ -177,7 +177,7 @@ impl Flights {
         })
     }
 
-    /// At the wall; one that was past it already when the wall went up dies where it was then.
+    /// A cut message is lost at the wall, or where it was when the wall went up if it had already passed.
     fn cut_end(&self, way: &Way, flight: &FlightView) -> f64 {
         let death = self.deaths.get(&flight.id.link);
         let Some(death) = death else { return 0.5 };
@@ -187,7 +187,7 @@ impl Flights {
         death.at.max(way.along(flight.progress(death.since)))
     }
 
-    /// One dot for all messages of a crowded link, with their number.
+    /// One dot with a count for all messages on a crowded link.
     fn crowded(&self, run: &dyn Run, way: &Way, crowd: &[FlightView], now: SimTime) -> Dot {
         let lead = crowd.iter().max_by(|a, b| a.progress(now).total_cmp(&b.progress(now)));
         let lead = lead.unwrap_or(&crowd[0]);
@@ -195,26 +195,26 @@ impl Flights {
     }
 }
 
-/// Lost messages are known until they would have arrived, by when they must have faded.
+/// Lost messages are retained only until they would have arrived, so they must fade out by then.
 fn fade(way: &Way, end: f64, along: f64) -> f64 {
     let fading = FADING.min(way.along(1.0) - end).max(0.01);
     (1.0 - (along - end) / fading).clamp(0.0, 1.0)
 }
 
-/// More messages than this on one directed link are drawn as one with a number.
+/// More messages than this on one directed link are drawn as one dot with a count.
 const CROWD: usize = 10;
-/// With more than this under way in total, three on one link are enough for that.
+/// With more than this many messages in flight in total, three on a link are enough to be merged.
 const MANY: usize = 600;
-/// Where the number of a crowded link stands; short of the middle, so that both directions show.
+/// The position of a crowded link's dot: short of the middle, so that both directions are visible.
 const CROWD_PLACE: f64 = 0.42;
-/// A dying message fades over this share of its link.
+/// A lost message fades out over this fraction of its link.
 const FADING: f64 = 0.35;
-/// Slots of messages under reduced motion.
+/// The positions of messages under reduced motion.
 const SENT: f64 = 0.25;
 const UNDER_WAY: f64 = 0.5;
 const DELIVERED: f64 = 0.75;
 
-/// The way of messages on one link, from rim to rim.
+/// The path of messages on one link, from node edge to node edge.
 pub(crate) struct Way {
     from: Point,
     to: Point,
@@ -232,22 +232,22 @@ impl Way {
         Self { from, to, heading: arm.y.atan2(arm.x), rims }
     }
 
-    /// The point at this share of the whole link.
+    /// The point at this fraction of the whole link.
     pub(crate) fn at(&self, along: f64) -> Point {
         self.from.towards(self.to, along)
     }
 
-    /// The share of the whole link at this progress.
+    /// Converts progress to a fraction of the whole link.
     pub(crate) fn along(&self, progress: f64) -> f64 {
         self.rims.0 + (1.0 - self.rims.0 - self.rims.1) * progress
     }
 
-    /// The progress at this share of the whole link; below zero behind the sender's rim.
+    /// Converts a fraction of the whole link to progress, which is negative behind the sender's edge.
     pub(crate) fn progress(&self, along: f64) -> f64 {
         (along - self.rims.0) / (1.0 - self.rims.0 - self.rims.1)
     }
 
-    /// The share of the whole link that lies nearest to a point, as seen in pixels.
+    /// The fraction of the whole link that is nearest to a point in pixel space.
     pub(crate) fn nearest(&self, scene: &Scene, at: Point) -> f64 {
         let from = scene.size.to_px(self.from);
         let (arm, reach) = (scene.size.to_px(self.to) - from, scene.size.to_px(at) - from);
@@ -281,7 +281,7 @@ fn delivered(run: &dyn Run, scene: &Scene, sizes: Sizes) -> Option<Dot> {
     })
 }
 
-/// The message under a pointer: the nearest whose target of at least 24 px holds the point, in pixels.
+/// The message under the pointer: the nearest one whose hit area (at least 24 px) contains the pixel.
 pub fn dot_at(dots: &[Dot], point_px: Point, size: StageSize, radius_px: f64) -> Option<MessageId> {
     let reach = radius_px.max(12.0);
     let near = dots.iter().map(|dot| (size.to_px(dot.at).distance(point_px), dot.id));

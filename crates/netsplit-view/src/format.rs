@@ -1,4 +1,4 @@
-//! Numbers, times and lists as people read them.
+//! Human-readable formatting of numbers, times and lists.
 
 use netsplit_sim::describe::{shown_key, shown_number, shown_value};
 use netsplit_sim::history::{Function, OpRow, Operation, Outcome, Value};
@@ -11,7 +11,7 @@ pub fn time(at: SimTime) -> String {
     at.to_string()
 }
 
-/// A length of time in the unit a person would choose: `407 ms`.
+/// A duration in a suitable unit: `407 ms`.
 pub fn duration(length: SimDuration) -> String {
     length.to_string()
 }
@@ -32,7 +32,7 @@ pub fn percent(ppm: u32) -> String {
     format!("{} %", digits.trim_end_matches('0').trim_end_matches(mark))
 }
 
-/// A number with a part, with the mark of the reader's language: `0.5`.
+/// A decimal number with the current language's decimal separator: `0.5`.
 pub fn decimal(number: impl std::fmt::Display) -> String {
     number.to_string().replace('.', language().decimal.encode_utf8(&mut [0; 4]))
 }
@@ -42,7 +42,7 @@ pub fn count(number: u64, one: &str, many: &str) -> String {
     format!("{} {}", grouped(number), if number == 1 { one } else { many })
 }
 
-/// A number with commas between thousands, or what the reader's language has there.
+/// A number with the current language's thousands separator.
 pub fn grouped(number: u64) -> String {
     let digits = number.to_string();
     let mut text = String::with_capacity(digits.len() + digits.len() / 3);
@@ -55,7 +55,7 @@ pub fn grouped(number: u64) -> String {
     text
 }
 
-/// Small numbers as words, as sentences want them: `two`, then `13`.
+/// Spells out small numbers for use in sentences: `two`, but `13`.
 pub fn in_words(number: usize) -> String {
     const WORDS: [&str; 13] = [
         word!("none"),
@@ -75,12 +75,12 @@ pub fn in_words(number: usize) -> String {
     WORDS.get(number).map_or_else(|| grouped(number as u64), |word| told(word).to_owned())
 }
 
-/// Names in a row: `n1, n5, c1`.
+/// A comma-separated list of names: `n1, n5, c1`.
 pub fn names(nodes: impl IntoIterator<Item = NodeId>) -> String {
     nodes.into_iter().map(|id| id.to_string()).collect::<Vec<_>>().join(", ")
 }
 
-/// Names as a sentence joins them: `n1, n5 and c1`.
+/// A list of names for use in a sentence: `n1, n5 and c1`.
 pub fn joined(parts: &[String]) -> String {
     match parts {
         [] => String::new(),
@@ -106,7 +106,7 @@ pub fn operation(operation: &Operation) -> String {
     operation.replicas.map_or(asked.clone(), |replicas| say!("{asked} by {replicas}", asked, replicas))
 }
 
-/// What kind of operation it is, as a noun: `write`.
+/// The kind of operation as a noun: `write`.
 pub fn function(function: Function) -> &'static str {
     match function {
         Function::Read => say!("read"),
@@ -117,16 +117,15 @@ pub fn function(function: Function) -> &'static str {
     }
 }
 
-/// Whether the clients of a run count: what they add up and read then is a number, and no letter stands for
-/// it. The first update tells; so many operations are looked at.
+/// Returns whether a run's clients use counters, whose values are shown as numbers rather than letters. The
+/// first update among the first 64 operations decides.
 pub fn counts(rows: &[OpRow]) -> bool {
     const LOOKED_AT: usize = 64;
     let mut updates = rows.iter().take(LOOKED_AT).filter(|row| row.operation.function != Function::Read);
     updates.next().is_some_and(|row| row.operation.function == Function::Add)
 }
 
-/// An operation with its answer: `x=D ✓`, `read x ✓ D`, `x=D ✗`, `x=D ?`; where clients
-/// [count](counts), `read x ✓ 4`.
+/// An operation with its response: `x=D ✓`, `read x ✓ D`, `x=D ✗`, `x=D ?`; for [counters](counts), `read x ✓ 4`.
 pub fn answered(asked: &Operation, outcome: Outcome, counts: bool) -> String {
     let asked_text = operation(asked);
     match outcome {
@@ -145,13 +144,13 @@ pub fn answered(asked: &Operation, outcome: Outcome, counts: bool) -> String {
     }
 }
 
-/// Several values side by side: `A | C`; of an empty set `none`.
+/// Several values side by side: `A | C`, or `none` for an empty set.
 pub fn shown_numbers(numbers: &[i64]) -> String {
     let shown: Vec<_> = numbers.iter().map(|number| shown_value(Value::Number(*number))).collect();
     if shown.is_empty() { say!("none").to_owned() } else { shown.join(" | ") }
 }
 
-/// Small digits below the line: `₁₂`. Zero is what has no such number.
+/// Subscript digits: `₁₂`. Zero means "no number" and gives an empty string.
 pub fn subscript(number: u64) -> String {
     if number == 0 {
         return String::new();
@@ -160,7 +159,7 @@ pub fn subscript(number: u64) -> String {
     number.to_string().chars().map(lowered).collect()
 }
 
-/// A sentence begins with a capital, unless it begins with a name such as `n1`.
+/// Capitalizes a sentence, unless it starts with a name such as `n1`.
 pub fn capital(text: &str) -> String {
     let mut sentence = text.to_owned();
     let is_name = text.chars().nth(1).is_some_and(|second| second.is_ascii_digit());

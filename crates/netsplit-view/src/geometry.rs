@@ -4,12 +4,12 @@ use crate::order;
 use std::f64::consts::{FRAC_PI_4, TAU};
 use std::ops::{Add, Mul, Sub};
 
-/// A point of the stage, per-mille of its box; also used for pixels where a function says so.
+/// A point on the stage, in per-mille of its box; also used for pixels where a function says so.
 #[derive(Clone, Copy, Debug, Default, PartialEq)]
 pub struct Point {
-    /// From the left edge.
+    /// Distance from the left edge.
     pub x: f64,
-    /// From the top edge.
+    /// Distance from the top edge.
     pub y: f64,
 }
 
@@ -24,12 +24,12 @@ impl Point {
         self + (other - self) * fraction
     }
 
-    /// How far away `other` is.
+    /// The distance to `other`.
     pub fn distance(self, other: Self) -> f64 {
         (other.x - self.x).hypot(other.y - self.y)
     }
 
-    /// Turned about `centre` by an angle in radians, clockwise on screen.
+    /// Rotates the point about `centre` by `angle` radians, clockwise on screen.
     pub fn turned(self, centre: Self, angle: f64) -> Self {
         let (sin, cos) = angle.sin_cos();
         let arm = self - centre;
@@ -63,21 +63,21 @@ impl Mul<f64> for Point {
     }
 }
 
-/// The middle of some points; the middle of the stage if there are none.
+/// The centroid of the points, or the centre of the stage if there are none.
 pub fn centroid(points: impl IntoIterator<Item = Point>) -> Point {
     let (sum, count) = points.into_iter().fold((Point::default(), 0), |(sum, n), p| (sum + p, n + 1));
     if count == 0 { MIDDLE } else { sum * (1.0 / f64::from(count)) }
 }
 
-/// The middle of the stage.
+/// The centre of the stage.
 pub const MIDDLE: Point = Point::new(500.0, 500.0);
 
-/// Positive if `c` lies to the right of somebody who walks from `a` to `b` on the screen.
+/// Positive if `c` is to the right of the direction from `a` to `b` on screen.
 pub fn cross(a: Point, b: Point, c: Point) -> f64 {
     (b.x - a.x) * (c.y - a.y) - (b.y - a.y) * (c.x - a.x)
 }
 
-/// How far along `a`–`b` it meets `c`–`d`, from 0 to 1; parallel segments never meet.
+/// The position along `a`–`b`, from 0 to 1, where it intersects `c`–`d`; parallel segments never intersect.
 pub fn intersection(a: Point, b: Point, c: Point, d: Point) -> Option<f64> {
     let (along, other) = (b - a, d - c);
     let denominator = along.x * other.y - along.y * other.x;
@@ -90,7 +90,7 @@ pub fn intersection(a: Point, b: Point, c: Point, d: Point) -> Option<f64> {
     ((0.0..=1.0).contains(&t) && (0.0..=1.0).contains(&u)).then_some(t)
 }
 
-/// How far along `a`–`b` it first meets the polyline.
+/// The position along `a`–`b` where it first intersects the polyline.
 pub fn first_meeting(a: Point, b: Point, path: &[Point]) -> Option<f64> {
     let meetings = path.windows(2).filter_map(|pair| intersection(a, b, pair[0], pair[1]));
     meetings.min_by(f64::total_cmp)
@@ -112,7 +112,7 @@ pub fn inside(polygon: &[Point], p: Point) -> bool {
     inside
 }
 
-/// A path without points that repeat their predecessor, so that its ends have a direction.
+/// Removes consecutive duplicate points, so that both ends of the path have a direction.
 pub fn without_repeats(path: &[Point]) -> Vec<Point> {
     let mut kept = path.to_vec();
     kept.dedup();
@@ -122,8 +122,7 @@ pub fn without_repeats(path: &[Point]) -> Vec<Point> {
 /// Far outside any stage, and beyond any point that a sketch may have.
 const FAR: f64 = 1e7;
 
-/// The polyline with both ends drawn on in their own directions far beyond the stage. A path of
-/// fewer than two different points is returned as it is.
+/// Extends both ends of the polyline far beyond the stage. A path with fewer than two distinct points is not extended.
 pub fn extended(path: &[Point]) -> Vec<Point> {
     let path = without_repeats(path);
     let [first, second, ..] = path[..] else { return path };
@@ -135,21 +134,21 @@ pub fn extended(path: &[Point]) -> Vec<Point> {
     extended
 }
 
-/// The point far away from `end` in the direction in which `from` leads to it.
+/// A point far beyond `end`, in the direction from `from` to `end`.
 fn beyond(from: Point, end: Point) -> Point {
     let arm = end - from;
     end + arm * (FAR / arm.length())
 }
 
-/// Whether `p` lies to the left of the extended polyline, as seen by somebody who walks along it. A
-/// path that crosses itself changes sides at each crossing. A path without direction has no left.
+/// Returns whether `p` is to the left of the extended polyline, looking along its direction. A
+/// self-intersecting path swaps sides at each crossing. A path without a direction has no left side.
 pub fn left_of(path: &[Point], p: Point) -> bool {
     let polygon = left_region(path);
     polygon.len() > 2 && inside(&polygon, p)
 }
 
-/// The region left of the extended polyline: it closes by an arc far outside, counter-clockwise on
-/// screen from the path's end to its beginning.
+/// The region to the left of the extended polyline. It is closed by a distant arc that runs counter-clockwise
+/// on screen from the path's end to its start.
 pub fn left_region(path: &[Point]) -> Vec<Point> {
     let mut region = extended(path);
     let (Some(&first), Some(&last)) = (region.first(), region.last()) else { return region };
@@ -167,7 +166,7 @@ pub fn left_region(path: &[Point]) -> Vec<Point> {
     region
 }
 
-/// The smallest convex polygon round the points, clockwise on screen.
+/// The smallest convex polygon around the points, clockwise on screen.
 pub fn convex_hull(points: &[Point]) -> Vec<Point> {
     let mut sorted = points.to_vec();
     order::sort(&mut sorted, |p, q| (p.x, p.y) < (q.x, q.y));
@@ -180,7 +179,7 @@ pub fn convex_hull(points: &[Point]) -> Vec<Point> {
     hull
 }
 
-/// One chain of the hull without its last point, which begins the other chain.
+/// One chain of the hull without its last point, which starts the other chain.
 fn half_hull(points: impl Iterator<Item = Point>) -> Vec<Point> {
     let mut chain: Vec<Point> = Vec::new();
     for p in points {
@@ -196,7 +195,7 @@ fn half_hull(points: impl Iterator<Item = Point>) -> Vec<Point> {
     chain
 }
 
-/// How far the point lies from the nearest part of the polyline.
+/// The distance from the point to the polyline.
 pub fn distance_to_path(p: Point, path: &[Point]) -> f64 {
     let distances = path.windows(2).map(|pair| distance_to_segment(p, pair[0], pair[1]));
     distances.min_by(f64::total_cmp).unwrap_or(f64::INFINITY)

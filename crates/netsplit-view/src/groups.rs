@@ -1,5 +1,5 @@
-//! Partitions as groups of participants: what they cut, how a wall is named by them, and a line that
-//! separates exactly them.
+//! Partitions as groups of participants: the links they cut, the wall name they give, and a line that
+//! separates exactly those groups.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::f64::consts::{FRAC_PI_4, TAU};
@@ -14,18 +14,18 @@ use crate::layout::Layout;
 use crate::order::set_of;
 use crate::wall;
 
-/// What ticking nodes into groups makes.
+/// The result of assigning nodes to groups.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Partition {
     /// The links between different groups.
     pub cuts: BTreeSet<Link>,
-    /// A line or lasso that separates exactly these groups where everybody stands now, if there is one.
+    /// A line or lasso that separates exactly these groups in the current layout, if one exists.
     pub sketch: Option<Sketch>,
     /// `n1, n2 | n3, n4, n5`.
     pub name: String,
 }
 
-/// The partition into these groups, by number; who is in none of them keeps all links.
+/// The partition into these numbered groups. A node that is in no group keeps all its links.
 pub fn sketch_for_groups(groups: &BTreeMap<NodeId, usize>, layout: &Layout) -> Partition {
     let topology = layout.topology();
     let apart = |link: &Link| match (groups.get(&link.from), groups.get(&link.to)) {
@@ -37,7 +37,7 @@ pub fn sketch_for_groups(groups: &BTreeMap<NodeId, usize>, layout: &Layout) -> P
     Partition { name: words(&cuts, topology), sketch, cuts }
 }
 
-/// The members of the first of two groups, and a wall with doors for those in neither.
+/// The members of the first of two groups, and a wall with doors for the nodes in neither group.
 fn two_sided(groups: &BTreeMap<NodeId, usize>, layout: &Layout) -> Option<(BTreeSet<NodeId>, Sketch)> {
     let (first, last) = (*groups.values().min()?, *groups.values().max()?);
     if first == last || groups.values().any(|group| *group != first && *group != last) {
@@ -49,8 +49,8 @@ fn two_sided(groups: &BTreeMap<NodeId, usize>, layout: &Layout) -> Option<(BTree
     Some((left, Sketch { doors, ..drawn(Vec::new(), WallShape::Line) }))
 }
 
-/// A line or lasso of this kind (one-way or not, with these doors) that has `left` on one side where
-/// everybody stands now and cuts exactly `cuts`, if one is found.
+/// Searches for a line or lasso like `kind` (same direction and doors) that has `left` on one side in the
+/// current layout and cuts exactly `cuts`.
 pub fn separating(
     cuts: &BTreeSet<Link>,
     left: &BTreeSet<NodeId>,
@@ -70,15 +70,15 @@ pub fn separating(
     exact.next()
 }
 
-/// A line needs this much room between the groups, or it looks as if it went through nodes.
+/// A line needs this much space between the groups, or it appears to pass through nodes.
 const WIDE: f64 = 80.0;
-/// The least room with which a line still separates.
+/// The smallest gap in which a line still separates the groups.
 const NARROW: f64 = 4.0;
 
-/// Where a wall may run.
+/// A candidate path and shape for a wall.
 type Course = (Vec<(i32, i32)>, WallShape);
 
-/// The straight line that keeps farthest from both groups of points, if one has at least this gap.
+/// The straight line with the largest margin to both groups of points, if the gap is at least `least`.
 fn line_between(one: &[Point], other: &[Point], least: f64) -> Option<Course> {
     const DIRECTIONS: u32 = 72;
     let mut best: Option<(f64, Course)> = None;
@@ -96,7 +96,7 @@ fn line_between(one: &[Point], other: &[Point], least: f64) -> Option<Course> {
     best.map(|(_, line)| line)
 }
 
-/// The line at this distance along `normal` from the origin, drawn downwards near the stage's middle.
+/// The line at `distance` along `normal` from the origin, drawn downwards near the centre of the stage.
 fn line_across(normal: Point, distance: f64) -> Course {
     let off = distance - (MIDDLE.x * normal.x + MIDDLE.y * normal.y);
     let foot = MIDDLE + normal * off;
@@ -105,7 +105,7 @@ fn line_across(normal: Point, distance: f64) -> Course {
     ([foot - down * 250.0, foot + down * 250.0].map(rounded).to_vec(), WallShape::Line)
 }
 
-/// A loop some way outside the hull of the points.
+/// A loop around the convex hull of the points, with a margin.
 fn loop_round(points: &[Point]) -> Option<Course> {
     const MARGIN: f64 = 70.0;
     let corners = points.iter().flat_map(|&p| {
@@ -127,7 +127,7 @@ fn rounded(p: Point) -> (i32, i32) {
     (p.x.round() as i32, p.y.round() as i32)
 }
 
-/// Servers joined by links that satisfy `free`.
+/// The connected components of the servers over the links that satisfy `free`.
 pub fn components(
     servers: impl Iterator<Item = NodeId>,
     free: impl Fn(Link) -> bool,
@@ -148,8 +148,8 @@ pub fn components(
     parts
 }
 
-/// What the cuts separate, in words: `n1, n2 | n3, n4, n5`; one direction only `n1, n2 → n3, n4, n5`;
-/// what has neither form is listed link by link. Who keeps all links is not named.
+/// Describes what the cuts separate: `n1, n2 | n3, n4, n5`, or `n1, n2 → n3, n4, n5` for a one-way cut. Any
+/// other cut is listed link by link. Nodes that keep all their links are omitted.
 pub fn words(cuts: &BTreeSet<Link>, topology: Topology) -> String {
     if cuts.is_empty() {
         return say!("nothing").to_owned();
@@ -162,7 +162,7 @@ fn two_way_words(cuts: &BTreeSet<Link>, topology: Topology) -> Option<String> {
     let touched = set_of(cuts.iter().map(|link| link.from));
     let free = |link: Link| !cuts.contains(&link) && wall::exists(link);
     let mut parts = components(touched.iter().copied(), free);
-    // Clients have no links to one another, so those that are alone on a side are one part.
+    // Clients have no links to each other, so all clients without a server on their side form one part.
     let (lonely, joined): (Vec<_>, Vec<_>) =
         parts.into_iter().partition(|part| part.iter().all(|id| id.is_client()));
     parts = joined;
@@ -177,7 +177,7 @@ fn two_way_words(cuts: &BTreeSet<Link>, topology: Topology) -> Option<String> {
     (&whole == cuts).then(|| named.join(" | "))
 }
 
-/// `n1, n5 → n2, n3` if every one of the first is cut from every one of the second, and nothing else.
+/// `n1, n5 → n2, n3` if every link from the first group to the second is cut, and nothing else.
 fn one_way_words(cuts: &BTreeSet<Link>) -> Option<String> {
     let from = set_of(cuts.iter().map(|link| link.from));
     let to = set_of(cuts.iter().map(|link| link.to));
@@ -187,7 +187,7 @@ fn one_way_words(cuts: &BTreeSet<Link>) -> Option<String> {
     (disjoint && cuts.len() == all).then(|| format!("{} → {}", names(from), names(to)))
 }
 
-/// The cut links one by one: `n1–n2, n3→n4`, and how many more.
+/// Lists the first few cut links, `n1–n2, n3→n4`, and counts the rest.
 fn link_words(cuts: &BTreeSet<Link>) -> String {
     const MOST: usize = 6;
     let pairs: Vec<String> = cuts
@@ -213,7 +213,7 @@ mod tests {
 
     const FIVE: Topology = Topology { servers: 5, clients: 2 };
 
-    /// Groups as lists of names; what is not named is in no group.
+    /// Builds a partition from lists of names; unlisted nodes are in no group.
     fn partition(groups: &[&str]) -> Partition {
         let homes = [Some(NodeId::server(4)), Some(NodeId::server(1))];
         let mut ticked = BTreeMap::new();

@@ -1,4 +1,4 @@
-//! The inspector: everything about what is selected.
+//! The inspector, which shows the details of the selection.
 
 use std::collections::BTreeSet;
 
@@ -19,24 +19,24 @@ use crate::scene::Scene;
 use crate::sentence;
 use crate::wall;
 
-/// What can be selected.
+/// A selectable item.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Selection {
     /// A server or client.
     Node(NodeId),
-    /// A link; its direction is that of the arrow clicked.
+    /// A link, in the direction of the arrow that was clicked.
     Link(Link),
     /// A wall.
     Wall(WallId),
-    /// A message under way.
+    /// A message in flight.
     Message(MessageId),
-    /// Something that happened.
+    /// An event.
     Event(Step),
-    /// What a client asked for by this event.
+    /// The client operation that this event invoked.
     Operation(Step),
 }
 
-/// What the inspector shows.
+/// The inspector's content.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Inspector {
     /// `n4, candidate`.
@@ -52,36 +52,36 @@ pub struct Inspector {
 /// A named value.
 #[derive(Clone, Debug, PartialEq)]
 pub struct FieldPicture {
-    /// As the paper calls it.
+    /// The name used in the paper.
     pub name: String,
-    /// As text.
+    /// The formatted value.
     pub value: String,
-    /// One sentence: the law of this field; may be empty.
+    /// One sentence that states the rule for this field; may be empty.
     pub meaning: &'static str,
     /// Whether the last event changed it.
     pub changed: bool,
 }
 
-/// Rows of texts.
+/// A table of strings.
 #[derive(Clone, Debug, PartialEq)]
 pub struct TablePicture {
-    /// What the rows are.
+    /// The table's title.
     pub title: &'static str,
     /// Column headings.
     pub columns: Vec<&'static str>,
-    /// Rows, as wide as the headings.
+    /// Rows, with one cell per column.
     pub rows: Vec<Vec<String>>,
 }
 
-/// The names of the fields whose values differ; a field that was not there before has changed.
+/// The names of the fields whose values differ; a new field counts as changed.
 pub fn changed_fields(before: &NodeView, after: &NodeView) -> BTreeSet<&'static str> {
     let same =
         |field: &&Field| !before.fields.iter().any(|old| old.name == field.name && old.value == field.value);
     set_of(after.fields.iter().filter(same).map(|field| field.name))
 }
 
-/// Everything about the selection at the cursor. `before` is the selected node's view one step
-/// earlier, if the page kept it. What is gone, such as a message that arrived, is said to be gone.
+/// The details of the selection at the cursor. `before` is the selected node's view one step earlier, if the
+/// page cached it. A selection that no longer exists, such as a delivered message, is reported as gone.
 pub fn inspect(
     run: &dyn Run,
     scene: &Scene,
@@ -112,7 +112,7 @@ fn plain(name: &str, value: impl Into<String>) -> FieldPicture {
     FieldPicture { name: name.to_owned(), value: value.into(), meaning: "", changed: false }
 }
 
-/// What the run is, when nothing is selected.
+/// An overview of the run, shown when nothing is selected.
 fn nothing(run: &dyn Run) -> Inspector {
     let topology = run.topology();
     let mut flights = Vec::new();
@@ -229,7 +229,7 @@ fn message(run: &dyn Run, id: MessageId) -> Inspector {
     }
 }
 
-/// A message that is no longer under way: when it was sent, and what became of it.
+/// A message that is no longer in flight: when it was sent, and its fate.
 fn past_message(run: &dyn Run, id: MessageId) -> Inspector {
     let Some(journey) = run.journeys(Step(0), |sent| sent.id == id).pop() else {
         return gone(say!("It is not sent yet at the cursor, or its sending is no longer kept."));
@@ -256,7 +256,7 @@ fn past_message(run: &dyn Run, id: MessageId) -> Inspector {
     }
 }
 
-/// What becomes of a message, in words.
+/// Describes a message's fate.
 pub fn fate(flight: &FlightView) -> String {
     match flight.fate {
         Fate::Deliver => say!("arrives at {at}", at = flight.deliver_at),
@@ -267,7 +267,7 @@ pub fn fate(flight: &FlightView) -> String {
     }
 }
 
-/// What happened, and how far its influence reaches.
+/// An event and the extent of its influence.
 fn event(run: &dyn Run, step: Step) -> Inspector {
     let Some(event) = run.event(step) else { return gone(say!("What happened there is no longer kept.")) };
     let line = sentence::line(run, event);
@@ -288,7 +288,7 @@ fn event(run: &dyn Run, step: Step) -> Inspector {
     }
 }
 
-/// What a client asked for, and what came of it.
+/// A client operation and its outcome.
 fn operation(run: &dyn Run, invoked: Step) -> Inspector {
     let Some(row) = served::row(run, invoked) else { return gone(say!("It is not in this run.")) };
     let (text, _) = node_picture::operation_line(run, row, run.step());
@@ -305,7 +305,7 @@ fn operation(run: &dyn Run, invoked: Step) -> Inspector {
     }
 }
 
-/// Up to when each participant could have influenced an event, and from when on it could influence them.
+/// For each participant, until when it could have influenced an event, and from when the event could influence it.
 fn influence(run: &dyn Run, cone: &Cone) -> TablePicture {
     let time = |step: Option<Step>| {
         let event = step.and_then(|step| run.event(step));

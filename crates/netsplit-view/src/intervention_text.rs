@@ -1,4 +1,4 @@
-//! Interventions in words.
+//! Descriptions of interventions.
 
 use netsplit_sim::history::{Function, Operation};
 use netsplit_sim::id::NodeId;
@@ -14,8 +14,8 @@ use crate::groups;
 use crate::regions;
 use crate::sentence;
 
-/// What an intervention does, as a sentence: `A wall goes up: n1, n5, c1 | n2, n3, n4, c2.` `moved`
-/// says that the wall stood already.
+/// Describes an intervention in a sentence: `A wall goes up: n1, n5, c1 | n2, n3, n4, c2.` `moved` means that
+/// the wall already existed.
 pub fn told(what: &Intervention, run: &dyn Run, moved: bool) -> String {
     match what {
         Intervention::Crash(id, kind) => crash(*id, *kind),
@@ -115,7 +115,7 @@ fn crash(id: NodeId, kind: CrashKind) -> String {
     }
 }
 
-/// What a link now does, as the end of a sentence.
+/// Describes a link's behaviour, as the predicate of a sentence.
 pub fn link_words(model: &LinkModel) -> String {
     let shown = |ppm: u32| (ppm > 0).then(|| format::percent(ppm));
     let mut parts = vec![say!("takes {delay}", delay = model.delay.median())];

@@ -1,4 +1,4 @@
-//! Where servers and clients stand, and how large they are drawn.
+//! The positions and sizes of servers and clients.
 
 use std::collections::BTreeMap;
 use std::f64::consts::{FRAC_PI_2, PI, TAU};
@@ -14,9 +14,9 @@ use crate::regions;
 /// The stage in pixels.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct StageSize {
-    /// Width in pixels, more than zero.
+    /// Width in pixels, greater than zero.
     pub width: f64,
-    /// Height in pixels, more than zero.
+    /// Height in pixels, greater than zero.
     pub height: f64,
 }
 
@@ -27,18 +27,18 @@ impl Default for StageSize {
 }
 
 impl StageSize {
-    /// A stage point in pixels.
+    /// Converts a stage point to pixels.
     pub fn to_px(self, p: Point) -> Point {
         Point::new(p.x * self.width / 1_000.0, p.y * self.height / 1_000.0)
     }
 
-    /// A pixel as a stage point.
+    /// Converts pixels to a stage point.
     pub fn to_stage(self, px: Point) -> Point {
         Point::new(px.x * 1_000.0 / self.width.max(1.0), px.y * 1_000.0 / self.height.max(1.0))
     }
 }
 
-/// How large things are drawn, in pixels.
+/// The sizes of stage elements, in pixels.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Sizes {
     /// Radius of a server's outline.
@@ -55,7 +55,7 @@ pub struct Sizes {
     pub cells: usize,
 }
 
-/// Where everybody stands.
+/// The positions of all participants.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Layout {
     topology: Topology,
@@ -65,22 +65,22 @@ pub struct Layout {
     regions: Option<Rc<Regions>>,
 }
 
-/// The ellipse of the servers.
+/// The ellipse on which servers are placed.
 const CENTRE: Point = Point::new(500.0, 470.0);
 const RADII: Point = Point::new(270.0, 370.0);
 /// A moved node stays this far inside the stage.
 const EDGE: f64 = 30.0;
 
 impl Layout {
-    /// Servers round an ellipse, the first on top; clients outside, near their home server. `homes`
-    /// holds one entry per client; a missing home is the first server.
+    /// Places servers around an ellipse, the first at the top, and clients outside it near their home server.
+    /// `homes` has one entry per client; a missing home defaults to the first server.
     pub fn new(topology: Topology, homes: &[Option<NodeId>]) -> Self {
         let mut places: Vec<Point> = topology.servers().map(|id| server_place(id, topology)).collect();
         places.extend(clients::places(topology, homes, &places));
         Self { topology, places, homes: homes.to_vec(), moved: BTreeMap::new(), regions: None }
     }
 
-    /// Where everybody of a record stands at first: in their regions, if it has any.
+    /// The initial layout for a record, by region if it has any.
     pub fn of(record: &RunRecord) -> Self {
         let homes: Vec<_> = record.scenario.clients.iter().map(|client| client.home).collect();
         let mut layout = Self::new(record.scenario.topology(), &homes);
@@ -93,18 +93,19 @@ impl Layout {
         layout
     }
 
-    /// The same for a record that may have changed. Whoever was moved stays there, unless places have changed.
+    /// The layout for a record that may have changed. Moved nodes stay where they are, unless the default
+    /// positions have changed.
     pub fn following(&self, record: &RunRecord) -> Self {
         let layout = Self::of(record);
         if layout.places == self.places { Self { moved: self.moved.clone(), ..layout } } else { layout }
     }
 
-    /// The regions that everybody stands in, if there are any.
+    /// The regions of the layout, if any.
     pub fn regions(&self) -> Option<&Regions> {
         self.regions.as_deref()
     }
 
-    /// The same with one participant put elsewhere by the user. Presentation only: no cut changes.
+    /// A copy with one participant moved by the user. This affects only presentation, not cuts.
     pub fn with_moved(&self, id: NodeId, to: Point) -> Self {
         let mut layout = self.clone();
         if layout.topology.contains(id) {
@@ -114,38 +115,38 @@ impl Layout {
         layout
     }
 
-    /// Who was moved, and where to.
+    /// The moved participants and their positions.
     pub fn moved(&self) -> &BTreeMap<NodeId, Point> {
         &self.moved
     }
 
-    /// Who takes part.
+    /// The servers and clients of the run.
     pub fn topology(&self) -> Topology {
         self.topology
     }
 
-    /// Where a participant stands; the middle of the stage for somebody who is not in this run.
+    /// A participant's position; the centre of the stage for a node that is not in this run.
     pub fn at(&self, id: NodeId) -> Point {
         let place = || self.places.get(self.topology.position(id)).copied();
         self.moved.get(&id).copied().or_else(place).unwrap_or(CENTRE)
     }
 
-    /// The server a client turns to first.
+    /// The server that a client contacts first.
     pub fn home(&self, client: NodeId) -> NodeId {
         let named = self.homes.get(usize::from(client.index())).copied().flatten();
         named.unwrap_or(NodeId::server(0))
     }
 
-    /// How large everything is drawn on a stage of this size.
+    /// The element sizes for a stage of this size.
     pub fn sizes(&self, stage: StageSize) -> Sizes {
         let servers = f64::from(self.topology.servers.max(1));
         let (rx, ry) = (RADII.x * stage.width / 1_000.0, RADII.y * stage.height / 1_000.0);
-        // Neighbours on the innermost ring stand about this far apart at its flattest.
+        // The approximate distance between neighbours on the innermost ring, at their closest.
         let rings = rings(self.topology.servers);
         let gap = TAU * rx.min(ry) * ring(rings - 1) * f64::from(rings) / servers;
-        // The two at the bottom stand side by side.
+        // The two servers at the bottom are side by side.
         let apart = if servers > 1.0 { 2.0 * rx * (PI / servers).sin() } else { stage.width };
-        // At the sides one stands above another.
+        // At the sides, servers are stacked vertically.
         let above = if servers > 1.0 { 2.0 * ry * (PI / servers).sin() } else { stage.height };
         let ((gap, apart), above) = match self.regions() {
             Some(regions) if regions.0.len() > 1 => {
@@ -156,10 +157,11 @@ impl Layout {
         let node = (gap * 0.33).min(stage.width.min(stage.height) * 0.07).clamp(7.0, 34.0);
         // At the sides of the ellipse a server's cells must fit above its lower neighbour.
         let cell = (node * 0.75).clamp(14.0, 25.0);
-        // A row of cells, its margins and the neighbour's role letter do not shrink with the servers, as text cannot.
+        // A row of cells, its margins and the neighbour's role letter do not shrink with the servers, because
+        // text cannot.
         const TEXT: f64 = 32.0;
         let cell = if gap < node * 2.8 + cell + 5.0 || above < node * 2.4 + TEXT { 0.0 } else { cell };
-        // A number stands before the cells of each.
+        // Each server's cells are preceded by a number.
         const NUMBER: f64 = 26.0;
         let room = ((apart - NUMBER).max(0.0) / cell.max(1.0)) as usize;
         let cells = if cell == 0.0 { 0 } else { room.clamp(2, 6) };
@@ -176,7 +178,7 @@ fn server_place(id: NodeId, topology: Topology) -> Point {
     CENTRE + Point::new(RADII.x * angle.cos(), RADII.y * angle.sin()) * ring
 }
 
-/// On how many ellipses the servers stand: large clusters take turns, so that names stay legible.
+/// The number of ellipses. Large clusters alternate between several, so that names stay legible.
 fn rings(servers: u16) -> u16 {
     match servers {
         0..=24 => 1,
@@ -185,23 +187,23 @@ fn rings(servers: u16) -> u16 {
     }
 }
 
-/// The size of a ring, the outermost being one.
+/// The size of a ring relative to the outermost.
 fn ring(number: u16) -> f64 {
     1.0 - 0.22 * f64::from(number)
 }
 
-/// Places for clients.
+/// Client placement.
 mod clients {
     use super::{CENTRE, NodeId, Point, Topology};
     use crate::order;
 
-    /// One client below another: its name and its operation need this much.
+    /// The vertical spacing that a client's name and operation need.
     const STEP: f64 = 190.0;
-    /// Columns of clients lie this far apart.
+    /// The spacing between columns of clients.
     const COLUMN: f64 = 48.0;
 
-    /// In the columns left and right of the ellipse, each at the height of its home, then spread so
-    /// that none covers another.
+    /// Places clients in columns left and right of the ellipse, level with their home servers, then spreads
+    /// them out so that none overlap.
     pub(super) fn places(topology: Topology, homes: &[Option<NodeId>], servers: &[Point]) -> Vec<Point> {
         let home = |client: NodeId| {
             let named = homes.get(usize::from(client.index())).copied().flatten();
@@ -223,8 +225,8 @@ mod clients {
         places
     }
 
-    /// Puts the clients of one side one below the other; where they are too many they take turns in up
-    /// to four columns, so that squares do not touch.
+    /// Stacks the clients of one side vertically. If there are too many, they alternate between up to four
+    /// columns, so that their squares do not touch.
     fn spread(members: &[usize], right: bool, wanted: &[Point], places: &mut [Point]) {
         let (top, bottom) = (150.0, 850.0);
         let count = members.len() as f64;

@@ -1,32 +1,32 @@
-//! Plain pictures of a run at a cursor: pure functions from a [`Run`](netsplit_sim::run::Run) and what
-//! the page keeps of presentation (positions, wall sketches, box size) to values that compare.
+//! View models of a run at a cursor: pure functions from a [`Run`](netsplit_sim::run::Run) and the page's
+//! presentation state (positions, wall sketches, box size) to plain, comparable values.
 //!
-//! | concept | room |
+//! | concept | module |
 //! |---|---|
 //! | points, polylines, sides | [`geometry`] |
-//! | where everybody stands | [`layout`] |
+//! | node positions | [`layout`] |
 //! | what a drawn wall cuts, where, and how it is moved | [`wall`], [`groups`] |
 //! | nodes, clients, links, walls on the stage | [`scene`], [`stage`], [`node_picture`], [`link_picture`], [`wall_picture`], `placing` |
 //! | pixels of the stage, outlines, lines | [`board`], [`mod@outline`], [`path_data`], [`wall_lines`] |
-//! | messages on the canvas, and dragged along their path | [`flights`], [`retiming`] |
-//! | words for what happened and what is done | [`sentence`], [`intervention_text`], [`script`], [`mod@format`] |
-//! | claims, and what a run led to | [`verdict`], [`mod@fitting`], [`outcome`] |
-//! | what somebody new should look at | [`mod@first_look`] |
+//! | messages on the canvas, and dragging them along their path | [`flights`], [`retiming`] |
+//! | descriptions of events and interventions | [`sentence`], [`intervention_text`], [`script`], [`mod@format`] |
+//! | claims and the outcome of a run | [`verdict`], [`mod@fitting`], [`outcome`] |
+//! | hints for newcomers | [`mod@first_look`] |
 //! | drawer and side panel | [`log_table`], [`store_table`], [`mod@ring`], [`timeline`], [`inspector`], [`menu`] |
-//! | how an event came about, and what did not happen | [`mod@why`] |
-//! | the space-time diagram, and what could have influenced what | [`spacetime`], [`cone`] |
-//! | where two runs part | [`divergence`] |
-//! | what clients saw, as intervals | [`mod@history`] |
+//! | why an event did or did not happen | [`mod@why`] |
+//! | the space-time diagram and causality | [`spacetime`], [`cone`] |
+//! | where two runs diverge | [`divergence`] |
+//! | the client history, as intervals | [`mod@history`] |
 //! | latency, availability, staleness, cost | [`metrics`] |
-//! | latency by operation, client, region and fault, in a sentence | [`answers`] |
-//! | regions on the stage, and conditions in words | [`regions`], [`condition_text`] |
-//! | the elements that the page and pictures share | [`drawing`] |
-//! | standalone SVG of all of these | [`picture`] |
-//! | the same without looking | [`describe_state`] |
+//! | latency summaries by operation, client, region and fault | [`answers`] |
+//! | regions on the stage, and descriptions of conditions | [`regions`], [`condition_text`] |
+//! | elements shared by the page and exported images | [`drawing`] |
+//! | standalone SVG export | [`picture`] |
+//! | the text alternative for screen readers | [`describe_state`] |
 //!
-//! Stage coordinates are per-mille of the stage box in both directions, so a wall means the same on a
-//! phone and on a projector: which side of a line a point lies on survives any stretching. Nothing here
-//! knows a browser, and no protocol is named.
+//! Stage coordinates are per-mille of the stage box on both axes, so a wall means the same on a phone and on
+//! a projector: stretching never changes which side of a line a point is on. This crate does not depend on a
+//! browser and names no protocol.
 #![warn(missing_docs)]
 
 pub mod answers;

@@ -1,4 +1,4 @@
-//! Links as the stage draws them: one line per pair, with what each direction does to messages.
+//! Links as drawn on the stage: one line per pair, showing how each direction affects messages.
 
 use netsplit_sim::id::{Link, NodeId};
 use netsplit_sim::network::LinkModel;
@@ -13,47 +13,47 @@ use crate::scene::Scene;
 /// The two directed links of a pair.
 #[derive(Clone, Debug, PartialEq)]
 pub struct LinkPicture {
-    /// One end; servers order before clients.
+    /// One end; servers sort before clients.
     pub a: NodeId,
     /// The other end.
     pub b: NodeId,
-    /// Where `a` stands.
+    /// The position of `a`.
     pub from: Point,
-    /// Where `b` stands.
+    /// The position of `b`.
     pub to: Point,
     /// From `a` to `b`.
     pub forward: LinkState,
     /// From `b` to `a`.
     pub backward: LinkState,
-    /// What is unusual about it, in a few words: `slow 40 ms`, `loses 10 %`; empty for most.
+    /// A short label for unusual behaviour: `slow 40 ms`, `loses 10 %`; empty for most links.
     pub label: String,
-    /// In words, for those who listen.
+    /// The description for screen readers.
     pub accessible: String,
 }
 
-/// What one direction does to messages.
+/// How one direction affects messages.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct LinkState {
     /// No message passes.
     pub cut: bool,
-    /// It behaves otherwise than the scenario set it up.
+    /// The link differs from the scenario's setup.
     pub changed: bool,
     /// Much slower than the others.
     pub slow: bool,
     /// Loses messages.
     pub lossy: bool,
-    /// How many messages are under way on it.
+    /// Number of messages in flight on the link.
     pub under_way: u32,
 }
 
-/// Above this many servers only links with something to tell are drawn.
+/// With more servers than this, only noteworthy links are drawn.
 const MESH: u16 = 12;
 
-/// The links worth drawing: between servers all, or in a large cluster those on which something is
-/// changed or under way; of a client those to its home and those it uses.
+/// The links to draw. Between servers: all links, or in a large cluster only those that are changed or carry
+/// messages. For a client: the link to its home server and any links in use.
 pub fn links(run: &dyn Run, scene: &Scene) -> Vec<LinkPicture> {
     let traffic = traffic(run);
-    // Between regions every link is slow, and the regions say so once.
+    // All links between regions are slow; the regions show that once instead.
     let typical = if scene.layout.regions().is_some() { SimDuration::ZERO } else { typical_delay(run) };
     let everyone: Vec<NodeId> = run.topology().everyone().collect();
     let mut pictures = Vec::new();
@@ -76,7 +76,7 @@ fn is_drawn(scene: &Scene, a: NodeId, b: NodeId, forward: LinkState, backward: L
     usual || told(forward) || told(backward)
 }
 
-/// The link of each message under way, in order.
+/// The link of each in-flight message, in order.
 fn traffic(run: &dyn Run) -> Vec<Link> {
     let mut flights = Vec::new();
     run.flights(&mut flights);
@@ -88,13 +88,13 @@ fn count(traffic: &[Link], link: Link) -> u32 {
     traffic[first..].iter().take_while(|other| **other == link).count() as u32
 }
 
-/// What the first link that nobody changed takes: the yardstick for “slow”.
+/// The median delay of the first unchanged link, which is the baseline for “slow”.
 fn typical_delay(run: &dyn Run) -> SimDuration {
     let original = crate::wall::links(run.topology()).find(|&link| run.link_is_original(link));
     original.map_or(SimDuration::ZERO, |link| run.link_model(link).delay.median())
 }
 
-/// What one direction does to messages.
+/// How one direction affects messages.
 fn state(run: &dyn Run, link: Link, typical: SimDuration, traffic: &[Link]) -> LinkState {
     let model = run.link_model(link);
     LinkState {
@@ -135,7 +135,7 @@ fn label(run: &dyn Run, link: Link, forward: LinkState, backward: LinkState) -> 
     }
 }
 
-/// What is unusual about a direction; empty if nothing is.
+/// Describes a direction's unusual behaviour; empty if there is none.
 pub fn behaviour(model: &LinkModel, state: LinkState) -> String {
     let mut words = Vec::new();
     if state.slow || (state.changed && model.loss_ppm == 0 && model.duplicate_ppm == 0) {

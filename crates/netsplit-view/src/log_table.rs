@@ -1,4 +1,4 @@
-//! Logs of all servers aligned by index, with positions marked in place.
+//! The logs of all servers, aligned by index and with positions marked inline.
 
 use netsplit_sim::describe::{LogPanel, Panel, Window};
 use netsplit_sim::id::NodeId;
@@ -11,7 +11,7 @@ use crate::node_picture::{self, CellPicture, RolePicture};
 pub struct LogTable {
     /// The highest index any server has; zero if every log is empty.
     pub last: u64,
-    /// The indices shown, in order; the column before the first entry is not among them.
+    /// The indices shown, in order, excluding the column before the first entry.
     pub columns: Vec<u64>,
     /// One row per server that has a log.
     pub rows: Vec<LogRow>,
@@ -20,25 +20,25 @@ pub struct LogTable {
 /// One server's log in the window.
 #[derive(Clone, Debug, PartialEq)]
 pub struct LogRow {
-    /// Whose.
+    /// The server that owns the log.
     pub node: NodeId,
     /// Its role.
     pub role: RolePicture,
     /// `term 3`.
     pub badge: String,
-    /// Whether it runs.
+    /// Whether the server is running.
     pub status: Status,
-    /// Entries, one per column; nothing where the log does not reach.
+    /// Entries, one per column; `None` where the log has no entry.
     pub cells: Vec<Option<CellPicture>>,
     /// Marks, one list per column: `commit`, `applied`, `next n2`.
     pub marks: Vec<Vec<String>>,
-    /// Marks before the first entry: nothing of that kind yet.
+    /// Marks before the first entry, which mean that there is no such entry yet.
     pub marks_before: Vec<String>,
-    /// Marks past the last entry shown, with their index: `next n2` stands one past the end.
+    /// Marks past the last entry shown, with their index: `next n2` is one past the end.
     pub marks_after: Vec<(String, u64)>,
 }
 
-/// The window of `width` columns that begins at index `first`; without one it shows the end.
+/// The window of `width` columns that starts at index `first`, or the tail of the logs if `first` is `None`.
 pub fn log_table(run: &dyn Run, first: Option<u64>, width: usize) -> LogTable {
     let servers = || run.topology().servers();
     let ends = servers().filter_map(|id| log_of(run, id, Window { first: None, width: 1 }));

@@ -1,4 +1,4 @@
-//! What can be done to a node, link, message or wall: labels, keys, and why an item would do nothing.
+//! Context menus for nodes, links, messages and walls: labels, keys, and why an item is disabled.
 
 use std::collections::BTreeSet;
 
@@ -24,7 +24,7 @@ use crate::wall;
 /// A menu.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Menu {
-    /// Of what: `n4`.
+    /// The menu's subject: `n4`.
     pub title: String,
     /// Groups of items, to be separated by lines.
     pub groups: Vec<Vec<Item>>,
@@ -33,22 +33,22 @@ pub struct Menu {
 /// One item.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Item {
-    /// What it says.
+    /// The item's text.
     pub label: String,
-    /// The key that does the same while the thing has focus; may be empty.
+    /// The shortcut key while the subject has focus; may be empty.
     pub key: &'static str,
-    /// What it does.
+    /// The item's action.
     pub action: Action,
-    /// Why it would do nothing; `None` if it can be used.
+    /// Why the item would have no effect; `None` if it is enabled.
     pub disabled: Option<String>,
 }
 
-/// What an item does.
+/// The action of a menu item.
 #[derive(Clone, Debug, PartialEq)]
 pub enum Action {
-    /// Does this to the system; `sketch` is how a wall is drawn.
+    /// Applies an intervention; `sketch` is how a wall is drawn.
     Intervene {
-        /// What.
+        /// The intervention.
         what: Intervention,
         /// The geometry, for a wall.
         sketch: Option<Sketch>,
@@ -57,28 +57,28 @@ pub enum Action {
     EditLink(Link),
     /// Opens the dialog for a node's clock.
     EditClock(NodeId),
-    /// Opens the dialog for a message's time of arrival.
+    /// Opens the dialog for a message's arrival time.
     Retime(MessageId),
-    /// Opens the dialog for an operation: of this client, or of any through this server.
+    /// Opens the dialog for an operation, either by this client or by any client through this server.
     Request {
-        /// The client, if one is meant.
+        /// The client, if specified.
         client: Option<NodeId>,
-        /// Whom it asks, if one is meant.
+        /// The server to contact, if specified.
         via: Option<NodeId>,
     },
     /// Opens the partition dialog for this wall.
     EditWall(WallId),
-    /// Shows it in the inspector.
+    /// Shows the selection in the inspector.
     Inspect(Selection),
-    /// Takes hold of it, to move it with arrow keys.
+    /// Grabs the selection so that the arrow keys move it.
     Grab(Selection),
-    /// Pauses a server, and lets it go on after this long.
+    /// Pauses a server and resumes it after this duration.
     PauseFor(NodeId, SimDuration),
     /// Opens the dialog for the delay, loss and bandwidth of the links that a wall cuts.
     EditLinksOf(WallId),
 }
 
-/// The menu of what is selected; `None` for what is not there. What would change nothing is disabled.
+/// The menu for a selection; `None` if the selection does not exist. Items with no effect are disabled.
 pub fn menu(run: &dyn Run, scene: &Scene, of: Selection) -> Option<Menu> {
     let mut menu = everything(run, scene, of)?;
     for item in menu.groups.iter_mut().flatten().filter(|item| item.disabled.is_none()) {
@@ -117,7 +117,7 @@ fn does(label: impl Into<String>, key: &'static str, what: Intervention) -> Item
 }
 
 impl Item {
-    /// The item, disabled for this reason unless it can be used.
+    /// Disables the item with `reason` unless it is `usable`.
     fn unless(self, usable: bool, reason: NoEffect) -> Self {
         Self { disabled: (!usable).then(|| reason.to_string()), ..self }
     }
@@ -175,9 +175,9 @@ fn life(run: &dyn Run, id: NodeId) -> Vec<Item> {
     ]
 }
 
-/// How long a server stands still to collect garbage, unless the script is changed.
+/// The length of a garbage collection pause, unless edited in the fault schedule.
 const GARBAGE_COLLECTION: SimDuration = SimDuration::from_millis(400);
-/// How long a slow disk takes for a sync, likewise.
+/// The sync time of a slow disk, unless edited in the fault schedule.
 pub const SLOW_DISK: Delay = Delay::Constant(SimDuration::from_millis(100));
 
 fn slowdowns(run: &dyn Run, id: NodeId) -> Vec<Item> {
@@ -196,7 +196,7 @@ fn clock_and_timers(run: &dyn Run, id: NodeId) -> Vec<Item> {
     items
 }
 
-/// The timers that run.
+/// An item for each active timer.
 fn timers(run: &dyn Run, id: NodeId) -> Vec<Item> {
     let alive = run.status(id) != Status::Crashed;
     let fire = |timer: TimerName| {
@@ -206,7 +206,7 @@ fn timers(run: &dyn Run, id: NodeId) -> Vec<Item> {
     run.timers(id).into_iter().map(|view| fire(view.timer)).collect()
 }
 
-/// What an operator can tell it.
+/// An item for each operator command.
 fn orders(run: &dyn Run, id: NodeId) -> Vec<Item> {
     let up = run.status(id) == Status::Up;
     let order = |(name, order): (u8, &Order)| {
@@ -218,14 +218,15 @@ fn orders(run: &dyn Run, id: NodeId) -> Vec<Item> {
     (0..).zip(run.about().orders).map(order).collect()
 }
 
-/// Whether a server would do anything about an order, which only its protocol knows: tried on a copy of the run.
+/// Returns whether a server would react to an operator command. Only the protocol knows, so the command is
+/// tried on a fork of the run.
 fn would_change(run: &dyn Run, id: NodeId, told: &Intervention) -> bool {
     let mut trial = run.fork();
     let done = trial.intervene(told.clone()).is_ok();
     done && (!trial.sent(trial.step()).is_empty() || trial.node(id) != run.node(id))
 }
 
-/// For each drawn wall, the node moved to its other side: what it cuts, and a line that shows it.
+/// For each drawn wall, an item that moves the node to the other side, with the new cuts and a matching line.
 fn sides(run: &dyn Run, scene: &Scene, id: NodeId) -> Vec<Item> {
     let others = run.walls().into_iter().filter_map(|(wall, cuts)| {
         let action = cross_over(run, scene, wall, &cuts, id)?;
@@ -238,7 +239,7 @@ fn sides(run: &dyn Run, scene: &Scene, id: NodeId) -> Vec<Item> {
     others.collect()
 }
 
-/// A wall whose line no longer shows what it cuts has no sides to change.
+/// Returns `None` if the wall's line no longer matches its cuts, because it then has no sides to switch.
 fn cross_over(
     run: &dyn Run,
     scene: &Scene,
@@ -333,7 +334,7 @@ fn wall(run: &dyn Run, scene: &Scene, id: WallId) -> Option<Menu> {
     Some(Menu { title: wall::name(&cuts, run.topology()), groups })
 }
 
-/// The wall drawn otherwise, cutting what it then cuts.
+/// An action that redraws the wall and updates its cuts to match.
 fn redraw(run: &dyn Run, scene: &Scene, id: WallId, sketch: Sketch) -> Action {
     let cuts = wall::cuts(&sketch, &scene.layout, run.topology());
     Action::Intervene { what: Intervention::SetWall(id, cuts), sketch: Some(sketch) }

@@ -1,11 +1,11 @@
-//! Whether something done to the system would change anything, tried on a copy of the run.
+//! Checks whether an intervention would have any effect by trying it on a fork of the run.
 
 use netsplit_sim::history::Moment;
 use netsplit_sim::id::NodeId;
 use netsplit_sim::intervention::{Intervention, NoEffect};
 use netsplit_sim::run::Run;
 
-/// Why this would change nothing at the cursor, if it would not.
+/// The reason why an intervention would have no effect at the cursor; `None` if it would have one.
 pub fn in_vain(run: &dyn Run, what: &Intervention) -> Option<String> {
     let mut tried = run.fork();
     tried.intervene(what.clone()).ok()?;
@@ -17,7 +17,7 @@ pub fn in_vain(run: &dyn Run, what: &Intervention) -> Option<String> {
     applied.refused.or(idle.then_some(NoEffect::NothingToChange)).map(|reason| reason.to_string())
 }
 
-/// Whether a server that was told something is as it was, and has told nobody else.
+/// Returns whether a server that received a command is unchanged and sent no messages.
 fn is_idle(run: &dyn Run, tried: &dyn Run, id: NodeId, told: Moment) -> bool {
     tried.sent(told.step).is_empty() && tried.node(id) == run.node(id)
 }

@@ -1,4 +1,4 @@
-//! One server or client as the stage draws it.
+//! The view model of a server or client on the stage.
 
 use netsplit_sim::describe::{LogCell, NodeView, Panel, Role, Shape, Tone};
 use netsplit_sim::history::OpRow;
@@ -14,33 +14,33 @@ use crate::scene::Scene;
 /// A server.
 #[derive(Clone, Debug, PartialEq)]
 pub struct NodePicture {
-    /// Who.
+    /// Identifies the server.
     pub id: NodeId,
     /// `n1`.
     pub name: String,
-    /// Where it stands.
+    /// The position on the stage.
     pub at: Point,
-    /// Its role by shape, letter and colour role.
+    /// The role, shown by shape, letter and colour role.
     pub role: RolePicture,
     /// `term 3`.
     pub badge: String,
-    /// Whether it runs.
+    /// Whether the server is running.
     pub status: Status,
-    /// `crashed`, `paused`; empty while it runs.
+    /// `crashed`, `paused`; empty while the server is running.
     pub status_text: &'static str,
-    /// `clock +50 ms`, `clock 1.2 % fast`; nothing while its clock is true.
+    /// `clock +50 ms`, `clock 1.2 % fast`; `None` while the clock is accurate.
     pub clock: Option<String>,
     /// The timer drawn as an arc.
     pub timer: Option<TimerArc>,
-    /// What it stores, in short.
+    /// A summary of the stored data.
     pub store: StorePicture,
-    /// `n3, follower, term 4, …` for those who listen.
+    /// `n3, follower, term 4, …` for screen readers.
     pub accessible: String,
 }
 
 impl NodePicture {
-    /// The word or two under the name in an outline of this radius. What stands in brackets is left out where it
-    /// would be wider than the outline, and all of it where it could not be read.
+    /// The short caption under the name, for an outline of this radius. The part in parentheses is dropped if
+    /// the caption would be wider than the outline, and the whole caption if it would be illegible.
     pub fn caption(&self, radius: f64) -> Option<&str> {
         let words = if self.status_text.is_empty() { self.badge.as_str() } else { self.status_text };
         let letter = if radius < 28.0 { 6.0 } else { 6.8 };
@@ -50,7 +50,7 @@ impl NodePicture {
     }
 }
 
-/// A role by shape, letter and colour role.
+/// A role, shown by shape, letter and colour role.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct RolePicture {
     /// `leader`.
@@ -70,19 +70,19 @@ pub struct TimerArc {
     pub name: &'static str,
     /// When it was started.
     pub set_at: SimTime,
-    /// When it falls due.
+    /// When it expires.
     pub due_at: SimTime,
 }
 
 impl TimerArc {
-    /// The share of time left, from 1 to 0.
+    /// The fraction of time left, from 1 to 0.
     pub fn left(&self, now: SimTime) -> f64 {
         let whole = self.due_at.since(self.set_at).0.max(1) as f64;
         (self.due_at.since(now).0 as f64 / whole).min(1.0)
     }
 }
 
-/// What a node stores, in short.
+/// A summary of a node's stored data.
 #[derive(Clone, Debug, PartialEq)]
 pub enum StorePicture {
     /// Nothing to show.
@@ -91,7 +91,7 @@ pub enum StorePicture {
     Log {
         /// How many entries come before those shown.
         earlier: u64,
-        /// The last ones.
+        /// The entries shown.
         cells: Vec<CellPicture>,
     },
     /// The first rows of a table, and how many more there are.
@@ -103,61 +103,61 @@ pub enum StorePicture {
     },
 }
 
-/// An entry of a log.
+/// A log entry.
 #[derive(Clone, Debug, PartialEq)]
 pub struct CellPicture {
-    /// Its index, from one.
+    /// Its index, starting at one.
     pub index: u64,
     /// `D`.
     pub label: String,
-    /// The epoch as small digits: `₂`.
+    /// The epoch as subscript digits: `₂`.
     pub epoch: String,
     /// Whether the node knows it to be final.
     pub settled: bool,
-    /// Whether it is on the disk.
+    /// Whether it is on disk.
     pub durable: bool,
-    /// The whole entry in words.
+    /// A full description of the entry.
     pub title: String,
 }
 
 /// A client.
 #[derive(Clone, Debug, PartialEq)]
 pub struct ClientPicture {
-    /// Who.
+    /// Identifies the client.
     pub id: NodeId,
     /// `c1`.
     pub name: String,
-    /// Where it stands.
+    /// The position on the stage.
     pub at: Point,
-    /// Its role by shape, letter and colour role.
+    /// The role, shown by shape, letter and colour role.
     pub role: RolePicture,
-    /// `x=D … pending`, `x=C ✓ 0.73 s`; empty before its first operation, and among too many clients.
+    /// `x=D … pending`, `x=C ✓ 0.73 s`; empty before the first operation, or if there are too many clients.
     pub operation: String,
-    /// How that operation stands.
+    /// The status of that operation.
     pub answer: Answer,
     /// When the operation was invoked.
     pub asked_at: Option<SimTime>,
-    /// In words, for those who listen.
+    /// The description for screen readers.
     pub accessible: String,
 }
 
-/// How a client's last operation stands at the cursor.
+/// The status of a client's last operation at the cursor.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum Answer {
-    /// It never asked for anything.
+    /// The client has not sent a request yet.
     #[default]
     Idle,
-    /// No answer yet.
+    /// No response yet.
     Pending,
     /// Done.
     Done,
-    /// Refused: it did not happen.
+    /// Rejected: the operation did not take effect.
     Refused,
-    /// The client gave up; it may or may not have happened.
+    /// The client gave up; the operation may or may not have taken effect.
     Unknown,
 }
 
-/// A server of the run at its cursor.
+/// The view model of a server at the run's cursor.
 pub fn node(run: &dyn Run, scene: &Scene, id: NodeId) -> NodePicture {
     let view = run.node(id);
     let status = run.status(id);
@@ -184,14 +184,14 @@ pub fn role(run: &dyn Run, view: &NodeView) -> RolePicture {
     role_of(run, view.role)
 }
 
-/// The role at this position of [`About::roles`](netsplit_sim::describe::About::roles).
+/// The role at this index of [`About::roles`](netsplit_sim::describe::About::roles).
 pub(crate) fn role_of(run: &dyn Run, position: u16) -> RolePicture {
     const UNKNOWN: Role = Role { name: word!("node"), letter: '?', tone: Tone::Plain, shape: Shape::Circle };
     let role = run.about().roles.get(usize::from(position)).unwrap_or(&UNKNOWN);
     RolePicture { name: role.name, letter: role.letter, tone: role.tone, shape: role.shape }
 }
 
-/// A status in a word; nothing for what runs.
+/// A one-word status label; empty for a running node.
 pub fn status_text(status: Status) -> &'static str {
     match status {
         Status::Up => "",
@@ -200,7 +200,7 @@ pub fn status_text(status: Status) -> &'static str {
     }
 }
 
-/// How a clock is off, if it is.
+/// Describes a clock's drift or offset, if it has any.
 pub fn clock(run: &dyn Run, id: NodeId) -> Option<String> {
     let (reads, drift) = run.clock(id);
     let off = i128::from(reads.0) - i128::from(run.now().0);
@@ -230,7 +230,7 @@ fn store(view: &NodeView, room: usize) -> StorePicture {
         }
         Some(Panel::Table(table)) if room > 0 && !table.rows.is_empty() => {
             let shown = table.rows.len().min(2);
-            // A key and what stands under it; there is no room for the other columns.
+            // Show only the key and its value; there is no room for the other columns.
             let rows = table.rows[..shown].iter().map(|row| row[..row.len().min(2)].join(" ")).collect();
             StorePicture::Rows { rows, more: (table.rows.len() - shown) as u64 }
         }
@@ -238,7 +238,7 @@ fn store(view: &NodeView, room: usize) -> StorePicture {
     }
 }
 
-/// An entry as a cell.
+/// Converts a log entry to a cell.
 pub fn cell(entry: &LogCell) -> CellPicture {
     CellPicture {
         index: entry.index,
@@ -272,7 +272,7 @@ fn log_words(panel: &Panel) -> Option<String> {
     })
 }
 
-/// A client of the run at its cursor.
+/// The view model of a client at the run's cursor.
 pub fn client(run: &dyn Run, scene: &Scene, id: NodeId) -> ClientPicture {
     let view = run.node(id);
     let last = run.history().iter().rev().find(|row| row.client == id);
@@ -282,7 +282,7 @@ pub fn client(run: &dyn Run, scene: &Scene, id: NodeId) -> ClientPicture {
         Answer::Idle => say!("{id}, client, has asked for nothing yet", id),
         _ => say!("{id}, client, {operation}", id, operation),
     };
-    // The words of more clients would lie over each other. The inspector still has them.
+    // With more clients, the labels would overlap. The inspector still shows them.
     let room_for = if scene.size.width < crate::words_place::NARROW { 4 } else { 12 };
     let operation = if run.topology().clients > room_for { String::new() } else { operation };
     ClientPicture {
@@ -297,7 +297,7 @@ pub fn client(run: &dyn Run, scene: &Scene, id: NodeId) -> ClientPicture {
     }
 }
 
-/// An operation and how it stands after a step: `x=D ✓ 0.73 s`.
+/// An operation and its status after a step: `x=D ✓ 0.73 s`.
 pub(crate) fn operation_line(run: &dyn Run, row: &OpRow, step: Step) -> (String, Answer) {
     use netsplit_sim::history::Outcome;
     let Some((moment, outcome)) = row.returned_by(step) else {

@@ -1,9 +1,9 @@
-//! Sorting and collecting for a few dozen things. The standard sorts, and the collecting of sets, which
-//! sorts first, unfold into four kilobytes of WebAssembly for every type that they meet.
+//! Sorting and collecting for a few dozen items. The standard sorts compile to four kilobytes of WebAssembly
+//! per type, and so does collecting into a set, which sorts first.
 
 use std::collections::BTreeSet;
 
-/// Sorts by insertion: stable, and fast for what is nearly in order.
+/// Insertion sort: stable, and fast for nearly sorted input.
 pub(crate) fn sort<T>(items: &mut [T], before: impl Fn(&T, &T) -> bool) {
     for end in 1..items.len() {
         let mut place = end;
@@ -14,7 +14,7 @@ pub(crate) fn sort<T>(items: &mut [T], before: impl Fn(&T, &T) -> bool) {
     }
 }
 
-/// The set of these.
+/// Collects the items into a set.
 pub(crate) fn set_of<T: Ord>(items: impl IntoIterator<Item = T>) -> BTreeSet<T> {
     let mut set = BTreeSet::new();
     for item in items {

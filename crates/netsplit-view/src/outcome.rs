@@ -1,4 +1,4 @@
-//! What a run led to, in a few words: who is in charge, how the clients fared, what was broken.
+//! A short summary of a run's outcome: which server leads, how the clients fared, and what was violated.
 
 use netsplit_sim::describe::Tone;
 use netsplit_sim::history::Outcome as Answer;
@@ -8,16 +8,16 @@ use netsplit_words::say;
 use crate::format;
 use crate::verdict::Mood;
 
-/// What a run led to, up to its cursor.
+/// The outcome of a run up to its cursor.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Outcome {
-    /// How it is meant.
+    /// Whether the outcome is good or bad.
     pub mood: Mood,
     /// `n4 leader, term 3 · 12 answered, 2 not`.
     pub text: String,
 }
 
-/// What a run led to, up to its cursor.
+/// Summarizes a run up to its cursor.
 pub fn outcome(run: &dyn Run) -> Outcome {
     let mut parts: Vec<String> = broken(run).into_iter().collect();
     let mood = if parts.is_empty() { Mood::Good } else { Mood::Bad };
@@ -34,8 +34,8 @@ fn broken(run: &dyn Run) -> Option<String> {
     Some(say!("{title} broken at {at}", title, at = moment.time))
 }
 
-/// The servers whose role is in charge, as they see it themselves. Nothing where nobody ever was: then that
-/// is how it should be.
+/// The servers that believe they hold a leading role. `None` if no server ever had one, because having no
+/// leader is then normal.
 fn in_charge(run: &dyn Run) -> Option<String> {
     let leads =
         |role: &u16| run.about().roles.get(usize::from(*role)).is_some_and(|role| role.tone == Tone::Lead);

@@ -1,11 +1,11 @@
-//! Outlines of nodes: every role has a form, so that no role is told by colour alone.
+//! Node outlines. Every role has a shape, so that no role is distinguished by colour alone.
 
 use netsplit_sim::describe::Shape;
 
-/// The radius that a node keeps free for its body, in stage pixels.
+/// The radius reserved for a node's body, in stage pixels.
 pub const BODY: f64 = 32.0;
 
-/// The outline round the origin.
+/// The outline, centred on the origin.
 pub const fn of(shape: Shape) -> &'static str {
     match shape {
         Shape::Circle => "M32 0A32 32 0 1 1-32 0A32 32 0 1 1 32 0Z",

@@ -1,9 +1,9 @@
-//! Path data from points.
+//! Builds SVG path data from points.
 
 use crate::geometry::Point;
 
-/// A number short enough for markup: tenths of a pixel, without floating-point formatting, whose
-/// tables would weigh more than the whole stage.
+/// Formats a number compactly for markup, in tenths of a pixel. This avoids floating-point formatting, whose
+/// tables would be larger than all the stage's code.
 pub fn num(value: f64) -> String {
     let tenths = (value * 10.0).round() as i64;
     let (whole, rest) = (tenths / 10, tenths.unsigned_abs() % 10);
@@ -19,7 +19,7 @@ pub fn num(value: f64) -> String {
     text
 }
 
-/// Per-mille as a percentage with two digits at most: `12.5%`.
+/// Formats per-mille as a percentage with at most two decimal places: `12.5%`.
 pub fn percent(per_mille: f64) -> String {
     let hundredths = (per_mille * 10.0).round() as i64;
     let (whole, rest) = (hundredths.unsigned_abs() / 100, hundredths.unsigned_abs() % 100);
@@ -57,13 +57,12 @@ pub fn translate(p: Point) -> String {
     ["translate(", &num(p.x), " ", &num(p.y), ")"].concat()
 }
 
-/// A turn about the origin, in degrees.
+/// A rotation about the origin, in degrees.
 pub fn rotate(degrees: f64) -> String {
     ["rotate(", &num(degrees), ")"].concat()
 }
 
-/// Where a centred text of this width begins, so that it does not leave an element that is `room`
-/// wide: how far it moves from `x`.
+/// The offset from `x` that keeps centred text of this `width` inside an element that is `room` wide.
 pub fn nudge(x: f64, width: f64, room: f64) -> f64 {
     const MARGIN: f64 = 6.0;
     let (left, right) = (x - width / 2.0 - MARGIN, x + width / 2.0 + MARGIN - room);
@@ -76,7 +75,7 @@ pub fn nudge(x: f64, width: f64, room: f64) -> f64 {
     }
 }
 
-/// About how wide a text is, in pixels.
+/// The approximate width of a string, in pixels.
 pub fn text_width(text: &str, size: f64) -> f64 {
     text.chars().count() as f64 * size * 0.58
 }

@@ -1,4 +1,4 @@
-//! Where words go on the stage without covering anything.
+//! Places labels on the stage so that they do not cover anything.
 
 use std::collections::BTreeSet;
 
@@ -9,8 +9,8 @@ use crate::geometry::{self, Point};
 use crate::layout::Layout;
 use crate::wall;
 
-/// A place for words about some servers: near them, on their side of every wall drawn, away from
-/// nodes, walls and the places already `taken`.
+/// A position for a label about some servers: near them, on their side of every drawn wall, and away from
+/// nodes, walls and the positions already `taken`.
 pub(crate) fn free_place(
     members: &BTreeSet<NodeId>,
     layout: &Layout,
@@ -31,14 +31,14 @@ pub(crate) fn free_place(
     priced.min_by(|(one, _), (other, _)| one.total_cmp(other)).map_or(middle, |(_, place)| place)
 }
 
-/// Candidates: far enough from the edges for a line of words.
+/// Candidate positions, far enough from the edges for a line of text.
 fn places() -> impl Iterator<Item = Point> {
     (0..12).flat_map(|column| {
         (0..10).map(move |row| Point::new(130.0 + 67.0 * f64::from(column), 60.0 + 100.0 * f64::from(row)))
     })
 }
 
-/// A wall as words see it.
+/// A wall as an obstacle for labels.
 struct Obstacle {
     path: Vec<Point>,
     region: Vec<Point>,
@@ -53,14 +53,14 @@ impl Obstacle {
         Self { path: wall::drawn_path(sketch), region, wanted }
     }
 
-    /// The wrong side is out of the question; beside the wall words are cramped.
+    /// The wrong side has a prohibitive cost; positions close to the wall have a smaller one.
     fn cost(&self, p: Point) -> f64 {
         let strayed = if geometry::inside(&self.region, p) == self.wanted { 0.0 } else { 5_000.0 };
         strayed + (150.0 - geometry::distance_to_path(p, &self.path)).max(0.0) * 3.0
     }
 }
 
-/// How much words disturb something at this offset: they are wide, and nodes have cells beneath them.
+/// The cost of a label at this offset from another item. Labels are wide, and nodes have cells beneath them.
 fn crowding(offset: Point) -> f64 {
     let reach = (offset.x / 170.0).hypot((offset.y - 30.0) / 110.0);
     (1.0 - reach).max(0.0) * 1_500.0

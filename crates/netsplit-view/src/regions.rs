@@ -1,4 +1,4 @@
-//! Regions on the stage: side by side, servers above clients; and the wall round one of them.
+//! The layout of regions on the stage (side by side, servers above clients) and the wall around a region.
 
 use std::collections::BTreeSet;
 use std::f64::consts::{FRAC_PI_2, PI, TAU};
@@ -17,14 +17,14 @@ use crate::geometry::Point;
 use crate::layout::StageSize;
 use crate::{format, wall};
 
-/// The ellipse of a region's servers: its middle and its radius down the stage, and its radius across as a share of the
-/// region's width.
+/// The ellipse of a region's servers: its vertical centre, its vertical radius, and its horizontal radius as
+/// a fraction of the region's width.
 const MIDDLE: f64 = 385.0;
 const DOWN: f64 = 180.0;
 const ACROSS: f64 = 0.3;
-/// The ellipse is turned a little, so that no link runs through a server.
+/// The ellipse is rotated slightly, so that no link passes through a server.
 const TURN: f64 = 0.45;
-/// Where clients stand.
+/// The vertical position of clients.
 const CLIENTS: f64 = 850.0;
 
 /// The regions of a run, if it has any.
@@ -35,7 +35,7 @@ pub fn of(run: &dyn Run) -> Option<&Regions> {
     })
 }
 
-/// What some participants are called: by their region, if they are all of it.
+/// Names a set of participants, using the region's name if they make up a whole region.
 pub fn called(nodes: &BTreeSet<NodeId>, run: &dyn Run) -> String {
     let region = of(run).zip(nodes.first()).and_then(|(regions, first)| {
         let position = regions.of(*first);
@@ -44,18 +44,18 @@ pub fn called(nodes: &BTreeSet<NodeId>, run: &dyn Run) -> String {
     region.map_or_else(|| format::names(nodes.iter().copied()), |region| region.name.clone())
 }
 
-/// The left and the right edge of a region.
+/// The left and right edges of a region.
 pub fn edges(regions: &Regions, position: usize) -> (f64, f64) {
     let width = 1_000.0 / regions.0.len().max(1) as f64;
     (width * position as f64, width * (position + 1) as f64)
 }
 
-/// The region in which a point lies, or the nearest.
+/// The region that contains a point, or the nearest one.
 pub fn at(regions: &Regions, point: Point) -> usize {
     ((point.x / edges(regions, 0).1) as usize).min(regions.0.len().saturating_sub(1))
 }
 
-/// Where everybody stands.
+/// The positions of all participants.
 pub(crate) fn places(regions: &Regions, topology: Topology) -> Vec<Point> {
     let place = |id: NodeId| {
         let (left, right) = edges(regions, regions.of(id));
@@ -73,14 +73,15 @@ pub(crate) fn places(regions: &Regions, topology: Topology) -> Vec<Point> {
         if count > 1.0 {
             middle + Point::new(ACROSS * (right - left) * angle.cos(), DOWN * angle.sin())
         } else {
-            // Single servers of neighbouring regions stand at different heights.
+            // Lone servers in neighbouring regions are placed at different heights.
             middle + Point::new(0.0, if regions.of(id) % 2 == 1 { -DOWN } else { 0.0 })
         }
     };
     topology.everyone().map(place).collect()
 }
 
-/// In pixels, how far neighbours in the fullest region are apart, and how wide what each stores may be.
+/// The distance between neighbours in the fullest region, and the width available for each server's stored
+/// data, in pixels.
 pub(crate) fn room(regions: &Regions, topology: Topology, stage: StageSize) -> (f64, f64) {
     let servers = |position| topology.servers().filter(|id| regions.of(*id) == position).count();
     let most = (0..regions.0.len()).map(servers).max().unwrap_or(0);
@@ -91,7 +92,7 @@ pub(crate) fn room(regions: &Regions, topology: Topology, stage: StageSize) -> (
     (2.0 * down.min(ACROSS * width) * (PI / most as f64).sin(), width * ACROSS)
 }
 
-/// The wall round a region: what it cuts, and how it is drawn.
+/// The cuts and the sketch of the wall around a region.
 pub fn wall_round(regions: &Regions, position: usize, topology: Topology) -> (BTreeSet<Link>, Sketch) {
     let (left, right) = edges(regions, position);
     let sketch = if position == 0 || position + 1 == regions.0.len() {
@@ -104,19 +105,19 @@ pub fn wall_round(regions: &Regions, position: usize, topology: Topology) -> (BT
     (wall::cuts_between(&regions.members(position, topology), &sketch, topology), sketch)
 }
 
-/// The region that a wall with these cuts stands round.
+/// The region that a wall with these cuts encloses.
 pub fn cut_off_by(cuts: &BTreeSet<Link>, regions: &Regions, topology: Topology) -> Option<usize> {
     let round = (0..regions.0.len())
         .filter(|position| !cuts.is_empty() && wall_round(regions, *position, topology).0 == *cuts);
-    // Of two regions each is cut off from the other; people say it of the smaller.
+    // With two regions, each is cut off from the other; by convention, name the smaller one.
     round.min_by_key(|position| topology.servers().filter(|id| regions.of(*id) == *position).count())
 }
 
-/// When [`add_outage`] raises its wall, when it takes it away, and when as much time has passed again.
+/// The times at which [`add_outage`] adds its wall and removes it, and the end of an equally long period after that.
 pub const OUTAGE: [SimTime; 3] =
     [SimTime::from_millis(10_000), SimTime::from_millis(20_000), SimTime::from_millis(30_000)];
 
-/// Cuts a region off for the [`OUTAGE`], in place of the one that was cut off then.
+/// Cuts off a region for the [`OUTAGE`], replacing any region that was cut off at that time.
 pub fn add_outage(record: &mut RunRecord, position: usize) {
     let Some(regions) = record.regions() else { return };
     let topology = record.scenario.topology();
@@ -135,7 +136,7 @@ pub fn add_outage(record: &mut RunRecord, position: usize) {
     record.scenario.until = record.scenario.until.max(end);
 }
 
-/// A wall that stood round a region `before` still does, whoever is in that region now.
+/// Updates walls that enclosed a region in `before`, so that they enclose its current members.
 pub fn follow_with_walls(before: &RunRecord, record: &mut RunRecord) {
     let (Some(old), Some(new)) = (before.regions(), record.regions().cloned()) else { return };
     let topology = record.scenario.topology();

@@ -1,4 +1,4 @@
-//! A message dragged along its path: the farther from its destination it is put, the later it arrives.
+//! Dragging a message along its path: the farther from its destination it is placed, the later it arrives.
 
 use netsplit_sim::event::Fate;
 use netsplit_sim::id::MessageId;
@@ -11,26 +11,26 @@ use crate::format;
 use crate::geometry::Point;
 use crate::scene::Scene;
 
-/// What dropping a message somewhere would do.
+/// The effect of releasing a dragged message at some point.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Retiming {
-    /// When it would arrive.
+    /// The new arrival time.
     pub at: SimTime,
-    /// The nearest point of its path, which goes on behind its sender.
+    /// The nearest point on the message's path, which extends behind the sender.
     pub place: Point,
-    /// Its destination's end of the path.
+    /// The destination end of the path.
     pub end: Point,
     /// `arrives at 1.303 s, 12 ms later`.
     pub label: String,
 }
 
-/// So many times the length of its path a message can be put behind its sender.
+/// How far behind its sender a message can be placed, in path lengths.
 const FARTHEST: f64 = -8.0;
-/// A message almost there would hardly move the time however far it is dragged.
+/// The minimum remaining distance. Without it, dragging a message that has almost arrived would barely change the time.
 const LEAST_WAY: f64 = 0.05;
 
-/// When a message would arrive if it were at `to` now and went on as fast as it does; nothing for one
-/// that is not under way or lost already.
+/// When a message would arrive if it were at `to` now and continued at its current speed; `None` if it is not
+/// in flight or is already lost.
 pub fn retiming(run: &dyn Run, scene: &Scene, id: MessageId, to: Point) -> Option<Retiming> {
     let flight = under_way(run, id)?;
     let way = Way::new(scene, scene.layout.sizes(scene.size), id.link);
@@ -43,7 +43,7 @@ pub fn retiming(run: &dyn Run, scene: &Scene, id: MessageId, to: Point) -> Optio
     Some(Retiming { at, place, end, label: label(flight.deliver_at, at) })
 }
 
-/// When a message under way arrives, or would if nothing held it; nothing for one that is lost.
+/// When an in-flight message arrives, or would arrive if it were not held; `None` if it is lost.
 pub fn arrival(run: &dyn Run, id: MessageId) -> Option<SimTime> {
     under_way(run, id).map(|flight| flight.deliver_at)
 }

@@ -1,4 +1,4 @@
-//! The digest of a world: of every step that led to it, and of everything that can still matter.
+//! The digest of a world, covering every step so far and all state that can still affect the run.
 
 use std::collections::BinaryHeap;
 
@@ -9,8 +9,8 @@ use super::flight::{Flight, by_identity};
 use super::{Pending, World};
 
 impl<P: Protocol> World<P> {
-    /// The digest of every step so far and of the state they led to. Where a cursor stands between
-    /// two events does not enter, nor do lost messages, which influence nothing.
+    /// The digest of all steps so far and of the resulting state. It excludes the cursor's position between
+    /// two events, and lost messages, which affect nothing.
     pub fn digest(&self) -> Digest {
         let mut out = Encoder::default();
         (self.trace, self.step).encode(&mut out);
@@ -28,8 +28,7 @@ impl<P: Protocol> World<P> {
         out.finish()
     }
 
-    /// Flights and requests in the order of their identity; timers, syncs and jobs are digested with
-    /// their node.
+    /// Encodes flights and requests in id order; timers, syncs and jobs are encoded with their node.
     fn encode_queue(&self, out: &mut Encoder) {
         let mut flights: Vec<&Flight<P::Message>> = Vec::new();
         let mut requests = BinaryHeap::new();

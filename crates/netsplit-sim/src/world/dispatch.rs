@@ -1,4 +1,4 @@
-//! One event: taken from the queue, handled by its participant, told in a report.
+//! Event dispatch: pops an event from the queue, runs its participant's handler and reports the result.
 
 use std::rc::Rc;
 
@@ -16,8 +16,7 @@ use super::workers::Workers;
 use super::{LIVELOCK_LIMIT, Pending, World};
 
 impl<P: Protocol> World<P> {
-    /// Handles the next event, if one ever comes, and tells of it in `report`. Returns at whom it
-    /// happened.
+    /// Handles the next event, if any, and records it in `report`. Returns the node where it occurred.
     pub fn step(&mut self, report: &mut StepReport) -> Result<Option<NodeId>, Stopped> {
         report.clear();
         let Some(at) = self.next_event_at() else { return Ok(None) };
@@ -44,7 +43,7 @@ impl<P: Protocol> World<P> {
         Ok(())
     }
 
-    /// Begins a step at this time.
+    /// Starts a new step at time `at`.
     pub(super) fn advance(&mut self, at: SimTime) {
         debug_assert!(at >= self.now, "time never goes back");
         if at > self.now {
@@ -98,7 +97,7 @@ impl<P: Protocol> World<P> {
         (EventKind::Deliver { message: id, kind, arrival }, Some(cause))
     }
 
-    /// A server received something from a client: its operation in flight, if it is about that.
+    /// Reports that a server received a message from a client, if that client has an operation in flight.
     fn tell_received(&self, link: Link, sent: Step, report: &mut StepReport) {
         if link.from.is_client() && !link.to.is_client() {
             let client = &self.clients[usize::from(link.from.index())];
@@ -135,7 +134,7 @@ impl<P: Protocol> World<P> {
         self.fire_in_turn(node, timer, cause, report)
     }
 
-    /// A timer waits behind what came before it, while every worker is busy.
+    /// Fires a timer, or queues it behind earlier work if all workers are busy.
     fn fire_in_turn(
         &mut self,
         node: NodeId,
@@ -161,7 +160,7 @@ impl<P: Protocol> World<P> {
         self.carry_out(node, report);
     }
 
-    /// The disk does not stop when its server is paused; what the server does about it waits.
+    /// Completes a sync. The disk keeps working while its server is paused; only the server's reaction is deferred.
     fn finish_sync(&mut self, node: NodeId, upto: u64, report: &mut StepReport) {
         let step = self.step;
         let slot = Rc::make_mut(&mut self.servers[usize::from(node.index())]);
@@ -176,7 +175,7 @@ impl<P: Protocol> World<P> {
         self.begin_sync(node);
     }
 
-    /// Sends what waited for the disk, then tells the server.
+    /// Sends the messages that were waiting for the sync, then notifies the server.
     fn after_sync(&mut self, node: NodeId, report: &mut StepReport) {
         loop {
             let disk = &mut Rc::make_mut(&mut self.servers[usize::from(node.index())]).disk;
@@ -192,7 +191,7 @@ impl<P: Protocol> World<P> {
         self.carry_out(node, report);
     }
 
-    /// What a resumed server still has to handle.
+    /// Handles an item that was deferred while the server was paused.
     fn handle_waiting(
         &mut self,
         node: NodeId,
@@ -206,7 +205,7 @@ impl<P: Protocol> World<P> {
         }
     }
 
-    /// What has nothing more to wait for.
+    /// Handles an item immediately, without further queueing.
     #[cold]
     fn handle_now(
         &mut self,
@@ -256,5 +255,5 @@ impl<P: Protocol> World<P> {
     }
 }
 
-/// Why a server that handles something has memory.
+/// The `expect` message for the invariant that a server handling an event has in-memory state.
 const RUNS: &str = "a server that is not crashed has memory";

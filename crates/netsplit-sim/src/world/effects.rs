@@ -1,4 +1,4 @@
-//! Carrying out what a handler recorded: timers, writes, messages, notes, outcomes.
+//! Applies the effects that a handler recorded: timers, writes, messages, notes and outcomes.
 
 use std::mem;
 use std::rc::Rc;
@@ -15,7 +15,7 @@ use super::flight::Flight;
 use super::host::{RunningTimer, Waiting};
 use super::{Pending, World};
 
-/// A timer about to run.
+/// A timer about to be started.
 pub(super) struct TimerStart {
     pub(super) name: TimerName,
     pub(super) set_at: SimTime,
@@ -25,9 +25,10 @@ pub(super) struct TimerStart {
 }
 
 impl<P: Protocol> World<P> {
-    /// Carries out what the handler at `id` just recorded, and leaves the buffer empty.
+    /// Applies the effects that the handler at `id` just recorded, leaving the buffer empty.
     pub(super) fn carry_out(&mut self, id: NodeId, report: &mut StepReport) {
-        // List by list: most are empty, and in a browser to move all at once is a call out of the module.
+        // Take the lists one by one: most are empty, and in a browser, moving them all at once costs a call
+        // out of the module.
         if !self.effects.timers.is_empty() {
             self.change_timers(id);
         }
@@ -75,7 +76,7 @@ impl<P: Protocol> World<P> {
         }
     }
 
-    /// A timer that fell due at a paused or busy server and was not handled yet is stopped too.
+    /// Also cancels a timer that has expired at a paused or busy server but has not been handled yet.
     fn stop_waiting(&mut self, id: NodeId, name: TimerName) {
         self.resumed.retain(|(node, waiting)| {
             *node != id || !matches!(waiting, Waiting::Timer(due, _) if *due == name)
@@ -85,7 +86,7 @@ impl<P: Protocol> World<P> {
         }
     }
 
-    /// Lets a timer run, or run otherwise than it did.
+    /// Starts a timer, or reschedules it if it is already running.
     pub(super) fn start_timer(&mut self, id: NodeId, start: TimerStart) {
         let TimerStart { name, set_at, due_at, cause } = start;
         let destination = self.fixed.topology.position(id);
@@ -108,7 +109,7 @@ impl<P: Protocol> World<P> {
         self.begin_sync(id);
     }
 
-    /// Starts a sync of everything issued, unless one is under way or nothing waits for it.
+    /// Starts a sync of all issued writes, unless one is in progress or there is nothing to sync.
     pub(super) fn begin_sync(&mut self, id: NodeId) {
         let position = self.fixed.topology.position(id);
         let slot = Rc::make_mut(&mut self.servers[usize::from(id.index())]);
@@ -161,7 +162,7 @@ impl<P: Protocol> World<P> {
         }
     }
 
-    /// Lets a flight arrive at its `deliver_at`.
+    /// Schedules a flight to arrive at its `deliver_at`.
     pub(super) fn enqueue(&mut self, flight: Flight<P::Message>) {
         let topology = self.fixed.topology;
         let (to, from) = (topology.position(flight.id.link.to), topology.position(flight.id.link.from));

@@ -1,4 +1,4 @@
-//! Messages under way.
+//! Messages in flight.
 
 use std::collections::BinaryHeap;
 
@@ -9,7 +9,7 @@ use crate::protocol::Message;
 use crate::run::FlightView;
 use crate::time::SimTime;
 
-/// A message under way.
+/// A message in flight.
 #[derive(Clone, Debug)]
 pub(super) struct Flight<M> {
     pub(super) id: MessageId,
@@ -19,15 +19,15 @@ pub(super) struct Flight<M> {
     /// The event that sent it.
     pub(super) cause: Step,
     pub(super) fate: Fate,
-    /// When its arrival was last changed, and its progress then in parts per million.
+    /// When its arrival time was last changed, and its progress at that time in parts per million.
     pub(super) retimed: (SimTime, u32),
 }
 
-/// The whole way, in parts per million.
+/// The full distance, in parts per million.
 const WHOLE_WAY: u32 = 1_000_000;
 
 impl<M: Message> Flight<M> {
-    /// As it can be shown.
+    /// The flight's view, for display.
     pub(super) fn view(&self) -> FlightView {
         FlightView {
             id: self.id,
@@ -40,12 +40,12 @@ impl<M: Message> Flight<M> {
         }
     }
 
-    /// As the report of a step tells it.
+    /// The flight's entry in a step report.
     pub(super) fn sent(&self) -> Sent {
         Sent { id: self.id, kind: self.message.kind(), deliver_at: self.deliver_at, fate: self.fate }
     }
 
-    /// How far along it is, in parts per million.
+    /// The flight's progress, in parts per million.
     pub(super) fn progress(&self, now: SimTime) -> u32 {
         let (since, start) = self.retimed;
         let span = u128::from(self.deliver_at.since(since).0.max(1));
@@ -53,19 +53,19 @@ impl<M: Message> Flight<M> {
         start + (u128::from(WHOLE_WAY - start) * elapsed / span) as u32
     }
 
-    /// Lets it arrive at another time, from where it is now.
+    /// Changes the arrival time, continuing from the current position.
     pub(super) fn retime(&mut self, now: SimTime, deliver_at: SimTime) {
         self.retimed = (now, self.progress(now));
         self.deliver_at = deliver_at;
     }
 
-    /// Stops it where it is; `deliver_at` keeps how long it still had to go.
+    /// Stops the flight at its current position; `deliver_at` preserves the remaining travel time.
     pub(super) fn hold(&mut self, now: SimTime) {
         self.retimed = (now, self.progress(now));
         self.fate = Fate::Held;
     }
 
-    /// Lets a held message go on: what was left when it was held is left now.
+    /// Resumes a held message with the travel time that remained when it was held.
     pub(super) fn release(&mut self, now: SimTime) {
         let left = self.deliver_at.since(self.retimed.0);
         self.retimed.0 = now;
@@ -74,8 +74,7 @@ impl<M: Message> Flight<M> {
     }
 }
 
-/// Flights in the order of their identity. By a heap, since the standard sorts unfold into ten kilobytes
-/// of WebAssembly for every type that is sorted.
+/// Sorts flights by id. Uses a heap because the standard sorts compile to ten kilobytes of WebAssembly per sorted type.
 pub(super) fn by_identity<M>(flights: Vec<&Flight<M>>) -> impl Iterator<Item = &Flight<M>> {
     let keys: BinaryHeap<(MessageId, usize)> = flights.iter().map(|flight| flight.id).zip(0..).collect();
     keys.into_sorted_vec().into_iter().map(move |(_, position)| flights[position])

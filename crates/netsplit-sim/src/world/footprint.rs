@@ -1,4 +1,4 @@
-//! How much memory a world holds, beside another with which it shares what neither has changed.
+//! The memory footprint of a world, excluding the unchanged data that it shares with another world.
 
 use std::rc::Rc;
 
@@ -69,11 +69,11 @@ impl<P: Protocol> Footprint for ClientSlot<P> {
 }
 
 impl<P: Protocol> World<P> {
-    /// Lets disks hold what is equal only once.
+    /// Deduplicates equal data across disks.
     pub(crate) fn share(&mut self) {
         for at in 0..self.servers.len() {
             let (before, rest) = self.servers.split_at_mut(at);
-            // One that is shared has not changed since the last time.
+            // A slot that is still shared has not changed since the last call.
             let Some(slot) = rest.first_mut().and_then(Rc::get_mut) else { continue };
             if let Some(first) = before.first() {
                 slot.disk.live.share_with(&first.disk.live);
@@ -84,8 +84,8 @@ impl<P: Protocol> World<P> {
 }
 
 impl<P: Protocol> World<P> {
-    /// Bytes of servers: nothing for one that has not changed. Of the others, the first disk is held
-    /// against its past, and the rest against the first, with which they share.
+    /// Heap bytes of the servers; unchanged servers count as zero. Among the rest, the first disk is compared
+    /// with its earlier version, and the other disks with the first, whose data they share.
     fn heap_of_servers(&self, other: Option<&Self>) -> usize {
         let first = self.servers.first().map(|slot| &slot.disk.live);
         let heap = |(at, slot): (usize, &Rc<ServerSlot<P>>)| {

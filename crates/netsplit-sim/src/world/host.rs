@@ -1,4 +1,4 @@
-//! What the kernel keeps of a participant besides the protocol's own state.
+//! The kernel's state for each participant, apart from the protocol's own state.
 
 use std::collections::VecDeque;
 use std::rc::Rc;
@@ -19,19 +19,19 @@ use super::flight::Flight;
 use super::requests::{InFlight, Request};
 use super::workers::Workers;
 
-/// What servers and clients have in common. `M` is the protocol's message.
+/// State common to servers and clients. `M` is the protocol's message type.
 #[derive(Clone, Debug)]
 pub(super) struct Host<M> {
     pub(super) status: Status,
-    /// How often it was started, from zero; grows with every restart.
+    /// The number of restarts so far.
     pub(super) incarnation: u32,
     pub(super) clock: Clock,
     /// Ordered by name, so that digests need no sorting.
     pub(super) timers: Vec<RunningTimer>,
     pub(super) draws: DrawCounts,
-    /// What arrived or fell due while paused, in order.
+    /// Messages and timers that came due while paused, in order.
     pub(super) waiting: VecDeque<Waiting<M>>,
-    /// The step that last changed anything here.
+    /// The step that last changed this participant.
     pub(super) changed_at: Step,
 }
 
@@ -49,7 +49,7 @@ impl<M> Default for Host<M> {
     }
 }
 
-/// A timer that runs.
+/// An active timer.
 #[derive(Clone, Copy, Debug)]
 pub(super) struct RunningTimer {
     pub(super) name: TimerName,
@@ -59,7 +59,7 @@ pub(super) struct RunningTimer {
     pub(super) slot: Slot,
 }
 
-/// Something that a server will handle when it resumes, or when a worker is free.
+/// An item that a server will handle when it resumes or when a worker is free.
 #[derive(Clone, Debug)]
 pub(super) enum Waiting<M> {
     Message(Flight<M>),
@@ -89,33 +89,33 @@ impl<M> Host<M> {
     }
 }
 
-/// A server: its memory, its disk, and what waits for the disk.
+/// A server: its in-memory state, its disk, and the messages waiting for the disk.
 pub(super) struct ServerSlot<P: Protocol> {
     pub(super) host: Host<P::Message>,
     /// `None` while crashed.
     pub(super) memory: Option<P::Server>,
     pub(super) disk: DiskState<P>,
-    /// `None` while work takes no time.
+    /// `None` if the server has no service time.
     pub(super) workers: Option<Box<Workers<P::Message>>>,
 }
 
-/// A disk: the image with every write issued, the one a crash would leave, and the writes between.
+/// A disk: the image with all issued writes, the image that a crash would leave, and the writes in between.
 pub(super) struct DiskState<P: Protocol> {
     pub(super) live: P::Disk,
     pub(super) durable: P::Disk,
-    /// Issued and not yet durable, in order.
+    /// Writes issued but not yet durable, in order.
     pub(super) unsynced: VecDeque<<P::Disk as Disk>::Write>,
-    /// Number of writes ever issued; grows only.
+    /// Total number of writes issued; never decreases.
     pub(super) issued: u64,
-    /// Number of writes known durable; grows only, never above `issued`.
+    /// Number of writes known to be durable; never decreases and never exceeds `issued`.
     pub(super) synced: u64,
-    /// The sync under way. One at a time: what is written meanwhile goes with the next.
+    /// The sync in progress. Only one runs at a time; writes issued meanwhile go into the next.
     pub(super) syncing: Option<Slot>,
-    /// Number of syncs ever begun, the index of their delay draws.
+    /// Total number of syncs started, used to index their delay draws.
     pub(super) syncs: u32,
-    /// How long a sync takes, if not as long as the set-up says.
+    /// Overrides the setup's sync duration.
     pub(super) delay: Option<Rc<Delay>>,
-    /// Messages that wait until that many writes are durable, with the event that sent them.
+    /// Messages held back until the given number of writes is durable, with the event that sent them.
     pub(super) outbox: VecDeque<(u64, Send<P::Message>, Step)>,
 }
 
@@ -136,7 +136,7 @@ impl<P: Protocol> Default for DiskState<P> {
 }
 
 impl<P: Protocol> DiskState<P> {
-    /// Makes writes durable up to the `upto`-th ever issued.
+    /// Makes the first `upto` issued writes durable.
     pub(super) fn sync(&mut self, upto: u64) {
         while self.synced < upto {
             let write = self.unsynced.pop_front().expect("every write not yet synced is kept");
@@ -146,24 +146,24 @@ impl<P: Protocol> DiskState<P> {
     }
 }
 
-/// A client: its memory and its operations.
+/// A client: its in-memory state and its operations.
 pub(super) struct ClientSlot<P: Protocol> {
     pub(super) host: Host<P::Message>,
     pub(super) memory: P::Client,
-    /// The logical process; a new one after every operation that ended unknown.
+    /// The logical process, replaced after every operation whose outcome is unknown.
     pub(super) process: ProcessId,
     /// The operation in flight.
     pub(super) current: Option<InFlight>,
-    /// Operations that found the client busy.
+    /// Operations that arrived while the client was busy.
     pub(super) backlog: VecDeque<Request>,
-    /// How many requests were ever scheduled, the index of the next.
+    /// Total number of requests scheduled, which is also the index of the next.
     pub(super) scheduled: u32,
-    /// How many operations of the workload have arrived or are about to.
+    /// Number of workload operations that have arrived or are scheduled to.
     pub(super) arrivals: u32,
     pub(super) policy: RetryPolicy,
 }
 
-// Written by hand, because a derive would ask for `P: Clone`, and `P` is only a name.
+// Implemented by hand because a derive would require `P: Clone`, and `P` is only a marker type.
 impl<P: Protocol> Clone for ServerSlot<P> {
     fn clone(&self) -> Self {
         Self {

@@ -1,4 +1,4 @@
-//! One intervention: what it changes, or why it changes nothing.
+//! Applies an intervention, or reports why it has no effect.
 
 use std::collections::{BTreeSet, VecDeque};
 use std::rc::Rc;
@@ -29,8 +29,8 @@ fn changed(anything: bool) -> Applied {
 }
 
 impl<P: Protocol> World<P> {
-    /// Applies the intervention at position `index` of the script, at time `at`, and tells of it in
-    /// `report`. Returns at whom it happened, if at one participant.
+    /// Applies the intervention at `index` of the fault schedule at time `at`, and records it in `report`.
+    /// Returns the target participant, if there is exactly one.
     pub fn intervene(
         &mut self,
         at: SimTime,
@@ -92,7 +92,7 @@ impl<P: Protocol> World<P> {
         }
     }
 
-    /// The sync under way ends when it would have.
+    /// Changes the disk delay. A sync in progress keeps its completion time.
     fn set_disk(&mut self, id: NodeId, delay: Option<&Delay>) -> Applied {
         let disk = &mut Rc::make_mut(&mut self.servers[usize::from(id.index())]).disk;
         let before = std::mem::replace(&mut disk.delay, delay.cloned().map(Rc::new));
@@ -147,7 +147,7 @@ impl<P: Protocol> World<P> {
             Status::Up => self.host_mut(id).status = Status::Paused,
         }
         self.schedule_work(id);
-        // What the last resume has not handled yet waits for the next one.
+        // Items still unhandled since the last resume wait for the next one.
         let (own, others): (VecDeque<_>, VecDeque<_>) =
             std::mem::take(&mut self.resumed).into_iter().partition(|(node, _)| *node == id);
         self.resumed = others;
@@ -176,7 +176,7 @@ impl<P: Protocol> World<P> {
         Ok(())
     }
 
-    /// A timer counts its node's clock, so what is left of it is retimed.
+    /// Timers run on their node's clock, so their remaining time is rescaled.
     fn set_drift(&mut self, id: NodeId, ppm: i32) -> Applied {
         let before = self.host(id).clock.clone();
         if before.drift_ppm() == ppm {
@@ -224,7 +224,7 @@ impl<P: Protocol> World<P> {
         Ok(())
     }
 
-    /// What happens to messages under way on links that were just cut.
+    /// Applies the cut policy to messages in flight on links that were just cut.
     fn catch(&mut self, links: &[Link], report: &mut StepReport) {
         if self.fixed.setup.under_way == UnderWay::Deliver {
             return;
@@ -248,7 +248,7 @@ impl<P: Protocol> World<P> {
         self.links.lose(flight, why, self.now);
     }
 
-    /// Lets messages go on that waited for the end of a cut.
+    /// Releases the messages that a cut was holding on these links.
     fn release(&mut self, links: &[Link], report: &mut StepReport) {
         let held = std::mem::take(self.links.held_mut());
         for mut flight in held {
@@ -287,8 +287,8 @@ impl<P: Protocol> World<P> {
         Ok(())
     }
 
-    /// Gives a link another model, or its own again. One that begins to keep order begins with what is
-    /// under way on it.
+    /// Replaces a link's model or restores the original. When a link becomes FIFO, new messages are ordered
+    /// after those already in flight.
     fn change_link(&mut self, link: Link, model: Option<&LinkModel>) {
         let kept_order = self.links.model(link).fifo;
         match model {
@@ -307,7 +307,7 @@ impl<P: Protocol> World<P> {
         }
     }
 
-    /// Takes a message off its way, held ones too.
+    /// Removes an in-flight or held message and returns it.
     fn take_flight(&mut self, id: MessageId) -> Result<Flight<P::Message>, NoEffect> {
         let held = self.links.held_mut();
         if let Some(at) = held.iter().position(|flight| flight.id == id) {
@@ -339,7 +339,7 @@ impl<P: Protocol> World<P> {
         Ok(())
     }
 
-    /// A held message goes on by this, whatever cuts its link.
+    /// Changes a message's arrival time. This also releases a held message, even if its link is still cut.
     fn retime(&mut self, id: MessageId, to: SimTime, report: &mut StepReport) -> Applied {
         let to = to.max(self.now);
         let arrives_then =
@@ -357,7 +357,7 @@ impl<P: Protocol> World<P> {
         Ok(())
     }
 
-    /// The message goes on as it was on its way; only what it says is another thing.
+    /// Changes a message's content, leaving its timing and fate as they are.
     fn tamper(&mut self, id: MessageId, how: TamperName, report: &mut StepReport) -> Applied {
         let message = self.under_way().find(|flight| flight.id == id).map(|flight| flight.message.clone());
         let mut message = message.ok_or(NoEffect::NoSuchMessage)?;
@@ -399,7 +399,7 @@ impl<P: Protocol> World<P> {
 }
 
 impl Intervention {
-    /// The one participant it happens to, if there is one.
+    /// The participant that the intervention targets, if there is exactly one.
     pub fn target(&self) -> Option<NodeId> {
         match self {
             Self::Crash(id, _) | Self::Restart(id) | Self::Pause(id) | Self::Resume(id) => Some(*id),

@@ -1,4 +1,4 @@
-//! Links, the walls that cut them, and what they do to a message.
+//! Links, the walls that cut them, and their effect on messages.
 
 mod conditions;
 
@@ -21,21 +21,21 @@ use crate::time::{SimDuration, SimTime};
 use super::flight::Flight;
 use conditions::LinkConditions;
 
-/// Every directed link, every wall, and the messages that no event is waiting for.
+/// All directed links, all walls, and the messages that have no pending event.
 #[derive(Clone)]
 pub(crate) struct Links<M> {
     seed: u64,
     topology: Topology,
-    /// By kind of message: what it takes on top of its link's delay.
+    /// Extra delay on top of the link's delay, indexed by message kind.
     legs: Rc<[Option<Delay>]>,
-    /// By position of the sender, then of the receiver.
+    /// Indexed by sender position, then by receiver position.
     states: Rc<Vec<LinkState>>,
     walls: Rc<BTreeMap<WallId, BTreeSet<Link>>>,
-    /// Caught by a cut, waiting for its end.
+    /// Messages held until a cut ends.
     held: Vec<Flight<M>>,
-    /// Lost, kept to be shown until they would have arrived. They influence nothing.
+    /// Lost messages, retained for display until they would have arrived. They do not affect the run.
     lost: Vec<Flight<M>>,
-    /// Number of copies ever made by hand.
+    /// Total number of duplicates made by interventions.
     copies: u32,
     /// `None` in most runs.
     conditions: Option<Rc<LinkConditions>>,
@@ -45,17 +45,17 @@ pub(crate) struct Links<M> {
 struct LinkState {
     model: Rc<LinkModel>,
     original: Rc<LinkModel>,
-    /// Number of messages ever sent on it: the index of the next.
+    /// Total number of messages sent on the link, which is also the index of the next.
     sent: u32,
-    /// When its sender has put the last message on the wire.
+    /// When the sender finishes putting the last message on the wire.
     free_at: SimTime,
-    /// When the last message in order arrives.
+    /// The arrival time of the last FIFO message.
     last_arrival: SimTime,
-    /// How many walls cut it.
+    /// Number of walls that cut the link.
     cuts: u16,
 }
 
-/// Copies made by hand are numbered from here.
+/// The first copy number for duplicates made by interventions.
 const FIRST_COPY_BY_HAND: u32 = 2;
 
 impl<M: Message> Links<M> {
@@ -93,7 +93,7 @@ impl<M: Message> Links<M> {
         state.model == state.original
     }
 
-    /// A message under way arrives then: if its link keeps order, none sent from now on comes before it.
+    /// Records the arrival time of an in-flight message, so that on a FIFO link no later message overtakes it.
     pub(super) fn keep_place(&mut self, link: Link, arrival: SimTime) {
         if self.model(link).fifo {
             let state = self.state_mut(link);
@@ -119,7 +119,7 @@ impl<M: Message> Links<M> {
         conditions.set(condition, setup, Rc::make_mut(&mut self.states).as_mut_slice());
     }
 
-    /// Says whether anything has changed.
+    /// Returns whether anything changed.
     pub(super) fn change(&mut self, change: &LinkChange) -> bool {
         let conditions = Rc::make_mut(self.conditions.get_or_insert_default());
         conditions.change(change, self.topology, Rc::make_mut(&mut self.states).as_mut_slice())
@@ -137,7 +137,7 @@ impl<M: Message> Links<M> {
         self.lost.iter()
     }
 
-    /// Keeps a lost message for show; those that would have arrived by now are forgotten.
+    /// Retains a lost message for display, and discards those that would have arrived by now.
     pub(super) fn lose(&mut self, mut flight: Flight<M>, why: Loss, now: SimTime) {
         flight.fate = Fate::Lost(why);
         if self.lost.len() == self.lost.capacity() {
@@ -146,7 +146,7 @@ impl<M: Message> Links<M> {
         self.lost.push(flight);
     }
 
-    /// Sets what a wall cuts (nothing, to take it away) and returns the links newly cut and newly free.
+    /// Sets the links that a wall cuts (`None` removes the wall). Returns the newly cut and newly restored links.
     pub(super) fn set_wall(&mut self, wall: WallId, cuts: Option<BTreeSet<Link>>) -> (Vec<Link>, Vec<Link>) {
         let walls = Rc::make_mut(&mut self.walls);
         let before = walls.remove(&wall).unwrap_or_default();
@@ -173,7 +173,7 @@ impl<M: Message> Links<M> {
         (newly_cut, newly_free)
     }
 
-    /// A number for a copy made by hand, never given twice.
+    /// Allocates a unique copy number for a duplicate made by an intervention.
     pub(super) fn next_copy(&mut self) -> u32 {
         self.copies += 1;
         FIRST_COPY_BY_HAND + self.copies - 1
@@ -210,7 +210,7 @@ impl<M: Message> Links<M> {
             Fate::Deliver
         };
         let mut fly = |copy: u32, message: M| {
-            // No message takes no time at all, so that an instant always ends.
+            // Every message takes at least a nanosecond, so that every instant ends.
             let own = leg.map_or(SimDuration::ZERO, |leg| leg.sample(&mut draw(Purpose::Leg(copy))));
             let delay = (model.delay.sample(&mut draw(Purpose::Delay(copy))) + own).max(SimDuration(1));
             let mut deliver_at = departure + delay + wait;
@@ -241,7 +241,7 @@ impl<M: Message> Links<M> {
     }
 }
 
-/// The delays of kinds by number; a later entry wins.
+/// The extra delays indexed by message kind; a later entry wins.
 fn legs(kinds: &[(u8, Delay)]) -> Rc<[Option<Delay>]> {
     let count = kinds.iter().map(|(kind, _)| usize::from(*kind) + 1).max().unwrap_or(0);
     let mut legs = vec![None; count];
@@ -255,7 +255,7 @@ fn position(topology: Topology, link: Link) -> usize {
     topology.position(link.from) * topology.len() + topology.position(link.to)
 }
 
-/// How much longer a message waits so that later ones may overtake it.
+/// The extra delay that lets later messages overtake a message.
 fn reordering(model: &LinkModel, draw: &impl Fn(Purpose) -> Draw) -> SimDuration {
     if model.reorder_ppm == 0 {
         return SimDuration::ZERO;
@@ -269,7 +269,7 @@ fn reordering(model: &LinkModel, draw: &impl Fn(Purpose) -> Draw) -> SimDuration
 }
 
 impl LinkState {
-    /// Of every link, as it is set up.
+    /// The initial state of every link.
     fn all(topology: Topology, setup: &Setup) -> Vec<Self> {
         let default = Rc::new(setup.link.clone());
         let fresh = |model: &Rc<LinkModel>| Self {
@@ -287,7 +287,7 @@ impl LinkState {
         states
     }
 
-    /// When the last byte has left: at once, or after what the bandwidth asks.
+    /// The time when the last byte is sent: immediately, or as the bandwidth allows.
     fn departure(&mut self, model: &LinkModel, now: SimTime, size: u32) -> SimTime {
         let Some(bytes_per_second) = model.bandwidth else { return now };
         let takes = u64::from(size) * 1_000_000_000 / bytes_per_second.max(1);
@@ -315,7 +315,7 @@ impl<M: Message> Encode for Links<M> {
     }
 }
 
-// What a model holds besides, the parts of a mixture, is shared by all links that never changed.
+// A model's own heap data (the parts of a mixture) is shared by all unchanged links.
 impl Footprint for LinkState {
     fn heap(&self, other: Option<&Self>) -> usize {
         let is_shared = other.is_some_and(|other| Rc::ptr_eq(&self.model, &other.model));

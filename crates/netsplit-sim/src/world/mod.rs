@@ -1,16 +1,16 @@
-//! The world: every server, client, link and disk of a run at one point of virtual time.
+//! The world: every server, client, link and disk of a run at one point in virtual time.
 //!
-//! | what | room |
+//! | concept | file |
 //! |---|---|
-//! | what is kept of a participant | `host.rs` |
-//! | messages under way, links and walls | `flight.rs`, `links.rs` |
-//! | one event | `dispatch.rs` |
-//! | carrying out what a handler recorded | `effects.rs` |
-//! | clients' operations | `requests.rs` |
-//! | work that takes time | `workers.rs` for one server, `work.rs` for its events |
-//! | one intervention | `interventions.rs` |
-//! | the digest of it all | `digest.rs` |
-//! | how much memory it holds | `footprint.rs` |
+//! | per-participant state | `host.rs` |
+//! | messages in flight, links and walls | `flight.rs`, `links.rs` |
+//! | event dispatch | `dispatch.rs` |
+//! | applying a handler's effects | `effects.rs` |
+//! | client operations | `requests.rs` |
+//! | service times | `workers.rs` for one server, `work.rs` for its events |
+//! | applying an intervention | `interventions.rs` |
+//! | the digest of the world | `digest.rs` |
+//! | memory footprint | `footprint.rs` |
 
 mod digest;
 mod dispatch;
@@ -46,11 +46,11 @@ use host::{ClientSlot, DiskState, Host, ServerSlot, Waiting};
 use links::Links;
 use requests::Request;
 
-/// More events than this at one instant are a livelock.
+/// More events than this at one instant count as a livelock.
 pub const LIVELOCK_LIMIT: u32 = 10_000;
 
-/// A run of one protocol at one point of virtual time. Cloning shares every participant until it
-/// changes (copy-on-write), so that going back in time is cheap.
+/// A run of one protocol at one point in virtual time. Clones share each participant until it changes
+/// (copy-on-write), which makes going back in time cheap.
 pub struct World<P: Protocol> {
     fixed: Rc<Fixed<P>>,
     now: SimTime,
@@ -58,22 +58,22 @@ pub struct World<P: Protocol> {
     /// Events handled at the instant `now`.
     events_now: u32,
     queue: Queue<Pending<P::Message>>,
-    /// What resumed servers still have to handle, before anything in the queue.
+    /// Items that resumed servers must handle before anything in the queue.
     resumed: VecDeque<(NodeId, Waiting<P::Message>)>,
     servers: Vec<Rc<ServerSlot<P>>>,
     clients: Vec<Rc<ClientSlot<P>>>,
     links: Links<P::Message>,
-    /// Number of operations ever invoked, the next row of the history.
+    /// Total number of operations invoked, which is also the next row of the history.
     rows: u32,
-    /// Number of logical processes ever begun.
+    /// Total number of logical processes started.
     processes: u32,
     /// The digest of every step so far.
     trace: Digest,
-    /// Empty between steps; kept for its memory.
+    /// Empty between steps; stored here to reuse its allocations.
     effects: Effects<P>,
 }
 
-/// What never changes during a run.
+/// The data that stays constant during a run.
 pub(crate) struct Fixed<P: Protocol> {
     setup: Setup,
     topology: Topology,
@@ -86,33 +86,33 @@ impl<P: Protocol> Fixed<P> {
     }
 }
 
-/// An event to come.
+/// A scheduled event.
 #[derive(Clone, Debug)]
 enum Pending<M> {
     /// A message arrives.
     Flight(Flight<M>),
     /// A server's disk has made everything up to the `upto`-th write durable.
     Sync { node: NodeId, upto: u64, cause: Step },
-    /// A timer falls due; the node keeps which.
+    /// A timer expires; the node stores its details.
     Timer { node: NodeId, name: TimerName, cause: Step },
-    /// A client is asked.
+    /// An operation arrives at a client.
     Request { client: NodeId, request: Request },
-    /// A worker is done with the job of this number.
+    /// A worker finishes the job with this number.
     Done { node: NodeId, job: u32 },
 }
 
 impl<P: Protocol> World<P> {
-    /// Boots every server and client at time zero. What the boot sends and notes goes to `report`.
+    /// Boots every server and client at time zero. Messages and notes from the boot go to `report`.
     pub fn new(setup: Setup, config: P::Config, report: &mut StepReport) -> Self {
         Self::with(setup, Configs::shared(config), report)
     }
 
-    /// The same, of servers that need not agree on their parameters.
+    /// Like `new`, but servers may have different parameters.
     pub fn with(setup: Setup, configs: Configs<P>, report: &mut StepReport) -> Self {
         Self::boot(Fixed::new(setup, configs), &[], report)
     }
 
-    /// The same on links that follow the conditions of these lines, since the boot sends messages already.
+    /// Like `with`, but first applies the conditions in `initial` to the links, because booting already sends messages.
     pub(crate) fn boot(fixed: Rc<Fixed<P>>, initial: &[Scheduled], report: &mut StepReport) -> Self {
         let topology = fixed.topology;
         let mut links = Links::new(topology, &fixed.setup);
@@ -205,7 +205,7 @@ impl<P: Protocol> World<P> {
         self.schedule_arrival(id, SimTime::ZERO);
     }
 
-    /// Runs a server's handler; what it recorded is left in `self.effects`.
+    /// Runs a server's handler, leaving its effects in `self.effects`.
     fn with_server_context<R>(
         &mut self,
         id: NodeId,
@@ -229,7 +229,7 @@ impl<P: Protocol> World<P> {
         handler(slot.memory.as_mut(), &mut ctx)
     }
 
-    /// Runs a client's handler; what it recorded is left in `self.effects`.
+    /// Runs a client's handler, leaving its effects in `self.effects`.
     fn with_client_context(
         &mut self,
         id: NodeId,
@@ -253,22 +253,22 @@ impl<P: Protocol> World<P> {
         handler(&mut slot.memory, &mut ctx);
     }
 
-    /// Who takes part.
+    /// The servers and clients of the run.
     pub fn topology(&self) -> Topology {
         self.fixed.topology
     }
 
-    /// What the world was made of.
+    /// The setup that the world was created from.
     pub fn setup(&self) -> &Setup {
         &self.fixed.setup
     }
 
-    /// The protocol's parameters, as most servers and all clients have them.
+    /// The default protocol parameters, used by all clients and by servers without an override.
     pub fn config(&self) -> &P::Config {
         self.fixed.configs.everybody()
     }
 
-    /// The protocol's parameters as this participant has them.
+    /// The protocol parameters that a participant uses.
     pub fn config_of(&self, id: NodeId) -> &P::Config {
         self.fixed.configs.of(id)
     }
@@ -283,42 +283,42 @@ impl<P: Protocol> World<P> {
         self.step
     }
 
-    /// How many events were handled at exactly this time: the rank of an intervention made now.
+    /// The number of events handled at exactly `time`, which is the rank of an intervention made now.
     pub fn events_at(&self, time: SimTime) -> u32 {
         if time == self.now { self.events_now } else { 0 }
     }
 
-    /// When the next event comes; `None` if none ever will.
+    /// The time of the next event; `None` if there are no more.
     pub fn next_event_at(&self) -> Option<SimTime> {
         if self.resumed.is_empty() { self.queue.next().map(|key| key.time) } else { Some(self.now) }
     }
 
-    /// A server's memory; `None` while it is crashed.
+    /// A server's in-memory state; `None` while it is crashed.
     pub fn server(&self, id: NodeId) -> Option<&P::Server> {
         self.server_slot(id).memory.as_ref()
     }
 
-    /// A server's disk with every write issued.
+    /// A server's disk, including all issued writes.
     pub fn disk(&self, id: NodeId) -> &P::Disk {
         &self.server_slot(id).disk.live
     }
 
-    /// A server's disk as a crash that loses unsynced writes would leave it.
+    /// A server's disk as it would be after a crash that loses unsynced writes.
     pub fn durable(&self, id: NodeId) -> &P::Disk {
         &self.server_slot(id).disk.durable
     }
 
-    /// A client's memory.
+    /// A client's in-memory state.
     pub fn client(&self, id: NodeId) -> &P::Client {
         &self.clients[usize::from(id.index())].memory
     }
 
-    /// Whether a participant runs.
+    /// Whether a participant is up, paused or crashed.
     pub fn status(&self, id: NodeId) -> Status {
         self.host(id).status
     }
 
-    /// How often a participant was started, from zero; grows with every restart.
+    /// The number of times a participant has restarted.
     pub fn incarnation(&self, id: NodeId) -> u32 {
         self.host(id).incarnation
     }
@@ -333,7 +333,7 @@ impl<P: Protocol> World<P> {
         &self.host(id).clock
     }
 
-    /// The timers that run at a participant, by name.
+    /// A participant's active timers, ordered by name.
     pub fn timers(&self, id: NodeId) -> impl Iterator<Item = TimerView> {
         let view = |timer: &host::RunningTimer| TimerView {
             timer: timer.name,
@@ -343,21 +343,21 @@ impl<P: Protocol> World<P> {
         self.host(id).timers.iter().map(view)
     }
 
-    /// Fills `out` with the messages under way at `now`, ordered by identity; lost ones stay until
-    /// they would have arrived.
+    /// Fills `out` with the messages in flight at `now`, ordered by id. Lost messages are included until they
+    /// would have arrived.
     pub fn flights(&self, now: SimTime, out: &mut Vec<FlightView>) {
         out.clear();
         let lost = self.links.lost().filter(|flight| flight.deliver_at >= now);
         out.extend(by_identity(self.under_way().chain(lost).collect()).map(Flight::view));
     }
 
-    /// A message under way or lost.
+    /// An in-flight or lost message.
     pub fn message(&self, id: MessageId) -> Option<&P::Message> {
         let mut all = self.under_way().chain(self.links.lost());
         all.find(|flight| flight.id == id).map(|flight| &flight.message)
     }
 
-    /// What another world of the same run is booted from.
+    /// The fixed data needed to boot another world for the same run.
     pub(crate) fn fixed(&self) -> Rc<Fixed<P>> {
         Rc::clone(&self.fixed)
     }
@@ -397,7 +397,7 @@ impl<P: Protocol> World<P> {
     }
 }
 
-// Written by hand, because a derive would ask for `P: Clone`, and `P` is only a name.
+// Implemented by hand because a derive would require `P: Clone`, and `P` is only a marker type.
 impl<P: Protocol> Clone for World<P> {
     fn clone(&self) -> Self {
         Self {

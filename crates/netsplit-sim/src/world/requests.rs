@@ -1,4 +1,4 @@
-//! Clients' operations: when they come, how they begin and how they end.
+//! Client operations: arrival, invocation and completion.
 
 use std::rc::Rc;
 
@@ -16,19 +16,19 @@ use crate::workload::Arrival;
 use super::host::ClientSlot;
 use super::{Pending, World};
 
-/// An operation that a client is asked for.
+/// An operation submitted to a client.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(super) struct Request {
     pub(super) operation: Operation,
-    /// The server to turn to first, if one is named.
+    /// The server to contact first, if specified.
     pub(super) via: Option<NodeId>,
-    /// Whether its workload asked, so that its end may bring the next.
+    /// Whether it came from the workload, in which case its completion may trigger the next operation.
     pub(super) from_workload: bool,
-    /// When it was first wanted.
+    /// When it was first requested.
     wanted: SimTime,
-    /// How many attempts came before.
+    /// Number of earlier attempts.
     retried: u32,
-    /// The event that invoked the last of them.
+    /// The event that invoked the previous attempt.
     retry_of: Option<Step>,
 }
 
@@ -46,7 +46,7 @@ impl Request {
 /// The operation that a client has in flight.
 #[derive(Clone, Copy, Debug)]
 pub(super) struct InFlight {
-    /// Its row of the history.
+    /// The operation's row in the history.
     pub(super) row: u32,
     invoked: Step,
     request: Request,
@@ -61,8 +61,7 @@ impl Encode for InFlight {
 }
 
 impl<P: Protocol> World<P> {
-    /// Schedules the next arrival of a client's workload. `previous` is when the one before arrived,
-    /// or was answered.
+    /// Schedules the next arrival of a client's workload. `previous` is the time of the previous arrival or response.
     pub(super) fn schedule_arrival(&mut self, id: NodeId, previous: SimTime) {
         let seed = self.fixed.setup.seed;
         let spec = &self.fixed.setup.clients[usize::from(id.index())];
@@ -79,7 +78,7 @@ impl<P: Protocol> World<P> {
         self.schedule_request(id, at, Request::first(operation, via, true, at));
     }
 
-    /// The server that a roaming client turns to with an operation.
+    /// The server that a roaming client contacts for an operation.
     fn route(&self, id: NodeId, index: u32) -> NodeId {
         let seed = self.fixed.setup.seed;
         let mut draw = Draw::keyed(seed, Stream::Node(id), Purpose::Route, u64::from(index));
@@ -94,8 +93,8 @@ impl<P: Protocol> World<P> {
         self.queue.push(key, Pending::Request { client, request });
     }
 
-    /// A client is asked for an operation: it begins, or waits while another is in flight. Returns
-    /// whether it waits.
+    /// Submits an operation to a client, which starts it, or queues it if another is in flight. Returns
+    /// whether it was queued.
     pub(super) fn request(&mut self, client: NodeId, request: Request, report: &mut StepReport) -> bool {
         let (row, invoked) = (self.rows, self.step);
         let slot = self.client_slot_mut(client);
@@ -120,7 +119,7 @@ impl<P: Protocol> World<P> {
         false
     }
 
-    /// A workload's operation arrives, and the next one is scheduled. Returns whether it waits.
+    /// Submits a workload operation and schedules the next one. Returns whether the operation was queued.
     pub(super) fn arrive(&mut self, client: NodeId, request: Request, report: &mut StepReport) -> bool {
         let waits = self.request(client, request, report);
         if request.from_workload && !self.is_closed_loop(client) {
@@ -129,7 +128,7 @@ impl<P: Protocol> World<P> {
         waits
     }
 
-    /// Ends the operation in flight at a client, and lets the next one begin.
+    /// Completes a client's in-flight operation and lets the next one start.
     pub(super) fn end_operation(&mut self, client: NodeId, outcome: Outcome, report: &mut StepReport) {
         let fresh = ProcessId(self.processes);
         let slot = self.client_slot_mut(client);
@@ -142,7 +141,8 @@ impl<P: Protocol> World<P> {
         let retries = outcome.is_failure(ended.request.operation.function) && self.retry(client, &ended);
         report.history.push(HistoryChange::Returned { row: ended.row, outcome });
         if let Some(next) = next {
-            // It has arrived already: no other arrival follows from it. A retry still owes a closed loop its next.
+            // This request has already arrived, so it triggers no further arrival. A retry, however, must
+            // still trigger the next operation of a closed loop.
             let from_workload = next.from_workload && next.retried > 0;
             self.schedule_request(client, self.now, Request { from_workload, ..next });
         }
@@ -151,7 +151,7 @@ impl<P: Protocol> World<P> {
         }
     }
 
-    /// Schedules another attempt, if the client makes one.
+    /// Schedules a retry if the client's policy allows one.
     #[cold]
     fn retry(&mut self, client: NodeId, failed: &InFlight) -> bool {
         let slot = &self.clients[usize::from(client.index())];
@@ -172,7 +172,7 @@ impl<P: Protocol> World<P> {
         true
     }
 
-    /// The operations that wait at a busy client for their first attempt, and since when.
+    /// The operations queued for their first attempt at a busy client, each with the time it was requested.
     pub fn backlog(&self, client: NodeId) -> Vec<(SimTime, Operation)> {
         let slot = self.clients.get(usize::from(client.index())).filter(|_| client.is_client());
         let first = slot.into_iter().flat_map(|slot| &slot.backlog).filter(|request| request.retried == 0);

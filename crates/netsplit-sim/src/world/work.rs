@@ -1,6 +1,6 @@
-//! Work that takes time: what arrives at such a server is handled when a worker is done with it.
+//! Service times: a server with a capacity handles each incoming item when a worker finishes processing it.
 //!
-//! Most runs have no such server, so the functions here are kept out of the way of every event.
+//! Most runs have no such server, so these functions are kept off the hot path.
 
 use std::rc::Rc;
 
@@ -17,7 +17,7 @@ use super::workers::{JobState, Workers};
 use super::{Pending, World};
 
 impl<P: Protocol> World<P> {
-    /// How busy a server is at `now`, which is not before the last step; `None` if its work takes no time.
+    /// A server's load at `now`, which must not be before the last step; `None` if it has no service time.
     pub fn load(&self, id: NodeId, now: SimTime) -> Option<Load> {
         let mut load = self.workers(id)?.load.clone();
         load.advance(now);
@@ -28,7 +28,7 @@ impl<P: Protocol> World<P> {
         if id.is_client() { None } else { self.server_slot(id).workers.as_deref() }
     }
 
-    /// Jobs that were begun take as long as they would have.
+    /// Sets the capacity. Jobs that have already started keep their duration.
     #[cold]
     pub(super) fn set_capacity(&mut self, capacity: &Capacity) {
         let capacity = Rc::new(capacity.clone());
@@ -40,13 +40,13 @@ impl<P: Protocol> World<P> {
         }
     }
 
-    /// Gives a server's workers something to do; says whether there was room for it.
+    /// Submits an item to a server's workers. Returns whether there was room for it.
     #[cold]
     pub(super) fn admit(&mut self, id: NodeId, what: Waiting<P::Message>) -> bool {
         self.change_workers(id, |workers, _| workers.admit(what)) == Some(true)
     }
 
-    /// Frees the worker of a job that is done, and returns what is to be handled.
+    /// Frees the worker of a finished job and returns the item to handle.
     #[cold]
     pub(super) fn finish_job(&mut self, id: NodeId, number: u32) -> Waiting<P::Message> {
         let done = self.change_workers(id, |workers, _| {
@@ -56,13 +56,13 @@ impl<P: Protocol> World<P> {
         done.flatten().expect("a job that goes away takes its event with it")
     }
 
-    /// A timer that was stopped or set anew is not handled, though it has fallen due.
+    /// Discards an expired but unhandled timer that was cancelled or reset.
     #[cold]
     pub(super) fn forget_timer(&mut self, id: NodeId, name: TimerName) {
         self.forget_work(id, &|what| matches!(what, Waiting::Timer(due, _) if *due == name));
     }
 
-    /// Takes some of what a server has to do away.
+    /// Discards the queued items and jobs for which `goes` returns true.
     #[cold]
     pub(super) fn forget_work(&mut self, id: NodeId, goes: &dyn Fn(&Waiting<P::Message>) -> bool) {
         self.change_workers(id, |workers, events| {
@@ -89,7 +89,7 @@ impl<P: Protocol> World<P> {
         Some(result)
     }
 
-    /// Lets a server's jobs go on if it is up, and stand still if not.
+    /// Runs a server's jobs if it is up, and suspends them otherwise.
     #[cold]
     pub(super) fn schedule_work(&mut self, node: NodeId) {
         let slot = Rc::make_mut(&mut self.servers[usize::from(node.index())]);

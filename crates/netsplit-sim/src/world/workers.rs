@@ -14,20 +14,20 @@ use crate::time::{SimDuration, SimTime};
 
 use super::host::Waiting;
 
-/// What a server has to do.
+/// A server's pending work.
 #[derive(Clone)]
 pub(super) struct Workers<M> {
     pub(super) capacity: Rc<Capacity>,
-    /// Messages and timers, in the order in which they came.
+    /// Messages and timers in arrival order.
     pub(super) queue: VecDeque<Waiting<M>>,
-    /// At most one for each worker, unless workers were taken away meanwhile.
+    /// At most one per worker, unless the worker count has since been reduced.
     pub(super) jobs: Vec<Job<M>>,
-    /// Number of jobs ever begun: the number of the next.
+    /// Total number of jobs started, which is also the number of the next.
     begun: u32,
     pub(super) load: Load,
 }
 
-/// What one worker is doing.
+/// An item that a worker is processing.
 #[derive(Clone)]
 pub(super) struct Job<M> {
     pub(super) number: u32,
@@ -35,12 +35,12 @@ pub(super) struct Job<M> {
     pub(super) state: JobState,
 }
 
-/// How far a job is.
+/// A job's progress.
 #[derive(Clone, Copy, Encode)]
 pub(super) enum JobState {
-    /// It still needs this long: it has just been begun, or its server is paused.
+    /// The time remaining for a job that has just started or whose server is paused.
     Left(SimDuration),
-    /// It ends then, by this event.
+    /// The job's end time and its completion event.
     Ends(SimTime, #[encode(skip)] Slot),
 }
 
@@ -53,7 +53,7 @@ impl<M: Message> Workers<M> {
         self.jobs.len() >= self.capacity.workers as usize
     }
 
-    /// Takes something in, unless it is a message that finds the queue full.
+    /// Enqueues an item, unless it is a message and the queue is full.
     pub(super) fn admit(&mut self, what: Waiting<M>) -> bool {
         if matches!(what, Waiting::Message(_)) {
             if self.are_busy() && self.load.waiting >= self.capacity.queue {
@@ -66,7 +66,7 @@ impl<M: Message> Workers<M> {
         true
     }
 
-    /// Gives every free worker the next thing that waits.
+    /// Assigns the next queued item to each free worker.
     pub(super) fn begin_jobs(&mut self, seed: u64, now: SimTime) {
         while !self.are_busy()
             && let Some(what) = self.queue.pop_front()
@@ -79,7 +79,8 @@ impl<M: Message> Workers<M> {
                     Purpose::Service,
                     u64::from(flight.id.index),
                 );
-                // No message takes no time at all, so that its arrival and its effect are two moments.
+                // Every message takes at least a nanosecond, so that its arrival and its effect occur at
+                // different times.
                 takes = self.capacity.time_of(flight.message.kind()).sample(&mut draw).max(SimDuration(1));
                 self.load.waiting -= 1;
                 self.load.begun += 1;

@@ -1,4 +1,4 @@
-//! Regions, work that takes time, retries and system models each change a run as they say.
+//! Regions, service times, retries and system models each affect a run as specified.
 
 use std::collections::BTreeSet;
 
@@ -40,7 +40,7 @@ fn played(setup: Setup, script: Vec<Scheduled>) -> ToyRun {
     whole
 }
 
-/// One server, at which the writes of so many clients arrive at 13 ms.
+/// One server that receives a write from each of `clients` clients at 13 ms.
 fn writers(clients: usize) -> Setup {
     let workload = Workload::Script(vec![(SimTime::from_millis(10), Operation::write(0, 1))]);
     let clients = vec![ClientSpec { home: None, roaming: false, workload }; clients];

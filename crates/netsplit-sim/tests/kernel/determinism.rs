@@ -1,4 +1,4 @@
-//! The same run is the same run, however its cursor got there.
+//! A run is identical no matter how its cursor was moved.
 
 use crate::toy::{ToyRun, all_events, at, c, link, n, run, setup};
 use netsplit_sim::id::{Step, WallId};
@@ -7,7 +7,7 @@ use netsplit_sim::network::LinkModel;
 use netsplit_sim::run::{Progress, Run, Status};
 use netsplit_sim::time::SimTime;
 
-/// A script that touches most of the kernel.
+/// A fault schedule that exercises most of the kernel.
 fn eventful() -> Vec<Scheduled> {
     let lossy = LinkModel { loss_ppm: 300_000, duplicate_ppm: 300_000, ..LinkModel::default() };
     vec![
@@ -88,7 +88,7 @@ fn an_intervention_between_two_events_of_one_instant_finds_its_place_again() {
     let mut constant = setup();
     constant.link = LinkModel::default();
     let mut live = run(constant.clone(), Vec::new());
-    // With constant delays the three greetings of one instant fall due together.
+    // With constant delays, three greetings sent at the same instant are due together.
     live.seek(SimTime::from_millis(49)).unwrap();
     live.step_forward().unwrap();
     assert_eq!(live.next_at(), Some(live.now()), "more is to happen at this instant");

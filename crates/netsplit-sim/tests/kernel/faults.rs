@@ -1,4 +1,4 @@
-//! Each fault bites, and bites nothing else.
+//! Each fault has its intended effect and no other.
 
 use crate::toy::{Toy, ToyConfig, ToyRun, all_events, at, c, link, n, run, setup};
 use netsplit_sim::event::{Arrival, Event, EventKind, Fate, Loss, StepReport};
@@ -30,7 +30,7 @@ fn with_link(model: LinkModel) -> Setup {
     Setup { link: model, ..setup() }
 }
 
-/// The greetings of `from` that `at` heard, by number.
+/// The numbers of the greetings that `at` received from `from`.
 fn heard(run: &ToyRun, at: NodeId, from: NodeId) -> Vec<u32> {
     let server = run.world().server(at).expect("it is up");
     server.heard.iter().filter(|(who, _)| *who == from).map(|(_, number)| *number).collect()
@@ -66,7 +66,7 @@ fn adding_loss_to_one_link_changes_no_delay_on_any_other() {
         sent
     };
     assert!(heard(&stormy, n(2), n(1)).len() < heard(&calm, n(2), n(1)).len());
-    // Not only on other links: even on the lossy one every message keeps the delay it would have had.
+    // Even on the lossy link, not just on the others, every message keeps its original delay.
     assert_eq!(sent(&stormy), sent(&calm));
 }
 
@@ -164,7 +164,7 @@ fn what_is_done_to_messages_under_way_is_told_with_what_becomes_of_them() {
     assert_eq!(told(UnderWay::Hold), [(Fate::Held, millis(80)), (Fate::Deliver, millis(115))]);
 }
 
-/// The values on n1's disk at the end, when a write that came at 200 ms finds n1 crashing at `millis`.
+/// The final values on n1's disk when a write is issued at 200 ms and n1 crashes at `micros`.
 fn stored_after(kind: CrashKind, micros: u64) -> Vec<i64> {
     let crash = Scheduled { at: SimTime(micros * 1_000), rank: 0, what: Intervention::Crash(n(1), kind) };
     let mut slow_disk = setup();
@@ -265,7 +265,7 @@ fn one_message_can_be_dropped_duplicated_or_delivered_now() {
     assert_eq!(first_greeting_arrived(&hurried), Some(SimTime::from_millis(52)));
 }
 
-/// When the first greeting of n1 reached n2.
+/// When n1's first greeting reached n2.
 fn first_greeting_arrived(whole: &ToyRun) -> Option<SimTime> {
     let greeting = MessageId { link: link(n(1), n(2)), index: 0, copy: 0 };
     let is_it =
@@ -372,7 +372,7 @@ fn what_would_change_nothing_stays_in_the_script_with_its_reason() {
 
 #[test]
 fn ten_thousand_events_at_one_instant_are_a_livelock() {
-    // Nothing takes no time at all, so it takes very many participants of one instant.
+    // Nothing takes zero time, so a livelock needs very many participants acting at the same instant.
     let mut crowd = setup();
     crowd.servers = 100;
     crowd.link = LinkModel { duplicate_ppm: 1_000_000, ..LinkModel::default() };

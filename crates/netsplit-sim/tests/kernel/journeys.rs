@@ -1,4 +1,4 @@
-//! What becomes of messages, read from what is known of a run.
+//! Message journeys, reconstructed from the known part of a run.
 
 use crate::toy::{ToyRun, at, link, n, run, setup};
 use netsplit_sim::event::{Arrival, Loss};
@@ -22,7 +22,7 @@ fn until(millis: u64, under_way: UnderWay, script: Vec<Scheduled>) -> ToyRun {
     whole
 }
 
-/// The first greeting of n1 to n2, at 100 ms.
+/// The journey of n1's first greeting to n2, as of 100 ms.
 fn first_greeting(under_way: UnderWay, script: Vec<Scheduled>) -> Journey {
     journey(&until(100, under_way, script))
 }
@@ -42,7 +42,7 @@ fn no_wall(millis: u64) -> Scheduled {
     at(millis, Intervention::RemoveWall(WallId(1)))
 }
 
-/// How it ended, and in which millisecond.
+/// How a journey ended, and in which millisecond.
 fn ended(journey: &Journey) -> (Ending, u64) {
     let moment = match journey.ending {
         Ending::Arrived(moment, _) | Ending::Lost(_, moment) | Ending::Held(moment) => moment,
@@ -103,7 +103,7 @@ fn walls_and_outages_are_known_for_every_step_of_the_past() {
     assert_eq!(whole.cutting(GREETING.link, step(0).step), [(WallId(1), step(0))]);
     assert_eq!(whole.cutting(GREETING.link.reversed(), step(0).step), []);
     assert_eq!(whole.cutting(GREETING.link, step(3).step), []);
-    // The second crash changed nothing, so that it has been down since the first.
+    // The second crash had no effect, so the server has been down since the first.
     assert_eq!(whole.status_at(n(3), step(2).step), (Status::Crashed, step(1)));
     assert_eq!(whole.status_at(n(3), step(0).step).0, Status::Up);
     assert_eq!(whole.status_at(n(3), step(4).step), (Status::Up, step(4)));

@@ -1,4 +1,4 @@
-//! The kernel's stories, told with a toy protocol.
+//! Kernel tests, using a toy protocol.
 
 mod conditions;
 mod determinism;

@@ -1,4 +1,4 @@
-//! What is kept of a run, what is forgotten, and that it is said.
+//! What a run retains, what it evicts, and that evictions are reported.
 
 use std::cell::Cell;
 use std::rc::Rc;
@@ -10,7 +10,7 @@ use netsplit_sim::run::{Limits, Run, Stopped};
 use netsplit_sim::setup::Setup;
 use netsplit_sim::time::SimTime;
 
-/// A run after this many minutes, of which each has some 11,000 steps.
+/// A run advanced by `minutes` minutes, each of about 11,000 steps.
 fn watched(minutes: u64, limits: Limits) -> ToyRun {
     let until = SimTime::from_millis(60_000 * minutes);
     let mut run = run(Setup { until, ..setup() }, Vec::new());
@@ -70,7 +70,7 @@ fn the_log_forgets_what_is_far_from_the_cursor_and_counts_it() {
     assert!(short.memory().log_bytes < log_bytes + 300_000, "one page and a half beyond the budget");
 }
 
-/// At the end of a page of the log, too, and however little is kept.
+/// This holds even at the end of a log page, and however small the budget is.
 #[test]
 fn what_just_happened_is_known_at_every_step() {
     let mut run = a_minute(Limits { log_bytes: 0, ..Limits::default() });

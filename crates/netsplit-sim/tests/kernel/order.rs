@@ -1,4 +1,4 @@
-//! A link that keeps order keeps it whatever is done to the network and the servers around it.
+//! A FIFO link preserves order regardless of faults in the network and the servers.
 
 use std::collections::BTreeMap;
 
@@ -16,7 +16,7 @@ use netsplit_sim::time::{SimDuration, SimTime};
 
 const SEEDS: u64 = 400;
 
-/// A network of a random temper, a third of whose links keep no order at first.
+/// A random link model; one in three is initially not FIFO.
 fn any_model(draw: &mut Draw) -> LinkModel {
     let ms = SimDuration::from_millis;
     LinkModel {
@@ -30,7 +30,7 @@ fn any_model(draw: &mut Draw) -> LinkModel {
     }
 }
 
-/// Everything that can be done to links and servers; nothing that is done to a single message.
+/// Any intervention on links and servers, but none on a single message.
 fn anything(draw: &mut Draw) -> Intervention {
     let servers = || (1..=3).map(n);
     let pairs = servers().flat_map(|from| servers().map(move |to| (from, to)));
@@ -61,7 +61,7 @@ fn played(seed: u64) -> ToyRun {
     whole
 }
 
-/// From which step on which links kept order.
+/// Returns a predicate for whether a link was FIFO at a step.
 fn orders(run: &ToyRun) -> impl Fn(Link, Step) -> bool {
     let mut changes: BTreeMap<Link, Vec<(Step, bool)>> = BTreeMap::new();
     let original = run.world().setup().link.fifo;
@@ -83,8 +83,8 @@ fn orders(run: &ToyRun) -> impl Fn(Link, Step) -> bool {
     }
 }
 
-/// How many messages arrived, and how many of them before one that was sent earlier, although their link
-/// kept order when they were sent.
+/// Counts the messages that arrived, and those that overtook an earlier message even though their link was
+/// FIFO when they were sent.
 fn arrivals(run: &ToyRun) -> (usize, usize) {
     let keeps_order = orders(run);
     let mut latest: BTreeMap<(NodeId, NodeId), u32> = BTreeMap::new();

@@ -1,5 +1,5 @@
-//! A toy protocol that uses everything the kernel offers and is easy to predict: servers greet each
-//! other on a timer and store what clients write; a write is answered once it is durable.
+//! A predictable toy protocol that uses every kernel feature: servers greet each other on a timer and store
+//! client writes, and a write is acknowledged once it is durable.
 
 use std::cell::Cell;
 use std::collections::BTreeSet;
@@ -31,12 +31,12 @@ use netsplit_sim::workload::{ClientSpec, Workload};
 
 pub enum Toy {}
 
-/// How often servers greet, by their own clocks; zero sets a timer that never lets time pass.
+/// The greeting interval, on each server's own clock; zero sets a timer that never lets time pass.
 #[derive(Clone)]
 pub struct ToyConfig {
     pub greet_every: SimDuration,
-    /// A fault of the simulator itself: what servers remember besides depends on how often they were
-    /// asked, in every replay anew.
+    /// Simulates a bug in the simulator itself: server state also depends on this call counter, so it differs
+    /// in every replay.
     pub breaks_replay: Option<Rc<Cell<u32>>>,
 }
 
@@ -61,7 +61,7 @@ pub struct ToyDisk {
 #[derive(Clone)]
 pub struct ToyServer {
     pub greetings: u32,
-    /// Who greeted, with which number, in the order heard.
+    /// The sender and number of each greeting, in the order received.
     pub heard: Vec<(NodeId, u32)>,
     pub booted_at: LocalTime,
 }
@@ -186,7 +186,7 @@ impl Client<Toy> for ToyClient {
     }
 
     fn on_message(&mut self, _: NodeId, _: ToyMessage, ctx: &mut ClientContext<'_, Toy>) {
-        // A duplicated reply answers nothing.
+        // Ignore duplicate replies.
         if std::mem::take(&mut self.asked) {
             ctx.cancel_timer(PATIENCE);
             ctx.complete(Outcome::Ok(Value::Absent));
@@ -261,10 +261,10 @@ impl Describe for Toy {
     }
 }
 
-/// A run of the toy, watched by nobody.
+/// A run of the toy protocol without an observer.
 pub type ToyRun = Execution<Toy, ()>;
 
-/// Three servers that greet every 50 ms over 5 to 15 ms, and one client that writes 1 … 5 to n1.
+/// Three servers that greet every 50 ms over links of 5 to 15 ms, and one client that writes 1 … 5 to n1.
 pub fn setup() -> Setup {
     let writes = (1..=5).map(|k| (SimTime::from_millis(100 * k), Operation::write(0, k as i64)));
     Setup {
@@ -292,7 +292,7 @@ pub fn run(setup: Setup, script: Vec<Scheduled>) -> ToyRun {
     Execution::new(setup, ToyConfig::default(), script).expect("the script names participants of this run")
 }
 
-/// Every event that is known.
+/// All known events.
 pub fn all_events(run: &dyn Run) -> Vec<Event> {
     run.known_events().copied().collect()
 }
@@ -309,7 +309,7 @@ pub fn link(from: NodeId, to: NodeId) -> Link {
     Link::new(from, to)
 }
 
-/// An intervention at a time, before anything else of that instant.
+/// An intervention at `millis`, before any other event at that instant.
 pub fn at(millis: u64, what: Intervention) -> Scheduled {
     Scheduled { at: SimTime::from_millis(millis), rank: 0, what }
 }

@@ -1,4 +1,4 @@
-//! Going through time and changing the past: whatever was done on the way, the run is the run.
+//! Seeking and editing the past: the resulting run does not depend on the path taken.
 
 use proptest::prelude::*;
 
@@ -73,7 +73,7 @@ fn script() -> impl Strategy<Value = Vec<Scheduled>> {
     })
 }
 
-/// From no room at all to more than is needed.
+/// Limits ranging from zero to more than enough.
 fn limits() -> impl Strategy<Value = Limits> {
     let bytes = || prop_oneof![Just(0), 10_000..1_000_000usize];
     (prop_oneof![Just(1), Just(7), Just(1_024)], bytes(), bytes())
@@ -127,7 +127,7 @@ fn straight(seed: u64, script: &[Scheduled], to: SimTime) -> ToyRun {
     run
 }
 
-/// Whether two runs have come to the same, and know the same of it, but for what the one forgot.
+/// Asserts that two runs have the same state and the same recorded data, except for what one of them evicted.
 fn check_same(seen: &dyn Run, expected: &dyn Run) {
     assert_eq!(seen.digest(), expected.digest());
     assert_eq!((seen.step(), seen.now()), (expected.step(), expected.now()));
@@ -139,7 +139,7 @@ fn check_same(seen: &dyn Run, expected: &dyn Run) {
     check_log(seen, expected);
 }
 
-/// Whether all that is kept is true, and kept once.
+/// Asserts that every retained event is correct and stored only once.
 fn check_log(seen: &dyn Run, expected: &dyn Run) {
     let kept: Vec<&Event> = seen.known_events().collect();
     assert_eq!(kept.len() as u64 + seen.memory().events_forgotten, seen.known().step.0);

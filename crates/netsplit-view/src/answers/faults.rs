@@ -1,4 +1,4 @@
-//! Faults that last: from the line of the script that begins one to the line that ends it.
+//! Faults with a duration, from the fault schedule entry that starts one to the entry that ends it.
 
 use netsplit_sim::conditions::regions::Regions;
 use netsplit_sim::intervention::{Intervention, Scheduled};
@@ -12,15 +12,15 @@ use crate::{intervention_text, regions, wall};
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct Fault {
-    /// What follows “while”: `Frankfurt was cut off`.
+    /// The clause that follows “while”: `Frankfurt was cut off`.
     pub clause: String,
-    /// When it began.
+    /// When it started.
     pub from: SimTime,
     /// When it ended, if it has.
     pub to: Option<SimTime>,
 }
 
-/// Those that have begun up to the cursor.
+/// The faults that started up to the cursor.
 pub(super) fn faults(run: &dyn Run, regions: &Regions) -> Vec<Fault> {
     let took_effect = (0..run.applied())
         .filter(|index| run.outcome(*index).is_some_and(|applied| applied.refused.is_none()));

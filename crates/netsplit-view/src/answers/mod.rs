@@ -1,8 +1,10 @@
-//! Answers to questions such as “what happened to writes while Frankfurt was cut off?”: latency and unanswered requests by
-//! operation, client and region, before, during and after a fault. Page and terminal get the same numbers and sentences.
+//! Answers to questions such as “what happened to writes while Frankfurt was cut off?”: latency and
+//! unanswered requests by operation, client and region, before, during and after a fault. The page and the
+//! terminal show the same numbers and text.
 //!
-//! A *request* counts from when its client wanted it until its last attempt ended, so that neither a client that is still
-//! busy nor a retry hides any waiting. It is *during* a fault if any of that time was.
+//! A *request* lasts from when its client first wanted to send it until its last attempt ended, so that
+//! neither a busy client nor a retry hides any waiting time. It counts as *during* a fault if any of that
+//! time overlaps the fault.
 
 mod faults;
 mod question;
@@ -23,10 +25,10 @@ use requests::{Request, State};
 
 /// The median.
 pub const P50: Quantile = Quantile(500_000);
-/// What one request in a hundred exceeds.
+/// The 99th percentile.
 pub const P99: Quantile = Quantile(990_000);
 
-/// All that questions about a run are answered from, up to its cursor.
+/// The data needed to answer questions about a run, up to its cursor.
 #[derive(Clone, Debug)]
 pub struct Answers {
     requests: Vec<Request>,
@@ -35,20 +37,20 @@ pub struct Answers {
     topology: Topology,
 }
 
-/// What became of some requests.
+/// Outcome statistics for a set of requests.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Figures {
     latencies: Latencies,
-    /// How many there were.
+    /// Total number of requests.
     pub asked: u64,
-    /// How many were refused or given up.
+    /// Number of requests rejected or abandoned.
     pub unanswered: u64,
-    /// How many still wait.
+    /// Number of requests still waiting.
     pub waiting: u64,
 }
 
 impl Figures {
-    /// Adds those of another run.
+    /// Adds the figures of another run.
     pub fn merge(&mut self, other: &Self) {
         self.latencies.merge(&other.latencies);
         self.asked += other.asked;
@@ -56,7 +58,8 @@ impl Figures {
         self.waiting += other.waiting;
     }
 
-    /// `82 ms`. A request without an answer counts with the time that it has waited; where that matters, `≥ 82 ms`.
+    /// Formats a percentile: `82 ms`. An unanswered request counts with the time it has waited so far; if
+    /// that affects the result, the text is `≥ 82 ms`.
     pub fn percentile(&self, quantile: Quantile) -> String {
         match self.latencies.percentile(quantile) {
             None => "–".to_owned(),
@@ -85,7 +88,7 @@ impl Figures {
 }
 
 impl Answers {
-    /// Of a run at its cursor.
+    /// Collects the data from a run at its cursor.
     pub fn of(run: &dyn Run) -> Self {
         let regions = regions::of(run).cloned().unwrap_or_default();
         Self {
@@ -96,17 +99,17 @@ impl Answers {
         }
     }
 
-    /// The faults that have begun, in order.
+    /// The faults that have started, in order.
     pub fn faults(&self) -> &[Fault] {
         &self.faults
     }
 
-    /// The position of the fault that a question is about: the one that it names, else the last.
+    /// The index of the fault that a question refers to: the one it names, or else the last.
     pub fn fault_of(&self, question: &Question) -> Option<usize> {
         question.fault.filter(|named| *named < self.faults.len()).or(self.faults.len().checked_sub(1))
     }
 
-    /// The phases that there are.
+    /// The phases available for a question.
     pub fn phases(&self, question: &Question) -> &'static [Phase] {
         match self.fault_of(question).map(|fault| self.faults[fault].to) {
             None => &[Phase::Whole],
@@ -115,7 +118,7 @@ impl Answers {
         }
     }
 
-    /// All clients together, then each part of them.
+    /// All clients together, followed by each group of the split.
     pub fn groups(&self, split: Split) -> Vec<Clients> {
         let mut groups = vec![Clients::All];
         match split {
@@ -125,7 +128,7 @@ impl Answers {
         groups
     }
 
-    /// The nearest question that can be asked of this run.
+    /// The closest question that is valid for this run.
     pub fn nearest(&self, question: &Question) -> Question {
         let split = if self.regions.0.is_empty() { Split::Client } else { question.split };
         let exists = [Split::Region, Split::Client]
@@ -143,7 +146,7 @@ impl Answers {
         }
     }
 
-    /// What some clients are called.
+    /// The display name of a group of clients.
     pub fn name(&self, clients: Clients) -> String {
         match clients {
             Clients::All => say!("All clients").to_owned(),
@@ -154,7 +157,7 @@ impl Answers {
         }
     }
 
-    /// What became of the requests that a question is about.
+    /// The statistics for the requests that a question selects.
     pub fn figures(&self, question: &Question) -> Figures {
         let mut figures = Figures::default();
         for request in self.requests.iter().filter(|request| self.is_about(question, request)) {
@@ -195,13 +198,13 @@ impl Answers {
         self.sentence_of(&self.nearest(question), &|question| self.figures(question))
     }
 
-    /// The same of other figures, such as those of many seeds.
+    /// Like `sentence`, but for other figures, such as those of many seeds.
     pub fn sentence_of(&self, question: &Question, figures: &dyn Fn(&Question) -> Figures) -> String {
         let (subject, found) = (self.subject(question), figures(question));
         let before = matches!(question.phase, Phase::During | Phase::After)
             .then(|| figures(&Question { phase: Phase::Before, ..*question }));
         let (median, counts) = (found.percentile(P50), found.counts());
-        // A median hides that some clients got nothing.
+        // The median can hide that some clients got no response at all.
         let has_all = |clients: &Clients| {
             figures(&Question { clients: *clients, ..*question }).unanswered == found.unanswered
         };

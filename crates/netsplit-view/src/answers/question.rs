@@ -1,4 +1,4 @@
-//! A question, and how a link writes it: `writes.during.r1`.
+//! A question and its URL encoding: `writes.during.r1`.
 
 use std::fmt;
 use std::str::FromStr;
@@ -6,75 +6,75 @@ use std::str::FromStr;
 use netsplit_sim::id::NodeId;
 use netsplit_words::say;
 
-/// Which requests somebody wants to know about.
+/// Selects the requests to report on.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Question {
-    /// Of which kind.
+    /// The kind of operation.
     pub operations: Operations,
-    /// Whose.
+    /// The clients that sent them.
     pub clients: Clients,
-    /// When.
+    /// The phase of the run.
     pub phase: Phase,
-    /// The position of the fault that phases go by; without one, the last.
+    /// The index of the fault that defines the phases; defaults to the last.
     pub fault: Option<usize>,
-    /// What the rows of the table beside the answer are.
+    /// How the table next to the answer is split into rows.
     pub split: Split,
 }
 
-/// A kind of requests.
+/// A kind of request.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum Operations {
-    /// Whatever changes something.
+    /// Operations that modify data.
     #[default]
     Writes,
     /// Reads.
     Reads,
-    /// Both.
+    /// Reads and writes.
     All,
 }
 
-/// Some clients.
+/// A group of clients.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum Clients {
-    /// All.
+    /// All clients.
     #[default]
     All,
-    /// Those of the region at this position.
+    /// The clients in the region at this index.
     Region(usize),
-    /// One.
+    /// A single client.
     One(NodeId),
 }
 
 /// A part of the run.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum Phase {
-    /// Up to the fault.
+    /// Before the fault started.
     Before,
-    /// While it lasted.
+    /// While the fault lasted.
     #[default]
     During,
-    /// From its end on.
+    /// After the fault ended.
     After,
-    /// All of it.
+    /// The whole run.
     Whole,
 }
 
-/// How clients are told apart.
+/// How clients are grouped.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum Split {
-    /// By region, if there are any.
+    /// By region, if the run has regions.
     #[default]
     Region,
-    /// One by one.
+    /// Individually.
     Client,
 }
 
 impl Operations {
-    /// All of them, with their names in links.
+    /// All variants, with their names in URLs.
     pub const NAMED: [(Self, &str); 3] =
         [(Self::Writes, "writes"), (Self::Reads, "reads"), (Self::All, "all")];
 
-    /// At the beginning of a sentence.
+    /// The label, capitalized to start a sentence.
     pub fn title(self) -> &'static str {
         match self {
             Self::Writes => say!("Writes"),
@@ -85,11 +85,11 @@ impl Operations {
 }
 
 impl Phase {
-    /// All of them, with their names in links.
+    /// All variants, with their names in URLs.
     pub const NAMED: [(Self, &str); 4] =
         [(Self::Before, "before"), (Self::During, "during"), (Self::After, "after"), (Self::Whole, "whole")];
 
-    /// Above a column.
+    /// The column heading.
     pub fn title(self) -> &'static str {
         match self {
             Self::Before => say!("Before"),
@@ -120,7 +120,7 @@ impl fmt::Display for Question {
     }
 }
 
-/// A word that is no part of a question.
+/// The error for an unrecognized word in a question.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct BadQuestion(String);
 
@@ -138,7 +138,7 @@ impl std::error::Error for BadQuestion {}
 impl FromStr for Question {
     type Err = BadQuestion;
 
-    /// Its words may stand in any order, and each may be left out.
+    /// The words may appear in any order, and each is optional.
     fn from_str(text: &str) -> Result<Self, BadQuestion> {
         let with = |question: Self, word: &str| {
             question.with(word).ok_or_else(|| BadQuestion(word.chars().take(30).collect()))

@@ -1,4 +1,4 @@
-//! Requests as those see them who wait for them: one for all attempts.
+//! Requests from the caller's point of view: all attempts count as one request.
 
 use netsplit_sim::history::{Function, OpRow, Outcome};
 use netsplit_sim::id::NodeId;
@@ -12,12 +12,12 @@ pub(super) struct Request {
     pub(super) client: NodeId,
     pub(super) is_read: bool,
     pub(super) wanted: SimTime,
-    /// Until its last attempt ended, or until now.
+    /// The time until its last attempt ended, or until now.
     pub(super) took: SimDuration,
     pub(super) state: State,
 }
 
-/// What became of the last attempt so far.
+/// The state of the latest attempt.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum State {
     Answered,
@@ -26,7 +26,7 @@ pub(super) enum State {
     Waiting,
 }
 
-/// All that were wanted up to the cursor.
+/// All requests made up to the cursor.
 pub(super) fn requests(run: &dyn Run) -> Vec<Request> {
     let retried = set_of(run.deferred().iter().filter_map(|late| late.retry_of));
     let last_attempts = run.history().iter().filter(|row| !retried.contains(&row.invoked.step));

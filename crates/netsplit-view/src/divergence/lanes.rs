@@ -1,4 +1,4 @@
-//! To whom something else happens in two runs, and from when on.
+//! Finds the participants whose events differ between two runs, and from when.
 
 use netsplit_sim::event::{Event, EventKind};
 use netsplit_sim::id::{NodeId, Step, Topology};
@@ -8,10 +8,10 @@ use netsplit_sim::time::SimTime;
 use super::walk::same;
 use crate::events_by_time;
 
-/// More events than this after the parting are not compared.
+/// Maximum number of events compared after the divergence.
 const MOST: u64 = 50_000;
 
-/// Each participant that has another sequence of events, with the time of the first that differs.
+/// The participants whose event sequences differ, each with the time of its first difference.
 pub(super) fn lanes(one: &dyn Run, other: &dyn Run, from: SimTime, until: SimTime) -> Vec<(NodeId, SimTime)> {
     let (here, there) = (by_lane(one, from, until), by_lane(other, from, until));
     let (mine, theirs) = (one.topology(), other.topology());
@@ -26,7 +26,7 @@ pub(super) fn lanes(one: &dyn Run, other: &dyn Run, from: SimTime, until: SimTim
     parts.collect()
 }
 
-/// The events of each participant in this stretch.
+/// Each participant's events in this time range.
 fn by_lane(run: &dyn Run, from: SimTime, until: SimTime) -> Vec<Vec<Step>> {
     let topology = run.topology();
     let mut lanes = vec![Vec::new(); topology.len()];
@@ -43,7 +43,7 @@ fn by_lane(run: &dyn Run, from: SimTime, until: SimTime) -> Vec<Vec<Step>> {
     lanes
 }
 
-/// When two lanes begin to differ.
+/// The time at which two lanes first differ.
 fn differs(one: &dyn Run, here: &[Step], other: &dyn Run, there: &[Step]) -> Option<SimTime> {
     let event = |run: &dyn Run, steps: &[Step], place: usize| -> Option<Event> {
         steps.get(place).and_then(|step| run.event(*step)).copied()

@@ -1,4 +1,4 @@
-//! Where two runs part, in sentences.
+//! Describes where two runs diverge.
 
 use netsplit_sim::event::{Event, EventKind, Fate, Loss, Sent};
 use netsplit_sim::history::Moment;
@@ -14,8 +14,8 @@ use crate::events_by_time;
 use crate::intervention_text;
 use crate::sentence::{self, wall_stood};
 
-/// The first line of the scripts that only one run has. What takes no part any more, such as a line
-/// after the time compared, does not count.
+/// The first fault schedule entry that only one run has. Irrelevant entries, such as those after the compared
+/// range, are ignored.
 pub(super) fn done(one: Named<'_>, other: Named<'_>, until: SimTime) -> Option<Difference> {
     let (here, there) = (one.run.script(), other.run.script());
     let shared = here.iter().zip(there).take_while(|(mine, theirs)| mine == theirs).count();
@@ -65,7 +65,8 @@ fn in_one(named: Named<'_>, event: &Event) -> String {
     say!("{told} In “{name}” only.", told = sentence::line(named.run, event).text, name = named.name)
 }
 
-/// The same event with another effect: in what it did, or else in what became of what it sent.
+/// Describes an event with different effects in the two runs: in what it did, or else in the fate of the
+/// messages it sent.
 fn both(one: Named<'_>, here: &Event, other: Named<'_>, there: &Event) -> String {
     let text = |named: Named<'_>, event: &Event| sentence::line(named.run, event).text;
     if one.run.notes(here.step) != other.run.notes(there.step) {
@@ -112,7 +113,7 @@ fn message(run: &dyn Run, id: MessageId, kind: u8) -> String {
     say!("its {kind} {link}", kind, link = id.link)
 }
 
-/// What becomes of a message, as a clause: `its AppendEntries n1→n2 is lost at a cut`.
+/// A message's fate as a clause: `its AppendEntries n1→n2 is lost at a cut`.
 fn becomes(what: &str, row: &Sent) -> String {
     match row.fate {
         Fate::Deliver => say!("{what} arrives at {at}", what, at = row.deliver_at),
@@ -123,7 +124,7 @@ fn becomes(what: &str, row: &Sent) -> String {
     }
 }
 
-/// What happened in the other run to a message that arrived in one only.
+/// For a message that arrived in only one run, describes its fate in the other.
 fn instead(event: &Event, other: Named<'_>) -> String {
     let EventKind::Deliver { message, .. } = event.kind else { return String::new() };
     let what = match found_later(other.run, message, event.time) {
@@ -139,8 +140,7 @@ enum Found {
     Becomes(Sent),
 }
 
-/// A message of a run: what an intervention or its sending made of it, or when it arrived, looked for
-/// round a time.
+/// Searches near a time for a message's arrival, or else for the fate assigned when it was sent or by an intervention.
 fn found_later(run: &dyn Run, id: MessageId, about: SimTime) -> Option<Found> {
     const ROUND: u64 = 2_000;
     let middle = events_by_time::first_at(run, about).0;
@@ -155,7 +155,7 @@ fn found_later(run: &dyn Run, id: MessageId, about: SimTime) -> Option<Found> {
     steps.find_map(row).filter(|row| row.fate != Fate::Deliver).map(Found::Becomes)
 }
 
-/// All of it in one or two sentences.
+/// Summarizes the comparison in one or two sentences.
 pub(super) fn sentence(
     one: Named<'_>,
     other: Named<'_>,

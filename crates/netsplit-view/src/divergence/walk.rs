@@ -1,4 +1,4 @@
-//! Walking two runs side by side, instant by instant.
+//! Iterates over two runs in lockstep, instant by instant.
 
 use netsplit_sim::event::{Event, EventKind};
 use netsplit_sim::id::Step;
@@ -7,27 +7,27 @@ use netsplit_sim::time::SimTime;
 
 use crate::events_by_time;
 
-/// An instant at which two runs part.
+/// An instant at which two runs diverge.
 #[derive(Clone, Debug, PartialEq)]
 pub(super) struct Instant {
     pub(super) time: SimTime,
-    /// The first event that the other run does not have.
+    /// The first event that the second run lacks.
     pub(super) here: Option<Event>,
-    /// The first event that the one run does not have.
+    /// The first event that the first run lacks.
     pub(super) there: Option<Event>,
 }
 
-/// Two runs and where in each the walk stands.
+/// Two runs and the current position in each.
 pub(super) struct Walk<'a> {
     one: Side<'a>,
     other: Side<'a>,
-    /// Only what happens before this is compared.
+    /// Only events before this time are compared.
     pub(super) before: SimTime,
-    /// Whether a forgotten stretch was left out.
+    /// Whether an evicted range was skipped.
     pub(super) forgot: bool,
 }
 
-/// A run and the next step of it.
+/// A run and its next step.
 #[derive(Clone, Copy)]
 struct Side<'a> {
     run: &'a dyn Run,
@@ -40,13 +40,13 @@ impl<'a> Walk<'a> {
         let side =
             |run| Side { run, next: events_by_time::first_at(run, since).0, known: run.known().step.0 };
         let (one, other) = (side(one), side(other));
-        // What comes after a forgotten end is not there to be compared.
+        // If the end of a run was evicted, the comparison stops there.
         let end = [one.forgotten_end(), other.forgotten_end()].into_iter().flatten().min();
         let before = SimTime(until.0.saturating_add(1));
         Self { one, other, before: end.map_or(before, |end| before.min(end)), forgot: end.is_some() }
     }
 
-    /// The first instant at which they differ.
+    /// The first instant at which the runs differ.
     pub(super) fn parting(&mut self) -> Option<Instant> {
         loop {
             let (here, there) = (self.one.peek(), self.other.peek());
@@ -68,18 +68,18 @@ impl<'a> Walk<'a> {
         }
     }
 
-    /// Goes on after a stretch that one of them forgot, at the same time in both.
+    /// Skips a range that one run evicted, resuming at the same time in both.
     fn leap(&mut self, here: Option<Seen<'_>>, there: Option<Seen<'_>>) {
         self.forgot = true;
         let after = |seen: Option<Seen<'_>>| seen.filter(|seen| seen.hole).map(|seen| seen.event.time);
         let time = after(here).max(after(there)).unwrap_or(SimTime::MAX);
         for side in [&mut self.one, &mut self.other] {
-            // Part of that very instant may have been forgotten too.
+            // Some events of that same instant may have been evicted too.
             side.next = events_by_time::first_after(side.run, time).0.max(side.next);
         }
     }
 
-    /// What each has at this instant that the other has not.
+    /// Finds each run's first event at this instant that the other run lacks.
     fn instant(&self, time: SimTime) -> Instant {
         let (one, other) = (self.one.at(time), self.other.at(time));
         let first_only = |own: &Side<'_>, events: &[Event], side: &Side<'_>, others: &[Event]| {
@@ -94,7 +94,7 @@ impl<'a> Walk<'a> {
     }
 }
 
-/// The next event of a run, and whether forgotten ones lie before it.
+/// A run's next event, and whether evicted events precede it.
 #[derive(Clone, Copy)]
 struct Seen<'a> {
     event: &'a Event,
@@ -102,8 +102,8 @@ struct Seen<'a> {
 }
 
 impl<'a> Side<'a> {
-    /// When the last event that is kept happened, if later ones were forgotten: of that very instant some
-    /// may be among them.
+    /// The time of the last retained event, if later events were evicted. Some of those may have occurred at
+    /// that same instant.
     fn forgotten_end(&self) -> Option<SimTime> {
         let pages = self.run.pages();
         let last = pages.iter().rev().find_map(|page| page.last());
@@ -111,7 +111,7 @@ impl<'a> Side<'a> {
         (!whole).then(|| last.map_or(SimTime::ZERO, |event| event.time))
     }
 
-    /// The next event that is no intervention.
+    /// The next event that is not an intervention.
     fn peek(&self) -> Option<Seen<'a>> {
         let mut hole = false;
         for step in (self.next..=self.known).map(Step) {
@@ -124,7 +124,7 @@ impl<'a> Side<'a> {
         None
     }
 
-    /// The events of an instant from the next one on.
+    /// The remaining events at `time`.
     fn at(&self, time: SimTime) -> Vec<Event> {
         let events = events_by_time::events(self.run, self.next..=self.known);
         let of_this = events.take_while(|event| event.time <= time).filter(|event| event.time == time);
@@ -132,7 +132,7 @@ impl<'a> Side<'a> {
     }
 }
 
-/// Whether two events are the same but for their numbers.
+/// Returns whether two events are equal except for their step numbers.
 pub(super) fn same(one: &dyn Run, here: &Event, other: &dyn Run, there: &Event) -> bool {
     here.time == there.time
         && here.kind == there.kind

@@ -1,4 +1,4 @@
-//! A client: outside the cluster, with its last operation and what came of it.
+//! Draws a client outside the cluster, with its last operation and the outcome.
 
 use crate::board::Board;
 use crate::geometry::Point;
@@ -11,12 +11,12 @@ use super::Content;
 use super::element::element;
 use super::words::words;
 
-/// On a stage whose servers are smaller than this, a client's words would lie over one of them.
+/// If servers are smaller than this, a client's label would overlap one of them.
 const ROOMY: f64 = 16.0;
-/// How high the key is at the foot of a narrow stage, where it takes two lines.
+/// The height of the legend at the bottom of a narrow stage, where it takes two lines.
 const NARROW_KEY: f64 = 40.0;
 
-/// Its outline and its name.
+/// The client's outline and name.
 pub fn face(picture: &ClientPicture, sizes: &Sizes) -> Vec<Content> {
     let half = sizes.client;
     let small = if half < 14.0 { Some("is-small") } else { None };
@@ -33,7 +33,7 @@ pub fn face(picture: &ClientPicture, sizes: &Sizes) -> Vec<Content> {
     vec![body.into(), name.words(picture.name.clone()).into()]
 }
 
-/// What it asked for last, and how it stands; the words do not leave the board.
+/// The client's last operation and its status. The label is kept inside the board.
 pub fn operation(picture: &ClientPicture, sizes: &Sizes, board: &Board) -> Content {
     let answer = match picture.answer {
         Answer::Idle => return Content::Nothing,

@@ -4,38 +4,38 @@ use std::borrow::Cow;
 
 use crate::path_data::num;
 
-/// A text that mostly stands in the code.
+/// A string that is usually a literal.
 pub type Text = Cow<'static, str>;
 
-/// An element with its attributes and what is in it.
+/// An element with its attributes and content.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Element {
-    /// Its name.
+    /// The tag name.
     pub name: &'static str,
-    /// The names of its attributes. One place in the code always gives the same ones.
+    /// The attribute names. A given call site always passes the same names.
     pub names: &'static [&'static str],
-    /// Their values; an attribute without one is not there.
+    /// The attribute values; an attribute whose value is `None` is omitted.
     pub values: Vec<Option<Text>>,
-    /// What tells it from its neighbours, where some come and go.
+    /// Distinguishes the element from its siblings in a dynamic list.
     pub key: Option<u64>,
-    /// What is in it.
+    /// The children.
     pub content: Vec<Content>,
 }
 
-/// What can be in an element.
+/// A child of an element.
 #[derive(Clone, Debug, PartialEq)]
 pub enum Content {
-    /// Another one.
+    /// A nested element.
     Element(Box<Element>),
-    /// A text.
+    /// A text node.
     Words(Text),
-    /// Several, among which some may come and go.
+    /// A list whose items may be added and removed.
     List(Vec<Self>),
-    /// Keeps the place of something that is not there now, so that its neighbours stay the same.
+    /// A placeholder for an absent child, so that its siblings keep their positions.
     Nothing,
 }
 
-/// An element: its name, then its attributes in the order in which they are written.
+/// Creates an element from its name and its attributes, in output order.
 macro_rules! element {
     ($name:literal) => {
         $crate::drawing::Element::new($name, &[])
@@ -49,7 +49,7 @@ macro_rules! element {
 pub(crate) use element;
 
 impl Element {
-    /// An empty element, whose attributes still need their values.
+    /// Creates an empty element whose attribute values are not set yet.
     pub fn new(name: &'static str, names: &'static [&'static str]) -> Box<Self> {
         Box::new(Self {
             name,
@@ -60,20 +60,20 @@ impl Element {
         })
     }
 
-    /// With this in it.
+    /// Sets the children.
     #[must_use]
     pub fn with(mut self: Box<Self>, content: Vec<Content>) -> Box<Self> {
         self.content = content;
         self
     }
 
-    /// With this text in it.
+    /// Sets the text content.
     #[must_use]
     pub fn words(self: Box<Self>, words: impl Into<Text>) -> Box<Self> {
         self.with(vec![Content::Words(words.into())])
     }
 
-    /// One of several that come and go.
+    /// Sets the key, for use in a dynamic list.
     #[must_use]
     pub fn keyed(mut self: Box<Self>, key: u64) -> Box<Self> {
         self.key = Some(key);
@@ -99,10 +99,10 @@ impl From<Option<Box<Element>>> for Content {
     }
 }
 
-/// What can be the value of an attribute. The functions are never inlined, since what a page needs first calls them in
-/// many places and has to be small.
+/// A value for an attribute. The methods are never inlined, because they have many call sites in the page's
+/// initial download, which must stay small.
 pub trait Value {
-    /// Becomes the value of the next attribute.
+    /// Appends `self` as the value of the next attribute.
     fn put(self, element: &mut Element);
 }
 
@@ -120,7 +120,7 @@ impl Value for String {
     }
 }
 
-/// A number, to a tenth.
+/// A number, rounded to one decimal place.
 impl Value for f64 {
     #[inline(never)]
     fn put(self, element: &mut Element) {
@@ -128,7 +128,7 @@ impl Value for f64 {
     }
 }
 
-/// Without a value the attribute is not there.
+/// `None` omits the attribute.
 impl<T: Value> Value for Option<T> {
     fn put(self, element: &mut Element) {
         match self {
@@ -138,7 +138,7 @@ impl<T: Value> Value for Option<T> {
     }
 }
 
-/// Classes: those that are there.
+/// A class list; `None` entries are skipped.
 impl<const N: usize> Value for [Option<&'static str>; N] {
     fn put(self, element: &mut Element) {
         put_classes(&self, element);

@@ -1,4 +1,4 @@
-//! What clients saw: faults behind, lanes, operations as intervals, points of the order that explains them.
+//! Draws the client history: faults in the background, lanes, operations as intervals, and linearization points.
 
 use crate::history::account::FaultKind;
 use crate::history::bands::{BandPicture, LEVEL};
@@ -10,7 +10,7 @@ use crate::history::{HistoryPicture, Point};
 use super::element::element;
 use super::{Content, Element};
 
-/// Half of how high an interval is.
+/// Half the height of an interval.
 const HALF: f64 = 9.0;
 
 /// Everything behind the operations.
@@ -24,7 +24,7 @@ pub fn ground(picture: &HistoryPicture, width: f64) -> Vec<Content> {
     bands.chain(lanes).chain(cursor).collect()
 }
 
-/// A fault while it lasts.
+/// A band that spans a fault's duration.
 fn band(band: &BandPicture, height: f64) -> Box<Element> {
     let kind = match band.kind {
         FaultKind::Wall => "is-wall",
@@ -50,7 +50,7 @@ fn lane(lane: &Lane, width: f64) -> [Content; 2] {
     [between.into(), across("history-lane", lane.y).into()]
 }
 
-/// The classes of an operation: how it ended, and what part it has in a violation.
+/// The classes of an operation: its outcome and its role in a violation.
 pub const fn state(bar: &BarPicture) -> [Option<&'static str>; 2] {
     let standing = match bar.standing {
         Standing::Done => "is-done",
@@ -89,7 +89,7 @@ pub fn interval(bar: &BarPicture) -> Vec<Content> {
     ]
 }
 
-/// What lies over the operations: their labels, and the points of the order.
+/// The layer above the operations: their labels and the linearization points.
 pub fn over(picture: &HistoryPicture) -> Vec<Content> {
     let labels = picture.bars.iter().filter_map(label);
     let points = picture.points.iter().map(|found| point(found, picture));
@@ -101,7 +101,7 @@ fn label(bar: &BarPicture) -> Option<Box<Element>> {
     Some(label.words(bar.label.clone()))
 }
 
-/// A point of the order: a tick at the lower edge of its interval, below the label, with a knob.
+/// A linearization point: a tick with a knob at the lower edge of its interval, below the label.
 fn point(point: &Point, picture: &HistoryPicture) -> Box<Element> {
     let is_beside = picture.bars.iter().any(|bar| bar.row == point.row && bar.part == Part::Beside);
     let beside = if is_beside { Some("is-beside") } else { None };

@@ -1,4 +1,4 @@
-//! A link: one line per pair, with what each direction does to messages.
+//! Draws a link: one line per pair, showing how each direction affects messages.
 
 use crate::geometry::Point;
 use crate::link_picture::LinkPicture;
@@ -7,7 +7,7 @@ use crate::path_data as svg;
 use super::Content;
 use super::element::element;
 
-/// The classes that say what is wrong with it.
+/// The classes for the link's faults.
 pub const fn state(picture: &LinkPicture) -> [Option<&'static str>; 2] {
     let cut = match (picture.forward.cut, picture.backward.cut) {
         (true, true) => Some("is-cut"),
@@ -18,7 +18,7 @@ pub const fn state(picture: &LinkPicture) -> [Option<&'static str>; 2] {
     [cut, changed]
 }
 
-/// The line between two points, and arrows along what still passes where it is cut one way.
+/// The line between two points. If the link is cut one way, arrows show the direction that is still open.
 pub fn line(picture: &LinkPicture, a: Point, b: Point) -> Vec<Content> {
     let line = element!("path", "class" = "link-line", "d" = svg::path(&[a, b], false));
     let (from, to) = match (picture.forward.cut, picture.backward.cut) {
@@ -34,7 +34,7 @@ pub fn line(picture: &LinkPicture, a: Point, b: Point) -> Vec<Content> {
     vec![line.into(), arrow(0.36), arrow(0.64)]
 }
 
-/// What is to be said about it, a third of the way along: in the middle of a ring all diagonals meet.
+/// The link's label, placed short of the middle because all diagonals of a ring cross there.
 pub fn note(picture: &LinkPicture, a: Point, b: Point) -> Content {
     if picture.label.is_empty() {
         return Content::Nothing;

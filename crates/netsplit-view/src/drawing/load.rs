@@ -1,4 +1,4 @@
-//! How busy a server is, beside it: the messages that wait, and the recent utilisation of its workers.
+//! Draws a server's load next to it: queued messages and the recent utilisation of its workers.
 
 use netsplit_sim::load::Load;
 use netsplit_sim::run::Run;
@@ -13,13 +13,13 @@ use crate::path_data::translate;
 use super::Content;
 use super::element::element;
 
-/// Places in the queue that are drawn, and the width of each.
+/// The number of queue slots drawn, and the width of each.
 const PLACES: u32 = 8;
 const PLACE: f64 = 6.0;
-/// Beside servers that are smaller than this there is no room for words.
+/// Servers smaller than this leave no room for labels.
 const ROOMY: f64 = 20.0;
 
-/// The queues of all servers whose work takes time.
+/// The queues of all servers that have a service time.
 pub fn queues(run: &dyn Run, layout: &Layout, board: &Board) -> Vec<Content> {
     let mut drawn = Vec::new();
     for id in run.topology().servers() {

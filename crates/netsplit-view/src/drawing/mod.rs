@@ -1,7 +1,8 @@
-//! What the page and standalone pictures draw alike, as elements with classes. The page makes nodes of them, and its
-//! style sheet says how they look; a picture writes them with what the same style sheet says filled in.
+//! Drawing code shared by the page and exported images, expressed as elements with classes. The page turns
+//! them into DOM nodes styled by its style sheet; an exported image inlines the values from the same style
+//! sheet.
 //!
-//! What only a hand or a reader of the screen needs (areas to hit, names, the focus) is the page's own.
+//! Anything needed only for interaction or screen readers (hit areas, accessible names, focus) is added by the page.
 
 pub mod client;
 pub mod element;

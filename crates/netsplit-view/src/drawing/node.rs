@@ -1,4 +1,4 @@
-//! A server: outline by role, name and badge, letter, its timer, and what is wrong with it.
+//! Draws a server: its role outline, name, badge, letter, timer and faults.
 
 use std::f64::consts::TAU;
 
@@ -14,7 +14,7 @@ use crate::path_data as svg;
 use super::element::element;
 use super::{Content, Element};
 
-/// The class that says whether it works.
+/// The class for the server's status.
 pub const fn state(status: Status) -> Option<&'static str> {
     match status {
         Status::Up => None,
@@ -23,9 +23,9 @@ pub const fn state(status: Status) -> Option<&'static str> {
     }
 }
 
-/// Its outline and its name.
+/// The server's outline and name.
 pub fn face(picture: &NodePicture, sizes: &Sizes) -> Vec<Content> {
-    // Thousandths written as a whole number of them.
+    // The scale is written as an integer number of thousandths.
     let scale = ((sizes.node / BODY * 1_000.0).round() as i64).to_string();
     let body = element!(
         "path",
@@ -39,8 +39,8 @@ pub fn face(picture: &NodePicture, sizes: &Sizes) -> Vec<Content> {
     vec![body.into(), name.words(picture.name.clone()).into()]
 }
 
-/// Everything round its outline but what it stores. Of its timer's time this share is `left`; `door` says whether a
-/// wall has one for it.
+/// Everything around the outline except the stored data. `left` is the fraction remaining on the server's
+/// timer; `door` is whether a wall has a door for the server.
 pub fn round(picture: &NodePicture, sizes: &Sizes, left: f64, door: bool) -> Vec<Content> {
     let reach = sizes.node * 0.98;
     let at = |x: f64, y: f64| svg::translate(Point::new(x * reach, y * reach));
@@ -60,7 +60,7 @@ pub fn round(picture: &NodePicture, sizes: &Sizes, left: f64, door: bool) -> Vec
     ]
 }
 
-/// How much of a timer's arc is drawn: a stroke of that length, then a gap of the whole.
+/// The dash pattern for a timer's arc: a stroke for the remaining fraction, then a gap of the full circumference.
 pub fn arc(radius: f64, left: f64) -> String {
     let whole = TAU * radius;
     [&svg::num(left * whole), " ", &svg::num(whole)].concat()
@@ -100,7 +100,7 @@ fn status(status: Status, transform: String) -> Option<Box<Element>> {
     Some(element!("g", "class" = class, "transform" = transform).with(vec![disc.into(), path.into()]))
 }
 
-/// A small disc that says what is special about a server.
+/// A small disc that indicates something unusual about a server.
 fn sign(kind: Option<&'static str>, transform: String, words: String, path: &'static str) -> Box<Element> {
     element!("g", "class" = [Some("node-sign"), kind], "transform" = transform).with(vec![
         element!("title").words(words).into(),

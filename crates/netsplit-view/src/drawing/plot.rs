@@ -1,5 +1,5 @@
-//! What plots are made of: bars on a floor with labelled places, walls, percentiles, dots. Places across and heights are
-//! per-mille, so that a plot fits the width that it gets.
+//! Building blocks for plots: bars on a labelled axis, walls, percentiles and dots. Horizontal positions and
+//! heights are per-mille, so that a plot scales to the available width.
 
 use crate::metrics::latency::{LatencyRow, PercentileMark};
 use crate::metrics::over_time::{TimeAxis, TimeBar};
@@ -10,12 +10,12 @@ use crate::timeline::Tick;
 use super::element::element;
 use super::{Content, Element};
 
-/// The class of one of two runs.
+/// The class for the first or second run.
 pub const fn of_run(index: usize) -> &'static str {
     if index == 0 { "run-first" } else { "run-second" }
 }
 
-/// The floor, with labelled places below it as far as they do not touch.
+/// The horizontal axis, with as many tick labels as fit without touching.
 pub fn floor(ticks: &[Tick]) -> Vec<Content> {
     /// Labels closer than this would touch.
     const LABEL: f64 = 210.0;
@@ -30,7 +30,7 @@ pub fn floor(ticks: &[Tick]) -> Vec<Content> {
 }
 
 fn tick(tick: &Tick) -> [Content; 2] {
-    // Words near an end stay inside.
+    // Keep labels near either end inside the plot.
     let anchor = match tick.x {
         ..80.0 => "start",
         920.0.. => "end",
@@ -43,7 +43,7 @@ fn tick(tick: &Tick) -> [Content; 2] {
     [line.into(), label.into()]
 }
 
-/// Walls while they stand.
+/// Bands for the periods when walls are active.
 pub fn walls(axis: &TimeAxis) -> Content {
     let bands = axis.walls.iter().flat_map(|wall| {
         let (from, to) = (wall.from_x.max(0.0), wall.to_x.min(1_000.0));
@@ -65,12 +65,12 @@ pub fn walls(axis: &TimeAxis) -> Content {
     element!("g", "class" = "plot-walls").with(bands.collect()).into()
 }
 
-/// A bar that stands on others: `below` is how high it begins.
+/// A stacked bar that starts at height `below`.
 pub fn bar(class: &'static str, x: (f64, f64), below: f64, height: f64) -> Content {
     if height <= 0.0 {
         return Content::Nothing;
     }
-    // A hair of ground between neighbours.
+    // Leave a thin gap between neighbouring bars.
     let width = ((x.1 - x.0) * 0.92).max(1.0);
     element!(
         "rect",
@@ -83,9 +83,9 @@ pub fn bar(class: &'static str, x: (f64, f64), below: f64, height: f64) -> Conte
     .into()
 }
 
-/// A distribution of latencies, and where its percentiles stand in it.
+/// A latency distribution with its percentile markers.
 pub fn distribution(row: &LatencyRow) -> Vec<Content> {
-    /// What the labels of the percentiles leave.
+    /// The fraction of the height left below the percentile labels.
     const ROOM: f64 = 0.78;
     let bars = row.bars.iter().flat_map(|found| {
         let x = (found.from_x, found.to_x);
@@ -96,8 +96,8 @@ pub fn distribution(row: &LatencyRow) -> Vec<Content> {
     bars.chain(marks).collect()
 }
 
-/// The first stands left of its line, the others right of theirs, as long as they stay inside; so does one for
-/// several.
+/// The first label goes left of its line; the others, and any label for several percentiles, go right, as
+/// long as they stay inside the plot.
 fn mark(index: usize, mark: &PercentileMark) -> [Content; 2] {
     let x = percent(mark.x);
     let is_short = !mark.label.contains('–');
@@ -115,7 +115,7 @@ fn mark(index: usize, mark: &PercentileMark) -> [Content; 2] {
     [line.into(), label.words(mark.label.clone()).into()]
 }
 
-/// Requests over time: answered, lost and waiting ones on top of each other.
+/// Requests over time, as stacked bars of answered, lost and waiting requests.
 pub fn requests(bars: &[TimeBar]) -> Vec<Content> {
     let stacked = |found: &TimeBar| {
         let x = (found.from_x, found.to_x);
@@ -128,7 +128,7 @@ pub fn requests(bars: &[TimeBar]) -> Vec<Content> {
     bars.iter().flat_map(stacked).collect()
 }
 
-/// What the top of a plot means.
+/// The label for the value at the top of a plot.
 pub fn top(label: String) -> Box<Element> {
     element!("text", "class" = "plot-top", "x" = "0", "y" = "11").words(label)
 }
@@ -138,7 +138,7 @@ pub fn edge() -> Box<Element> {
     element!("line", "class" = "plot-top", "x1" = "0", "x2" = "100%", "y1" = "0", "y2" = "0")
 }
 
-/// Stale reads of one of two runs; those of the second are hollow.
+/// The stale reads of one of two runs; the second run's dots are hollow.
 pub fn stale_reads(index: usize, row: &StalenessRow) -> Content {
     let radius = if index == 0 { "3.5" } else { "3" };
     let dot = |dot: &Dot| {

@@ -1,4 +1,4 @@
-//! A region: its area, and its name.
+//! Draws a region's area and name.
 
 use netsplit_sim::conditions::regions::Regions;
 
@@ -9,7 +9,7 @@ use crate::regions;
 use super::Content;
 use super::element::element;
 
-/// Between a region and its edges, in pixels.
+/// The margin between a region's area and its edges, in pixels.
 const GAP: f64 = 5.0;
 
 /// The upper left corner of a region and its width, in pixels.
@@ -19,7 +19,7 @@ pub fn top(all: &Regions, position: usize, board: &Board) -> (Point, f64) {
     (left + Point::new(GAP, 0.0), (right.x - left.x - 2.0 * GAP).max(0.0))
 }
 
-/// The areas of all regions, with their names if these are wanted.
+/// The areas of all regions, with their names if `named` is set.
 pub fn areas(all: &Regions, board: &Board, named: bool) -> Content {
     let areas = all.0.iter().enumerate().flat_map(|(position, region)| {
         let (at, width) = top(all, position, board);

@@ -1,4 +1,4 @@
-//! What a server stores, in a few cells or lines beneath it.
+//! Draws a server's stored data as a few cells or rows beneath it.
 
 use netsplit_words::say;
 
@@ -9,12 +9,12 @@ use crate::path_data as svg;
 use super::element::element;
 use super::{Content, Element};
 
-/// What of its width a cell leaves to its neighbours.
+/// The part of a cell's width left as spacing between cells.
 const FRAME: f64 = 2.0;
-/// What a condensed label leaves free inside the frame.
+/// The padding between a condensed label and its frame.
 const PADDING: f64 = 3.0;
 
-/// Cells of a log or rows of a table, beginning at `top` below the middle of their server.
+/// Log cells or table rows, starting `top` below the centre of their server.
 pub fn store(picture: &StorePicture, top: f64, cell: f64) -> Content {
     match picture {
         StorePicture::Nothing => Content::Nothing,
@@ -24,7 +24,7 @@ pub fn store(picture: &StorePicture, top: f64, cell: f64) -> Content {
 }
 
 fn log(earlier: u64, cells: &[CellPicture], top: f64, step: f64) -> Box<Element> {
-    // With narrow cells servers stand so close that a number beside them would lie over the next log.
+    // When cells are narrow, servers are so close that a number beside one log would overlap the next.
     const APART: f64 = 16.0;
     let left = -(cells.len() as f64) * step / 2.0;
     let more = (earlier > 0 && step >= APART).then(|| {
@@ -60,23 +60,23 @@ fn log_cell(cell: &CellPicture, x: f64, step: f64) -> Box<Element> {
         .keyed(cell.index)
 }
 
-/// How a label stands in its cell.
+/// How a label fits in its cell.
 #[derive(Clone, Copy, Debug, PartialEq)]
 enum Fit {
     WithEpoch,
     Alone,
-    /// Narrower than its font would have it.
+    /// Compressed to less than its natural width.
     Condensed,
 }
 
-/// What a cell of this width shows of its label, and how. The title says all of it.
+/// The part of a label that a cell of this width shows, and how it fits. The title has the full text.
 fn fitted(label: &str, width: f64) -> (String, Fit) {
     const LETTER: f64 = 7.0;
     const DIGIT: f64 = 9.0;
     const CONDENSED_DIGIT: f64 = 5.0;
     const EPOCH: f64 = 5.0;
     let (room, length) = (width - FRAME, label.chars().count() as f64);
-    // A number that is cut short would read as another number.
+    // A truncated number would be read as a different number.
     if label.len() > 1 && length * DIGIT > room && label.chars().all(|one| one.is_ascii_digit() || one == '…')
     {
         let is_legible = length * CONDENSED_DIGIT <= room - PADDING;

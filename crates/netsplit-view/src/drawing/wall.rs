@@ -1,4 +1,4 @@
-//! A wall: hatched, one side tinted, with arrows where it lets pass one way.
+//! Draws a wall: hatched, tinted on one side, and with arrows if it lets messages pass one way.
 
 use std::f64::consts::{FRAC_PI_4, SQRT_2};
 
@@ -14,17 +14,17 @@ use super::element::element;
 use super::words::words;
 use super::{Content, Element};
 
-/// How broad a wall is between its edges.
+/// The thickness of a wall between its edges.
 const BROAD: f64 = 14.4;
-/// How far apart the strokes of its hatch lie, along the wall.
+/// The spacing of the hatch strokes along the wall.
 const HATCH: f64 = 9.9;
 
-/// The side of it that is tinted.
+/// The wall's tinted side.
 pub fn tint(lines: &WallLines) -> Content {
     element!("path", "class" = "wall-tint", "d" = svg::path(&lines.region, true)).into()
 }
 
-/// Its edges and its hatch, in a drawing of this size.
+/// The wall's edges and hatching, in a drawing of this size.
 pub fn body(lines: &WallLines, size: StageSize) -> Vec<Content> {
     let line = svg::path(&lines.line, lines.closed);
     vec![
@@ -34,7 +34,7 @@ pub fn body(lines: &WallLines, size: StageSize) -> Vec<Content> {
     ]
 }
 
-/// Arrows along what it lets pass.
+/// Arrows in the direction that the wall lets through.
 pub fn arrows(lines: &WallLines) -> Vec<Content> {
     let arrow = |&(at, turn): &(Point, f64)| {
         let transform = svg::translate(at) + svg::rotate(turn).as_str();
@@ -43,17 +43,17 @@ pub fn arrows(lines: &WallLines) -> Vec<Content> {
     lines.passing.iter().map(arrow).collect()
 }
 
-/// What a side of it can still do, with the middle of the words at this point.
+/// A label, centred on `at`, that describes what one side can still do.
 pub fn side(side: &SideText, at: Point, board: &Board) -> Box<Element> {
     let unable = if side.able { None } else { Some("is-unable") };
     let lines = side_lines(&side.text, board);
-    // The middle of a line of words lies above the line that they stand on.
+    // The middle of a line of text is above its baseline.
     let first = at.y + 4.5 - LINE * (lines.len() - 1) as f64 / 2.0;
     words([Some("stage-side"), unable], Point::new(at.x, first), &lines)
 }
 
-/// Short strokes across the wall, half a right angle off its direction, where it can be seen. A pattern would
-/// need a name, and two pictures in one document must not share one.
+/// Short strokes at 45° across the visible part of the wall. An SVG pattern would need an id, and two images
+/// in one document must not share an id.
 fn hatch(lines: &WallLines, size: StageSize) -> String {
     let mut line = lines.line.clone();
     line.extend(lines.line.first().filter(|_| lines.closed));
@@ -65,7 +65,7 @@ fn hatch(lines: &WallLines, size: StageSize) -> String {
         let (sin, cos) = (along.y.atan2(along.x) + FRAC_PI_4).sin_cos();
         let half = Point::new(cos, sin) * (BROAD / 2.0 * SQRT_2);
         let (enter, leave) = in_sight(size, pair[0], along, length);
-        // Strokes keep their distance round corners.
+        // Keep the stroke spacing constant around corners.
         let mut at = enter + (HATCH - (before + enter) % HATCH);
         while at < leave {
             let middle = pair[0] + along * at;
@@ -77,7 +77,7 @@ fn hatch(lines: &WallLines, size: StageSize) -> String {
     strokes
 }
 
-/// Between which distances from its beginning a straight piece may be in sight.
+/// The range of distances along a segment in which it may be visible.
 fn in_sight(size: StageSize, from: Point, along: Point, length: f64) -> (f64, f64) {
     const MARGIN: f64 = 20.0;
     let (mut enter, mut leave) = (0.0_f64, length);

@@ -1,4 +1,4 @@
-//! Words in one line or several.
+//! Single-line and multi-line text.
 
 use crate::geometry::Point;
 use crate::words_place::LINE;
@@ -6,7 +6,7 @@ use crate::words_place::LINE;
 use super::Element;
 use super::element::element;
 
-/// These lines, the first of which stands here.
+/// A text element whose first line is at `at`.
 pub(super) fn words(class: [Option<&'static str>; 2], at: Point, lines: &[&str]) -> Box<Element> {
     if let [line] = lines {
         return element!("text", "class" = class, "x" = at.x, "y" = at.y).words((*line).to_owned());

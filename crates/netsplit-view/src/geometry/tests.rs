@@ -1,4 +1,4 @@
-//! Sides, hulls and clipping, ordinary and degenerate.
+//! Tests of sides, hulls and clipping, including degenerate cases.
 
 use super::*;
 

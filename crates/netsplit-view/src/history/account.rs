@@ -1,4 +1,4 @@
-//! What is told: a history, who took part, what things are called, and the faults meanwhile.
+//! The input of the history view: a history, its participants, display names, and the faults that occurred.
 
 use std::sync::Arc;
 
@@ -9,60 +9,59 @@ use netsplit_words::say;
 
 use super::naming::{Clock, Naming};
 
-/// A history with everything that its picture needs to know beside it.
+/// A history and all the context needed to draw it.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Account {
-    /// What clients saw.
+    /// The operations as clients observed them.
     pub history: Arc<History>,
-    /// What keys, values and times are called.
+    /// How keys, values and times are displayed.
     pub naming: Naming,
-    /// Who took part, from the top.
+    /// The participants, from top to bottom.
     pub people: Vec<Person>,
-    /// Of each operation of a run the events of its invocation and of its answer; empty for a history that
-    /// came from a file.
+    /// The invocation and response events of each operation of a run; empty for a history loaded from a file.
     pub moments: Vec<(Moment, Option<Moment>)>,
-    /// What was done to the system meanwhile.
+    /// The faults that occurred during the history.
     pub faults: Vec<Fault>,
-    /// How far it is told: what has no end reaches to here.
+    /// The end of the history; open intervals extend to this time.
     pub until: Time,
 }
 
-/// Somebody who asked: the logical processes of a client come one after the other, since an operation of
-/// unknown outcome retires its process.
+/// A client. Its logical processes follow one another, because an operation with an unknown outcome retires
+/// its process.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Person {
     /// `c1`.
     pub name: String,
-    /// Its processes, the oldest first.
+    /// The client's processes, oldest first.
     pub processes: Vec<Process>,
 }
 
-/// A fault while it lasts.
+/// A fault and its duration.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Fault {
-    /// What it does.
+    /// The kind of fault.
     pub kind: FaultKind,
     /// `wall: n1, c1 | n2, n3`.
     pub label: String,
-    /// When it begins.
+    /// When it starts.
     pub from: Time,
-    /// When it ends; `None` if nothing has ended it.
+    /// When it ends; `None` if it is still active.
     pub to: Option<Time>,
 }
 
-/// What a fault does.
+/// The kind of a fault.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum FaultKind {
-    /// It parts the system.
+    /// Partitions the system.
     Wall,
-    /// It stops somebody.
+    /// Stops a node.
     Outage,
-    /// It changes something else.
+    /// Any other change.
     Other,
 }
 
 impl Account {
-    /// A history from a file, by what it calls keys and processes; each process is a person.
+    /// Wraps a history from a file, using the file's key and process names. Each process becomes one `Person`.
     pub fn of_file(
         history: Arc<History>,
         keys: &[String],
@@ -96,7 +95,7 @@ impl Account {
     }
 }
 
-/// Sentences speak of clients, whichever of their processes it was.
+/// Messages name the client rather than its individual processes.
 impl Names for Account {
     fn process(&self, process: Process) -> String {
         let whose = self.people.iter().find(|person| person.processes.contains(&process));

@@ -1,33 +1,32 @@
-//! Faults as bands across all lanes, with their names above where there is room.
+//! Faults as bands across all lanes, labelled above the lanes where there is room.
 
 use netsplit_checkers::history::Time;
 
 use super::account::{Account, FaultKind};
 use super::{Look, Scale, text_width};
 
-/// A fault while it lasts.
+/// A band that spans a fault's duration.
 #[derive(Clone, Debug, PartialEq)]
 pub struct BandPicture {
-    /// Where it begins, within the drawing.
+    /// The start position, clamped to the drawing.
     pub from: f64,
-    /// Where it ends, within the drawing.
+    /// The end position, clamped to the drawing.
     pub to: f64,
-    /// What it does.
+    /// The kind of fault.
     pub kind: FaultKind,
     /// `wall: n1, c1 | n2, n3`.
     pub label: String,
-    /// Where its name begins above the lanes, and in which row of names, from the top; `None` if there is no
-    /// room.
+    /// The label's start position above the lanes and its row, counted from the top; `None` if there is no room.
     pub name: Option<(f64, usize)>,
 }
 
-/// The rows of names.
+/// The number of label rows.
 const LEVELS: usize = 2;
-/// How high such a row is.
+/// The height of a label row.
 pub const LEVEL: f64 = 16.0;
-/// The size of the letters.
+/// The font size.
 pub const LETTERS: f64 = 11.0;
-/// Below the names.
+/// The gap below the labels.
 const GAP: f64 = 4.0;
 
 pub(super) fn bands(account: &Account, look: &Look, scale: Scale) -> Vec<BandPicture> {
@@ -46,8 +45,7 @@ pub(super) fn bands(account: &Account, look: &Look, scale: Scale) -> Vec<BandPic
     bands
 }
 
-/// At the beginning of the band, or as much farther left as the drawing ends too early, in the first row
-/// where nothing stands yet.
+/// Places a label in the first free row at the start of its band, shifted left if it would overflow the drawing.
 fn name_place(free: &mut [f64; LEVELS], from: f64, wide: f64, width: f64) -> Option<(f64, usize)> {
     const PAD: f64 = 4.0;
     let x = (from + PAD).min(width - wide - PAD);
@@ -56,7 +54,7 @@ fn name_place(free: &mut [f64; LEVELS], from: f64, wide: f64, width: f64) -> Opt
     Some((x, level))
 }
 
-/// What the names take above the lanes.
+/// The height that the labels take above the lanes.
 pub(super) fn height(bands: &[BandPicture]) -> f64 {
     let levels = bands.iter().filter_map(|band| band.name).map(|(_, level)| level + 1).max();
     levels.map_or(GAP, |levels| levels as f64 * LEVEL + GAP)

@@ -1,4 +1,4 @@
-//! Intervals: an operation from its call to its end, with as many words as there is room for.
+//! Intervals: each operation from its invocation to its end, with a label if there is room.
 
 use netsplit_checkers::history::{Operation, Row, Time};
 
@@ -10,41 +10,41 @@ use super::lanes::Lane;
 use super::words::{self, Standing};
 use super::{Look, Scale, text_width};
 
-/// The size of the letters in and beside intervals.
+/// The font size in and beside intervals.
 pub const LETTERS: f64 = 11.5;
 
 /// An operation.
 #[derive(Clone, Debug, PartialEq)]
 pub struct BarPicture {
-    /// Which.
+    /// Identifies the operation.
     pub row: Row,
     /// Its lane.
     pub lane: usize,
-    /// Where it begins, no farther left than the drawing.
+    /// The start position, clamped to the left edge of the drawing.
     pub from: f64,
-    /// Where it ends, or how far the picture is told; no farther right than the drawing.
+    /// The position of its end or of the history's end, clamped to the right edge of the drawing.
     pub to: f64,
     /// The middle of its lane.
     pub y: f64,
-    /// Whether its call lies left of the drawing.
+    /// Whether it was invoked before the left edge of the drawing.
     pub begins_before: bool,
-    /// Whether it has no end, or ends right of the drawing.
+    /// Whether it has no end, or ends beyond the right edge of the drawing.
     pub goes_on: bool,
-    /// How it stands.
+    /// The operation's status.
     pub standing: Standing,
-    /// Its part in a violation.
+    /// Its role in a violation.
     pub part: Part,
     /// `x=D ✓`.
     pub label: String,
-    /// Where the label begins; `None` if there is no room.
+    /// The label's start position; `None` if there is no room.
     pub label_x: Option<f64>,
-    /// The whole of it, for those who listen.
+    /// The full description, for screen readers.
     pub spoken: String,
 }
 
 impl BarPicture {
-    /// Its outline, so far above and below its lane; `closed` all round. Else it has upright ends where it
-    /// begins and ends, and none where it goes on.
+    /// The outline, extending `half` above and below the lane. Unless `closed` is set, it has vertical edges
+    /// only where the operation starts or ends, and is open where it continues.
     pub fn outline(&self, half: f64, closed: bool) -> String {
         let (left, right) = (Point::new(self.from, self.y), Point::new(self.to, self.y));
         let (up, down) = (Point::new(0.0, -half), Point::new(0.0, half));
@@ -58,23 +58,23 @@ impl BarPicture {
     }
 }
 
-/// The part that an operation has in a violation.
+/// An operation's role in a violation.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum Part {
     /// There is no violation.
     #[default]
     Fine,
-    /// It does not belong to the witness.
+    /// The operation is not part of the witness.
     Beside,
-    /// It belongs to the witness.
+    /// The operation is part of the witness.
     Witness,
-    /// It cannot be explained.
+    /// The operation cannot be explained.
     Stuck,
 }
 
-/// The least width, so that a pointer finds it.
+/// The minimum width, so that a pointer can hit the interval.
 const LEAST: f64 = 6.0;
-/// What a label keeps clear of the ends of its interval.
+/// The padding between a label and the ends of its interval.
 const PAD: f64 = 6.0;
 
 pub(super) fn bars(account: &Account, look: &Look, scale: Scale, lanes: &[Lane]) -> Vec<BarPicture> {
@@ -90,10 +90,10 @@ pub(super) fn bars(account: &Account, look: &Look, scale: Scale, lanes: &[Lane])
     bars
 }
 
-/// More than these are not drawn one by one.
+/// Maximum number of operations drawn individually.
 const MOST: usize = 500;
 
-/// Leaves out the oldest of too many, but none that belongs to a witness. Says how many.
+/// Drops the oldest excess bars, except those in a witness. Returns the number dropped.
 pub(super) fn thin(bars: &mut Vec<BarPicture>) -> usize {
     let before = bars.len();
     if before <= MOST {
@@ -106,7 +106,7 @@ pub(super) fn thin(bars: &mut Vec<BarPicture>) -> usize {
     before - bars.len()
 }
 
-/// When an operation ended, or how far it is told.
+/// When an operation ended, or the end of the history if it is open.
 fn end(account: &Account, operation: &Operation) -> Time {
     let ended = operation.returned.as_ref().map(|(at, _)| *at);
     ended.filter(|_| !Standing::of(operation).is_open()).unwrap_or(account.until).max(operation.called)
@@ -152,7 +152,8 @@ fn part(look: &Look, row: Row) -> Part {
     }
 }
 
-/// Inside its interval if it fits there, else behind it if the next is far enough; else nowhere.
+/// Places each label inside its interval if it fits, or else after it if the next interval is far enough
+/// away. Otherwise the label is omitted.
 fn place_labels(bars: &mut [BarPicture], width: f64) {
     for at in 0..bars.len() {
         let next = bars.get(at + 1).map_or(width, |next| next.from);

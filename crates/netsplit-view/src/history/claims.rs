@@ -1,4 +1,4 @@
-//! What is claimed of a client history: the verdict as the stage shows it, and whether replicas agree.
+//! Claims about a client history: the verdict as shown on the stage, and whether replicas agree.
 
 use netsplit_checkers::history::{Outcome, Row, Time};
 use netsplit_checkers::verdict::{Consistency, Reason, Verdict, Witness};
@@ -14,19 +14,20 @@ use super::losses::Losses;
 use crate::format;
 use crate::verdict::{Chip, Mood};
 
-/// What can be said of a claim.
+/// The status of a claim.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Standing<'a> {
-    /// Nothing was answered.
+    /// No operation has received a response.
     Nothing,
-    /// The search has not ended.
+    /// The search is still running.
     Checking,
-    /// What it found.
+    /// The result of the search.
     Known(&'a Verdict),
 }
 
-/// What the stage claims of a run's history: the verdict, whether replicas agree, and what was lost. Once a wall has gone and
-/// they agree again, both in one, since agreement does not take back what clients saw.
+/// The stage's claims about a run's history: the verdict, whether replicas agree, and lost writes. Once the
+/// walls are gone and replicas agree again, the first two are combined, because agreement does not undo what
+/// clients observed.
 pub fn claims(run: &dyn Run, account: &Account, what: Consistency, standing: Standing<'_>) -> Vec<Chip> {
     let replicas = replicas(run);
     let losses = Losses::of(run, account).and_then(|losses| losses.chip(account));
@@ -39,7 +40,7 @@ pub fn claims(run: &dyn Run, account: &Account, what: Consistency, standing: Sta
     [verdict(account, what, standing)].into_iter().chain(replicas).chain(losses).collect()
 }
 
-/// The same of a long history in which nothing is wrong, by how many operations were answered and how many were not.
+/// The claims for a long history without a violation, given the counts of answered and unanswered operations.
 pub fn claims_without_violation(run: &dyn Run, what: Consistency, counts: (usize, usize)) -> Vec<Chip> {
     [plain(Mood::Good, &words::none_so_far(what, counts))].into_iter().chain(replicas(run)).collect()
 }
@@ -65,7 +66,8 @@ fn plain(mood: Mood, text: &str) -> Chip {
     Chip { mood, text: format::capital(text), moment: None, meaning: meaning.to_owned(), history: true }
 }
 
-/// What is broken and since when. A read that breaks regularity is wrong by itself, so it says how.
+/// Describes what is violated and since when. A read that violates regularity is wrong on its own, so the
+/// text says how.
 fn broken(what: Consistency, witness: &Witness, time: String) -> String {
     match (what, witness.reasons.first()) {
         (Consistency::Regular(_), Some(Reason::Missed { .. })) => {
@@ -93,7 +95,7 @@ fn violation(account: &Account, witness: &Witness) -> Chip {
     }
 }
 
-/// When the answer came that cannot be explained.
+/// The time of the response that cannot be explained.
 pub fn since(account: &Account, stuck: Row) -> Time {
     let operation = account.operations().get(stuck);
     let returned = operation.and_then(|operation| operation.returned.as_ref()).map(|(at, _)| *at);
@@ -132,13 +134,13 @@ fn is_read(account: &Account, row: Row) -> bool {
     matches!(returned, Some((_, Outcome::Ok(Some(_)))))
 }
 
-/// Whether a wall stood, and none does.
+/// Returns whether there was a wall and none is active now.
 fn is_healed(run: &dyn Run) -> bool {
     let done = run.script().iter().take(run.applied());
     run.walls().is_empty() && done.into_iter().any(|line| matches!(line.what, Intervention::SetWall(..)))
 }
 
-/// Whether replicas agree, where the protocol tells what they hold.
+/// Reports whether replicas agree, if the protocol exposes their contents.
 fn replicas(run: &dyn Run) -> Option<Chip> {
     let replicas = run.replicas();
     if replicas.is_empty() {

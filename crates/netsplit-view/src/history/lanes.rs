@@ -1,30 +1,30 @@
-//! Lanes: a client's logical processes one below the other, since an operation of unknown outcome retires
-//! its process and has no end that another could follow.
+//! Lanes: one for each logical process of a client. An operation with an unknown outcome retires its process,
+//! because it has no end that another operation could follow.
 
 use netsplit_checkers::history::{Process, Row};
 use netsplit_words::say;
 
 use super::account::Account;
 
-/// How high a lane is.
+/// The height of a lane.
 pub const HEIGHT: f64 = 26.0;
 
 /// A logical process.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Lane {
-    /// Which.
+    /// Identifies the process.
     pub process: Process,
-    /// `c1`, `p3`; for a later process of the same client nothing.
+    /// `c1`, `p3`; empty for later processes of the same client.
     pub name: String,
     /// `c1, 2nd process`.
     pub title: String,
-    /// Whether it is the first of its client.
+    /// Whether this is the client's first process.
     pub first: bool,
-    /// Its middle.
+    /// The vertical centre of the lane.
     pub y: f64,
 }
 
-/// The lanes of everybody, below what stands above them.
+/// The lanes of all participants, starting at `top`.
 pub(super) fn lanes(account: &Account, top: f64) -> Vec<Lane> {
     let mut lanes = Vec::new();
     for person in &account.people {
@@ -43,7 +43,7 @@ pub(super) fn lanes(account: &Account, top: f64) -> Vec<Lane> {
     lanes
 }
 
-/// `c1`; `p3` for a process of a file.
+/// `c1`, or `p3` for a process from a file.
 fn short(name: &str) -> String {
     let prefix = say!("process {name}", name = "");
     name.strip_prefix(&prefix).map_or_else(|| name.to_owned(), |number| ["p", number].concat())

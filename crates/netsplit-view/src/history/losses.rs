@@ -1,4 +1,4 @@
-//! Acknowledged writes that are gone. Told once replicas agree: until then nothing is final.
+//! Acknowledged writes that were lost. They are reported only once replicas agree, because nothing is final until then.
 
 use std::collections::BTreeSet;
 
@@ -12,21 +12,21 @@ use super::account::Account;
 use crate::format;
 use crate::verdict::{Chip, Mood};
 
-/// Longer histories are not looked through at every event.
+/// Longer histories are too costly to scan at every event.
 const MOST: usize = 200;
 
-/// What became of acknowledged writes that are no longer there, without those that a later one replaced.
+/// The fates of acknowledged writes that are no longer present, excluding those replaced by a later write.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Losses {
-    /// How many writes met which fate.
+    /// The number of writes with each fate.
     pub count: Count,
-    /// Each that was lost, with its fate.
+    /// Each lost write and its fate.
     pub lost: Vec<(Row, Fate)>,
 }
 
 impl Losses {
-    /// Of a run whose replicas agree; `None` while they do not, where the protocol does not tell what they
-    /// hold, and of long histories.
+    /// Finds the losses in a run. Returns `None` if replicas disagree, the protocol does not expose their
+    /// contents, or the history is too long.
     pub fn of(run: &dyn Run, account: &Account) -> Option<Self> {
         let replicas = run.replicas();
         let agree = !replicas.is_empty() && judge::differing(&replicas).is_empty();
@@ -44,13 +44,13 @@ impl Losses {
         Some(Self { count, lost: fates.into_iter().filter(gone).collect() })
     }
 
-    /// What became of each, as a sentence.
+    /// Describes each lost write in a sentence.
     pub fn told(&self, account: &Account) -> Vec<String> {
         let told = |(row, fate): &(Row, Fate)| lost::sentence(account, &account.history, *row, *fate);
         self.lost.iter().map(told).collect()
     }
 
-    /// As the stage claims it; nothing if nothing was lost.
+    /// The claim shown on the stage; `None` if nothing was lost.
     pub(super) fn chip(&self, account: &Account) -> Option<Chip> {
         let verb = match (self.count.lost_ties, self.count.lost) {
             (0, 0) => return None,

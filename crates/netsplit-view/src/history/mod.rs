@@ -1,18 +1,17 @@
-//! The client history as a picture: operations as intervals, a lane for each process, faults as bands,
-//! and where in their intervals operations may have taken effect.
+//! The view model of the client history: operations as intervals, one lane per process, faults as bands, and
+//! the points within their intervals where operations may have taken effect.
 //!
-//! | concept | room |
+//! | concept | module |
 //! |---|---|
-//! | what is told | [`account`]; of a run [`run`] |
-//! | what is looked at, and the whole picture | here |
+//! | the input data | [`account`]; for a run, [`run`] |
+//! | view settings and the whole view model | here |
 //! | lanes, intervals, faults | [`lanes`], [`bars`], [`bands`] |
-//! | points of an order inside the intervals, states before and after | [`points`], [`states`] |
+//! | linearization points, states before and after | [`points`], [`states`] |
 //! | the messages that served an operation | [`served`] |
-//! | what is claimed of it on the stage | [`claims`] |
-//! | what things are called, an operation in words | [`naming`], [`words`] |
+//! | claims shown on the stage | [`claims`] |
+//! | display names, descriptions of operations | [`naming`], [`words`] |
 //!
-//! Places are pixels of a drawing that is as wide as the look says: texts have to fit between intervals,
-//! so their width counts.
+//! Positions are pixels in a drawing of the width given by `Look`, because labels must fit between intervals.
 
 pub mod account;
 pub mod bands;
@@ -38,14 +37,14 @@ use bands::BandPicture;
 use bars::BarPicture;
 use lanes::Lane;
 
-/// What is looked at.
+/// The view settings for a history.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Look {
-    /// The first and the last time in sight.
+    /// The visible time range.
     pub window: (Time, Time),
-    /// How wide the drawing is.
+    /// The width of the drawing.
     pub width: f64,
-    /// Where the cursor stands.
+    /// The time at the cursor.
     pub cursor: Option<Time>,
     /// An order that explains operations.
     pub order: Vec<Row>,
@@ -53,12 +52,12 @@ pub struct Look {
     pub timed: bool,
     /// The operations that prove a violation.
     pub witness: Vec<Row>,
-    /// The one among them that cannot be explained.
+    /// The operation in the witness that cannot be explained.
     pub stuck: Option<Row>,
 }
 
 impl Look {
-    /// With what a verdict says: its order, and the proof of a violation.
+    /// Adds a verdict's order and, for a violation, its witness.
     #[must_use]
     pub fn judged(self, what: Consistency, verdict: &Verdict) -> Self {
         let witness = verdict.witness();
@@ -72,44 +71,44 @@ impl Look {
     }
 }
 
-/// A history.
+/// The view model of a history.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct HistoryPicture {
-    /// From the top.
+    /// The lanes, from top to bottom.
     pub lanes: Vec<Lane>,
-    /// Operations in sight, lane by lane, in order.
+    /// The visible operations, lane by lane, in order.
     pub bars: Vec<BarPicture>,
-    /// How many more are in sight and left out, the oldest first.
+    /// Number of operations in the window that were omitted, oldest first.
     pub left_out: usize,
     /// Where operations may have taken effect.
     pub points: Vec<Point>,
-    /// Faults in sight.
+    /// The visible faults.
     pub bands: Vec<BandPicture>,
     /// Labelled times.
     pub ticks: Vec<Tick>,
-    /// Where the cursor stands, if it is in sight.
+    /// The cursor's position, if it is visible.
     pub cursor: Option<f64>,
-    /// What is written above the lanes takes this much.
+    /// The height of the labels above the lanes.
     pub top: f64,
-    /// How high the drawing is.
+    /// The height of the drawing.
     pub height: f64,
 }
 
 /// Where in its interval an operation may have taken effect.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Point {
-    /// Which operation.
+    /// Identifies the operation.
     pub row: Row,
-    /// Where across.
+    /// The horizontal position.
     pub x: f64,
     /// The middle of its lane.
     pub y: f64,
 }
 
-/// So many positions are labelled at most.
+/// Maximum number of labelled positions.
 const MOST_TICKS: u64 = 10;
 
-/// From time to place.
+/// Maps times to horizontal positions.
 #[derive(Clone, Copy, Debug)]
 pub(crate) struct Scale {
     from: Time,
@@ -123,7 +122,7 @@ impl Scale {
         Self { from, to: to.max(Time(from.0 + 1)), width: look.width.max(1.0) }
     }
 
-    /// The place of a time; outside of the drawing for times that are not in sight.
+    /// The position of a time; outside the drawing if the time is not visible.
     fn x(self, at: Time) -> f64 {
         (at.0 as f64 - self.from.0 as f64) * self.width / (self.to.0 - self.from.0) as f64
     }
@@ -139,7 +138,7 @@ impl Scale {
     }
 }
 
-/// The picture of a history.
+/// Builds the view model of a history.
 pub fn picture(account: &Account, look: &Look) -> HistoryPicture {
     let scale = Scale::new(look);
     let bands = bands::bands(account, look, scale);
@@ -164,7 +163,7 @@ pub fn picture(account: &Account, look: &Look) -> HistoryPicture {
     }
 }
 
-/// Round times; positions in a file are whole numbers.
+/// Ticks at round times, or at integers for positions in a file.
 fn ticks(account: &Account, scale: Scale) -> Vec<Tick> {
     if !account.naming.counts() {
         return scale.ticks();
@@ -187,7 +186,7 @@ fn points(account: &Account, look: &Look, scale: Scale, lanes: &[Lane]) -> Vec<P
     placed.filter_map(point).filter(|point| (0.0..=look.width).contains(&point.x)).collect()
 }
 
-/// About how wide a text is.
+/// The approximate width of a string.
 pub(crate) fn text_width(text: &str, size: f64) -> f64 {
     text.chars().count() as f64 * size * 0.58
 }

@@ -1,4 +1,4 @@
-//! What keys, values and times of a history are called.
+//! Display names for the keys, values and times of a history.
 
 use std::sync::Arc;
 
@@ -9,30 +9,30 @@ use netsplit_sim::history;
 use netsplit_sim::time::SimTime;
 use netsplit_words::say;
 
-/// What keys, values and times are called.
+/// How keys, values and times are displayed.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Naming {
     /// As everywhere on the page: x, y, z, and letters for small numbers.
     Run,
-    /// The same, but numbers are numbers: of a run whose clients count.
+    /// Like `Run`, but values are shown as numbers; for runs whose clients use counters.
     Count,
     /// As in the file that the history came from.
     File {
-        /// By [`Key`]; a history with one key need not name it.
+        /// Indexed by [`Key`]; a history with a single key need not name it.
         keys: Arc<[String]>,
-        /// What its times are.
+        /// The unit of the file's times.
         clock: Clock,
     },
 }
 
-/// What the times of a file are.
+/// The unit of the times in a file.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Clock {
     /// Nanoseconds.
     Nanoseconds,
-    /// Lines of the text.
+    /// Line numbers.
     Lines,
-    /// Rows of it.
+    /// Row numbers.
     Rows,
 }
 
@@ -60,7 +60,7 @@ impl Naming {
         numbers.map(|number| self.number(number)).collect::<Vec<_>>().join(", ")
     }
 
-    /// What an object holds: `D`, `A, B`, `empty`.
+    /// An object's state: `D`, `A, B`, `empty`.
     pub fn state(&self, state: &State) -> String {
         match state {
             State::Register(value) => self.value(value),
@@ -82,7 +82,7 @@ impl Naming {
         }
     }
 
-    /// Whether its times are positions in a file.
+    /// Returns whether times are positions in a file.
     pub fn counts(&self) -> bool {
         matches!(self, Self::File { clock: Clock::Lines | Clock::Rows, .. })
     }

@@ -1,16 +1,16 @@
-//! Where in its interval each operation of an order may have taken effect.
+//! Linearization points: where in its interval each operation of an order may have taken effect.
 
 use netsplit_checkers::history::{History, Outcome, Row, Time};
 
-/// Of each operation of an order that respects real time, a time within its interval at which it may have
-/// taken effect; never earlier than those of the same key before it in the order. Each lies halfway between
-/// the earliest and the latest time that the order leaves it. What never ended may have taken effect up to
+/// For each operation of an order that respects real time, returns a time within its interval at which it may
+/// have taken effect. For each key, these times never decrease along the order. Each is halfway between the
+/// earliest and latest time that the order allows. An operation that never ended may take effect up to
 /// `until`.
 pub fn points(history: &History, order: &[Row], until: Time) -> Vec<(Row, Time)> {
     by_key(history, order).iter().flat_map(|rows| of_key(history, rows, until)).collect()
 }
 
-/// The order of each key by itself, since only that says anything about real time.
+/// Splits the order by key, because only the per-key order says anything about real time.
 pub fn by_key(history: &History, order: &[Row]) -> Vec<Vec<Row>> {
     let mut keys = Vec::new();
     let mut orders: Vec<Vec<Row>> = Vec::new();
@@ -33,7 +33,7 @@ fn of_key(history: &History, order: &[Row], until: Time) -> Vec<(Row, Time)> {
     order.iter().copied().zip(times).collect()
 }
 
-/// Not before its own call, nor before what comes before it in the order.
+/// Each operation's earliest time: not before its invocation or its predecessors in the order.
 fn earliest(history: &History, order: &[Row]) -> Vec<u64> {
     let mut least = 0;
     let mut times = Vec::with_capacity(order.len());
@@ -44,7 +44,7 @@ fn earliest(history: &History, order: &[Row]) -> Vec<u64> {
     times
 }
 
-/// Not after its own end, nor after what comes after it in the order.
+/// Each operation's latest time: not after its end or its successors in the order.
 fn latest(history: &History, order: &[Row], until: Time) -> Vec<u64> {
     let mut most = until.0;
     let mut times = vec![0; order.len()];

@@ -1,4 +1,4 @@
-//! What is told of a run up to its cursor.
+//! Builds the account of a run up to its cursor.
 
 use std::sync::Arc;
 
@@ -13,7 +13,8 @@ use crate::format;
 use crate::timeline::{self, BandKind};
 
 impl Account {
-    /// A run up to its cursor; `history` holds an operation for each row of the run's history, or for the first ones.
+    /// The account of a run up to its cursor. `history` has one operation for each row of the run's history,
+    /// or for a prefix of it.
     pub fn of_run(run: &dyn Run, history: Arc<History>) -> Self {
         let moments = |row: &OpRow| (row.invoked, row.returned_by(run.step()).map(|(moment, _)| moment));
         Self {
@@ -31,7 +32,7 @@ fn time(at: SimTime) -> Time {
     Time(at.0)
 }
 
-/// Every client, also one that has asked for nothing yet: its empty lane says so.
+/// All clients, including those that have sent no request yet, which get an empty lane.
 fn people(run: &dyn Run) -> Vec<Person> {
     let clients = run.topology().clients();
     let mut people: Vec<Person> =
@@ -47,7 +48,7 @@ fn people(run: &dyn Run) -> Vec<Person> {
     people
 }
 
-/// The faults that have begun, each with its end if that has come.
+/// The faults that have started, each with its end if it has ended.
 fn faults(run: &dyn Run) -> Vec<Fault> {
     let now = run.now();
     let begun = timeline::faults(run).into_iter().filter(|fault| fault.began.1 < run.applied());

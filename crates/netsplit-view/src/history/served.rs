@@ -1,5 +1,5 @@
-//! What served an operation: everything that its call could have influenced and that could have influenced
-//! its answer.
+//! The events that served an operation: all that its invocation could have influenced and that could have
+//! influenced its response.
 
 use netsplit_sim::event::Event;
 use netsplit_sim::history::OpRow;
@@ -9,17 +9,17 @@ use netsplit_sim::run::Run;
 use crate::cone::{Cone, Influence};
 use crate::events_by_time;
 
-/// What lies between the call of an operation and its answer. Without an answer everything that could still
-/// lead to one.
+/// The events causally between an operation's invocation and its response. Without a response, all events
+/// that could still lead to one.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Served {
-    /// The event of its call.
+    /// The event that invoked the operation.
     pub invoked: Step,
     after: Cone,
     before: Option<Cone>,
 }
 
-/// The operation that was called by an event.
+/// The operation that an event invoked.
 pub fn row(run: &dyn Run, invoked: Step) -> Option<&OpRow> {
     let rows = run.history();
     let at = rows.partition_point(|row| row.invoked.step < invoked);
@@ -27,7 +27,8 @@ pub fn row(run: &dyn Run, invoked: Step) -> Option<&OpRow> {
 }
 
 impl Served {
-    /// What served the operation that was called by this event; nothing if that was forgotten, or called none.
+    /// The events that served the operation invoked at this step; `None` if the step was evicted or invoked
+    /// no operation.
     pub fn of(run: &dyn Run, invoked: Step) -> Option<Self> {
         let answered = row(run, invoked)?.returned_by(run.step()).map(|(moment, _)| moment.step);
         let before = match answered {
@@ -37,7 +38,7 @@ impl Served {
         Some(Self { invoked, after: Cone::of(run, invoked)?, before })
     }
 
-    /// Whether an event belongs to it.
+    /// Returns whether an event served the operation.
     pub fn event(&self, run: &dyn Run, event: &Event) -> bool {
         events_by_time::participant(run, event).is_some()
             && matches!(self.after.event(run, event), Influence::Itself | Influence::Future)
@@ -47,7 +48,7 @@ impl Served {
                 .is_none_or(|cone| matches!(cone.event(run, event), Influence::Itself | Influence::Past))
     }
 
-    /// Whether a message belongs to it: who sent it by which event, and who handled it by which.
+    /// Returns whether a message served the operation, given the node and step of its sending and of its handling.
     pub fn message(&self, from: (NodeId, Step), handled: Option<(NodeId, Step)>) -> bool {
         let holds = |(id, step): (NodeId, Step)| {
             let (first, last) = self.between(id);
@@ -59,7 +60,8 @@ impl Served {
         }
     }
 
-    /// The first event of a participant that belongs to it, and the last; no last one while there is no answer.
+    /// A participant's first and last events that served the operation. There is no last event until the
+    /// response arrives.
     pub fn between(&self, id: NodeId) -> (Option<Step>, Option<Step>) {
         let first = self.after.reach(id).1;
         match &self.before {

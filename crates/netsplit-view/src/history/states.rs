@@ -1,4 +1,4 @@
-//! What an object held before and after an operation, in the order that explains them.
+//! An object's state before and after an operation, in the order that explains the history.
 
 use netsplit_checkers::history::{Outcome, Row};
 use netsplit_checkers::model::{Model, State};
@@ -6,20 +6,20 @@ use netsplit_checkers::model::{Model, State};
 use super::account::Account;
 use super::points;
 
-/// An operation's place in the order of its key, and what the key held around it.
+/// An operation's position in its key's order, and the key's state before and after it.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Around {
-    /// From one.
+    /// The position, starting at one.
     pub number: usize,
-    /// Of so many.
+    /// The number of operations in the key's order.
     pub of: usize,
-    /// What was held before.
+    /// The state before the operation.
     pub before: String,
-    /// What was held after.
+    /// The state after the operation.
     pub after: String,
 }
 
-/// What an operation found and left in an order of all; nothing if it is not in the order.
+/// The states before and after an operation in an order over all keys; `None` if it is not in the order.
 pub fn around(account: &Account, order: &[Row], model: Model, row: Row) -> Option<Around> {
     let orders = points::by_key(&account.history, order);
     let order = orders.into_iter().find(|order| order.contains(&row))?;

@@ -1,4 +1,4 @@
-//! An operation in a few characters, and in words.
+//! Short and long descriptions of an operation.
 
 use netsplit_checkers::history::{Operation, Outcome, Request, Row};
 use netsplit_checkers::words::{self, Names};
@@ -7,21 +7,21 @@ use netsplit_words::say;
 use super::account::Account;
 use super::naming::Naming;
 
-/// How an operation stands: by shape, letter and colour role.
+/// An operation's status, shown by shape, letter and colour role.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Standing {
-    /// It happened.
+    /// The operation took effect.
     Done,
-    /// It did not happen.
+    /// The operation did not take effect.
     Refused,
-    /// Nobody knows whether it happened.
+    /// The operation may or may not have taken effect.
     Unknown,
-    /// It has not ended.
+    /// The operation has not ended.
     Pending,
 }
 
 impl Standing {
-    /// How an operation stands.
+    /// The status of an operation.
     pub fn of(operation: &Operation) -> Self {
         match &operation.returned {
             None => Self::Pending,
@@ -31,7 +31,7 @@ impl Standing {
         }
     }
 
-    /// One sign.
+    /// A one-character symbol.
     pub const fn sign(self) -> char {
         match self {
             Self::Done => '✓',
@@ -41,7 +41,7 @@ impl Standing {
         }
     }
 
-    /// Whether it has an end in time.
+    /// Returns whether the operation's interval has no end.
     pub const fn is_open(self) -> bool {
         matches!(self, Self::Unknown | Self::Pending)
     }
@@ -75,7 +75,7 @@ pub fn short(naming: &Naming, operation: &Operation) -> String {
     [key.as_str(), if key.is_empty() { joint.trim_start_matches([':', ' ']) } else { joint }, &tail].concat()
 }
 
-/// What an operation that returns something returned.
+/// The value that an operation returned, if any.
 fn saw(naming: &Naming, operation: &Operation) -> Option<String> {
     match &operation.returned {
         Some((_, Outcome::Ok(Some(value)))) => Some(naming.value(value)),

@@ -1,4 +1,4 @@
-//! What clients asked for up to the cursor, as the pictures need it.
+//! Client operations up to the cursor, in the form that the metrics need.
 
 use netsplit_sim::history::{Function, OpRow, Outcome};
 use netsplit_sim::id::NodeId;
@@ -8,31 +8,31 @@ use netsplit_sim::time::{SimDuration, SimTime};
 /// One operation at the cursor.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Asked {
-    /// Who asked.
+    /// The client that invoked it.
     pub client: NodeId,
-    /// When.
+    /// When it was invoked.
     pub at: SimTime,
-    /// What became of it.
+    /// Its outcome so far.
     pub fate: Fate,
-    /// How long it took, or its age if nobody answered.
+    /// Its latency, or its age if it has no response.
     pub took: SimDuration,
 }
 
-/// What became of an operation.
+/// The outcome of an operation.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Fate {
-    /// It was answered.
+    /// The operation received a response.
     Answered,
-    /// It was turned away: an error, which is no answer.
+    /// The operation was rejected with an error, which does not count as answered.
     Refused,
-    /// Its client gave up.
+    /// The client gave up.
     GivenUp,
-    /// Its client waits.
+    /// The client is still waiting.
     Waiting,
 }
 
 impl Fate {
-    /// Whether nobody has answered, not even by an error.
+    /// Returns whether the operation has no response, not even an error.
     pub const fn is_open(self) -> bool {
         matches!(self, Self::GivenUp | Self::Waiting)
     }
@@ -48,11 +48,11 @@ fn one(run: &dyn Run, row: &OpRow) -> Asked {
     let fate = match &returned {
         None => Fate::Waiting,
         Some((_, Outcome::Info)) => Fate::GivenUp,
-        // Finding another value than expected is an answer.
+        // A compare-and-set that finds an unexpected value counts as answered.
         Some((_, Outcome::Fail)) if row.operation.function != Function::Cas => Fate::Refused,
         Some(_) => Fate::Answered,
     };
-    // Whoever gave up never heard, however long one waits.
+    // A client that gave up never receives a response, so the operation's age keeps growing.
     let end = returned.filter(|_| !fate.is_open()).map_or(run.now(), |(moment, _)| moment.time);
     Asked { client: row.client, at: row.invoked.time, fate, took: end.since(row.invoked.time) }
 }

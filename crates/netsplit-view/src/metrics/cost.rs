@@ -1,42 +1,42 @@
-//! What an answered operation costs: messages and bytes by kind.
+//! The cost per answered operation: messages and bytes by kind.
 
 use netsplit_words::say;
 
 use crate::format;
 
-/// What was sent of one kind of message.
+/// The traffic for one message kind.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Sent {
-    /// The kind.
+    /// The message kind.
     pub kind: String,
-    /// How many messages.
+    /// Number of messages.
     pub messages: u64,
-    /// How many bytes they had together.
+    /// Their total size in bytes.
     pub bytes: u64,
 }
 
-/// The costs of one run or two, on one scale.
+/// The costs of one or two runs, on a shared scale.
 #[derive(Clone, Debug, PartialEq)]
 pub struct CostPicture {
-    /// A row a kind that was sent at all.
+    /// One row per message kind that was sent.
     pub kinds: Vec<CostRow>,
-    /// The sums, a line a run: `12.4 messages and 890 B per answered operation`.
+    /// The totals, one line per run: `12.4 messages and 890 B per answered operation`.
     pub totals: Vec<String>,
 }
 
-/// One kind of message, in one run or two.
+/// One message kind, in one or two runs.
 #[derive(Clone, Debug, PartialEq)]
 pub struct CostRow {
-    /// Which.
+    /// The message kind.
     pub kind: String,
-    /// A bar a run.
+    /// One bar per run.
     pub bars: Vec<CostBar>,
 }
 
 /// One kind of message in one run.
 #[derive(Clone, Debug, PartialEq)]
 pub struct CostBar {
-    /// Messages per answered operation; the longest bar of all is 1000.
+    /// Messages per answered operation, scaled so that the longest bar is 1000.
     pub length: f64,
     /// `3.0`.
     pub messages: String,
@@ -44,18 +44,18 @@ pub struct CostBar {
     pub bytes: String,
 }
 
-/// What one run sent, and how many operations it answered with that.
+/// A run's traffic and the number of operations that it answered.
 #[derive(Clone, Copy, Debug)]
 pub struct Spent<'a> {
-    /// Which run.
+    /// The run's name.
     pub name: &'a str,
-    /// By kind.
+    /// Traffic by message kind.
     pub sent: &'a [Sent],
     /// Operations answered.
     pub answered: u64,
 }
 
-/// What an answered operation costs; `None` if nothing was answered yet.
+/// The cost per answered operation; `None` if no operation has been answered yet.
 pub fn cost(runs: &[Spent<'_>]) -> Option<CostPicture> {
     if runs.iter().all(|run| run.answered == 0) {
         return None;
@@ -105,7 +105,7 @@ fn total(run: &Spent<'_>) -> String {
     super::named(run.name, &text)
 }
 
-/// Two digits where there are few.
+/// Formats a number, with one decimal place if it is below ten.
 fn number(value: f64) -> String {
     if value < 9.95 {
         format::decimal(format_args!("{value:.1}"))

@@ -1,4 +1,4 @@
-//! How probable it is that a read sees a write, by how long after the write it begins.
+//! The probability that a read sees a write, as a function of how long after the write it starts.
 
 use netsplit_sim::time::SimDuration;
 use netsplit_words::say;
@@ -7,29 +7,29 @@ use super::scale::{brief, round_up};
 use crate::format;
 use crate::timeline::Tick;
 
-/// The curve, with what was measured beside it. Places are per-mille, heights from the bottom.
+/// The curve and the measured points. Positions are per-mille, with heights measured from the bottom.
 #[derive(Clone, Debug, PartialEq)]
 pub struct CurvePicture {
-    /// Labelled lengths of time.
+    /// Labelled durations.
     pub ticks: Vec<Tick>,
-    /// Labelled probabilities; their places are heights.
+    /// Labelled probabilities; their positions are heights.
     pub levels: Vec<Tick>,
     /// The curve.
     pub line: Vec<(f64, f64)>,
-    /// What was measured in another way, if anything was.
+    /// Points measured by another method, if any.
     pub dots: Vec<(f64, f64)>,
-    /// The time from which on 99.9 % of the reads see the write, if it lies within the picture.
+    /// The time after which 99.9 % of reads see the write, if it is within the plot.
     pub mark: Option<f64>,
-    /// The curve as a sentence.
+    /// A one-sentence summary of the curve.
     pub told: String,
 }
 
-/// A probability by time.
+/// A probability as a function of time.
 pub type Probability<'a> = &'a dyn Fn(SimDuration) -> f64;
 
-/// Points of the curve.
+/// Number of points on the curve.
 const POINTS: u64 = 60;
-/// Probabilities at which the picture may begin.
+/// The probabilities at which the vertical axis may start.
 const FLOORS: [(f64, &str); 8] = [
     (0.0, "0 %"),
     (0.2, "20 %"),
@@ -41,8 +41,7 @@ const FLOORS: [(f64, &str); 8] = [
     (0.998, "99.8 %"),
 ];
 
-/// The curve up to a time, with what was measured at some times; `mark` is the time from which on 99.9 % of the
-/// reads see the write.
+/// The curve up to `until`, with the `measured` points. `mark` is the time after which 99.9 % of reads see the write.
 pub fn curve(
     until: SimDuration,
     sampled: Probability<'_>,
@@ -71,11 +70,11 @@ pub fn curve(
     }
 }
 
-/// A round time that shows where the curve rises: somewhat after the time at which 99.9 % is reached.
+/// A round end time that shows the curve's rise: slightly after it reaches 99.9 %.
 pub fn reach(mark: SimDuration) -> SimDuration {
     const LEAST: u64 = 1_000_000;
     let wanted = (mark.0 / 20 * 23).max(LEAST);
-    // Two digits are round enough.
+    // Round up to two significant digits.
     let unit = 10_u64.pow(wanted.ilog10() - 1);
     SimDuration(wanted.div_ceil(unit) * unit)
 }

@@ -1,5 +1,4 @@
-//! How long operations took: a distribution with its percentiles, unanswered operations among them with at
-//! least their age.
+//! Operation latency: a distribution with percentiles. An unanswered operation counts with its age as a lower bound.
 
 use netsplit_checkers::measures::{Latencies, Quantile, Span};
 use netsplit_sim::time::SimDuration;
@@ -11,23 +10,23 @@ use super::scale::DurationScale;
 use crate::format;
 use crate::timeline::Tick;
 
-/// The latencies of one run or two, on one scale.
+/// The latencies of one or two runs, on a shared scale.
 #[derive(Clone, Debug, PartialEq)]
 pub struct LatencyPicture {
     /// Labelled durations.
     pub ticks: Vec<Tick>,
-    /// One row a run.
+    /// One row per run.
     pub rows: Vec<LatencyRow>,
 }
 
 /// The latencies of one run.
 #[derive(Clone, Debug, PartialEq)]
 pub struct LatencyRow {
-    /// Which run.
+    /// The run's name.
     pub name: String,
-    /// How many operations took how long, by bins of the scale.
+    /// The histogram of latencies.
     pub bars: Vec<Bar>,
-    /// Where the percentiles stand; those at one place have one mark.
+    /// The percentile markers; percentiles that are close together share one.
     pub marks: Vec<PercentileMark>,
     /// The percentiles.
     pub percentiles: Vec<Percentile>,
@@ -35,20 +34,20 @@ pub struct LatencyRow {
     pub answered: String,
     /// `2 unanswered, the oldest for 3.2 s`; empty if all were answered.
     pub unanswered: String,
-    /// All of it as a sentence.
+    /// A one-sentence summary.
     pub told: String,
 }
 
-/// A bin of the distribution. Places and heights are per-mille.
+/// A histogram bin. Positions and heights are per-mille.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Bar {
-    /// Where it begins.
+    /// The left edge.
     pub from_x: f64,
-    /// Where it ends.
+    /// The right edge.
     pub to_x: f64,
-    /// How many were answered within these durations; the fullest bin of all is 1000 high.
+    /// The answered operations in this bin, scaled so that the fullest bin is 1000 high.
     pub answered: f64,
-    /// How many wait for that long, on top.
+    /// The unanswered operations of this age, stacked on top.
     pub unanswered: f64,
 }
 
@@ -59,27 +58,27 @@ pub struct Percentile {
     pub name: String,
     /// Its value.
     pub value: SimDuration,
-    /// Whether it may be more: it hangs on an operation that nobody answered yet.
+    /// Whether the value is only a lower bound, because it depends on an unanswered operation.
     pub at_least: bool,
     /// `≥ 3.2 s`.
     pub text: String,
 }
 
-/// Where one percentile stands, or several.
+/// The marker for one or more percentiles.
 #[derive(Clone, Debug, PartialEq)]
 pub struct PercentileMark {
-    /// The place of the first.
+    /// The position of the first percentile.
     pub x: f64,
-    /// `p50`, or from which to which: `p95–p99.9`.
+    /// `p50`, or a range: `p95–p99.9`.
     pub label: String,
 }
 
-/// Bins of the distribution.
+/// Number of histogram bins.
 const BINS: u32 = 36;
 /// Marks closer than this share a label.
 const NEAR: f64 = 190.0;
 
-/// The latencies of one or two runs; `None` if nobody asked for anything.
+/// The latencies of one or two runs; `None` if there were no operations.
 pub fn latency(runs: &[Series<'_>]) -> Option<LatencyPicture> {
     let all = runs.iter().flat_map(|run| timed(run.asked));
     let scale = DurationScale::over(all.map(|one| one.took))?;
@@ -90,12 +89,12 @@ pub fn latency(runs: &[Series<'_>]) -> Option<LatencyPicture> {
     Some(LatencyPicture { ticks: scale.ticks(), rows: rows.collect() })
 }
 
-/// The operations that have a latency: those that were refused have none.
+/// The operations that have a latency, which excludes rejected ones.
 fn timed(asked: &[Asked]) -> impl Iterator<Item = &Asked> {
     asked.iter().filter(|one| one.fate != Fate::Refused)
 }
 
-/// Of each bin, how many were answered and how many were not.
+/// The numbers of answered and unanswered operations in each bin.
 fn counts(asked: &[Asked], edges: &[SimDuration]) -> Vec<[u32; 2]> {
     let mut counts = vec![[0, 0]; edges.len() - 1];
     for one in timed(asked) {
@@ -133,8 +132,8 @@ fn row(
     }
 }
 
-/// Unanswered operations count with their age, which can only grow; where one of them is not above the value,
-/// the value may grow with it.
+/// Unanswered operations count with their age, which can only grow. If one of them is at or below a
+/// percentile, that percentile may grow too.
 fn percentiles(asked: &[Asked]) -> Vec<Percentile> {
     let mut latencies = Latencies::default();
     for one in timed(asked) {

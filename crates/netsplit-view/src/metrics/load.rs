@@ -1,4 +1,4 @@
-//! Queue and utilisation of servers over time.
+//! Queue length and utilisation of servers over time.
 
 use netsplit_sim::id::NodeId;
 use netsplit_sim::load::Load;
@@ -9,33 +9,33 @@ use netsplit_words::say;
 use super::over_time::TimeAxis;
 use crate::format;
 
-/// One server.
+/// The load of one server.
 #[derive(Clone, Debug, PartialEq)]
 #[non_exhaustive]
 pub struct LoadRow {
-    /// Which.
+    /// Identifies the server.
     pub server: NodeId,
-    /// Its periods.
+    /// One bar per period.
     pub bars: Vec<LoadBar>,
-    /// The most messages that waited at once.
+    /// The peak queue length.
     pub longest_queue: u32,
-    /// The whole of it in a sentence.
+    /// A one-sentence summary.
     pub told: String,
 }
 
-/// One period; places and heights are per-mille.
+/// One period. Positions and heights are per-mille.
 #[derive(Clone, Copy, Debug, PartialEq)]
 #[non_exhaustive]
 pub struct LoadBar {
-    /// Where it begins and ends.
+    /// The left and right edges.
     pub x: (f64, f64),
-    /// The share of it that workers were busy.
+    /// The fraction of the period that workers were busy.
     pub busy: f64,
-    /// Its longest queue, as a share of the longest of all.
+    /// The period's peak queue length, relative to the overall peak.
     pub queue: f64,
 }
 
-/// The servers whose work takes time.
+/// One row for each server that has a service time.
 pub fn rows(run: &dyn Run, axis: &TimeAxis) -> Vec<LoadRow> {
     let row = |server| {
         let load = run.load(server)?;
@@ -57,7 +57,7 @@ fn per_mille(part: u64, whole: u64) -> f64 {
     (part as f64 * 1_000.0 / whole.max(1) as f64).min(1_000.0)
 }
 
-/// Parts per million in whole percent: `80 %`.
+/// Formats parts per million as a whole percentage: `80 %`.
 pub(crate) fn utilisation(ppm: u32) -> String {
     format::percent((ppm + 5_000) / 10_000 * 10_000)
 }

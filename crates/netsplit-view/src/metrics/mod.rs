@@ -1,18 +1,18 @@
-//! The metrics of a run at its cursor, or of two runs side by side, as pictures: latency, throughput,
-//! availability, staleness, cost.
+//! View models for the metrics of a run at its cursor, or of two runs side by side: latency, throughput,
+//! availability, staleness and cost.
 //!
-//! | picture | room |
+//! | concept | module |
 //! |---|---|
-//! | what clients asked for | [`asked`] |
-//! | percentiles, and the distribution that they are of | [`latency`], [`scale`] |
-//! | answers a second; answered of asked, by [`sides`] of the wall | [`over_time`] |
-//! | how stale reads were | [`staleness`] |
+//! | client operations | [`asked`] |
+//! | latency distribution and percentiles | [`latency`], [`scale`] |
+//! | responses per second; availability by [`sides`] of the wall | [`over_time`] |
+//! | staleness of reads | [`staleness`] |
 //! | messages and bytes per answered operation | [`cost`] |
 //! | queues and utilisation of servers | [`load`] |
-//! | the same of many seeds | [`spread`] |
+//! | metrics across many seeds | [`spread`] |
 //! | how soon reads see a write | [`curve`] |
 //!
-//! Places are per-mille of the width or height of a plot.
+//! Positions are per-mille of the plot's width or height.
 
 pub mod asked;
 pub mod cost;
@@ -38,18 +38,19 @@ use latency::LatencyPicture;
 use over_time::{AvailabilityPicture, ThroughputPicture, TimeAxis};
 use staleness::{Read, StalenessPicture};
 
-/// The metrics of a run at its cursor, or of two on one clock. What cannot be measured yet is absent.
+/// The metrics of a run at its cursor, or of two runs on a shared clock. Metrics that cannot be measured yet
+/// are `None`.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Metrics {
-    /// The names of two runs; empty if there is one.
+    /// The names of the two runs; empty for a single run.
     pub names: Vec<String>,
-    /// The time that has passed, and its walls.
+    /// The elapsed time and its walls.
     pub axis: TimeAxis,
     /// How long operations took.
     pub latency: Option<LatencyPicture>,
-    /// Answers a second.
+    /// Responses per second.
     pub throughput: Option<ThroughputPicture>,
-    /// Answered of asked, by side of the wall.
+    /// The fraction of operations answered, by side of the wall.
     pub availability: Option<AvailabilityPicture>,
     /// How stale reads were.
     pub staleness: Option<StalenessPicture>,
@@ -60,13 +61,13 @@ pub struct Metrics {
 /// A run to be measured.
 #[derive(Clone, Copy)]
 pub struct Measured<'a> {
-    /// How it is called where there are two; else empty.
+    /// The run's name when there are two runs; otherwise empty.
     pub name: &'a str,
     /// The run.
     pub run: &'a dyn Run,
 }
 
-/// The metrics of the first run, and of a second one beside it. Walls and their sides are the first one's.
+/// The metrics of the first run and, optionally, a second one. Walls and their sides come from the first run.
 pub fn metrics(first: Measured<'_>, second: Option<Measured<'_>>) -> Metrics {
     let runs: Vec<Measured<'_>> = [first].into_iter().chain(second).collect();
     let asked: Vec<Vec<Asked>> = runs.iter().map(|one| asked::asked(one.run)).collect();
@@ -91,7 +92,7 @@ fn stale(axis: &TimeAxis, runs: &[Measured<'_>]) -> Option<StalenessPicture> {
     staleness::staleness(axis, &named)
 }
 
-/// Every answered read of something known. A run that has forgotten operations cannot say what they wrote.
+/// Every answered read of a known value. Empty if the run has evicted operations, because their writes are unknown.
 fn reads(run: &dyn Run) -> Vec<Read> {
     let Some(history) = judge::history(run, run.step()) else { return Vec::new() };
     let read = |stale: Stale| {
@@ -123,23 +124,23 @@ fn sent(run: &dyn Run) -> Vec<Sent> {
         .collect()
 }
 
-/// What the clients of one run asked for.
+/// The client operations of one run.
 #[derive(Clone, Copy, Debug)]
 pub struct Series<'a> {
-    /// How the run is called where there are two; else empty.
+    /// The run's name when there are two runs; otherwise empty.
     pub name: &'a str,
     /// Its operations.
     pub asked: &'a [Asked],
 }
 
-/// What is said of one of two runs begins with its name.
+/// Prefixes the text with the run's name, if it has one.
 fn named(name: &str, text: &str) -> String {
     if name.is_empty() { text.to_owned() } else { [name, ": ", text].concat() }
 }
 
-/// A share of a number with at most one digit: `97.5 %`, never rounded up, nor down to nothing.
+/// Formats a percentage with at most one decimal place: `97.5 %`. It is rounded down, but never to zero.
 fn share(part: u64, of: u64) -> String {
-    // Rounded down, as nines are: no share looks better than it is.
+    // Round down, as for nines, so that no percentage looks better than it is.
     let tenths = (u128::from(part) * 1_000 / u128::from(of.max(1))) as u64;
     let tenths = if part == 0 { 0 } else { tenths.clamp(1, 1_000) };
     match tenths % 10 {

@@ -1,4 +1,4 @@
-//! What clients asked for and heard, over time: how much was answered, and on which side of the wall.
+//! Client requests and responses over time: how many were answered, and on which side of the wall.
 
 use netsplit_checkers::measures::Nines;
 use netsplit_sim::id::NodeId;
@@ -12,65 +12,65 @@ use super::sides::SideOf;
 use crate::format;
 use crate::timeline::{self, Band, BandKind, Tick, Window};
 
-/// The axis of time that pictures share: from the beginning to the cursor.
+/// The time axis shared by the plots, from the start of the run to the cursor.
 #[derive(Clone, Debug, PartialEq)]
 pub struct TimeAxis {
-    /// What is shown.
+    /// The visible time range.
     pub window: Window,
     /// Labelled times.
     pub ticks: Vec<Tick>,
-    /// Walls while they stand.
+    /// The periods when walls are active.
     pub walls: Vec<Band>,
-    /// How long a bar lasts.
+    /// The duration of a bar.
     pub every: SimDuration,
     bars: usize,
 }
 
-/// Bars of one height over time.
+/// A row of bars over time.
 #[derive(Clone, Debug, PartialEq)]
 pub struct TimeRow {
-    /// What it is of.
+    /// The row's name.
     pub name: String,
-    /// The bars that are not empty.
+    /// The non-empty bars.
     pub bars: Vec<TimeBar>,
-    /// What stands beside it: `39 of 40 answered, 97.5 %`.
+    /// The note beside the row: `39 of 40 answered, 97.5 %`.
     pub note: String,
 }
 
-/// A bar, from the bottom up; places and heights are per-mille.
+/// A stacked bar, from the bottom up. Positions and heights are per-mille.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct TimeBar {
-    /// Where it begins.
+    /// The left edge.
     pub from_x: f64,
-    /// Where it ends.
+    /// The right edge.
     pub to_x: f64,
-    /// What was answered.
+    /// Operations that were answered.
     pub answered: f64,
-    /// What was refused, or given up.
+    /// Operations that were rejected or abandoned.
     pub lost: f64,
-    /// What still waits.
+    /// Operations that are still waiting.
     pub waiting: f64,
 }
 
-/// How many operations were answered a second.
+/// Operations answered per second.
 #[derive(Clone, Debug, PartialEq)]
 pub struct ThroughputPicture {
     /// The tallest bar: `120 /s`.
     pub top: String,
-    /// A row a run.
+    /// One row per run.
     pub rows: Vec<TimeRow>,
 }
 
-/// How many were answered of what was asked, by side of the wall.
+/// The fraction of operations answered, by side of the wall.
 #[derive(Clone, Debug, PartialEq)]
 pub struct AvailabilityPicture {
-    /// A row a side, of each run.
+    /// One row per side and run.
     pub rows: Vec<TimeRow>,
-    /// Nines and the number of requests behind them, a line a run.
+    /// The nines and the number of requests they are based on, one line per run.
     pub nines: Vec<String>,
 }
 
-/// Bars at most.
+/// Maximum number of bars.
 const MOST_BARS: u64 = 48;
 
 impl TimeAxis {
@@ -81,7 +81,7 @@ impl TimeAxis {
         Self::over(window, bands.filter(|band| matches!(band.kind, BandKind::Wall(_))).collect())
     }
 
-    /// The axis of this window, which begins at zero, with these walls.
+    /// The axis for a window that starts at zero, with these walls.
     pub(super) fn over(window: Window, walls: Vec<Band>) -> Self {
         let every = bar_length(window.to.0);
         let ticks = timeline::tick_times(window);
@@ -94,7 +94,7 @@ impl TimeAxis {
         }
     }
 
-    /// The bar that holds a time.
+    /// The bar that contains a time.
     fn bar_of(&self, at: SimTime) -> usize {
         ((at.0 / self.every.0) as usize).min(self.bars - 1)
     }
@@ -117,14 +117,14 @@ impl TimeAxis {
     }
 }
 
-/// The shortest round length of which few enough fill the window.
+/// The shortest round bar duration that fills the window with at most `MOST_BARS` bars.
 fn bar_length(nanos: u64) -> u64 {
     let least = nanos.div_ceil(MOST_BARS).max(1_000);
     let power = 10_u64.pow(least.ilog10());
     [1, 2, 5, 10].into_iter().map(|factor| factor * power).find(|length| *length >= least).unwrap_or(least)
 }
 
-/// How many operations were answered a second; `None` if nobody asked for anything.
+/// Operations answered per second; `None` if there were no operations.
 pub fn throughput(axis: &TimeAxis, runs: &[Series<'_>]) -> Option<ThroughputPicture> {
     if runs.iter().all(|run| run.asked.is_empty()) {
         return None;
@@ -139,7 +139,7 @@ pub fn throughput(axis: &TimeAxis, runs: &[Series<'_>]) -> Option<ThroughputPict
     Some(ThroughputPicture { top: rate(most, axis.every), rows: rows.collect() })
 }
 
-/// Answers by the time at which they came.
+/// Counts responses by arrival time.
 fn answers(axis: &TimeAxis, asked: &[Asked]) -> Vec<[u32; 3]> {
     let mut counts = vec![[0; 3]; axis.bars];
     for one in asked.iter().filter(|one| one.fate == Fate::Answered) {
@@ -153,7 +153,7 @@ fn mean_rate(answered: u32, until: SimTime) -> String {
     say!("{count} answered, {mean} on average", count = format::grouped(u64::from(answered)), mean)
 }
 
-/// `120 /s`, with two digits where there are fewer.
+/// `120 /s`, with one decimal place for rates below ten.
 fn rate(count: u32, length: SimDuration) -> String {
     let a_second = f64::from(count) * 1e9 / length.0.max(1) as f64;
     let digits = match a_second {
@@ -163,7 +163,7 @@ fn rate(count: u32, length: SimDuration) -> String {
     format!("{} /s", format::decimal(format_args!("{a_second:.digits$}")))
 }
 
-/// How many operations were answered of those that each side asked for; `None` if nobody asked for anything.
+/// The fraction of each side's operations that were answered; `None` if there were no operations.
 pub fn availability(axis: &TimeAxis, runs: &[Series<'_>], sides: &[SideOf]) -> Option<AvailabilityPicture> {
     if runs.iter().all(|run| run.asked.is_empty()) {
         return None;
@@ -196,7 +196,7 @@ const fn part(fate: Fate) -> usize {
     }
 }
 
-/// `39 of 40 answered`, and while a wall stood: `3 of 8 while it stood`.
+/// `39 of 40 answered`, plus the counts for the time a wall was active: `3 of 8 while the wall stood`.
 fn side_note(axis: &TimeAxis, asked: &[&Asked]) -> String {
     let stood =
         |at: SimTime| axis.walls.iter().any(|wall| wall.from <= at && wall.to.is_none_or(|to| at < to));
@@ -215,7 +215,7 @@ fn side_note(axis: &TimeAxis, asked: &[&Asked]) -> String {
     )
 }
 
-/// How many were answered, of how many.
+/// The number of answered operations and the total.
 fn of<'a>(asked: impl Iterator<Item = &'a Asked> + Clone) -> (String, String) {
     let all = asked.clone().count() as u64;
     (format::grouped(count(asked)), format::grouped(all))
@@ -225,7 +225,7 @@ fn count<'a>(asked: impl Iterator<Item = &'a Asked>) -> u64 {
     asked.filter(|one| one.fate == Fate::Answered).count() as u64
 }
 
-/// The nines with the number of requests that stand behind them.
+/// The nines and the number of requests they are based on.
 fn nines(answered: u64, all: u64) -> String {
     Nines::of(answered, all).map_or_else(|| say!("nothing was asked").to_owned(), |nines| nines.to_string())
 }

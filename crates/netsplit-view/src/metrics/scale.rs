@@ -1,21 +1,21 @@
-//! A logarithmic scale of durations, on which a microsecond and a minute have room.
+//! A logarithmic scale of durations that can show both a microsecond and a minute.
 
 use netsplit_sim::time::SimDuration;
 
 use crate::timeline::Tick;
 
-/// From one duration to a longer one, both of the series 1, 2, 5.
+/// A range of durations whose ends are in the 1-2-5 series.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct DurationScale {
     from: u64,
     to: u64,
 }
 
-/// What is shorter than a microsecond stands where a microsecond does.
+/// Durations below a microsecond are plotted as one microsecond.
 const SHORTEST: u64 = 1_000;
 
 impl DurationScale {
-    /// The shortest round scale that holds all of these; `None` if there are none.
+    /// The shortest round scale that covers all the values; `None` if there are none.
     pub fn over(values: impl IntoIterator<Item = SimDuration>) -> Option<Self> {
         let mut ends: Option<(u64, u64)> = None;
         for SimDuration(value) in values {
@@ -28,21 +28,21 @@ impl DurationScale {
         Some(Self { from, to: round_up(high).max(next(next(from))) })
     }
 
-    /// The place of a duration: per-mille of the width.
+    /// The position of a duration, in per-mille of the width.
     pub fn x(self, value: SimDuration) -> f64 {
         let value = value.0.clamp(self.from, self.to);
         let place = |nanos: u64| (nanos as f64).ln();
         1_000.0 * (place(value) - place(self.from)) / (place(self.to) - place(self.from))
     }
 
-    /// The ends of so many bins of equal width, one more than there are bins.
+    /// The `bins + 1` edges of equally wide bins.
     pub fn edges(self, bins: u32) -> Vec<SimDuration> {
         let ratio = self.to as f64 / self.from as f64;
         let edge = |bin: u32| self.from as f64 * ratio.powf(f64::from(bin) / f64::from(bins));
         (0..=bins).map(|bin| SimDuration(edge(bin).round() as u64)).collect()
     }
 
-    /// Labelled durations: powers of ten, or all of the series where there are few.
+    /// Labelled durations: powers of ten, or the whole 1-2-5 series on a narrow scale.
     pub fn ticks(self) -> Vec<Tick> {
         let wide = self.to / self.from >= 50;
         let mut marks = std::iter::successors(Some(self.from), |mark| Some(next(*mark)));
@@ -52,7 +52,7 @@ impl DurationScale {
     }
 }
 
-/// A duration of the series, without digits that say nothing.
+/// Formats a duration from the series without redundant digits.
 pub(super) fn brief(duration: SimDuration) -> String {
     let (unit, name) = match duration.0 {
         0..1_000_000 => (1_000, "µs"),
@@ -62,7 +62,7 @@ pub(super) fn brief(duration: SimDuration) -> String {
     format!("{} {name}", duration.0 / unit)
 }
 
-/// The highest power of ten that is not above.
+/// The largest power of ten that does not exceed `value`.
 fn round_power(value: u64) -> u64 {
     10_u64.pow(value.max(1).ilog10())
 }
@@ -72,13 +72,13 @@ fn round_down(value: u64) -> u64 {
     [5, 2].into_iter().map(|factor| factor * power).find(|mark| *mark <= value).unwrap_or(power)
 }
 
-/// The next of the series that is not below.
+/// Rounds up to a value in the series.
 pub(super) fn round_up(value: u64) -> u64 {
     let down = round_down(value);
     if down == value { value } else { next(down) }
 }
 
-/// The next of the series.
+/// The next value in the series.
 fn next(mark: u64) -> u64 {
     let power = round_power(mark);
     match mark / power {

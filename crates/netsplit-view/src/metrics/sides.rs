@@ -1,4 +1,4 @@
-//! The sides of the wall: who could talk to whom while it stood.
+//! The sides of a wall: which nodes could communicate while it was active.
 
 use std::collections::BTreeSet;
 
@@ -11,17 +11,17 @@ use crate::format;
 use crate::groups;
 use crate::timeline::{self, BandKind};
 
-/// Some who can reach one another, directly or through others.
+/// A set of nodes that can reach each other, directly or indirectly.
 #[derive(Clone, Debug, PartialEq)]
 pub struct SideOf {
     /// `n1, n5, c1`; `everybody` if nothing separates them.
     pub name: String,
-    /// Who.
+    /// The nodes on this side.
     pub members: BTreeSet<NodeId>,
 }
 
-/// The sides of the walls that stand at the cursor, or else of the last one that stood; everybody on one side
-/// if there was none.
+/// The sides of the walls active at the cursor, or else of the most recent wall. If there never was a wall,
+/// all nodes are on one side.
 pub fn sides(run: &dyn Run) -> Vec<SideOf> {
     let cuts = standing(run).or_else(|| last(run)).unwrap_or_default();
     let everyone = run.topology().everyone();

@@ -1,4 +1,4 @@
-//! A number of many runs: how it is spread over them, and which run has the most of it.
+//! A metric across many runs: its distribution and the worst runs.
 
 use netsplit_sim::time::SimDuration;
 use netsplit_words::say;
@@ -7,18 +7,18 @@ use super::scale::DurationScale;
 use crate::format;
 use crate::timeline::Tick;
 
-/// How a number is spread over many runs. Places and heights are per-mille.
+/// The distribution of a metric over many runs. Positions and heights are per-mille.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Spread {
-    /// What number.
+    /// The metric's name.
     pub title: &'static str,
     /// Labelled values.
     pub ticks: Vec<Tick>,
-    /// (from, to, height): how many runs have about so much.
+    /// The histogram of runs, as (from, to, height).
     pub bars: Vec<(f64, f64, f64)>,
     /// `half of them at most 12 ms, 99 % at most 40 ms`.
     pub told: String,
-    /// The worst runs that are no ordinary ones, the worst first.
+    /// The worst atypical runs, worst first.
     pub outliers: Vec<Outlier>,
 }
 
@@ -27,29 +27,29 @@ pub struct Spread {
 pub struct Outlier {
     /// Its seed.
     pub seed: u64,
-    /// Its place.
+    /// Its position on the axis.
     pub x: f64,
     /// Its value: `320 ms`.
     pub value: String,
 }
 
-/// What a number means.
+/// The unit of a metric.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Unit {
-    /// Nanoseconds: the more the worse.
+    /// Nanoseconds; higher is worse.
     Duration,
-    /// Parts per million: the fewer the worse.
+    /// Parts per million; lower is worse.
     Share,
-    /// A count: the more the worse.
+    /// A count; higher is worse.
     Count,
 }
 
-/// Outliers named at most.
+/// Maximum number of outliers listed.
 const MOST: usize = 3;
-/// Bins of what is not counted one by one.
+/// Number of bins, unless each value gets its own.
 const BINS: u32 = 24;
 
-/// The spread of a number over runs, each a seed and its value; `None` without any.
+/// The distribution of a metric, given a (seed, value) pair per run; `None` if there are no runs.
 pub fn spread(title: &'static str, unit: Unit, values: &[(u64, u64)]) -> Option<Spread> {
     let scale = Scale::over(unit, values)?;
     let mut sorted: Vec<(u64, u64)> = values.to_vec();
@@ -64,7 +64,7 @@ pub fn spread(title: &'static str, unit: Unit, values: &[(u64, u64)]) -> Option<
 }
 
 impl Unit {
-    /// Grows with how bad a value is.
+    /// A sort key that is higher for worse values.
     const fn badness(self, value: u64) -> u64 {
         match self {
             Self::Duration | Self::Count => value,
@@ -81,10 +81,10 @@ impl Unit {
     }
 }
 
-/// Where values stand.
+/// Maps values to positions.
 enum Scale {
     Durations(DurationScale),
-    /// From one to another, so many bins wide.
+    /// A linear scale from `from` to `to` with `bins` bins.
     Even {
         unit: Unit,
         from: u64,
@@ -103,7 +103,7 @@ impl Scale {
                 let least = all().min()? / 100_000 * 100_000;
                 Self::Even { unit, from: least.min(900_000), to: 1_000_000, bins: BINS }
             }
-            // Each count stands in the middle of a bin of its own while they are few.
+            // When counts are small, each is centred in its own bin.
             Unit::Count if most < u64::from(BINS) => {
                 let bins = most.max(4) as u32 + 1;
                 Self::Even { unit, from: 0, to: u64::from(bins), bins }
@@ -157,7 +157,7 @@ impl Scale {
     }
 }
 
-/// What all but a share of the runs are no worse than; they are sorted from good to bad.
+/// The value that `percent` % of the runs are no worse than; `sorted` goes from best to worst.
 fn no_worse(sorted: &[(u64, u64)], percent: usize) -> u64 {
     let rank = (sorted.len() * percent).div_ceil(100).max(1);
     sorted[rank - 1].1
@@ -186,7 +186,7 @@ fn summary(unit: Unit, sorted: &[(u64, u64)]) -> String {
     )
 }
 
-/// The runs that are worse than half of them, the worst first.
+/// The runs that are worse than the median, worst first.
 fn outliers(unit: Unit, sorted: &[(u64, u64)], scale: &Scale) -> Vec<Outlier> {
     let half = unit.badness(no_worse(sorted, 50));
     let worse = sorted.iter().rev().filter(|(_, value)| unit.badness(*value) > half).take(MOST);

@@ -1,4 +1,4 @@
-//! How stale reads were: by how many versions, and for how long what they returned had been overwritten.
+//! The staleness of reads: how many versions behind they were, and how long ago the returned value was overwritten.
 
 use netsplit_sim::time::{SimDuration, SimTime};
 use netsplit_words::say;
@@ -6,67 +6,67 @@ use netsplit_words::say;
 use super::over_time::TimeAxis;
 use crate::format;
 
-/// What is known of one answered read.
+/// The staleness of one answered read.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Read {
-    /// When it was asked for.
+    /// When the read was invoked.
     pub at: SimTime,
-    /// How many later versions had been acknowledged by then: none if it was fresh.
+    /// The number of later versions acknowledged by then; zero for a fresh read.
     pub versions: u64,
-    /// How long ago the version that it returned had been overwritten.
+    /// How long before the read the returned version was overwritten.
     pub behind: SimDuration,
 }
 
-/// The staleness of one run or two.
+/// The staleness of one or two runs.
 #[derive(Clone, Debug, PartialEq)]
 pub struct StalenessPicture {
-    /// How long the top of the picture is behind: `40 ms`; empty if no read was stale.
+    /// The lag at the top of the plot: `40 ms`; empty if no read was stale.
     pub top: String,
-    /// A row a run.
+    /// One row per run.
     pub rows: Vec<StalenessRow>,
 }
 
 /// The staleness of one run.
 #[derive(Clone, Debug, PartialEq)]
 pub struct StalenessRow {
-    /// Which run.
+    /// The run's name.
     pub name: String,
-    /// Stale reads by their time; the higher the longer behind.
+    /// Stale reads over time; height shows the lag.
     pub dots: Vec<Dot>,
-    /// How many reads were so many versions behind, fresh ones first.
+    /// Read counts by number of versions behind, fresh reads first.
     pub versions: Vec<Versions>,
-    /// All of it as a sentence.
+    /// A one-sentence summary.
     pub told: String,
 }
 
-/// A stale read. Places are per-mille, the height from the bottom.
+/// A stale read. Positions are per-mille, with the height measured from the bottom.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Dot {
-    /// When.
+    /// The time of the read.
     pub x: f64,
-    /// For how long it was behind.
+    /// The read's lag.
     pub height: f64,
     /// `2 versions, 40 ms behind at 1.284 s`.
     pub label: String,
 }
 
-/// Reads that were equally many versions behind.
+/// Reads that were the same number of versions behind.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Versions {
     /// `fresh`, `1 behind`, `4 or more`.
     pub label: String,
-    /// How many there are.
+    /// Number of reads.
     pub count: u64,
-    /// Their share, per-mille.
+    /// Their fraction of all reads, per-mille.
     pub share: f64,
 }
 
-/// Reads this many versions behind or more stand in one row.
+/// Reads that are at least this many versions behind share one row.
 const MANY: u64 = 4;
-/// More dots than this hide one another; the stalest are shown.
+/// More dots than this would hide each other; only the stalest reads are shown.
 const MOST_DOTS: usize = 400;
 
-/// The staleness of one or two runs; `None` if nobody read anything.
+/// The staleness of one or two runs; `None` if there were no reads.
 pub fn staleness(axis: &TimeAxis, runs: &[(&str, &[Read])]) -> Option<StalenessPicture> {
     if runs.iter().all(|(_, reads)| reads.is_empty()) {
         return None;

@@ -1,4 +1,4 @@
-//! What is written under a picture, and what programs read in it: evidence of a run, not only an image.
+//! An image's caption and machine-readable metadata, which make the image evidence of a run.
 
 use netsplit_words::say;
 
@@ -10,34 +10,34 @@ use super::markup::{Anchor, Markup, Tag, path, rect, text};
 use super::measure::{self, Weight};
 use super::{Options, Role, Subject, Theme};
 
-/// What a caption says besides title, seed, time and digest, which the run knows.
+/// The caption's content besides title, seed, time and digest, which come from the run.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Caption {
-    /// The address that opens the run at this moment.
+    /// The URL that opens the run at this moment.
     pub link: String,
-    /// Whether it is written under the picture, or stands only where programs read it.
+    /// Whether the caption is drawn under the image, or only stored in the metadata.
     pub written: bool,
 }
 
 impl Caption {
-    /// One that is written.
+    /// Creates a visible caption.
     pub fn new(link: String) -> Self {
         Self { link, written: true }
     }
 
-    /// One that only programs read.
+    /// Creates a metadata-only caption.
     pub fn unseen(link: String) -> Self {
         Self { link, written: false }
     }
 }
 
-/// How high a caption is.
+/// The height of a caption.
 pub(super) const HEIGHT: f64 = 80.0;
 
-/// The namespace of what programs read.
+/// The XML namespace of the metadata.
 pub const NAMESPACE: &str = "urn:netsplit:run";
 
-/// What programs read: dropped on the page, the picture opens its run again.
+/// Writes the metadata that lets the page reopen the run when the image is dropped on it.
 pub(super) fn metadata(markup: &mut Markup, subject: &Subject<'_>, options: &Options) {
     let Some(caption) = &options.caption else { return };
     let run = Tag::new("run").set("xmlns", NAMESPACE).set("link", &caption.link);
@@ -48,14 +48,14 @@ pub(super) fn metadata(markup: &mut Markup, subject: &Subject<'_>, options: &Opt
     markup.group(Tag::new("metadata"), |markup| markup.leaf(run));
 }
 
-/// The link in the metadata of a picture, if this text is one that has it.
+/// Extracts the link from an SVG image's metadata, if it has one.
 pub fn link_in(svg: &str) -> Option<String> {
     let (_, run) = svg.split_once(&["<run xmlns=\"", NAMESPACE, "\" link=\""].concat())?;
     let (link, _) = run.split_once('"')?;
     Some(link.replace("&lt;", "<").replace("&gt;", ">").replace("&quot;", "\"").replace("&amp;", "&"))
 }
 
-/// Three lines: what it is, when it is, and where to open it.
+/// Draws three lines: the title, the moment shown, and the link.
 pub(super) fn draw(
     markup: &mut Markup,
     subject: &Subject<'_>,

@@ -1,4 +1,4 @@
-//! The space-time diagram as a standalone picture: a stretch of time round the cursor, up to the cursor.
+//! The space-time diagram as a standalone image of a time range up to the cursor.
 
 use netsplit_sim::describe::Tone;
 use netsplit_sim::run::Run;
@@ -19,16 +19,16 @@ use super::measure::Weight;
 use super::pen::SvgPen;
 use super::{Options, Role, Subject};
 
-/// Room for the names of the lanes.
+/// Space for the lane names.
 const HEADS: f64 = 74.0;
-/// Room for the legend.
+/// Space for the legend.
 const LEGEND: f64 = 30.0;
-/// From one lane to the next.
+/// The distance between lanes.
 const LANE: f64 = 32.0;
-/// Room above and below the lanes.
+/// Space above and below the lanes.
 const AROUND: f64 = 52.0;
 
-/// How high the diagram is, at least: as many lanes as there are participants.
+/// The size of the diagram, with one lane per participant.
 pub(super) fn size(subject: &Subject<'_>, options: &Options) -> StageSize {
     let lanes = subject.run.topology().len() as f64;
     let legend = if options.words { LEGEND } else { 0.0 };
@@ -58,7 +58,7 @@ fn picture(subject: &Subject<'_>, options: &Options) -> SpaceTime {
     space_time(subject.run, &view, &subject.layout, &subject.record.script)
 }
 
-/// The picture, from the ground up, as the page draws it while nothing is looked at.
+/// Draws the diagram from back to front, as the page does when nothing is highlighted.
 fn lines(pen: &dyn Pen, picture: &SpaceTime, place: &Place, run: &dyn Run) {
     let mut letters = Letters::new(6.0);
     bands::draw_walls(pen, picture, place, false);
@@ -78,7 +78,7 @@ fn lines(pen: &dyn Pen, picture: &SpaceTime, place: &Place, run: &dyn Run) {
     cursor(pen, picture, place, run);
 }
 
-/// The cursor, if it is in sight.
+/// Draws the cursor, if it is visible.
 fn cursor(pen: &dyn Pen, picture: &SpaceTime, place: &Place, run: &dyn Run) {
     let Window { from, to } = picture.scale.window;
     if run.now() < from || run.now() > to {
@@ -92,7 +92,7 @@ fn cursor(pen: &dyn Pen, picture: &SpaceTime, place: &Place, run: &dyn Run) {
     pen.fill(pen.colour(Role::Ink));
 }
 
-/// Who has which lane, in what role at the cursor.
+/// Draws each lane's participant and its role at the cursor.
 fn heads(markup: &mut Markup, run: &dyn Run, options: &Options, picture: &SpaceTime, place: &Place) {
     let theme = options.theme;
     for (number, lane) in picture.lanes.iter().enumerate() {

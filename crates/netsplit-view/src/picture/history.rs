@@ -1,4 +1,4 @@
-//! The client history as a standalone picture: the verdict, then operations as intervals with their proof.
+//! The client history as a standalone image: the verdict, then the operations as intervals with their proof.
 
 use netsplit_checkers::history::Time;
 use netsplit_checkers::verdict::Consistency;
@@ -19,13 +19,13 @@ use super::measure::Weight;
 use super::written::Writer;
 use super::{Options, Role, Subject, Theme};
 
-/// What the names of processes take on the left.
+/// Space for the process names on the left.
 const GUTTER: f64 = 64.0;
-/// Room for the verdict.
+/// Space for the verdict.
 const HEAD: f64 = 34.0;
-/// Room for the times below.
+/// Space for the time axis.
 const AXIS: f64 = 26.0;
-/// Room on the right.
+/// The right margin.
 const MARGIN: f64 = 18.0;
 
 /// A history, ready to be drawn.
@@ -36,7 +36,7 @@ pub(super) struct Drawn {
 }
 
 impl Drawn {
-    /// Judges and lays out what the clients saw up to the cursor.
+    /// Checks and lays out the client history up to the cursor.
     pub(super) fn of(subject: &Subject<'_>, options: &Options) -> Self {
         let Some(judged) = Judged::of(subject) else {
             let says = say!("There is no history to judge.").to_owned();
@@ -58,12 +58,12 @@ impl Drawn {
         Self { says: says(&judged, chip.text), broken, picture: history::picture(&judged.account, &look) }
     }
 
-    /// How large it is.
+    /// The size of the image.
     pub(super) fn size(&self, options: &Options) -> StageSize {
         StageSize { width: options.size.width, height: (HEAD + self.picture.height + AXIS).round() }
     }
 
-    /// Draws it.
+    /// Draws the history.
     pub(super) fn draw(&self, markup: &mut Markup, options: &Options) {
         let (theme, size) = (options.theme, self.size(options));
         let width = size.width - GUTTER - MARGIN;
@@ -80,7 +80,7 @@ impl Drawn {
     }
 }
 
-/// The verdict in the words of the terminal; a violation says since when.
+/// The verdict as the terminal words it; a violation includes its start time.
 fn says(judged: &Judged, chip: String) -> String {
     match judged.what {
         Consistency::Linearizable(_) | Consistency::Regular(_) => chip,
@@ -93,7 +93,7 @@ fn name(markup: &mut Markup, theme: Theme, lane: &Lane) {
     markup.words(tag.fill(theme.colour(Role::Ink)), &lane.name);
 }
 
-/// Faults behind, lanes, the cursor, operations, points of the order, times.
+/// Draws the faults in the background, then lanes, cursor, operations, linearization points and time labels.
 fn within(markup: &mut Markup, theme: Theme, picture: &HistoryPicture, width: f64) {
     let writer = Writer::new(theme, "history-svg");
     let operation = |bar: &BarPicture| {

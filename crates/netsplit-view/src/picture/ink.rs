@@ -1,8 +1,8 @@
-//! Colours of standalone pictures: the values of the page's tokens, by theme.
+//! Colours of standalone images: the values of the page's design tokens, by theme.
 
 use netsplit_sim::describe::Tone;
 
-/// What a picture is made for.
+/// The medium that an image is made for.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Theme {
     /// Light screens.
@@ -10,52 +10,52 @@ pub enum Theme {
     Light,
     /// Dark screens.
     Dark,
-    /// Paper: the light roles, black on white.
+    /// Paper: the light colours, with black on white.
     Print,
 }
 
-/// What a colour is for, as `www/tokens.css` names it.
+/// The purpose of a colour, as named in `www/tokens.css`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Role {
-    /// The ground of a panel.
+    /// The background of a panel.
     Panel,
-    /// What lies above a panel.
+    /// Surfaces raised above a panel.
     Raise,
-    /// Thin lines that only divide.
+    /// Thin dividing lines.
     Line,
-    /// The border of something that is handled.
+    /// The border of an interactive element.
     Edge,
     /// Text.
     Ink,
-    /// Text that matters less.
+    /// Secondary text.
     Soft,
-    /// Outlines of what plays no role.
+    /// Outlines of elements without a role.
     Faint,
-    /// The ground of the stage.
+    /// The background of the stage.
     Stage,
-    /// The inside of a node.
+    /// The fill of a node.
     Node,
     /// Links.
     Link,
-    /// Who leads.
+    /// Nodes that lead.
     Lead,
-    /// Who wants to.
+    /// Nodes that compete to lead.
     Contend,
-    /// Who agrees.
+    /// Nodes that agree.
     Assent,
     /// Clients.
     Client,
-    /// What is neither good nor bad.
+    /// Neutral information.
     Info,
-    /// Walls, and what died at one.
+    /// Walls, and messages lost at a wall.
     Wall,
-    /// What is as it should be.
+    /// Success.
     Ok,
-    /// What is broken.
+    /// Failure.
     Bad,
-    /// Text that says so.
+    /// Success text.
     OkText,
-    /// Text that warns.
+    /// Warning text.
     BadText,
     /// Text on a coloured node.
     OnRole,
@@ -90,19 +90,19 @@ const TABLE: [(Role, &str, &str, &str); 22] = [
 ];
 
 impl Role {
-    /// The role that a token of the style sheet stands for.
+    /// The role for a style sheet token.
     pub(super) fn named(token: &str) -> Option<Self> {
         TABLE.into_iter().find(|(_, name, ..)| *name == token).map(|(role, ..)| role)
     }
 }
 
 impl Theme {
-    /// The theme of this name.
+    /// The theme with this name.
     pub fn named(name: &str) -> Option<Self> {
         [Self::Light, Self::Dark, Self::Print].into_iter().find(|theme| theme.name() == name)
     }
 
-    /// Its name.
+    /// The theme's name.
     pub const fn name(self) -> &'static str {
         match self {
             Self::Light => "light",
@@ -122,7 +122,7 @@ impl Theme {
         }
     }
 
-    /// A share of one colour on the ground of another.
+    /// Blends a fraction of one colour over a background colour.
     pub fn mixed(self, role: Role, share: f64, ground: Role) -> String {
         let part = |colour: &str, at: usize| {
             colour.get(at..at + 2).and_then(|digits| u8::from_str_radix(digits, 16).ok()).unwrap_or_default()
@@ -135,7 +135,7 @@ impl Theme {
         format!("#{:02x}{:02x}{:02x}", mixed(1), mixed(3), mixed(5))
     }
 
-    /// The value of a colour role of the protocol's.
+    /// The value of a protocol's colour role.
     pub const fn tone(self, tone: Tone) -> &'static str {
         self.colour(match tone {
             Tone::Lead => Role::Lead,
@@ -154,7 +154,7 @@ mod tests {
 
     const TOKENS: &str = include_str!("../../../../www/tokens.css");
 
-    /// What a token is worth under a theme of the style sheet.
+    /// A token's value under a theme in the style sheet.
     fn token(theme: &str, name: &str) -> Option<&'static str> {
         let (_, block) = TOKENS.split_once(&format!("[data-theme=\"{theme}\"]"))?;
         let (block, _) = block.split_once('}')?;

@@ -1,4 +1,4 @@
-//! What the client history of a run has come to at its cursor: the headline claim, searched to its end.
+//! The verdict on a run's client history at its cursor: the headline claim, with the search run to completion.
 
 use std::sync::Arc;
 
@@ -14,17 +14,17 @@ use super::Subject;
 
 /// A history and its verdict.
 pub(super) struct Judged {
-    /// What is claimed.
+    /// The consistency model that is claimed.
     pub(super) what: Consistency,
-    /// What clients saw.
+    /// The history that clients observed.
     pub(super) account: Account,
-    /// What was found; nothing if nothing was asked.
+    /// The verdict; `None` if no operation has returned.
     pub(super) verdict: Option<Verdict>,
 }
 
 impl Judged {
-    /// Judges as the page does, with the same budget; nothing if the protocol stores nothing that can be
-    /// judged, or if operations were forgotten.
+    /// Checks the history as the page does, with the same budget. Returns `None` if the protocol stores
+    /// nothing that can be checked, or if operations were evicted.
     pub(super) fn of(subject: &Subject<'_>) -> Option<Self> {
         let run = subject.run;
         let what = judge::headline(&subject.record.scenario)?;
@@ -35,12 +35,12 @@ impl Judged {
         Some(Self { what, account, verdict })
     }
 
-    /// How the claim stands.
+    /// The status of the claim.
     pub(super) fn standing(&self) -> Standing<'_> {
         self.verdict.as_ref().map_or(Standing::Nothing, Standing::Known)
     }
 
-    /// What the stage claims of it.
+    /// The claims shown on the stage.
     pub(super) fn claims(subject: &Subject<'_>) -> Vec<Chip> {
         let Some(judged) = Self::of(subject) else { return Vec::new() };
         claims::claims(subject.run, &judged.account, judged.what, judged.standing())

@@ -1,4 +1,4 @@
-//! What signs mean: roles, kinds of messages, cells and arcs.
+//! The legend: roles, message kinds, cells and arcs.
 
 use std::collections::BTreeSet;
 
@@ -12,10 +12,10 @@ use super::markup::{Anchor, Markup, circle, rect, text};
 use super::measure::{self, Weight};
 use super::{Role, Theme};
 
-/// The height of its letters.
+/// The font size.
 const SIZE: f64 = 11.5;
 
-/// Roles and kinds of messages in a row that begins at a point; returns where the next words would stand.
+/// Draws roles and message kinds in a row that starts at `at`. Returns the position of the next item.
 pub(super) fn draw(markup: &mut Markup, theme: Theme, at: Point, items: &[LegendItem]) -> Point {
     let mut next = at;
     for item in items {
@@ -25,7 +25,7 @@ pub(super) fn draw(markup: &mut Markup, theme: Theme, at: Point, items: &[Legend
     next
 }
 
-/// A role's letter, or a message's dot; returns how much room it takes.
+/// Draws a role's letter or a message's dot, and returns its width.
 fn sign(markup: &mut Markup, theme: Theme, at: Point, item: &LegendItem) -> f64 {
     let (letter, buffer) = (item.letter, &mut [0; 4]);
     match item.kind {
@@ -44,7 +44,7 @@ fn sign(markup: &mut Markup, theme: Theme, at: Point, item: &LegendItem) -> f64 
     }
 }
 
-/// What cells and arcs mean, where there are any.
+/// Draws the legend entries for cells and arcs, if there are any.
 pub(super) fn minor(markup: &mut Markup, theme: Theme, at: Point, cells: bool, arcs: bool) {
     let mut next = at;
     for (settled, words) in [(true, say!("final")), (false, say!("not yet"))].into_iter().filter(|_| cells) {
@@ -56,7 +56,7 @@ pub(super) fn minor(markup: &mut Markup, theme: Theme, at: Point, cells: bool, a
     }
 }
 
-/// Words; returns how much room they and the gap after them take.
+/// Draws a label and returns its width, including the gap after it.
 fn label(markup: &mut Markup, theme: Theme, at: Point, words: &str) -> f64 {
     let width = measure::width(words, SIZE, Weight::Plain);
     let line = text(at, Anchor::Start).font(SIZE, Weight::Plain).fill(theme.colour(Role::Soft));
@@ -64,7 +64,7 @@ fn label(markup: &mut Markup, theme: Theme, at: Point, words: &str) -> f64 {
     width + 14.0
 }
 
-/// A cell; returns how much room it takes.
+/// Draws a cell and returns its width.
 fn cell(markup: &mut Markup, theme: Theme, at: Point, settled: bool) -> f64 {
     let frame = rect(at + Point::new(0.0, -9.5), 11.0, 11.0).set("rx", "3");
     markup.leaf(if settled {
@@ -75,7 +75,7 @@ fn cell(markup: &mut Markup, theme: Theme, at: Point, settled: bool) -> f64 {
     16.0
 }
 
-/// Roles and kinds of messages that the run has shown up to its cursor; nothing that is only known to come.
+/// The roles and message kinds that have appeared up to the cursor, excluding any that appear only later.
 pub(super) fn seen(run: &dyn Run) -> Vec<LegendItem> {
     let about = run.about();
     let until = run.step();

@@ -5,7 +5,7 @@ use crate::path_data::{num, rotate, translate};
 
 use super::measure::{self, Weight};
 
-/// The beginning of an element: its name and attributes.
+/// A start tag: an element's name and attributes.
 #[derive(Clone, Debug)]
 pub struct Tag {
     name: &'static str,
@@ -13,12 +13,12 @@ pub struct Tag {
 }
 
 impl Tag {
-    /// An element without attributes.
+    /// Creates a tag without attributes.
     pub fn new(name: &'static str) -> Self {
         Self { name, text: ["<", name].concat() }
     }
 
-    /// An attribute.
+    /// Sets an attribute.
     pub fn set(mut self, name: &str, value: &str) -> Self {
         self.text.push(' ');
         self.text.push_str(name);
@@ -28,48 +28,48 @@ impl Tag {
         self
     }
 
-    /// A number, to a tenth.
+    /// Sets a numeric attribute, rounded to one decimal place.
     pub fn num(self, name: &str, value: f64) -> Self {
         self.set(name, &num(value))
     }
 
-    /// A share between nothing and everything, to a hundredth; everything is left out.
+    /// Sets the opacity from 0 to 1, rounded to two decimal places. Full opacity is omitted.
     pub fn opacity(self, share: f64) -> Self {
         let hundredths = (share.clamp(0.0, 1.0) * 100.0).round() as u32;
         if hundredths == 100 { self } else { self.set("opacity", &["0.", &two(hundredths)].concat()) }
     }
 
-    /// The inside.
+    /// Sets the fill colour.
     pub fn fill(self, colour: &str) -> Self {
         self.set("fill", colour)
     }
 
-    /// The outline and its width.
+    /// Sets the stroke colour and width.
     pub fn stroke(self, colour: &str, width: f64) -> Self {
         self.set("stroke", colour).num("stroke-width", width)
     }
 
-    /// Only an outline.
+    /// Sets a stroke and no fill.
     pub fn line(self, colour: &str, width: f64) -> Self {
         self.fill("none").stroke(colour, width)
     }
 
-    /// Round ends and corners.
+    /// Rounds line caps and joins.
     pub fn round(self) -> Self {
         self.set("stroke-linecap", "round").set("stroke-linejoin", "round")
     }
 
-    /// Moved to a point.
+    /// Translates the element to a point.
     pub fn at(self, place: Point) -> Self {
         self.set("transform", &translate(place))
     }
 
-    /// Moved to a point and turned, in degrees.
+    /// Translates the element to a point and rotates it by `degrees`.
     pub fn at_turned(self, place: Point, degrees: f64) -> Self {
         self.set("transform", &(translate(place) + rotate(degrees).as_str()))
     }
 
-    /// How large and how strong letters are.
+    /// Sets the font size and weight.
     pub fn font(self, size: f64, weight: Weight) -> Self {
         let tag = self.num("font-size", size);
         match weight {
@@ -79,13 +79,13 @@ impl Tag {
         }
     }
 
-    /// Letters with a rim of this colour, so that lines under them do not touch them.
+    /// Adds a halo in this colour, so that lines behind the text do not touch it.
     pub fn rim(self, colour: &str, width: f64) -> Self {
         self.stroke(colour, width).set("paint-order", "stroke").set("stroke-linejoin", "round")
     }
 }
 
-/// A circle round the origin.
+/// A circle centred on the origin.
 pub fn circle(radius: f64) -> Tag {
     Tag::new("circle").num("r", radius)
 }
@@ -95,7 +95,7 @@ pub fn disc(centre: Point, radius: f64) -> Tag {
     Tag::new("circle").num("cx", centre.x).num("cy", centre.y).num("r", radius)
 }
 
-/// A rectangle by its upper left corner.
+/// A rectangle, given its upper left corner.
 pub fn rect(corner: Point, width: f64, height: f64) -> Tag {
     Tag::new("rect").num("x", corner.x).num("y", corner.y).num("width", width).num("height", height)
 }
@@ -105,7 +105,7 @@ pub fn path(data: &str) -> Tag {
     Tag::new("path").set("d", data)
 }
 
-/// A text that begins at a point, or has its middle or end there.
+/// A text element whose start, middle or end is at `at`.
 pub fn text(at: Point, anchor: Anchor) -> Tag {
     let tag = Tag::new("text").num("x", at.x).num("y", at.y);
     match anchor {
@@ -115,29 +115,29 @@ pub fn text(at: Point, anchor: Anchor) -> Tag {
     }
 }
 
-/// Which part of a text stands at its point.
+/// The part of a text element that is aligned with its position.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Anchor {
-    /// Its beginning.
+    /// The start.
     Start,
-    /// Its middle.
+    /// The middle.
     Middle,
-    /// Its end.
+    /// The end.
     End,
 }
 
-/// A drawing, as it is written.
+/// SVG markup under construction.
 #[derive(Clone, Debug, Default)]
 pub struct Markup(String);
 
 impl Markup {
-    /// An element with nothing in it.
+    /// Writes an empty element.
     pub fn leaf(&mut self, tag: Tag) {
         self.0.push_str(&tag.text);
         self.0.push_str("/>");
     }
 
-    /// An element with a text in it.
+    /// Writes an element with text content.
     pub fn words(&mut self, tag: Tag, words: &str) {
         self.0.push_str(&tag.text);
         self.0.push('>');
@@ -145,13 +145,13 @@ impl Markup {
         self.end(tag.name);
     }
 
-    /// A text whose place was measured: letters are set closer or wider so that it takes just this much.
+    /// Writes measured text, condensed or stretched to exactly `width`.
     pub fn words_within(&mut self, tag: Tag, words: &str, width: f64) {
         let tag = tag.num("textLength", width).set("lengthAdjust", "spacingAndGlyphs");
         self.words(tag, words);
     }
 
-    /// An element with others in it.
+    /// Writes an element with children.
     pub fn group(&mut self, tag: Tag, inside: impl FnOnce(&mut Self)) {
         self.0.push_str(&tag.text);
         self.0.push('>');
@@ -160,17 +160,17 @@ impl Markup {
         self.0.push('\n');
     }
 
-    /// A text beside elements.
+    /// Writes a text node between elements.
     pub fn text(&mut self, words: &str) {
         escape(words, &mut self.0);
     }
 
-    /// Another drawing, whole.
+    /// Appends other markup.
     pub fn append(&mut self, other: Self) {
         self.0.push_str(&other.0);
     }
 
-    /// The drawing.
+    /// Returns the finished markup.
     pub fn finish(self) -> String {
         self.0
     }
@@ -182,7 +182,7 @@ impl Markup {
     }
 }
 
-/// Appends a text with what means something in XML escaped; what XML cannot hold at all is replaced.
+/// Appends text with XML special characters escaped. Characters that XML cannot represent are replaced.
 fn escape(text: &str, out: &mut String) {
     for letter in text.chars() {
         match letter {

@@ -1,25 +1,25 @@
-//! How wide words are, about: no browser is there to ask, and a picture must be the same everywhere.
+//! Estimates text widths, because there is no browser to measure them and an image must be identical everywhere.
 
 /// The page's typeface.
 pub const SANS: &str =
     "ui-sans-serif, system-ui, 'Segoe UI', Roboto, 'Helvetica Neue', Arial, 'DejaVu Sans', sans-serif";
-/// The page's typeface for numbers and codes.
+/// The page's typeface for numbers and code.
 pub const MONO: &str =
     "ui-monospace, 'SF Mono', 'JetBrains Mono', Menlo, Consolas, 'DejaVu Sans Mono', monospace";
 
-/// Which letters.
+/// The font style.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Weight {
-    /// Ordinary ones.
+    /// Regular.
     Plain,
-    /// Stronger ones.
+    /// Bold.
     Strong,
-    /// All equally wide.
+    /// Monospace.
     Mono,
 }
 
-/// Widths of the letters from space to tilde, in hundredths of the size: between those of the narrow and the
-/// wide typefaces that systems have.
+/// Widths of the characters from space to tilde, in hundredths of the font size. The values lie between those
+/// of narrow and wide system typefaces.
 const WIDTHS: [u8; 95] = [
     31, 31, 39, 61, 61, 97, 74, 21, 37, 37, 43, 64, 31, 37, 31, 31, // space to /
     61, 61, 61, 61, 61, 61, 61, 61, 61, 61, 31, 31, 64, 64, 64, 61, // 0 to ?
@@ -29,7 +29,7 @@ const WIDTHS: [u8; 95] = [
     61, 61, 37, 55, 31, 61, 55, 79, 55, 55, 55, 37, 28, 37, 64, // p to ~
 ];
 
-/// How wide a text is, about, in pixels.
+/// The approximate width of a string, in pixels.
 pub fn width(text: &str, size: f64, weight: Weight) -> f64 {
     let hundredths: f64 = text.chars().map(|letter| f64::from(letter_width(letter, weight))).sum();
     hundredths * size / 100.0
@@ -44,7 +44,7 @@ fn letter_width(letter: char, weight: Weight) -> u8 {
     if weight == Weight::Strong { plain + plain / 14 } else { plain }
 }
 
-/// The text as far as there is room, with an ellipsis where it was cut off.
+/// Truncates the text to fit `room`, with an ellipsis if anything was cut.
 pub fn clipped(text: &str, size: f64, weight: Weight, room: f64) -> String {
     if width(text, size, weight) <= room {
         return text.to_owned();
@@ -58,7 +58,7 @@ pub fn clipped(text: &str, size: f64, weight: Weight, room: f64) -> String {
     kept.trim_end().to_owned() + "…"
 }
 
-/// The text in at most so many lines of this width; the last one is cut off if it does not fit.
+/// Wraps the text into at most `most` lines of width `room`, truncating the last line if necessary.
 pub fn wrapped(text: &str, size: f64, room: f64, most: usize) -> Vec<String> {
     let mut lines: Vec<String> = Vec::new();
     for word in text.split_whitespace() {

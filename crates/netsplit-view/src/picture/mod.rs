@@ -1,18 +1,18 @@
-//! Standalone pictures of a run at its cursor: one SVG each, without script and without anything from
-//! elsewhere, the same bytes on the page, in the command line and in a test.
+//! Standalone images of a run at its cursor. Each is a single SVG without scripts or external resources, and
+//! is byte-identical on the page, on the command line and in tests.
 //!
-//! | concept | room |
+//! | concept | module |
 //! |---|---|
 //! | colours of the page's tokens | [`ink`] |
-//! | elements, and escaping | [`markup`] |
-//! | how wide words are, about | [`measure`] |
+//! | elements and escaping | [`markup`] |
+//! | estimated text widths | [`measure`] |
 //! | title, seed, time, digest and link | [`caption`] |
 //! | the stage | `stage` |
-//! | the space-time diagram, by the page's own drawing with another pen | `diagram`, `pen` |
-//! | what the page draws as well, with the look that its style sheet gives it | [`crate::drawing`], `written`, `style` |
+//! | the space-time diagram, using the page's drawing code with an SVG pen | `diagram`, `pen` |
+//! | elements shared with the page, styled by its style sheet | [`crate::drawing`], `written`, `style` |
 //! | the client history and its verdict | `history`, `judged` |
 //! | the metrics | `metrics` |
-//! | what signs mean | `legend` |
+//! | the legend | `legend` |
 //!
 //! ```
 //! use netsplit_scenarios::{gallery, open::open};
@@ -53,24 +53,24 @@ pub use caption::Caption;
 pub use ink::{Role, Theme};
 use markup::{Markup, Tag, rect};
 
-/// What a picture is of: a run with its cursor, the record that it is a run of, and where everybody stands.
+/// The subject of an image: a run with its cursor, the record it was created from, and the layout.
 #[derive(Clone)]
 pub struct Subject<'a> {
-    /// What makes the run a link.
+    /// The record, which is what a link to the run encodes.
     pub record: &'a RunRecord,
     /// The run, at the moment to show.
     pub run: &'a dyn Run,
-    /// Where everybody stands.
+    /// The positions of the participants.
     pub layout: Layout,
 }
 
 impl<'a> Subject<'a> {
-    /// A run with everybody where the page puts them at first.
+    /// Creates a subject with the page's initial layout.
     pub fn new(record: &'a RunRecord, run: &'a dyn Run) -> Self {
         Self { record, run, layout: Layout::of(record) }
     }
 
-    /// The stretch of time in sight: the one asked for, or as long as the page shows, up to the cursor.
+    /// The visible time range: the requested one, or else the span that the page shows, ending at the cursor.
     fn window(&self, options: &Options) -> Window {
         let span = paging::span(self.record.scenario.speed, self.run.until(), false);
         let now = self.run.now();
@@ -78,13 +78,13 @@ impl<'a> Subject<'a> {
         options.window.unwrap_or(Window { from, to: now.max(from + SimDuration::from_millis(1)) })
     }
 
-    /// The whole run up to the cursor, unless a stretch was asked for.
+    /// The whole run up to the cursor, unless a time range was requested.
     fn whole(&self, options: &Options) -> Window {
         let whole = Window { from: SimTime::ZERO, to: self.run.now().max(SimTime(1_000_000)) };
         options.window.unwrap_or(whole)
     }
 
-    /// What the run is called, in the language of the reader if it comes from the gallery.
+    /// The run's title, translated if it comes from the gallery.
     fn title(&self) -> &str {
         let title = &self.record.scenario.title;
         netsplit_words::found(title).unwrap_or(title)
@@ -97,51 +97,51 @@ impl<'a> Subject<'a> {
     }
 }
 
-/// Which picture.
+/// The kind of image.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
 pub enum What {
-    /// Nodes, links, walls and the messages under way.
+    /// Nodes, links, walls and messages in flight.
     #[default]
     Stage,
-    /// Lanes, messages as arrows, faults while they last.
+    /// Lanes, messages as arrows, and faults over their duration.
     Diagram,
-    /// What clients saw, as intervals, with the verdict.
+    /// The client history as intervals, with the verdict.
     History,
     /// Latency, throughput, availability, staleness, cost.
     Metrics,
 }
 
-/// How it is drawn.
+/// Rendering options.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Options {
-    /// What it is made for.
+    /// The colour theme.
     pub theme: Theme,
-    /// How large it is, in pixels, without its caption.
+    /// The size in pixels, excluding the caption.
     pub size: StageSize,
-    /// Whether words stand round the edge: what happens, what is claimed, what the signs mean.
+    /// Whether to draw text around the edge: the headline, the claims and the legend.
     pub words: bool,
-    /// The stretch of time in the diagram and the history; without it what led to the cursor.
+    /// The time range of the diagram and the history; defaults to the time leading up to the cursor.
     pub window: Option<Window>,
-    /// What is written under it.
+    /// The caption under the image.
     pub caption: Option<Caption>,
 }
 
 impl Default for Options {
-    /// A picture for a page in print size, without a caption.
+    /// An image at print size, without a caption.
     fn default() -> Self {
         Self { theme: Theme::Light, size: StageSize::default(), words: true, window: None, caption: None }
     }
 }
 
 impl Options {
-    /// A small picture without words round it: for a gallery.
+    /// A small image without surrounding text, for a gallery.
     pub fn thumbnail(theme: Theme) -> Self {
         let size = StageSize { width: 480.0, height: 270.0 };
         Self { theme, size, words: false, window: None, caption: None }
     }
 }
 
-/// The picture. What is not known of the run yet is not drawn; nothing after its cursor is.
+/// Renders the image. Nothing after the run's cursor, and nothing not yet computed, is drawn.
 pub fn svg(subject: &Subject<'_>, what: What, options: &Options) -> String {
     let history = (what == What::History).then(|| history::Drawn::of(subject, options));
     let size = match (what, &history) {
@@ -158,7 +158,7 @@ pub fn svg(subject: &Subject<'_>, what: What, options: &Options) -> String {
         caption::metadata(markup, subject, options);
         let ground = rect(Point::default(), size.width, size.height);
         markup.leaf(ground.fill(options.theme.colour(Role::Stage)));
-        // A drawing of its own, so that nothing is drawn beyond its edge.
+        // A nested `svg` element clips its content to its edges.
         let inner = Tag::new("svg").num("width", size.width).num("height", size.height);
         markup.group(inner, |markup| match (what, &history) {
             (_, Some(history)) => history.draw(markup, options),

@@ -1,4 +1,4 @@
-//! A pen that writes SVG: what draws the diagram on the page's canvas draws it here.
+//! A pen that writes SVG, so that the code that draws the diagram on the page's canvas can also export it.
 
 use std::cell::RefCell;
 
@@ -12,7 +12,7 @@ use super::markup::{Anchor, Markup, Tag, path, rect, text};
 use super::measure::{self, Weight};
 use super::{Role, Theme};
 
-/// The pen, and what it has written.
+/// The pen and its output.
 pub(super) struct SvgPen {
     theme: Theme,
     inner: RefCell<Inner>,
@@ -20,7 +20,7 @@ pub(super) struct SvgPen {
 
 struct Inner {
     markup: Markup,
-    /// What was gathered.
+    /// The data of the current path.
     data: String,
     stroke: String,
     width: f64,
@@ -30,7 +30,7 @@ struct Inner {
     size: f64,
 }
 
-/// The height of ordinary letters: that of the page's canvas.
+/// The default font size, the same as on the page's canvas.
 const EM: f64 = 11.5;
 
 impl SvgPen {
@@ -48,14 +48,14 @@ impl SvgPen {
         Self { theme, inner: RefCell::new(inner) }
     }
 
-    /// What was written.
+    /// Returns the markup written so far.
     pub(super) fn finish(self) -> Markup {
         self.inner.into_inner().markup
     }
 
     fn write(&self, colour: &str, words: &str, at: Point, anchor: Anchor) {
         let inner = &mut *self.inner.borrow_mut();
-        // A canvas writes about the middle of a line, a picture on its foot.
+        // The canvas positions text by its middle, but SVG by its baseline.
         let foot = at + Point::new(0.0, inner.size * 0.35);
         let tag = text(foot, anchor).font(inner.size, inner.weight).fill(colour);
         inner.markup.words(tag.opacity(inner.alpha), words);
@@ -170,7 +170,7 @@ impl Pen for SvgPen {
         let inside = std::mem::replace(&mut inner.markup, outside);
         let (width, height) = ((to.x - from.x).max(0.0), (to.y - from.y).max(0.0));
         let view = [from.x, from.y, width, height].map(num).join(" ");
-        // A drawing inside of a drawing ends at its edge, without a name for where it ends.
+        // A nested `svg` element clips its content without needing the id of a clip path.
         let tag = Tag::new("svg").num("x", from.x).num("y", from.y);
         let tag = tag.num("width", width).num("height", height).set("viewBox", &view);
         inner.markup.group(tag, |markup| markup.append(inside));

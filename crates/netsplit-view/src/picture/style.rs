@@ -1,8 +1,8 @@
-//! What the page's style sheet says of a class, as attributes. A standalone picture carries them in its elements, since not
-//! every program that shows pictures reads style sheets.
+//! Resolves the page's style sheet rules to SVG attributes. A standalone image carries them on its elements,
+//! because not every image viewer supports style sheets.
 //!
-//! Only a part of CSS is understood: selectors made of names, classes and ancestors. Rules for `:hover` and the like, and
-//! those inside of `@media`, are passed over. A parser for CSS 2 would not do, because it drops custom properties.
+//! Only a subset of CSS is supported: type, class and descendant selectors. Rules with `:hover` and the like,
+//! and rules inside `@media`, are skipped. A CSS 2 parser would not work, because it drops custom properties.
 
 use std::cell::RefCell;
 use std::collections::BTreeMap;
@@ -12,7 +12,7 @@ use std::sync::OnceLock;
 use super::measure::MONO;
 use super::{Role, Theme};
 
-/// Where the page says how drawings look.
+/// The page's style sheets for drawings.
 const SHEETS: [&str; 6] = [
     include_str!("../../../../www/components/stage.css"),
     include_str!("../../../../www/components/fault.css"),
@@ -22,7 +22,7 @@ const SHEETS: [&str; 6] = [
     include_str!("../../../../www/components/metrics.css"),
 ];
 
-/// The properties that SVG also knows as attributes.
+/// The properties that SVG also accepts as attributes.
 const ATTRIBUTES: [&str; 14] = [
     "fill",
     "stroke",
@@ -47,39 +47,39 @@ pub(super) struct Style {
 }
 
 struct Rule {
-    /// Of an element and its ancestors, the outermost first.
+    /// The compound selectors for an element and its ancestors, outermost first.
     selector: Vec<Compound>,
     declarations: Vec<(&'static str, &'static str)>,
 }
 
-/// What one element must be: a name, or none, and classes.
+/// A compound selector: an optional element name and classes.
 type Compound = (&'static str, Vec<&'static str>);
 
-/// An element and those that it is in, the outermost first: names and classes.
+/// The names and classes of an element and its ancestors, outermost first.
 pub(super) type Path<'a> = [(&'a str, &'a str)];
 
 /// Attributes with their values.
 pub(super) type Look = Rc<[(&'static str, String)]>;
 
 thread_local! {
-    /// What was looked up before: a gallery draws fifty pictures, and all of them many times.
+    /// Caches lookups, because a gallery draws fifty images, each of them many times.
     static KNOWN: RefCell<BTreeMap<(Theme, String), Look>> = const { RefCell::new(BTreeMap::new()) };
 }
 
 impl Style {
-    /// As it looks under this theme.
+    /// Creates the style for a theme.
     pub(super) fn new(theme: Theme) -> Self {
         static RULES: OnceLock<Vec<Rule>> = OnceLock::new();
         let rules = RULES.get_or_init(|| {
             let mut rules: Vec<Rule> = SHEETS.into_iter().flat_map(rules).collect();
-            // Of rules that say as much, the later one wins.
+            // Among rules of equal specificity, the later one wins.
             rules.sort_by_key(|rule| weight(&rule.selector));
             rules
         });
         Self { theme, rules }
     }
 
-    /// The attributes that say how the last element of a path looks.
+    /// The presentation attributes of the last element of a path.
     pub(super) fn attributes(&self, path: &Path<'_>) -> Look {
         let mut names = String::new();
         for (name, classes) in path {
@@ -99,7 +99,7 @@ impl Style {
         ATTRIBUTES.iter().filter_map(looks).collect()
     }
 
-    /// What the rules say of one property of an element.
+    /// The value that the rules give one property of an element.
     fn property(&self, path: &Path<'_>, name: &str) -> Option<&'static str> {
         let declared = |rule: &Rule| {
             rule.declarations.iter().rfind(|(known, _)| *known == name).map(|(_, value)| *value)
@@ -108,7 +108,7 @@ impl Style {
         rules.find_map(|rule| declared(rule).filter(|_| applies(&rule.selector, path)))
     }
 
-    /// A value without names of others; nothing for what is the usual anyway.
+    /// Resolves the variables in a value; `None` if the result is the default anyway.
     fn filled(&self, path: &Path<'_>, value: &str) -> Option<String> {
         if let Some(mixed) = value.strip_prefix("color-mix(in srgb, ").and_then(|rest| rest.strip_suffix(')'))
         {
@@ -125,7 +125,7 @@ impl Style {
             "--font" => None,
             "--t-xs" => Some("11.5".to_owned()),
             "--t-s" => Some("13".to_owned()),
-            // Set by a class of its own or of an element around it.
+            // Set by a class on the element or on one of its ancestors.
             _ => {
                 let around = |length: usize| self.property(&path[..length], name);
                 self.filled(path, (1..=path.len()).rev().find_map(around)?)
@@ -143,7 +143,7 @@ impl Style {
     }
 }
 
-/// A length in pixels: `0.7rem`, `4px`.
+/// Converts a length such as `0.7rem` or `4px` to pixels.
 fn pixels(value: &str) -> Option<String> {
     let number = |text: &str| text.parse::<f64>().ok();
     let length = match value.strip_suffix("rem") {
@@ -153,14 +153,14 @@ fn pixels(value: &str) -> Option<String> {
     Some(crate::path_data::num(length))
 }
 
-/// The rules of a style sheet that say how drawings look.
+/// Parses the rules of a style sheet that affect drawings.
 fn rules(sheet: &'static str) -> Vec<Rule> {
     let mut rules = Vec::new();
     let mut rest = sheet;
     while let Some((selectors, after)) = rest.split_once('{') {
         let selectors = selectors.rsplit("*/").next().unwrap_or(selectors).trim();
         if selectors.starts_with('@') {
-            // Rules for some screens.
+            // Skip media queries.
             rest = after_block(after);
             continue;
         }
@@ -177,7 +177,7 @@ fn rules(sheet: &'static str) -> Vec<Rule> {
     rules
 }
 
-/// What follows the block whose inside this begins with.
+/// Given text that starts inside a block, returns the text after that block.
 fn after_block(inside: &str) -> &str {
     let mut depth = 1;
     let end = inside.find(|letter| {
@@ -187,12 +187,12 @@ fn after_block(inside: &str) -> &str {
     end.map_or("", |end| &inside[end + 1..])
 }
 
-/// Whether a property says how a drawing looks, or is a value for one that does.
+/// Returns whether a property affects drawings or is a custom property that one may refer to.
 fn says_look(name: &str) -> bool {
     ATTRIBUTES.contains(&name) || name.starts_with("--")
 }
 
-/// `.node.is-paused .node-body`; nothing for what asks for more than names, classes and ancestors.
+/// Parses a selector such as `.node.is-paused .node-body`; `None` if it uses more than names, classes and ancestors.
 fn selector(text: &'static str) -> Option<Vec<Compound>> {
     if text.contains([':', '>', '[', '+', '*']) {
         return None;
@@ -204,13 +204,13 @@ fn selector(text: &'static str) -> Option<Vec<Compound>> {
     Some(text.split_whitespace().map(compound).collect())
 }
 
-/// Classes count before names.
+/// A selector's specificity: classes outrank element names.
 fn weight(selector: &[Compound]) -> (usize, usize) {
     let classes = selector.iter().map(|(_, classes)| classes.len()).sum();
     (classes, selector.iter().filter(|(name, _)| !name.is_empty()).count())
 }
 
-/// Whether a selector means the last element of a path.
+/// Returns whether a selector matches the last element of a path.
 fn applies(selector: &[Compound], path: &Path<'_>) -> bool {
     let is_meant = |(name, classes): &Compound, (element, own): &(&str, &str)| {
         (name.is_empty() || name == element)

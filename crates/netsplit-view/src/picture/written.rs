@@ -1,4 +1,4 @@
-//! Elements of a drawing as text, each with its look.
+//! Serializes the elements of a drawing with their styles inlined.
 
 use crate::drawing::{Content, Element};
 use crate::geometry::Point;
@@ -9,24 +9,24 @@ use super::Theme;
 use super::markup::{Markup, Tag, path};
 use super::style::Style;
 
-/// What only somebody who touches the page needs.
+/// Attributes that only the interactive page needs.
 const UNSEEN: [&str; 3] = ["class", "data-arc", "aria-hidden"];
 
-/// Writes elements as they look inside of others with these classes.
+/// Writes elements styled as if they were nested in an element with the given classes.
 pub(super) struct Writer {
     style: Style,
     around: &'static str,
-    /// How large it is, where places are shares of that.
+    /// The size that percentage positions refer to.
     size: StageSize,
 }
 
 impl Writer {
-    /// One for what the page draws inside of an element with this class.
+    /// Creates a writer for content that the page draws inside an element with this class.
     pub(super) fn new(theme: Theme, around: &'static str) -> Self {
         Self { style: Style::new(theme), around, size: StageSize::default() }
     }
 
-    /// The same for a drawing of this size, whose places are shares of that.
+    /// Sets the size that percentage positions refer to.
     pub(super) fn of_size(self, width: f64, height: f64) -> Self {
         Self { size: StageSize { width, height }, ..self }
     }
@@ -46,7 +46,7 @@ impl Writer {
             }
         }
         let look = self.style.attributes(&path);
-        // Not every program keeps the width of a line whose shape is scaled.
+        // Not every viewer preserves the stroke width of a scaled shape.
         let scale = if look.iter().any(|(name, _)| *name == "vector-effect") { scale(element) } else { 1.0 };
         for (name, value) in look.iter() {
             tag = match *name {
@@ -64,8 +64,8 @@ impl Writer {
         }
     }
 
-    /// A box that the page fills with a pattern. That would need a name, and two pictures in one document must not share
-    /// one, so that its strokes are written one by one.
+    /// Writes a box that the page fills with a pattern. A pattern needs an id, and two images in one document
+    /// must not share an id, so the strokes are written individually.
     fn hatched(&self, markup: &mut Markup, tag: Tag, element: &Element) {
         let is_lost = element.get("class").is_some_and(|class| class.contains("lost"));
         let kind = if is_lost { "lost" } else { "waiting" };
@@ -85,7 +85,7 @@ impl Writer {
     fn content(&self, markup: &mut Markup, path: &[(&str, &str)], content: &[Content]) {
         for part in content {
             match part {
-                // A picture has no pointer that could ask what something is.
+                // An image has no pointer, so tooltips are omitted.
                 Content::Element(element) if element.name == "title" => {}
                 Content::Element(element) => self.element(markup, path, element),
                 Content::Words(words) => markup.text(words),
@@ -96,31 +96,31 @@ impl Writer {
     }
 }
 
-/// Whether the page would fill it with a pattern.
+/// Returns whether the page would fill the element with a pattern.
 fn is_hatched(look: &[(&str, String)]) -> bool {
     look.iter().any(|(name, value)| *name == "fill" && value.starts_with("url("))
 }
 
-/// By how much an element is scaled: `scale(700e-3)`.
+/// An element's scale factor: `scale(700e-3)`.
 fn scale(element: &Element) -> f64 {
     let thousandths = element.get("transform").and_then(|turned| turned.strip_prefix("scale("));
     let thousandths = thousandths.and_then(|rest| rest.strip_suffix("e-3)")?.parse::<f64>().ok());
     thousandths.map_or(1.0, |thousandths| thousandths / 1_000.0)
 }
 
-/// Lengths of a scaled line: `4 4`.
+/// Divides stroke lengths such as `4 4` by the scale.
 fn divided(lengths: &str, scale: f64) -> String {
     let lengths = lengths.split(' ').filter_map(|length| length.parse::<f64>().ok());
     lengths.map(|length| num(length / scale)).collect::<Vec<_>>().join(" ")
 }
 
-/// Slanted strokes inside of a box, each cut off at its edges.
+/// Diagonal strokes inside a box, clipped to its edges.
 fn hatch(corner: Point, width: f64, height: f64, rising: bool) -> String {
     const APART: f64 = 4.5;
     let mut strokes = String::new();
     let mut sum = APART;
     while sum < width + height {
-        // Points whose distances from two edges have this sum.
+        // The points whose distances from two edges add up to `sum`.
         let (x1, y1) = if sum < height { (0.0, sum) } else { (sum - height, height) };
         let (x2, y2) = if sum < width { (sum, 0.0) } else { (width, sum - width) };
         let place = |x: f64, y: f64| corner + Point::new(x, if rising { y } else { height - y });

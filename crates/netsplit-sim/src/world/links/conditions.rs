@@ -1,4 +1,4 @@
-//! What holds for many links at once: regions, the system model, and changes of a group of links.
+//! Settings that apply to many links at once: regions, the system model, and changes to groups of links.
 
 use std::rc::Rc;
 
@@ -11,17 +11,17 @@ use crate::setup::Setup;
 
 use super::LinkState;
 
-/// All of it.
+/// The conditions that currently apply to links.
 #[derive(Clone, Default)]
 pub(super) struct LinkConditions {
     regions: Regions,
     pub(super) model: SystemModel,
-    /// Changes for one kind of message, in the order in which they were made.
+    /// Changes that apply to a single message kind, in the order they were made.
     kinds: Vec<LinkChange>,
 }
 
 impl LinkConditions {
-    /// Gives every link the original behaviour that follows from a condition; one that was changed stays changed.
+    /// Recomputes every link's original model from a condition. Links that were changed keep their changes.
     pub(super) fn set(&mut self, condition: &Condition, setup: &Setup, states: &mut [LinkState]) {
         match condition {
             Condition::Regions(regions) => self.regions = regions.clone(),
@@ -40,7 +40,7 @@ impl LinkConditions {
         }
     }
 
-    /// Says whether anything has changed.
+    /// Returns whether anything changed.
     pub(super) fn change(
         &mut self,
         change: &LinkChange,
@@ -69,14 +69,14 @@ impl LinkConditions {
         changed
     }
 
-    /// How a link behaves for this kind of message.
+    /// A link's model for this message kind.
     pub(super) fn for_kind(&self, kind: u8, link: Rc<LinkModel>) -> Rc<LinkModel> {
         let own = self.kinds.iter().filter(|change| change.kind() == Some(kind));
         own.fold(link, |link, change| Rc::new(change.applied_to(&link)))
     }
 }
 
-/// In the order of their states.
+/// All links, in the same order as their states.
 fn every_link(topology: Topology) -> impl Iterator<Item = Link> {
     topology.everyone().flat_map(move |from| topology.everyone().map(move |to| Link { from, to }))
 }

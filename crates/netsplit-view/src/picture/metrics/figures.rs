@@ -1,4 +1,4 @@
-//! The figures: what each says in words and numbers, and its plot.
+//! The metrics figures: the text, numbers and plot of each.
 
 use netsplit_words::say;
 
@@ -17,7 +17,7 @@ use super::super::measure::{self, Weight};
 use super::super::written::Writer;
 use super::super::{Role, Theme};
 
-/// One of them.
+/// A metrics figure.
 #[derive(Clone, Copy)]
 pub(super) enum Figure {
     Latency,
@@ -28,7 +28,7 @@ pub(super) enum Figure {
 }
 
 impl Figure {
-    /// All of them, in order.
+    /// All figures, in order.
     pub(super) const ALL: [Self; 5] =
         [Self::Latency, Self::Throughput, Self::Availability, Self::Staleness, Self::Cost];
 
@@ -42,7 +42,7 @@ impl Figure {
         }
     }
 
-    /// What is said where nothing can be measured yet.
+    /// The message shown when there is nothing to measure yet.
     fn empty(self) -> &'static str {
         match self {
             Self::Latency | Self::Availability => say!("No client has asked for anything yet."),
@@ -51,7 +51,7 @@ impl Figure {
         }
     }
 
-    /// Draws it in a column of this width.
+    /// Draws the figure in a column of this width.
     pub(super) fn draw(self, markup: &mut Markup, theme: Theme, width: f64, found: &Metrics) {
         let mut column = Column { markup, theme, width, y: 12.0 };
         column.words(self.title(), 13.0, Weight::Strong, Role::Ink);
@@ -82,12 +82,12 @@ struct Column<'a> {
     markup: &'a mut Markup,
     theme: Theme,
     width: f64,
-    /// The foot of what was written last.
+    /// The bottom of the content written so far.
     y: f64,
 }
 
 impl Column<'_> {
-    /// Words, in as many lines as they need, three at most.
+    /// Writes text, wrapped to at most three lines.
     fn words(&mut self, words: &str, size: f64, weight: Weight, role: Role) {
         for line in measure::wrapped(words, size, self.width, 3) {
             let tag = text(Point::new(0.0, self.y), Anchor::Start).font(size, weight);
@@ -100,7 +100,7 @@ impl Column<'_> {
         self.words(words, 11.5, Weight::Plain, Role::Soft);
     }
 
-    /// A plot of this height, with this in it.
+    /// Draws a plot with this height and content.
     fn plot(&mut self, height: f64, ticks: &[Tick], content: Vec<Content>) {
         let top = self.y - 6.0;
         let axis = if ticks.is_empty() { 1.0 } else { 18.0 };
@@ -156,7 +156,7 @@ fn staleness(column: &mut Column<'_>, axis: &TimeAxis, picture: &StalenessPictur
     column.small(&row.told);
 }
 
-/// Messages and bytes per answered operation, a line a kind.
+/// Messages and bytes per answered operation, one line per kind.
 fn cost(column: &mut Column<'_>, picture: &CostPicture) {
     const MOST: usize = 7;
     const NAMES: f64 = 0.42;

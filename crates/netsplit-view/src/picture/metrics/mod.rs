@@ -1,4 +1,4 @@
-//! The metrics as a standalone picture: latency, throughput, availability, staleness and cost.
+//! The metrics as a standalone image: latency, throughput, availability, staleness and cost.
 
 mod figures;
 
@@ -10,19 +10,19 @@ use super::markup::{Markup, Tag, rect};
 use super::{Options, Role, Subject};
 use figures::Figure;
 
-/// Between columns, and round all of them.
+/// The gap between columns, and the outer margin.
 const GAP: f64 = 30.0;
 const EDGE: f64 = 20.0;
-/// How high a row of figures is.
+/// The height of a row of figures.
 const ROW: f64 = 214.0;
 
-/// How large the metrics are.
+/// The size of the metrics image.
 pub(super) fn size(options: &Options) -> StageSize {
     let rows = Figure::ALL.len().div_ceil(columns(options));
     StageSize { width: options.size.width, height: 2.0 * EDGE + rows as f64 * ROW }
 }
 
-/// As many columns as are wide enough to be read.
+/// The number of columns that fit at a legible width.
 fn columns(options: &Options) -> usize {
     ((options.size.width - 2.0 * EDGE + GAP) / 290.0).clamp(1.0, 5.0) as usize
 }

@@ -1,4 +1,4 @@
-//! A message under way: a disc with its kind's letter, and a tail that tells where it comes from.
+//! Draws an in-flight message: a disc with its kind's letter, and a tail that points to where it came from.
 
 use std::f64::consts::{FRAC_PI_4, TAU};
 
@@ -38,7 +38,7 @@ pub(super) fn draw(markup: &mut Markup, ground: &Ground, dot: &Dot) {
     });
 }
 
-/// Filled for what is on its way, a ring for a second copy, two rings for what waits.
+/// A filled disc for a message in flight, a ring for a duplicate, and two rings for a held message.
 fn disc(markup: &mut Markup, ground: &Ground, dot: &Dot, colour: &str) {
     let (theme, radius) = (ground.theme, ground.sizes.dot);
     let hollow = matches!(dot.look, DotLook::Duplicate | DotLook::Held);

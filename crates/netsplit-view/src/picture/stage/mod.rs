@@ -1,4 +1,4 @@
-//! The stage as a standalone picture: what the page draws, in the same places.
+//! The stage as a standalone image, with the same content and positions as on the page.
 
 mod dot;
 mod wall;
@@ -25,14 +25,14 @@ use super::markup::Markup;
 use super::written::Writer;
 use super::{Options, Subject, Theme};
 
-/// What every part of the stage is drawn with.
+/// The context for drawing every part of the stage.
 struct Ground {
     theme: Theme,
     board: Board,
     sizes: Sizes,
     scene: Scene,
     picture: StagePicture,
-    /// Whether there is room for words: what servers store, what clients asked for, what is claimed.
+    /// Whether there is room for text: servers' stored data, client operations and claims.
     words: bool,
 }
 
@@ -66,7 +66,7 @@ pub(super) fn draw(markup: &mut Markup, subject: &Subject<'_>, options: &Options
 }
 
 impl Ground {
-    /// Words, if there is room for them.
+    /// Returns the text content if there is room for it.
     fn words(&self, words: Content) -> Content {
         if self.words { words } else { Content::Nothing }
     }
@@ -128,7 +128,7 @@ fn ground(subject: &Subject<'_>, options: &Options) -> Ground {
     Ground { theme: options.theme, board, sizes, scene, picture, words: options.words }
 }
 
-/// All of it for the system, where no words stand round the edge.
+/// A board that gives the system all the space, for images without text around the edge.
 fn bare(size: StageSize) -> Board {
     let edge = size.height / 30.0;
     let inner = StageSize { height: size.height - 2.0 * edge, ..size };

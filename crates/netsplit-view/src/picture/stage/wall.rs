@@ -1,4 +1,4 @@
-//! Labels of walls. On the page they are buttons.
+//! Wall labels. On the page these are buttons.
 
 use netsplit_words::say;
 
@@ -10,7 +10,7 @@ use super::super::markup::{Anchor, Markup, Tag, rect, text};
 use super::super::measure::{self, Weight};
 use super::Ground;
 
-/// What each wall is, beside it.
+/// Draws a label beside each wall.
 pub(super) fn labels(markup: &mut Markup, ground: &Ground, place: &mut WordsPlace<'_>) {
     const SIZE: f64 = 13.0;
     const HEIGHT: f64 = 30.0;

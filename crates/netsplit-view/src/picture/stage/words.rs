@@ -1,4 +1,4 @@
-//! Words round the edge of the stage: what happens, what is claimed, what the signs mean.
+//! The text around the edge of the stage: the headline, the claims and the legend.
 
 use netsplit_sim::run::Run;
 use netsplit_words::say;
@@ -15,7 +15,7 @@ use super::super::measure::{self, Weight};
 use super::super::{Role, Subject, legend};
 use super::Ground;
 
-/// What the signs mean that this run has shown up to its cursor.
+/// Draws the legend for the symbols that have appeared up to the cursor.
 pub(super) fn legend(markup: &mut Markup, ground: &Ground, run: &dyn Run) {
     let at = Point::new(18.0, ground.board.element.height - 18.0);
     let cells = ground.picture.nodes.iter().any(|node| matches!(node.store, StorePicture::Log { .. }));
@@ -24,7 +24,7 @@ pub(super) fn legend(markup: &mut Markup, ground: &Ground, run: &dyn Run) {
     legend::minor(markup, ground.theme, beside, cells, arcs);
 }
 
-/// The sentence that says what is going on, and the claims.
+/// Draws the headline and the claims.
 pub(super) fn head(markup: &mut Markup, ground: &Ground, subject: &Subject<'_>) {
     say(markup, ground, subject.run);
     let flaws = subject.record.scenario.flaws.iter().map(String::as_str);
@@ -64,7 +64,7 @@ fn say(markup: &mut Markup, ground: &Ground, run: &dyn Run) {
     }
 }
 
-/// How high a claim is.
+/// The height of a claim.
 const CLAIM: f64 = 24.0;
 
 fn claim(markup: &mut Markup, ground: &Ground, chip: &Chip, top: f64) {
