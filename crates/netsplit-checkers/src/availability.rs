@@ -1,9 +1,9 @@
 //! Availability in the sense of CAP (Gilbert & Lynch 2002): every request received by a non-failing node must
-//! result in a response that is no error. There is no bound on time, so on a finite run an error refutes it,
-//! while silence does only if nothing can end it any more. Nothing confirms it.
+//! result in a non-error response. There is no time bound, so in a finite run an error refutes availability,
+//! while a missing response refutes it only if no response can still arrive. No run can confirm it.
 //!
-//! How many requests were answered within a deadline, on each side of a wall while it stood, is another
-//! question: [`Answers`](crate::measures::Answers).
+//! For the number of requests answered within a deadline on each side of an active wall, see
+//! [`Answers`](crate::measures::Answers).
 
 use netsplit_words::{say, told};
 
@@ -14,50 +14,50 @@ use crate::words::{self, Names};
 /// A request that a live node received.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Received {
-    /// Its operation.
+    /// The request's operation.
     pub row: Row,
     /// When a live node first received it.
     pub at: Time,
-    /// What had become of it.
+    /// The status of the request.
     pub ending: Ending,
 }
 
-/// What a run says of availability.
+/// The availability verdict for a run.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Availability {
     /// No live node has received a request.
     Nothing,
     /// All requests that live nodes received have been answered so far.
     Answered {
-        /// How many.
+        /// The number of requests.
         requests: u64,
     },
-    /// No request was refused; this one has waited longest.
+    /// No request was rejected, but at least one is still waiting.
     Silent {
-        /// It.
+        /// The request that has waited longest.
         row: Row,
-        /// For how long since it was received.
+        /// The time since it was received.
         waits: Span,
     },
-    /// Not available: an error is no response.
+    /// Not available: an error does not count as a response.
     Refused {
-        /// The first request that got one.
+        /// The first request that got an error.
         row: Row,
-        /// When.
+        /// The time of the error.
         at: Time,
     },
     /// Not available: this request will never be answered.
     Never {
-        /// The one that has waited longest.
+        /// The request that has waited longest.
         row: Row,
-        /// For how long since it was received.
+        /// The time since it was received.
         waits: Span,
     },
 }
 
 impl Received {
-    /// The operations of a history that a live node had received by `by`, as they stood then. `received` tells
-    /// when. A client that gave up was not answered: its request still waits.
+    /// The operations that a live node had received by time `by`, with their status at that time. `received`
+    /// gives the time of receipt. If a client gave up, its request counts as still waiting.
     pub fn of(history: &History, by: Time, received: impl Fn(Row) -> Option<Time>) -> Vec<Self> {
         let row = |row: Row| {
             let at = received(row).filter(|at| *at <= by)?;
@@ -68,8 +68,8 @@ impl Received {
 }
 
 impl Availability {
-    /// What these requests say, as they stood at `by`. `hopeless` states that the cut is declared permanent and
-    /// that nothing scheduled can answer what waits.
+    /// Evaluates these requests as of time `by`. `hopeless` means that the partition is declared permanent
+    /// and that no scheduled event can answer a waiting request.
     pub fn of(requests: &[Received], by: Time, hopeless: bool) -> Self {
         let refused = requests.iter().filter_map(|request| match request.ending {
             Ending::Refused(at) => Some((at, request.row)),
@@ -92,7 +92,7 @@ impl Availability {
         matches!(self, Self::Refused { .. } | Self::Never { .. })
     }
 
-    /// In words.
+    /// Describes the verdict in a sentence.
     pub fn sentence(&self, names: &dyn Names, history: &History) -> String {
         let name = |row: Row| words::operation(names, history, row);
         let span = |span: Span| names.time(Time(span.0));

@@ -1,19 +1,19 @@
-//! Convergence: whether all replicas hold the same. That they will is a promise that no run can refute; what can
-//! be said is whether they do now, and whether anything under way could still change it.
+//! Convergence: whether all replicas hold the same data. No finite run can refute eventual convergence. A run
+//! can only show whether the replicas agree now, and whether messages in flight could still change that.
 
 use std::collections::{BTreeMap, BTreeSet};
 
 use crate::history::{Key, Value};
 
-/// What one replica holds. A key that it does not name is [`Value::Absent`].
+/// The contents of one replica. A missing key is [`Value::Absent`].
 pub type Replica = BTreeMap<Key, Value>;
 
-/// Whether replicas hold the same.
+/// Whether replicas hold the same data.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Agreement {
-    /// All hold the same, or there is only one.
+    /// All replicas are equal, or there is only one.
     Equal,
-    /// Not all hold the same under these keys.
+    /// The replicas differ on these keys.
     Differ(BTreeSet<Key>),
 }
 
@@ -27,7 +27,7 @@ impl Agreement {
         if differ.is_empty() { Self::Equal } else { Self::Differ(differ) }
     }
 
-    /// In words, given how many messages are under way.
+    /// Describes the result, given the number of messages in flight.
     pub fn sentence(&self, under_way: u64) -> String {
         match self {
             Self::Equal => "replicas equal now".to_owned(),

@@ -1,5 +1,5 @@
-//! Histories that are made: what clients see of an object that does each operation at one instant. They are
-//! linearizable by construction, and tests and measurements need many.
+//! Generated histories: what clients observe of an object that executes each operation atomically. They are
+//! linearizable by construction. Tests and benchmarks need many of them.
 
 use std::collections::BTreeMap;
 use std::sync::Arc;
@@ -7,35 +7,35 @@ use std::sync::Arc;
 use crate::history::{History, Key, Operation, Outcome, Process, Request, Time, Value};
 use crate::model::{Model, State};
 
-/// What to make.
+/// Parameters of a generated history.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Making {
     /// The kind of object.
     pub model: Model,
-    /// How many clients use it at once.
+    /// The number of concurrent clients.
     pub clients: u32,
-    /// On how many keys.
+    /// The number of keys.
     pub keys: u32,
-    /// How many operations.
+    /// The number of operations.
     pub operations: u32,
-    /// How many of them are never answered. Every other of these has happened all the same.
+    /// The number of operations that are never answered. About half of these still take effect.
     pub unanswered: u32,
-    /// How many different values are written, or 0 if each value is written once.
+    /// The number of distinct values written, or 0 if each value is written once.
     pub values: u32,
-    /// Which history.
+    /// The random seed.
     pub seed: u64,
 }
 
-/// A request on its way.
+/// A request in flight.
 struct Sent {
     operation: Operation,
-    /// When it happens, unless it never does.
+    /// When it takes effect, if ever.
     happens: Option<Time>,
     /// When it is answered.
     ends: Option<Time>,
 }
 
-/// Draws numbers (SplitMix64).
+/// A random number generator (SplitMix64).
 struct Draws(u64);
 
 impl Draws {
@@ -47,7 +47,7 @@ impl Draws {
     }
 }
 
-/// Makes a history.
+/// Generates a history.
 pub fn make(making: &Making) -> History {
     let mut sent = send(making, &mut Draws(making.seed));
     answer(making.model, &mut sent);
@@ -56,7 +56,8 @@ pub fn make(making: &Making) -> History {
     History::new(operations).expect("a client sends one request after another")
 }
 
-/// Each client calls, waits for the answer, and thinks a moment. One that is not answered is replaced.
+/// Each client sends a request, waits for the response, and pauses briefly. A process that gets no response
+/// is replaced by a new one.
 fn send(making: &Making, draws: &mut Draws) -> Vec<Sent> {
     let mut free: Vec<(u64, u32)> = (0..making.clients).map(|client| (draws.below(100), client)).collect();
     let mut processes = making.clients;
@@ -108,7 +109,7 @@ fn request(making: &Making, nth: u32, draws: &mut Draws) -> Request {
         (_, 0 | 1) => Request::Read,
         (Model::Counter, _) | (Model::Set, 2) => Request::Add(number),
         (Model::Set, _) => Request::Remove(number / 2),
-        // What is expected is filled in when it happens.
+        // The expected value is filled in when the operation takes effect.
         (Model::CasRegister, 2) => Request::Cas { expected: Value::Absent, new: value },
         (Model::KeyValue, 2) => Request::Append(text),
         (Model::KeyValue, _) if draws.below(8) > 0 => Request::Append(text),
@@ -117,7 +118,7 @@ fn request(making: &Making, nth: u32, draws: &mut Draws) -> Request {
     }
 }
 
-/// The object does one thing after another.
+/// Executes the operations one at a time and records the responses.
 fn answer(model: Model, sent: &mut [Sent]) {
     let mut objects = BTreeMap::new();
     sent.sort_by_key(|sent| (sent.happens, sent.operation.process));
@@ -138,8 +139,8 @@ fn answer(model: Model, sent: &mut [Sent]) {
     }
 }
 
-/// The same history, but the last read returned what the read before it did not see either: an older value.
-/// Not linearizable if the value has been replaced since, as it has been in any long history.
+/// Returns a copy of the history in which the last read returns a stale value, taken from an earlier read.
+/// The result is not linearizable if that value has since been overwritten, as in any long history.
 pub fn with_a_stale_read(history: &History) -> History {
     let mut operations = history.operations().to_vec();
     let told = |operation: &Operation| matches!(operation.returned, Some((_, Outcome::Ok(Some(_)))));

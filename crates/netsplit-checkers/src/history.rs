@@ -1,25 +1,25 @@
-//! What clients saw: operations, each with the interval in which it must have taken effect.
+//! What clients observed: operations, each with the interval in which it must have taken effect.
 
 use std::sync::Arc;
 
 use thiserror::Error;
 
-/// A logical process. It has one operation under way at a time, and is never seen again after an
-/// operation of unknown outcome.
+/// A logical process. It has at most one operation in flight, and never reappears after an operation of
+/// unknown outcome.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Process(pub u32);
 
-/// A key of the store. What it is called is the business of whoever made the history.
+/// A key of the store. Key names are left to the producer of the history.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Key(pub u32);
 
-/// A point of real time, in whatever unit the history has. Intervals are closed: of two processes, a call
-/// at the very time of a return came before it, so that the two operations overlap. Within a process the
-/// order of the rows holds even at equal times.
+/// A point in real time, in the history's own unit. Intervals are closed: if one process calls at the exact
+/// time at which another returns, the two operations overlap. Within a process, row order applies even at
+/// equal times.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Time(pub u64);
 
-/// What is stored, written and read.
+/// A value that is stored, written or read.
 #[derive(Clone, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Value {
     /// Nothing was ever written.
@@ -27,13 +27,13 @@ pub enum Value {
     Absent,
     /// A number.
     Number(i64),
-    /// A text, as key-value stores with append hold.
+    /// A string, as held by key-value stores that support append.
     Text(Arc<str>),
-    /// Several numbers in ascending order: the elements of a set, or siblings that a read saw side by side.
+    /// Several numbers in ascending order: the elements of a set, or the siblings that a read returned.
     Many(Arc<[i64]>),
 }
 
-/// What was asked.
+/// The requested operation.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Request {
     /// Return the value.
@@ -44,61 +44,61 @@ pub enum Request {
     Cas {
         /// The expected value.
         expected: Value,
-        /// The new one.
+        /// The new value.
         new: Value,
     },
-    /// Append to the text.
+    /// Append to the string.
     Append(Arc<str>),
-    /// Add a number: to a counter, or as an element to a set.
+    /// Add a number to a counter, or an element to a set.
     Add(i64),
-    /// Take an element out of a set.
+    /// Remove an element from a set.
     Remove(i64),
-    /// Put at the end of a queue.
+    /// Add to the back of a queue.
     Enqueue(Value),
-    /// Take from the front of a queue.
+    /// Remove from the front of a queue.
     Dequeue,
-    /// Take a mutex.
+    /// Acquire a mutex.
     Acquire,
-    /// Give a mutex back.
+    /// Release a mutex.
     Release,
 }
 
 /// How an operation ended.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Outcome {
-    /// It happened, and returned this. `None` if it returns nothing, or if what it returned was not
-    /// recorded, which any model allows.
+    /// The operation took effect and returned this value. `None` if it returns nothing, or if the value was
+    /// not recorded, which every model accepts.
     Ok(Option<Value>),
-    /// It did not happen and never will.
+    /// The operation did not take effect and never will.
     Fail,
-    /// Unknown: it may have happened, or may yet.
+    /// Unknown: the operation may have taken effect, or may still do so.
     Info,
 }
 
 /// One operation.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Operation {
-    /// Who.
+    /// The calling process.
     pub process: Process,
-    /// On what.
+    /// The key operated on.
     pub key: Key,
-    /// What was asked.
+    /// The request.
     pub request: Request,
-    /// When.
+    /// The time of the call.
     pub called: Time,
-    /// When it ended and how; `None` while it is pending, which is judged like [`Outcome::Info`].
+    /// The completion time and outcome. `None` while pending, which is treated like [`Outcome::Info`].
     pub returned: Option<(Time, Outcome)>,
 }
 
 impl Operation {
-    /// Whether its process knows how it ended.
+    /// Whether the calling process knows the outcome.
     pub(crate) fn is_answered(&self) -> bool {
         matches!(self.returned, Some((_, Outcome::Ok(_) | Outcome::Fail)))
     }
 }
 
-/// Position of an operation in its history: a history keeps the order in which it was given, so this names
-/// the same operation for whoever made it.
+/// The index of an operation in its history. A history preserves the input order, so its producer can use the
+/// same index.
 pub type Row = usize;
 
 /// A well-formed history.
@@ -107,37 +107,37 @@ pub struct History {
     operations: Vec<Operation>,
 }
 
-/// Why rows are no history.
+/// Why a list of operations is not a well-formed history.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Error)]
 pub enum NotAHistory {
-    /// An operation ends before it begins.
+    /// An operation ends before it starts.
     #[error("operation {0} ends before it begins")]
     EndsBeforeItBegins(Row),
-    /// A process has two operations under way.
+    /// A process has two operations in flight.
     #[error("operation {row} of process {} begins before operation {other} of the same process has ended", process.0)]
     Overlaps {
-        /// The later one.
+        /// The later operation.
         row: Row,
-        /// The one under way.
+        /// The operation still in flight.
         other: Row,
-        /// Whose.
+        /// The process.
         process: Process,
     },
-    /// A process goes on after an operation of unknown outcome.
+    /// A process continues after an operation of unknown outcome.
     #[error("operation {row} is of process {}, which ended with operation {other}: its outcome is unknown, so what comes after it is of a new process", process.0)]
     Reappears {
-        /// The later one.
+        /// The later operation.
         row: Row,
-        /// The one of unknown outcome.
+        /// The operation of unknown outcome.
         other: Row,
-        /// Whose.
+        /// The process.
         process: Process,
     },
 }
 
 impl History {
-    /// Checks that the operations of each process follow one another in the order given, and that none
-    /// follows one of unknown outcome.
+    /// Checks that the operations of each process are sequential in the order given, and that none follows an
+    /// operation of unknown outcome.
     pub fn new(operations: Vec<Operation>) -> Result<Self, NotAHistory> {
         let mut last = std::collections::BTreeMap::<Process, Row>::new();
         for (row, operation) in operations.iter().enumerate() {

@@ -1,7 +1,7 @@
-//! What "correct" means of a history of client operations: linearizability and its weaker kin.
+//! Consistency checkers for histories of client operations: linearizability and weaker models.
 //!
-//! A checker sees what clients saw and nothing else: no protocol, no node, no message. It answers ok,
-//! violation with a witness that is itself a proof, or unknown when its budget of steps is spent.
+//! A checker sees only what clients observed, and knows nothing of protocols, nodes or messages. Its verdict
+//! is ok, violation (with a self-contained witness), or unknown if its step budget runs out.
 
 #![warn(missing_docs)]
 

@@ -1,8 +1,9 @@
-//! Lost acknowledged writes: what became of each write that a client was told had happened.
+//! Lost acknowledged writes: the fate of each write that was confirmed to its client.
 //!
-//! A write is rightly gone if a later one replaced it: one that was called after it had ended, or that could
-//! have known of it. Of two concurrent writes a store that keeps one value has to drop one; to the client whose
-//! write lost the tie it looks as lost as any, but no order of real time was broken. Everything else is lost.
+//! A write may legitimately disappear if a later one superseded it: one that was called after it ended, or
+//! that causally follows it. Given two concurrent writes, a single-value store must drop one. To the client
+//! whose write lost the tie this looks like any other loss, but real-time order was not violated. Every other
+//! missing write is lost.
 
 use netsplit_words::say;
 
@@ -16,57 +17,57 @@ use crate::session::Sessions;
 use crate::verdict::Order;
 use crate::words::{self, Names};
 
-/// What each key holds in the end: everything that some replica holds or some last read returned. Keys that it
-/// does not name are not judged.
+/// The final values of each key: every value that a replica holds or that a final read returned. Keys that
+/// are not listed are not checked.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Finals(pub BTreeMap<Key, BTreeSet<Value>>);
 
-/// What became of an acknowledged write.
+/// The fate of an acknowledged write.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Fate {
-    /// Its value is among the last ones.
+    /// The write's value is among the final values.
     Stands,
     /// A later write replaced it.
     Superseded {
-        /// That write.
+        /// The later write.
         by: Row,
     },
     /// A concurrent write won.
     LostATie {
-        /// That write.
+        /// The winning write.
         to: Row,
     },
-    /// It is gone without any later or concurrent write that explains it, or although it should have won over
-    /// the concurrent one.
+    /// The write is gone although no later or concurrent write explains that, or although it should have won
+    /// against the concurrent one.
     Lost {
-        /// The write that stands in its place, if any does.
+        /// The write that survives in its place, if any.
         stands: Option<Row>,
     },
 }
 
-/// How many acknowledged writes met which fate.
+/// The number of acknowledged writes with each fate.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Count {
-    /// Still there.
+    /// Writes that survive.
     pub stand: u64,
-    /// Replaced by a later one.
+    /// Writes replaced by a later one.
     pub superseded: u64,
-    /// Gone since a concurrent one won.
+    /// Writes that lost to a concurrent one.
     pub lost_ties: u64,
-    /// Gone.
+    /// Lost writes.
     pub lost: u64,
 }
 
 impl Finals {
-    /// What the replicas hold, under every key of the history.
+    /// The values that the replicas hold for each key of the history.
     pub fn of_replicas(history: &History, replicas: &[Replica]) -> Self {
         let keys = history.operations().iter().map(|operation| operation.key);
         let held = |key: Key| replicas.iter().flat_map(move |replica| shown(replica.get(&key)));
         Self(keys.map(|key| (key, held(key).collect())).collect())
     }
 
-    /// What was read of each key after the last write to it had ended. A key with a write that never ended, or
-    /// without such a read, is not judged.
+    /// The values read from each key after its last write ended. A key with an unfinished write, or without
+    /// such a read, is not checked.
     pub fn of_last_reads(history: &History) -> Self {
         let operations = history.operations();
         let mut ended = BTreeMap::<Key, Option<Time>>::new();
@@ -90,7 +91,7 @@ impl Finals {
     }
 }
 
-/// The values that are held together.
+/// Expands a value into its siblings.
 fn shown(value: Option<&Value>) -> Vec<Value> {
     match value {
         Some(Value::Many(siblings)) => siblings.iter().map(|sibling| Value::Number(*sibling)).collect(),
@@ -98,8 +99,8 @@ fn shown(value: Option<&Value>) -> Vec<Value> {
     }
 }
 
-/// What became of each acknowledged write and compare-and-set, in the order of the rows. `order`, if it is
-/// known, is the order in which the store let the last writer win: by it, who should have won a tie is known.
+/// The fate of each acknowledged write and compare-and-set, in row order. `order`, if known, is the store's
+/// last-writer-wins order, which determines the write that should win a tie.
 pub fn fates(history: &History, finals: &Finals, order: Option<&Order>) -> Vec<(Row, Fate)> {
     let judged = Judged::new(history, finals, order);
     let operations = history.operations().iter().enumerate();
@@ -110,14 +111,14 @@ pub fn fates(history: &History, finals: &Finals, order: Option<&Order>) -> Vec<(
 struct Judged<'a> {
     history: &'a History,
     finals: &'a Finals,
-    /// The place of each row in the order of the store.
+    /// The position of each row in the store's order.
     places: BTreeMap<Row, usize>,
     causes: Option<Causes>,
-    /// The writes of each key that took effect, as far as anybody knows.
+    /// For each key, the writes known to have taken effect.
     writes: BTreeMap<Key, Vec<Row>>,
 }
 
-/// What could have caused what, if the values tell.
+/// The causal order, where it can be inferred from the values.
 struct Causes {
     events: BTreeMap<Row, EventId>,
     clocks: Clocks,
@@ -177,14 +178,14 @@ impl<'a> Judged<'a> {
         })
     }
 
-    /// Whether one write had ended when the other was called, or could have caused it.
+    /// Whether `first` ended before `then` was called, or causally precedes it.
     fn precedes(&self, first: Row, then: Row) -> bool {
         let (one, other) = (&self.history.operations()[first], &self.history.operations()[then]);
         let ended = happened(one) && one.returned.as_ref().is_some_and(|(end, _)| *end < other.called);
         ended || self.causes.as_ref().is_some_and(|causes| causes.precedes(first, then))
     }
 
-    /// Whether one wins over the other in the order of the store.
+    /// Whether `winner` beats `loser` in the store's order.
     fn ordered(&self, winner: Row, loser: Row) -> Option<bool> {
         Some(self.places.get(&loser)? < self.places.get(&winner)?)
     }
@@ -205,7 +206,7 @@ impl Count {
         count
     }
 
-    /// Adds what another run counted.
+    /// Adds the counts of another run.
     pub fn merge(&mut self, other: &Self) {
         self.stand += other.stand;
         self.superseded += other.superseded;
@@ -213,7 +214,7 @@ impl Count {
         self.lost += other.lost;
     }
 
-    /// In words: "5 acknowledged writes: 2 stand, 1 superseded, 1 lost a tie, 1 lost".
+    /// Describes the counts: "5 acknowledged writes: 2 stand, 1 superseded, 1 lost a tie, 1 lost".
     pub fn sentence(&self) -> String {
         let Self { stand, superseded, lost_ties, lost } = self;
         let all = stand + superseded + lost_ties + lost;
@@ -228,7 +229,7 @@ impl Count {
     }
 }
 
-/// What became of one write, as a sentence.
+/// Describes the fate of one write in a sentence.
 pub fn sentence(names: &dyn Names, history: &History, row: Row, fate: Fate) -> String {
     let write = words::operation(names, history, row);
     let name = |row: Row| words::operation(names, history, row);

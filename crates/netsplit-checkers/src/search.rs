@@ -1,4 +1,4 @@
-//! Judging a history in slices, so that nobody has to wait for it.
+//! Checks a history in slices, so that the caller is never blocked for long.
 
 use std::sync::Arc;
 
@@ -10,29 +10,30 @@ use crate::sequential::SequentialSearch;
 use crate::session::{Guarantee, SessionSearch, Sessions};
 use crate::verdict::{Consistency, Verdict};
 
-/// How many steps a search may take before it says that it does not know. A step is a small amount of work,
-/// the same on every machine: a few million fit into a second.
+/// The number of steps that a search may take before its verdict is unknown. A step is a small,
+/// machine-independent amount of work; a few million take about a second.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Budget(pub u64);
 
 impl Budget {
-    /// What the page and the command line spend unless told.
+    /// The default budget of the page and the command line.
     pub const USUAL: Self = Self(5_000_000);
 }
 
-/// A search under way.
+/// A search in progress.
 pub trait Search {
-    /// Goes on for about this many steps. `Some` is the final answer, and every later call gives it again.
+    /// Runs for about `steps` steps. Returns `Some` with the final verdict, which every later call repeats.
     fn run(&mut self, steps: u64) -> Option<Verdict>;
 }
 
-/// A search that has not begun yet. Each process is a session.
+/// Creates a search without starting it. Each process is a session.
 pub fn begin(what: Consistency, history: Arc<History>, budget: Budget) -> Box<dyn Search> {
     begin_with(what, history, &Sessions::default(), budget)
 }
 
-/// A search that has not begun yet. Regularity, causal consistency and the session guarantees are judged of
-/// sessions, that is clients, whose processes change with each operation of unknown outcome; the others of processes.
+/// Creates a search without starting it. Regularity, causal consistency and the session guarantees are
+/// checked per session, that is, per client, whose process changes after each operation of unknown outcome.
+/// The other models are checked per process.
 pub fn begin_with(
     what: Consistency,
     history: Arc<History>,
@@ -60,12 +61,12 @@ pub fn begin_with(
     Box::new(SessionSearch::new(guarantee, history, sessions.clone(), budget))
 }
 
-/// Judges to the end.
+/// Runs a check to completion.
 pub fn judge(what: Consistency, history: &History, budget: Budget) -> Verdict {
     judge_with(what, history, &Sessions::default(), budget)
 }
 
-/// The same, of these sessions.
+/// Runs a check to completion, with the given sessions.
 pub fn judge_with(what: Consistency, history: &History, sessions: &Sessions, budget: Budget) -> Verdict {
     let mut search = begin_with(what, Arc::new(history.clone()), sessions, budget);
     loop {

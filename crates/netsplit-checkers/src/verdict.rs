@@ -1,81 +1,82 @@
-//! What a checker answers: ok with an order that explains everything, a violation with its proof, or that
-//! it does not know.
+//! The result of a check: ok with an order that explains all responses, a violation with its proof, or unknown.
 
 use crate::history::Row;
 use crate::model::{Model, State};
 
-/// What is claimed of a history.
+/// A consistency model to check a history against.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Consistency {
-    /// Each operation took effect at one instant between its call and its return (Herlihy & Wing 1990).
-    /// A history has it if each key has it. Of a register with siblings it asks whether one copy that holds one
-    /// value could have answered the same.
+    /// Each operation took effect at one instant between its call and its return (Herlihy & Wing 1990). A
+    /// history is linearizable if each of its keys is. For a register with siblings, this checks whether a
+    /// single copy holding one value could have given the same responses.
     Linearizable(Model),
-    /// A read misses no write that was acknowledged before it began (Lamport 1986). Two reads may disagree about
-    /// a write under way. Of registers only; the claim to judge one with siblings by ([`crate::regular`]).
+    /// A read misses no write that was acknowledged before it started (Lamport 1986). Two reads may disagree
+    /// about a write in flight. Applies only to registers, and is the appropriate claim for those with
+    /// siblings ([`crate::regular`]).
     Regular(Model),
-    /// One order explains all operations and keeps that of each process, but not real time (Lamport 1979).
+    /// One order explains all operations and respects the order of each process, but not necessarily real
+    /// time (Lamport 1979).
     Sequential(Model),
-    /// What an operation could have known of came before it, for everybody who sees both.
+    /// Every process that sees two causally related operations sees them in causal order.
     Causal,
     /// A process reads what it has written, or something newer.
     ReadYourWrites,
-    /// What a process reads is never older than what it has read.
+    /// A process never reads a value older than one it has already read.
     MonotonicReads,
     /// The writes of a process are seen in the order in which it made them.
     MonotonicWrites,
-    /// A write is seen after the writes its process had read of before.
+    /// A write is seen after the writes that its process had previously read.
     WritesFollowReads,
 }
 
-/// An answer.
+/// The result of a check.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Verdict {
     /// The history has the property, as this order shows.
     Ok(Order),
-    /// It does not, and this proves it.
+    /// The history violates the property, as this witness proves.
     Violation(Witness),
-    /// The search stopped before it knew.
+    /// The search stopped without a result.
     Unknown(Spent),
 }
 
-/// Rows in an order in which they may have taken effect. Operations of unknown outcome that need not have
-/// happened are not in it, nor those that failed. Of a local property the orders of the keys follow one another.
+/// Rows in an order in which they may have taken effect. Omits failed operations, and operations of unknown
+/// outcome that need not have taken effect. For a local property, the orders of the keys are concatenated.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Order(pub Vec<Row>);
 
 /// A proof of a violation.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Witness {
-    /// Operations which alone are a violation already, ascending.
+    /// Operations that are a violation on their own, in ascending order.
     pub rows: Vec<Row>,
-    /// The one of them whose answer cannot be explained: without it, and without what came after its
-    /// return, there is no violation yet.
+    /// The operation whose response cannot be explained: without it and everything after its return, there is
+    /// no violation.
     pub stuck: Row,
-    /// Why, the best reason first: of several [`Reason::DeadEnd`], each order runs into one.
+    /// The reasons, best first. If there are several [`Reason::DeadEnd`], every order runs into one of them.
     pub reasons: Vec<Reason>,
-    /// The order that explains most of what came before.
+    /// The order that explains the most of the preceding history.
     pub best: Order,
 }
 
 /// One step of a proof.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Reason {
-    /// Nobody had written what this read returned.
+    /// The read returned a value that had not been written.
     NobodyWrote {
         /// The read.
         read: Row,
     },
-    /// The read returned something older than what another operation wrote or read, although that came before it.
+    /// The read returned a value older than one that a preceding operation wrote or read.
     Missed {
         /// The read.
         read: Row,
-        /// The write (or read of something newer) that it should have seen.
+        /// The write that it should have seen, or a read of a newer value.
         missed: Row,
-        /// Why that came before it.
+        /// Why that operation precedes the read.
         why: Why,
     },
-    /// The read returned two values side by side, although who wrote the one had read the other.
+    /// The read returned two siblings, although the writer of one had read the other.
     Replaced {
         /// The read.
         read: Row,
@@ -84,22 +85,22 @@ pub enum Reason {
         /// The write that replaced it.
         by: Row,
     },
-    /// Of two operations one comes first. A list of these is a chain, and a circle if it ends where it begins.
+    /// One operation precedes another. A list of these forms a chain, or a cycle if it ends where it starts.
     Precedes {
-        /// The one.
+        /// The earlier operation.
         first: Row,
-        /// The other.
+        /// The later operation.
         then: Row,
-        /// Why.
+        /// The reason for this order.
         why: Why,
     },
     /// Some order gets this far and no farther.
     DeadEnd {
-        /// What took effect last, if anything did.
+        /// The last operation that took effect, if any.
         after: Option<Row>,
-        /// What was stored then.
+        /// The state at that point.
         state: State,
-        /// The answer that does not fit it.
+        /// The operation whose response does not fit that state.
         next: Row,
     },
 }
@@ -107,7 +108,7 @@ pub enum Reason {
 /// Why one operation comes before another.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Why {
-    /// The first had ended when the second began.
+    /// The first had ended when the second started.
     Ended,
     /// One process did both, in this order.
     SameProcess,
@@ -120,43 +121,43 @@ pub enum Why {
         /// That read.
         read: Row,
     },
-    /// What is known of the two follows from operations between them.
+    /// The order follows transitively from operations between the two.
     Causally,
 }
 
-/// How a search ended without an answer.
+/// Details of a search that ended without a result.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Spent {
     /// Steps taken.
     pub steps: u64,
-    /// The order that explained most.
+    /// The order that explained the most.
     pub best: Order,
-    /// Why it ended.
+    /// Why the search stopped.
     pub stopped: Stopped,
 }
 
-/// Why a search ended without an answer.
+/// Why a search ended without a result.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Stopped {
-    /// The budget is spent.
+    /// The budget is exhausted.
     Budget,
-    /// What this operation found was written more than once, so nobody can tell whom it read from; the claim is
-    /// judged of histories that do tell.
+    /// An operation read a value that was written more than once, so its source is ambiguous. This claim can
+    /// be checked only if all sources are known.
     Repeated {
-        /// It.
+        /// The operation.
         read: Row,
     },
-    /// The claim is judged of reads, writes and compare-and-sets, and this is none of them.
+    /// This claim can be checked only for reads, writes and compare-and-sets, and an operation is none of these.
     NoRegister {
-        /// It.
+        /// The operation.
         row: Row,
     },
-    /// Writes were read before they were made, in a circle: nothing says what is older than what.
+    /// Writes were read before they were made. They form a cycle, so no value can be called older than another.
     Circular,
 }
 
 impl Consistency {
-    /// As written in documents and on the command line; the model of an object is named beside it.
+    /// The name used in documents and on the command line. The object model is named separately.
     pub fn name(self) -> &'static str {
         match self {
             Self::Linearizable(_) => "linearizable",
@@ -170,19 +171,19 @@ impl Consistency {
         }
     }
 
-    /// The one of this name, over objects of a model if it asks for one.
+    /// Looks up a claim by name, using `model` if the claim needs one.
     pub fn named(name: &str, model: Model) -> Option<Self> {
         let all = Self::but_regular(model).into_iter().chain([Self::Regular(model)]);
         all.into_iter().find(|consistency| consistency.name() == name)
     }
 
-    /// What a reader cares about first: that there seems to be one copy; of a register with siblings, which shows
-    /// that there are several, that no acknowledged write is missed.
+    /// The claim to show first: that the store behaves like a single copy or, for a register with siblings,
+    /// which exposes its copies, that no acknowledged write is missed.
     pub fn headline(model: Model) -> Self {
         if model == Model::Siblings { Self::Regular(model) } else { Self::Linearizable(model) }
     }
 
-    /// What can be claimed of objects of a model: the headline, then the others, the strongest first.
+    /// The claims that apply to a model: the headline, then the others, strongest first.
     pub fn of(model: Model) -> Vec<Self> {
         let mut claims = Self::but_regular(model).to_vec();
         match model {
@@ -193,7 +194,7 @@ impl Consistency {
         claims
     }
 
-    /// All but [`Consistency::Regular`], the strongest first.
+    /// All claims except [`Consistency::Regular`], strongest first.
     #[deprecated(note = "use `Consistency::of`, which has all that can be claimed")]
     pub fn all(model: Model) -> [Self; 7] {
         Self::but_regular(model)
@@ -211,7 +212,7 @@ impl Consistency {
         ]
     }
 
-    /// The model of its objects, where it matters.
+    /// The object model, if the claim depends on one.
     pub fn model(self) -> Option<Model> {
         match self {
             Self::Linearizable(model) | Self::Regular(model) | Self::Sequential(model) => Some(model),
@@ -221,7 +222,7 @@ impl Consistency {
 }
 
 impl Reason {
-    /// The same with other names for the rows.
+    /// Returns a copy with the rows renumbered by `name`.
     pub(crate) fn renamed(&self, name: &dyn Fn(Row) -> Row) -> Self {
         match self {
             Self::NobodyWrote { read } => Self::NobodyWrote { read: name(*read) },
@@ -251,7 +252,7 @@ impl Why {
 }
 
 impl Verdict {
-    /// The order to draw: the one that explains everything, or the one that explained most.
+    /// The order to draw: the one that explains everything, or else the one that explained the most.
     pub fn order(&self) -> &Order {
         match self {
             Self::Ok(order) => order,
@@ -260,7 +261,7 @@ impl Verdict {
         }
     }
 
-    /// The violation, if it is one.
+    /// The witness, if the verdict is a violation.
     pub fn witness(&self) -> Option<&Witness> {
         match self {
             Self::Violation(witness) => Some(witness),
@@ -268,7 +269,7 @@ impl Verdict {
         }
     }
 
-    /// As written in documents: `ok`, `violation` or `unknown`.
+    /// The name used in documents: `ok`, `violation` or `unknown`.
     pub fn name(&self) -> &'static str {
         match self {
             Self::Ok(_) => "ok",

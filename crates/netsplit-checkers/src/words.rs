@@ -1,4 +1,4 @@
-//! Verdicts as sentences, the same on the page and in the terminal. They are claims, and worded so.
+//! Verdicts as sentences, shared by the page and the terminal. They are worded as claims.
 
 use netsplit_words::{language, say, told, word};
 
@@ -7,7 +7,7 @@ use crate::history::{History, Key, Operation, Outcome, Process, Request, Row, Ti
 use crate::model;
 use crate::verdict::{Consistency, Reason, Spent, Stopped, Verdict, Why, Witness};
 
-/// What things are called by whoever made the history.
+/// Display names, supplied by the producer of the history.
 pub trait Names {
     /// A process, such as `c2`.
     fn process(&self, process: Process) -> String;
@@ -22,7 +22,7 @@ pub trait Names {
 }
 
 /// The verdict in one line: "No linearizability violation so far: 7 answered, 1 unanswered (may or may not
-/// have happened)", or what cannot be explained.
+/// have happened)", or a description of the violation.
 pub fn verdict(names: &dyn Names, what: Consistency, history: &History, verdict: &Verdict) -> String {
     let noun = noun(what);
     match verdict {
@@ -37,7 +37,7 @@ pub fn verdict(names: &dyn Names, what: Consistency, history: &History, verdict:
     }
 }
 
-/// That nothing contradicts a claim, with how many operations were answered and how many were not.
+/// States that nothing contradicts a claim, with the numbers of answered and unanswered operations.
 pub fn none_so_far(what: Consistency, counts: (usize, usize)) -> String {
     let noun = noun(what);
     match (what, counts) {
@@ -81,20 +81,20 @@ fn stopped(names: &dyn Names, history: &History, spent: &Spent) -> String {
     }
 }
 
-/// Said of a history in which nothing was answered.
+/// The message for a history without any responses.
 pub const NOTHING: &str = word!("nothing to judge yet");
 
-/// Said while a search is under way.
+/// The message shown while a search is in progress.
 pub fn checking(names: &dyn Names, up_to: Time) -> String {
     say!("checking up to {time}", time = names.time(up_to))
 }
 
-/// The proof, a sentence a reason.
+/// The proof, with one sentence per reason.
 pub fn proof(names: &dyn Names, history: &History, witness: &Witness) -> Vec<String> {
     witness.reasons.iter().map(|each| reason(names, history, each)).collect()
 }
 
-/// What is claimed, as a noun: "linearizability".
+/// The claim as a noun: "linearizability".
 pub fn noun(what: Consistency) -> &'static str {
     match what {
         Consistency::Linearizable(_) => say!("linearizability"),
@@ -108,7 +108,7 @@ pub fn noun(what: Consistency) -> &'static str {
     }
 }
 
-/// How many operations were answered, be it that they failed, and how many were not.
+/// The numbers of answered operations (including failed ones) and unanswered operations.
 pub fn counts(history: &History) -> (usize, usize) {
     let all = history.operations().len();
     let answered = history.operations().iter().filter(|operation| operation.is_answered()).count();
@@ -156,7 +156,7 @@ pub fn reason(names: &dyn Names, history: &History, reason: &Reason) -> String {
     }
 }
 
-/// If a read returned several values: the first of them that nobody had written, if there is one.
+/// `Some` if a read returned several values. The inner option is the first of them that was never written.
 fn saw_several(history: &History, read: Row) -> Option<Option<i64>> {
     let operations = history.operations();
     let Some((end, Outcome::Ok(Some(Value::Many(numbers))))) = &operations[read].returned else {
@@ -197,7 +197,7 @@ fn asked(names: &dyn Names, operation: &Operation) -> String {
     }
 }
 
-/// An operation with its answer as a main clause: "c2's read of x returned nothing at 1.9 s".
+/// An operation and its response as a main clause: "c2's read of x returned nothing at 1.9 s".
 fn answered(names: &dyn Names, history: &History, row: Row) -> String {
     let subject = operation(names, history, row);
     match &history.operations()[row].returned {
@@ -215,7 +215,7 @@ fn answered(names: &dyn Names, history: &History, row: Row) -> String {
     }
 }
 
-/// An operation as a noun phrase that tells what it returned: "c1's read of x as 3".
+/// An operation as a noun phrase that includes its result: "c1's read of x as 3".
 fn with_answer(names: &dyn Names, history: &History, row: Row) -> String {
     let name = operation(names, history, row);
     match &history.operations()[row] {
@@ -261,7 +261,7 @@ fn precedes(names: &dyn Names, history: &History, first: Row, then: Row, why: Wh
     }
 }
 
-/// A count with commas between thousands.
+/// Formats a count with thousands separators.
 fn grouped(number: u64) -> String {
     let digits = number.to_string();
     let mut out = String::new();

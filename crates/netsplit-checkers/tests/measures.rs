@@ -1,4 +1,4 @@
-//! What operations cost and what they got, on histories small enough to count by hand.
+//! Tests of the measures, on histories small enough to count by hand.
 
 use netsplit_checkers::history::{History, Key, Operation, Outcome, Process, Request, Time, Value};
 use netsplit_checkers::measures::{

@@ -1,4 +1,4 @@
-//! What is left in the end, who lost what, and who was answered at all.
+//! Tests of convergence, lost writes and availability.
 
 use std::collections::BTreeMap;
 
@@ -45,7 +45,7 @@ fn replica(value: Value) -> Replica {
     BTreeMap::from([(Key(0), value)])
 }
 
-/// The fates of the acknowledged writes if every replica holds `held` in the end.
+/// The fates of the acknowledged writes if every replica finally holds `held`.
 fn fates_of(operations: Vec<Operation>, held: Value) -> Vec<(Row, Fate)> {
     let history = history(operations);
     fates(&history, &Finals::of_replicas(&history, &[replica(held)]), None)
@@ -110,7 +110,7 @@ fn what_a_write_replaced_is_superseded_even_if_that_write_is_lost() {
 
 #[test]
 fn a_concurrent_write_that_had_seen_the_other_supersedes_it() {
-    // c1's write begins before c0 hears of its own, but c1 had read that value already.
+    // c1's write starts before c0's write is acknowledged, but c1 has already read that value.
     let operations = vec![write(0, 1, 0, 100), read(1, Value::Number(1), 10, 20), write(1, 2, 30, 40)];
     assert_eq!(fates_of(operations, Value::Number(2)), [(0, Fate::Superseded { by: 2 }), (2, Fate::Stands)]);
 }

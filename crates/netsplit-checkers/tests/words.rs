@@ -1,4 +1,4 @@
-//! The wording of verdicts: claims, and no more than is known.
+//! The wording of verdicts, which must claim no more than is known.
 
 use netsplit_checkers::history::{History, Key, Operation, Outcome, Process, Request, Time, Value};
 use netsplit_checkers::model::Model;

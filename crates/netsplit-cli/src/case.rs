@@ -1,4 +1,4 @@
-//! The client history of a file or of a run, with what it takes to judge, to tell and to export it.
+//! The client history of a file or a run, with everything needed to check, describe and export it.
 
 use std::io::{self, Write};
 use std::sync::Arc;
@@ -19,28 +19,28 @@ use netsplit_view::history::naming;
 
 /// A client history.
 pub(crate) struct Case {
-    /// What it is called.
+    /// The display name.
     pub(crate) title: String,
-    /// As the page tells it.
+    /// The history as the page presents it.
     pub(crate) account: Account,
-    /// What keys and processes are called in files.
+    /// The names of keys and processes in files.
     names: Names,
     /// Which client each process belongs to.
     pub(crate) sessions: Sessions,
-    /// What was done to the system.
+    /// The faults that were injected.
     bands: Vec<Band>,
-    /// Where its operations stand; empty for a run.
+    /// The location of each operation in the file; empty for a run.
     lines: Vec<Lines>,
-    /// What a reader of its file should know; in sentences.
+    /// Notes about the file, as sentences.
     pub(crate) remarks: Vec<String>,
-    /// What became of acknowledged writes, where replicas agree; in sentences.
+    /// The fate of acknowledged writes, as sentences, if the replicas agree.
     pub(crate) losses: Vec<String>,
-    /// What is stored under a key.
+    /// The kind of object stored under each key.
     pub(crate) model: Model,
 }
 
 impl Case {
-    /// What a text holds; by default judged by the model that its operations suggest.
+    /// Parses a history. By default, the model is inferred from its operations.
     pub(crate) fn of_text(title: &str, text: &str, model: Option<Model>) -> Result<Self> {
         let found = history::find(text).with_context(|| title.to_owned())?;
         let remarks = found.remarks();
@@ -62,7 +62,7 @@ impl Case {
         })
     }
 
-    /// What the clients of a run have seen up to its cursor.
+    /// The history that the clients of a run have observed up to its cursor.
     pub(crate) fn of_run(
         title: &str,
         scenario: &Scenario,
@@ -100,12 +100,12 @@ impl Case {
         })
     }
 
-    /// Says what is to be known of its file, beside what scripts read.
+    /// Writes the notes about the file to `err`, separate from the output that scripts parse.
     pub(crate) fn remark(&self, err: &mut dyn Write) -> io::Result<()> {
         self.remarks.iter().try_for_each(|remark| writeln!(err, "netsplit: {}: {remark}", self.title))
     }
 
-    /// Only the operations on one key, which then needs no name.
+    /// Restricts the history to one key, which then needs no name.
     pub(crate) fn of_key(mut self, name: Option<&str>) -> Result<Self> {
         let Some(name) = name else { return Ok(self) };
         let is_named = |known: &String| known == name || known.strip_prefix(':') == Some(name);
@@ -120,7 +120,7 @@ impl Case {
         Ok(self)
     }
 
-    /// As exporters want it.
+    /// The history in the form that exporters take.
     pub(crate) fn export_history(&self) -> ExportHistory<'_> {
         ExportHistory {
             history: &self.account.history,
@@ -130,13 +130,13 @@ impl Case {
         }
     }
 
-    /// The lines of the file in which an operation stands, if it came from one.
+    /// The lines on which an operation appears, if it came from a file.
     pub(crate) fn lines(&self, row: Row) -> Option<Lines> {
         self.lines.get(row).copied()
     }
 }
 
-/// A file as the page tells it.
+/// Converts an imported file to the form that the page presents.
 fn account(imported: &Imported) -> Account {
     let clock = match imported.clock {
         Clock::Nanoseconds => naming::Clock::Nanoseconds,

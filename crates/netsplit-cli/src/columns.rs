@@ -1,8 +1,8 @@
-//! A table for people: the first columns are names, the others numbers.
+//! A human-readable table: the first columns are names, and the rest are numbers.
 
 use std::io::{self, Write};
 
-/// Writes rows of equal length; the first `names` columns stand on the left.
+/// Writes rows of equal length. The first `names` columns are left-aligned.
 pub(crate) fn write(rows: &[Vec<String>], names: usize, out: &mut dyn Write) -> io::Result<()> {
     let width = |column: usize| rows.iter().map(|row| row[column].chars().count()).max().unwrap_or(0);
     for row in rows {

@@ -1,13 +1,13 @@
-//! Moments of a run as people write them: `1.5s`, `300ms`, `2m`.
+//! Parses human-readable times in a run: `1.5s`, `300ms`, `2m`.
 
 use netsplit_scenarios::limits;
 use netsplit_sim::time::{NotADuration, SimDuration, SimTime};
 use thiserror::Error;
 
-/// A text that is no time, or more than a run may last.
+/// A string that is not a valid time, or exceeds the maximum length of a run.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Error)]
 pub enum BadTime {
-    /// No number with a unit.
+    /// Not a number with a unit.
     #[error(transparent)]
     NotATime(#[from] NotADuration),
     /// Zero, or too long.
@@ -15,7 +15,7 @@ pub enum BadTime {
     OutOfRange,
 }
 
-/// Reads a time.
+/// Parses a time.
 pub(crate) fn parse(text: &str) -> Result<SimTime, BadTime> {
     let SimDuration(nanos) = text.parse()?;
     if (1..=limits::UNTIL).contains(&nanos) { Ok(SimTime(nanos)) } else { Err(BadTime::OutOfRange) }

@@ -1,4 +1,4 @@
-//! How a command ends: what the shell is told.
+//! Exit statuses and error reporting.
 
 use std::error::Error;
 use std::io::{self, ErrorKind, Write};
@@ -9,23 +9,23 @@ use netsplit_formats::ExportError;
 use netsplit_formats::trace::TraceError;
 use netsplit_sim::run::Stopped;
 
-/// What came of a command. The numbers are part of the interface.
+/// The exit status of a command. The numbers are part of the public interface.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Exit {
-    /// Nothing is wrong.
+    /// Success.
     Fine = 0,
-    /// A property of the protocol, or what was claimed of a history, was violated.
+    /// A protocol property or a consistency claim was violated.
     Violated = 1,
-    /// What was asked for means nothing.
+    /// The arguments or the input are invalid.
     BadUsage = 2,
-    /// The run did not come to its end, or not to what was expected of it, or a search not to its answer.
+    /// The run did not finish or did not meet its expectations, or a search reached no verdict.
     NotAsExpected = 3,
-    /// A replay is not the run that was recorded.
+    /// A replay differs from the recorded run.
     Differs = 4,
 }
 
 impl Exit {
-    /// What came of a claim.
+    /// The exit status for a verdict.
     pub(crate) fn of_verdict(verdict: &Verdict) -> Self {
         match verdict {
             Verdict::Ok(_) => Self::Fine,
@@ -34,7 +34,7 @@ impl Exit {
         }
     }
 
-    /// Both; a violation says the most.
+    /// Combines two statuses. A violation takes precedence.
     pub(crate) fn with(self, other: Self) -> Self {
         match (self, other) {
             (Self::Violated, _) | (_, Self::Violated) => Self::Violated,
@@ -43,7 +43,7 @@ impl Exit {
         }
     }
 
-    /// What a run says of itself; a violation says the most.
+    /// The exit status for a run. A violation takes precedence.
     pub(crate) fn of_run(violated: bool, as_expected: bool) -> Self {
         match (violated, as_expected) {
             (true, _) => Self::Violated,
@@ -59,14 +59,14 @@ impl From<Exit> for ExitCode {
     }
 }
 
-/// Tells an error, with all that led to it.
+/// Prints an error, if there is one, with its chain of causes.
 pub(crate) fn report(done: anyhow::Result<Exit>, err: &mut dyn Write) -> Exit {
     match done {
         Ok(exit) => exit,
-        // Whoever read this has seen enough, as `head` has.
+        // The reader closed the pipe, as `head` does.
         Err(error) if is_closed(&error) => Exit::Fine,
         Err(error) => {
-            // With nobody listening there is nobody to tell.
+            // A failure to write the error cannot be reported anywhere.
             let _ = writeln!(err, "netsplit: {error:#}");
             of_error(&error)
         }
@@ -86,7 +86,7 @@ fn of_error(error: &anyhow::Error) -> Exit {
     }
 }
 
-/// The reason why a run did not go on, if this is one.
+/// The reason why a run stopped, if this error is one.
 fn stopped<'a>(cause: &'a (dyn Error + 'static)) -> Option<&'a Stopped> {
     if let Some(ExportError::Stopped(reason)) = cause.downcast_ref() {
         return Some(reason);
@@ -97,7 +97,7 @@ fn stopped<'a>(cause: &'a (dyn Error + 'static)) -> Option<&'a Stopped> {
     cause.downcast_ref()
 }
 
-/// Help that was asked for is an answer; everything else is bad usage.
+/// Prints a clap error. Requested help counts as success, and anything else as a usage error.
 pub(crate) fn refused(refused: &clap::Error, out: &mut dyn Write, err: &mut dyn Write) -> Exit {
     let text = refused.render();
     if refused.use_stderr() {

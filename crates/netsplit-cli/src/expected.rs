@@ -1,4 +1,4 @@
-//! What a scenario expects of its run, in words, and whether it came.
+//! Describes a scenario's expectations and checks whether its run meets them.
 
 use std::slice;
 
@@ -13,11 +13,11 @@ use netsplit_view::format;
 /// An expectation that was checked.
 pub(crate) struct Checked<'a> {
     expectation: &'a Expectation,
-    /// What the run shows instead; `None` if it is as expected.
+    /// The actual result; `None` if the expectation is met.
     found: Option<String>,
 }
 
-/// Checks expectations against a whole run. The cursor is left anywhere.
+/// Checks expectations against a whole run. Leaves the cursor at an unspecified position.
 pub(crate) fn check<'a>(
     run: &mut dyn Run,
     scenario: &Scenario,
@@ -36,7 +36,7 @@ impl Checked<'_> {
         self.found.is_none()
     }
 
-    /// `✓ election safety holds`, or with a cross what was found instead.
+    /// Formats the result: `✓ election safety holds`, or a cross followed by the actual result.
     pub(crate) fn line(&self) -> String {
         let expected = words(self.expectation);
         match &self.found {

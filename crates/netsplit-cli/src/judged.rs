@@ -1,4 +1,4 @@
-//! A verdict as it is printed: the words of the page, or JSON.
+//! Prints a verdict, in the page's wording or as JSON.
 
 use std::io::{self, Write};
 
@@ -12,7 +12,7 @@ use serde_json::{Value, json};
 
 use crate::case::Case;
 
-/// What a history is, in a line.
+/// Writes a one-line summary of a history.
 pub(crate) fn head(case: &Case, out: &mut dyn Write) -> io::Result<()> {
     let history = &case.account.history;
     let operations = format::count(history.operations().len() as u64, "operation", "operations");
@@ -22,7 +22,7 @@ pub(crate) fn head(case: &Case, out: &mut dyn Write) -> io::Result<()> {
     writeln!(out, "{}: {operations} of {processes}, {faults}, model {}", case.title, case.model.name())
 }
 
-/// What is to be said of a claim.
+/// A claim and its verdict, ready for printing.
 pub(crate) struct Judged<'a> {
     pub(crate) case: &'a Case,
     pub(crate) claim: Consistency,
@@ -30,11 +30,11 @@ pub(crate) struct Judged<'a> {
 }
 
 impl Judged<'_> {
-    /// The verdict as a sentence, and its proof.
+    /// Writes the verdict as a sentence, followed by its proof.
     pub(crate) fn write_to(&self, out: &mut dyn Write) -> io::Result<()> {
         writeln!(out, "{}", self.signed())?;
         let Some(witness) = self.verdict.witness() else { return Ok(()) };
-        // The first reason is in the verdict.
+        // The verdict already includes the first reason.
         for reason in self.proof(witness).iter().skip(1) {
             writeln!(out, "  {}", format::capital(reason))?;
         }
@@ -46,7 +46,7 @@ impl Judged<'_> {
         Ok(())
     }
 
-    /// The verdict as a sentence, with its sign.
+    /// The verdict as a sentence, prefixed with its symbol.
     pub(crate) fn signed(&self) -> String {
         let is_empty = || words::counts(&self.case.account.history).0 == 0;
         let sign = match self.verdict {
@@ -58,7 +58,7 @@ impl Judged<'_> {
         format!("{sign} {}", self.sentence())
     }
 
-    /// Everything, as one JSON object.
+    /// The full result as one JSON object.
     pub(crate) fn json(&self) -> Value {
         let history = &self.case.account.history;
         let (answered, unanswered) = words::counts(history);
@@ -88,7 +88,7 @@ impl Judged<'_> {
         words::proof(&self.case.account, &self.case.account.history, witness)
     }
 
-    /// Where an operation stands in its file.
+    /// The location of an operation in its file.
     fn place(&self, row: Row) -> String {
         match self.case.lines(row) {
             Some(lines) => match lines.returned {

@@ -1,14 +1,14 @@
-//! The command line: runs links, files and scenarios of the gallery, exports them, and replays traces.
+//! The command line: runs links, files and gallery scenarios, exports them, and replays traces.
 //!
-//! | concept | room |
+//! | concept | module |
 //! |---|---|
-//! | what can be asked for | [`arguments`] |
-//! | how a command ends | [`exit`] |
-//! | from a text to a run, a history or solutions | `source`, `target`, `case`, `handed_in`, `marks` |
-//! | running, exporting, replaying, judging, exploring | `command` |
-//! | what is printed | `report`, `judged`, `expected`, `staleness`, `standing_out`, `progress`, `row` |
+//! | commands and options | [`arguments`] |
+//! | exit statuses | [`exit`] |
+//! | turning input into a run, a history or solutions | `source`, `target`, `case`, `handed_in`, `marks` |
+//! | running, exporting, replaying, checking, exploring | `command` |
+//! | output | `report`, `judged`, `expected`, `staleness`, `outliers`, `progress`, `row` |
 //!
-//! Like the page it knows no protocol, and it says what the page says:
+//! Like the page, this crate is independent of any protocol, and it uses the page's wording:
 //!
 //! ```
 //! use netsplit_cli::exit::Exit;
@@ -46,7 +46,7 @@ use clap::Parser;
 use arguments::Arguments;
 use exit::Exit;
 
-/// Does what these words ask for, the program's name first. Answers go to `out`, complaints to `err`.
+/// Runs a command line whose first word is the program name. Results go to `out`, and errors to `err`.
 pub fn run(
     words: impl IntoIterator<Item = impl Into<OsString> + Clone>,
     out: &mut dyn Write,

@@ -1,4 +1,4 @@
-//! The program `netsplit`.
+//! The `netsplit` executable.
 
 use std::env;
 use std::io;

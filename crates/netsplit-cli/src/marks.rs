@@ -1,4 +1,4 @@
-//! What counts of all that a student handed in.
+//! Grades a student's submission.
 
 use netsplit_scenarios::fragment::{Fragment, parse_fragment};
 use netsplit_scenarios::lesson::solution::{Asked, Checked, Report, SolutionError, check};
@@ -7,16 +7,16 @@ use netsplit_scenarios::lesson::student::Student;
 use crate::arguments::SolutionArguments;
 use crate::handed_in::HandedIn;
 
-/// What counts for one goal of one student.
+/// One student's mark for one goal.
 #[derive(Clone, Debug)]
 pub(crate) struct Mark {
-    /// The link that did best.
+    /// The best link.
     pub(crate) link: String,
-    /// What came of it.
+    /// The result of checking that link.
     pub(crate) result: Result<(Report, Checked), SolutionError>,
-    /// Whether the link names this goal, rather than none.
+    /// Whether the link names this goal explicitly.
     is_named: bool,
-    /// How many links were handed in for it.
+    /// The number of links submitted for this goal.
     pub(crate) attempts: usize,
 }
 
@@ -26,7 +26,7 @@ impl Mark {
         self.result.as_ref().is_ok_and(|(_, goal)| goal.counts())
     }
 
-    /// Keeps the better one of two attempts.
+    /// Keeps the better of two attempts.
     fn add_attempt(&mut self, other: Self) {
         let attempts = self.attempts + other.attempts;
         if other.counts() && !self.counts() {
@@ -44,7 +44,8 @@ impl Mark {
 pub(crate) fn of(arguments: &SolutionArguments, student: &HandedIn) -> Vec<Mark> {
     let all = student.links.iter().flat_map(|link| tried(arguments, student, link));
     let (checked, broken): (Vec<Mark>, Vec<Mark>) = all.partition(|mark| mark.result.is_ok());
-    // A link without a goal is looked at for all of them. Beside others it only says which ones it meets.
+    // A link without a goal is checked against all goals. If other links name goals, only the goals that it
+    // meets are reported.
     let any_is_named = checked.iter().any(|mark| mark.is_named);
     let mut best: Vec<Mark> = Vec::new();
     for mark in checked.into_iter().filter(|mark| mark.is_named || mark.counts() || !any_is_named) {
@@ -53,7 +54,7 @@ pub(crate) fn of(arguments: &SolutionArguments, student: &HandedIn) -> Vec<Mark>
             None => best.push(mark),
         }
     }
-    // What a link that cannot be checked was for, nobody knows.
+    // If a link cannot be checked, its intended goal is unknown.
     for mark in broken {
         match best.first_mut() {
             Some(known) => known.add_attempt(mark),
@@ -63,7 +64,7 @@ pub(crate) fn of(arguments: &SolutionArguments, student: &HandedIn) -> Vec<Mark>
     best
 }
 
-/// What came of one link, for each goal that it is about.
+/// Checks one link against each goal that it applies to.
 fn tried(arguments: &SolutionArguments, student: &HandedIn, link: &str) -> Vec<Mark> {
     let fragment = link.split_once('#').map_or(link, |(_, fragment)| fragment);
     let fragment = parse_fragment(fragment);
@@ -89,8 +90,8 @@ fn checked(
     check(fragment, &asked)
 }
 
-/// Whose seed the run has to have: the link's word counts if the file knows the student by it, and the name
-/// otherwise, so that nobody can hand in another one's run.
+/// The student whose seed the run must use: the ID in the link if the file lists it for this student, and
+/// otherwise the student's name. This prevents submitting another student's run.
 fn whose<'a>(student: &'a HandedIn, fragment: &'a Fragment) -> Option<&'a str> {
     let said = fragment.student.as_deref().unwrap_or_default();
     let is_theirs = |id: &String| {

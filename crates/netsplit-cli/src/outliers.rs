@@ -1,14 +1,15 @@
-//! What stands out of a sweep, with the command and the link that show it.
+//! Prints the outliers of a sweep, with the command and link that reproduce each.
 
 use std::io::{self, Write};
 
 use netsplit_explore::sweep::{Outlier, Outliers, Plan};
 use netsplit_view::format;
 
-/// Links of documents that are not in the gallery hold all of them; longer ones are left to `netsplit run`.
+/// A link to a document outside the gallery embeds the whole document. Longer links are omitted in favour of
+/// `netsplit run` with a seed.
 const LONGEST_LINK: usize = 2_000;
 
-/// Tells what stands out of so many seeds.
+/// Prints the outliers of a sweep over `seeds` seeds.
 pub(crate) fn tell(plan: &Plan, seeds: u64, outliers: &Outliers, out: &mut dyn Write) -> io::Result<()> {
     writeln!(out, "{}: {}", plan.name(), format::count(seeds, "seed", "seeds"))?;
     for outlier in outliers.list() {

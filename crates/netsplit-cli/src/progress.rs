@@ -1,4 +1,4 @@
-//! How far a long command is: on a terminal, and only once it has taken a second.
+//! Shows the progress of a long command, only on a terminal and only after one second.
 
 use std::io::{self, IsTerminal, Write};
 use std::time::{Duration, Instant};
@@ -7,10 +7,10 @@ use indicatif::{ProgressBar, ProgressStyle};
 use netsplit_sim::run::Run;
 use netsplit_view::format;
 
-/// Before this nobody wonders.
+/// The delay before progress is shown.
 const PATIENCE: Duration = Duration::from_secs(1);
 
-/// What shows how far a command is. Dropping it clears the line.
+/// A progress indicator. Dropping it clears the line.
 pub(crate) struct Progress {
     begun: Instant,
     on_terminal: bool,
@@ -22,13 +22,13 @@ impl Progress {
         Self { begun: Instant::now(), on_terminal: io::stderr().is_terminal(), bar: None }
     }
 
-    /// A run has gone on.
+    /// Reports that a run has advanced.
     pub(crate) fn moved(&mut self, run: &dyn Run) {
         let events = format::count(run.step().0, "event", "events");
         self.show(run.now().0, run.until().0, &format!("{} of {}, {events}", run.now(), run.until()));
     }
 
-    /// So many of them are done.
+    /// Reports that `done` out of `of` items are finished.
     pub(crate) fn counted(&mut self, done: u64, of: u64, what: &str) {
         let text = format!("{} of {} {what}", format::grouped(done), format::grouped(of));
         self.show(done, of, &text);

@@ -1,4 +1,4 @@
-//! What a run came to, in words: those of the page.
+//! Reports the outcome of a run, in the page's wording.
 
 use std::io::{self, Write};
 
@@ -13,42 +13,42 @@ use netsplit_view::{format, sentence};
 
 use crate::expected::Checked;
 
-/// An event in the sentences of the page.
+/// Describes an event in the page's wording.
 pub(crate) fn tell(run: &dyn Run, event: &Event) -> String {
     sentence::line(run, event).text
 }
 
-/// What a run is called.
+/// The title of a run.
 pub(crate) fn title(record: &RunRecord) -> &str {
     if record.scenario.title.is_empty() { "A run without a title" } else { &record.scenario.title }
 }
 
-/// What a run is called in a line: its name in the gallery, if it has one.
+/// A short name for a run: its gallery name, if it has one.
 pub(crate) fn name(opened: &Opened) -> &str {
     opened.item.map_or_else(|| title(&opened.record), |item| item.path)
 }
 
-/// Says what a diagram does not show, if anything.
+/// Reports what a diagram omits, if anything.
 pub(crate) fn left_out(left_out: &LeftOut, err: &mut dyn Write) -> io::Result<()> {
     left_out.sentence().map_or(Ok(()), |sentence| writeln!(err, "netsplit: {sentence}"))
 }
 
-/// A run at its target, with what was found of it.
+/// A run at its target, with the results of its checks.
 pub(crate) struct Report<'a> {
     pub(crate) opened: &'a Opened,
     pub(crate) run: &'a dyn Run,
-    /// What was checked; nothing before the end of the run.
+    /// The checked expectations; empty before the end of the run.
     pub(crate) checked: &'a [Checked<'a>],
     pub(crate) departure: Option<Departure>,
 }
 
 impl Report<'_> {
-    /// The digest alone, for scripts.
+    /// Writes only the digest, for use in scripts.
     pub(crate) fn digest(&self, out: &mut dyn Write) -> io::Result<()> {
         writeln!(out, "{}", self.run.digest())
     }
 
-    /// Everything there is to say.
+    /// Writes the full report.
     pub(crate) fn whole(&self, out: &mut dyn Write) -> io::Result<()> {
         self.head(out)?;
         writeln!(out)?;

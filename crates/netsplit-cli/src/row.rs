@@ -1,15 +1,15 @@
-//! Rows with commas, as spreadsheets open them.
+//! Writes CSV rows for spreadsheets.
 
 use std::io::{self, Write};
 
-/// One row.
+/// Writes one row.
 pub(crate) fn write(cells: &[&str], out: &mut dyn Write) -> io::Result<()> {
     let mut writer = csv::Writer::from_writer(out);
     writer.write_record(cells.iter().map(|cell| harmless(cell)))?;
     writer.flush()
 }
 
-/// What a spreadsheet would take for a formula is kept from being one: ids and links come from strangers.
+/// Escapes a cell that a spreadsheet would interpret as a formula: IDs and links are untrusted input.
 fn harmless(cell: &str) -> String {
     let formula = cell.starts_with(['=', '+', '-', '@', '\t', '\r']);
     if formula { format!("'{cell}") } else { cell.to_owned() }

@@ -1,4 +1,4 @@
-//! From what a person typed or pasted to a run and the moment it points to, or to a history.
+//! Resolves user input to a run and a position in it, or to a history.
 
 use std::fs::File;
 use std::io::{self, Read, Write};
@@ -13,15 +13,15 @@ use netsplit_scenarios::link::{self, Opened};
 use netsplit_scenarios::links_in_text::first_link;
 use netsplit_scenarios::{code, limits, text};
 
-/// What was found.
+/// The resolved input.
 pub(crate) enum Found {
     /// A run.
     Run(Box<Opened>),
-    /// A client history, still to be read, and what it is called.
+    /// An unparsed client history and its name.
     History { name: String, text: String },
 }
 
-/// Opens a link, a file or a name. What a link says that means nothing is told to `err`.
+/// Opens a link, a file or a gallery name. Warnings about meaningless parts of a link go to `err`.
 pub(crate) fn open(what: &str, err: &mut dyn Write) -> Result<Opened> {
     match text(what, limits::DOCUMENT_BYTES)? {
         Some((name, text)) if code::is_named_so(&name) => protocol(&text).context(name),
@@ -30,12 +30,12 @@ pub(crate) fn open(what: &str, err: &mut dyn Write) -> Result<Opened> {
     }
 }
 
-/// A protocol that is a text, run by five servers.
+/// Opens a protocol script, to be run on five servers.
 fn protocol(text: &str) -> Result<Opened> {
     Ok(link::load_text(&Fragment::default(), &code::document(text, 5))?)
 }
 
-/// The same, or reads a file with a history.
+/// Like `open`, but also accepts a history file.
 pub(crate) fn find(what: &str, err: &mut dyn Write) -> Result<Found> {
     let Some((name, text)) = text(what, BYTES)? else {
         return Ok(Found::Run(Box::new(elsewhere(what.trim(), err)?)));
@@ -56,7 +56,7 @@ pub(crate) fn find(what: &str, err: &mut dyn Write) -> Result<Found> {
     }
 }
 
-/// What a file or standard input holds, with its name; `None` if this is neither.
+/// The name and contents of a file or of standard input; `None` if `what` is neither.
 fn text(what: &str, most: usize) -> Result<Option<(String, String)>> {
     let what = what.trim();
     if what != "-" && !Path::new(what).is_file() {
@@ -66,19 +66,19 @@ fn text(what: &str, most: usize) -> Result<Option<(String, String)>> {
     Ok(Some((name.to_owned(), read(Path::new(what), Some(most)).with_context(|| name.to_owned())?)))
 }
 
-/// The text of a file, or of standard input if its name is `-`, whatever program saved it.
+/// Reads a file, or standard input if the path is `-`, and decodes it regardless of which program saved it.
 pub(crate) fn read(path: &Path, most: Option<usize>) -> Result<String> {
     let input: Box<dyn Read> =
         if path == Path::new("-") { Box::new(io::stdin()) } else { Box::new(File::open(path)?) };
-    // A byte more than allowed is enough to refuse a text, and some ways to save one take two bytes a letter.
+    // One byte over the limit is enough to reject the input, and some encodings use two bytes per character.
     let most = most.map_or(u64::MAX, |most| 2 * (most as u64 + 1));
     let mut bytes = Vec::new();
     input.take(most).read_to_end(&mut bytes)?;
     Ok(text::decode(&bytes)?.into_owned())
 }
 
-/// Opens what a file holds: a scenario or a run, of a trace the run that it records, where that ended, or a link in
-/// a mail or a picture.
+/// Opens the contents of a file: a scenario, a run, a trace (whose run opens where the trace ended), or a
+/// link in an email or an image.
 fn document(text: &str, err: &mut dyn Write) -> Result<Opened> {
     match Content::of(text) {
         Content::Document => {}
@@ -96,7 +96,7 @@ fn document(text: &str, err: &mut dyn Write) -> Result<Opened> {
     Ok(link::load_text(&Fragment::default(), text)?)
 }
 
-/// A link or a name.
+/// Opens a link or a gallery name.
 fn elsewhere(what: &str, err: &mut dyn Write) -> Result<Opened> {
     let Some(fragment) = fragment_of(what) else {
         return link::load(&named(what)?).with_context(|| format!("there is no file {what}"));
@@ -107,12 +107,12 @@ fn elsewhere(what: &str, err: &mut dyn Write) -> Result<Opened> {
     Ok(opened)
 }
 
-/// What a link asks of its run, if this is a link that asks something.
+/// The question in a link, if `what` is a link that has one.
 pub(crate) fn question(what: &str) -> Option<String> {
     parse_fragment(&fragment_of(what.trim())?).ok()?.take_question()
 }
 
-/// The fragment, if this is a link, whole or without its beginning.
+/// The fragment, if `what` is a full link or a bare fragment.
 fn fragment_of(what: &str) -> Option<String> {
     let link = first_link(what);
     if let Some((_, fragment)) = link.as_deref().unwrap_or(what).split_once('#') {
@@ -125,7 +125,7 @@ fn fragment_of(what: &str) -> Option<String> {
     }
 }
 
-/// A name of the gallery, with its revision or without: `raft/minority-leader@1`.
+/// Parses a gallery name with an optional revision: `raft/minority-leader@1`.
 fn named(what: &str) -> Result<Fragment> {
     let mut fragment = Fragment::default();
     let (path, revision) = match what.split_once('@') {

@@ -1,4 +1,4 @@
-//! Bounded staleness in words and tables.
+//! Prints bounded-staleness results as text and tables.
 
 use std::io::{self, Write};
 
@@ -11,7 +11,7 @@ use netsplit_explore::typed;
 use netsplit_sim::time::SimDuration;
 use netsplit_view::format;
 
-/// One table of the paper, with what was sampled. Says whether all of it fits.
+/// Prints one of the paper's tables with the sampled values. Returns whether all are within tolerance.
 pub(crate) fn table(table: &Table, seen: &[Seen], out: &mut dyn Write) -> io::Result<bool> {
     head(table, seen.first().map_or(0, Seen::trials), true, out)?;
     let mut fits = true;
@@ -29,7 +29,7 @@ pub(crate) fn table(table: &Table, seen: &[Seen], out: &mut dyn Write) -> io::Re
     Ok(fits)
 }
 
-/// The same as the protocol has it: the trials of each row at t = 0, and those of each probability.
+/// Like `table`, but for trials run through the protocol: each row at t = 0, and each probability.
 pub(crate) fn protocol_table(
     table: &Table,
     rows: &[Witnessed],
@@ -76,7 +76,7 @@ fn visible(row: &Row, t: &Compared, seen: &Seen) -> String {
     format!("{:7.3} {interval:15} {printed:>10}  {converged:>9}  {}", t.seen, judged(t)).trim_end().to_owned()
 }
 
-/// `±3 % ok`: how near it must be, and whether it is.
+/// Formats the tolerance and whether it is met: `±3 % ok`.
 fn judged(compared: &Compared) -> String {
     let mark = if compared.fits() { "ok" } else { "OFF" };
     match compared.tolerance {
@@ -86,7 +86,7 @@ fn judged(compared: &Compared) -> String {
     }
 }
 
-/// P(consistent) of R = W = 1.
+/// Prints P(consistent) for R = W = 1.
 fn probable(probability: &Probability, compared: &Compared, out: &mut dyn Write) -> io::Result<bool> {
     let above = if probability.at_least { "above " } else { "" };
     let tolerance = match compared.tolerance {
@@ -102,7 +102,7 @@ fn probable(probability: &Probability, compared: &Compared, out: &mut dyn Write)
     Ok(compared.fits())
 }
 
-/// What explains the differences.
+/// Prints notes that explain the differences from the paper.
 pub(crate) fn notes(out: &mut dyn Write) -> io::Result<()> {
     writeln!(
         out,
@@ -113,7 +113,7 @@ the .1 % of the column."
     )
 }
 
-/// Any store, sampled.
+/// Prints the sampled results for a custom store.
 pub(crate) fn store(
     setting: &Setting,
     t: &[SimDuration],
@@ -128,7 +128,7 @@ pub(crate) fn store(
     writeln!(out, "99.9 % of reads see it from {value:.3} ms on ({low:.3} to {high:.3} with 95 % confidence)")
 }
 
-/// Any store, through the protocol, at each t.
+/// Prints the results for a custom store run through the protocol, at each t.
 pub(crate) fn protocol_store(
     setting: &Setting,
     witnessed: &[(SimDuration, Witnessed)],

@@ -9,7 +9,7 @@ use netsplit_sim::time::SimTime;
 
 use crate::progress::Progress;
 
-/// Where the cursor is to stand.
+/// The target position of the cursor.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) enum Target {
     /// At the end of the run.
@@ -20,11 +20,11 @@ pub(crate) enum Target {
     Link(Position),
 }
 
-/// How far a run moves before somebody may be told of it.
+/// The number of events between progress reports.
 const SLICE: u32 = 20_000;
 
 impl Target {
-    /// What the arguments and the link ask for. The record follows them.
+    /// Determines the target from the arguments and the link, and updates the record to match.
     pub(crate) fn settle(seed: Option<u64>, until: Option<SimTime>, opened: &mut Opened) -> Self {
         let own_seed = seed.is_none_or(|seed| seed == opened.record.scenario.seed);
         if let Some(seed) = seed {
@@ -33,7 +33,7 @@ impl Target {
         if let Some(until) = until {
             if until > opened.record.scenario.until {
                 opened.record.scenario.until = until;
-                // What was expected of a shorter run.
+                // The expectations applied to the shorter run.
                 opened.record.expect.clear();
             }
             return Self::Time(until);
@@ -41,15 +41,15 @@ impl Target {
         if own_seed && points_somewhere(opened) { Self::Link(opened.position.clone()) } else { Self::End }
     }
 
-    /// A run at the target.
+    /// Opens the run and advances it to the target.
     pub(crate) fn run(mut self, opened: &Opened) -> Anyhow<Box<dyn Run>> {
         let mut run = open(&opened.record)?;
         self.reach(opened, &mut *run, &mut Progress::begin())?;
         Ok(run)
     }
 
-    /// Moves a run that stands at its boot to the target. A run that may differ from what the author of its
-    /// link saw need not have the step that the link names; the target is its time then.
+    /// Advances a freshly booted run to the target. If the run may differ from the one that the link's author
+    /// saw, the link's step may not exist, in which case the link's time is used.
     pub(crate) fn reach(
         &mut self,
         opened: &Opened,
@@ -74,14 +74,15 @@ impl Target {
     }
 }
 
-/// Whether a link says a moment. Where the page opens a scenario is none: there its story only begins.
+/// Whether a link specifies a position. The time at which the page opens a scenario does not count, because
+/// that is only where the scenario starts to get interesting.
 fn points_somewhere(opened: &Opened) -> bool {
     let opens = opened.record.scenario.opens;
     let micros = opened.position.micros.filter(|micros| opens == SimTime::ZERO || *micros != opens.0 / 1_000);
     micros.is_some() || opened.position.step.is_some()
 }
 
-/// As the page does: everything up to the end of that microsecond, and the step wins over the time.
+/// Seeks as the page does: a time includes its entire microsecond, and a step takes precedence over a time.
 fn go_to(run: &mut dyn Run, position: &Position, progress: &mut Progress) -> Result<(), Stopped> {
     if let Some(micros) = position.micros {
         forward(run, SimTime(micros.saturating_mul(1_000).saturating_add(999)), progress)?;

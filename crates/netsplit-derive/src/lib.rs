@@ -1,5 +1,5 @@
-//! `#[derive(Encode)]` and `#[derive(Footprint)]`: what the kernel asks of every state and message, read off its
-//! fields. `netsplit-sim` has the traits, and passes these derives on under the same names.
+//! `#[derive(Encode)]` and `#[derive(Footprint)]`: derives the traits that the kernel requires of every state
+//! and message. `netsplit-sim` defines the traits and re-exports these derives under the same names.
 #![warn(missing_docs)]
 
 use proc_macro::TokenStream;
@@ -7,8 +7,8 @@ use proc_macro2::TokenStream as Tokens;
 use quote::{format_ident, quote};
 use syn::{Attribute, Data, DeriveInput, Error, Fields, Ident, Member, Path, parse_macro_input, parse_quote};
 
-/// Writes a struct as its fields, one after the other, and an enum as the number of its variant, of which the first is
-/// zero, and then its fields. A field marked `#[encode(skip)]` is not written: it follows from the others.
+/// Encodes a struct as its fields in order, and an enum as its zero-based variant index followed by its
+/// fields. A field marked `#[encode(skip)]` is omitted, because it can be derived from the others.
 #[proc_macro_derive(Encode, attributes(encode))]
 pub fn encode(input: TokenStream) -> TokenStream {
     let input = parse_macro_input!(input as DeriveInput);
@@ -35,8 +35,8 @@ pub fn encode(input: TokenStream) -> TokenStream {
     implemented(input, &path, &method)
 }
 
-/// Sums up what the fields hold on the heap. Each is compared with that of the other value, so that what both share
-/// counts once.
+/// Sums the heap usage of the fields. Each field is compared with the same field of the other value, so that
+/// shared data counts once.
 #[proc_macro_derive(Footprint)]
 pub fn footprint(input: TokenStream) -> TokenStream {
     let input = parse_macro_input!(input as DeriveInput);
@@ -65,24 +65,24 @@ pub fn footprint(input: TokenStream) -> TokenStream {
     implemented(input, &path, &method)
 }
 
-/// The fields that are written.
+/// The fields that are encoded.
 fn encoded(fields: &Fields) -> impl Iterator<Item = Member> {
     let is_skipped = |field: &syn::Field| field.attrs.iter().any(is_skip);
     fields.members().zip(fields).filter(move |(_, field)| !is_skipped(field)).map(|(member, _)| member)
 }
 
-/// Whether it says `#[encode(skip)]`. With any other word the field is written.
+/// Whether the attribute is `#[encode(skip)]`. With any other argument, the field is encoded.
 fn is_skip(attribute: &Attribute) -> bool {
     attribute.path().is_ident("encode") && attribute.parse_args::<Ident>().is_ok_and(|word| word == "skip")
 }
 
-/// Matches a variant, and the names that its fields have then.
+/// A pattern that matches a variant, and the names that it binds the fields to.
 fn pattern(variant: &Ident, whose: &str, members: &[Member]) -> (Tokens, Vec<Ident>) {
     let names: Vec<Ident> = (0..members.len()).map(|place| format_ident!("{whose}_{place}")).collect();
     (quote!(Self::#variant { #(#members: #names,)* .. }), names)
 }
 
-/// The trait for this type, whose own parameters have to have it as well.
+/// Implements the trait for this type, adding it as a bound to each type parameter.
 fn implemented(mut input: DeriveInput, path: &Path, method: &Tokens) -> TokenStream {
     for parameter in input.generics.type_params_mut() {
         parameter.bounds.push(parse_quote!(#path));

@@ -1,4 +1,4 @@
-//! A delay model made ready for many draws: the inverse of its distribution, one random number a draw.
+//! A delay model prepared for bulk sampling: its inverse distribution function, with one random number per sample.
 
 use netsplit_sim::latency::Delay;
 use netsplit_sim::random::Draw;
@@ -9,19 +9,19 @@ use crate::transform::{Logarithm, Power, unit};
 
 /// No single delay exceeds an hour, as in the kernel.
 const LONGEST: f64 = 3.6e12;
-/// What a number stretched to its part of a mixture never falls below.
+/// The lower bound of a random number after it is rescaled to its mixture component.
 const LEAST: f64 = f64::EPSILON / 4.0;
 
-/// A delay, ready to be drawn in nanoseconds. Unlike [`Delay::sample`], which may take several numbers from
-/// its generator, a draw is a function of one: the inverse transform.
+/// A delay model prepared for sampling in nanoseconds. Unlike [`Delay::sample`], which may consume several
+/// random numbers, it maps a single number through the inverse transform.
 #[derive(Clone)]
 pub struct Curve {
     parts: Vec<Part>,
     logarithm: Logarithm,
 }
 
-/// One component of a mixture. It is meant where the random number lies below `below` and not below those
-/// before; stretched, that number is uniform in (0, 1) again.
+/// One component of a mixture. The first component whose `below` exceeds the random number is selected. The
+/// number is then rescaled to be uniform in (0, 1) again.
 #[derive(Clone)]
 struct Part {
     below: f64,
@@ -42,7 +42,7 @@ enum Shape {
         mean: f64,
     },
     Pareto(Power),
-    /// A Pareto with a tail too heavy for the series of [`Power`]: scale and 1/α.
+    /// A Pareto distribution whose tail is too heavy for the series in [`Power`]: scale and 1/α.
     Heavy {
         scale: f64,
         power: f64,
@@ -55,7 +55,7 @@ enum Shape {
 }
 
 impl Curve {
-    /// Makes a model ready.
+    /// Prepares a model for sampling.
     pub fn new(delay: &Delay) -> Self {
         let single = [(1, delay.clone())];
         let models = if let Delay::Mixture(parts) = delay { &parts[..] } else { &single };
@@ -71,14 +71,14 @@ impl Curve {
         Self { parts, logarithm: Logarithm::new() }
     }
 
-    /// Fills `out` with draws, in nanoseconds.
+    /// Fills `out` with samples, in nanoseconds.
     pub fn fill(&self, draw: &mut Draw, out: &mut [f64]) {
         for value in out {
             *value = self.at(unit(draw.next_u64()));
         }
     }
 
-    /// The value at a number in (0, 1).
+    /// Maps a number in (0, 1) to a delay.
     #[inline(always)]
     fn at(&self, number: f64) -> f64 {
         let Some(part) = self.parts.iter().find(|part| number < part.below).or(self.parts.last()) else {
@@ -108,7 +108,7 @@ impl Shape {
                 let heavy = Self::Heavy { scale: nanos(*scale), power };
                 Power::new(nanos(*scale), power).map_or(heavy, Self::Pareto)
             }
-            // Documents and typed legs have no mixtures of mixtures; the heaviest part stands for one.
+            // Documents and typed legs have no nested mixtures. If one occurs, its heaviest component is used.
             Delay::Mixture(parts) => parts
                 .iter()
                 .max_by_key(|(weight, _)| *weight)
@@ -132,7 +132,7 @@ impl Shape {
     }
 }
 
-/// Measured quantiles, joined by straight lines.
+/// Interpolates linearly between measured quantiles.
 fn measured(points: &[(u32, SimDuration)], number: f64) -> f64 {
     let at = number * 1e6;
     let after = points.partition_point(|(parts, _)| f64::from(*parts) < at);
@@ -181,7 +181,7 @@ mod tests {
         simple.into_iter().chain([mixture]).collect()
     }
 
-    /// The kernel draws the same models in its own way; the quantiles agree.
+    /// The kernel samples the same models by a different method; the quantiles must agree.
     #[test]
     fn the_curve_of_every_model_is_that_of_the_kernel() {
         for model in models() {

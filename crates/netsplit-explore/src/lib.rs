@@ -1,18 +1,18 @@
-//! Many runs, and what they have in common: bounded staleness, sweeps over seeds.
+//! Statistics over many runs: bounded staleness and sweeps over seeds.
 //!
-//! | concept | room |
+//! | concept | module |
 //! |---|---|
-//! | delays as people type them | [`typed`] |
-//! | a delay ready for many draws | [`curve`] |
-//! | how often which length of time was seen | [`tally`] |
+//! | a text syntax for delays | [`typed`] |
+//! | a delay prepared for bulk sampling | [`curve`] |
+//! | a histogram of durations | [`tally`] |
 //! | how soon a read sees a write | [`pbs`] |
 //! | how many versions behind a read may be | [`k_staleness`] |
 //! | how often a majority is up | [`renewals`] |
-//! | queues, by formula and measured | [`queueing`] |
-//! | one scenario under many seeds | [`sweep`] |
+//! | queues, predicted and measured | [`queueing`] |
+//! | one scenario with many seeds | [`sweep`] |
 //!
-//! Nothing here feeds back into a run, so that floats are fine; but they are portable, so that the page and
-//! the command line show the same digits:
+//! Nothing here feeds back into a run, so floating point is allowed. The arithmetic is still portable, so
+//! that the page and the command line show the same digits:
 //!
 //! ```
 //! use netsplit_explore::pbs::sampler::Sampler;

@@ -1,6 +1,6 @@
 //! The quantile of the normal distribution, by Wichura's algorithm AS 241 (PPND16, about 16 digits).
 
-/// Near the middle, a quotient of polynomials in 0.180625 − q².
+/// The central region: a rational function of 0.180625 − q².
 const MIDDLE: Quotient = Quotient(
     [
         3.387_132_872_796_366_5,
@@ -24,7 +24,7 @@ const MIDDLE: Quotient = Quotient(
     ],
 );
 
-/// In the flanks, in √(−ln p) − 1.6.
+/// The intermediate region: a rational function of √(−ln p) − 1.6.
 const FLANK: Quotient = Quotient(
     [
         1.423_437_110_749_683_5,
@@ -48,7 +48,7 @@ const FLANK: Quotient = Quotient(
     ],
 );
 
-/// In the tails, in √(−ln p) − 5.
+/// The tails: a rational function of √(−ln p) − 5.
 const TAIL: Quotient = Quotient(
     [
         6.657_904_643_501_103,
@@ -81,7 +81,7 @@ impl Quotient {
     }
 }
 
-/// The value below which a standard normal number lies with this probability, in (0, 1).
+/// The inverse of the standard normal distribution function, for a probability in (0, 1).
 pub(crate) fn quantile(probability: f64) -> f64 {
     let from_middle = probability - 0.5;
     if (-0.425..=0.425).contains(&from_middle) {

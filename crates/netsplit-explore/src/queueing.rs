@@ -1,5 +1,5 @@
-//! The M/M/c queue: requests arrive at random, each takes an exponential time, and c workers share one queue. What the
-//! formulas say of it, and what a server of the simulator does.
+//! The M/M/c queue: requests arrive at random, service times are exponential, and c workers share one queue.
+//! Provides both the analytical predictions and measurements of a simulated server.
 
 use std::collections::BTreeMap;
 
@@ -13,34 +13,34 @@ use netsplit_sim::run::{Progress, Stopped};
 use serde_json::json;
 use thiserror::Error;
 
-/// One such queue.
+/// An M/M/c queue.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Queue {
-    /// c, at least one.
+    /// c: the number of workers, at least one.
     pub workers: u32,
     /// ρ: the share of the time that a worker is busy, between 0 and 1.
     pub utilisation: f64,
 }
 
-/// How requests fare. Times are multiples of the mean service time.
+/// Waiting statistics. Times are multiples of the mean service time.
 #[derive(Clone, Copy, Debug, PartialEq)]
 #[non_exhaustive]
 pub struct Waits {
-    /// The share that finds every worker busy.
+    /// The share of requests that find every worker busy.
     pub delayed: f64,
     /// The mean time in the queue.
     pub mean_wait: f64,
-    /// The time in the system, queue and work, that one in a hundred exceeds.
+    /// The 99th percentile of the time in the system (queueing plus service).
     pub p99: f64,
 }
 
-/// Why a queue was not measured.
+/// Why a queue could not be measured.
 #[derive(Debug, Error)]
 pub enum NotMeasured {
-    /// Its numbers are beyond what a run may have.
+    /// The parameters exceed the limits of a run.
     #[error(transparent)]
     Refused(#[from] OpenError),
-    /// Its run did not end.
+    /// The run did not finish.
     #[error(transparent)]
     Stopped(#[from] Stopped),
 }
@@ -49,14 +49,14 @@ pub enum NotMeasured {
 const GAP: u64 = 1_000_000;
 
 impl Queue {
-    /// By Erlang's C formula.
+    /// Predicts the statistics with Erlang's C formula.
     pub fn predicted(self) -> Waits {
         let workers = f64::from(self.workers);
         let offered = workers * self.utilisation;
         let blocked =
             (1..=self.workers).fold(1.0, |fewer, k| offered * fewer / (f64::from(k) + offered * fewer));
         let delayed = blocked / (1.0 - self.utilisation * (1.0 - blocked));
-        // Whoever waits, waits for an exponential time of this rate.
+        // For a request that has to wait, the waiting time is exponential with this rate.
         let rate = workers - offered;
         let longer_than = |t: f64| {
             let spread = if (rate - 1.0).abs() < 1e-9 {
@@ -73,7 +73,7 @@ impl Queue {
         Waits { delayed, mean_wait: delayed / rate, p99 }
     }
 
-    /// In a run with so many requests.
+    /// Measures the statistics in a run of `requests` requests.
     pub fn measured(self, requests: u32, seed: u64) -> Result<Waits, NotMeasured> {
         let service = GAP as f64 * f64::from(self.workers) * self.utilisation;
         let mut run = open(&self.record(service as u64, requests, seed)?)?;
@@ -99,7 +99,8 @@ impl Queue {
         })
     }
 
-    /// One server that only answers reads. Its client gives each up at once, so that arrivals never depend on answers.
+    /// A scenario with one server that only answers reads. The client gives up on each request immediately,
+    /// so that arrivals never depend on responses.
     fn record(self, service: u64, requests: u32, seed: u64) -> Result<RunRecord, OpenError> {
         let exponential = |mean| json!({ "shifted_exponential": { "min": 0, "mean": mean } });
         let reads = json!({ "start": 0, "gap": exponential(GAP), "keys": 1, "reads": limits::PPM, "count": requests });

@@ -1,5 +1,5 @@
-//! How often a majority is up when each server fails and is repaired independently of the others: renewal
-//! processes of exponential up and down times, and the closed form of what they come to.
+//! How often a majority is up when servers fail and are repaired independently: a simulation of renewal
+//! processes with exponential up and down times, and the corresponding closed form.
 
 use netsplit_sim::id::NodeId;
 use netsplit_sim::random::{Draw, Purpose, Stream};
@@ -7,31 +7,31 @@ use netsplit_sim::time::SimDuration;
 
 use crate::transform::{Logarithm, unit};
 
-/// Servers that fail and come back.
+/// Servers that fail and recover.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Renewals {
-    /// How many there are.
+    /// The number of servers.
     pub servers: u8,
-    /// How long one stays up, on average.
+    /// The mean time that a server stays up.
     pub up: SimDuration,
-    /// How long one stays down, on average.
+    /// The mean time that a server stays down.
     pub down: SimDuration,
 }
 
-/// What a simulated while came to.
+/// The result of a simulation.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Availability {
     /// The share of the time in which a majority was up.
     pub share: f64,
-    /// The standard error of that share, from how the parts of the while differ.
+    /// The standard error of that share, estimated from the variation between batches.
     pub error: f64,
 }
 
-/// Parts of a simulated while whose shares give its standard error.
+/// The number of batches that the simulated period is split into to estimate the standard error.
 const PARTS: u64 = 50;
 
 impl Renewals {
-    /// The probability that one server is down at some moment.
+    /// The probability that a server is down at a given moment.
     pub fn down_probability(self) -> f64 {
         let (up, down) = (self.up.0 as f64, self.down.0 as f64);
         down / (up + down)
@@ -42,8 +42,8 @@ impl Renewals {
         majority(self.servers, self.down_probability())
     }
 
-    /// Simulates so many failures of each server on average. Every server has its own randomness, so one
-    /// more server changes nothing about the others.
+    /// Simulates an average of `failures` failures per server. Each server has its own random stream, so
+    /// adding a server does not affect the others.
     pub fn simulate(self, failures: u64, seed: u64) -> Availability {
         let cycle = self.up.0 as f64 + self.down.0 as f64;
         let part = cycle * failures as f64 / PARTS as f64;
@@ -53,7 +53,7 @@ impl Renewals {
         shares(&changes, self.servers, part)
     }
 
-    /// When a server that is up at first goes down and comes back, up to the end.
+    /// The times up to `end` at which a server, initially up, fails and recovers.
     fn changes(self, server: u8, end: f64, seed: u64) -> Vec<(f64, bool)> {
         let (means, logarithm) = ([self.down, self.up].map(|mean| mean.0 as f64), Logarithm::new());
         let stream = Stream::Node(NodeId::server(u16::from(server)));
@@ -68,7 +68,7 @@ impl Renewals {
     }
 }
 
-/// The share of each part in which a majority was up, condensed.
+/// Computes the mean and standard error of the share of each batch in which a majority was up.
 fn shares(changes: &[(f64, bool)], servers: u8, part: f64) -> Availability {
     let mut up_time = vec![0.0; PARTS as usize];
     let (mut up, mut since) = (servers, 0.0);
@@ -86,7 +86,7 @@ fn shares(changes: &[(f64, bool)], servers: u8, part: f64) -> Availability {
     Availability { share, error: libm::sqrt(variance / count) }
 }
 
-/// Adds an interval to the parts that it lies in.
+/// Adds an interval to the batches that it overlaps.
 fn spread(parts: &mut [f64], from: f64, to: f64, width: f64) {
     let first = (from / width) as usize;
     for (index, time) in parts.iter_mut().enumerate().skip(first) {
@@ -113,7 +113,7 @@ pub fn majority(servers: u8, p: f64) -> f64 {
 mod tests {
     use super::{Renewals, SimDuration, majority};
 
-    /// The table: N, and the availability for p = .01, .05 and .1.
+    /// Reference values: N, and the availability for p = .01, .05 and .1.
     const TABLE: [(u8, [f64; 3]); 3] = [
         (3, [0.999_702, 0.992_75, 0.972]),
         (5, [0.999_990_149_4, 0.998_841_875_0, 0.991_44]),
@@ -137,7 +137,7 @@ mod tests {
                 let down = SimDuration::from_secs(60);
                 let up = SimDuration((60e9 * (1.0 - p) / p) as u64);
                 let seen = Renewals { servers, up, down }.simulate(200_000, 11);
-                // Where failures of a majority are so rare that hardly one is seen, the error is not known.
+                // If the loss of a majority is so rare that it is hardly ever observed, the standard error is unknown.
                 let tolerance = 4.0 * seen.error + 2e-7;
                 assert!(
                     (seen.share - expected).abs() < tolerance,

@@ -1,41 +1,41 @@
-//! Vector clocks over events: who comes before whom, through session order, reads-from and further edges.
+//! Vector clocks over events: the happens-before relation given by session order, reads-from and forced edges.
 
 use std::sync::Arc;
 
 use super::events::{EventId, Events};
 
-/// One event comes before another although neither their session nor a read of the one by the other says so.
+/// An ordering edge between two events that follows from neither session order nor reads-from.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) struct Forced {
     pub first: EventId,
     pub then: EventId,
-    /// The read that tells.
+    /// The read that forces the edge.
     pub read: EventId,
     pub how: How,
 }
 
-/// What a read tells.
+/// How a read forces an edge.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum How {
-    /// `first` had come before the read, which returned what `then` wrote.
+    /// `first` preceded the read, which returned the value that `then` wrote.
     Hidden,
-    /// `first`, the read itself, returned what `then` replaced.
+    /// `first` is the read itself, and `then` overwrote the value that it returned.
     Replaced,
 }
 
-/// For each event, how many events of each chain come before it or are it.
+/// For each event, the number of events in each chain that precede or equal it.
 pub(crate) struct Clocks {
     events: Arc<Events>,
     counts: Vec<u32>,
 }
 
-/// Events each of which comes before the next, and the last before the first.
+/// A cycle: each event precedes the next, and the last precedes the first.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct Circle(pub Vec<EventId>);
 
 impl Clocks {
-    /// The clocks of the events that `within` names, over session order, reads-from and the forced edges
-    /// among them; or a circle, if there is one.
+    /// Computes the clocks of the events selected by `within` from session order, reads-from and the forced
+    /// edges among them. Fails with a cycle if there is one.
     pub fn new(events: &Arc<Events>, within: &[bool], forced: &[Forced]) -> Result<Self, Circle> {
         let before = Before::new(events, forced);
         let order = order(&before, within)?;
@@ -54,7 +54,7 @@ impl Clocks {
         Ok(Self { events: events.clone(), counts })
     }
 
-    /// How many events of a chain come before an event or are it.
+    /// The number of events in `chain` that precede or equal `event`.
     pub fn count(&self, event: EventId, chain: usize) -> u32 {
         self.counts[event * self.events.chains.len() + chain]
     }
@@ -65,12 +65,12 @@ impl Clocks {
         first != then && self.count(then, event.chain) >= event.at
     }
 
-    /// Which events come before `event` or are it.
+    /// Flags the events that precede or equal `event`.
     pub fn past(&self, event: EventId) -> Vec<bool> {
         (0..self.events.all.len()).map(|other| other == event || self.precedes(other, event)).collect()
     }
 
-    /// Of each chain the last write to a key that comes before `event`.
+    /// For each chain, the last write to the key of `event` that precedes `event`.
     pub fn last_writes(&self, event: EventId) -> impl Iterator<Item = EventId> {
         let chains = self.events.writes.get(&self.events.all[event].key).into_iter().flatten();
         chains.filter_map(move |(chain, writes)| {
@@ -81,7 +81,7 @@ impl Clocks {
     }
 }
 
-/// What comes right before each event.
+/// The immediate predecessors of each event.
 struct Before<'a> {
     events: &'a Events,
     forced: Vec<Vec<EventId>>,
@@ -99,7 +99,7 @@ impl<'a> Before<'a> {
     }
 }
 
-/// How far the walk has come with an event.
+/// The state of an event in the depth-first traversal.
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum Seen {
     Not,
@@ -107,11 +107,11 @@ enum Seen {
     Done,
 }
 
-/// The events in an order in which each comes after its predecessors.
+/// Sorts the events topologically.
 fn order(before: &Before<'_>, within: &[bool]) -> Result<Vec<EventId>, Circle> {
     let mut seen = vec![Seen::Not; within.len()];
     let mut order = Vec::new();
-    // The way back from an event, each with how many of its predecessors have been looked at.
+    // The path back from an event. Each entry counts the predecessors visited so far.
     let mut way: Vec<(EventId, usize)> = Vec::new();
     for start in (0..within.len()).filter(|event| within[*event]) {
         if seen[start] == Seen::Not {
@@ -139,7 +139,7 @@ fn order(before: &Before<'_>, within: &[bool]) -> Result<Vec<EventId>, Circle> {
     Ok(order)
 }
 
-/// The way back has come to an event that it had passed.
+/// Extracts the cycle when the traversal reaches an event that is already on its path.
 fn circle(way: &[(EventId, usize)], passed: EventId) -> Circle {
     let start = way.iter().position(|(event, _)| *event == passed).unwrap_or(0);
     Circle(way[start..].iter().rev().map(|(event, _)| *event).collect())

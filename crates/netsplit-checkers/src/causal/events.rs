@@ -1,4 +1,4 @@
-//! A history of reads and writes as events: who came before whom in a session, and who read from whom.
+//! A history of reads and writes as events, related by session order and reads-from.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -6,19 +6,19 @@ use crate::history::{History, Key, Operation, Outcome, Request, Row, Value};
 use crate::session::Sessions;
 use crate::verdict::Stopped;
 
-/// Position of an event among the events.
+/// The index of an event.
 pub(crate) type EventId = usize;
 
-/// What an event read.
+/// The origin of the value that an event read.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) enum Source {
-    /// It read nothing, or nobody recorded what.
+    /// The event read nothing, or the value was not recorded.
     Unread,
     /// The initial value.
     Initial,
-    /// What these writes left: one, or several side by side.
+    /// The value of one write, or the sibling values of several.
     Writes(Vec<EventId>),
-    /// A value that nobody wrote.
+    /// A value that was never written.
     Nobody,
 }
 
@@ -26,42 +26,42 @@ pub(crate) enum Source {
 #[derive(Clone, Debug)]
 pub(crate) struct Event {
     pub row: Row,
-    /// Events of one chain follow one another. A session is one chain, and each of its operations of unknown
-    /// outcome that others came after is a chain of its own, for it may have happened after them.
+    /// The events of a chain are totally ordered. A session is one chain, but an operation of unknown outcome
+    /// that has successors gets a chain of its own, because it may have taken effect after them.
     pub chain: usize,
-    /// Its place in its chain, from 1 on.
+    /// The 1-based position in the chain.
     pub at: u32,
-    /// The event of its session that came before it.
+    /// The previous event in the same session.
     pub previous: Option<EventId>,
     pub key: Key,
     pub source: Source,
     pub writes: bool,
-    /// Whether it was answered. Else it is known to have happened only because somebody read from it.
+    /// Whether the operation was answered. If not, it is known to have taken effect only because its value was read.
     pub happened: bool,
 }
 
-/// The events of a history. Left out is what failed, reads that nobody saw returning, and writes of unknown
-/// outcome that nobody read: they may not have happened, and if they did nothing tells.
+/// The events of a history. Omits failed operations, reads without a response, and writes of unknown outcome
+/// that were never read: they may not have taken effect, and if they did, it is unobservable.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Events {
     pub all: Vec<Event>,
     /// The events of each chain, in order.
     pub chains: Vec<Vec<EventId>>,
-    /// The writes to each key, each chain for itself, in its order.
+    /// The writes to each key, grouped by chain and in chain order.
     pub writes: BTreeMap<Key, BTreeMap<usize, Vec<EventId>>>,
 }
 
-/// Why the events of a history cannot be told.
+/// Why a history cannot be converted to events.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Untold {
-    /// It is neither read, write nor compare-and-set.
+    /// The operation is not a read, write or compare-and-set.
     NoRegister(Row),
-    /// What it read was written more than once.
+    /// The operation read a value that was written more than once.
     Ambiguous(Row),
 }
 
 impl Untold {
-    /// Why a search for which these events matter has no answer.
+    /// The reason to report when this error stops a search.
     pub fn stopped(self) -> Stopped {
         match self {
             Self::NoRegister(row) => Stopped::NoRegister { row },
@@ -70,7 +70,7 @@ impl Untold {
     }
 }
 
-/// The value that an operation found, if it was answered and this is known.
+/// The value that an operation observed, if known.
 fn found(operation: &Operation) -> Option<&Value> {
     match (&operation.request, &operation.returned) {
         (Request::Read, Some((_, Outcome::Ok(answer)))) => answer.as_ref(),
@@ -79,7 +79,7 @@ fn found(operation: &Operation) -> Option<&Value> {
     }
 }
 
-/// The value that an operation leaves, unless it failed.
+/// The value that an operation writes, unless it failed.
 pub(crate) fn left(operation: &Operation) -> Option<&Value> {
     match (&operation.request, &operation.returned) {
         (_, Some((_, Outcome::Fail))) => None,
@@ -88,12 +88,12 @@ pub(crate) fn left(operation: &Operation) -> Option<&Value> {
     }
 }
 
-/// Whether an operation is known to have happened.
+/// Whether an operation is known to have taken effect.
 pub(crate) fn happened(operation: &Operation) -> bool {
     matches!(operation.returned, Some((_, Outcome::Ok(_))))
 }
 
-/// The rows whose answers tell what they read, in the order in which the answers came.
+/// The rows whose responses reveal the value they read, in response order.
 pub(crate) fn answers(history: &History) -> Vec<Row> {
     let operations = history.operations();
     let mut rows: Vec<Row> = (0..operations.len())
@@ -103,20 +103,20 @@ pub(crate) fn answers(history: &History) -> Vec<Row> {
     rows
 }
 
-/// How many of these answers there were when the last of these rows was answered.
+/// The length of the shortest prefix of `answers` that covers the responses of `rows`.
 pub(crate) fn rank_after(answers: &[Row], rows: &[Row]) -> usize {
     answers.iter().rposition(|row| rows.binary_search(row).is_ok()).map_or(0, |last| last + 1)
 }
 
-/// Who wrote what each row read.
+/// Finds the writes that each row read from.
 struct Reads<'a> {
     history: &'a History,
-    /// Whether the answer of a row is known yet.
+    /// Whether each row's response is known yet.
     known: Vec<bool>,
     writers: BTreeMap<(Key, &'a Value), Vec<Row>>,
 }
 
-/// What a row read, by rows.
+/// The origin of the value that a row read, in terms of rows.
 enum Read {
     Unread,
     Initial,
@@ -138,7 +138,8 @@ impl<'a> Reads<'a> {
         Self { history, known: flags, writers }
     }
 
-    /// What a row read. A compare-and-set of unknown outcome that happened found what it expected.
+    /// The origin of the value that a row read. If a compare-and-set of unknown outcome took effect, it read
+    /// its expected value.
     fn of(&self, row: Row) -> Result<Read, Untold> {
         let operation = &self.history.operations()[row];
         let (Some(value), true) = (found(operation), self.known[row] || !happened(operation)) else {
@@ -165,7 +166,7 @@ impl<'a> Reads<'a> {
         }
     }
 
-    /// Who wrote a value that a row read. Nothing reads from itself.
+    /// Finds the write of a value that a row read. An operation never reads from itself.
     fn writer(&self, row: Row, value: &Value) -> Result<Option<Row>, Untold> {
         let key = self.history.operations()[row].key;
         let mut writers =
@@ -178,7 +179,7 @@ impl<'a> Reads<'a> {
 }
 
 impl Events {
-    /// The events of a history of which only these answers are known yet.
+    /// Builds the events of a history, using only the responses in `known`.
     pub fn new(history: &History, sessions: &Sessions, known: &[Row]) -> Result<Self, Untold> {
         let operations = history.operations();
         let is_register =
@@ -251,8 +252,8 @@ impl Events {
         Ok(())
     }
 
-    /// The rows of some events, ascending, with all rows without which they would say something else: what
-    /// they read, and a reader of each that was never answered.
+    /// The rows of `events` in ascending order, plus the rows needed to preserve their meaning: the writes
+    /// that they read from, and one reader of each unanswered operation.
     pub fn with_context(&self, events: &[EventId]) -> Vec<Row> {
         let mut work = events.to_vec();
         let mut rows = BTreeSet::new();
@@ -273,8 +274,8 @@ impl Events {
         rows.into_iter().collect()
     }
 
-    /// Rows of a proof with all rows without which they would say something else, as far as any answer tells:
-    /// a compare-and-set of which a read tells before it is answered itself found something, too.
+    /// The rows of a proof, plus the rows needed to preserve their meaning, given all responses. A
+    /// compare-and-set whose value is read before its own response arrives has itself read a value too.
     pub fn in_context(history: &History, sessions: &Sessions, rows: Vec<Row>) -> Vec<Row> {
         let Ok(events) = Self::new(history, sessions, &answers(history)) else { return rows };
         let named = |event: &EventId| rows.binary_search(&events.all[*event].row).is_ok();
@@ -282,7 +283,7 @@ impl Events {
         events.with_context(&named)
     }
 
-    /// What comes right before an event: in its session, and what it read from.
+    /// The immediate predecessors of an event: the previous event in its session, and the writes that it read from.
     pub fn before(&self, event: EventId) -> impl Iterator<Item = EventId> {
         let Event { previous, source, .. } = &self.all[event];
         let read = if let Source::Writes(writes) = source { writes.as_slice() } else { &[] };
@@ -290,7 +291,7 @@ impl Events {
     }
 }
 
-/// What is known to have happened: what was answered, and what somebody read who is known to have happened.
+/// Flags the operations known to have taken effect: answered ones and, transitively, the writes that they read from.
 fn included(history: &History, reads: &Reads<'_>) -> Result<Vec<bool>, Untold> {
     let operations = history.operations();
     let tells = |row: &Row| {

@@ -1,35 +1,35 @@
-//! Looking for the first answer that shows a violation: back from a known one in growing strides, then halving.
+//! Finds the first response that reveals a violation: gallops back from a known one, then bisects.
 
-/// Of so many answers the first ones are no violation; of so many they are.
+/// Search bounds: the first `fine` responses contain no violation, and the first `violated` do.
 #[derive(Clone, Copy, Debug)]
 pub(crate) struct Narrowing {
     fine: usize,
     pub violated: usize,
-    /// How far to go back, until something fine is found.
+    /// How far to step back, until a prefix without a violation is found.
     stride: Option<usize>,
 }
 
 impl Narrowing {
-    /// So many answers are a violation. A proof mostly ends near the first answer that shows one, so the
-    /// search begins there.
+    /// Starts from a prefix of `violated` responses that contains a violation. A proof usually ends near the
+    /// first response that reveals one, so the search starts there.
     pub fn new(violated: usize) -> Self {
         Self { fine: 0, violated, stride: Some(1) }
     }
 
-    /// How many answers to try, unless the first that shows a violation is known.
+    /// The number of responses to try next, or `None` once the first violating response is known.
     pub fn attempt(&self) -> Option<usize> {
         let Self { fine, violated, stride } = *self;
         let back = |stride| violated.saturating_sub(stride).max(fine + 1);
         (fine + 1 < violated).then(|| stride.map_or(usize::midpoint(fine, violated), back))
     }
 
-    /// The attempt was fine.
+    /// Records that the attempt contained no violation.
     pub fn is_fine(&mut self) {
         self.fine = self.attempt().unwrap_or(self.fine);
         self.stride = None;
     }
 
-    /// The attempt was a violation, and so are already `violated` answers.
+    /// Records that the attempt contained a violation, which needs only the first `violated` responses.
     pub fn is_violated(&mut self, violated: usize) {
         self.violated = self.attempt().unwrap_or(self.violated).min(violated.max(self.fine + 1));
         self.stride = self.stride.map(|stride| stride * 2);
@@ -40,7 +40,7 @@ impl Narrowing {
 mod tests {
     use super::Narrowing;
 
-    /// Searches where `first` answers are the fewest that are a violation, and counts the attempts.
+    /// Runs a search in which the shortest violating prefix has `first` responses, and counts the attempts.
     fn search(all: usize, first: usize) -> (usize, u32) {
         let (mut narrowing, mut attempts) = (Narrowing::new(all), 0);
         while let Some(answers) = narrowing.attempt() {

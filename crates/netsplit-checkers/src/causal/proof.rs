@@ -1,4 +1,4 @@
-//! A contradiction as a proof: which operations, and why each comes before the next.
+//! Turns a contradiction into a proof: the operations involved, and why each precedes the next.
 
 use std::collections::{BTreeMap, BTreeSet, VecDeque};
 
@@ -8,12 +8,12 @@ use super::saturate::Contradiction;
 use crate::history::Row;
 use crate::verdict::{Reason, Why};
 
-/// Why an event comes right before another.
+/// Why an event immediately precedes another.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 enum Link {
     Session,
     Read,
-    /// The forced edge of this number, which follows from those of smaller numbers.
+    /// The forced edge with this index, which follows from edges with lower indices.
     Forced(usize),
 }
 
@@ -24,7 +24,7 @@ struct Step {
     link: Link,
 }
 
-/// Operations that contradict one another, and how.
+/// Operations that contradict one another, with the reasons.
 pub(crate) struct Proof<'a> {
     events: &'a Events,
     forced: &'a [Forced],
@@ -35,8 +35,8 @@ pub(crate) struct Proof<'a> {
 }
 
 impl<'a> Proof<'a> {
-    /// The rows, ascending, which contradict one another alone, and the reasons, the best first. The stuck
-    /// answer is among them even if it only makes sure that another operation has happened.
+    /// Returns the rows that suffice for the contradiction, in ascending order, and the reasons, best first.
+    /// The `stuck` row is included even if it only confirms that another operation took effect.
     pub fn of(
         events: &'a Events,
         forced: &'a [Forced],
@@ -54,8 +54,9 @@ impl<'a> Proof<'a> {
         proof.finished()
     }
 
-    /// The same of a read that returned something older than `way[0]`, which it should have seen, since each of
-    /// the way comes before the next in its session or was read by it, and the last is the read.
+    /// Builds the proof for a read that returned a value older than `way[0]`. The read, which is the last
+    /// event of `way`, should have seen that write because each event precedes the next in its session or was
+    /// read by it.
     pub fn of_way(events: &'a Events, way: &[EventId]) -> (Vec<Row>, Vec<Reason>) {
         let (told, named) = (BTreeSet::new(), BTreeSet::new());
         let forced_before = BTreeMap::new();
@@ -91,7 +92,8 @@ impl<'a> Proof<'a> {
         }
     }
 
-    /// A circle that needs what a read told is better said as what that read missed.
+    /// Explains a cycle. One that contains a forced edge is clearer when reported as a write that the forcing
+    /// read missed.
     fn circle(&mut self, Circle(events): &Circle) {
         let nexts = events.iter().cycle().skip(1);
         let steps: Vec<Step> =
@@ -119,7 +121,7 @@ impl<'a> Proof<'a> {
         }
     }
 
-    /// `read` returned something older than `missed`, which came before it over the steps of `newer`.
+    /// Reports that `read` returned a value older than `missed`, which precedes it along the path `newer`.
     fn missed(&mut self, read: EventId, missed: EventId, newer: &[Step], limit: usize) {
         self.said_missed(read, missed, newer);
         if let Source::Writes(sources) = &self.events.all[read].source {
@@ -141,14 +143,14 @@ impl<'a> Proof<'a> {
         self.reasons.push(Reason::Missed { read: self.row(read), missed: self.row(missed), why });
     }
 
-    /// Tells a path unless it is one step that has been said.
+    /// Reports a path, unless it is a single step that has already been reported.
     fn tell_path(&mut self, steps: &[Step]) {
         if self.merged(steps).len() > 1 || steps.iter().any(|step| matches!(step.link, Link::Forced(_))) {
             self.tell(steps);
         }
     }
 
-    /// Tells each step, and why what was forced was forced.
+    /// Reports each step and justifies each forced edge.
     fn tell(&mut self, steps: &[Step]) {
         let steps = self.merged(steps);
         for step in &steps {
@@ -185,7 +187,7 @@ impl<'a> Proof<'a> {
         }
     }
 
-    /// Several steps within one session are one.
+    /// Merges consecutive steps within one session.
     fn merged(&self, steps: &[Step]) -> Vec<Step> {
         let mut merged = Vec::<Step>::new();
         for step in steps {
@@ -214,12 +216,12 @@ impl<'a> Proof<'a> {
         self.events.all[event].row
     }
 
-    /// Takes an event into the proof.
+    /// Adds an event to the proof.
     fn name(&mut self, event: EventId) {
         self.named.insert(event);
     }
 
-    /// How one event comes right before the other.
+    /// The edge from an event to its immediate successor.
     fn step(&self, first: EventId, then: EventId) -> Step {
         let link = if self.events.all[then].previous == Some(first) {
             Link::Session
@@ -234,7 +236,7 @@ impl<'a> Proof<'a> {
         Step { first, then, link }
     }
 
-    /// A shortest path over session order, reads-from and the forced edges of smaller numbers than `limit`.
+    /// A shortest path along session order, reads-from and the forced edges with indices below `limit`.
     fn path(&self, first: EventId, then: EventId, limit: usize) -> Vec<Step> {
         let mut next = vec![None; self.events.all.len()];
         let mut queue = VecDeque::from([then]);

@@ -1,4 +1,4 @@
-//! What one observer must believe of the order of writes, to be closed under what its reads tell.
+//! Saturation: extends one observer's order of writes until it contains every edge that its reads force.
 
 use std::ops::Range;
 use std::sync::Arc;
@@ -6,14 +6,14 @@ use std::sync::Arc;
 use super::clocks::{Circle, Clocks, Forced, How};
 use super::events::{EventId, Events, Source};
 
-/// Why no order explains what an observer read.
+/// Why no order explains an observer's reads.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) enum Contradiction {
-    /// Nobody wrote what this read returned.
+    /// This read returned a value that was never written.
     Nobody(EventId),
-    /// This read returned something older than a write that had come before it.
+    /// This read returned a value older than a write that preceded it.
     Missed { read: EventId, missed: EventId },
-    /// Each of these comes before the next, and the last before the first.
+    /// The order contains a cycle.
     Circle(Circle),
 }
 
@@ -23,34 +23,34 @@ impl From<Circle> for Contradiction {
     }
 }
 
-/// The order of one observer, or of one for all, as far as it is forced.
+/// The forced part of one observer's order, or of an order shared by all.
 pub(crate) struct Saturation {
     events: Arc<Events>,
-    /// The events in question.
+    /// The events under consideration.
     within: Vec<bool>,
     /// The reads that must be explained.
     reads: Vec<EventId>,
-    /// Whether one order is sought for all, in which a read comes before what replaces its value.
+    /// Whether to look for one total order, in which a read precedes the write that overwrites its value.
     total: bool,
     pub forced: Vec<Forced>,
-    /// The clocks of this round, once they are known.
+    /// The clocks of this round, once computed.
     clocks: Option<Clocks>,
-    /// The reads of this round that have told what they tell.
+    /// The number of reads processed in this round.
     told: usize,
-    /// How many edges were forced before this round.
+    /// The number of edges forced before this round.
     before: usize,
 }
 
-/// Reads that are looked at in one go.
+/// The number of reads processed per step.
 const AT_ONCE: usize = 128;
 
 impl Saturation {
-    /// An order of the events `within` that explains `reads`, which are among them.
+    /// Starts building an order of the events in `within` that explains `reads`, a subset of them.
     pub fn new(events: Arc<Events>, within: Vec<bool>, reads: Vec<EventId>, total: bool) -> Self {
         Self { events, within, reads, total, forced: Vec::new(), clocks: None, told: 0, before: 0 }
     }
 
-    /// About how many steps the next one takes.
+    /// The approximate cost of the next call to `step`, in budget steps.
     pub fn cost(&self) -> u64 {
         let chains = self.events.chains.len();
         let cost = match self.clocks {
@@ -60,7 +60,7 @@ impl Saturation {
         cost as u64 + 1
     }
 
-    /// Goes on by a part of a round, and says whether a round has ended that forced nothing new.
+    /// Runs part of a round. Returns whether a round ended without forcing a new edge.
     pub fn step(&mut self) -> Result<bool, Contradiction> {
         let Some(clocks) = self.clocks.take() else {
             self.clocks = Some(Clocks::new(&self.events, &self.within, &self.forced)?);
@@ -77,7 +77,7 @@ impl Saturation {
         Ok(is_last && self.forced.len() == self.before)
     }
 
-    /// Takes what all reads tell if these are the clocks, and says whether that was nothing new.
+    /// Adds the edges that all reads force, given these clocks. Returns whether none was new.
     pub fn learn_all(&mut self, clocks: &Clocks) -> Result<bool, Contradiction> {
         let before = self.forced.len();
         self.learn(clocks, 0..self.reads.len())?;
@@ -94,14 +94,14 @@ impl Saturation {
         Ok(())
     }
 
-    /// Whether what the reads told in the first round makes no circle.
+    /// Checks that the edges forced in the first round form no cycle.
     pub fn is_order(&self) -> Result<(), Contradiction> {
         Clocks::new(&self.events, &self.within, &self.forced)?;
         Ok(())
     }
 }
 
-/// A write that came before a read which returned another's value came before that other too.
+/// If a write precedes a read that returned another write's value, it also precedes that other write.
 fn hidden(
     events: &Events,
     clocks: &Clocks,
@@ -111,7 +111,7 @@ fn hidden(
     if let Some(contradiction) = missed(events, clocks, read) {
         return Err(contradiction);
     }
-    // Of values side by side nobody can say which of them replaced an earlier one.
+    // With siblings, there is no way to know which of them overwrote an earlier value.
     let Source::Writes(sources) = &events.all[read].source else { return Ok(()) };
     let [source] = sources[..] else { return Ok(()) };
     for write in clocks.last_writes(read) {
@@ -122,7 +122,7 @@ fn hidden(
     Ok(())
 }
 
-/// Whether a read returned only what had been replaced before it.
+/// Returns a contradiction if a read returned only values that were already overwritten, or never written.
 pub(crate) fn missed(events: &Events, clocks: &Clocks, read: EventId) -> Option<Contradiction> {
     let is_older = |write: &EventId| match &events.all[read].source {
         Source::Initial => true,
@@ -136,7 +136,7 @@ pub(crate) fn missed(events: &Events, clocks: &Clocks, read: EventId) -> Option<
     }
 }
 
-/// In one order for all, a read comes before the first write that replaces what it returned.
+/// In a total order, a read precedes the first write that overwrites the value it returned.
 fn replaced(events: &Events, clocks: &Clocks, read: EventId, forced: &mut Vec<Forced>) {
     let replaces = |write: EventId| match &events.all[read].source {
         Source::Initial => true,

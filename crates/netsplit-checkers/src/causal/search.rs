@@ -1,4 +1,4 @@
-//! Judging causal consistency in slices, and narrowing a violation down to the first answer that shows it.
+//! Checks causal consistency in slices, and narrows a violation down to the first response that reveals it.
 
 use std::sync::Arc;
 
@@ -13,23 +13,22 @@ use crate::search::{Budget, Search};
 use crate::session::Sessions;
 use crate::verdict::{Order, Spent, Stopped, Verdict, Witness};
 
-/// Judging whether a history is causally consistent. A verdict of ok comes without an order, for there is
-/// one for each process.
+/// Checks whether a history is causally consistent. An ok verdict carries no order, because each process has its own.
 pub struct Causality {
     variant: Variant,
     history: Arc<History>,
     sessions: Sessions,
     budget: Budget,
-    /// The rows that were answered, in the order of their answers.
+    /// The answered rows, in response order.
     answers: Vec<Row>,
     steps: u64,
     stage: Stage,
 }
 
 enum Stage {
-    /// Is there a violation?
+    /// Checking whether there is a violation.
     Judging(Check),
-    /// There is one; which is the first answer that shows one?
+    /// Finding the first response that reveals a violation.
     Narrowing {
         narrowing: Narrowing,
         failure: Failure,
@@ -38,7 +37,7 @@ enum Stage {
     Done(Verdict),
 }
 
-/// What contradicts itself among which events.
+/// A contradiction, with the events and edges that it refers to.
 struct Failure {
     events: Arc<Events>,
     forced: Vec<Forced>,
@@ -46,7 +45,7 @@ struct Failure {
 }
 
 impl Causality {
-    /// A search that has not begun yet. In a [`Sessions::default`] each process is a session.
+    /// Creates a search without starting it. With [`Sessions::default`], each process is a session.
     pub fn new(variant: Variant, history: Arc<History>, sessions: Sessions, budget: Budget) -> Self {
         let answers = answers(&history);
         let stage = match Events::new(&history, &sessions, &answers) {
@@ -59,13 +58,13 @@ impl Causality {
         Self { variant, history, sessions, budget, answers, steps: 0, stage }
     }
 
-    /// What the answers up to, not including, one of them look like.
+    /// Creates a check of the first `answers` responses.
     fn check_up_to(&self, answers: usize) -> Check {
         let events = Events::new(&self.history, &self.sessions, &self.answers[..answers]);
         Check::new(self.variant, events.expect("fewer answers leave no more open"))
     }
 
-    /// Goes on by one round.
+    /// Runs one round.
     fn step(&mut self) {
         match &mut self.stage {
             Stage::Done(_) => {}
@@ -90,7 +89,7 @@ impl Causality {
         }
     }
 
-    /// How many answers a failure needs.
+    /// The number of responses that a failure depends on.
     fn answers_of(&self, failure: &Failure) -> usize {
         let (rows, _) = Proof::of(&failure.events, &failure.forced, &failure.contradiction, None);
         rank_after(&self.answers, &rows).max(1)
@@ -151,11 +150,11 @@ impl Search for Causality {
     }
 }
 
-/// A check of some answers, a round at a time.
+/// A check of some of the responses, run one round at a time.
 struct Check {
     variant: Variant,
     events: Arc<Events>,
-    /// The chains that still have to be looked at, the next last.
+    /// The chains that remain to be checked, in reverse order.
     observers: Vec<usize>,
     causes: Option<Clocks>,
     saturation: Option<Saturation>,
@@ -167,13 +166,13 @@ impl Check {
         Self { variant, events: Arc::new(events), observers, causes: None, saturation: None }
     }
 
-    /// About how many steps a round takes.
+    /// The approximate cost of a round, in steps.
     fn cost(&self) -> u64 {
         let all = (self.events.all.len() * (8 + self.events.chains.len()) / 64) as u64 + 1;
         self.saturation.as_ref().map_or(all, Saturation::cost)
     }
 
-    /// One round; `Some` if the result is known.
+    /// Runs one round. Returns `Some` once the result is known.
     fn step(&mut self) -> Option<Result<(), Failure>> {
         let result = match (&self.causes, &mut self.saturation) {
             (None, _) => self.look_at_causes(),
@@ -195,7 +194,7 @@ impl Check {
         Some(Err(self.failure(forced.unwrap_or_default(), contradiction)))
     }
 
-    /// What could have caused what, and whether an answer is older than its causes.
+    /// Computes the causal order and checks that no response is older than its causal past.
     fn look_at_causes(&mut self) -> Result<(), Contradiction> {
         let events = &self.events;
         let clocks = Clocks::new(events, &vec![true; events.all.len()], &[])?;
@@ -208,7 +207,7 @@ impl Check {
         }
     }
 
-    /// Takes the next chain that read anything, and what could have caused its last event.
+    /// Moves on to the next chain that has reads, and to the causal past of its last event.
     fn next_observer(&mut self) -> Option<Result<(), Failure>> {
         if self.variant == Variant::Weak {
             return Some(Ok(()));
@@ -230,7 +229,7 @@ impl Check {
         self.observe(Saturation::new(events.clone(), causes.past(*last), reads, false))
     }
 
-    /// The first round of an observer: the clocks are those of the causes, for nothing is forced before it.
+    /// Runs an observer's first round. No edge is forced yet, so the clocks of the causal order are reused.
     fn observe(&mut self, mut saturation: Saturation) -> Option<Result<(), Failure>> {
         match saturation.learn_all(self.causes.as_ref()?) {
             Ok(true) => {}

@@ -1,9 +1,9 @@
-//! Linearizability of a history that grows, in time and memory that do not grow with it.
+//! Checks linearizability of a growing history, in time and memory independent of its length.
 //!
-//! The beginning of the order that was found last is taken as *settled*, and only what the keys hold after it is kept.
-//! If the other operations can be explained from there, the settled order followed by theirs explains everything: none
-//! of them ended before a settled one was called. If they cannot, nothing is known, since another beginning might have
-//! done; then the whole history has to be judged.
+//! A prefix of the most recently found order is treated as *settled*, and only the resulting state of each
+//! key is retained. If the remaining operations can be linearized from that state, the settled order followed
+//! by theirs is valid, because none of them ended before a settled one was called. If they cannot, the result
+//! is inconclusive, since a different prefix might have worked, and the whole history must be checked.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -13,10 +13,10 @@ use crate::model::{Model, State};
 use crate::search::{Budget, Search};
 use crate::verdict::{Order, Verdict};
 
-/// What ended after the call of the operation so far from the end stays open: a read may yet show that two concurrent
-/// writes happened the other way round.
+/// Operations stay open if they ended after the call of the operation this far from the end: a later read may
+/// still show that two concurrent writes took effect in the opposite order.
 const RECENT: usize = 128;
-/// More open operations than this, and more steps, take longer than a frame may.
+/// Limits on open operations and steps that keep a check within one frame.
 const MOST_OPEN: usize = 2_048;
 const BUDGET: Budget = Budget(20_000);
 
@@ -24,19 +24,20 @@ const BUDGET: Budget = Budget(20_000);
 #[derive(Clone, Debug)]
 pub struct Incremental {
     model: Model,
-    /// What the keys hold after the settled operations.
+    /// The state of each key after the settled operations.
     states: BTreeMap<Key, State>,
-    /// The others, by ascending rows.
+    /// The unsettled operations, in ascending row order.
     open: Vec<(Row, Operation)>,
-    /// How many operations the history has,
+    /// The number of operations in the history.
     len: usize,
-    /// and how many of the settled ones were answered.
+    /// The number of settled operations that were answered.
     answered: usize,
 }
 
 impl Incremental {
-    /// Begins with a history and the order of its [`Verdict::Ok`]; `None` if that order does not fit it, and for
-    /// objects other than registers and counters: what sets, queues and texts hold grows with the history.
+    /// Starts from a history and the order in its [`Verdict::Ok`]. Returns `None` if the order does not fit
+    /// the history, or for objects other than registers and counters: the state of sets, queues and strings
+    /// grows with the history.
     pub fn after(model: Model, history: &History, order: &Order) -> Option<Self> {
         if !matches!(State::initial(model), State::Register(_) | State::Counter(_)) {
             return None;
@@ -49,8 +50,8 @@ impl Incremental {
         Some(known)
     }
 
-    /// The same history later: it has `len` operations now, and those that were pending may have ended. `None` is no
-    /// violation: it says that the history has to be judged as a whole.
+    /// Catches up with the history, which now has `len` operations, and whose pending operations may have
+    /// completed. `None` does not mean a violation, only that the whole history must be checked.
     pub fn extend(mut self, len: usize, operation: impl Fn(Row) -> Operation) -> Option<Self> {
         if self.open.len() + len.checked_sub(self.len)? > MOST_OPEN {
             return None;
@@ -69,14 +70,15 @@ impl Incremental {
         Some(self)
     }
 
-    /// How many operations were answered and how many were not, as [`counts`](crate::words::counts) tells it.
+    /// The numbers of answered and unanswered operations, as reported by [`counts`](crate::words::counts).
     pub fn counts(&self) -> (usize, usize) {
         let answered = self.answered + self.open.iter().filter(|(_, open)| open.is_answered()).count();
         (answered, self.len - answered)
     }
 
-    /// An order of these operations, by their places, that begins with what the keys hold. The search begins with
-    /// empty objects, so a process of its own fills them at time zero, and everything else is a moment later.
+    /// Linearizes these operations from the settled state, and returns their indices in order. The search
+    /// starts with empty objects, so a dummy process initializes them at time zero and all other times are
+    /// shifted by one.
     fn explain(&self, operations: &[Operation]) -> Option<Vec<usize>> {
         let mut keys = BTreeSet::new();
         let mut all = Vec::new();
@@ -101,8 +103,9 @@ impl Incremental {
         }
     }
 
-    /// Settles the order of each key up to its first operation that is recent or pending, and returns the places of
-    /// those that stay open. An old one of unknown outcome that the order leaves out is taken never to happen.
+    /// Settles each key's order up to its first recent or pending operation, and returns the indices of the
+    /// operations that stay open. An old operation of unknown outcome that the order omits is assumed never
+    /// to take effect.
     fn settle(&mut self, operations: &[Operation], order: impl Iterator<Item = usize>) -> Option<Vec<usize>> {
         let recent = operations.len().checked_sub(RECENT).map_or(Time(0), |place| operations[place].called);
         let is_old =
@@ -135,7 +138,7 @@ impl Incremental {
     }
 }
 
-/// What brings an empty object into this state, if it is not there.
+/// The request that brings an empty object into this state, if one is needed.
 fn request_for(state: &State) -> Option<Request> {
     match state {
         State::Register(value) if *value != Value::Absent => Some(Request::Write(value.clone())),

@@ -1,4 +1,4 @@
-//! Judging one key: by its zones where that is possible, by a search where not.
+//! Checks one key: with the zone algorithm where it applies, otherwise by search.
 
 use std::collections::BTreeMap;
 use std::sync::Arc;
@@ -9,9 +9,9 @@ use super::zones;
 use crate::history::{Request, Row, Value};
 use crate::model::Model;
 
-/// Judging one key.
+/// The linearizability check of one key.
 pub(super) struct KeySearch {
-    /// Its operations.
+    /// The key's operations.
     pub timeline: Arc<Timeline>,
     way: Way,
 }
@@ -22,7 +22,7 @@ enum Way {
         stuck: Stage,
         steps: u64,
     },
-    /// Up to an answer that cannot be explained whatever happened before, if there is one.
+    /// If `doomed`, the search stops before a response that no order of the earlier operations can explain.
     Search {
         search: Box<WingGong>,
         doomed: bool,
@@ -30,7 +30,7 @@ enum Way {
 }
 
 impl KeySearch {
-    /// Begins.
+    /// Creates the check.
     pub fn new(model: Model, timeline: Arc<Timeline>) -> Self {
         let way = if zones::apply(model, &timeline) {
             Way::Zones { order: Vec::new(), stuck: 0, steps: 0 }
@@ -46,7 +46,7 @@ impl KeySearch {
         Self { timeline, way }
     }
 
-    /// Goes on for about so many steps.
+    /// Runs for about `steps` steps.
     pub fn run(&mut self, steps: u64) -> Progress {
         let timeline = &self.timeline;
         match &mut self.way {
@@ -76,7 +76,7 @@ impl KeySearch {
         }
     }
 
-    /// Once no order explains everything, the first answer that none explains.
+    /// The first response that no order explains, once the search is exhausted.
     pub fn stuck(&self) -> Stage {
         match &self.way {
             Way::Search { search, .. } => search.stage(),
@@ -84,7 +84,7 @@ impl KeySearch {
         }
     }
 
-    /// The order found, or the one that explains most.
+    /// The order found, or the one that explains the most responses.
     pub fn order(&self) -> Vec<Row> {
         match &self.way {
             Way::Search { search, .. } => search.order(),
@@ -93,7 +93,7 @@ impl KeySearch {
     }
 }
 
-/// The first stage at which the zones exclude one another. What is broken stays so.
+/// The first stage at which zones conflict. A conflict persists in all later stages.
 fn first_broken(timeline: &Timeline) -> Stage {
     let (mut from, mut to) = (0, timeline.last().saturating_sub(1));
     while from < to {
@@ -107,7 +107,7 @@ fn first_broken(timeline: &Timeline) -> Stage {
     from
 }
 
-/// An order of what was known just after an answer before the first that breaks.
+/// An order of the operations known just after the response at `last`, which must precede the first conflict.
 fn explained(timeline: &Timeline, last: Stage) -> Vec<Row> {
     let known = timeline.up_to(last, |_| true);
     zones::order(&known).map(|ids| rows(&known, &ids)).unwrap_or_default()
@@ -117,7 +117,7 @@ fn rows(timeline: &Timeline, ids: &[OpId]) -> Vec<Row> {
     ids.iter().map(|id| timeline.ops[*id].row).collect()
 }
 
-/// The first answer of a register that takes a value which nobody can have written by then.
+/// For a register, the first response that needs a value that cannot have been written by then.
 fn unheard_of(model: Model, timeline: &Timeline) -> Option<Stage> {
     if !matches!(model, Model::Register | Model::CasRegister) {
         return None;

@@ -1,5 +1,5 @@
-//! Objects as the search sees them: states are numbers, and those that differ in nothing anybody will still
-//! see are one.
+//! State machines for the search. States are numbered, and states that no remaining operation can distinguish
+//! are merged.
 
 mod plain;
 mod registers;
@@ -11,33 +11,33 @@ use crate::model::Model;
 /// A state of the object.
 pub(crate) type StateId = u32;
 
-/// Any state of which nobody will learn anything: no answer that is still to be explained fits it, until an
-/// operation replaces it whatever it is. All such states are one, which keeps what was tried small.
+/// Stands for every unobservable state: no remaining response fits it until an operation overwrites it
+/// unconditionally. Merging all such states keeps the memo small.
 pub(crate) const FORGOTTEN: StateId = StateId::MAX;
 
-/// An object in the eyes of a search over the operations of one timeline.
+/// An object's state machine, specialized to the operations of one timeline.
 pub(crate) trait Machine {
-    /// Before anything has happened.
+    /// The initial state.
     fn initial(&self) -> StateId;
 
-    /// After an operation with its answer, or `None` if that does not fit.
+    /// The state after an operation, or `None` if the operation or its response does not fit.
     fn after(&mut self, state: StateId, op: OpId) -> Option<StateId>;
 
-    /// The state as seen from a stage: itself, or [`FORGOTTEN`].
+    /// Returns the state itself, or [`FORGOTTEN`] if it is unobservable from this stage on.
     fn seen_from(&self, state: StateId, stage: Stage) -> StateId;
 
-    /// Whether an operation fits whatever the state, and tells nothing about it.
+    /// Whether an operation is valid in every state and reveals nothing about the state.
     fn is_blind(&self, _op: OpId) -> bool {
         false
     }
 
-    /// Whether it is blind and leaves the same state whatever was before.
+    /// Whether an operation is blind and its resulting state is independent of the previous one.
     fn erases(&self, _op: OpId) -> bool {
         false
     }
 
-    /// Whether an operation that comes next tells this state from others: it would not fit them, or leaves
-    /// another state behind of which somebody learns.
+    /// Whether an operation, applied next, distinguishes this state from others: it would not fit them, or it
+    /// results in a different state that is observed later.
     fn notices(&mut self, _op: OpId, _state: StateId, _stage: Stage) -> bool {
         true
     }

@@ -1,27 +1,28 @@
-//! What a search has tried, so that it tries it once (Lowe 2017), in bounded memory.
+//! Memoizes visited configurations in bounded memory, so that the search tries each only once (Lowe 2017).
 
-/// Configurations that were tried. Some words of one must be equal, the others are sets. Whoever is at the same
-/// place with more in the sets can reach nothing that the other cannot, so it counts as tried.
+/// The visited configurations. The leading words of a configuration are compared for equality, and the rest
+/// are bit sets. A configuration with equal leading words and supersets of a visited one can reach nothing
+/// new, so it counts as visited.
 pub(crate) struct Memo {
-    /// Words of a configuration that must be equal.
+    /// The number of leading words that must be equal.
     equal: usize,
-    /// All of its words.
+    /// The number of words per configuration.
     width: usize,
-    /// The configurations one after another.
+    /// The configurations, stored contiguously.
     words: Vec<u64>,
-    /// For each of them, the next one of the same bucket.
+    /// For each configuration, the next one in the same bucket.
     next: Vec<u32>,
     /// For each bucket, its latest configuration.
     heads: Vec<u32>,
-    /// Most words to keep.
+    /// The maximum number of words to store.
     most: usize,
 }
 
-/// A configuration that was tried, against another one.
+/// How a visited configuration compares with a new one.
 enum Compared {
-    /// It can do whatever the other can.
+    /// The visited configuration subsumes the new one.
     Covers,
-    /// The other can do whatever it can, so it need not be remembered beside it.
+    /// The new configuration subsumes the visited one, which can be discarded.
     Covered,
     Neither,
 }
@@ -29,13 +30,13 @@ enum Compared {
 const NONE: u32 = u32::MAX;
 
 impl Memo {
-    /// An empty one for configurations of so many words.
+    /// Creates an empty memo for configurations of `width` words.
     pub fn new(equal: usize, width: usize, most: usize) -> Self {
         Self { equal, width, words: Vec::new(), next: Vec::new(), heads: vec![NONE; 64], most }
     }
 
-    /// Whether a configuration is new; if it is, it is remembered as long as there is room. Beyond that the
-    /// search goes on without, which costs time and never a wrong answer.
+    /// Returns whether a configuration is new, and stores it if so. Once the memo is full, nothing more is
+    /// stored, which costs time but never affects the result.
     pub fn is_new(&mut self, configuration: &[u64]) -> bool {
         let bucket = self.bucket(configuration);
         let (mut before, mut at) = (NONE, self.heads[bucket]);
@@ -80,7 +81,7 @@ impl Memo {
         }
     }
 
-    /// The same on every machine: one multiplication a word.
+    /// A platform-independent hash with one multiplication per word.
     fn bucket(&self, configuration: &[u64]) -> usize {
         let mix = |hash: u64, word: &u64| (hash.rotate_left(5) ^ word).wrapping_mul(0x9e37_79b9_7f4a_7c15);
         let hash = configuration[..self.equal].iter().fold(0, mix);

@@ -1,7 +1,7 @@
 //! Linearizability: each operation took effect at one instant between its call and its return.
 //!
-//! It is local (Herlihy & Wing 1990, theorem 1), so each key is judged alone, all of them in turns: one that
-//! is hard does not hide what another one shows at once.
+//! Linearizability is local (Herlihy & Wing 1990, theorem 1), so each key is checked separately. Keys take
+//! turns, so that a hard key does not delay an obvious violation on another.
 
 pub(crate) mod dropping;
 mod incremental;
@@ -30,10 +30,10 @@ use proof::Proof;
 use timeline::{Stage, Timeline};
 use wing_gong::Progress;
 
-/// Steps that a key may take before it is another one's turn.
+/// The maximum number of steps in one key's turn.
 const TURN: u64 = 4096;
 
-/// Judging whether a history is linearizable.
+/// Checks whether a history is linearizable.
 pub struct Linearizability {
     model: Model,
     budget: Budget,
@@ -44,14 +44,14 @@ pub struct Linearizability {
     verdict: Option<Verdict>,
 }
 
-/// Where the judging of a key stands.
+/// The status of one key's check.
 enum OneKey {
     Underway(KeySearch),
     Explained(Vec<Row>),
 }
 
 impl Linearizability {
-    /// A search that has not begun yet.
+    /// Creates a search without starting it.
     pub fn new(model: Model, history: &History, budget: Budget) -> Self {
         let model = model.of_one_value();
         let key = |timeline| OneKey::Underway(KeySearch::new(model, Arc::new(timeline)));
@@ -59,7 +59,7 @@ impl Linearizability {
         Self { model, budget, keys, turn: 0, spent: 0, proof: None, verdict: None }
     }
 
-    /// Gives the next key its turn, or says that no key is waiting.
+    /// Gives the next key its turn. Returns `false` if no key is waiting.
     fn take_turn(&mut self) -> bool {
         let count = self.keys.len();
         let waiting = |at: &usize| matches!(self.keys[*at], OneKey::Underway(_));
@@ -77,8 +77,8 @@ impl Linearizability {
         true
     }
 
-    /// A violation is final. The keys that are not explained yet are asked only whether they were violated
-    /// before, so that what is shown first stays what is shown.
+    /// A violation is final. Unfinished keys are then checked only for an earlier violation, so that the
+    /// violation reported first remains the one reported.
     fn meet_violation(&mut self, at: usize) {
         let OneKey::Underway(search) = &self.keys[at] else { return };
         let (timeline, stuck) = (search.timeline.clone(), search.stuck());
@@ -99,7 +99,7 @@ impl Linearizability {
         }
     }
 
-    /// The orders of all keys, one after another.
+    /// The orders of all keys, concatenated.
     fn order(&self) -> Order {
         let rows = |key: &OneKey| match key {
             OneKey::Underway(search) => search.order(),

@@ -1,8 +1,9 @@
-//! From a violation to its proof: cut at the first answer that cannot be explained, then drop what is not needed.
+//! Turns a violation into a proof: truncates at the first unexplained response, then drops unneeded operations.
 //!
-//! Only what tells and does nothing may be dropped, or the rest could be broken where the whole is not: reads,
-//! and of a plain register with distinct writes a write together with all reads of its value, since any order
-//! that explains the whole still explains what is left when such a value is crossed out of it.
+//! Only operations that do not affect the rest may be dropped, or the remainder could be a violation when the
+//! whole is not. These are reads and, for a plain register with distinct writes, a write together with all
+//! reads of its value: any order that explains the whole still explains the remainder once such a value is
+//! removed.
 
 use std::sync::Arc;
 
@@ -17,49 +18,49 @@ use crate::model::Model;
 use crate::search::Budget;
 use crate::verdict::{Order, Witness};
 
-/// Steps that are spent on making a proof shorter at most, and on one attempt.
+/// Step limits for minimizing a proof: in total, and per attempt.
 const SHORTENING: u64 = 100_000;
 const PATIENCE: u64 = 10_000;
 
-/// Steps after which the dead ends of a proof are those met so far.
+/// The step limit for collecting the dead ends of a proof.
 const EXPLANATION: u64 = 20_000;
 
-/// Making a proof shorter, in slices.
+/// Minimizes a proof, in slices.
 pub(super) struct Proof {
     model: Model,
     /// All operations of the key, which no order explains.
     whole: Arc<Timeline>,
-    /// The first answer that cannot be explained, as far as is known.
+    /// The first response that cannot be explained, as far as is known.
     stuck: Stage,
-    /// What is left of the operations: alone a violation.
+    /// The remaining operations, which are a violation on their own.
     left: Arc<Timeline>,
     phase: Phase,
-    /// Whether this is a violation too.
+    /// Checks whether the current candidate is also a violation.
     attempt: KeySearch,
-    /// Steps that may still be spent.
+    /// The remaining step budget.
     steps: u64,
 }
 
 enum Phase {
-    /// The operations up to an answer, with later answers unknown.
+    /// Truncating at a response, with later responses treated as unknown.
     Cut,
-    /// Without some values.
+    /// Dropping values.
     Values(Dropping),
-    /// Without some reads.
+    /// Dropping reads.
     Reads(Dropping),
     Done,
 }
 
 impl Proof {
-    /// Of a timeline that cannot be explained, as a search found out at this stage.
+    /// Starts from a timeline whose search got stuck at stage `stuck`.
     pub fn new(model: Model, whole: Arc<Timeline>, stuck: Stage, budget: Budget) -> Self {
         let cut = Arc::new(whole.up_to(stuck, |_| true));
         let attempt = KeySearch::new(model, cut.clone());
         let steps = budget.0.min(SHORTENING);
         let mut proof = Self { model, left: whole.clone(), whole, stuck, phase: Phase::Cut, attempt, steps };
-        // No order got farther, and what was answered later told nothing about what happened before: only what
-        // is taken from a queue does that, and what a process did at once before something else. Without these this
-        // is a violation without asking again.
+        // No order got further, and later responses reveal nothing about earlier operations. The only
+        // exceptions are dequeues and back-to-back operations of one process. Without these, the truncated
+        // timeline is a violation and needs no second check.
         if model != Model::Queue && proof.whole.ops.iter().all(|op| op.after.is_none()) {
             proof.left = cut;
             proof.drop_values();
@@ -67,7 +68,7 @@ impl Proof {
         proof
     }
 
-    /// Goes on for about so many steps, and says whether it is done.
+    /// Runs for about `steps` steps. Returns whether the proof is finished.
     pub fn run(&mut self, steps: u64) -> bool {
         let mut slice = steps;
         while !matches!(self.phase, Phase::Done) && slice > 0 {
@@ -89,7 +90,7 @@ impl Proof {
         matches!(self.phase, Phase::Done)
     }
 
-    /// The attempt is a violation, so it is what is left.
+    /// The attempt is a violation, so it becomes the current proof.
     fn accept(&mut self) {
         match &mut self.phase {
             Phase::Cut => {
@@ -102,11 +103,11 @@ impl Proof {
         self.next();
     }
 
-    /// The attempt can be explained, or it takes too long to know.
+    /// The attempt can be explained, or takes too long to decide.
     fn refuse(&mut self) {
         match &mut self.phase {
             Phase::Cut if self.stuck + 1 < self.whole.last() => {
-                // An answer that came later said something about what had happened before.
+                // A later response revealed something about earlier operations.
                 self.stuck += 1;
                 let longer = self.whole.up_to(self.stuck, |_| true);
                 self.attempt = KeySearch::new(self.model, Arc::new(longer));
@@ -138,7 +139,7 @@ impl Proof {
         self.next();
     }
 
-    /// The next attempt, or the next phase.
+    /// Starts the next attempt or the next phase.
     fn next(&mut self) {
         let (Phase::Values(dropping) | Phase::Reads(dropping)) = &self.phase else { return };
         let more = dropping.attempt().is_some();
@@ -159,13 +160,13 @@ impl Proof {
         self.whole.ops[self.whole.returns[self.stuck as usize]].row
     }
 
-    /// What is stuck, among what is left.
+    /// The index of the stuck operation among the remaining ones.
     fn stuck_op(&self) -> OpId {
         let row = self.stuck_row();
         self.left.ops.iter().position(|op| op.row == row).unwrap_or_default()
     }
 
-    /// The proof, beside the order that explains most of what came before.
+    /// The proof, together with the order that explains the longest prefix.
     pub fn witness(&mut self, best: Order) -> Witness {
         if let Phase::Values(dropping) | Phase::Reads(dropping) = &self.phase {
             self.left = Arc::new(self.left.up_to(self.left.last(), |op| !dropping.gone.contains(&op)));

@@ -1,11 +1,11 @@
-//! Why an answer cannot be explained.
+//! Why a response cannot be explained.
 
 use super::timeline::{Op, OpId, Timeline};
 use crate::history::{Request, Value};
 use crate::model::{Model, State};
 use crate::verdict::{Reason, Why};
 
-/// The plainest reason first, then where each order ends.
+/// Returns the simplest reason first, then the dead end of each order.
 pub(super) fn reasons(
     model: Model,
     timeline: &Timeline,
@@ -16,7 +16,7 @@ pub(super) fn reasons(
     plain.into_iter().chain(dead_ends.iter().map(|order| dead_end(model, timeline, stuck, order))).collect()
 }
 
-/// What an operation left behind as the value of its key, if that can be said of it alone.
+/// The value that an operation writes, if the operation alone determines it.
 fn written(op: &Op) -> Option<&Value> {
     match &op.request {
         Request::Write(value) | Request::Cas { new: value, .. } | Request::Enqueue(value) => Some(value),
@@ -24,7 +24,7 @@ fn written(op: &Op) -> Option<&Value> {
     }
 }
 
-/// What it returned, if that must have been written by one operation.
+/// The value that an operation returned, if a single operation must have written it.
 fn returned(op: &Op) -> Option<&Value> {
     let returns = matches!(op.request, Request::Read | Request::Dequeue);
     op.answer.as_ref().filter(|value| returns && **value != Value::Absent)
@@ -33,13 +33,13 @@ fn returned(op: &Op) -> Option<&Value> {
 fn nobody_wrote(timeline: &Timeline, stuck: OpId) -> Option<Reason> {
     let read = &timeline.ops[stuck];
     let value = returned(read)?;
-    // Where operations add to a value, no single one of them has written it.
+    // If operations accumulate into a value, no single one has written it.
     let adds = |op: &Op| matches!(op.request, Request::Append(_) | Request::Add(_) | Request::Remove(_));
     let wrote = timeline.ops.iter().any(|op| written(op) == Some(value) || adds(op));
     (!wrote).then_some(Reason::NobodyWrote { read: read.row })
 }
 
-/// A register that was read as something older than what was there before the read began.
+/// Detects a register read that returned a value older than the one held before the read started.
 fn missed(model: Model, timeline: &Timeline, stuck: OpId) -> Option<Reason> {
     let read = &timeline.ops[stuck];
     let value = read.answer.as_ref().filter(|_| read.request == Request::Read)?;

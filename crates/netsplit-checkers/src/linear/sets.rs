@@ -1,6 +1,6 @@
-//! What has happened in a configuration, in bits.
+//! Bit sets that record which operations have taken effect in a configuration.
 
-/// How many words each set takes.
+/// The number of words in each set.
 #[derive(Clone, Copy)]
 pub(super) struct Layout {
     slots: usize,
@@ -8,17 +8,17 @@ pub(super) struct Layout {
 }
 
 impl Layout {
-    /// For so many slots and unanswered operations.
+    /// The layout for the given numbers of slots and unanswered operations.
     pub fn new(slots: usize, unanswered: usize) -> Self {
         Self { slots: slots.div_ceil(64), unanswered: unanswered.div_ceil(64) }
     }
 
-    /// All words of a configuration.
+    /// The number of words in a configuration.
     pub fn words(&self) -> usize {
         1 + 3 * self.slots + self.unanswered
     }
 
-    /// The first of them, in which two configurations must be equal to be compared.
+    /// The number of leading words that must be equal for two configurations to be comparable.
     pub fn equal(&self) -> usize {
         1 + self.slots
     }
@@ -36,20 +36,20 @@ impl Layout {
     }
 }
 
-/// What an operation that happens leaves in the sets.
+/// How the sets record an operation that takes effect.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(super) enum Trace {
-    /// A read has only lost its obligation.
+    /// A read: only its obligation is cleared.
     Nothing,
-    /// It may have been needed later.
+    /// The operation is used up, although it might have been needed later.
     Used,
-    /// It fitted where it happened, and nobody can say whether it would later.
+    /// The operation was valid here, and may or may not be valid later.
     Done,
 }
 
-/// A configuration: its place, that is stage and state; the slots whose operation is done; and what is better
-/// small: the slots whose operation is obliged to happen, those whose operation is used up, and the unanswered
-/// operations that are. A read is in none once it has happened, and neither is what was set free.
+/// A configuration: its position (stage and state), the slots whose operation is done, and three sets for
+/// which smaller is better: obliged slots, used-up slots, and used-up unanswered operations. Reads that have
+/// taken effect and freed operations are in none of the sets.
 pub(super) struct Sets {
     layout: Layout,
     words: Vec<u64>,
@@ -58,7 +58,7 @@ pub(super) struct Sets {
 const DONE: usize = 1;
 
 impl Sets {
-    /// Of words laid out like this.
+    /// Wraps words that have this layout.
     pub fn new(layout: &Layout, words: Vec<u64>) -> Self {
         Self { layout: *layout, words }
     }
@@ -68,37 +68,37 @@ impl Sets {
         &self.words
     }
 
-    /// Sets the place.
+    /// Sets the position.
     pub fn stand_at(&mut self, place: u64) {
         self.words[0] = place;
     }
 
-    /// Whether what is under way in a slot must happen before it ends.
+    /// Whether the operation in a slot must still take effect before it ends.
     pub fn obliged(&self, slot: usize) -> bool {
         bit(&self.words[self.layout.obliged()..], slot)
     }
 
-    /// Whether what is under way in a slot has happened, unless it is a read.
+    /// Whether the operation in a slot has taken effect. Reads are not recorded.
     pub fn happened(&self, slot: usize) -> bool {
         bit(&self.words[DONE..], slot) || bit(&self.words[self.layout.used_slots()..], slot)
     }
 
-    /// Whether an unanswered operation has happened.
+    /// Whether an unanswered operation has taken effect.
     pub fn used(&self, place: usize) -> bool {
         bit(&self.words[self.layout.used_unanswered()..], place)
     }
 
-    /// Something is called.
+    /// Records the call of the operation in a slot.
     pub fn oblige(&mut self, slot: usize) {
         set(&mut self.words[self.layout.obliged()..], slot);
     }
 
-    /// What is under way in a slot may happen, but need not any more.
+    /// Frees the operation in a slot: it may still take effect, but no longer has to.
     pub fn free(&mut self, slot: usize) {
         clear(&mut self.words[self.layout.obliged()..], slot);
     }
 
-    /// What is under way in a slot happens.
+    /// Records that the operation in a slot takes effect.
     pub fn happen(&mut self, slot: usize, trace: Trace) {
         self.free(slot);
         match trace {
@@ -108,12 +108,12 @@ impl Sets {
         }
     }
 
-    /// An unanswered operation happens.
+    /// Records that an unanswered operation takes effect.
     pub fn use_up(&mut self, place: usize) {
         set(&mut self.words[self.layout.used_unanswered()..], place);
     }
 
-    /// What was under way in a slot is over.
+    /// Clears a slot whose operation has returned.
     pub fn leave(&mut self, slot: usize) {
         self.free(slot);
         clear(&mut self.words[DONE..], slot);

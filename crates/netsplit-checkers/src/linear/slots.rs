@@ -1,15 +1,15 @@
-//! Which answered operation is under way where: each has a slot of its own while it lasts, as if there were as
-//! few clients as possible. A set of slots then says which of them have happened, in few bits.
+//! Assigns each answered operation a slot while it is in flight, using as few slots as possible. A small bit
+//! set of slots can then record which of these operations have taken effect.
 
 use super::timeline::{OpId, Stage, Timeline};
 
 /// The slots of a timeline.
 pub(super) struct Slots {
-    /// Of each slot, its operations in order, each with the stage at which it ends.
+    /// For each slot, its operations in order, each with the stage at which it ends.
     users: Vec<Vec<(Stage, OpId)>>,
     /// The slot of each answered operation.
     of: Vec<usize>,
-    /// The answered operations by the stage at which they are called.
+    /// The answered operations, sorted by the stage of their call.
     calls: Vec<(Stage, OpId)>,
 }
 
@@ -39,7 +39,7 @@ impl Slots {
         slots
     }
 
-    /// How many there are.
+    /// The number of slots.
     pub fn count(&self) -> usize {
         self.users.len()
     }
@@ -49,13 +49,13 @@ impl Slots {
         self.of[op]
     }
 
-    /// Who uses a slot at a stage, or will next.
+    /// The operation that occupies a slot at a stage, or will occupy it next.
     pub fn user(&self, slot: usize, stage: Stage) -> Option<OpId> {
         let users = &self.users[slot];
         users.get(users.partition_point(|(end, _)| *end < stage)).map(|(_, op)| *op)
     }
 
-    /// What is called at a stage.
+    /// The operations called at a stage.
     pub fn called_at(&self, stage: Stage) -> impl Iterator<Item = OpId> + '_ {
         let from = self.calls.partition_point(|(called, _)| *called < stage);
         self.calls[from..].iter().take_while(move |(called, _)| *called == stage).map(|(_, op)| *op)

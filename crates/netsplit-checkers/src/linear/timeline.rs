@@ -1,14 +1,14 @@
-//! The operations of one key along real time: which had ended when which began.
+//! The operations of one key in real-time order: which had ended before which started.
 
 use std::collections::BTreeMap;
 
 use crate::history::{Operation, Outcome, Process, Request, Row, Time, Value};
 
-/// Position of an operation among those of its key, in the order of their rows.
+/// The index of an operation among those of its key, in row order.
 pub(crate) type OpId = usize;
 
-/// How many answers are explained: the place of a search on its way through real time. At stage k the
-/// operations that were called before the k-th answer may happen, and the k-th must.
+/// The number of responses explained so far, which is the search's position in real time. At stage k,
+/// operations called before the k-th response may take effect, and the k-th to return must.
 pub(crate) type Stage = u32;
 
 /// One operation of the key.
@@ -16,44 +16,44 @@ pub(crate) type Stage = u32;
 pub(crate) struct Op {
     /// Its row in the history.
     pub row: Row,
-    /// What was asked.
+    /// The request.
     pub request: Request,
-    /// What was answered, if that is known.
+    /// The response, if known.
     pub answer: Option<Value>,
-    /// The first stage at which it may happen.
+    /// The first stage at which it may take effect.
     pub called: Stage,
-    /// The last one, or `None` if it may happen later still, or never.
+    /// The last such stage, or `None` if it may take effect at any later time, or never.
     pub ended: Option<Stage>,
     /// When it ended, if it did.
     pub time: Time,
-    /// Who did it.
+    /// The calling process.
     pub process: Process,
-    /// The operation that its process did just before, if that ended at the very time of the call and the
-    /// stages do not say that it came before.
+    /// The previous operation of the same process, if it ended at the exact time of this call and the stages
+    /// do not already order the two.
     pub after: Option<OpId>,
 }
 
 /// The operations of one key.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Timeline {
-    /// By row.
+    /// The operations, in row order.
     pub ops: Vec<Op>,
-    /// The answered ones, by their ends.
+    /// The answered operations, in response order.
     pub returns: Vec<OpId>,
 }
 
-/// Two operations of one process, the first of which ends at the time at which the second is called.
+/// Back-to-back operations of one process: the first ends at the exact time at which the second is called.
 struct Touch {
     first: OpId,
     second: OpId,
-    /// Whether it is told by the stages. Intervals can tell this of one process at each instant: its calls and
-    /// returns stand between everybody else's calls and everybody else's returns.
+    /// Whether the stages encode this order. They can do so for one process per instant, by placing its calls
+    /// and returns between the calls and the returns of all other processes.
     told: bool,
 }
 
 impl Timeline {
-    /// Of operations of one key with their rows, ascending. What failed did not happen, and a read that nobody
-    /// saw returning tells nothing: both are left out.
+    /// Builds the timeline from one key's operations, in ascending row order. Omits failed operations, which
+    /// had no effect, and reads without a response, which reveal nothing.
     pub fn new<'a>(operations: impl Iterator<Item = (Row, &'a Operation)>) -> Self {
         let operations: Vec<(Row, &Operation)> =
             operations.filter(|(_, operation)| tells(operation)).collect();
@@ -69,7 +69,7 @@ impl Timeline {
         timeline
     }
 
-    /// Passes a call (twice its operation) or a return (one more).
+    /// Processes a call (`half` is twice the operation's index) or a return (twice the index plus one).
     fn pass(&mut self, half: usize) {
         let stage = self.returns.len() as Stage;
         let op = &mut self.ops[half / 2];
@@ -81,13 +81,13 @@ impl Timeline {
         }
     }
 
-    /// The stage at which all answers are explained.
+    /// The stage at which all responses are explained.
     pub fn last(&self) -> Stage {
         self.returns.len() as Stage
     }
 
-    /// What was known just after the answer at stage `last`, of some of the operations: later answers are not
-    /// known yet, later calls have not been made.
+    /// The timeline as known just after the response at stage `last`, restricted to the operations that
+    /// `keep` selects. Later responses are unknown, and later calls are omitted.
     pub fn up_to(&self, last: Stage, keep: impl Fn(OpId) -> bool) -> Self {
         let known = |op: &Op| op.ended.is_some_and(|end| end <= last);
         let there = |id: OpId| {
@@ -114,12 +114,12 @@ impl Timeline {
         Self { ops: ids.iter().map(renamed).collect(), returns }
     }
 
-    /// What the process did just before, at the very time of the call, the latest first.
+    /// The operations of the same process that ended at the exact time of this call, latest first.
     fn just_before(&self, id: OpId) -> impl Iterator<Item = OpId> + '_ {
         std::iter::successors(self.ops[id].after, |before| self.ops[*before].after)
     }
 
-    /// Whether the first had to happen before the second.
+    /// Whether `first` must take effect before `second`.
     pub fn precedes(&self, first: OpId, second: OpId) -> bool {
         let after = |op: &Op| self.ops[first].ended.is_some_and(|end| end < op.called);
         after(&self.ops[second]) || self.ops[second].after == Some(first)
@@ -134,7 +134,7 @@ fn tells(operation: &Operation) -> bool {
     }
 }
 
-/// When an operation was answered, and not that its outcome is unknown.
+/// The time of an operation's response, or `None` if its outcome is unknown.
 fn end(operation: &Operation) -> Option<Time> {
     match operation.returned {
         Some((end, Outcome::Ok(_))) => Some(end),
@@ -166,7 +166,7 @@ fn touches(operations: &[(Row, &Operation)]) -> Vec<Touch> {
     touches
 }
 
-/// Calls and returns in the order of time. At equal times calls come first, since intervals are closed.
+/// Calls and returns in time order. At equal times calls come first, since intervals are closed.
 fn events(operations: &[(Row, &Operation)], touches: &[Touch]) -> Vec<(Time, u8, usize)> {
     const CALL: u8 = 0;
     const BETWEEN: u8 = 1;

@@ -1,4 +1,4 @@
-//! Operations that nobody saw ending: each may have happened at any time since its call, or never.
+//! Operations without a response: each may have taken effect at any time since its call, or never.
 
 use std::collections::BTreeMap;
 
@@ -6,21 +6,20 @@ use super::sets::Sets;
 use super::timeline::{OpId, Timeline};
 use crate::history::Request;
 
-/// The unanswered operations of a timeline, in kinds. Those of a kind ask for the same, so it does not matter
-/// which of them happened, and the one called first may stand for all: they are used up in the order of
-/// their calls.
+/// The unanswered operations of a timeline, grouped into kinds with identical requests. Operations of one
+/// kind are interchangeable, and the earliest can stand in for any other, so they are used up in call order.
 #[derive(Default)]
 pub(super) struct Unanswered {
-    /// Kind after kind, each by call.
+    /// Grouped by kind, and in call order within a kind.
     pub ops: Vec<OpId>,
-    /// Where each kind begins and ends.
+    /// The range of each kind in `ops`.
     pub kinds: Vec<(usize, usize)>,
-    /// Where each operation stands among them.
+    /// The index of each operation in `ops`.
     places: BTreeMap<OpId, usize>,
 }
 
 impl Unanswered {
-    /// Sorts them into kinds.
+    /// Groups the unanswered operations into kinds.
     pub fn new(timeline: &Timeline) -> Self {
         let mut kinds = BTreeMap::<(&Request, Option<OpId>), Vec<OpId>>::new();
         for (id, op) in timeline.ops.iter().enumerate().filter(|(_, op)| op.ended.is_none()) {
@@ -37,7 +36,7 @@ impl Unanswered {
         unanswered
     }
 
-    /// Of each kind the first operation that has not happened, other than this one.
+    /// For each kind, the first operation other than `but` that has not taken effect.
     pub fn firsts<'a>(&'a self, sets: &'a Sets, but: Option<OpId>) -> impl Iterator<Item = OpId> + 'a {
         let unused = move |(from, to): &(usize, usize)| {
             let ops = (*from..*to).filter(|at| !sets.used(*at)).map(|at| self.ops[at]);
@@ -46,7 +45,7 @@ impl Unanswered {
         self.kinds.iter().filter_map(unused)
     }
 
-    /// Where an unanswered operation stands among all of them.
+    /// The index of an unanswered operation in `ops`.
     pub fn place(&self, op: OpId) -> usize {
         self.places[&op]
     }

@@ -1,23 +1,23 @@
-//! The search for an order of the operations of one key (Wing & Gong 1993), which remembers what it tried and
-//! goes along real time (Lowe 2017, "just-in-time linearization").
+//! Searches for a linearization of one key's operations (Wing & Gong 1993), with memoization and in real-time
+//! order (Lowe 2017, "just-in-time linearization").
 //!
-//! A configuration is a stage, the state of the object, which of the operations under way have happened, and
-//! which unanswered ones have. From there either the operation that must happen now does, or first another one
-//! that may. These rules keep it small without losing an answer:
+//! A configuration consists of a stage, the object's state, and the in-flight and unanswered operations that
+//! have taken effect. The next operation is either the one that must take effect at this stage, or another
+//! that may precede it. These rules prune the search without losing a solution:
 //!
-//! - *A read happens as soon as it fits.* In any order that goes on from here it can be moved to the front: it
-//!   may happen now, it fits, and taking it away from its later place changes no state.
-//! - *An operation that erases frees those that are blind.* A blind one fits anywhere, so whatever is under way
-//!   when the state is replaced can have happened just before, unseen. From then on it may still happen for
-//!   everybody to see, but need not (`Sets` tells who is obliged).
-//! - *A blind operation that could wait, and any unanswered one, happens only if what comes next notices.*
-//!   Otherwise the state is replaced before anybody learns of it: then the blind one is freed by what replaces
-//!   it, and the unanswered one may as well not have happened. What comes next is under way already, since the
-//!   operation that must happen now has not happened yet.
-//! - *Of operations that ask for the same the most urgent happens first*: one that will be answered before one that
-//!   will not, of answered ones the one that ends first, of unanswered ones the one called first. An order that
-//!   has them the other way round is as good after they have changed places.
-//! - *Who has used up less, and has fewer obligations, can do whatever the other can* (see [`Memo`]).
+//! - *A read takes effect as soon as it fits.* Any order that continues from here can have the read moved to
+//!   the front: it may take effect now, it fits, and removing it from its later position changes no state.
+//! - *An erasing operation frees the blind ones.* A blind operation fits any state, so one that is in flight
+//!   when the state is overwritten may have taken effect just before, unobserved. From then on it may still
+//!   take effect visibly, but need not (`Sets` records which operations are obliged).
+//! - *A blind operation that could wait, or any unanswered one, takes effect only if the next operation
+//!   notices.* Otherwise the state is overwritten before it is observed. The overwrite then frees the blind
+//!   operation, and the unanswered one can be assumed not to have happened. The next operation is already in
+//!   flight, since the one that must take effect at this stage has not done so yet.
+//! - *Among operations with the same request, the most urgent goes first*: answered before unanswered,
+//!   answered ones by earliest end, and unanswered ones by earliest call. An order that has them the other
+//!   way round remains valid when they are swapped.
+//! - *A configuration with fewer used-up operations and fewer obligations subsumes one with more* (see [`Memo`]).
 
 use std::collections::BTreeMap;
 use std::sync::Arc;
@@ -31,17 +31,17 @@ use super::unanswered::Unanswered;
 use crate::history::{Request, Row};
 use crate::model::Model;
 
-/// At most 32 MB are remembered.
+/// Limits the memo to 32 MB.
 const MOST_WORDS: usize = 4 << 20;
 
-/// How many dead ends are told apart.
+/// The maximum number of distinct dead ends to record.
 const DEAD_ENDS: usize = 4;
 
-/// Where a search stands.
+/// The status of a search.
 pub(crate) enum Progress {
-    /// This order explains all answers.
+    /// An order explains all responses.
     Found,
-    /// No order does.
+    /// No order explains all responses.
     Exhausted,
     /// Not known yet.
     Underway,
@@ -53,18 +53,18 @@ pub(crate) struct WingGong {
     machine: Box<dyn Machine>,
     slots: Slots,
     unanswered: Unanswered,
-    /// Which operations come at once before another one of their process, so that they cannot be set free.
+    /// Flags operations that are followed back-to-back by another of the same process, and so cannot be freed.
     tied: Vec<bool>,
-    /// Operations of one kind ask for the same, and were answered the same if they were.
+    /// Operations of the same kind have the same request and the same response, if any.
     kinds: Vec<u32>,
     memo: Memo,
     layout: Layout,
-    /// Configurations from the start to here, and the sets of each.
+    /// The configurations from the start to the current one, and the sets of each.
     path: Vec<Choice>,
     sets: Vec<u64>,
-    /// What is still to be tried from them, the latest configuration last.
+    /// The operations still to be tried from these configurations, those of the latest configuration last.
     waiting: Vec<OpId>,
-    /// What has happened, in order.
+    /// The operations that have taken effect, in order.
     order: Vec<Step>,
     best: Best,
     begun: bool,
@@ -73,26 +73,26 @@ pub(crate) struct WingGong {
     pub steps: u64,
 }
 
-/// A configuration and what was tried from there.
+/// A configuration and the attempts made from it.
 #[derive(Clone, Copy)]
 struct Choice {
     stage: Stage,
     state: StateId,
-    /// How much had happened where it was chosen.
+    /// The length of the order when this configuration was chosen.
     happened: usize,
-    /// What was tried from here.
+    /// The attempts made so far.
     tried: Tried,
-    /// How many others were waiting to be tried when it was entered.
+    /// The length of the `waiting` stack when this configuration was entered.
     waiting: usize,
 }
 
-/// How far the attempts from a configuration have got.
+/// Which operations have been tried from a configuration.
 #[derive(Clone, Copy)]
 enum Tried {
     Nothing,
-    /// What must happen now.
+    /// The operation that must take effect at this stage.
     Must,
-    /// Some of the others that may.
+    /// Some of the other operations that may take effect.
     Others,
 }
 
@@ -101,7 +101,7 @@ enum Tried {
 enum Step {
     /// An operation takes effect.
     Happens(OpId),
-    /// One that was set free has ended, so it happened unseen, before the last one that erased.
+    /// A freed operation has ended, so it took effect unobserved, before the last erasing operation.
     Unseen(OpId),
 }
 
@@ -110,14 +110,14 @@ enum Step {
 struct Best {
     stage: Stage,
     order: Vec<Step>,
-    /// Whether the order is still the one under way.
+    /// Whether the best order is still the current one.
     current: bool,
-    /// Orders that end there, told apart by their last operation.
+    /// Orders that get stuck at this stage, distinguished by their last operation.
     dead_ends: Vec<Vec<OpId>>,
 }
 
 impl WingGong {
-    /// A search that has not begun.
+    /// Creates a search without starting it.
     pub fn new(model: Model, timeline: Arc<Timeline>) -> Self {
         let (slots, unanswered) = (Slots::new(&timeline), Unanswered::new(&timeline));
         let layout = Layout::new(slots.count(), unanswered.ops.len());
@@ -144,7 +144,7 @@ impl WingGong {
         }
     }
 
-    /// Goes on for about so many steps.
+    /// Runs for about `steps` steps.
     pub fn run(&mut self, steps: u64) -> Progress {
         let until = self.steps.saturating_add(steps);
         if !self.begun {
@@ -176,17 +176,18 @@ impl WingGong {
         self.in_order(order).iter().map(|op| self.timeline.ops[*op].row).collect()
     }
 
-    /// The farthest stage that some order reaches. Once none is left to try, nothing explains its answer.
+    /// The farthest stage that some order reaches. Once the search is exhausted, no order explains this
+    /// stage's response.
     pub fn stage(&self) -> Stage {
         self.best.stage
     }
 
-    /// Orders that reach it and run into its answer.
+    /// Orders that reach the farthest stage and conflict with its response.
     pub fn dead_ends(&self) -> &[Vec<OpId>] {
         &self.best.dead_ends
     }
 
-    /// Puts what happened unseen where it did.
+    /// Converts steps to an order, inserting unobserved operations where they took effect.
     fn in_order(&self, steps: &[Step]) -> Vec<OpId> {
         let mut order = Vec::new();
         let mut erased = 0;
@@ -207,7 +208,7 @@ impl WingGong {
         order
     }
 
-    /// What must happen now does, or has happened unseen.
+    /// Tries the operation that must take effect at this stage or, if it was freed, records it as unobserved.
     fn do_what_must_be(&mut self, choice: Choice) {
         self.mark(Tried::Must);
         let must = self.timeline.returns[choice.stage as usize];
@@ -230,7 +231,7 @@ impl WingGong {
         }
     }
 
-    /// Collects what else may happen now: the others under way, and one unanswered operation of each kind.
+    /// Collects the other candidates: operations in flight, and one unanswered operation of each kind.
     fn collect(&mut self, choice: Choice) {
         self.mark(Tried::Others);
         let sets = self.top();
@@ -248,7 +249,7 @@ impl WingGong {
         }
     }
 
-    /// Whether one operation does the same as another, and may be put before it.
+    /// Whether `one` is equivalent to `other` and should take effect first.
     fn is_more_urgent(&self, one: OpId, other: OpId, sets: &Sets) -> bool {
         if self.kinds[one] != self.kinds[other] || self.is_tied(one) || self.is_tied(other) {
             return false;
@@ -261,8 +262,9 @@ impl WingGong {
         }
     }
 
-    /// Whether of two unanswered operations one does here what the other can do anywhere, and nobody would be set
-    /// free: then the other is saved. Wherever the one was to happen later, the other can instead.
+    /// For two unanswered operations: whether `one` has the same effect here that `other` has anywhere, and
+    /// `other` would free nothing. If so, `other` is saved for later, since it can replace `one` at any later
+    /// point.
     fn is_good_for_less(&mut self, choice: Choice, one: OpId, other: OpId, sets: &Sets) -> bool {
         let unanswered = |op: OpId| self.timeline.ops[op].ended.is_none() && !self.is_tied(op);
         unanswered(one)
@@ -273,12 +275,12 @@ impl WingGong {
             && !self.relieves(choice.stage, other, sets)
     }
 
-    /// Whether an operation stands at once before or behind another one of its process.
+    /// Whether an operation is back-to-back with another of the same process.
     fn is_tied(&self, op: OpId) -> bool {
         self.tied[op] || self.timeline.ops[op].after.is_some()
     }
 
-    /// The operations that can be the next one, but one: unanswered ones, then those under way.
+    /// The candidates for the next operation, except `but`: unanswered ones first, then those in flight.
     fn may_come<'a>(
         &'a self,
         stage: Stage,
@@ -298,13 +300,13 @@ impl WingGong {
         }
     }
 
-    /// Who is under way in a slot and has not happened for everybody to see.
+    /// The operation in flight in a slot, unless it has visibly taken effect.
     fn under_way(&self, slot: usize, stage: Stage, sets: &Sets) -> Option<OpId> {
         let op = self.slots.user(slot, stage)?;
         (self.timeline.ops[op].called <= stage && !self.has_happened(op, sets)).then_some(op)
     }
 
-    /// Whether an operation does more than what it would do unseen, or by not happening.
+    /// Whether applying an operation here differs from applying it unobserved, or not at all.
     fn matters(&mut self, choice: Choice, op: OpId, sets: &Sets) -> bool {
         let ended = self.timeline.ops[op].ended;
         if ended.is_some() && (!self.machine.is_blind(op) || self.tied[op]) {
@@ -317,7 +319,7 @@ impl WingGong {
         after != FORGOTTEN && does && (last || self.is_noticed(choice.stage, after, op, sets))
     }
 
-    /// Whether an operation that changes nothing is obliged to happen all the same, or sets another one free.
+    /// Whether an operation that leaves the state unchanged still clears an obligation: its own, or another's.
     fn relieves(&self, stage: Stage, op: OpId, sets: &Sets) -> bool {
         let obliged = self.timeline.ops[op].ended.is_some() && sets.obliged(self.slots.of(op));
         let mut after = Sets::new(&self.layout, sets.words().to_vec());
@@ -327,14 +329,14 @@ impl WingGong {
         obliged || after.words() != sets.words()
     }
 
-    /// Whether what may come next tells a state from others.
+    /// Whether any possible next operation distinguishes this state from others.
     fn is_noticed(&mut self, stage: Stage, state: StateId, by: OpId, sets: &Sets) -> bool {
         let next: Vec<OpId> = self.may_come(stage, sets, Some(by)).collect();
         next.into_iter()
             .any(|op| self.timeline.ops[op].called <= stage && self.machine.notices(op, state, stage))
     }
 
-    /// Whether an answered operation under way has happened for everybody to see.
+    /// Whether an answered operation in flight has visibly taken effect.
     fn has_happened(&self, op: OpId, sets: &Sets) -> bool {
         let slot = self.slots.of(op);
         !sets.obliged(slot) && (sets.happened(slot) || !self.machine.is_blind(op))
@@ -348,7 +350,7 @@ impl WingGong {
         op.called <= stage && op.after.is_none_or(over)
     }
 
-    /// The sets of the configuration at hand.
+    /// The sets of the current configuration.
     fn top(&self) -> Sets {
         Sets::new(&self.layout, self.sets[self.sets.len() - self.layout.words()..].to_vec())
     }
@@ -382,7 +384,7 @@ impl WingGong {
         }
     }
 
-    /// The state is replaced, so what is blind can have happened just before.
+    /// Frees the blind operations: the state is being overwritten, so they may have taken effect just before.
     fn set_free(&self, stage: Stage, sets: &mut Sets) {
         for slot in 0..self.slots.count() {
             if sets.obliged(slot)
@@ -396,7 +398,7 @@ impl WingGong {
         }
     }
 
-    /// Enters a configuration unless it was tried. `happened` is how much had happened where it was chosen.
+    /// Enters a configuration unless it was already visited. `happened` is the length of the order when it was chosen.
     fn enter(&mut self, happened: usize, stage: Stage, state: StateId, mut sets: Sets) {
         let (stage, state) = self.settle(stage, state, &mut sets);
         sets.stand_at(u64::from(stage) << 32 | u64::from(state));
@@ -419,7 +421,7 @@ impl WingGong {
         }
     }
 
-    /// Lets reads happen that fit, and time pass what has happened.
+    /// Applies the reads that fit, and advances the stage past operations that have taken effect.
     fn settle(&mut self, mut stage: Stage, mut state: StateId, sets: &mut Sets) -> (Stage, StateId) {
         for slot in 0..self.slots.count() {
             if let Some(op) = self.slots.user(slot, stage) {
@@ -428,7 +430,7 @@ impl WingGong {
         }
         while let Some(&must) = self.timeline.returns.get(stage as usize) {
             if self.has_happened(must, sets) {
-                // It is over.
+                // The operation is complete.
             } else if !sets.obliged(self.slots.of(must)) && self.leaves_nothing(must, stage) {
                 self.order.push(Step::Unseen(must));
             } else {
@@ -439,14 +441,14 @@ impl WingGong {
         (stage, state)
     }
 
-    /// Whether nobody would see what one that was set free leaves, whenever it happens.
+    /// Whether the effect of a freed operation is unobservable, whenever it takes effect.
     fn leaves_nothing(&mut self, op: OpId, stage: Stage) -> bool {
         let left =
             self.machine.after(FORGOTTEN, op).map_or(FORGOTTEN, |after| self.machine.seen_from(after, stage));
         self.machine.erases(op) && left == FORGOTTEN
     }
 
-    /// The answer of this stage is explained.
+    /// Advances to the next stage, now that this stage's response is explained.
     fn pass(&mut self, stage: Stage, state: StateId, sets: &mut Sets) -> (Stage, StateId) {
         sets.leave(self.slots.of(self.timeline.returns[stage as usize]));
         let state = self.machine.seen_from(state, stage + 1);
@@ -454,7 +456,7 @@ impl WingGong {
         (stage + 1, state)
     }
 
-    /// What is called at a stage is obliged to happen, and does at once if it is a read that fits.
+    /// Marks the operations called at a stage as obliged, and immediately applies the reads that fit.
     fn call(&mut self, stage: Stage, state: StateId, sets: &mut Sets) {
         let called: Vec<OpId> = self.slots.called_at(stage).collect();
         for &op in &called {
@@ -477,7 +479,7 @@ impl WingGong {
         }
     }
 
-    /// Goes back to where this configuration was chosen.
+    /// Backtracks to the point where the current configuration was chosen.
     fn back(&mut self) {
         if let Some(choice) = self.path.pop() {
             self.sets.truncate(self.sets.len() - self.layout.words());
@@ -493,7 +495,7 @@ impl WingGong {
         self.order.truncate(happened);
     }
 
-    /// At the farthest stage, an order in which what must happen now does not fit.
+    /// At the farthest stage, records an order after which the required operation does not fit.
     fn note_dead_end(&mut self, choice: Choice, op: OpId) {
         let must = choice.stage == self.best.stage && self.timeline.returns[choice.stage as usize] == op;
         if must && self.best.dead_ends.len() < DEAD_ENDS {
@@ -505,7 +507,7 @@ impl WingGong {
     }
 }
 
-/// Numbers what operations ask for and are answered.
+/// Numbers the distinct (request, response) pairs.
 fn kinds(timeline: &Timeline) -> Vec<u32> {
     let mut numbers = BTreeMap::new();
     let kind = |op: &Op| {

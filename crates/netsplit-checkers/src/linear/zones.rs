@@ -1,10 +1,11 @@
-//! Plain registers whose writes are distinct, in time n log n (Gibbons & Korach 1997, §4).
+//! Checks plain registers with distinct writes in O(n log n) time (Gibbons & Korach 1997, §4).
 //!
-//! A value with the write and the reads of it is a cluster, which takes effect as a whole: the write, then the
-//! reads. If one of its operations ends before another is called, the time between is its *forward zone*: the
-//! register held the value all that time. Else all its operations have a time in common, its *backward zone*, and
-//! it may have held the value for an instant anywhere there. So the history is linearizable if and only if no
-//! read ends before its write is called, no two forward zones overlap, and no forward zone contains a backward one.
+//! A cluster is the write of a value and all reads of that value. It takes effect as a whole: the write, then
+//! the reads. If one of its operations ends before another is called, the interval between them is its
+//! *forward zone*: the register held the value throughout. Otherwise all its operations overlap in an
+//! interval, its *backward zone*, and the register may have held the value for an instant anywhere in it. The
+//! history is linearizable if and only if no read ends before its write is called, no two forward zones
+//! overlap, and no forward zone contains a backward zone.
 
 use std::collections::BTreeMap;
 
@@ -12,17 +13,17 @@ use super::timeline::{Op, OpId, Timeline};
 use crate::history::{Request, Value};
 use crate::model::Model;
 
-/// A value with its operations. Times count twice the answers before: a call is even, the answer after it odd.
+/// The operations on one value. A call at stage k has time 2k, and the response at that stage has time 2k + 1.
 struct Cluster {
     write: Option<OpId>,
     reads: Vec<OpId>,
-    /// The earliest end of one of its operations.
+    /// The earliest end among its operations.
     ended: i64,
-    /// The latest call of one.
+    /// The latest call among its operations.
     called: i64,
 }
 
-/// Whether the operations are those of a plain register that writes no value twice, with all answers known.
+/// Whether the operations are those of a plain register with distinct writes, and all read results are known.
 pub(super) fn apply(model: Model, timeline: &Timeline) -> bool {
     let mut written = Vec::new();
     let plain = matches!(model, Model::Register | Model::CasRegister)
@@ -38,13 +39,13 @@ pub(super) fn apply(model: Model, timeline: &Timeline) -> bool {
     plain && written.windows(2).all(|pair| pair[0] != pair[1])
 }
 
-/// The clusters of the values, each the write, if there is one, and the reads.
+/// The cluster of each value: its write, if any, and its reads.
 pub(super) fn clusters(timeline: &Timeline) -> Vec<Vec<OpId>> {
     let clusters = by_value(timeline);
     clusters.into_values().map(|cluster| cluster.write.into_iter().chain(cluster.reads).collect()).collect()
 }
 
-/// An order that explains everything, if there is one.
+/// An order that explains all responses, if there is one.
 pub(super) fn order(timeline: &Timeline) -> Option<Vec<OpId>> {
     let mut clusters = by_value(timeline);
     clusters.retain(|_, cluster| !cluster.reads.is_empty() || cluster.ended < NEVER);
@@ -54,7 +55,7 @@ pub(super) fn order(timeline: &Timeline) -> Option<Vec<OpId>> {
     let (forward, backward): (Vec<Cluster>, Vec<Cluster>) =
         clusters.into_values().partition(|cluster| cluster.ended < cluster.called);
     let forward = apart(forward)?;
-    // Where both stand at one time the backward one is first: it could not be after the end it stands at.
+    // On a tie the backward zone goes first, because it cannot be placed after the end that it is tied with.
     let mut line = Vec::new();
     for cluster in backward {
         line.push((instant(&cluster, &forward)?, 0, cluster));
@@ -64,7 +65,7 @@ pub(super) fn order(timeline: &Timeline) -> Option<Vec<OpId>> {
     Some(line.into_iter().flat_map(|(_, _, cluster)| cluster.in_order(timeline)).collect())
 }
 
-/// After all calls.
+/// A time after all calls.
 const NEVER: i64 = i64::MAX;
 
 fn by_value(timeline: &Timeline) -> BTreeMap<&Value, Cluster> {
@@ -81,7 +82,7 @@ fn by_value(timeline: &Timeline) -> BTreeMap<&Value, Cluster> {
 }
 
 impl Cluster {
-    /// Nothing is there from the start, as if it had been written before everything.
+    /// An empty cluster. The absent value is treated as written before all operations.
     fn of(value: &Value) -> Self {
         let ended = if *value == Value::Absent { -1 } else { NEVER };
         Self { write: None, reads: Vec::new(), ended, called: 0 }
@@ -113,14 +114,14 @@ impl Cluster {
     }
 }
 
-/// Forward zones one after another, if none overlap.
+/// Sorts the forward zones. Returns `None` if any overlap.
 fn apart(mut forward: Vec<Cluster>) -> Option<Vec<Cluster>> {
     forward.sort_by_key(|cluster| cluster.ended);
     let apart = forward.windows(2).all(|pair| pair[0].called < pair[1].ended);
     apart.then_some(forward)
 }
 
-/// A time in a backward zone at which no forward zone is, if there is one.
+/// A time in a backward zone that no forward zone covers, if there is one.
 fn instant(cluster: &Cluster, forward: &[Cluster]) -> Option<i64> {
     let begun = forward.partition_point(|other| other.ended < cluster.called);
     let over = begun.checked_sub(1).map(|last| &forward[last]).filter(|last| cluster.called <= last.called);

@@ -1,4 +1,4 @@
-//! How many operations were answered in time, on each side of a wall while it stood.
+//! Counts the operations answered in time, on each side of an active wall.
 
 use std::collections::BTreeMap;
 
@@ -9,12 +9,12 @@ use crate::history::{Operation, Process, Time};
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Side(pub u8);
 
-/// A wall while it stood, and who was on which side. Processes that are not named were on none.
+/// The period in which a wall was active, and the side of each process. Unlisted processes were on no side.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Stand {
-    /// Since when.
+    /// The start of the period.
     pub from: Time,
-    /// Until when; `None` if it still stands.
+    /// The end of the period; `None` if the wall is still active.
     pub to: Option<Time>,
     /// The side of each process.
     pub sides: BTreeMap<Process, Side>,
@@ -27,19 +27,19 @@ impl Stand {
     }
 }
 
-/// How many operations were answered within the deadline.
+/// Counts the operations answered within the deadline.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Share {
-    /// Operations that were answered, were refused, or whose deadline has passed.
+    /// Operations that were answered or rejected, or whose deadline has passed.
     pub asked: u64,
-    /// Those that were answered within the deadline.
+    /// Operations answered within the deadline.
     pub in_time: u64,
-    /// Operations that may still be answered in time. They are not among those asked.
+    /// Operations that may still be answered in time. They are not included in `asked`.
     pub open: u64,
 }
 
 impl Share {
-    /// Counts one operation as it stood at `by`.
+    /// Counts one operation as of time `by`.
     fn count(&mut self, operation: &Operation, by: Time, deadline: Span) {
         let due = Time(operation.called.0.saturating_add(deadline.0));
         match Ending::of(operation, by) {
@@ -56,28 +56,28 @@ impl Share {
         self.in_time += u64::from(in_time);
     }
 
-    /// Adds what another run counted.
+    /// Adds the counts of another run.
     pub fn merge(&mut self, other: &Self) {
         self.asked += other.asked;
         self.in_time += other.in_time;
         self.open += other.open;
     }
 
-    /// The same in nines; `None` if nothing was asked.
+    /// The share expressed in nines; `None` if there were no requests.
     pub fn nines(&self) -> Option<Nines> {
         Nines::of(self.in_time, self.asked)
     }
 }
 
-/// Answers within a deadline, each side of a wall apart. An operation belongs to the side on which its
-/// process was when it was called; `None` is where no wall stood.
+/// Responses within a deadline, counted separately for each side of a wall. An operation belongs to the side
+/// that its process was on at the time of the call; the side is `None` if no wall was active.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Answers {
     sides: BTreeMap<Option<Side>, Share>,
 }
 
 impl Answers {
-    /// Counts `operations` as they stood at `by`. If several walls name a process, the first counts.
+    /// Counts `operations` as of time `by`. If several walls list a process, the first one applies.
     pub fn of<'a>(
         operations: impl IntoIterator<Item = &'a Operation>,
         by: Time,
@@ -94,24 +94,24 @@ impl Answers {
         answers
     }
 
-    /// The sides on which something was asked, those without a wall first.
+    /// The sides that had requests, starting with `None` (no wall).
     pub fn sides(&self) -> impl Iterator<Item = (Option<Side>, Share)> {
         self.sides.iter().map(|(side, share)| (*side, *share))
     }
 
-    /// What was asked on one side.
+    /// The counts for one side.
     pub fn side(&self, side: Option<Side>) -> Share {
         self.sides.get(&side).copied().unwrap_or_default()
     }
 
-    /// What was asked anywhere.
+    /// The total over all sides.
     pub fn everywhere(&self) -> Share {
         let mut sum = Share::default();
         self.sides.values().for_each(|share| sum.merge(share));
         sum
     }
 
-    /// Adds what another run counted.
+    /// Adds the counts of another run.
     pub fn merge(&mut self, other: &Self) {
         for (side, share) in &other.sides {
             self.sides.entry(*side).or_default().merge(share);
@@ -119,7 +119,7 @@ impl Answers {
     }
 }
 
-/// Answers over time: one count for each stretch, by when the operations were called.
+/// Responses over time: one count per time bucket, by call time.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Timeline {
     width: Span,
@@ -127,8 +127,7 @@ pub struct Timeline {
 }
 
 impl Timeline {
-    /// Counts `operations` as they stood at `by` in stretches of `width`, or of more if there would be over
-    /// 10,000 of them.
+    /// Counts `operations` as of time `by` in buckets of `width`, widened if there would be more than 10,000.
     pub fn of(operations: &[Operation], by: Time, deadline: Span, walls: &[Stand], width: Span) -> Self {
         let width = super::stretch_width(width, by);
         let mut of_stretch = BTreeMap::<u64, Vec<&Operation>>::new();
@@ -145,17 +144,17 @@ impl Timeline {
         Self { width, stretches }
     }
 
-    /// How long a stretch is.
+    /// The width of a bucket.
     pub fn width(&self) -> Span {
         self.width
     }
 
-    /// The stretches in the order of time; the first begins at time 0.
+    /// The buckets in time order; the first starts at time 0.
     pub fn stretches(&self) -> &[Answers] {
         &self.stretches
     }
 
-    /// Adds what another run counted. False, and nothing is added, if its stretches are of another width.
+    /// Adds the counts of another run. Returns `false` and adds nothing if the bucket widths differ.
     #[must_use]
     pub fn merge(&mut self, other: &Self) -> bool {
         if self.width != other.width {

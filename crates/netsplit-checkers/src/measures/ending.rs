@@ -1,20 +1,20 @@
-//! What had become of an operation by a point of time.
+//! The status of an operation at a point in time.
 
 use crate::history::{Operation, Outcome, Request, Time};
 
-/// What had become of an operation by a point of time.
+/// The status of an operation at a point in time.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Ending {
-    /// It was answered then.
+    /// Answered at this time.
     Answered(Time),
-    /// It was turned away then: an error, which is no answer.
+    /// Rejected at this time. An error does not count as a response.
     Refused(Time),
-    /// Nobody has answered. A client that gave up was not answered either.
+    /// No response has arrived. This includes operations whose client gave up.
     Waiting,
 }
 
 impl Ending {
-    /// What had become of `operation` by `by`; `None` if it had not been called.
+    /// The status of `operation` at time `by`; `None` if it had not been called yet.
     pub fn of(operation: &Operation, by: Time) -> Option<Self> {
         if operation.called > by {
             return None;
@@ -26,8 +26,8 @@ impl Ending {
         })
     }
 
-    /// Finding another value than expected, an empty queue or a held mutex is an answer, though the
-    /// operation changed nothing; a read or a write that fails was turned away.
+    /// A compare-and-set mismatch, an empty queue or a held mutex is a valid response, although the operation
+    /// changed nothing. A failed read or write counts as rejected.
     fn of_failed(request: &Request, at: Time) -> Self {
         match request {
             Request::Cas { .. } | Request::Dequeue | Request::Acquire => Self::Answered(at),

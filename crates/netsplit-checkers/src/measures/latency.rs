@@ -1,12 +1,12 @@
-//! How long operations took, with those that still wait.
+//! Operation latencies, including operations that are still waiting.
 
 use hdrhistogram::Histogram;
 
 use super::{Ending, Span};
 use crate::history::{Operation, Time};
 
-/// Latencies of many operations. One that nobody has answered counts with its age, for leaving it out would
-/// make the slowest system look fast. One that was refused is no latency; it is counted beside.
+/// The latencies of many operations. An unanswered operation counts with its age, because omitting it would
+/// make the slowest system look fast. Rejected operations have no latency and are counted separately.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Latencies {
     all: Histogram<u64>,
@@ -28,12 +28,12 @@ impl Quantile {
     }
 }
 
-/// The latency that a share of the operations did not exceed.
+/// The latency at a quantile.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Percentile {
-    /// How long, within a thousandth.
+    /// The latency, accurate to 0.1 %.
     pub span: Span,
-    /// Whether it may still grow: an unanswered operation of at most that age is counted below it.
+    /// Whether the value may still grow, because an unanswered operation of at most this age is counted below it.
     pub at_least: bool,
 }
 
@@ -52,7 +52,7 @@ fn record(histogram: &mut Histogram<u64>, span: Span) {
 }
 
 impl Latencies {
-    /// The latencies of `operations` as they stood at `by`.
+    /// The latencies of `operations` as of time `by`.
     pub fn of<'a>(operations: impl IntoIterator<Item = &'a Operation>, by: Time) -> Self {
         let mut latencies = Self::default();
         for operation in operations {
@@ -77,7 +77,7 @@ impl Latencies {
         record(&mut self.waiting, age);
     }
 
-    /// Adds what another run measured.
+    /// Adds the measurements of another run.
     pub fn merge(&mut self, other: &Self) {
         let resizes = "a histogram that resizes holds any number";
         self.all.add(&other.all).expect(resizes);
@@ -85,23 +85,22 @@ impl Latencies {
         self.refused += other.refused;
     }
 
-    /// How many operations: answered, waiting and refused.
+    /// The total number of operations: answered, waiting and rejected.
     pub fn asked(&self) -> u64 {
         self.all.len() + self.refused
     }
 
-    /// How many were answered.
+    /// The number of answered operations.
     pub fn answered_count(&self) -> u64 {
         self.all.len() - self.waiting.len()
     }
 
-    /// The share that was answered, 0 to 1; `None` if nothing was asked.
+    /// The share that was answered, from 0 to 1; `None` if there were no requests.
     pub fn answered_share(&self) -> Option<f64> {
         (self.asked() > 0).then(|| self.answered_count() as f64 / self.asked() as f64)
     }
 
-    /// The latency that this share of the operations, answered or waiting, did not exceed; `None` if there
-    /// are none.
+    /// The latency at this quantile of the answered and waiting operations; `None` if there are none.
     pub fn percentile(&self, quantile: Quantile) -> Option<Percentile> {
         if self.all.is_empty() {
             return None;
@@ -111,7 +110,8 @@ impl Latencies {
         Some(Percentile { span: Span(value), at_least })
     }
 
-    /// (latency, how many took at most that long) in ascending order: the steps of the cumulative curve.
+    /// The steps of the cumulative distribution, ascending: (latency, number of operations that took at most
+    /// that long).
     pub fn cumulative(&self) -> Vec<(Span, u64)> {
         let mut sum = 0;
         let steps = self.all.iter_recorded().map(|bucket| {

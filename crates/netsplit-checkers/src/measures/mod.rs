@@ -1,8 +1,8 @@
-//! What operations cost and what they got: latency, throughput, answers per side of a wall, staleness.
+//! Measures of cost and outcome: latency, throughput, responses on each side of a wall, and staleness.
 //!
-//! A measure is counted from a history as it stood at one point of time, and two counts of the same measure
-//! merge exactly, so that many runs are measured apart and added up. Measures are reports: they feed nothing
-//! back, and unlike verdicts they may round.
+//! A measure is computed from a history as of one point in time. Two results of the same measure merge
+//! exactly, so many runs can be measured separately and added up. Measures are only reported: they never feed
+//! back into a run and, unlike verdicts, may be rounded.
 
 mod answers;
 mod ending;
@@ -22,10 +22,10 @@ pub use throughput::{Rate, Throughput};
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Span(pub u64);
 
-/// More stretches of time than this show nothing more, and a file from elsewhere may span years.
+/// The maximum number of time buckets. More would show no extra detail, and an imported file may span years.
 const MOST_STRETCHES: u64 = 10_000;
 
-/// The wished width of a stretch, or the smallest of which few enough reach up to `by`.
+/// The requested bucket width, increased if necessary so that few enough buckets reach `by`.
 fn stretch_width(wished: Span, by: crate::history::Time) -> Span {
     Span(wished.0.max(by.0 / MOST_STRETCHES + 1))
 }

@@ -1,15 +1,15 @@
-//! Availability in nines, with what a share means in a year and how many requests stand behind it.
+//! Availability in nines, with the equivalent downtime per year and the sample size.
 
 use netsplit_words::{language, say};
 use std::fmt::{self, Display, Formatter};
 
-/// How long a year of 365 days is unavailable at two to five nines, as tables print it.
+/// Downtime in a 365-day year at two to five nines, as commonly tabulated.
 pub const YEAR: [(&str, &str); 4] =
     [("99 %", "87.6 h"), ("99.9 %", "8.76 h"), ("99.99 %", "52.56 min"), ("99.999 %", "5.256 min")];
 
 const YEAR_MILLISECONDS: u128 = 365 * 24 * 3_600_000;
 
-/// A share of answered requests, exactly. It prints as a sentence.
+/// The exact share of answered requests. It is displayed as a sentence.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Nines {
     answered: u64,
@@ -17,13 +17,13 @@ pub struct Nines {
 }
 
 impl Nines {
-    /// Of `asked` requests `answered` were answered; `None` if nothing was asked.
+    /// The share `answered` / `asked`; `None` if there were no requests.
     pub fn of(answered: u64, asked: u64) -> Option<Self> {
         (asked > 0).then_some(Self { answered: answered.min(asked), asked })
     }
 
-    /// How many nines the share begins with: 2 for 99 % up to, not including, 99.9 %. If all requests were
-    /// answered, as many as their number can show: one lost request more would have left no further nine.
+    /// The number of leading nines: 2 for at least 99 % but less than 99.9 %. If all requests were answered,
+    /// returns as many nines as the sample size can show, computed as if one request had been lost.
     pub fn count(self) -> u32 {
         let lost = u128::from((self.asked - self.answered).max(1));
         let mut nines = 0;
@@ -45,15 +45,15 @@ impl Nines {
         self.answered as f64 / self.asked as f64
     }
 
-    /// For how many milliseconds of a year of 365 days as large a share would be unavailable, rounded.
+    /// The equivalent downtime in a 365-day year, rounded to milliseconds.
     pub fn milliseconds_a_year(self) -> u64 {
         let (lost, asked) = (u128::from(self.asked - self.answered), u128::from(self.asked));
         let milliseconds = (lost * YEAR_MILLISECONDS + asked / 2) / asked;
         u64::try_from(milliseconds).expect("a share of a year is at most a year")
     }
 
-    /// The share in per cent with a digit more than its nines, rounded down, so that it never looks better
-    /// than it is.
+    /// The share as a percentage, with one digit beyond its nines. It is rounded down so that it never looks
+    /// better than it is.
     fn percent(self) -> String {
         let digits = self.count().max(1);
         let scale = 10_u128.pow(digits);
@@ -71,13 +71,13 @@ impl Nines {
     }
 }
 
-/// `value / unit`, rounded down to at most three digits after the point.
+/// `value / unit`, rounded down to at most three decimal places.
 fn thousandths(value: u64, unit: u64) -> String {
     let scaled = u128::from(value) * 1_000 / u128::from(unit);
     decimal(scaled / 1_000, scaled % 1_000, 3)
 }
 
-/// A number with that many digits after the point, without zeros at its end.
+/// Formats a number with `digits` decimal places, and strips trailing zeros.
 fn decimal(whole: u128, fraction: u128, digits: u32) -> String {
     let mark = language().decimal;
     let text = format!("{whole}{mark}{fraction:0width$}", width = digits as usize);

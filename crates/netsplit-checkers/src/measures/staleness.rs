@@ -1,4 +1,4 @@
-//! How stale reads were, in versions and in time, in the words of Bailis et al. (VLDB 2012).
+//! Staleness of reads, in versions and in time, using the terminology of Bailis et al. (VLDB 2012).
 
 use std::collections::BTreeMap;
 
@@ -7,43 +7,43 @@ use hdrhistogram::Histogram;
 use super::Span;
 use crate::history::{History, Key, Operation, Outcome, Request, Row, Time, Value};
 
-/// How stale one read was. Where the order of two writes is not known, because they overlapped, none of them
-/// counts as newer: a read is at least that stale.
+/// The staleness of one read. If two writes overlapped, their order is unknown and neither counts as newer,
+/// so this is a lower bound.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Stale {
     /// The read.
     pub read: Row,
-    /// k: how many newer versions had been acknowledged before the read began.
+    /// k: the number of newer versions acknowledged before the read started.
     pub versions: u64,
-    /// t: for how long, when the read began, what it returned had been superseded by an acknowledged write.
+    /// t: how long the returned value had been superseded by an acknowledged write when the read started.
     pub time: Span,
 }
 
-/// How stale many reads were.
+/// The staleness distribution of many reads.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Staleness {
     versions: BTreeMap<u64, u64>,
     times: Histogram<u64>,
 }
 
-/// A write that may be what a read returned.
+/// A write whose value a read may have returned.
 struct Version<'a> {
     value: &'a Value,
     called: Time,
     acknowledged: Option<Time>,
 }
 
-/// The writes of a key in two orders, so that a read need not look at all of them.
+/// The writes of a key, sorted in two ways so that a read need not scan all of them.
 #[derive(Default)]
 struct Versions<'a> {
     by_value: Vec<Version<'a>>,
-    /// When each was acknowledged, and when it had been called.
+    /// The acknowledgement time and call time of each write.
     by_acknowledgement: Vec<(Time, Time)>,
 }
 
 impl Stale {
-    /// Every read that returned something known, in the order of the rows. A read of a value that nobody
-    /// wrote is left out: it is no staleness but a violation of every consistency model.
+    /// The staleness of every read with a known result, in row order. A read of a value that was never
+    /// written is omitted: it is not stale, but violates every consistency model.
     pub fn reads(history: &History) -> Vec<Self> {
         let versions = versions_of(history);
         let reads = history.operations().iter().enumerate();
@@ -52,7 +52,7 @@ impl Stale {
     }
 }
 
-/// The writes of each key, each with the value that it leaves.
+/// The writes of each key, with their values.
 fn versions_of(history: &History) -> BTreeMap<Key, Versions<'_>> {
     let mut versions = BTreeMap::<Key, Versions<'_>>::new();
     for operation in history.operations() {
@@ -77,13 +77,13 @@ fn of_read(row: Row, read: &Operation, versions: &Versions<'_>) -> Option<Stale>
     let (Request::Read, Some((returned, Outcome::Ok(Some(value))))) = (&read.request, &read.returned) else {
         return None;
     };
-    // Of siblings the freshest counts, and of several writes of one value too.
+    // Among siblings, or among several writes of the same value, the freshest counts.
     let freshest = candidates(value, &versions.by_value, *returned).into_iter().max()?;
     let stale = staleness(read.called, freshest, &versions.by_acknowledgement);
     Some(Stale { read: row, versions: stale.0, time: stale.1 })
 }
 
-/// Since when each version that the read may have returned was acknowledged.
+/// The acknowledgement time of each version that the read may have returned.
 fn candidates(value: &Value, versions: &[Version<'_>], returned: Time) -> Vec<Acknowledged> {
     let written = |value: &Value| {
         let from = versions.partition_point(|version| version.value < value);
@@ -105,7 +105,7 @@ fn candidates(value: &Value, versions: &[Version<'_>], returned: Time) -> Vec<Ac
     }
 }
 
-/// Since when a version counts; the later, the fresher.
+/// When a version was acknowledged. Later means fresher.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 enum Acknowledged {
     Initially,
@@ -113,7 +113,7 @@ enum Acknowledged {
     Never,
 }
 
-/// (k, t) of a version that a read called at `called` returned.
+/// The staleness (k, t) of a read that was called at `called` and returned `version`.
 fn staleness(called: Time, version: Acknowledged, writes: &[(Time, Time)]) -> (u64, Span) {
     let is_later = |time: &Time| Acknowledged::At(*time) > version;
     let from = writes.partition_point(|(at, _)| !is_later(at));
@@ -143,7 +143,7 @@ impl Staleness {
         self.times.record(read.time.0).expect("a histogram that resizes holds any number");
     }
 
-    /// Adds what another run counted.
+    /// Adds the counts of another run.
     pub fn merge(&mut self, other: &Self) {
         for (versions, reads) in &other.versions {
             *self.versions.entry(*versions).or_default() += reads;
@@ -151,7 +151,7 @@ impl Staleness {
         self.times.add(&other.times).expect("a histogram that resizes holds any number");
     }
 
-    /// How many reads.
+    /// The number of reads.
     pub fn reads(&self) -> u64 {
         self.times.len()
     }
@@ -166,13 +166,12 @@ impl Staleness {
         self.versions.range(..k).map(|(_, reads)| reads).sum()
     }
 
-    /// How many reads returned what had been superseded for at most `time`, within a thousandth.
+    /// The number of reads whose value had been superseded for at most `time`, accurate to 0.1 %.
     pub fn within_time(&self, time: Span) -> u64 {
         self.times.count_between(0, time.0)
     }
 
-    /// For how long, at most, what this share of the reads returned had been superseded; `None` without
-    /// reads.
+    /// The staleness t at this quantile of the reads; `None` if there are no reads.
     pub fn percentile(&self, quantile: super::Quantile) -> Option<Span> {
         let share = f64::from(quantile.0) / 1_000_000.0;
         (self.reads() > 0).then(|| Span(self.times.value_at_quantile(share)))

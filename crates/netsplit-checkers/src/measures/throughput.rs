@@ -1,20 +1,20 @@
-//! How many operations ended in each stretch of time.
+//! The number of operations that ended in each time bucket.
 
 use super::{Ending, Span};
 use crate::history::{Operation, Time};
 
-/// What ended in one stretch.
+/// The counts for one bucket.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Rate {
     /// Operations called.
     pub called: u64,
     /// Operations answered.
     pub answered: u64,
-    /// Operations turned away.
+    /// Operations rejected.
     pub refused: u64,
 }
 
-/// Operations per stretch of time, from time 0 on.
+/// Operations per time bucket, starting at time 0.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Throughput {
     width: Span,
@@ -22,8 +22,7 @@ pub struct Throughput {
 }
 
 impl Throughput {
-    /// Counts `operations` as they stood at `by` in stretches of `width`, or of more if there would be over
-    /// 10,000 of them.
+    /// Counts `operations` as of time `by` in buckets of `width`, widened if there would be more than 10,000.
     pub fn of<'a>(operations: impl IntoIterator<Item = &'a Operation>, by: Time, width: Span) -> Self {
         let mut throughput = Self { width: super::stretch_width(width, by), stretches: Vec::new() };
         for operation in operations {
@@ -46,17 +45,17 @@ impl Throughput {
         &mut self.stretches[index]
     }
 
-    /// How long a stretch is.
+    /// The width of a bucket.
     pub fn width(&self) -> Span {
         self.width
     }
 
-    /// The stretches in the order of time; the first begins at time 0.
+    /// The buckets in time order; the first starts at time 0.
     pub fn stretches(&self) -> &[Rate] {
         &self.stretches
     }
 
-    /// Adds what another run counted. False, and nothing is added, if its stretches are of another width.
+    /// Adds the counts of another run. Returns `false` and adds nothing if the bucket widths differ.
     #[must_use]
     pub fn merge(&mut self, other: &Self) -> bool {
         if self.width != other.width {

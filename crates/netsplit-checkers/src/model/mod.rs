@@ -1,4 +1,4 @@
-//! What an object does when it is used by one client at a time: the specifications that histories are judged by.
+//! Sequential specifications of objects, against which histories are checked.
 
 mod state;
 
@@ -12,29 +12,29 @@ use crate::history::Request;
 pub enum Model {
     /// Read and write.
     Register,
-    /// Read and write, where concurrent writes stand side by side until a client that has read them writes: a
-    /// multi-value register. What it holds depends on who had seen what, so [`State`] treats it as a register of
-    /// one value, and [`Consistency::Regular`] judges it as what it is.
+    /// A multi-value register: concurrent writes coexist as siblings until a client that has read them
+    /// writes. Its contents depend on what each client had seen, so [`State`] treats it as a single-value
+    /// register, and [`Consistency::Regular`] checks its actual semantics.
     ///
     /// [`Consistency::Regular`]: crate::verdict::Consistency::Regular
     Siblings,
-    /// Read, write, and compare-and-set. One that answered that the value was another has failed, and a
-    /// failed operation did not happen.
+    /// Read, write, and compare-and-set. A compare-and-set that found a different value has failed, and a
+    /// failed operation has no effect.
     CasRegister,
-    /// Get, put and append of texts. A missing key reads as the empty text.
+    /// Get, put and append on strings. A missing key reads as the empty string.
     KeyValue,
-    /// Add a number, read the sum. It begins at 0.
+    /// Add a number, or read the sum, which starts at 0.
     Counter,
-    /// Add and remove numbers, read all. Adding what is there, or removing what is not, changes nothing.
+    /// Add and remove numbers, or read all. Adding a present element or removing an absent one has no effect.
     Set,
-    /// Put at the end, take from the front. Taking from an empty queue returns nothing.
+    /// Enqueue at the back, dequeue from the front. Dequeuing from an empty queue returns nothing.
     Queue,
-    /// Acquire while it is free, release while it is held, by whomever.
+    /// Any client may acquire it while it is free, and release it while it is held.
     Mutex,
 }
 
 impl Model {
-    /// All of them.
+    /// All models.
     pub const EVERY: &[Self] = &[
         Self::Register,
         Self::Siblings,
@@ -46,7 +46,7 @@ impl Model {
         Self::Mutex,
     ];
 
-    /// All but [`Model::Siblings`].
+    /// All models except [`Model::Siblings`].
     #[deprecated(note = "use `Model::EVERY`, which has all of them")]
     pub const ALL: [Self; 7] = [
         Self::Register,
@@ -58,12 +58,12 @@ impl Model {
         Self::Mutex,
     ];
 
-    /// The same, holding one value at a time.
+    /// The corresponding single-value model.
     pub(crate) fn of_one_value(self) -> Self {
         if self == Self::Siblings { Self::Register } else { self }
     }
 
-    /// As written in documents and on the command line.
+    /// The name used in documents and on the command line.
     pub fn name(self) -> &'static str {
         match self {
             Self::Register => "register",
@@ -77,13 +77,13 @@ impl Model {
         }
     }
 
-    /// The one of this name.
+    /// Looks up a model by name.
     pub fn named(name: &str) -> Option<Self> {
         Self::EVERY.iter().copied().find(|model| model.name() == name)
     }
 
-    /// Whether such an object has an operation. One it does not have can never have been answered, so an
-    /// importer asks here first.
+    /// Whether the model supports a request. An unsupported request can never have been answered, so
+    /// importers check this first.
     pub fn has(self, request: &Request) -> bool {
         match self {
             Self::Register | Self::Siblings => matches!(request, Request::Read | Request::Write(_)),

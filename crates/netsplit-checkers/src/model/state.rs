@@ -1,4 +1,4 @@
-//! The state of an object and how an operation changes it, in the plainest way.
+//! The state of an object and how operations change it, implemented as simply as possible.
 
 use netsplit_words::say;
 
@@ -7,25 +7,25 @@ use std::collections::{BTreeSet, VecDeque};
 use super::Model;
 use crate::history::{Request, Value};
 
-/// What an object holds.
+/// The state of an object.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum State {
-    /// Of a register, with or without compare-and-set.
+    /// A register, with or without compare-and-set.
     Register(Value),
-    /// Of a key of a key-value store.
+    /// One key of a key-value store.
     Text(String),
-    /// Of a counter.
+    /// A counter.
     Counter(i64),
-    /// Of a set.
+    /// A set.
     Set(BTreeSet<i64>),
-    /// Of a queue, the front first.
+    /// A queue, front first.
     Queue(VecDeque<Value>),
-    /// Of a mutex: whether somebody holds it.
+    /// A mutex: whether it is held.
     Mutex(bool),
 }
 
 impl State {
-    /// Before anything has happened.
+    /// The initial state of a model.
     pub fn initial(model: Model) -> Self {
         match model {
             Model::Register | Model::Siblings | Model::CasRegister => Self::Register(Value::Absent),
@@ -37,8 +37,8 @@ impl State {
         }
     }
 
-    /// What is held after an operation, or `None` if it cannot have happened here with this answer. No answer
-    /// means that any is allowed, as of an operation that nobody saw returning.
+    /// The state after an operation, or `None` if the operation cannot return this response in this state. If
+    /// `answer` is `None`, any response is allowed, as for an operation that never returned.
     pub fn after(&self, request: &Request, answer: Option<&Value>) -> Option<Self> {
         match self {
             Self::Register(value) => register(value, request, answer),
@@ -50,7 +50,7 @@ impl State {
         }
     }
 
-    /// What an operation returns here, if it returns anything.
+    /// The value that an operation returns in this state, if any.
     pub fn answer(&self, request: &Request) -> Option<Value> {
         match (self, request) {
             (Self::Register(value), Request::Read) => Some(value.clone()),
@@ -62,12 +62,12 @@ impl State {
         }
     }
 
-    /// In words.
+    /// Formats the state.
     pub fn show(&self) -> String {
         self.show_by(&show)
     }
 
-    /// In words, with values called as somebody calls them.
+    /// Formats the state, using `name` to format values.
     pub fn show_by(&self, name: &dyn Fn(&Value) -> String) -> String {
         match self {
             Self::Register(value) => name(value),
@@ -81,7 +81,7 @@ impl State {
     }
 }
 
-/// A value in words.
+/// Formats a value.
 pub(crate) fn show(value: &Value) -> String {
     match value {
         Value::Absent => say!("nothing").to_owned(),
@@ -95,7 +95,7 @@ fn braced(items: impl Iterator<Item = String>) -> String {
     format!("{{{}}}", items.collect::<Vec<_>>().join(", "))
 }
 
-/// A register holds one value: a read that saw several side by side saw what no register holds.
+/// A register holds one value, so a read that returned siblings never fits.
 fn register(value: &Value, request: &Request, answer: Option<&Value>) -> Option<State> {
     let next = match request {
         Request::Read => {
@@ -121,7 +121,7 @@ fn key_value(text: &str, request: &Request, answer: Option<&Value>) -> Option<St
     next.map(State::Text)
 }
 
-/// A value as a key-value store holds it: a missing key is the empty text. Several values side by side are none.
+/// A value as a key-value store holds it: a missing key is the empty string. Returns `None` for siblings.
 pub(crate) fn text_of(value: &Value) -> Option<String> {
     match value {
         Value::Absent => Some(String::new()),
@@ -141,7 +141,7 @@ fn counter(sum: i64, request: &Request, answer: Option<&Value>) -> Option<State>
     next.map(State::Counter)
 }
 
-/// A counter that nobody has touched reads as 0, whether or not the store says that there is nothing.
+/// An untouched counter reads as 0, even if the store reports it as absent.
 fn sum_of(value: &Value) -> Option<i64> {
     match value {
         Value::Absent => Some(0),
@@ -165,7 +165,7 @@ fn set(elements: &BTreeSet<i64>, request: &Request, answer: Option<&Value>) -> O
     Some(State::Set(next))
 }
 
-/// A set with one element may be shown as that element, an empty one as nothing.
+/// A one-element set may be represented by its element, and an empty set by the absent value.
 fn elements_of(value: &Value) -> Option<BTreeSet<i64>> {
     match value {
         Value::Absent => Some(BTreeSet::new()),

@@ -1,4 +1,4 @@
-//! Judging read by read: what each has missed, and what it should not have returned any more.
+//! Checks each read for writes that it missed and for replaced values that it returned.
 
 use std::collections::BTreeMap;
 
@@ -10,37 +10,37 @@ use crate::model::Model;
 use crate::session::Sessions;
 use crate::verdict::{Order, Verdict};
 
-/// Goes through the reads in the order of their calls.
+/// Checks the reads in call order.
 pub(super) struct Judging {
     model: Model,
     sessions: Sessions,
     writes: Writes,
-    /// By their calls, the next last.
+    /// The remaining reads, in reverse call order.
     reads: Vec<Row>,
     ended: BTreeMap<Key, Ended>,
-    /// The first answer that cannot be explained, so far.
+    /// The earliest unexplained response found so far.
     found: Option<(Time, Row, Fault)>,
 }
 
-/// The acknowledged writes of a key, and those that had ended before the read that is looked at.
+/// The acknowledged writes of a key, and the subset that ended before the current read.
 struct Ended {
-    /// By their ends.
+    /// The writes, sorted by end time.
     by_end: Vec<(Time, WriteId)>,
-    /// How many of them are in the set.
+    /// The number of these writes that are in `before`.
     count: usize,
     before: WriteSet,
-    /// Of these the ones that were called last.
+    /// The writes in `before` with the latest call time.
     latest: Vec<WriteId>,
 }
 
-/// What is wrong with an answer.
+/// What is wrong with a response.
 #[derive(Clone, Copy, Debug)]
 pub(super) enum Fault {
-    /// Nobody had written this.
+    /// The value was never written.
     NobodyWrote,
-    /// It lacks this write, and whatever replaced it.
+    /// The response contains neither this write nor any that replaced it.
     Missed(WriteId),
-    /// It has a value beside one that had replaced it.
+    /// The response contains both a value and one that replaced it.
     Replaced { old: WriteId, by: WriteId },
 }
 
@@ -54,12 +54,12 @@ impl Judging {
         Self { model, sessions, writes, reads, ended, found: None }
     }
 
-    /// About how much work the next read is.
+    /// The approximate cost of checking the next read.
     pub fn cost(&self) -> u64 {
         1 + self.reads.last().map_or(0, |row| *row as u64 / 256)
     }
 
-    /// Looks at the next read; says whether there was one.
+    /// Checks the next read. Returns whether there was one.
     pub fn step(&mut self, history: &History) -> bool {
         let Some(row) = self.reads.pop() else { return false };
         if let Some((end, fault)) = self.fault(history, row)
@@ -70,14 +70,14 @@ impl Judging {
         true
     }
 
-    /// The verdict once all reads were looked at.
+    /// The verdict, once all reads have been checked.
     pub fn verdict(&self, history: &History) -> Verdict {
         let Some((_, read, fault)) = self.found else { return Verdict::Ok(Order::default()) };
         let of_key = &self.writes.0[&history.operations()[read].key];
         Verdict::Violation(Proving { history, sessions: &self.sessions, of_key }.witness(read, fault))
     }
 
-    /// What is wrong with the answer of a read, and when it came.
+    /// The fault in a read's response, if any, with the time of the response.
     fn fault(&mut self, history: &History, read: Row) -> Option<(Time, Fault)> {
         let operation = &history.operations()[read];
         let (end, value) = returned(operation)?;
@@ -105,7 +105,7 @@ impl Ended {
         Self { by_end, count: 0, before: WriteSet::default(), latest: Vec::new() }
     }
 
-    /// Takes in the writes that had ended before this time.
+    /// Adds the writes that ended before time `called`.
     fn go_on(&mut self, history: &History, of_key: &OfKey, called: Time) {
         while let Some((_, write)) = self.by_end.get(self.count).filter(|(end, _)| *end < called).copied() {
             self.take_in(history, of_key, write);
@@ -113,7 +113,7 @@ impl Ended {
         }
     }
 
-    /// What the process of a read wrote just before, if that ended at the very time of the call.
+    /// Earlier writes by the read's own process that ended at the exact time of its call.
     fn touching(&self, history: &History, of_key: &OfKey, read: Row) -> Vec<WriteId> {
         let called = history.operations()[read].called;
         let touching = self.by_end[self.count..].iter().take_while(|(end, _)| *end == called);
@@ -133,8 +133,7 @@ impl Ended {
         }
     }
 
-    /// Where one value is held, a read misses a write that came after everybody who may have written what it
-    /// returned.
+    /// In a single-value register, a read misses a write that follows every possible writer of the returned value.
     fn fault_alone(
         &self,
         history: &History,
@@ -151,7 +150,7 @@ impl Ended {
         self.latest.iter().chain(own).copied().find(replaced).map(Fault::Missed)
     }
 
-    /// Where values stand side by side, it misses a write that is neither among them nor replaced by them.
+    /// With siblings, a read misses a write that is neither among the returned values nor replaced by them.
     fn fault_beside(
         &self,
         history: &History,
@@ -170,7 +169,7 @@ impl Ended {
                 explained.insert(*writer);
                 explained.unite(&of_key.all[*writer].may_replace);
             }
-            // Of a value that was written more than once nobody can tell whose it is.
+            // If a value was written more than once, its writer is unknown.
             read.extend(writers.first().filter(|_| writers.len() == 1).copied());
         }
         let ended = |write: &WriteId| {
@@ -183,7 +182,7 @@ impl Ended {
     }
 }
 
-/// Of the writes whose values were read side by side, one that another had replaced.
+/// Among the writes that a read returned as siblings, finds one that another had replaced.
 fn replaced(of_key: &OfKey, read: &[WriteId]) -> Option<Fault> {
     read.iter().find_map(|by| {
         let old = read.iter().find(|old| of_key.all[*by].replaces.has(**old))?;

@@ -1,16 +1,17 @@
-//! Regularity (Lamport, "On interprocess communication", 1986): a read returns what was there when it began, or
-//! what was written meanwhile. So it misses no acknowledged write; but of two reads one after the other the first
-//! may return a write under way and the second not, which linearizability forbids. This is what quorums promise
-//! of which any two meet. Each read is judged alone, and what comes later never mends it.
+//! Regularity (Lamport, "On interprocess communication", 1986): a read returns the value that was current
+//! when it started, or one written concurrently. It therefore misses no acknowledged write. However, a read
+//! may return a write in flight while a subsequent read does not, which linearizability forbids. This is the
+//! guarantee of intersecting quorums. Each read is checked on its own, and later operations never undo a
+//! violation.
 //!
-//! A register holds one value. One **with siblings** ([`Model::Siblings`]; a multi-value register, Shapiro and
-//! others 2011) holds several: a write replaces those that its client had seen, and stands beside all others. A
-//! read of it must return every write that was acknowledged before it began, or one that replaced it, perhaps by
-//! way of others; and none beside one that replaced it.
+//! A register holds one value. A register **with siblings** ([`Model::Siblings`]; a multi-value register,
+//! Shapiro et al. 2011) holds several: a write replaces the values that its client had seen, and coexists
+//! with all others. A read must return every write acknowledged before it started, or one that directly or
+//! transitively replaced it. It must not return a write together with one that replaced it.
 //!
-//! What a client history does not tell is counted in favour of the store: whether a client had seen its own
-//! writes too, and whether a process of no known session goes on for a client that had given up before. So ok
-//! means that nothing contradicts it.
+//! Anything that a client history leaves open is resolved in the store's favour: whether a client had also
+//! seen its own writes, and whether a process with no known session continues a client that gave up earlier.
+//! An ok verdict therefore means that nothing contradicts regularity.
 //!
 //! [`Model::Siblings`]: crate::model::Model::Siblings
 
@@ -30,7 +31,7 @@ use judge::Judging;
 use replaced::Replacing;
 use writes::Writes;
 
-/// Judging whether a history is regular. A verdict of ok comes without an order: reads need not agree on one.
+/// Checks whether a history is regular. An ok verdict carries no order, because reads need not agree on one.
 pub struct Regularity {
     model: Model,
     history: Arc<History>,
@@ -40,14 +41,14 @@ pub struct Regularity {
 }
 
 enum Stage {
-    /// Learning which write replaced which.
+    /// Determining which write replaced which.
     Replacing(Replacing),
     Judging(Judging),
     Done(Verdict),
 }
 
 impl Regularity {
-    /// A search that has not begun yet. In a [`Sessions::default`] each process is a session.
+    /// Creates a search without starting it. With [`Sessions::default`], each process is a session.
     pub fn new(model: Model, history: Arc<History>, sessions: &Sessions, budget: Budget) -> Self {
         let writes = Writes::of(&history);
         let stage = match strange(&history) {
@@ -60,7 +61,7 @@ impl Regularity {
         Self { model, history, budget, steps: 0, stage }
     }
 
-    /// Looks at the next operation.
+    /// Processes the next operation.
     fn step(&mut self) {
         let next = match &mut self.stage {
             Stage::Done(_) => return,
@@ -104,7 +105,7 @@ fn unknown(steps: u64, stopped: Stopped) -> Verdict {
     Verdict::Unknown(Spent { steps, best: Order::default(), stopped })
 }
 
-/// An operation that no register has.
+/// Finds an operation that registers do not support.
 fn strange(history: &History) -> Option<Row> {
     let known =
         |request: &Request| matches!(request, Request::Read | Request::Write(_) | Request::Cas { .. });

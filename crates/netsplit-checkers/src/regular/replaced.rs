@@ -1,4 +1,4 @@
-//! Which write replaced which, where values stand side by side: those that its client had seen.
+//! Determines which write replaced which in a register with siblings: a write replaces those that its client had seen.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -6,26 +6,26 @@ use super::writes::{OfKey, WriteSet, Writes, returned, side_by_side};
 use crate::history::{History, Key, Operation, Outcome, Request, Row, Time};
 use crate::session::{Session, Sessions};
 
-/// Goes through all operations in the order of their calls.
+/// Processes all operations in call order.
 pub(super) struct Replacing {
     writes: Writes,
     sessions: Sessions,
-    /// By their calls, the next last.
+    /// The remaining rows, in reverse call order.
     rows: Vec<Row>,
     memories: BTreeMap<(Session, Key), Memory>,
-    /// What clients had seen that gave up, where nobody says under which name they went on.
+    /// The writes seen by clients that gave up and whose successor process is unknown.
     given_up: BTreeMap<Key, WriteSet>,
-    /// Processes that may be such a client.
+    /// Processes that may be the successor of such a client.
     heirs: BTreeSet<Session>,
     known: BTreeSet<Session>,
 }
 
-/// What a client has seen of a key.
+/// The writes to a key that a client has seen.
 #[derive(Clone, Debug, Default)]
 struct Memory {
-    /// Everything that it could have seen.
+    /// The writes that the client may have seen.
     may: WriteSet,
-    /// What it has read for certain.
+    /// The writes that it has definitely read.
     sure: WriteSet,
     /// Its last operation, which is not in the sets yet.
     last: Option<Row>,
@@ -46,12 +46,12 @@ impl Replacing {
         }
     }
 
-    /// About how much work the next operation is.
+    /// The approximate cost of processing the next operation.
     pub fn cost(&self) -> u64 {
         1 + self.rows.last().map_or(0, |row| *row as u64 / 256)
     }
 
-    /// Takes in the next operation; says whether there was one.
+    /// Processes the next operation. Returns whether there was one.
     pub fn step(&mut self, history: &History) -> bool {
         let Some(row) = self.rows.pop() else { return false };
         let operation = &history.operations()[row];
@@ -74,12 +74,12 @@ impl Replacing {
         true
     }
 
-    /// Whose the operations are, and the writes with what each replaced.
+    /// Returns the sessions and the writes, each with the writes that it replaced.
     pub fn end(&mut self) -> (Sessions, Writes) {
         (std::mem::take(&mut self.sessions), std::mem::take(&mut self.writes))
     }
 
-    /// Brings what a client has seen of a key up to date.
+    /// Updates the set of writes to a key that a client has seen.
     fn recall(&mut self, history: &History, session: Session, key: Key) {
         let heir = self.heirs.contains(&session);
         let inherited = || self.given_up.get(&key).filter(|_| heir).cloned().unwrap_or_default();
@@ -92,7 +92,7 @@ impl Replacing {
         }
     }
 
-    /// A client that gives up goes on as another process, and remembers.
+    /// A client that gives up continues as a new process, and remembers what it has seen.
     fn give_up(&mut self, history: &History, session: Session) {
         let keys = self.memories.range((session, Key(0))..=(session, Key(u32::MAX)));
         let keys: Vec<Key> = keys.map(|((_, key), _)| *key).collect();
@@ -122,7 +122,7 @@ impl Memory {
         }
     }
 
-    /// Who has read a value knows what it had replaced.
+    /// A client that reads a value has also seen the writes that this value replaced.
     fn read(&mut self, of_key: &OfKey, writers: &[usize]) {
         for writer in writers {
             let write = &of_key.all[*writer];
@@ -135,7 +135,7 @@ impl Memory {
         }
     }
 
-    /// What an answer that was not recorded may have been.
+    /// A read whose response was not recorded may have returned any write called before it ended.
     fn read_anything(&mut self, history: &History, of_key: &OfKey, read: &Operation) {
         let Some((end, Outcome::Ok(None))) = &read.returned else { return };
         let called = |write: &usize| -> Time { history.operations()[of_key.all[*write].row].called };

@@ -1,4 +1,4 @@
-//! The proof of a violation: the read, what it missed, and who had written what it returned.
+//! The proof of a violation: the read, the write that it missed, and the writes that it read from.
 
 use super::judge::Fault;
 use super::writes::{OfKey, WriteId, returned, side_by_side};
@@ -6,7 +6,7 @@ use crate::history::{History, Request, Row};
 use crate::session::Sessions;
 use crate::verdict::{Order, Reason, Why, Witness};
 
-/// What a proof is made of.
+/// The inputs for building a proof.
 pub(super) struct Proving<'a> {
     pub history: &'a History,
     pub sessions: &'a Sessions,
@@ -42,17 +42,17 @@ impl Proving<'_> {
         self.of_key.all[write].row
     }
 
-    /// For each value that was read who may have written it.
+    /// The possible writers of each value that a read returned.
     fn written(&self, read: Row) -> Vec<Vec<WriteId>> {
         let Some((end, value)) = returned(&self.history.operations()[read]) else { return Vec::new() };
         let values = side_by_side(value).into_iter();
         values.map(|value| self.of_key.writers(self.history, &value, end)).collect()
     }
 
-    /// How the client of one write came to know of another: what it had read, and the same of who wrote that.
+    /// The chain of reads and writes through which the client of `by` learned of `old`.
     fn learned(&self, by: WriteId, old: WriteId) -> Vec<Row> {
         let (mut rows, mut knows) = (Vec::new(), by);
-        // No chain is longer than there are writes, also if at one instant they read each other in a circle.
+        // The number of writes bounds the chain, even if simultaneous operations read from each other in a cycle.
         for _ in 0..self.of_key.all.len() {
             let source = self.source(self.row(knows), old).filter(|_| knows != old);
             let Some((read, writer)) = source else { break };
@@ -62,8 +62,8 @@ impl Proving<'_> {
         rows
     }
 
-    /// A read of the same client before a write, and whose value it returned: the old one, or one that had
-    /// replaced it.
+    /// Finds an earlier read by the client of `write` that returned `old` or a write that replaced it.
+    /// Returns the read and the write that it read from.
     fn source(&self, write: Row, old: WriteId) -> Option<(Row, WriteId)> {
         let operations = self.history.operations();
         let session = |row: Row| self.sessions.of(operations[row].process);

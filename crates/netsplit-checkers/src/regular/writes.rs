@@ -5,10 +5,10 @@ use std::collections::BTreeMap;
 use crate::causal::left;
 use crate::history::{History, Key, Operation, Outcome, Row, Time, Value};
 
-/// Position of a write among those of its key, in the order of their rows.
+/// The index of a write among those of its key, in row order.
 pub(super) type WriteId = usize;
 
-/// Some writes of a key, in bits.
+/// A bit set of writes to one key.
 #[derive(Clone, Debug, Default)]
 pub(super) struct WriteSet(Vec<u64>);
 
@@ -32,7 +32,7 @@ impl WriteSet {
         self.0.iter_mut().zip(&other.0).for_each(|(word, other)| *word |= other);
     }
 
-    /// Those that are here and not there.
+    /// The writes that are in `self` but not in `other`.
     pub fn without<'a>(&'a self, other: &'a Self) -> impl Iterator<Item = WriteId> + 'a {
         let words = self.0.iter().enumerate();
         let left = words.map(|(at, word)| (at, word & !other.0.get(at).copied().unwrap_or_default()));
@@ -46,17 +46,17 @@ impl WriteSet {
 #[derive(Clone, Debug)]
 pub(super) struct Write {
     pub row: Row,
-    /// What it may have replaced, if its client told the store of everything it could have seen.
+    /// The writes that it may have replaced, if its client reported everything it could have seen to the store.
     pub may_replace: WriteSet,
-    /// What it has replaced for certain: its client had read it, or something that had replaced it.
+    /// The writes that it definitely replaced: its client had read them, or a write that replaced them.
     pub replaces: WriteSet,
 }
 
-/// The writes of a key, but for those that failed.
+/// The writes of a key, except for failed ones.
 #[derive(Clone, Debug, Default)]
 pub(super) struct OfKey {
     pub all: Vec<Write>,
-    /// Who wrote a value; several, if it was written more than once.
+    /// The writes of each value. A value may have been written more than once.
     by_value: BTreeMap<Value, Vec<WriteId>>,
 }
 
@@ -76,14 +76,14 @@ impl Writes {
         Self(keys)
     }
 
-    /// Those of a key that occurs in the history.
+    /// The writes of a key that occurs in the history.
     pub fn key(&mut self, key: Key) -> &mut OfKey {
         self.0.entry(key).or_default()
     }
 }
 
 impl OfKey {
-    /// Who may have written a value that somebody had read by then.
+    /// The possible writers of a value that was read by time `by`.
     pub fn writers(&self, history: &History, value: &Value, by: Time) -> Vec<WriteId> {
         let writers = self.by_value.get(value).into_iter().flatten().copied();
         writers.filter(|id| history.operations()[self.all[*id].row].called <= by).collect()
@@ -95,7 +95,7 @@ impl OfKey {
     }
 }
 
-/// What a read returned, and when, if that is known.
+/// The time and value of a read's response, if known.
 pub(super) fn returned(operation: &Operation) -> Option<(Time, &Value)> {
     match &operation.returned {
         Some((end, Outcome::Ok(Some(value)))) => Some((*end, value)),
@@ -103,7 +103,7 @@ pub(super) fn returned(operation: &Operation) -> Option<(Time, &Value)> {
     }
 }
 
-/// The values that were read side by side.
+/// Expands a returned value into its siblings.
 pub(super) fn side_by_side(value: &Value) -> Vec<Value> {
     match value {
         Value::Absent => Vec::new(),
@@ -112,7 +112,7 @@ pub(super) fn side_by_side(value: &Value) -> Vec<Value> {
     }
 }
 
-/// Whether one operation had ended when the other was called. Within a process the order of the rows says so, too.
+/// Whether `first` ended before `then` was called. Within a process, row order breaks ties.
 pub(super) fn precedes(history: &History, first: Row, then: Row) -> bool {
     let (one, other) = (&history.operations()[first], &history.operations()[then]);
     let same = one.process == other.process && first < then;

@@ -1,4 +1,4 @@
-//! Looking for one order that explains some of the operations of a history and some of its answers.
+//! Searches for one order that explains a subset of a history's operations and responses.
 
 use std::collections::BTreeSet;
 use std::sync::Arc;
@@ -13,14 +13,14 @@ use crate::verdict::Reason;
 
 /// A search for an order, in slices.
 pub(super) struct Attempt {
-    /// The rows that take part.
+    /// The rows included in the search.
     rows: Vec<Row>,
     stage: Stage,
     pub steps: u64,
 }
 
 enum Stage {
-    /// Computing what any order must keep.
+    /// Computing the constraints that every order must satisfy.
     Keeping {
         events: Arc<Events>,
         saturation: Saturation,
@@ -31,18 +31,19 @@ enum Stage {
     Contradicted(Vec<Row>, Vec<Reason>),
 }
 
-/// How far a search is.
+/// The status of a search.
 pub(super) enum Progress {
     Underway,
     Found(Vec<Row>),
     Exhausted,
 }
 
-/// Steps after which the search begins with what is known. Histories of real systems need a few rounds.
+/// After this many steps, the search starts with the constraints found so far. Histories of real systems need
+/// only a few rounds.
 const PATIENCE: u64 = 1_000_000;
 
 impl Attempt {
-    /// A search of the history without the rows that are gone, and with these answers only.
+    /// Creates a search that omits the rows in `gone` and uses only the responses in `known`.
     pub fn new(model: Model, history: &History, known: &[Row], gone: &BTreeSet<Row>) -> Self {
         let rows: Vec<Row> = (0..history.operations().len()).filter(|row| !gone.contains(row)).collect();
         let operations = rows.iter().map(|row| history.operations()[*row].clone()).collect();
@@ -63,7 +64,7 @@ impl Attempt {
         Self { rows, stage, steps: 0 }
     }
 
-    /// Goes on for about so many steps.
+    /// Runs for about `steps` steps.
     pub fn run(&mut self, steps: u64) -> Progress {
         let until = self.steps.saturating_add(steps);
         while self.steps < until {
@@ -88,7 +89,7 @@ impl Attempt {
         Progress::Underway
     }
 
-    /// A part of computing what any order must keep.
+    /// Runs one step of the constraint computation.
     fn keep(&mut self) {
         let Stage::Keeping { events, saturation, plan, patience } = &mut self.stage else { return };
         *patience = patience.saturating_sub(saturation.cost());
@@ -110,7 +111,7 @@ impl Attempt {
         rows.iter().map(|row| self.rows[*row]).collect()
     }
 
-    /// The order that explained most so far.
+    /// The order that has explained the most so far.
     pub fn best(&self) -> Vec<Row> {
         match &self.stage {
             Stage::Digging(dig) => self.named(dig.best()),
@@ -118,14 +119,14 @@ impl Attempt {
         }
     }
 
-    /// If it was a contradiction, the rows that contradict one another and why.
+    /// If the constraints were contradictory, the rows involved and the reasons.
     pub fn contradiction(&self) -> Option<(Vec<Row>, Vec<Reason>)> {
         let Stage::Contradicted(rows, reasons) = &self.stage else { return None };
         let reasons = reasons.iter().map(|reason| reason.renamed(&|row| self.rows[row])).collect();
         Some((self.named(rows), reasons))
     }
 
-    /// Where the order that explained most came to its end.
+    /// The dead ends of the best order.
     pub fn dead_ends(&self) -> Vec<Reason> {
         match &self.stage {
             Stage::Digging(dig) => {

@@ -1,16 +1,18 @@
-//! Sequential consistency (Lamport 1979): one order explains all answers and keeps the order of each process,
-//! but not real time. Unlike linearizability it is not local, so a history is judged as a whole.
+//! Sequential consistency (Lamport 1979): one order explains all responses and respects the order of each
+//! process, but not necessarily real time. Unlike linearizability it is not local, so a history is checked as
+//! a whole.
 //!
-//! Deciding it is NP-complete even for registers with distinct writes (Gibbons & Korach 1997), so the search
-//! has a budget. What makes it fast on histories of real systems:
+//! The problem is NP-complete even for registers with distinct writes (Gibbons & Korach 1997), so the search
+//! has a budget. These techniques make it fast on histories of real systems:
 //!
-//! - of registers with distinct writes, what any order must keep is computed first, as for causal
-//!   consistency ([`crate::causal`]) but for one observer who sees all; a contradiction is a proof already;
-//! - a read that fits is done at once: it changes nothing, so later it would fit no better;
-//! - a value that somebody has yet to read and nobody will write again is not replaced;
-//! - what was tried is remembered (in bounded memory), and operations are tried in the order of their answers.
+//! - For registers with distinct writes, the constraints on every order are computed first, as for causal
+//!   consistency ([`crate::causal`]) but with one observer that sees everything. A contradiction is already a
+//!   proof.
+//! - A read that fits is applied immediately: it changes nothing, so delaying it gains nothing.
+//! - A value is not overwritten if it must still be read and will not be written again.
+//! - Visited configurations are memoized (in bounded memory), and operations are tried in response order.
 //!
-//! Operations of unknown outcome may be anywhere in the order after what their process did before, or nowhere.
+//! An operation of unknown outcome may appear anywhere after the earlier operations of its process, or be omitted.
 
 mod attempt;
 mod dig;

@@ -1,4 +1,4 @@
-//! A history as an explorer of orders sees it: what each process did, one thing after the other.
+//! A history prepared for the search: the sequence of operations of each process.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -6,7 +6,7 @@ use crate::causal::{Events, Forced, Source};
 use crate::history::{History, Key, Operation, Outcome, Request, Row, Value};
 use crate::model::{Model, State};
 
-/// Number of a state among those met.
+/// The index of a state among those encountered.
 pub(super) type StateId = usize;
 
 /// One operation.
@@ -16,32 +16,32 @@ pub(super) struct Op {
     pub key: usize,
     pub request: Request,
     pub answer: Option<Value>,
-    /// Whether it must be explained; else it may have happened or not.
+    /// Whether the operation must be explained. If not, it may or may not have taken effect.
     pub required: bool,
-    /// The only state in which it fits, if there is one only.
+    /// The state that it requires, if exactly one state fits.
     pub found: Option<StateId>,
-    /// The state that it leaves wherever it happens, if there is one.
+    /// The resulting state, if that is independent of the previous state.
     pub left: Option<StateId>,
-    /// (process, how many of its operations must have happened before).
+    /// Prerequisites: (process, number of its operations that must come first).
     pub needs: Vec<(usize, usize)>,
-    /// The place of its answer among all answers.
+    /// The position of its response among all responses.
     pub rank: usize,
 }
 
-/// What each process did.
+/// The operations of each process.
 #[derive(Clone, Debug)]
 pub(super) struct Plan {
     pub model: Model,
     pub processes: Vec<Vec<Op>>,
     pub keys: usize,
     pub states: States,
-    /// Of each key, whether a state comes back only by an operation that leaves it wherever it happens.
+    /// For each key, whether a state can recur only through an operation that always produces that state.
     pub overwrites: Vec<bool>,
-    /// Whether what any order must keep is in the needs, so that each read needs what it read.
+    /// Whether `needs` includes the ordering constraints, so that each read depends on the write that it read from.
     pub kept: bool,
 }
 
-/// The states met, numbered.
+/// The states encountered so far, numbered.
 #[derive(Clone, Debug, Default)]
 pub(super) struct States {
     numbers: BTreeMap<State, StateId>,
@@ -63,7 +63,7 @@ impl States {
 }
 
 impl Plan {
-    /// The plan of a history of which these answers are known, in the order in which they came.
+    /// Builds the plan of a history, using the responses in `known`, which are in response order.
     pub fn new(model: Model, history: &History, known: &[Row]) -> Self {
         let mut ranks = vec![usize::MAX; history.operations().len()];
         known.iter().enumerate().for_each(|(rank, row)| ranks[*row] = rank);
@@ -84,7 +84,7 @@ impl Plan {
         plan
     }
 
-    /// An operation, unless it did not happen or tells nothing.
+    /// Converts an operation, unless it failed or reveals nothing.
     fn op(&mut self, row: Row, operation: &Operation, key: usize, rank: usize) -> Option<Op> {
         let required = rank < usize::MAX;
         let answer = match &operation.returned {
@@ -101,7 +101,7 @@ impl Plan {
         Some(Op { row, key, request, answer, required, found, left, needs: Vec::new(), rank })
     }
 
-    /// The only state in which an operation fits, and the one it leaves, where values are simply replaced.
+    /// The required state and the resulting state of an operation, for models in which writes simply overwrite.
     fn fixed(&mut self, request: &Request, answer: Option<&Value>) -> (Option<StateId>, Option<StateId>) {
         let mut holding = |value: &Value| {
             let write = Request::Write(value.clone());
@@ -116,7 +116,7 @@ impl Plan {
         }
     }
 
-    /// Takes over what any order must keep.
+    /// Adds the constraints that every order must satisfy.
     pub fn keep(&mut self, events: &Events, forced: &[Forced]) {
         self.kept = true;
         let mut places = BTreeMap::new();

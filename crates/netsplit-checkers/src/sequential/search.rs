@@ -1,4 +1,4 @@
-//! Judging sequential consistency in slices, and making a violation small.
+//! Checks sequential consistency in slices, and minimizes violations.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
@@ -12,25 +12,25 @@ use crate::search::{Budget, Search};
 use crate::session::Sessions;
 use crate::verdict::{Order, Spent, Stopped, Verdict, Witness};
 
-/// Judging whether a history is sequentially consistent.
+/// Checks whether a history is sequentially consistent.
 pub struct SequentialSearch {
     model: Model,
     history: Arc<History>,
     budget: Budget,
-    /// The rows that were answered, in the order of their answers.
+    /// The answered rows, in response order.
     answers: Vec<Row>,
     attempt: Attempt,
-    /// Steps of the attempts before.
+    /// Steps taken by previous attempts.
     steps: u64,
     stage: Stage,
 }
 
 enum Stage {
-    /// Is there a violation?
+    /// Checking whether there is a violation.
     Judging,
-    /// There is: which is the first answer that shows one?
+    /// Finding the first response that reveals a violation.
     Narrowing(Narrowed),
-    /// Which operations does it not need?
+    /// Dropping operations that the violation does not need.
     Dropping(Shrinking),
     Done(Verdict),
 }
@@ -49,7 +49,7 @@ struct Shrinking {
 }
 
 impl SequentialSearch {
-    /// A search that has not begun yet.
+    /// Creates a search without starting it.
     pub fn new(model: Model, history: Arc<History>, budget: Budget) -> Self {
         let model = model.of_one_value();
         let operations = history.operations();
@@ -63,13 +63,13 @@ impl SequentialSearch {
         Attempt::new(self.model, &self.history, &self.answers[..answers], gone)
     }
 
-    /// Begins another attempt, and gives the one before.
+    /// Starts another attempt and returns the previous one.
     fn next(&mut self, attempt: Attempt) -> Attempt {
         self.steps += self.attempt.steps + self.history.operations().len() as u64;
         std::mem::replace(&mut self.attempt, attempt)
     }
 
-    /// Steps after which an attempt to make a violation smaller is given up.
+    /// The step limit of an attempt. It is lower while a violation is being minimized.
     fn patience(&self) -> u64 {
         match self.stage {
             Stage::Judging => self.budget.0,
@@ -111,7 +111,7 @@ impl SequentialSearch {
         }
     }
 
-    /// No order explains the attempt.
+    /// Handles an attempt that no order explains.
     fn violated(&mut self) {
         match std::mem::replace(&mut self.stage, Stage::Judging) {
             Stage::Judging => {
@@ -133,7 +133,7 @@ impl SequentialSearch {
         }
     }
 
-    /// How many answers a failed attempt needs, as far as it tells.
+    /// The number of responses that a failed attempt depends on, as far as is known.
     fn answers_of(&self, failed: &Attempt) -> usize {
         failed.contradiction().map_or(self.answers.len(), |(rows, _)| rank_after(&self.answers, &rows)).max(1)
     }
@@ -149,7 +149,7 @@ impl SequentialSearch {
         let stuck = self.stuck(violated);
         let (mut units, mut gone) = (self.units(stuck), BTreeSet::new());
         if let Some((mut rows, _)) = failed.contradiction() {
-            // All that the contradiction does not need is gone already.
+            // Drop everything that the contradiction does not need up front.
             rows.extend(rows.binary_search(&stuck).err().map(|_| stuck));
             rows.sort_unstable();
             let rows: BTreeSet<Row> =
@@ -190,9 +190,9 @@ impl SequentialSearch {
         self.stage = Stage::Done(Verdict::Violation(witness));
     }
 
-    /// What may be left out without explaining less: a read, and where values are only replaced, all writes of
-    /// a value together with all reads of it, unless a compare-and-set knows the value. Any order that explains the
-    /// whole still explains what is left when they are crossed out of it.
+    /// The units that can safely be dropped: a single read or, where writes simply overwrite, all writes and
+    /// reads of a value that no compare-and-set uses. Any order that explains the whole history still
+    /// explains the remainder once they are removed.
     fn units(&self, stuck: Row) -> Vec<Vec<Row>> {
         let mut values = BTreeMap::<_, Vec<Row>>::new();
         let mut held = BTreeSet::new();

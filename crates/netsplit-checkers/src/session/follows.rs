@@ -1,21 +1,21 @@
-//! Which writes each write follows, because its session had read them: the relation of writes follow reads.
+//! The writes-follow-reads relation: a write follows the writes that its session had read.
 
 use crate::causal::{Clocks, EventId, Events, Source};
 
 const WORD: usize = 64;
 
-/// For each write, the writes that it follows, directly or over others.
+/// For each write, the writes that it follows, directly or transitively.
 pub(crate) struct Follows {
-    /// A bit for each event.
+    /// Bit sets with one bit per event.
     sets: Vec<Vec<u64>>,
 }
 
 impl Follows {
-    /// What the writes of all events follow.
+    /// Computes the relation for all events.
     pub fn new(events: &Events, clocks: &Clocks) -> Self {
         let words = events.all.len().div_ceil(WORD);
         let mut sets = vec![Vec::new(); events.all.len()];
-        // Who comes later has more before it, so this is an order in which causes come first.
+        // A later event has a larger causal past, so sorting by its size puts causes first.
         let mut order: Vec<EventId> = (0..events.all.len()).collect();
         let past = |event: EventId| -> u64 {
             (0..events.chains.len()).map(|chain| u64::from(clocks.count(event, chain))).sum()
@@ -42,12 +42,12 @@ impl Follows {
         (0..set.len() * WORD).filter(|event| set[event / WORD] >> (event % WORD) & 1 == 1)
     }
 
-    /// From a write over reads of it to a write that follows it.
+    /// The path of reads and writes from `first` to `last`, a write that follows it.
     pub fn way(&self, events: &Events, first: EventId, last: EventId) -> Vec<EventId> {
         let mut way = vec![last];
         let mut event = last;
         while event != first {
-            // The reads of the session before it, back to one through which `first` is followed.
+            // Walk back through the session to a read through which `first` is followed.
             let mut reads = std::iter::successors(Some(event), |event| events.all[*event].previous);
             let through = reads.find_map(|read| {
                 let Source::Writes(sources) = &events.all[read].source else { return None };

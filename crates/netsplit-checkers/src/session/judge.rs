@@ -1,4 +1,4 @@
-//! Judging a session guarantee in slices: read by read, in the order of the answers.
+//! Checks a session guarantee in slices: one read at a time, in response order.
 
 use std::sync::Arc;
 
@@ -10,8 +10,8 @@ use crate::history::{History, Row};
 use crate::search::{Budget, Search};
 use crate::verdict::{Order, Reason, Spent, Stopped, Verdict, Why, Witness};
 
-/// Judging whether a history keeps a session guarantee. A verdict of ok comes without an order: the guarantees
-/// promise none.
+/// Checks whether a history satisfies a session guarantee. An ok verdict carries no order, because the
+/// guarantees promise none.
 pub struct SessionSearch {
     guarantee: Guarantee,
     history: Arc<History>,
@@ -30,16 +30,16 @@ enum Stage {
 struct Judging {
     events: Arc<Events>,
     clocks: Clocks,
-    /// Which writes follow which, once somebody has to know.
+    /// The writes-follow-reads relation, computed on demand.
     follows: Option<Follows>,
-    /// The reads not looked at yet, the next last.
+    /// The reads that remain to be checked, in reverse order.
     reads: Vec<EventId>,
-    /// The verdict if none of them shows a violation.
+    /// The verdict if none of these reads reveals a violation.
     end: Verdict,
 }
 
 impl SessionSearch {
-    /// A search that has not begun yet. In a [`Sessions::default`] each process is a session.
+    /// Creates a search without starting it. With [`Sessions::default`], each process is a session.
     pub fn new(guarantee: Guarantee, history: Arc<History>, sessions: Sessions, budget: Budget) -> Self {
         Self { guarantee, history, sessions, budget, steps: 0, stage: Stage::Beginning }
     }
@@ -56,7 +56,7 @@ impl SessionSearch {
         }
     }
 
-    /// What could have caused what, as far as these answers tell.
+    /// The causal order implied by these responses.
     fn clocks(&self, known: &[Row]) -> Result<(Arc<Events>, Result<Clocks, Circle>), Untold> {
         let events = Arc::new(Events::new(&self.history, &self.sessions, known)?);
         let clocks = Clocks::new(&events, &vec![true; events.all.len()], &[]);
@@ -70,8 +70,8 @@ impl SessionSearch {
         Judging { events: events.clone(), clocks, follows: None, reads, end }
     }
 
-    /// Writes were read before they were made. No run leads there, but a file may. Judged is what was answered
-    /// before that; what comes after has no order.
+    /// Handles a causal cycle, in which writes were read before they were made. A run cannot produce one, but
+    /// a file can. Only the responses before the cycle are checked, since later ones have no order.
     fn up_to_the_circle(&self, answers: &[Row]) -> Stage {
         let counts: Vec<usize> = (1..=answers.len()).collect();
         let is_fine = |count: &usize| matches!(self.clocks(&answers[..*count]), Ok((_, Ok(_))));
@@ -85,7 +85,7 @@ impl SessionSearch {
         }
     }
 
-    /// Each write of the circle follows, over reads, the others and itself.
+    /// The verdict for a cycle: through reads, each of its writes follows the others and itself.
     fn circle(&self, answers: &[Row], stuck: Row) -> Verdict {
         match self.clocks(answers) {
             Ok((events, Err(circle))) if self.guarantee == Guarantee::WritesFollowReads => {
@@ -101,7 +101,7 @@ impl SessionSearch {
         Verdict::Unknown(Spent { steps: self.steps, best: Order::default(), stopped })
     }
 
-    /// Looks at the next read.
+    /// Checks the next read.
     fn step(&mut self) {
         self.stage = match &mut self.stage {
             Stage::Beginning => {
@@ -141,7 +141,7 @@ impl Search for SessionSearch {
 
 impl Judging {
     fn broken_by(&mut self, guarantee: Guarantee, read: EventId) -> Option<Witness> {
-        // Whoever reads nothing older than what it could have known of breaks nothing by that.
+        // A read that is not older than its causal past can violate only monotonic reads.
         let is_older = missed(&self.events, &self.clocks, read).is_some();
         if !is_older && guarantee != Guarantee::MonotonicReads {
             return None;
@@ -166,7 +166,7 @@ impl Judging {
         })
     }
 
-    /// The session read something, then something else, then what it had read first.
+    /// The witness for a session that read one value, then another, then the first again.
     fn came_back(&self, reads: [EventId; 3]) -> Witness {
         let [first, second, read] = reads.map(|event| self.events.all[event].row);
         let reasons = vec![

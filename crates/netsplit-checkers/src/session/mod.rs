@@ -1,17 +1,17 @@
 //! Session guarantees (Terry et al., PDIS 1994): what a client that moves between servers may rely on.
 //!
-//! The paper states them of servers; here they are judged of what clients saw, in histories whose writes have
-//! distinct values, and only what is beyond doubt is a violation. A value is *older* than another if who wrote
-//! the other could have known of it. Of two writes that knew nothing of each other, either may have won, even if
-//! one had ended long before the other: that is a matter of linearizability and of
+//! The paper defines them in terms of servers. Here they are checked against what clients observed, in
+//! histories with distinct written values, and only definite violations are reported. A value is *older* than
+//! another if the other's writer could have known of it. Of two causally unrelated writes, either may win,
+//! even if one ended long before the other: that is the concern of linearizability and of
 //! [`Staleness`](crate::measures::Staleness).
 //!
-//! Where we depart from the paper: a server that applies the two writes of one session in the wrong order
-//! breaks its monotonic writes, but what the session sees is that it does not read its last write, and other
-//! sessions that a value comes back. So on one key such histories break read your writes or monotonic reads,
-//! and monotonic writes and writes follow reads are judged across keys: of who has seen the later write, and
-//! then does not see the earlier one. That its second read went to a server which had neither, so that its
-//! monotonic reads are broken in the paper's sense, cannot be told apart.
+//! This differs from the paper in one respect. A server that applies two writes of a session out of order
+//! violates monotonic writes, but the session only observes that it does not read its last write, and other
+//! sessions observe that a value reappears. On a single key, such histories therefore violate read your
+//! writes or monotonic reads. Monotonic writes and writes follow reads are checked across keys: a client sees
+//! the later write and then fails to see the earlier one. This is indistinguishable from its second read
+//! reaching a server that had neither write, which violates monotonic reads in the paper's sense.
 
 mod follows;
 mod judge;
@@ -23,27 +23,27 @@ use crate::history::{History, Process, Row};
 
 pub use judge::SessionSearch;
 
-/// One of the four.
+/// One of the four session guarantees.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Guarantee {
     /// A read returns nothing older than what the session has written.
     ReadYourWrites,
-    /// A read returns nothing older than what the session has read, and nothing that had been replaced
-    /// between two of its reads.
+    /// A read returns nothing older than what the session has read, and no value that was replaced between
+    /// two of the session's reads.
     MonotonicReads,
-    /// Who has seen a write reads nothing older than what the writer's session had written before it.
+    /// A session that has seen a write reads nothing older than the earlier writes of the writer's session.
     MonotonicWrites,
-    /// Who has seen a write reads nothing older than what the writer's session had read before it, and what
-    /// those writes followed.
+    /// A session that has seen a write reads nothing older than the writes that the writer's session had read
+    /// before it, or the writes that those followed.
     WritesFollowReads,
 }
 
-/// A client that remembers. Its processes change with each operation of unknown outcome.
+/// A client that keeps state across operations. Its process changes after each operation of unknown outcome.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Session(pub u32);
 
-/// Which session each process belongs to. A process that is not named is a session by itself, numbered like
-/// the process; so name either all processes, or none.
+/// Maps each process to its session. An unlisted process forms its own session with the same number, so list
+/// either all processes or none.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Sessions(pub BTreeMap<Process, Session>);
 
@@ -53,7 +53,7 @@ impl Sessions {
         self.0.get(&process).copied().unwrap_or(Session(process.0))
     }
 
-    /// The rows of each session, in the order in which they were called.
+    /// The rows of each session, in call order.
     pub fn rows(&self, history: &History) -> Vec<Vec<Row>> {
         let mut sessions = BTreeMap::<Session, Vec<Row>>::new();
         for (row, operation) in history.operations().iter().enumerate() {

@@ -1,16 +1,16 @@
-//! The guarantees, one function a rule: each looks at one read and at what its session had seen before.
+//! The guarantees, one function per rule. Each compares one read with what its session had seen before.
 
 use super::follows::Follows;
 use crate::causal::{Clocks, Event, EventId, Events, Source};
 
-/// What a session has seen, and what could have caused what.
+/// The events and their causal order, against which the rules are evaluated.
 pub(crate) struct Seen<'a> {
     pub events: &'a Events,
     pub clocks: &'a Clocks,
 }
 
 impl<'a> Seen<'a> {
-    /// The events of the read's session before it, the latest first.
+    /// The earlier events of the read's session, latest first.
     fn earlier(&self, read: EventId) -> impl Iterator<Item = EventId> + 'a {
         let Event { chain, at, .. } = self.events.all[read];
         self.events.chains[chain][..at as usize - 1].iter().rev().copied()
@@ -23,7 +23,7 @@ impl<'a> Seen<'a> {
         }
     }
 
-    /// Whether all that a read returned is older than a write.
+    /// Whether every value that a read returned is older than a write.
     fn is_older(&self, read: EventId, write: EventId) -> bool {
         match &self.events.all[read].source {
             Source::Initial => true,
@@ -36,14 +36,14 @@ impl<'a> Seen<'a> {
         self.events.all[one].key == self.events.all[other].key
     }
 
-    /// Read your writes: the latest write of the session to this key, if what it reads is older.
+    /// Read your writes: finds the session's latest write to this key, if the read returned an older value.
     pub fn unread_own_write(&self, read: EventId) -> Option<Vec<EventId>> {
         let is_own_write = |event: &EventId| self.events.all[*event].writes && self.same_key(*event, read);
         let write = self.earlier(read).find(is_own_write)?;
         self.is_older(read, write).then(|| vec![write, read])
     }
 
-    /// Monotonic reads: a value that the session had read before, if what it reads now is older.
+    /// Monotonic reads: finds a value that the session read earlier, if this read returned an older one.
     pub fn newer_value_read_before(&self, read: EventId) -> Option<Vec<EventId>> {
         let earlier = self.earlier(read).filter(|earlier| self.same_key(*earlier, read));
         let mut pairs =
@@ -52,8 +52,8 @@ impl<'a> Seen<'a> {
         Some(vec![missed, earlier, read])
     }
 
-    /// Monotonic reads, too: two earlier reads of which the first saw all that this one sees, and the
-    /// second none of it. What had been replaced has come back.
+    /// Also monotonic reads: finds two earlier reads, where the first returned all of this read's values and
+    /// the second none of them. This means that a replaced value has reappeared.
     pub fn value_that_came_back(&self, read: EventId) -> Option<[EventId; 3]> {
         let sources = self.sources(read);
         let earlier = || self.earlier(read).filter(|earlier| self.same_key(*earlier, read));
@@ -65,8 +65,8 @@ impl<'a> Seen<'a> {
         Some([first, second, read])
     }
 
-    /// Monotonic writes: a write to this key by a session of which a later write was seen, if what is read is
-    /// older. On one key this would be monotonic reads.
+    /// Monotonic writes: finds a write to this key that the read missed, although its session saw a later
+    /// write from the same writer's session. On a single key this would be monotonic reads.
     pub fn earlier_write_of_its_writer(&self, read: EventId) -> Option<Vec<EventId>> {
         let others = self.earlier(read).filter(|earlier| !self.same_key(*earlier, read));
         let mut pairs =
@@ -77,7 +77,7 @@ impl<'a> Seen<'a> {
         })
     }
 
-    /// The last write to the key of `read` in the session of `write` before it.
+    /// The last write to the key of `read` that precedes `write` in its session.
     fn last_write_before(&self, write: EventId, read: EventId) -> Option<EventId> {
         let Event { chain, at, .. } = self.events.all[self.events.all[write].previous?];
         let writes = self.events.writes.get(&self.events.all[read].key)?.get(&chain)?;
@@ -85,8 +85,8 @@ impl<'a> Seen<'a> {
         writes[..known].last().copied()
     }
 
-    /// Writes follow reads: a write to this key that was read before a write that was seen, if what is read is
-    /// older. On one key this would be monotonic reads.
+    /// Writes follow reads: finds a write to this key that the read missed, although its session saw a write
+    /// that follows it. On a single key this would be monotonic reads.
     pub fn read_before_a_write_seen(&self, follows: &Follows, read: EventId) -> Option<Vec<EventId>> {
         let others = self.earlier(read).filter(|earlier| !self.same_key(*earlier, read));
         let mut pairs =

@@ -1,4 +1,5 @@
-//! Tries every order, and knows of no state: what an operation returns is read off the operations before it.
+//! A brute-force checker that tries every order. It keeps no state: each result is derived from the preceding
+//! operations.
 
 use netsplit_checkers::history::{Operation, Outcome, Request, Value};
 use netsplit_checkers::model::Model;
@@ -36,13 +37,13 @@ fn ended(operation: &Operation) -> Option<u64> {
     }
 }
 
-/// `earlier` says which row is first.
+/// `earlier` is whether `first` has the lower row.
 pub fn precedes(first: &Operation, then: &Operation, earlier: bool) -> bool {
     let same = first.process == then.process && earlier;
     ended(first).is_some_and(|end| end < then.called.0 || same)
 }
 
-/// Whether an operation of an order that breaks no rule may return what it did after the ones before it.
+/// Whether the response of `next` is valid after the operations in `before`, which are in a valid order.
 pub fn fits(model: Model, before: &[&Operation], next: &Operation) -> bool {
     let before: Vec<&Operation> = before.iter().copied().filter(|earlier| earlier.key == next.key).collect();
     let before = before.as_slice();

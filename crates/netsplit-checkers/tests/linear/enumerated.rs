@@ -1,4 +1,4 @@
-//! Every model, on small histories: the verdict is that of the enumeration, an order explains, a witness proves.
+//! Small histories of every model: the verdict matches brute force, and orders and witnesses are valid.
 
 use netsplit_checkers::history::{History, Operation, Outcome};
 use netsplit_checkers::model::Model;
@@ -40,7 +40,7 @@ fn check(model: Model) {
     assert!(seen[0] * 20 > cases && seen[1] * 20 > cases, "both verdicts occur often: {seen:?}");
 }
 
-/// The order breaks no rule and has all that was answered.
+/// Checks that the order is valid and contains every answered operation.
 fn explains(model: Model, history: &History, order: &Order) -> Result<(), TestCaseError> {
     let rows = history.operations();
     let order: Vec<&Operation> = order.0.iter().map(|row| &rows[*row]).collect();
@@ -70,7 +70,7 @@ fn position(rows: &[Operation], operation: &Operation) -> Option<usize> {
     rows.iter().position(|other| std::ptr::eq(other, operation))
 }
 
-/// The rows alone cannot be explained; without the one that is stuck they can.
+/// Checks that the witness rows cannot be explained on their own, but can be without the stuck operation.
 fn proves(model: Model, history: &History, witness: &Witness) -> Result<(), TestCaseError> {
     let operations = |rows: &[usize]| -> Vec<Operation> {
         rows.iter().map(|row| history.operations()[*row].clone()).collect()

@@ -1,4 +1,4 @@
-//! Longer histories that are made: true ones are ok, stale ones are violations with short proofs.
+//! Longer generated histories: correct ones are ok, and those with a stale read are violations with short proofs.
 
 use netsplit_checkers::generated::{Making, make, with_a_stale_read};
 use netsplit_checkers::history::History;
@@ -21,7 +21,7 @@ fn verdict(model: Model, history: &History) -> Verdict {
     judge(Consistency::Linearizable(model), history, Budget::USUAL)
 }
 
-/// The rows alone are a violation again.
+/// Checks that the witness rows are a violation on their own.
 fn proves(model: Model, history: &History, witness: &Witness) {
     let rows = witness.rows.iter().map(|row| history.operations()[*row].clone()).collect();
     let alone = History::new(rows).expect("some rows of a history are one");
@@ -56,7 +56,7 @@ fn a_stale_read_is_found_and_proved() {
             let history = with_a_stale_read(&make(&Making { model, seed, unanswered: 2, ..MAKING }));
             match verdict(model, &history) {
                 Verdict::Violation(witness) => proves(model, &history, &witness),
-                // A counter or a set may come back to what it was.
+                // A counter or a set may return to an earlier value.
                 other => assert!(
                     matches!(model, Model::Counter | Model::Set),
                     "{} {seed}: {other:?}",

@@ -1,4 +1,4 @@
-//! A history that is followed as it grows: what is called linearizable is, and little is looked at twice.
+//! Incremental checking of a growing history: every accepted history is linearizable, and little work is repeated.
 
 use std::cell::Cell;
 
@@ -21,7 +21,7 @@ const USUAL: Making = Making {
 };
 const MODELS: [Model; 3] = [Model::Register, Model::CasRegister, Model::Counter];
 
-/// What was known at a time.
+/// The history as known at time `now`.
 fn up_to(history: &History, now: Time) -> History {
     let called = history.operations().iter().take_while(|operation| operation.called <= now);
     let known = called.map(|operation| Operation {
@@ -64,7 +64,7 @@ fn a_linearizable_history_is_followed_to_its_end_and_counted() {
     }
 }
 
-/// One answer is exchanged for an earlier one, at another place for each seed.
+/// One response is replaced with an earlier one, at a different position for each seed.
 #[test]
 fn no_history_with_a_violation_is_followed() {
     let mut violations = 0;
@@ -106,8 +106,8 @@ fn write(process: u32, number: i64, times: (u64, u64), outcome: Outcome) -> Oper
     done(process, 0, Request::Write(Value::Number(number)), times, outcome)
 }
 
-/// Whether a read of this value is followed, long after these operations were settled; and whether that is
-/// linearizable.
+/// For a read of `seen` long after these operations were settled, returns whether the incremental check
+/// accepts it and whether the history is linearizable.
 fn read_long_after(first: &[Operation], seen: Value) -> (bool, bool) {
     let elsewhere =
         (10..300).map(|n| done(8, 1, Request::Read, (n * 10, n * 10 + 1), Outcome::Ok(Some(Value::Absent))));

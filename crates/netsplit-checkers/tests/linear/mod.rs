@@ -1,4 +1,4 @@
-//! Linearizability: against an enumeration of all orders, on histories that are made, and rule by rule.
+//! Linearizability: compared with brute force, on generated histories, and rule by rule.
 
 mod brute;
 mod enumerated;

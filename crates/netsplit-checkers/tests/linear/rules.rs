@@ -1,5 +1,5 @@
-//! How a history is read, rule by rule. Each story is told twice: as it is, and as one would read it who got the
-//! rule wrong; the verdicts differ.
+//! How a history is interpreted, rule by rule. Each case is checked twice: as it is, and as it would be read
+//! if the rule were misunderstood. The verdicts differ.
 
 use netsplit_checkers::history::{History, Key, Operation, Outcome, Process, Request, Time, Value};
 use netsplit_checkers::model::Model;
@@ -26,7 +26,7 @@ fn verdict(model: Model, operations: Vec<Operation>) -> &'static str {
     judge(Consistency::Linearizable(model), &history, Budget::USUAL).name()
 }
 
-/// By zones, and by search.
+/// Checks the verdict with both the zone algorithm and the search.
 fn check(operations: Vec<Operation>, expected: &str) {
     assert_eq!(verdict(Model::Register, operations.clone()), expected, "by zones");
     let mut searched = operations;
@@ -176,7 +176,7 @@ fn the_violation_that_was_first_is_shown_whatever_the_key() {
     assert_eq!((witness.stuck, witness.rows), (3, vec![2, 3]));
 }
 
-/// A set was read as holding 2, which was added at the very end, by a process that had just read what cannot be.
+/// A read of a set returns 2, which is added at the very end by a process that has just made an impossible read.
 #[test]
 fn a_proof_keeps_what_a_process_did_at_once_before() {
     let many = |elements: &[i64]| Value::Many(elements.into());

@@ -1,4 +1,4 @@
-//! A search in slices gives the answer of a search at once, and one that is spent says so.
+//! A search in slices gives the same verdict as an uninterrupted one, and an exhausted budget is reported.
 
 use std::sync::Arc;
 

@@ -1,4 +1,4 @@
-//! Small histories of any kind: some true, some with lies in them.
+//! Small arbitrary histories: some correct, some with corrupted responses.
 
 use std::collections::BTreeMap;
 
@@ -7,13 +7,13 @@ use netsplit_checkers::model::{Model, State};
 use proptest::prelude::{Strategy, prop_oneof};
 use proptest::{collection, option, sample};
 
-/// One operation before it is known what it returns.
+/// An operation whose result is not yet determined.
 #[derive(Clone, Debug)]
 pub struct Sketch {
     process: u32,
     key: u32,
     request: Request,
-    /// Time since the last operation of the process, until it happens, until it ends.
+    /// Three delays: since the process's previous operation, until this one takes effect, and until it ends.
     steps: (u64, u64, u64),
     ending: Ending,
     lie: Option<Value>,
@@ -28,7 +28,7 @@ enum Ending {
     Pending,
 }
 
-/// Up to so many operations of three clients on some keys.
+/// Up to `operations` operations by three clients on `keys` keys.
 pub fn sketches(model: Model, operations: usize, keys: u32) -> impl Strategy<Value = Vec<Sketch>> {
     let ending = prop_oneof![
         12 => sample::select(vec![Ending::Ok]),
@@ -97,7 +97,7 @@ fn answers(model: Model) -> Vec<Value> {
     }
 }
 
-/// Lets an object do what was asked, then has the liars lie.
+/// Executes the requests on an object, then corrupts the selected responses.
 pub fn history(model: Model, sketches: &[Sketch]) -> History {
     let mut rows = rows(sketches);
     let mut order: Vec<usize> = (0..rows.len()).collect();
@@ -127,7 +127,7 @@ pub fn history(model: Model, sketches: &[Sketch]) -> History {
         .expect("processes do one thing at a time")
 }
 
-/// Calls and returns, with the time at which each happens.
+/// Calls and returns, with the time at which each operation takes effect.
 fn rows(sketches: &[Sketch]) -> Vec<(Operation, Time, Ending)> {
     let mut clocks = [0; 3];
     let mut names = [0, 1, 2];
@@ -153,7 +153,7 @@ fn rows(sketches: &[Sketch]) -> Vec<(Operation, Time, Ending)> {
     rows
 }
 
-/// The same with distinct values written.
+/// Makes the written values distinct.
 pub fn distinct(mut sketches: Vec<Sketch>) -> Vec<Sketch> {
     for (nth, sketch) in sketches.iter_mut().enumerate() {
         if let Request::Write(value) = &mut sketch.request {

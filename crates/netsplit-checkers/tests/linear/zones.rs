@@ -1,5 +1,5 @@
-//! Zones and search are two ways to the same answer. A read whose answer nobody knows says nothing, but takes a
-//! history out of the reach of zones.
+//! The zone algorithm and the search must agree. A read with an unknown response adds no information, but
+//! makes the zone algorithm inapplicable.
 
 use netsplit_checkers::generated::{Making, make, with_a_stale_read};
 use netsplit_checkers::history::{History, Key, Operation, Outcome, Process, Request, Time};

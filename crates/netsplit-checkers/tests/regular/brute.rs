@@ -1,4 +1,4 @@
-//! Tries everything that each read may have seen, and everything that writers may have known.
+//! A brute-force checker that tries every set of writes that a read may have seen or a writer may have known.
 
 use std::collections::BTreeSet;
 
@@ -7,8 +7,8 @@ use netsplit_checkers::session::Sessions;
 
 type Rows = BTreeSet<usize>;
 
-/// Whether each read of a register that holds one value returned what some write left that no other had
-/// replaced before the read began.
+/// Whether each read of a single-value register returned the value of a write that had not been overwritten
+/// before the read started.
 pub fn explainable_alone(history: &[Operation]) -> bool {
     reads(history).all(|(read, value)| {
         let before: Vec<usize> = writes(history).filter(|write| precedes(history, *write, read)).collect();
@@ -19,8 +19,8 @@ pub fn explainable_alone(history: &[Operation]) -> bool {
     })
 }
 
-/// Whether each read returned what is left of some writes, all acknowledged ones among them, whatever clients
-/// had told of their own writes.
+/// Whether each read returned the survivors of some set of writes that includes all acknowledged ones, for
+/// some choice of which of their own writes clients reported.
 pub fn explainable_beside(history: &[Operation], sessions: &Sessions) -> bool {
     let own: Vec<(usize, usize)> = writes(history)
         .flat_map(|then| earlier(history, sessions, then).map(move |first| (first, then)))
@@ -35,7 +35,7 @@ pub fn explainable_beside(history: &[Operation], sessions: &Sessions) -> bool {
     })
 }
 
-/// Whether some writes leave these values.
+/// Whether some set of writes leaves exactly these values.
 fn some_view(history: &[Operation], read: usize, numbers: &BTreeSet<i64>, known: &[Rows]) -> bool {
     let (before, meanwhile): (Vec<usize>, Vec<usize>) = writes(history)
         .filter(|write| in_time(history, *write, read))
@@ -48,7 +48,7 @@ fn some_view(history: &[Operation], read: usize, numbers: &BTreeSet<i64>, known:
     })
 }
 
-/// Of each operation the writes that it had replaced: what its client had read, and what that had replaced.
+/// For each operation, the writes that it replaced: those that its client had read, and those that they had replaced.
 fn known(history: &[Operation], sessions: &Sessions, told: &[(usize, usize)]) -> Vec<Rows> {
     let mut known = vec![Rows::new(); history.len()];
     loop {
@@ -66,7 +66,7 @@ fn known(history: &[Operation], sessions: &Sessions, told: &[(usize, usize)]) ->
     }
 }
 
-/// Who had written what a read returned.
+/// The writes that a read returned.
 fn sources(history: &[Operation], read: usize) -> Vec<usize> {
     let Some((_, value)) = reads(history).find(|(row, _)| *row == read) else { return Vec::new() };
     let numbers = numbers(value);
@@ -77,7 +77,7 @@ fn sources(history: &[Operation], read: usize) -> Vec<usize> {
     writes(history).filter(wrote).collect()
 }
 
-/// What the same client did before.
+/// The earlier operations of the same client.
 fn earlier<'a>(
     history: &'a [Operation],
     sessions: &'a Sessions,
@@ -123,7 +123,7 @@ fn numbers(value: &Value) -> BTreeSet<i64> {
     }
 }
 
-/// Whether a write had been called when a read ended.
+/// Whether a write had been called by the time a read ended.
 fn in_time(history: &[Operation], write: usize, read: usize) -> bool {
     history[read].returned.as_ref().is_some_and(|(end, _)| history[write].called <= *end)
 }

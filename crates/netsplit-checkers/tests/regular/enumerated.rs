@@ -1,4 +1,4 @@
-//! Thousands of small histories: the verdict is that of the enumeration, and a witness proves.
+//! Thousands of small histories: the verdict matches brute force, and witnesses are valid.
 
 use netsplit_checkers::history::{History, Operation};
 use netsplit_checkers::model::Model;
@@ -40,7 +40,7 @@ fn check(model: Model) {
     both_occur(model, cases);
 }
 
-/// The rows alone cannot be explained.
+/// Checks that the witness rows cannot be explained on their own.
 fn proves(
     model: Model,
     history: &History,

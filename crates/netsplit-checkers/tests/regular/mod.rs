@@ -1,4 +1,4 @@
-//! Regularity: against an enumeration of everything that a read may have seen, and rule by rule.
+//! Regularity: compared with brute force, and rule by rule.
 
 mod brute;
 mod enumerated;

@@ -1,4 +1,4 @@
-//! What a read may return and what not, rule by rule, in the words of the page.
+//! What a read may and may not return, rule by rule, with the wording that the page shows.
 
 use netsplit_checkers::history::{History, Key, Operation, Outcome, Process, Request, Time, Value};
 use netsplit_checkers::model::Model;

@@ -1,4 +1,4 @@
-//! Small histories of one key: what clients see of a store that keeps siblings, and some lies.
+//! Small single-key histories of a store that keeps siblings, some with corrupted responses.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -7,15 +7,15 @@ use netsplit_checkers::session::{Session, Sessions};
 use proptest::prelude::{Strategy, prop_oneof};
 use proptest::{collection, option, sample};
 
-/// One operation before it is known what it returns.
+/// An operation whose result is not yet determined.
 #[derive(Clone, Debug)]
 pub struct Sketch {
     client: u32,
     writes: bool,
-    /// Time since the last operation of the client, until it happens, until it ends.
+    /// Three delays: since the client's previous operation, until this one takes effect, and until it ends.
     steps: (u64, u64, u64),
     ending: Ending,
-    /// Which values a lying read returns, in bits.
+    /// The values that a corrupted read returns, as a bit mask.
     lie: Option<u8>,
 }
 
@@ -27,7 +27,7 @@ enum Ending {
     Pending,
 }
 
-/// Up to so many operations of three clients.
+/// Up to `operations` operations by three clients.
 pub fn sketches(operations: usize) -> impl Strategy<Value = Vec<Sketch>> {
     let ending = prop_oneof![
         12 => sample::select(vec![Ending::Ok]),
@@ -45,7 +45,8 @@ pub fn sketches(operations: usize) -> impl Strategy<Value = Vec<Sketch>> {
     collection::vec(sketch, 0..=operations)
 }
 
-/// The n-th write writes n. With `siblings` a write replaces what its client has read or written, else everything.
+/// The n-th write writes n. With `siblings`, a write replaces only the values that its client has read or
+/// written. Otherwise it replaces all values.
 pub fn history(sketches: &[Sketch], siblings: bool) -> (History, Sessions) {
     let (mut rows, sessions) = rows(sketches);
     let mut order: Vec<usize> = (0..rows.len()).collect();
@@ -80,7 +81,7 @@ fn value(numbers: &BTreeSet<i64>) -> Value {
     }
 }
 
-/// Calls and returns, each with the time at which the operation happens.
+/// Calls and returns, each with the time at which the operation takes effect.
 fn rows(sketches: &[Sketch]) -> (Vec<(Operation, u64)>, Sessions) {
     let mut clients = BTreeMap::<u32, (Process, u64)>::new();
     let (mut processes, mut written) = (0, 0);

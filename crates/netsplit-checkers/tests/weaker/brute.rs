@@ -1,11 +1,11 @@
-//! The definitions, by trying everything.
+//! Brute-force implementations of the definitions.
 
 use netsplit_checkers::causal::Variant;
 use netsplit_checkers::history::{History, Key, Operation, Outcome, Request, Row, Value};
 use netsplit_checkers::model::{Model, State};
 use std::collections::BTreeMap;
 
-/// Which rows may have taken part: all that were answered, with each choice of those that were not.
+/// The sets of rows that may have taken effect: all answered rows, plus each subset of the unanswered ones.
 fn choices(history: &History) -> Vec<Vec<Row>> {
     let mut choices = vec![Vec::new()];
     for (row, operation) in history.operations().iter().enumerate() {
@@ -28,7 +28,7 @@ fn answer(operation: &Operation) -> Option<&Value> {
     }
 }
 
-/// Lamport 1979: whether some interleaving explains all answers.
+/// Lamport 1979: whether some interleaving explains all responses.
 pub fn sequential(model: Model, history: &History) -> bool {
     choices(history).iter().any(|rows| interleave(model, history, rows, &mut Vec::new(), &BTreeMap::new()))
 }
@@ -84,7 +84,7 @@ fn fits(seen: &Value, held: &Value) -> bool {
     }
 }
 
-/// Bouajjani et al., Definition of the three: whether these rows have the causal order that explains them.
+/// Whether some causal order explains the history, by the definitions of the three variants in Bouajjani et al.
 pub fn causal(variant: Variant, history: &History) -> bool {
     choices(history).iter().any(|rows| {
         let Some(causes) = causes(history, rows) else { return false };
@@ -108,12 +108,13 @@ pub fn causal(variant: Variant, history: &History) -> bool {
     })
 }
 
-/// The rows before a row, and it.
+/// A row and all rows that precede it.
 fn past(rows: &[Row], causes: &[Vec<bool>], row: Row) -> Vec<Row> {
     rows.iter().copied().filter(|other| *other == row || causes[*other][row]).collect()
 }
 
-/// Process order and reads-from, closed; none if circular or if something read was never written.
+/// The transitive closure of process order and reads-from. `None` if it is cyclic, or if a value was read but
+/// never written.
 fn causes(history: &History, rows: &[Row]) -> Option<Vec<Vec<bool>>> {
     let operations = history.operations();
     let length = operations.len();
@@ -148,7 +149,7 @@ fn causes(history: &History, rows: &[Row]) -> Option<Vec<Vec<bool>>> {
     fine.then_some(before)
 }
 
-/// What a key holds after these rows.
+/// The value of a key after these rows.
 fn held(history: &History, done: &[Row], key: Key) -> Value {
     let last = done.iter().rev().find_map(|row| {
         let operation = &history.operations()[*row];
@@ -157,7 +158,7 @@ fn held(history: &History, done: &[Row], key: Key) -> Value {
     last.cloned().unwrap_or_default()
 }
 
-/// Whether some order of the rows that keeps the causes explains the answers that matter.
+/// Whether some order of the rows that respects causality explains the relevant responses.
 fn explains(
     history: &History,
     rows: &[Row],
@@ -186,7 +187,7 @@ fn explains(
     false
 }
 
-/// Whether one order of all rows that keeps the causes explains each answer by what could have caused it.
+/// Whether a single order of all rows that respects causality explains each response from its causal past.
 fn arbitrated(history: &History, rows: &[Row], causes: &[Vec<bool>], order: &mut Vec<Row>) -> bool {
     if order.len() == rows.len() {
         return rows.iter().all(|row| {

@@ -1,5 +1,5 @@
-//! Sequential and causal consistency and the session guarantees: the histories that tell them apart, and
-//! comparisons with enumerators that know nothing but the definitions.
+//! Sequential consistency, causal consistency and the session guarantees: histories that distinguish them,
+//! and comparisons with brute-force checkers that implement only the definitions.
 
 mod brute;
 mod causal;

@@ -1,11 +1,11 @@
-//! Histories as text: one operation after the other, `a w x 1; b r x 1; b r y -; a c x 1 2; a w x 3 info`.
+//! A text notation for histories, listing operations in sequence: `a w x 1; b r x 1; b r y -; a c x 1 2; a w x 3 info`.
 
 use netsplit_checkers::history::{History, Key, Operation, Outcome, Process, Request, Row, Time, Value};
 use netsplit_checkers::search::{Budget, judge};
 use netsplit_checkers::verdict::{Consistency, Verdict, Witness};
 use netsplit_checkers::words::Names;
 
-/// Processes and keys by their letters.
+/// Names processes and keys by their letters.
 pub struct Letters;
 
 impl Names for Letters {
@@ -24,7 +24,7 @@ fn letter(number: u32) -> String {
     char::from_u32('a' as u32 + number).map(String::from).expect("a letter")
 }
 
-/// The value written `-`, `3` or `1+2`.
+/// Parses a value written as `-`, `3` or `1+2`.
 pub fn value(text: &str) -> Value {
     match text {
         "-" => Value::Absent,
@@ -55,7 +55,7 @@ fn operation(at: u64, text: &str) -> Operation {
     Operation { process, key, request, called: Time(at), returned: Some((Time(at + 5), outcome)) }
 }
 
-/// A history in which each operation ends before the next begins.
+/// Parses a history in which each operation ends before the next starts.
 pub fn history(text: &str) -> History {
     let operations = text.split(';').map(str::trim).filter(|text| !text.is_empty());
     let operations = (0..).step_by(10).zip(operations).map(|(at, text)| operation(at, text)).collect();
@@ -67,19 +67,19 @@ pub fn verdict(what: Consistency, text: &str) -> Verdict {
     judge(what, &history(text), Budget::USUAL)
 }
 
-/// The name of the verdict.
+/// Asserts that the verdict has the expected name.
 pub fn check(what: Consistency, text: &str, expected: &str) {
     let verdict = verdict(what, text);
     assert_eq!(verdict.name(), expected, "{} of {text}: {verdict:?}", what.name());
 }
 
-/// The same history with these rows only.
+/// Restricts a history to these rows.
 pub fn only(history: &History, rows: &[Row]) -> History {
     let operations = rows.iter().map(|row| history.operations()[*row].clone()).collect();
     History::new(operations).expect("a history with fewer operations is one")
 }
 
-/// A witness must be a violation by itself, and none without the stuck answer.
+/// Asserts that a witness is a violation on its own, but not without the stuck response.
 pub fn assert_is_proof(what: Consistency, history: &History, witness: &Witness) {
     assert!(witness.rows.contains(&witness.stuck), "{witness:?}");
     assert!(!witness.reasons.is_empty());
@@ -89,8 +89,8 @@ pub fn assert_is_proof(what: Consistency, history: &History, witness: &Witness) 
     assert_ne!(judge(what, &without, Budget::USUAL).name(), "violation", "{witness:?} of {history:?}");
 }
 
-/// These rows of a history, without the stuck answer and all later ones. Where the object does what a model
-/// says, operations are left that may have happened or not; else compare-and-sets are left as writes.
+/// These rows of a history, without the stuck response and all later ones. If the claim has an object model,
+/// the affected updates become pending. Otherwise compare-and-sets become writes.
 fn without_answer(what: Consistency, history: &History, rows: &[Row], stuck: Row) -> History {
     let answered = |row: Row| (history.operations()[row].returned.as_ref().map(|(at, _)| *at), row);
     let operations = (1_000..).zip(rows).filter_map(|(process, row)| {

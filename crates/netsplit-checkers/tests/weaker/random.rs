@@ -1,9 +1,9 @@
-//! Small random histories of registers whose writes have distinct values.
+//! Small random register histories with distinct written values.
 
 use netsplit_checkers::history::{History, Key, Operation, Outcome, Process, Request, Time, Value};
 use proptest::prelude::*;
 
-/// What is drawn for each operation.
+/// The random choices for one operation.
 #[derive(Clone, Copy, Debug)]
 struct Draw {
     process: u32,
@@ -13,13 +13,13 @@ struct Draw {
     took: u64,
 }
 
-/// How histories are drawn.
+/// Parameters for generating histories.
 #[derive(Clone, Copy, Debug)]
 pub struct Shape {
     pub processes: u32,
     pub keys: u32,
     pub operations: usize,
-    /// Whether several values may be read side by side.
+    /// Whether reads may return siblings.
     pub siblings: bool,
 }
 
@@ -65,7 +65,7 @@ fn build(draws: &[Draw], shape: Shape) -> History {
     History::new(operations).expect("processes take turns with themselves")
 }
 
-/// One of the values written to the key, or nothing, or two side by side.
+/// One of the values written to the key, the absent value, or two siblings.
 fn seen(draw: &Draw, written: &[i64], siblings: bool) -> Value {
     let many = siblings && draw.kind == 11 && written.len() >= 2;
     match draw.what.index(written.len() + 1) {

@@ -113,7 +113,7 @@ fn slices_of_any_size_lead_to_the_same_verdict() {
     }
 }
 
-/// Takes the order at its word: it must keep processes, explain all answers and leave out nothing answered.
+/// Verifies an order: it must respect process order, explain all responses and include every answered operation.
 fn assert_explains(model: Model, history: &History, order: &[Row]) {
     let operations = history.operations();
     let mut states = BTreeMap::<Key, State>::new();
@@ -149,7 +149,7 @@ fn agrees_with_the_definition(model: Model, history: &History) -> Result<(), Tes
     Ok(())
 }
 
-/// Small histories of one process after another, of requests that the model has and answers that may be right.
+/// Small histories without overlapping operations, with requests that the model supports and plausible responses.
 fn of_model(model: Model) -> impl Strategy<Value = History> {
     let draw = (0..3_u32, 0..2_u32, 0..4_i64, 0..4_i64, 0..10_u32);
     prop::collection::vec(draw, 1..8).prop_map(move |draws| {

@@ -1,5 +1,5 @@
-//! The servers and sessions of Terry et al.: a session goes to a server only if its guarantees allow it. What
-//! such a system does must never be called a violation of what it guarantees.
+//! The servers and sessions of Terry et al.: a session uses a server only if its guarantees allow it. Such a
+//! system must never be reported as violating a guarantee that it provides.
 
 use std::collections::BTreeSet;
 
@@ -13,14 +13,14 @@ const SESSIONS: usize = 3;
 const SERVERS: usize = 3;
 const KEYS: u32 = 2;
 
-/// A write, known by its number. Servers apply writes in the order of stamps, which is that of Lamport's clocks.
+/// A write, identified by its number. Servers apply writes in Lamport timestamp order.
 #[derive(Clone, Debug)]
 struct Write {
     key: u32,
     stamp: (u64, usize),
 }
 
-/// What a session has to remember.
+/// The state that a session must keep.
 #[derive(Clone, Debug, Default)]
 struct Session {
     wrote: BTreeSet<usize>,
@@ -28,7 +28,7 @@ struct Session {
     clock: u64,
 }
 
-/// Which guarantees the system keeps.
+/// The guarantees that the system provides.
 #[derive(Clone, Copy, Debug)]
 struct Kept {
     read_your_writes: bool,
@@ -40,7 +40,7 @@ struct Kept {
 struct System {
     kept: Kept,
     writes: Vec<Write>,
-    /// For each write, what a server must have before it.
+    /// For each write, the writes that a server must have first.
     needs: Vec<BTreeSet<usize>>,
     servers: Vec<BTreeSet<usize>>,
     sessions: Vec<Session>,
@@ -94,8 +94,8 @@ impl System {
         i64::try_from(number).expect("few")
     }
 
-    /// The read sees the last write to its key. What it saw with it, the paper's relevant writes, are all of
-    /// the server's.
+    /// The read returns the last write to its key. Its relevant writes, in the paper's sense, are all of the
+    /// server's writes.
     fn read(&mut self, draw: &Draw) -> Value {
         let server = &self.servers[draw.server];
         let of_key = server.iter().filter(|write| self.writes[**write].key == draw.key);
@@ -107,7 +107,7 @@ impl System {
         last.map_or(Value::Absent, |write| Value::Number(i64::try_from(write).expect("few")))
     }
 
-    /// Some write goes to the server, if what it needs is there.
+    /// Delivers a write to the server, if the server has its prerequisites.
     fn deliver(&mut self, draw: &Draw) {
         if self.writes.is_empty() {
             return;
@@ -162,7 +162,8 @@ proptest! {
         let claims = [
             (kept.read_your_writes, Consistency::ReadYourWrites),
             (kept.monotonic_reads, Consistency::MonotonicReads),
-            // Who has seen a write looks elsewhere for the earlier one: that takes monotonic reads, too.
+            // A session that has seen a write may look for the earlier one on another server, so these also
+            // need monotonic reads.
             (kept.monotonic_writes && kept.monotonic_reads, Consistency::MonotonicWrites),
             (kept.writes_follow_reads && kept.monotonic_reads, Consistency::WritesFollowReads),
             (kept.read_your_writes && kept.monotonic_reads && kept.monotonic_writes && kept.writes_follow_reads, Consistency::Causal),

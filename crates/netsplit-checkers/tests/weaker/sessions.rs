@@ -14,7 +14,7 @@ const ALL: [Consistency; 4] = [
     Consistency::WritesFollowReads,
 ];
 
-/// The history breaks this guarantee with a proof, no other, and causal consistency.
+/// Asserts that the history violates this guarantee (with a proof) and causal consistency, but no other guarantee.
 fn breaks_alone(what: Consistency, text: &str) {
     for other in ALL {
         check(other, text, if other == what { "violation" } else { "ok" });
@@ -40,7 +40,7 @@ fn a_concurrent_write_may_have_won_over_what_the_session_wrote() {
 fn a_session_that_sees_something_older_than_before_lacks_monotonic_reads() {
     breaks_alone(Consistency::MonotonicReads, "a w x 1; b r x 1; b r x -");
     breaks_alone(Consistency::MonotonicReads, "a w x 1; a w x 2; b r x 2; b r x 1");
-    // On one key it is told as monotonic reads only.
+    // On a single key, this is reported only as a violation of monotonic reads.
     breaks_alone(Consistency::MonotonicReads, "a w x 1; a w x 2; b r x 2; b r x -");
     breaks_alone(Consistency::MonotonicReads, "a w x 1; b r x 1; b w x 2; c r x 2; c r x -");
 }
@@ -69,7 +69,7 @@ fn a_write_seen_without_what_its_writer_had_read_lacks_writes_follow_reads() {
 
 #[test]
 fn a_violation_that_no_single_guarantee_explains_is_left_to_causal_consistency() {
-    // That c misses x may be the fault of a's order of writes or of b's write not following its read.
+    // c may miss x either because a's writes were reordered or because b's write did not follow its read.
     let text = "a w x 1; a w y 2; b r y 2; b w z 3; c r z 3; c r x -";
     ALL.iter().for_each(|what| check(*what, text, "ok"));
     check(Consistency::Causal, text, "violation");

@@ -1,4 +1,4 @@
-//! `netsplit ask`: what became of requests before, during and after a fault, as a sentence and a table.
+//! `netsplit ask`: summarizes how requests fared before, during and after a fault, as a sentence and a table.
 
 use std::io::Write;
 
@@ -74,7 +74,7 @@ fn set_up(arguments: &AskArguments, record: &mut RunRecord) -> Result<()> {
     Ok(())
 }
 
-/// What the link asks, as far as no option asks otherwise.
+/// The question in the link, with command-line options taking precedence.
 fn question(arguments: &AskArguments, answers: &Answers) -> Result<Question> {
     let words: Vec<String> =
         source::question(&arguments.what).into_iter().chain(arguments.of.clone()).collect();
@@ -101,7 +101,7 @@ fn cells(answers: &Answers, question: &Question) -> Vec<Question> {
     groups.into_iter().flat_map(phases).collect()
 }
 
-/// What some runs showed.
+/// The combined results of one or more runs.
 struct Found {
     figures: Vec<Figures>,
     violated: bool,

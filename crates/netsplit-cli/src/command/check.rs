@@ -1,4 +1,4 @@
-//! `netsplit check`: what a history proves, and whether it keeps what is claimed of it.
+//! `netsplit check`: checks a history against consistency claims.
 
 use std::io::Write;
 
@@ -47,7 +47,7 @@ fn case(arguments: &CheckArguments, err: &mut dyn Write) -> Result<Case> {
     }
 }
 
-/// In slices, so that somebody who waits sees how far it is.
+/// Runs the check in slices so that it can report progress.
 fn judge(case: &Case, claim: Consistency, budget: Budget) -> Verdict {
     const SLICE: u64 = 100_000;
     let mut search = begin_with(claim, case.account.history.clone(), &case.sessions, budget);

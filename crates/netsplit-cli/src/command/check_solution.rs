@@ -1,4 +1,4 @@
-//! `netsplit check-solution`: whether links meet the goals of lessons.
+//! `netsplit check-solution`: checks whether links meet the goals of lessons.
 
 use std::io::{self, Write};
 use std::path::Path;
@@ -32,7 +32,7 @@ pub(super) fn check_solution(
         let links = vec![first_link(link).unwrap_or_else(|| link.clone())];
         let typed = HandedIn { links, ..HandedIn::default() };
         let marks = marks::of(arguments, &typed);
-        // What is typed and means nothing is bad usage; in a file it is one row of many.
+        // An invalid link on the command line is a usage error; in a file it is only one row of many.
         if !arguments.csv
             && let Some(Err(error)) = marks.first().map(|mark| &mark.result)
         {
@@ -66,7 +66,7 @@ fn file_of_answers(
     Ok(exit)
 }
 
-/// What links say that means nothing, beside the marks: scripts read those.
+/// Writes warnings about meaningless parts of links to `err`, separate from the marks that scripts parse.
 fn remark(student: &HandedIn, err: &mut dyn Write) -> io::Result<()> {
     let fragments = student.links.iter().filter_map(|link| parse_fragment(link.split_once('#')?.1).ok());
     let whose = if student.name.is_empty() { String::new() } else { format!("{}: ", student.name) };
@@ -76,7 +76,7 @@ fn remark(student: &HandedIn, err: &mut dyn Write) -> io::Result<()> {
     Ok(())
 }
 
-/// Says what counts of all that a student handed in; whether everything that was asked of it is met.
+/// Prints a student's marks. The exit status indicates whether all requested goals are met.
 fn tell(
     arguments: &SolutionArguments,
     student: &HandedIn,
@@ -101,7 +101,7 @@ fn tell(
     Ok(if marks.iter().all(Mark::counts) { Exit::Fine } else { Exit::NotAsExpected })
 }
 
-/// A student is in the marks also without a link.
+/// Lists a student in the marks even if there is no link.
 fn tell_missing(
     arguments: &SolutionArguments,
     name: &str,
@@ -160,17 +160,17 @@ fn mark_row(name: &str, report: &Report, goal: &Checked, mark: &Mark, out: &mut 
     )
 }
 
-/// Only said if there was more than one.
+/// A note on the number of attempts, if there was more than one.
 fn of_attempts(mark: &Mark) -> Option<String> {
     (mark.attempts > 1).then(|| format!("the best of {} attempts", mark.attempts))
 }
 
-/// Exactly, for whoever sorts by it.
+/// Formats seconds at full precision, so that rows can be sorted by time.
 fn seconds(nanos: u64) -> String {
     format!("{}.{:09}", nanos / 1_000_000_000, nanos % 1_000_000_000)
 }
 
-/// What the lesson says of a prediction on a sheet.
+/// Checks a prediction on an answer sheet against the lesson.
 fn prediction(arguments: &SolutionArguments, lesson: &str, predicted: &Predicted) -> Result<String> {
     let lesson = arguments.lesson.as_deref().unwrap_or(lesson);
     let student = arguments.student.as_deref().or(predicted.student.as_deref()).and_then(Student::new);

@@ -1,4 +1,4 @@
-//! `netsplit export`: a run or a history for another tool.
+//! `netsplit export`: exports a run or a history for another tool.
 
 use std::fs::File;
 use std::io::{BufWriter, Write};

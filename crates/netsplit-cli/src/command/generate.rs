@@ -1,4 +1,4 @@
-//! `netsplit completions` and `netsplit man`: made from the same description as the help.
+//! `netsplit completions` and `netsplit man`: generated from the same definitions as the help.
 
 use std::io::Write;
 
@@ -11,7 +11,7 @@ use crate::arguments::Arguments;
 use crate::exit::Exit;
 
 pub(super) fn completions(shell: Shell, out: &mut dyn Write) -> Result<Exit> {
-    // Into memory first: clap panics if its reader goes away.
+    // Buffer the output first: clap panics if the reader closes the pipe.
     let mut script = Vec::new();
     clap_complete::generate(shell, &mut Arguments::command(), "netsplit", &mut script);
     out.write_all(&script)?;

@@ -1,4 +1,4 @@
-//! `netsplit gallery`: what there is to run.
+//! `netsplit gallery`: lists the available scenarios.
 
 use std::io::Write;
 
@@ -7,7 +7,7 @@ use netsplit_scenarios::gallery::gallery;
 
 use crate::exit::Exit;
 
-/// Grouped by topic, in the order of a course.
+/// Lists the scenarios by topic, in course order.
 pub(super) fn list(out: &mut dyn Write) -> Result<Exit> {
     let width = gallery().iter().map(|item| item.path.len()).max().unwrap_or_default();
     let mut topic = "";

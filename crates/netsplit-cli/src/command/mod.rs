@@ -21,7 +21,7 @@ use anyhow::Result;
 use crate::arguments::Command;
 use crate::exit::Exit;
 
-/// Answers go to `out`, what is to be known about them beside to `err`.
+/// Runs a command. Results go to `out`, and diagnostics to `err`.
 pub(crate) fn run(command: Command, out: &mut dyn Write, err: &mut dyn Write) -> Result<Exit> {
     match command {
         Command::Run(arguments) => run::run(&arguments, out, err),

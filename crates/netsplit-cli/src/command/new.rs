@@ -1,4 +1,4 @@
-//! `netsplit new`: a text to begin a protocol from.
+//! `netsplit new`: creates a starter script for a protocol.
 
 use std::fs::File;
 use std::io::Write;
@@ -9,7 +9,7 @@ use netsplit_scenarios::code;
 
 use crate::exit::Exit;
 
-/// Writes the text, unless there is a file of that name.
+/// Writes the script, unless the file already exists.
 pub(super) fn new(name: &str, out: &mut dyn Write) -> Result<Exit> {
     let path =
         PathBuf::from(if code::is_named_so(name) { name.to_owned() } else { [name, code::ENDING].concat() });

@@ -1,4 +1,4 @@
-//! `netsplit pbs`: bounded staleness, as the paper's tables or of any store.
+//! `netsplit pbs`: bounded staleness, for the paper's tables or for a custom store.
 
 use std::io::Write;
 
@@ -16,9 +16,9 @@ use crate::exit::Exit;
 use crate::progress::Progress;
 use crate::staleness;
 
-/// Trials that a core draws at a time; a whole number of hundreds, which are what a seed determines.
+/// Trials per parallel task. This is a multiple of 100, because the seed determines trials in blocks of 100.
 const PART: u64 = 100_000;
-/// Worlds that a core runs at a time, and events that it runs before it looks up.
+/// Worlds per parallel task, and events per slice.
 const WORLDS: u64 = 10;
 const EVENTS: u32 = 1_000_000;
 
@@ -41,7 +41,7 @@ pub(super) fn run(arguments: &PbsArguments, out: &mut dyn Write) -> Result<Exit>
     Ok(Exit::Fine)
 }
 
-/// Both tables of the paper.
+/// Reproduces both tables of the paper.
 fn tables(arguments: &PbsArguments, out: &mut dyn Write) -> Result<Exit> {
     let mut progress = Progress::begin();
     let all: usize = TABLES.iter().map(|table| table.rows.len()).sum();
@@ -95,7 +95,7 @@ fn protocol_table(
     Ok(staleness::protocol_table(table, &rows, &probabilities, out)?)
 }
 
-/// All trials, spread over the cores. However many there are, the result is the same.
+/// Runs all trials in parallel. The result does not depend on the number of cores.
 fn sampled(setting: &Setting, arguments: &PbsArguments) -> Result<Seen, BadSetting> {
     let parts = arguments.trials.div_ceil(PART);
     let part = |number: u64| {
@@ -110,7 +110,7 @@ fn sampled(setting: &Setting, arguments: &PbsArguments) -> Result<Seen, BadSetti
     (0..parts).into_par_iter().map(part).try_reduce(Seen::default, merged)
 }
 
-/// The same through the protocol.
+/// Like `sampled`, but runs the trials through the protocol.
 fn witnessed(setting: &Setting, t: SimDuration, arguments: &PbsArguments) -> Result<Witnessed, NoTrials> {
     let size = WORLD * WORLDS;
     let part = |number: u64| {

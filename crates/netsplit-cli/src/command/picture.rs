@@ -31,7 +31,7 @@ pub(super) fn picture(
     Ok(Exit::Fine)
 }
 
-/// The moment asked for, else the link's, else when the scenario's point has shown, else its end.
+/// The first available of: the requested moment, the link's position, the scenario's `point`, and the end of the run.
 fn target(arguments: &PictureArguments, opened: &mut Opened) -> Target {
     let at = |time: SimTime| Position { micros: Some(time.0 / 1_000), ..Position::default() };
     let settled = Target::settle(arguments.seed, None, opened);

@@ -1,4 +1,4 @@
-//! `netsplit queues`: the formulas of queueing theory beside what a simulated server does.
+//! `netsplit queues`: compares the formulas of queueing theory with a simulated server.
 
 use std::io::Write;
 

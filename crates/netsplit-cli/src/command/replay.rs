@@ -1,4 +1,4 @@
-//! `netsplit replay`: a recorded trace, run again and compared.
+//! `netsplit replay`: reruns a recorded trace and compares the result.
 
 use std::io::Write;
 use std::path::Path;

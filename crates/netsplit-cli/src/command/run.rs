@@ -1,4 +1,4 @@
-//! `netsplit run`: a link, a file or a name becomes a run, its exports and a report.
+//! `netsplit run`: runs a link, a file or a gallery name, then writes exports and a report.
 
 use std::fs::{self, File};
 use std::io::{BufWriter, Write};
@@ -27,10 +27,10 @@ pub(super) fn run(arguments: &RunArguments, out: &mut dyn Write, err: &mut dyn W
     if arguments.watch { watch(arguments, out, err) } else { once(arguments, out, err) }
 }
 
-/// Between two looks at a file.
+/// The polling interval for a watched file.
 const LOOK: Duration = Duration::from_millis(200);
 
-/// Runs the file again whenever it has changed. Only what cannot be watched ends it.
+/// Reruns the file whenever it changes. Errors in a run do not end the loop; a file that cannot be watched does.
 fn watch(arguments: &RunArguments, out: &mut dyn Write, err: &mut dyn Write) -> Result<Exit> {
     let path = Path::new(&arguments.what);
     let saved = || fs::metadata(path).and_then(|file| file.modified());
@@ -38,7 +38,7 @@ fn watch(arguments: &RunArguments, out: &mut dyn Write, err: &mut dyn Write) -> 
     loop {
         let _told = exit::report(once(arguments, out, err), err);
         writeln!(err, "netsplit: waiting for {} to be saved; Ctrl+C ends this", path.display())?;
-        // While an editor writes a file anew there is none.
+        // The file may briefly be missing while an editor replaces it.
         while saved().is_ok_and(|now| now == last) || saved().is_err() {
             thread::sleep(LOOK);
         }
@@ -57,7 +57,7 @@ fn once(arguments: &RunArguments, out: &mut dyn Write, err: &mut dyn Write) -> R
     target.reach(&opened, &mut *run, &mut progress)?;
     let departure = departure(&target, &*run)?;
     export(arguments, &opened, &*run, &mut progress, err)?;
-    // Checked in a run of its own, since that moves the cursor.
+    // Check on a fork of the run, because checking moves the cursor.
     let expected = if target == Target::End { &opened.record.expect[..] } else { &[] };
     let checked = expected::check(&mut *run.fork(), &opened.record.scenario, expected)?;
     drop(progress);
@@ -73,7 +73,7 @@ fn once(arguments: &RunArguments, out: &mut dyn Write, err: &mut dyn Write) -> R
     })
 }
 
-/// Where this run leaves what the author of the link saw, if the link says what that was.
+/// Where this run diverges from the one that the link's author saw, if the link has a fingerprint.
 fn departure(target: &Target, run: &dyn Run) -> Result<Option<Departure>, Stopped> {
     let Target::Link(Position { step: Some(step), fingerprint: Some(seen), .. }) = target else {
         return Ok(None);

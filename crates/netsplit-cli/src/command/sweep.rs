@@ -1,4 +1,4 @@
-//! `netsplit sweep`: one scenario under many seeds, on all cores, and shards put together.
+//! `netsplit sweep`: runs one scenario with many seeds on all cores, and merges shards.
 
 use std::fs::{self, File};
 use std::io::{BufWriter, Write};
@@ -16,7 +16,7 @@ use crate::outliers;
 use crate::progress::Progress;
 use crate::source;
 
-/// Seeds that a core gets at a time. Rows wait for those before them, so that they come in order.
+/// Seeds per core in each batch. Rows are buffered so that they are written in order.
 const EACH: u64 = 32;
 
 pub(super) fn run(arguments: &SweepArguments, out: &mut dyn Write, err: &mut dyn Write) -> Result<Exit> {
@@ -45,7 +45,7 @@ fn swept(what: &str, arguments: &SweepArguments, out: &mut dyn Write, err: &mut 
     Ok(exit(&found))
 }
 
-/// What a sweep found besides its rows.
+/// The results of a sweep other than its rows.
 #[derive(Default)]
 struct Found {
     violated: bool,
@@ -65,7 +65,7 @@ fn exit(found: &Found) -> Exit {
     Exit::of_run(found.violated, !found.unfinished)
 }
 
-/// Writes all rows, in the order of the seeds.
+/// Writes all rows, in seed order.
 fn rows(plan: &Plan, seeds: &Seeds, form: Form, out: &mut dyn Write) -> Result<Found> {
     let mut progress = Progress::begin();
     let mut found = Found::default();
@@ -73,7 +73,7 @@ fn rows(plan: &Plan, seeds: &Seeds, form: Form, out: &mut dyn Write) -> Result<F
     let (count, at_once) = (seeds.count(), EACH * rayon::current_num_threads() as u64);
     for first in (0..count).step_by(at_once as usize) {
         let some = (first..count.min(first + at_once)).into_par_iter();
-        // A run is one thread's: it is booted where it runs.
+        // A run cannot move between threads, so it is booted on the thread that runs it.
         let some = some.filter_map(|n| seeds.nth(n)).map(|seed| Underway::whole(plan, seed));
         for row in some.collect::<Result<Vec<Row>, OpenError>>()? {
             out.write_all(form.line(plan, &row).as_bytes())?;

@@ -1,4 +1,4 @@
-//! Whose a row of a table is, by its header or, without one, by what stands in its columns.
+//! Identifies the student in each row of a table, using the header or, if there is none, the column contents.
 
 use std::collections::BTreeSet;
 
@@ -6,24 +6,24 @@ use netsplit_scenarios::links_in_text::{Part, parts};
 
 use super::HandedIn;
 
-/// What a column says about a student.
+/// The information that a column gives about a student.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 enum Role {
     Mail,
     Account,
     Number,
-    /// A number that may be the answer's and not the student's.
+    /// A number that may identify the submission rather than the student.
     Id,
     FirstName,
     LastName,
     Name,
-    /// Nothing: a date, an answer, a grade.
+    /// No identifying information: a date, an answer or a grade.
     Other,
 }
 
 use Role::{Account, FirstName, Id, LastName, Mail, Name, Number, Other};
 
-/// What headers say in the languages of the forms and platforms that export them. The first that fits wins.
+/// Substrings of headers, in the languages that forms and platforms export. The first match wins.
 const WITHIN: &[(Role, &[&str])] = &[
     (Other, &["link", "url", "answer", "antwort", "response", "réponse", "respuesta", "solution", "lösung"]),
     (Other, &["points", "punkte", "grade", "bewertung", "feedback", "comment", "kommentar", "file", "datei"]),
@@ -60,7 +60,7 @@ const WITHIN: &[(Role, &[&str])] = &[
     (Name, &["name", "heißt du", "heißen sie", "who are you"]),
 ];
 
-/// What they say if nothing else stands in them.
+/// Words that match only if they are the entire header.
 const WHOLE: &[(Role, &[&str])] = &[
     (Name, &["student", "students", "studierende", "teilnehmer", "participant", "nom", "nombre", "nome"]),
     (Id, &["id", "nr", "no", "number", "nummer", "#"]),
@@ -70,22 +70,22 @@ const WHOLE: &[(Role, &[&str])] = &[
     ),
 ];
 
-/// Rows that learning platforms add for themselves.
+/// Synthetic rows that learning platforms add.
 const NOBODY: &[&str] = &["overall average", "gesamtdurchschnitt", "points possible"];
 
-/// What a header says, and whether it can be nothing but a header.
+/// The role that a header indicates, and whether the cell is certainly a header.
 fn role(header: &str) -> (Role, bool) {
     let header = header.trim_end_matches([':', '?', '*', ' ']).to_lowercase();
     if let Some((role, _)) = WHOLE.iter().find(|(_, names)| names.contains(&&*header)) {
         return (*role, true);
     }
     let role = WITHIN.iter().find(|(_, words)| words.iter().any(|word| header.contains(word)));
-    // A long answer may have these words as well.
+    // A long answer may also contain these words.
     let is_short = header.split(' ').count() <= 3 || header.contains("your ");
     role.map_or((Other, false), |(role, _)| (*role, is_short))
 }
 
-/// What each row says; `None` if this is no table but a list with commas in it.
+/// Reads a submission from each row; `None` if the input is a list with commas rather than a table.
 pub(super) fn read(table: Vec<Vec<String>>) -> Option<Vec<HandedIn>> {
     let rows: Vec<Row> = table.into_iter().map(Row::new).collect();
     let is_header = |row: &Row| row.cells.iter().filter(|cell| role(cell).1).count() > row.cells.len() / 3;
@@ -103,7 +103,7 @@ pub(super) fn read(table: Vec<Vec<String>>) -> Option<Vec<HandedIn>> {
     Some(students.filter_map(|row| columns.handed_in(row)).collect())
 }
 
-/// A row with its links, and the columns that they stand in.
+/// A row with its links and their columns.
 struct Row {
     cells: Vec<String>,
     links: Vec<(usize, String)>,
@@ -126,7 +126,7 @@ impl Row {
     }
 }
 
-/// What the columns of a table say.
+/// The roles of a table's columns.
 struct Columns {
     roles: Vec<Role>,
     of_answers: Vec<usize>,
@@ -150,7 +150,7 @@ impl Columns {
         (found != HandedIn::default()).then_some(found)
     }
 
-    /// Cells of this role that say anything.
+    /// The cells with this role, except empty and anonymous ones.
     fn all<'a>(&'a self, row: &'a Row, role: Role) -> impl Iterator<Item = String> + 'a {
         let cells = self.roles.iter().zip(&row.cells).enumerate();
         let cells = cells.filter(move |(column, (its, _))| **its == role && !row.has_link_in(*column));
@@ -158,7 +158,7 @@ impl Columns {
         said.filter(|cell| !cell.is_empty() && !cell.to_lowercase().starts_with("anonym"))
     }
 
-    /// First and last name together. Where one column is called “First name” and the other “Name”, that is the last.
+    /// Joins the first and last name. If the columns are “First name” and “Name”, the latter is the last name.
     fn name(&self, row: &Row) -> Option<String> {
         let (first, last) = (self.all(row, FirstName).next(), self.all(row, LastName).next());
         let whole = self.all(row, Name).next();
@@ -173,7 +173,7 @@ impl Columns {
     }
 }
 
-/// What the columns of a table without a header say, by what stands in them.
+/// Guesses the column roles of a table without a header from its contents.
 fn guessed(rows: &[Row]) -> Option<Vec<Role>> {
     let linked: Vec<&Row> = rows.iter().filter(|row| !row.links.is_empty()).collect();
     let is_after_words = |row: &&&Row| {
@@ -185,7 +185,7 @@ fn guessed(rows: &[Row]) -> Option<Vec<Role>> {
     }
     let width = rows.iter().map(|row| row.cells.len()).max()?;
     let mut roles: Vec<Role> = (0..width).map(|column| guessed_of(rows, column)).collect();
-    // Two single words side by side are a first and a last name.
+    // Two adjacent single-word columns are a first and a last name.
     let is_single =
         |column: usize| rows.iter().all(|row| row.cells.get(column).is_none_or(|cell| !cell.contains(' ')));
     for column in 1..width {
@@ -193,7 +193,7 @@ fn guessed(rows: &[Row]) -> Option<Vec<Role>> {
             (roles[column - 1], roles[column]) = (FirstName, LastName);
         }
     }
-    // Without anybody's name it is a list with commas in it.
+    // If no column identifies a student, the input is a list with commas.
     roles.iter().any(|role| *role != Other).then_some(roles)
 }
 
@@ -201,7 +201,7 @@ fn guessed_of(rows: &[Row], column: usize) -> Role {
     let cells = rows.iter().filter_map(|row| row.cells.get(column)).filter(|cell| !cell.is_empty());
     let cells: Vec<&str> = cells.map(String::as_str).collect();
     let most = |is: fn(&str) -> bool| cells.iter().filter(|cell| is(cell)).count() * 2 > cells.len();
-    // “Finished” in every row is nobody's name.
+    // A value that repeats in every row, such as “Finished”, is not a name.
     let differ = cells.iter().collect::<BTreeSet<_>>().len() * 2 > cells.len();
     if rows.iter().any(|row| row.has_link_in(column)) || !differ || most(is_moment_or_long) {
         Other
@@ -224,7 +224,7 @@ fn has_digit(cell: &str) -> bool {
     cell.contains(|letter: char| letter.is_ascii_digit())
 }
 
-/// An answer without its markup, in one line.
+/// Strips the markup from an answer and joins it into one line.
 fn plain(answer: &str) -> String {
     let mut words = String::new();
     for (number, part) in answer.split('<').enumerate() {

@@ -1,10 +1,10 @@
-//! A list: on each line a student, a link, or both in any order.
+//! Parses a list in which each line has a student, a link, or both in either order.
 
 use netsplit_scenarios::links_in_text::{Part, parts};
 
 use super::HandedIn;
 
-/// A line of it.
+/// One line of the list.
 #[derive(Default)]
 struct Line {
     before: String,
@@ -21,7 +21,7 @@ pub(super) fn read(text: &str) -> Vec<HandedIn> {
     if rows.iter().all(|row| row.links.is_empty() || row.name.is_empty()) { paired(rows) } else { rows }
 }
 
-/// The text line by line; a link that a mail broke stands on one.
+/// Splits the text into lines. A link that was wrapped in an email stays on one line.
 fn lines(text: &str) -> Vec<Line> {
     let mut lines = Vec::new();
     let mut line = Line::default();
@@ -47,7 +47,7 @@ fn row(line: Line) -> HandedIn {
     line.links.into_iter().for_each(|link| row.add_link(link));
     let said = [bare(&line.before), bare(&line.after)].into_iter().find(|words| !words.is_empty());
     let said = said.unwrap_or_default();
-    // What follows on the name: an explanation, markup, or an address that names no run.
+    // These delimit the name from what follows: an explanation, markup, or a URL that is not a run.
     let ends = [": ", "http", "\t", ";", "|", "[", "("];
     let end = ends.iter().filter_map(|end| said.find(end)).min().unwrap_or(said.len());
     row.name = bare(&said[..end]).to_owned();
@@ -57,7 +57,7 @@ fn row(line: Line) -> HandedIn {
     row
 }
 
-/// Without the marks of a list, a quotation or a table around it.
+/// Strips surrounding list, quotation and table markers.
 fn bare(words: &str) -> &str {
     let words = words.trim_matches(|letter: char| letter.is_whitespace() || ",;:|*•-–>\"<".contains(letter));
     match words.split_once(['.', ')']) {
@@ -66,7 +66,7 @@ fn bare(words: &str) -> &str {
     }
 }
 
-/// Where names and links stand on lines of their own, a link belongs to the name above it.
+/// If names and links are on separate lines, assigns each link to the name above it.
 fn paired(rows: Vec<HandedIn>) -> Vec<HandedIn> {
     let mut students: Vec<HandedIn> = Vec::new();
     for row in rows {

@@ -1,5 +1,5 @@
-//! What students hand in: a table as forms, learning platforms and spreadsheets export it, a list of links, or a
-//! sheet of answers as the page writes it.
+//! Student submissions: a table exported by a form, learning platform or spreadsheet, a list of links, or an
+//! answer sheet written by the page.
 
 mod columns;
 mod list;
@@ -10,22 +10,22 @@ use std::collections::BTreeMap;
 
 use netsplit_scenarios::fragment::parse_fragment;
 
-/// What came from one student.
+/// One student's submission.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub(crate) struct HandedIn {
-    /// As the file calls them; empty if it does not say.
+    /// The name given in the file; empty if there is none.
     pub(crate) name: String,
-    /// What tells them from others of the same name: a mail address or a number; empty if there is none.
+    /// Distinguishes students with the same name: an email address or a number; empty if there is none.
     pub(crate) key: String,
-    /// All that the file knows them by besides their name.
+    /// All identifiers in the file other than the name.
     pub(crate) ids: Vec<String>,
-    /// All their links, each once.
+    /// The student's links, without duplicates.
     pub(crate) links: Vec<String>,
-    /// What they wrote, if there is no link.
+    /// The submitted text, if there is no link.
     pub(crate) words: String,
 }
 
-/// A prediction on a sheet: the place as people count, and the choice.
+/// A prediction on an answer sheet: its 1-based position and the choice.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct Predicted {
     pub(crate) student: Option<String>,
@@ -34,13 +34,13 @@ pub(crate) struct Predicted {
     pub(crate) choice: usize,
 }
 
-/// All that a file holds.
+/// The contents of a file.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub(crate) struct Paper {
-    /// Every student once.
+    /// One entry per student.
     pub(crate) students: Vec<HandedIn>,
     pub(crate) predictions: Vec<Predicted>,
-    /// The lesson of a sheet.
+    /// The lesson, if the file is an answer sheet.
     pub(crate) lesson: String,
 }
 
@@ -55,14 +55,14 @@ pub(crate) fn read(text: &str) -> Paper {
 
 impl HandedIn {
     fn add_link(&mut self, link: String) {
-        // Markup often has a link twice, the second time shortened for show.
+        // Markup often contains a link twice, the second time shortened for display.
         let is_known = |known: &String| known.starts_with(link.trim_end_matches(['…', '.']));
         if !self.links.iter().any(is_known) {
             self.links.push(link);
         }
     }
 
-    /// Takes over what the same student handed in another time.
+    /// Merges another submission by the same student.
     fn add(&mut self, other: Self) {
         other.links.into_iter().for_each(|link| self.add_link(link));
         if self.words.is_empty() {
@@ -70,7 +70,7 @@ impl HandedIn {
         }
     }
 
-    /// Without a name of its own, a link may say whose it is.
+    /// If the submission has no name, takes the student's name from a link.
     fn named(mut self) -> Self {
         if self.name.is_empty() {
             let fragments = self.links.iter().filter_map(|link| parse_fragment(link.split_once('#')?.1).ok());
@@ -80,7 +80,7 @@ impl HandedIn {
     }
 }
 
-/// Rows of the same student as one; two of the same name are told apart.
+/// Merges the rows of each student, and disambiguates students with the same name.
 fn together(rows: Vec<HandedIn>) -> Vec<HandedIn> {
     let mut students: Vec<HandedIn> = Vec::new();
     let mut places: BTreeMap<String, usize> = BTreeMap::new();

@@ -1,16 +1,16 @@
-//! A sheet of answers as the page writes it.
+//! Parses an answer sheet written by the page.
 
 use netsplit_scenarios::fragment::{Fragment, parse_fragment};
 use netsplit_scenarios::links_in_text::{Part, parts};
 
 use super::{HandedIn, Paper, Predicted};
 
-/// It begins with a heading.
+/// Whether the text is an answer sheet, which starts with a heading.
 pub(super) fn is_one(text: &str) -> bool {
     text.trim_start().starts_with("# ")
 }
 
-/// Links that name a goal are proofs; the run at the end is none.
+/// Links that name a goal are solutions; the link to the run at the end is not.
 pub(super) fn read(text: &str) -> Paper {
     let links: Vec<(String, Fragment)> = parts(text).into_iter().filter_map(linked).collect();
     let student = links.iter().find_map(|(_, fragment)| fragment.student.clone());
@@ -20,7 +20,7 @@ pub(super) fn read(text: &str) -> Paper {
     let predictions: Vec<Predicted> =
         text.split('`').filter_map(|part| predicted(part, student.as_ref())).collect();
     let lesson = lesson.map_or_else(String::new, |place| place.name.clone());
-    // A lesson may have nothing but predictions.
+    // A lesson may have only predictions.
     let has_goals = !proofs.is_empty() || predictions.is_empty();
     let name = student.unwrap_or_default();
     let student = has_goals.then(|| HandedIn { name, links: proofs, ..HandedIn::default() });
@@ -33,7 +33,7 @@ fn linked(part: Part) -> Option<(String, Fragment)> {
     Some((link, fragment))
 }
 
-/// `predict 2.1 = 3`: of step 2, block 1, choice 3.
+/// Parses `predict 2.1 = 3`: step 2, block 1, choice 3.
 fn predicted(part: &str, student: Option<&String>) -> Option<Predicted> {
     let (place, choice) = part.strip_prefix("predict ")?.split_once(" = ")?;
     let (step, block) = place.split_once('.')?;

@@ -1,10 +1,10 @@
-//! Tables as programs export them: with commas, semicolons or tabs, and cells in quotes.
+//! Parses exported tables, delimited by commas, semicolons or tabs, with optionally quoted cells.
 
 use std::collections::BTreeMap;
 
-/// The rows that hold anything, if this text is a table.
+/// The non-empty rows, if this text is a table.
 pub(super) fn read(text: &str) -> Option<Vec<Vec<String>>> {
-    // Spreadsheets are told by this line what stands between cells.
+    // This line declares the delimiter to spreadsheets.
     let text =
         text.strip_prefix("sep=").and_then(|text| text.split_once('\n')).map_or(text, |(_, text)| text);
     let tables = [b',', b';', b'\t'].map(|between| rows(text, between));
@@ -13,7 +13,7 @@ pub(super) fn read(text: &str) -> Option<Vec<Vec<String>>> {
     (alike * 2 > table.len()).then_some(table)
 }
 
-/// How many rows have as many cells as most others, if these are several; and how many cells.
+/// The most common row width above one, as (number of rows, number of cells).
 fn usual_width(rows: &[Vec<String>]) -> (usize, usize) {
     let mut widths: BTreeMap<usize, usize> = BTreeMap::new();
     rows.iter().filter(|row| row.len() > 1).for_each(|row| *widths.entry(row.len()).or_default() += 1);
@@ -21,11 +21,11 @@ fn usual_width(rows: &[Vec<String>]) -> (usize, usize) {
 }
 
 fn rows(text: &str, between: u8) -> Vec<Vec<String>> {
-    // People write a space before a quote, which the format does not know.
+    // Handwritten files often have a space before a quote, which CSV does not allow.
     let letter = char::from(between);
     let text = text.replace(&format!("{letter} \""), &format!("{letter}\""));
     let quoted = records(&text, between, true);
-    // A quote that is never closed takes all rows after it for one cell.
+    // An unclosed quote swallows all following rows into one cell.
     let is_open = text.matches('"').count() % 2 == 1;
     let swallowed = |row: &Vec<String>| row.last().is_some_and(|cell| cell.contains('\n'));
     if is_open && quoted.last().is_some_and(swallowed) { records(&text, between, false) } else { quoted }
@@ -34,7 +34,7 @@ fn rows(text: &str, between: u8) -> Vec<Vec<String>> {
 fn records(text: &str, between: u8, quoting: bool) -> Vec<Vec<String>> {
     let mut reader = csv::ReaderBuilder::new();
     reader.has_headers(false).flexible(true).delimiter(between).quoting(quoting).trim(csv::Trim::All);
-    // A text in memory is UTF-8 and can be read to its end, and rows may have any length: there is no error.
+    // This cannot fail: the input is UTF-8 in memory, and rows may have any length.
     let records = reader.from_reader(text.as_bytes()).into_records().flatten();
     let bare = |cell: &str| if quoting { cell } else { cell.trim_matches('"') }.to_owned();
     let rows = records.map(|record| record.iter().map(bare).collect());

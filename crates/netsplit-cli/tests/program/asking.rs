@@ -6,7 +6,7 @@ fn ask(words: &str) -> crate::shell::Called {
     netsplit(&words.split(' ').collect::<Vec<_>>())
 }
 
-/// Asked and unanswered, of the row that begins with these words.
+/// The `asked` and `unanswered` counts in the row for these clients and this phase.
 fn counts(out: &str, clients: &str, when: &str) -> (u64, u64) {
     let row = out.lines().find(|line| line.starts_with(clients) && line.contains(when)).expect(out);
     let last: Vec<u64> = row.split_whitespace().rev().map_while(|word| word.parse().ok()).collect();

@@ -1,11 +1,12 @@
-//! `netsplit check-solution --file`: the answers of a class, as forms, learning platforms and spreadsheets export them.
+//! `netsplit check-solution --file`: the submissions of a class, as exported by forms, learning platforms and
+//! spreadsheets.
 
 use std::fs;
 
 use crate::shell::{file, netsplit};
 use crate::solving::link;
 
-/// Students and what `met` and `problem` say of them, in the order of the marks.
+/// Each student with the `met` and `problem` columns, in output order.
 fn marks(name: &str, bytes: &[u8], options: &[&str]) -> Vec<[String; 3]> {
     let path = file(name);
     fs::write(&path, bytes).expect("target/ can be written to");
@@ -24,7 +25,7 @@ fn marks(name: &str, bytes: &[u8], options: &[&str]) -> Vec<[String; 3]> {
     marks
 }
 
-/// What is expected of a problem is a part of it; where nothing is, there was one attempt.
+/// An expected problem is matched as a substring. An empty one means that there was a single attempt.
 fn expect(marks: &[[String; 3]], expected: &[[&str; 3]]) {
     let is_said = |problem: &str, part: &str| match part {
         "" => !problem.contains("attempts"),

@@ -1,9 +1,9 @@
-//! The script that CLUSTERS.md gives to Slurm, run by a shell as an array task runs it.
+//! Runs the Slurm job script from CLUSTERS.md in a shell, as an array task would.
 
 use std::process::Command;
 
 const GUIDE: &str = include_str!("../../CLUSTERS.md");
-/// Stands for the program and prints what it was called with.
+/// A stub for the program that prints its arguments.
 const PROGRAM: &str = "netsplit() { echo \"$*\"; }\n";
 
 /// The job script of the guide.
@@ -12,7 +12,7 @@ fn script() -> &'static str {
     blocks.into_iter().find(|block| block.contains("#SBATCH")).expect("the guide has a job script")
 }
 
-/// What the task with this number calls when so many tasks were submitted.
+/// The arguments that array task `task` passes when `submitted` tasks were submitted.
 fn called(task: &str, submitted: &str) -> String {
     let mut shell = Command::new("sh");
     shell.args(["-euc", &[PROGRAM, script()].concat()]);

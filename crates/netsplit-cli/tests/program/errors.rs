@@ -1,4 +1,4 @@
-//! What means nothing is refused with a sentence, and with two.
+//! Invalid input is rejected with a message and exit status 2.
 
 use netsplit_scenarios::limits;
 
@@ -67,7 +67,7 @@ fn a_livelock_ends_with_three() {
     assert!(called.err.contains("livelock"), "{}", called.err);
 }
 
-/// Two clients that want more at one instant than a run may hold.
+/// Two clients that send more requests at one instant than a run allows.
 fn livelock() -> String {
     let request = serde_json::json!({ "at": 1_000_000_000_u64, "op": { "read": { "key": 0 } } });
     let client = serde_json::json!({ "workload": { "script": vec![request; 6_000] } });

@@ -1,4 +1,4 @@
-//! `netsplit export`: a run for another tool, and a history in another form.
+//! `netsplit export`: exports a run for another tool, and converts a history to another format.
 
 use std::fs;
 

@@ -1,4 +1,4 @@
-//! Help, completions and the manual page, all made from one description.
+//! Help, completions and the manual page, all generated from the same definitions.
 
 use crate::shell::netsplit;
 
@@ -22,7 +22,7 @@ fn help_has_examples_and_the_exit_codes() {
     }
 }
 
-/// Whoever copies an example gets what it promises.
+/// The examples in the help work as described when copied.
 #[test]
 fn the_examples_of_the_gallery_work() {
     for help in ["run", "check", "export", "picture"].map(|command| printed(&[command, "--help"])) {

@@ -1,4 +1,4 @@
-//! `netsplit check`: histories of files and of runs, judged in the words of the page.
+//! `netsplit check`: checks histories from files and runs, and reports in the page's wording.
 
 use std::fs;
 
@@ -7,7 +7,7 @@ use serde_json::Value;
 
 use crate::shell::{Called, file_with, netsplit, netsplit_reading};
 
-/// A history among the test data of the formats.
+/// The path of a history in the test data of `netsplit-formats`.
 pub fn data(name: &str) -> String {
     format!("{}/../netsplit-formats/tests/data/{name}", env!("CARGO_MANIFEST_DIR"))
 }
@@ -127,7 +127,7 @@ fn a_run_is_judged_as_the_file_that_it_is_exported_to() {
         assert_eq!((edn.code, &*edn.err), (0, ""), "{}", item.path);
         let judged = json(&own);
         if !edn.out.contains(":type :invoke") {
-            // A run in which nobody asked for anything: the file has no history.
+            // The run has no client requests, so the file contains no history.
             assert_eq!(netsplit_reading(&["check", "-"], &edn.out).code, 2, "{}", item.path);
             continue;
         }

@@ -1,4 +1,4 @@
-//! `netsplit replay`: a recorded trace is the same run, or says where it is not.
+//! `netsplit replay`: reproduces a recorded trace, or reports where the run diverges.
 
 use std::fs;
 

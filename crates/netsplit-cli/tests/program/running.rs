@@ -31,7 +31,7 @@ fn a_name_a_link_and_a_file_are_the_same_run() {
     assert_eq!(netsplit_reading(&["run", "-", "--digest"], &document).out, by_name);
 }
 
-/// The link is the one that the page's share dialog shows, and so is the digest.
+/// The link and the digest are the ones that the page's share dialog shows.
 #[test]
 fn every_scenario_shared_amid_its_run_has_the_digest_of_its_link() {
     for item in gallery() {
@@ -48,7 +48,7 @@ fn every_scenario_shared_amid_its_run_has_the_digest_of_its_link() {
     }
 }
 
-/// Links count microseconds: what happened within the last one has happened.
+/// Links have microsecond resolution, and include all events within the last microsecond.
 #[test]
 fn a_link_to_a_time_includes_all_of_its_microsecond() {
     let record = gallery()[0].record().expect("the gallery is valid");

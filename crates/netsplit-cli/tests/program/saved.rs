@@ -1,4 +1,4 @@
-//! Files and links as Windows, mails and people save them open the same run.
+//! Files and links open the same run, however Windows, email clients or users saved them.
 
 use std::fs;
 
@@ -8,14 +8,14 @@ fn run(words: &[&str]) -> Called {
     netsplit(&[&["run", "--digest"], words].concat())
 }
 
-/// What the program says of a file with these bytes.
+/// Runs the program on a file with these bytes.
 fn digest(name: &str, bytes: &[u8]) -> Called {
     let path = file(name);
     fs::write(&path, bytes).expect("target/ can be written to");
     run(&[path.to_str().expect("its path is plain")])
 }
 
-/// The same text as programs save it.
+/// The same text as saved by different programs.
 fn saved(text: &str) -> Vec<Vec<u8>> {
     let marked = ["\u{feff}", text].concat();
     vec![

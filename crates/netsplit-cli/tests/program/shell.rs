@@ -1,11 +1,11 @@
-//! Calling the program.
+//! Helpers for invoking the program.
 
 use std::fs;
 use std::io::Write;
 use std::path::PathBuf;
 use std::process::{Command, Output, Stdio};
 
-/// What a call printed, and the code it ended with.
+/// The output and exit status of an invocation.
 #[derive(Debug)]
 pub struct Called {
     pub code: i32,
@@ -13,12 +13,12 @@ pub struct Called {
     pub err: String,
 }
 
-/// Calls the program with these words.
+/// Runs the program with these arguments.
 pub fn netsplit(words: &[&str]) -> Called {
     called(Command::new(env!("CARGO_BIN_EXE_netsplit")).args(words).output().expect("the program was built"))
 }
 
-/// The same, with a text on its standard input.
+/// Runs the program with `input` on its standard input.
 pub fn netsplit_reading(words: &[&str], input: &str) -> Called {
     let mut command = Command::new(env!("CARGO_BIN_EXE_netsplit"));
     command.args(words).stdin(Stdio::piped()).stdout(Stdio::piped()).stderr(Stdio::piped());
@@ -36,14 +36,14 @@ fn called(output: Output) -> Called {
     }
 }
 
-/// A file of this test's own.
+/// The path of a temporary file for this test.
 pub fn file(name: &str) -> PathBuf {
     let folder = PathBuf::from(env!("CARGO_TARGET_TMPDIR"));
     fs::create_dir_all(&folder).expect("target/ can be written to");
     folder.join(name)
 }
 
-/// A file of this test's own that holds a text.
+/// Creates a temporary file for this test that contains `text`.
 pub fn file_with(name: &str, text: &str) -> String {
     let path = file(name);
     fs::write(&path, text).expect("target/ can be written to");

@@ -11,7 +11,7 @@ fn lesson() -> Lesson {
     find("first-cut").and_then(netsplit_scenarios::lesson::LessonItem::lesson).expect("it is there")
 }
 
-/// The link of the sample solution of a goal, changed.
+/// The link to a goal's sample solution, after applying `change`.
 pub fn link(goal: &str, change: impl Fn(&mut RunRecord)) -> String {
     let lesson = lesson();
     let (step, goal) = lesson.goal(goal).expect("it has this goal");

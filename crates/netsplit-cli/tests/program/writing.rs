@@ -1,4 +1,4 @@
-//! Protocols that are a text: begun, run and refused.
+//! Protocol scripts: creating, running and rejecting them.
 
 use std::fs;
 

@@ -1,5 +1,5 @@
-//! How many versions behind a read may be when a write goes to W random replicas and nowhere else: the closed
-//! form of Bailis et al. (VLDB 2012, §3.1), trials of the model, and trials of the protocol.
+//! How many versions behind a read may be when each write reaches only W random replicas: the closed form of
+//! Bailis et al. (VLDB 2012, §3.1), trials of the model, and trials of the protocol.
 
 mod protocol;
 
@@ -11,16 +11,16 @@ use crate::pbs::setting::{BadSetting, REPLICAS};
 /// N, R and W of a store that never propagates a write beyond the W replicas it was given to.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Quorums {
-    /// N: on how many replicas a key lives.
+    /// N: the number of replicas of a key.
     pub replicas: u8,
-    /// R: how many random ones a read asks.
+    /// R: the number of random replicas that a read queries.
     pub read: u8,
-    /// W: how many random ones a write reaches.
+    /// W: the number of random replicas that a write reaches.
     pub write: u8,
 }
 
 impl Quorums {
-    /// Whether these can be.
+    /// Validates N, R and W.
     pub fn check(self) -> Result<Self, BadSetting> {
         let Self { replicas, read, write } = self;
         if !(1..=REPLICAS).contains(&replicas) {
@@ -41,8 +41,8 @@ impl Quorums {
         1.0 - misses_all
     }
 
-    /// The probability that a read meets none of the W replicas of one write: each of its R replicas is one
-    /// of the N − W others.
+    /// The probability that a read misses all W replicas of one write: each of its R replicas is among the N
+    /// − W others.
     fn misses_one(self) -> f64 {
         let others = f64::from(self.replicas) - f64::from(self.write);
         let one = |asked: u8| {
@@ -52,8 +52,8 @@ impl Quorums {
         (0..self.read).map(one).product()
     }
 
-    /// How many of so many trials returned one of the last 1, 2, … `depth` versions. In each, `depth`
-    /// versions are written one after the other, then one read is made.
+    /// Counts the trials that returned one of the last 1, 2, … `depth` versions. Each trial writes `depth`
+    /// versions in sequence and then reads once.
     pub fn trials(self, trials: u64, depth: u32, seed: u64) -> Vec<u64> {
         let mut within = vec![0; depth as usize];
         for trial in 0..trials {
@@ -65,13 +65,13 @@ impl Quorums {
         within
     }
 
-    /// How many versions back the freshest one that a read finds is; `None` if it is older than `depth`.
+    /// How many versions behind a read's freshest value is; `None` if it is not among the last `depth` versions.
     fn versions_back(self, depth: u32, draw: &mut Draw) -> Option<u32> {
         let read = self.some(self.read, draw);
         (0..depth).find(|_| self.some(self.write, draw) & read != 0)
     }
 
-    /// So many of the replicas at random, as bits.
+    /// Picks `count` replicas at random, as a bit mask.
     fn some(self, count: u8, draw: &mut Draw) -> u16 {
         let (mut chosen, mut wanted) = (0, u64::from(count));
         for replica in 0..self.replicas {

@@ -1,5 +1,5 @@
-//! The same through the protocol, in the mode in which a write goes to W replicas drawn at random and is never
-//! propagated.
+//! Runs k-staleness trials through the protocol, in the mode where a write goes to W random replicas and is
+//! never propagated.
 
 use netsplit_scenarios::error::OpenError;
 use netsplit_scenarios::open::open;
@@ -15,17 +15,17 @@ use crate::pbs::legs::Legs;
 use crate::pbs::setting::Setting;
 use crate::pbs::trials::NoTrials;
 
-/// Operations of a client's script, at most.
+/// The maximum number of operations in a client's workload.
 const SCRIPT: u32 = 9_000;
-/// Keys of a world, at most.
+/// The maximum number of keys in a world.
 const KEYS: u32 = 900;
-/// From one operation to the next; none takes as long.
+/// The interval between operations, which is longer than any operation takes.
 const APART: SimDuration = SimDuration::from_millis(1);
 
 impl Quorums {
-    /// Like [`trials`](Self::trials), with a key for each: `depth` writes and a read are clients' operations.
-    /// Answers to a read take random times, so that the R that are first are R at random. The number of
-    /// trials is rounded up to whole worlds, and returned.
+    /// Like [`trials`](Self::trials), but each trial has its own key, and its `depth` writes and one read are
+    /// client operations. Replies to a read have random delays, so the first R are a random subset. The
+    /// number of trials is rounded up to whole worlds, and returned.
     pub fn through_the_protocol(
         self,
         trials: u64,
@@ -62,7 +62,7 @@ impl Quorums {
     }
 }
 
-/// How many versions back the one is that a read returned; `None` if it returned none, or is no read.
+/// How many versions behind a read's value is; `None` if it returned no value or the row is not a read.
 fn versions_back(row: &OpRow, depth: u32) -> Option<u32> {
     match (row.operation.function, &row.returned) {
         (Function::Read, Some((_, Outcome::Ok(Value::Number(version))))) => {

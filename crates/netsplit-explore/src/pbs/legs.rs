@@ -1,9 +1,9 @@
-//! The four messages of a trial, and how long they take in systems that were measured.
+//! The four messages of a trial, and their measured delays in real systems.
 
 use netsplit_sim::latency::Delay;
 use netsplit_sim::time::SimDuration;
 
-/// How long each of the four messages takes; drawn anew for every replica.
+/// The delay of each of the four messages, sampled independently for each replica.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Legs {
     /// W: a write, from the coordinator to a replica.
@@ -16,16 +16,16 @@ pub struct Legs {
     pub s: Delay,
 }
 
-/// A fit that the paper gives.
+/// A fitted set of delay distributions from the paper.
 #[derive(Clone, Copy, Debug)]
 pub struct Fit {
-    /// As the paper calls it.
+    /// The name used in the paper.
     pub name: &'static str,
     /// Its legs.
     pub legs: fn() -> Legs,
 }
 
-/// The fits of the paper's table that can be had by name.
+/// The fits from the paper's table that are available by name.
 pub const FITS: [Fit; 3] = [
     Fit { name: "LNKD-SSD", legs: Legs::lnkd_ssd },
     Fit { name: "LNKD-DISK", legs: Legs::lnkd_disk },
@@ -33,7 +33,7 @@ pub const FITS: [Fit; 3] = [
 ];
 
 impl Legs {
-    /// All four alike.
+    /// Uses the same delay for all four legs.
     pub fn all(leg: Delay) -> Self {
         Self { w: leg.clone(), a: leg.clone(), r: leg.clone(), s: leg }
     }
@@ -54,14 +54,14 @@ impl Legs {
         Self { w: pareto_or_exponential(939_000, (3_000_000, 3_350), 0.0028), ..Self::all(near) }
     }
 
-    /// With the letters by which the paper calls them.
+    /// The legs, with the letters that the paper uses for them.
     pub fn named(&self) -> [(char, &Delay); 4] {
         [('W', &self.w), ('A', &self.a), ('R', &self.r), ('S', &self.s)]
     }
 }
 
-/// So many of a million by a Pareto of this scale (nanoseconds) and shape (thousandths), the rest
-/// exponential with this rate per millisecond.
+/// A mixture: `ppm` parts per million are Pareto with this scale (nanoseconds) and shape (thousandths), and
+/// the rest is exponential with this rate per millisecond.
 fn pareto_or_exponential(ppm: u32, (scale, shape_milli): (u64, u32), rate: f64) -> Delay {
     let mean = SimDuration((1e6 / rate).round() as u64);
     Delay::Mixture(vec![

@@ -1,8 +1,9 @@
-//! Probabilistically bounded staleness (Bailis et al., VLDB 2012): how soon a read sees a write when not all
-//! replicas are waited for.
+//! Probabilistically bounded staleness (Bailis et al., VLDB 2012): how soon a read sees a write when
+//! operations do not wait for all replicas.
 //!
-//! One write, W acknowledgements, then, t after the coordinator returned, a read that fans out to all N and
-//! takes the first R; no read repair, no hinted handoff, no anti-entropy; a fresh key for each trial.
+//! A trial is one write that waits for W acknowledgements, followed, t after the coordinator returns, by a
+//! read that goes to all N replicas and takes the first R replies. There is no read repair, hinted handoff or
+//! anti-entropy, and each trial uses a fresh key.
 
 pub mod legs;
 mod order;

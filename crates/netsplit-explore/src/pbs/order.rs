@@ -1,9 +1,9 @@
-//! Which answers an operation waits for, and what a read then sees.
+//! Determines which responses an operation waits for, and what a read then sees.
 
 use super::seen::Trial;
 use super::setting::Setting;
 
-/// How many answers a write and a read wait for.
+/// The number of responses that a write and a read wait for.
 pub(super) struct Order {
     write: usize,
     read: usize,
@@ -14,11 +14,12 @@ impl Order {
         Self { write: usize::from(setting.write), read: usize::from(setting.read) }
     }
 
-    /// A trial, from when each replica's acknowledgement came, and when its reply came together with how
-    /// much later the write reached it than the read, had both begun at once: W − R.
+    /// Evaluates a trial. For each replica, `acked` holds the arrival time of its acknowledgement. `replied`
+    /// holds the arrival time of its reply, and W − R: how much later the write would reach it than a read
+    /// started at the same time.
     ///
-    /// A read that begins t after the write returned (w after its beginning) sees it if for some replica i
-    /// among the first R responders w + t + R_i ≥ W_i. So it does from t = min (W_i − R_i) − w on.
+    /// Suppose that the write takes w and the read starts t after it returns. The read sees the write if w +
+    /// t + R_i ≥ W_i for some replica i among the first R responders, that is, if t ≥ min (W_i − R_i) − w.
     #[inline(always)]
     pub(super) fn trial(&self, acked: &mut [f64], replied: &mut [(f64, f64)]) -> Trial {
         bring_forward(acked, self.write, |time| *time);
@@ -29,7 +30,7 @@ impl Order {
     }
 }
 
-/// Sorts the `count` smallest to the front.
+/// Sorts the `count` smallest values to the front.
 #[inline(always)]
 fn bring_forward<T: Copy>(values: &mut [T], count: usize, key: impl Fn(&T) -> f64) {
     for place in 0..count {

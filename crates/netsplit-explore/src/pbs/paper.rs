@@ -1,4 +1,4 @@
-//! What the paper prints for three replicas, and how near to it a number of trials must come.
+//! The paper's results for three replicas, and the tolerances for a given number of trials.
 
 use netsplit_sim::time::SimDuration;
 
@@ -10,17 +10,17 @@ use crate::tally::Tally;
 /// One of the two tables.
 #[derive(Clone, Copy, Debug)]
 pub struct Table {
-    /// The fit whose legs it is about.
+    /// The name of the fit that the table uses.
     pub fit: &'static str,
-    /// Those legs.
+    /// The legs of that fit.
     pub legs: fn() -> Legs,
     /// Its rows.
     pub rows: &'static [Row],
-    /// P(consistent) of R = W = 1 at some t.
+    /// P(consistent) for R = W = 1 at selected values of t.
     pub probabilities: &'static [Probability],
 }
 
-/// One row, in microseconds; 0.1 % of all trials exceed each.
+/// One row. Each value is a 99.9th percentile, in microseconds.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Row {
     /// R and W.
@@ -29,14 +29,14 @@ pub struct Row {
     pub read: u64,
     /// Latency of writes.
     pub write: u64,
-    /// From which t on reads see the write, as printed.
+    /// The t after which reads see the write, as printed in the paper.
     pub printed_t: u64,
-    /// The same as it converges, where it is not zero: the printed ones come from 50,000 trials at each t
-    /// and lie 3 to 13 % lower.
+    /// The value that t converges to, unless it is zero. The printed values come from 50,000 trials at each t
+    /// and are 3 to 13 % lower.
     pub converged_t: Option<u64>,
 }
 
-/// How probable it is that a read which begins t after a write sees it, with R = W = 1.
+/// The probability that a read starting t after a write sees it, with R = W = 1.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Probability {
     /// t, in milliseconds.
@@ -85,38 +85,38 @@ pub const TABLES: [Table; 2] = [
     },
 ];
 
-/// Of probabilities, in percent; meant for 100,000 trials.
+/// The tolerance for probabilities, in percentage points; intended for 100,000 trials.
 const HALF_A_POINT: f64 = 0.5;
-/// Fewer trials are not compared.
+/// Results from fewer trials are not compared.
 const HUNDRED_THOUSAND: u64 = 100_000;
-/// From so many trials on the narrow tolerances apply.
+/// The narrow tolerances apply from this number of trials.
 const MILLION: u64 = 1_000_000;
-/// Latencies above these microseconds, of writes that wait for all three disks, have so heavy a tail that a
-/// million trials leave 8 %.
+/// Latencies above this many microseconds (writes that wait for all three disks) have such a heavy tail that
+/// even a million trials need a tolerance of 8 %.
 const HEAVY: u64 = 100_000;
 
-/// A number beside the one that the paper has for it.
+/// An observed value and the paper's corresponding value.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Compared {
-    /// What was seen.
+    /// The observed value.
     pub seen: f64,
-    /// What the paper has, or what it converges to.
+    /// The paper's value, or the converged value.
     pub paper: f64,
-    /// How near it must be; `None` where the trials are too few to compare.
+    /// The tolerance; `None` if there are too few trials to compare.
     pub tolerance: Option<Tolerance>,
 }
 
-/// How far what is seen may be from the paper, in the unit of both.
+/// The allowed deviation from the paper's value, in the same unit.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub enum Tolerance {
-    /// So far, either way.
+    /// At most this far in either direction.
     Within(f64),
-    /// So far below; the paper says "above".
+    /// At most this far below; used where the paper says "above".
     Below(f64),
 }
 
 impl Compared {
-    /// Whether it is as near as it must be.
+    /// Whether the observed value is within tolerance.
     pub fn fits(&self) -> bool {
         let over = self.seen - self.paper;
         self.tolerance.is_none_or(|tolerance| match tolerance {
@@ -127,18 +127,18 @@ impl Compared {
 }
 
 impl Row {
-    /// What the trials of this row are.
+    /// The setting for this row's trials.
     pub fn setting(&self, legs: Legs) -> Setting {
         Setting::of_three(self.quorums.0, self.quorums.1, legs)
     }
 
-    /// What was sampled: latency of reads, of writes, and t, in milliseconds.
+    /// Compares the sampled read latency, write latency and t with the paper, in milliseconds.
     pub fn compare(&self, seen: &Seen) -> [Compared; 3] {
         let [reads, writes] = self.compare_latencies(&seen.reads, &seen.writes);
         [reads, writes, self.compare_t(seen)]
     }
 
-    /// Latencies of reads and of writes, in milliseconds.
+    /// Compares the read and write latencies with the paper, in milliseconds.
     pub fn compare_latencies(&self, reads: &Tally, writes: &Tally) -> [Compared; 2] {
         let trials = reads.total();
         let latency = |seen: SimDuration, paper: u64| {
@@ -153,8 +153,8 @@ impl Row {
         [latency(reads.quantile(999_000), self.read), latency(writes.quantile(999_000), self.write)]
     }
 
-    /// t, in milliseconds. A t of zero is not compared: the paper's "no staleness" of R = 2, W = 1 on
-    /// solid-state disks is .06 % of staleness at t = 0.
+    /// Compares t, in milliseconds. A t of zero is not compared: the paper's "no staleness" for R = 2, W = 1
+    /// on solid-state disks is really .06 % staleness at t = 0.
     fn compare_t(&self, seen: &Seen) -> Compared {
         let tolerance = (seen.trials() >= MILLION && self.converged_t.is_some()).then_some(0.04);
         compared(seen.t_visible(999_000).value, self.converged_t.unwrap_or(0), tolerance)
@@ -168,12 +168,13 @@ fn compared(seen: SimDuration, paper_micros: u64, share: Option<f64>) -> Compare
 }
 
 impl Probability {
-    /// When the read begins.
+    /// The delay before the read starts.
     pub fn t(&self) -> SimDuration {
         SimDuration::from_millis(self.millis)
     }
 
-    /// The share of so many trials that were consistent, in percent, within half a point; "above" is held to within three standard errors.
+    /// Compares the share of consistent trials with the paper, in percent. The tolerance is half a point, or
+    /// three standard errors where the paper says "above".
     pub fn compare(&self, share: f64, trials: u64) -> Compared {
         let error = libm::sqrt(self.percent * (100.0 - self.percent) / trials.max(1) as f64);
         let tolerance =

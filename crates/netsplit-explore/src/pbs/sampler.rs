@@ -1,4 +1,5 @@
-//! The model alone, without events: the legs as random variables, for a curve that follows a slider.
+//! Samples the model directly, without events: the legs are random variables. This is for a curve that
+//! follows a slider.
 
 use netsplit_sim::id::NodeId;
 use netsplit_sim::random::{Draw, Purpose, Stream};
@@ -8,11 +9,11 @@ use super::seen::Seen;
 use super::setting::{BadSetting, REPLICAS, Setting};
 use crate::curve::Curve;
 
-/// Trials whose legs are drawn together; they fit into the nearest cache.
+/// The number of trials whose legs are sampled together. A block fits in the L1 cache.
 const BLOCK: usize = 100;
 
-/// Draws trials of a setting. The k-th hundred is a function of (seed, k): whoever draws it, and in which
-/// slices, sees the same.
+/// Samples trials of a setting. The k-th block of 100 trials is a function of (seed, k), so results do not
+/// depend on how the work is divided.
 pub struct Sampler {
     seed: u64,
     block: u64,
@@ -25,12 +26,12 @@ pub struct Sampler {
 }
 
 impl Sampler {
-    /// Begins with the first hundred.
+    /// Starts at the first block.
     pub fn new(setting: &Setting, seed: u64) -> Result<Self, BadSetting> {
         Self::beginning_at(setting, seed, 0)
     }
 
-    /// Begins with the k-th hundred, so that several cores share an experiment.
+    /// Starts at the given block of 100 trials, so that several cores can share an experiment.
     pub fn beginning_at(setting: &Setting, seed: u64, hundred: u64) -> Result<Self, BadSetting> {
         setting.check()?;
         let legs = &setting.legs;
@@ -46,7 +47,7 @@ impl Sampler {
         })
     }
 
-    /// Draws so many trials, rounded up to hundreds.
+    /// Samples `trials` trials, rounded up to a multiple of 100.
     pub fn run(&mut self, trials: u64) {
         for _ in 0..trials.div_ceil(BLOCK as u64) {
             self.draw();
@@ -55,7 +56,7 @@ impl Sampler {
         }
     }
 
-    /// What was seen so far.
+    /// The results so far.
     pub fn seen(&self) -> &Seen {
         &self.seen
     }

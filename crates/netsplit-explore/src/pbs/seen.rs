@@ -1,39 +1,39 @@
-//! What trials have shown: latencies, and how long after a write a read may still miss it.
+//! Trial results: latencies, and how long after a write a read may still miss it.
 
 use netsplit_sim::time::SimDuration;
 
 use crate::tally::Tally;
 
-/// One trial: a write to a fresh key, and a read that begins t after the write returned.
+/// One trial: a write to a fresh key, and a read that starts t after the write returns.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Trial {
-    /// From its beginning to the W-th acknowledgement, in nanoseconds.
+    /// The time from the start of the write to the W-th acknowledgement, in nanoseconds.
     pub write: f64,
-    /// From its beginning to the R-th reply.
+    /// The time from the start of the read to the R-th reply.
     pub read: f64,
-    /// From which t on the read sees the write; zero or less means always.
+    /// The smallest t at which the read sees the write; zero or less means always.
     pub fresh_after: f64,
 }
 
-/// What trials have shown so far. Parts of an experiment add up exactly, in any order.
+/// The accumulated results of trials. Partial results merge exactly, in any order.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Seen {
     /// Latencies of reads.
     pub reads: Tally,
     /// Latencies of writes.
     pub writes: Tally,
-    /// From which t on a read sees the write.
+    /// The smallest t at which each read sees the write.
     pub fresh: Tally,
 }
 
-/// A quantile with the interval that holds the true one with 95 % confidence.
+/// An estimated quantile with its 95 % confidence interval.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Estimate {
-    /// What was seen.
+    /// The observed value.
     pub value: SimDuration,
-    /// Not lower than this.
+    /// The lower bound.
     pub low: SimDuration,
-    /// Not higher than this.
+    /// The upper bound.
     pub high: SimDuration,
 }
 
@@ -46,28 +46,28 @@ impl Seen {
         self.fresh.add(trial.fresh_after);
     }
 
-    /// Adds what another part has shown.
+    /// Merges another partial result.
     pub fn merge(&mut self, other: &Self) {
         self.reads.merge(&other.reads);
         self.writes.merge(&other.writes);
         self.fresh.merge(&other.fresh);
     }
 
-    /// How many trials there were.
+    /// The number of trials.
     pub fn trials(&self) -> u64 {
         self.fresh.total()
     }
 
-    /// The probability that a read which begins t after a write returned sees it.
+    /// The probability that a read starting t after a write returns sees that write.
     pub fn consistent(&self, t: SimDuration) -> f64 {
         self.fresh.share_at_most(t)
     }
 
-    /// The t from which on so many of a million reads see the write.
+    /// The smallest t at which `ppm` reads per million see the write.
     ///
-    /// The interval is that of order statistics: which trial has the true quantile is binomial. The t that
-    /// the paper prints lie 3 to 13 % lower: they come from 50,000 trials at each t, of which 50 miss, and
-    /// the first t at which no more than 50 happened to miss was taken.
+    /// The confidence interval uses order statistics: the rank of the true quantile is binomially
+    /// distributed. The paper's values of t are 3 to 13 % lower. They come from 50,000 trials at each t, of
+    /// which 50 miss, and the paper took the first t at which no more than 50 happened to miss.
     pub fn t_visible(&self, ppm: u32) -> Estimate {
         let trials = self.trials() as f64;
         let share = f64::from(ppm) / 1e6;

@@ -1,4 +1,4 @@
-//! What is asked: how many replicas, how many of them have to answer, and how long messages take.
+//! The parameters of an experiment: the number of replicas, the quorum sizes, and the message delays.
 
 use netsplit_sim::latency::Delay;
 use netsplit_sim::time::SimDuration;
@@ -6,61 +6,61 @@ use thiserror::Error;
 
 use super::legs::Legs;
 
-/// The most replicas that a key may have.
+/// The maximum number of replicas of a key.
 pub const REPLICAS: u8 = 10;
 
 /// A replicated store in which operations go to all N replicas of a key and wait for some of them.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Setting {
-    /// N: on how many replicas a key lives.
+    /// N: the number of replicas of a key.
     pub replicas: u8,
-    /// R: how many have to answer a read.
+    /// R: the number of replicas that must answer a read.
     pub read: u8,
-    /// W: how many have to acknowledge a write.
+    /// W: the number of replicas that must acknowledge a write.
     pub write: u8,
     /// How long the four messages of a trial take.
     pub legs: Legs,
-    /// How far each replica is from the coordinator, one way, on top of the legs; replicas without an entry
-    /// are local.
+    /// The one-way delay between the coordinator and each replica, added to the legs. Replicas without an
+    /// entry are local.
     pub offsets: Vec<SimDuration>,
 }
 
-/// A setting that means nothing.
+/// An invalid setting.
 #[derive(Clone, Debug, PartialEq, Eq, Error)]
 pub enum BadSetting {
     /// No replicas, or too many.
     #[error("N is the number of replicas: 1 to {REPLICAS}, not {0}")]
     Replicas(u8),
-    /// More answers wanted than there are replicas, or none.
+    /// A quorum size is zero or exceeds the number of replicas.
     #[error("{name} is a number of replicas that answer: 1 to N = {replicas}, not {asked}")]
     Quorum {
         /// R or W.
         name: char,
         /// N.
         replicas: u8,
-        /// What was asked for.
+        /// The requested size.
         asked: u8,
     },
     /// More offsets than replicas.
     #[error("there are offsets for {offsets} replicas, but only N = {replicas} replicas")]
     Offsets {
-        /// How many offsets there are.
+        /// The number of offsets.
         offsets: usize,
         /// N.
         replicas: u8,
     },
-    /// A model that cannot be drawn from.
+    /// A delay model that cannot be sampled.
     #[error("leg {0} is a mixture without a part that has a weight, or measured delays without points")]
     Empty(char),
 }
 
 impl Setting {
-    /// Three replicas, and all of them near.
+    /// Three replicas, all local.
     pub fn of_three(read: u8, write: u8, legs: Legs) -> Self {
         Self { replicas: 3, read, write, legs, offsets: Vec::new() }
     }
 
-    /// Whether this can be run.
+    /// Validates the setting.
     pub fn check(&self) -> Result<(), BadSetting> {
         let replicas = self.replicas;
         if !(1..=REPLICAS).contains(&replicas) {
@@ -81,7 +81,7 @@ impl Setting {
             .map_or(Ok(()), |(name, _)| Err(BadSetting::Empty(name)))
     }
 
-    /// How far a replica is from the coordinator.
+    /// The one-way delay between the coordinator and a replica.
     pub fn offset(&self, replica: u8) -> SimDuration {
         self.offsets.get(usize::from(replica)).copied().unwrap_or(SimDuration::ZERO)
     }

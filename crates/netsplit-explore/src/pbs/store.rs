@@ -1,4 +1,4 @@
-//! A setting as a scenario: a replicated store whose messages take what the legs say.
+//! Converts a setting to a scenario: a replicated store whose message delays are given by the legs.
 
 use netsplit_scenarios::document::Network;
 use netsplit_scenarios::error::OpenError;
@@ -12,20 +12,20 @@ use netsplit_sim::workload::{ClientSpec, Workload};
 
 use super::setting::Setting;
 
-/// Neither read repair nor hinted handoff nor anti-entropy, no disk to wait for, and nobody gives up.
-/// Times are an hour, the longest that one leg may take.
+/// No read repair, hinted handoff, anti-entropy or disk latency. Timeouts are one hour, the longest that one
+/// leg may take, so that operations do not normally time out.
 const STORE: &str = r#"{"schema": 1, "protocol": "quorum-replication", "until": 7200000000000,
     "network": {"link": {"delay": {"constant": 0}}}, "disk": {"constant": 0},
     "params": {"read_repair": false, "hinted_handoff": false, "anti_entropy": false, "sync_writes": false,
         "reconciliation": "last_writer_wins", "virtual_nodes": 1, "replica_timeout": 3600000000000,
         "request_timeout": 3600000000000, "client_timeout": 3600000000000}}"#;
 
-/// What the protocol calls the messages of the four legs.
+/// The protocol's names for the messages of the four legs.
 const KINDS: [&str; 4] = ["write", "write ack", "read", "read reply"];
 
 impl Setting {
-    /// The scenario of a store with these quorums, in which one client does what `workload` says. The last
-    /// server owns no keys and coordinates, so that all replicas are reached by messages.
+    /// The scenario for a store with these quorums, in which one client runs `workload`. The last server owns
+    /// no keys and acts as coordinator, so that every replica is reached by a message.
     pub fn record(&self, workload: Workload) -> Result<RunRecord, OpenError> {
         let mut record = RunRecord::from_json(STORE)?;
         let scenario = &mut record.scenario;

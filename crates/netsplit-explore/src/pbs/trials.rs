@@ -1,4 +1,4 @@
-//! The same trials through the real protocol: every leg a message, every answer an event.
+//! Runs the same trials through the real protocol: each leg is a message, and each response is an event.
 
 use netsplit_scenarios::error::OpenError;
 use netsplit_scenarios::open::open;
@@ -11,65 +11,65 @@ use thiserror::Error;
 use super::setting::{BadSetting, Setting};
 use crate::tally::Tally;
 
-/// Trials of one world, each of a key of its own.
+/// The number of trials per world. Each trial has its own key.
 pub const WORLD: u64 = 1_000;
 
-/// Trials of a setting at one t, world after world. The k-th world is a function of (seed, k).
+/// Trials of a setting at one t, run one world at a time. The k-th world is a function of (seed, k).
 pub struct Trials {
     setting: Setting,
     t: SimDuration,
     seed: u64,
-    /// The first of its worlds.
+    /// The index of the first world.
     world: u64,
-    /// How many trials are wanted.
+    /// The number of trials requested.
     wanted: u64,
     run: Option<Box<dyn Run>>,
     witnessed: Witnessed,
 }
 
-/// What the clients of all worlds have seen so far.
+/// What the clients of all worlds have observed so far.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Witnessed {
     /// Latencies of reads.
     pub reads: Tally,
     /// Latencies of writes.
     pub writes: Tally,
-    /// How many reads saw their write.
+    /// The number of reads that saw their write.
     pub consistent: u64,
-    /// Trials that a leg longer than an hour ended: they count as trials only.
+    /// Trials aborted because a leg took longer than an hour. They count only towards the total.
     pub given_up: u64,
-    /// All trials.
+    /// The total number of trials.
     pub trials: u64,
 }
 
-/// Why there are no trials.
+/// Why trials could not be run.
 #[derive(Debug, Error)]
 pub enum NoTrials {
-    /// The setting means nothing.
+    /// The setting is invalid.
     #[error(transparent)]
     Setting(#[from] BadSetting),
-    /// The store does not open.
+    /// The store's scenario could not be opened.
     #[error(transparent)]
     Store(#[from] OpenError),
-    /// A run did not go on.
+    /// A run stopped early.
     #[error(transparent)]
     Stopped(#[from] Stopped),
 }
 
 impl Trials {
-    /// So many trials in which the read begins t after the write returned.
+    /// Prepares `wanted` trials in which the read starts t after the write returns.
     pub fn new(setting: &Setting, t: SimDuration, seed: u64, wanted: u64) -> Result<Self, BadSetting> {
         setting.check()?;
         let witnessed = Witnessed::default();
         Ok(Self { setting: setting.clone(), t, seed, world: 0, wanted, run: None, witnessed })
     }
 
-    /// The same from the k-th world of the seed on, so that several cores share an experiment.
+    /// Starts at the given world of the seed, so that several cores can share an experiment.
     pub fn beginning_at(self, world: u64) -> Self {
         Self { world, ..self }
     }
 
-    /// Goes on for about so many events. Says whether something is left.
+    /// Runs for about `events` events. Returns whether work remains.
     pub fn go_on(&mut self, events: u32) -> Result<bool, NoTrials> {
         let asked = self.world_size();
         match &mut self.run {
@@ -85,12 +85,12 @@ impl Trials {
         Ok(true)
     }
 
-    /// What was seen in the worlds that are finished.
+    /// The results of the finished worlds.
     pub fn witnessed(&self) -> &Witnessed {
         &self.witnessed
     }
 
-    /// How many trials the world under way has.
+    /// The number of trials in the current world.
     fn world_size(&self) -> u64 {
         WORLD.min(self.wanted - self.witnessed.trials)
     }
@@ -112,7 +112,7 @@ impl Witnessed {
         self.consistent as f64 / (self.trials - self.given_up).max(1) as f64
     }
 
-    /// Adds what other worlds have shown.
+    /// Merges the results of other worlds.
     pub fn merge(&mut self, other: &Self) {
         self.reads.merge(&other.reads);
         self.writes.merge(&other.writes);
@@ -121,7 +121,7 @@ impl Witnessed {
         self.trials += other.trials;
     }
 
-    /// Counts the pairs of a world's history.
+    /// Counts the write-read pairs in a world's history.
     fn count(&mut self, history: &[OpRow], asked: u64) {
         let mut whole = 0;
         for pair in history.chunks_exact(2) {
@@ -138,7 +138,7 @@ impl Witnessed {
     }
 }
 
-/// How long an operation that happened took, in nanoseconds.
+/// The latency of a successful operation, in nanoseconds.
 fn took(row: &OpRow) -> Option<f64> {
     let (returned, Outcome::Ok(_)) = row.returned.as_ref()? else { return None };
     Some(returned.time.since(row.invoked.time).0 as f64)

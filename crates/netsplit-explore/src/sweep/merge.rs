@@ -1,52 +1,52 @@
-//! Shards of a sweep, put together to the very bytes of the whole.
+//! Merges the shards of a sweep into output that is byte-identical to the unsharded sweep.
 
 use std::collections::BTreeMap;
 
 use serde_json::Value;
 use thiserror::Error;
 
-/// Texts that are not the shards of one sweep.
+/// Why the inputs are not the shards of one sweep.
 #[derive(Clone, Debug, PartialEq, Eq, Error)]
 pub enum BadMerge {
-    /// A line that a sweep does not write.
+    /// A line is not a valid sweep row.
     #[error("{name}, line {line}: no row of a sweep; was it cut short?")]
     NotARow {
-        /// Of the text.
+        /// The name of the shard.
         name: String,
-        /// From 1.
+        /// The 1-based line number.
         line: usize,
     },
-    /// Other columns, or another form.
+    /// A shard has different columns or a different format.
     #[error("{name} has other columns than {first}: they are not shards of one sweep")]
     OtherColumns {
-        /// Of the text.
+        /// The name of the shard.
         name: String,
-        /// Of the first text.
+        /// The name of the first shard.
         first: String,
     },
-    /// Another scenario.
+    /// A row belongs to a different scenario.
     #[error("{name}, line {line}: this row is of {found}, and those before are of {expected}")]
     OtherScenario {
-        /// Of the text.
+        /// The name of the shard.
         name: String,
-        /// From 1.
+        /// The 1-based line number.
         line: usize,
-        /// Its scenario.
+        /// The row's scenario.
         found: String,
-        /// That of the rows before.
+        /// The scenario of the preceding rows.
         expected: String,
     },
-    /// Two rows of one seed.
+    /// Two rows have the same seed.
     #[error("{name}, line {line}: seed {seed} has a row already; was a shard named twice?")]
     Twice {
-        /// Of the text.
+        /// The name of the shard.
         name: String,
-        /// From 1.
+        /// The 1-based line number.
         line: usize,
         /// The seed.
         seed: u64,
     },
-    /// A seed between others without a row.
+    /// A seed within the range has no row.
     #[error("seed {seed} has no row, and seeds below and above it have; is a shard missing?")]
     Missing {
         /// The seed.
@@ -54,16 +54,16 @@ pub enum BadMerge {
     },
 }
 
-/// The columns, the scenario and the rows that the texts so far agree on.
+/// The columns, scenario and rows of the shards merged so far.
 #[derive(Default)]
 struct Merged<'a> {
-    /// The first line of a table of comma-separated values; empty for JSON lines.
+    /// The first shard's name and CSV header line. The header is empty for JSON lines.
     head: Option<(&'a str, &'a str)>,
     scenario: Option<String>,
     rows: BTreeMap<u64, &'a str>,
 }
 
-/// Merges shards, each a name for complaints and its text. All lines end with a line feed.
+/// Merges shards, each given as a name for error messages and its contents. Every line must end with a line feed.
 pub fn merge<'a>(shards: impl IntoIterator<Item = (&'a str, &'a str)>) -> Result<String, BadMerge> {
     let mut merged = Merged::default();
     for (name, text) in shards {

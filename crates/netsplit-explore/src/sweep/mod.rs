@@ -1,7 +1,8 @@
-//! One scenario under many seeds: a row for each, from which distributions, outliers and probabilities follow.
+//! Runs one scenario with many seeds. Each seed yields a row, from which distributions, outliers and
+//! probabilities are derived.
 //!
-//! A row is a function of the scenario and its seed, so whoever makes which rows, in which order and on how
-//! many machines, the table is the same: shards merge to the very bytes of one sweep over all seeds.
+//! A row is a function of the scenario and the seed, so the table is the same regardless of the order of the
+//! runs or the number of machines. Merged shards are byte-identical to a single sweep over all seeds.
 
 mod merge;
 mod outliers;

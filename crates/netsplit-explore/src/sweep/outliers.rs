@@ -1,4 +1,4 @@
-//! The seeds worth a look, each with the reason.
+//! Seeds that are worth inspecting, each with the reason.
 
 use std::collections::BTreeMap;
 
@@ -8,31 +8,31 @@ use netsplit_scenarios::expectation::Answer;
 use super::plan::Plan;
 use super::row::{Ended, Row};
 
-/// Seeds worth a look for one reason.
+/// Seeds that are worth inspecting for the same reason.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Outlier {
-    /// Why: `election-safety is violated`, `p99 of latency 812.000 ms`.
+    /// The reason, such as `election-safety is violated` or `the slowest: p99 of latency is 812.000 ms`.
     pub reason: String,
-    /// How many seeds there are for this reason.
+    /// The number of seeds with this reason.
     pub count: u64,
-    /// The first of them.
+    /// The first few of these seeds.
     pub seeds: Vec<u64>,
 }
 
-/// How many seeds are named for one reason.
+/// The maximum number of seeds listed per reason.
 const NAMED: usize = 3;
 
-/// What stands out of the rows so far.
+/// The outliers among the rows seen so far.
 #[derive(Clone, Debug, Default)]
 pub struct Outliers {
-    /// What is wrong with a run, whatever the others are like.
+    /// Failures, which do not depend on a comparison with other runs.
     wrong: BTreeMap<String, (u64, Vec<u64>)>,
-    /// The most of something, and whose it is.
+    /// The maximum of each metric, with its seed.
     most: [Option<(u64, u64)>; 3],
 }
 
 impl Outliers {
-    /// Looks at one row, in the order of the seeds.
+    /// Examines one row. Rows must be added in seed order.
     pub fn add(&mut self, plan: &Plan, row: &Row) {
         let violated = row.violated.iter().map(|name| format!("{name} is violated"));
         let verdicts = plan.judged().iter().zip(&row.verdicts);
@@ -53,7 +53,7 @@ impl Outliers {
         }
     }
 
-    /// All of them, what is wrong first.
+    /// All outliers, failures first.
     pub fn list(&self) -> Vec<Outlier> {
         let wrong = self.wrong.iter().map(|(reason, (count, seeds))| Outlier {
             reason: reason.clone(),
@@ -68,7 +68,7 @@ impl Outliers {
     }
 }
 
-/// Of what a run may have the most.
+/// The metrics whose maxima are tracked.
 fn extremes(row: &Row) -> [u64; 3] {
     let slow = row.latency_at(Quantile(990_000)).unwrap_or(0);
     [slow, row.unanswered + row.info, row.stalest.versions]

@@ -1,4 +1,4 @@
-//! What is swept: a scenario, and what is asked of each of its runs.
+//! The definition of a sweep: a scenario, and the checks to apply to each run.
 
 use netsplit_checkers::search::Budget;
 use netsplit_checkers::verdict::Consistency;
@@ -11,7 +11,7 @@ use netsplit_scenarios::open;
 use netsplit_scenarios::run_record::RunRecord;
 use netsplit_sim::encode::Digest;
 
-/// A scenario with what is asked of each of its runs.
+/// A scenario and the checks to apply to each of its runs.
 #[derive(Clone, Debug)]
 pub struct Plan {
     record: RunRecord,
@@ -21,29 +21,29 @@ pub struct Plan {
 }
 
 impl Plan {
-    /// Checks the scenario. Each run's history is judged by these claims, with at most so many steps each.
+    /// Validates the scenario. Each run's history is checked against `claims`, with `budget` steps per claim.
     pub fn new(record: &RunRecord, claims: &[Claim], budget: Budget) -> Result<Self, OpenError> {
         open::check(record)?;
         let mut record = record.clone();
-        // What is expected holds for the scenario's own seed.
+        // Expectations apply only to the scenario's own seed.
         record.expect.clear();
         let model = judge::model(&record.scenario);
         let judged = claims.iter().filter_map(|claim| Some(claim.of(model?))).collect();
         Ok(Self { name: name(&record), record, judged, budget })
     }
 
-    /// What the table calls the scenario: its name in the gallery, or one made of its content. Shards of
-    /// different scenarios do not merge.
+    /// The scenario's name in the table: its gallery name, or one derived from its content. Shards of
+    /// different scenarios cannot be merged.
     pub fn name(&self) -> &str {
         &self.name
     }
 
-    /// What each history is judged by.
+    /// The claims that each history is checked against.
     pub fn judged(&self) -> &[Consistency] {
         &self.judged
     }
 
-    /// How many steps each judgement may take.
+    /// The step budget of each check.
     pub fn budget(&self) -> Budget {
         self.budget
     }

@@ -1,4 +1,4 @@
-//! What one seed came to.
+//! The result for one seed.
 
 use netsplit_checkers::history::{History, Outcome, Time};
 use netsplit_checkers::measures::{Latencies, Quantile, Span, Stale};
@@ -7,7 +7,7 @@ use netsplit_scenarios::judge;
 use netsplit_sim::encode::Digest;
 use netsplit_sim::run::Run;
 
-/// What one seed came to.
+/// The result for one seed.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Row {
     /// The seed.
@@ -16,70 +16,70 @@ pub struct Row {
     pub ended: Ended,
     /// The digest of the run at its end.
     pub digest: Digest,
-    /// Events and interventions.
+    /// The number of events and interventions.
     pub events: u64,
     /// Names of the properties that were violated, each once, in the order of the protocol's list.
     pub violated: Vec<&'static str>,
-    /// The checkers' answers, in the order of the plan's claims.
+    /// The checkers' verdicts, in the order of the plan's claims.
     pub verdicts: Vec<Answer>,
-    /// Operations that happened.
+    /// Operations that took effect.
     pub ok: u64,
-    /// Operations that did not happen.
+    /// Operations that did not take effect.
     pub fail: u64,
-    /// Operations whose clients gave up: they may have happened.
+    /// Operations whose clients gave up. They may have taken effect.
     pub info: u64,
-    /// Operations that nobody had answered in the end.
+    /// Operations that were still unanswered at the end.
     pub unanswered: u64,
-    /// Operations that were answered, of a million asked; `None` if nothing was asked.
+    /// The share of operations answered, in parts per million; `None` if there were no requests.
     pub answered_ppm: Option<u32>,
-    /// Latencies at [`Quantile::REPORTED`]; none without operations. Unanswered operations count with
-    /// their age.
+    /// Latencies at [`Quantile::REPORTED`]; empty if there were no operations. Unanswered operations count
+    /// with their age.
     pub latency: Vec<Latency>,
-    /// Reads that returned something known.
+    /// Reads with a known result.
     pub reads: u64,
-    /// Those of them that returned what had been superseded.
+    /// Reads that returned a superseded value.
     pub stale_reads: u64,
-    /// The stalest.
+    /// The worst staleness.
     pub stalest: Stalest,
     /// Messages sent.
     pub messages: u64,
-    /// Their bytes on the wire.
+    /// The total size of these messages on the wire, in bytes.
     pub bytes: u64,
 }
 
 /// How a run ended.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Ended {
-    /// At its end.
+    /// The run reached its end.
     Complete,
-    /// Too much happened at one instant.
+    /// Too many events occurred at one instant.
     Livelock,
-    /// It had more operations than are kept, so that they are not counted.
+    /// The run had more operations than are retained, so they are not counted.
     TooMany,
 }
 
-/// A latency that a share of the operations did not exceed.
+/// The latency at a quantile.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Latency {
-    /// Which share.
+    /// The quantile.
     pub quantile: Quantile,
-    /// Nanoseconds.
+    /// The latency in nanoseconds.
     pub nanos: u64,
-    /// Whether it may still grow, since operations that wait are counted below it.
+    /// Whether the value may still grow, because waiting operations are counted below it.
     pub at_least: bool,
 }
 
-/// How stale reads were at worst.
+/// The worst staleness of any read.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Stalest {
-    /// k: newer versions that had been acknowledged before the read began.
+    /// k: the number of newer versions acknowledged before the read started.
     pub versions: u64,
-    /// t: for how long what was returned had been superseded.
+    /// t: how long the returned value had been superseded.
     pub time: Span,
 }
 
 impl Ended {
-    /// As the table has it.
+    /// The name used in the table.
     pub const fn name(self) -> &'static str {
         match self {
             Self::Complete => "complete",
@@ -90,7 +90,7 @@ impl Ended {
 }
 
 impl Row {
-    /// What a run shows at its cursor, without verdicts; and its history, if all of it is kept.
+    /// The row for a run at its cursor, without verdicts, and the run's history if it was fully retained.
     pub(super) fn of(run: &dyn Run, seed: u64, ended: Ended) -> (Self, Option<History>) {
         let traffic = run.traffic();
         let mut row = Self {

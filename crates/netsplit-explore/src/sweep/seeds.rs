@@ -1,48 +1,48 @@
-//! Which seeds: `0..100000`, and of these the part that one shard takes.
+//! Seed ranges such as `0..100000`, and their division into shards.
 
 use std::ops::Range;
 use std::str::FromStr;
 
 use thiserror::Error;
 
-/// The most seeds of one sweep.
+/// The maximum number of seeds in a sweep.
 const MOST: u64 = 1_000_000_000;
 
-/// Seeds in order.
+/// An ordered sequence of seeds.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Seeds {
     range: Range<u64>,
     shard: Shard,
 }
 
-/// One of several equal parts: every `of`-th seed, so that all shards take about as long.
+/// One of several equal parts: every `of`-th seed, so that all shards take about the same time.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Shard {
     index: u64,
     of: u64,
 }
 
-/// A text that names no seeds, or no shard.
+/// An invalid seed range or shard.
 #[derive(Clone, Debug, PartialEq, Eq, Error)]
 pub enum BadSeeds {
-    /// No range.
+    /// Not a valid range.
     #[error("seeds are a range such as 0..1000, whose end is left out, or a single seed such as 17")]
     NotARange,
-    /// A range without seeds, or with too many.
+    /// The range is empty or too large.
     #[error("a sweep has 1 to {MOST} seeds, and this range has {0}")]
     Count(u64),
-    /// No shard.
+    /// Not a valid shard.
     #[error("a shard is a number below the number of shards, such as 0/8, 1/8 … 7/8")]
     NotAShard,
 }
 
 impl Shard {
-    /// Everything.
+    /// The shard that contains all seeds.
     pub const WHOLE: Self = Self { index: 0, of: 1 };
 }
 
 impl Seeds {
-    /// Those of a range.
+    /// All seeds in a range.
     pub fn new(range: Range<u64>) -> Result<Self, BadSeeds> {
         let count = range.end.saturating_sub(range.start);
         match (1..=MOST).contains(&count) {
@@ -51,17 +51,17 @@ impl Seeds {
         }
     }
 
-    /// Those of them that a shard takes.
+    /// Restricts the seeds to one shard.
     pub fn of_shard(self, shard: Shard) -> Self {
         Self { shard, ..self }
     }
 
-    /// How many there are.
+    /// The number of seeds.
     pub fn count(&self) -> u64 {
         (self.range.end - self.range.start).saturating_sub(self.shard.index).div_ceil(self.shard.of)
     }
 
-    /// The n-th of them.
+    /// The n-th seed.
     pub fn nth(&self, n: u64) -> Option<u64> {
         (n < self.count()).then(|| self.range.start + self.shard.index + n * self.shard.of)
     }

@@ -1,4 +1,4 @@
-//! A sweep in slices, for a page that has frames to draw between them.
+//! Runs a sweep in slices, so that the page can draw frames in between.
 
 use netsplit_scenarios::error::OpenError;
 
@@ -7,7 +7,7 @@ use super::row::Row;
 use super::seeds::Seeds;
 use super::underway::Underway;
 
-/// A sweep under way. Dropping it ends it.
+/// A sweep in progress. Dropping it cancels it.
 pub struct Sweep {
     plan: Plan,
     seeds: Seeds,
@@ -15,22 +15,22 @@ pub struct Sweep {
     rows: Vec<Row>,
 }
 
-/// How far a sweep is.
+/// The progress of a sweep.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Progress {
-    /// So many seeds have their row.
+    /// The number of finished seeds.
     pub done: u64,
-    /// Of so many.
+    /// The total number of seeds.
     pub of: u64,
 }
 
 impl Sweep {
-    /// Begins with the first seed.
+    /// Starts at the first seed.
     pub fn new(plan: Plan, seeds: Seeds) -> Self {
         Self { plan, seeds, underway: None, rows: Vec::new() }
     }
 
-    /// Goes on for about so many events, or steps of a judgement.
+    /// Runs for about `effort` events or checker steps.
     pub fn go_on(&mut self, effort: u32) -> Result<Progress, OpenError> {
         let next = self.seeds.nth(self.rows.len() as u64);
         match (&mut self.underway, next) {
@@ -46,19 +46,19 @@ impl Sweep {
         Ok(Progress { done: self.rows.len() as u64, of: self.seeds.count() })
     }
 
-    /// What is swept.
+    /// The plan of the sweep.
     pub fn plan(&self) -> &Plan {
         &self.plan
     }
 
-    /// The rows so far, in the order of the seeds.
+    /// The rows so far, in seed order.
     pub fn rows(&self) -> &[Row] {
         &self.rows
     }
 }
 
 impl Progress {
-    /// Whether nothing is left.
+    /// Whether the sweep is finished.
     pub const fn is_over(self) -> bool {
         self.done >= self.of
     }

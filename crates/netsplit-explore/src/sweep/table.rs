@@ -1,4 +1,4 @@
-//! Rows as text: comma-separated values under a line of names, or one JSON object a line.
+//! Formats rows as CSV with a header line, or as JSON lines.
 
 use std::fmt::Write;
 
@@ -7,16 +7,16 @@ use netsplit_checkers::measures::Quantile;
 use super::plan::Plan;
 use super::row::Row;
 
-/// How a table is written.
+/// The output format of a table.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Form {
-    /// Comma-separated values; what is not known is empty.
+    /// Comma-separated values. Unknown values are empty.
     Csv,
-    /// One object a line; what is not known is null.
+    /// One JSON object per line. Unknown values are null.
     JsonLines,
 }
 
-/// A value of the table. Texts are names without commas and quotes.
+/// A value in the table. Text values are names without commas or quotes.
 enum Cell {
     Number(u64),
     Text(String),
@@ -24,7 +24,7 @@ enum Cell {
 }
 
 impl Form {
-    /// What stands before the first row.
+    /// The header that precedes the first row.
     pub fn head(self, plan: &Plan) -> String {
         match self {
             Self::Csv => joined(columns(plan).into_iter()) + "\n",
@@ -32,7 +32,7 @@ impl Form {
         }
     }
 
-    /// One row, with the end of its line.
+    /// One row, including its line feed.
     pub fn line(self, plan: &Plan, row: &Row) -> String {
         match self {
             Self::Csv => joined(cells(plan, row).into_iter().map(Cell::plain)) + "\n",

@@ -1,4 +1,4 @@
-//! Sweeps over a scenario of the gallery.
+//! Tests of sweeps over a gallery scenario.
 
 use netsplit_checkers::search::Budget;
 use netsplit_scenarios::expectation::Claim;
@@ -19,7 +19,7 @@ fn seeds(text: &str) -> Seeds {
     text.parse().expect("a range")
 }
 
-/// The text of a sweep, in slices of so many events.
+/// The output of a sweep that runs in slices of `effort` events.
 fn swept(plan: &Plan, seeds: Seeds, form: Form, effort: u32) -> String {
     let mut sweep = Sweep::new(plan.clone(), seeds);
     while !sweep.go_on(effort).expect("it opens").is_over() {}

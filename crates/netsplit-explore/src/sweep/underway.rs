@@ -1,4 +1,4 @@
-//! One seed, in slices: first its run, then each judgement of its history.
+//! Processes one seed in slices: first its run, then each check of its history.
 
 use std::sync::Arc;
 
@@ -13,10 +13,10 @@ use netsplit_sim::run::{Progress, Run};
 use super::plan::Plan;
 use super::row::{Ended, Row};
 
-/// The run of one seed, on its way to a row.
+/// The work in progress for one seed, which produces a row.
 pub struct Underway {
     seed: u64,
-    /// By what its history is judged; the next one last.
+    /// The claims that remain to be checked, in reverse order.
     left: Vec<Consistency>,
     budget: Budget,
     stage: Stage,
@@ -27,7 +27,7 @@ enum Stage {
     Judging(Box<Judging>),
 }
 
-/// A finished run that is being judged. Of a run whose history was not kept nothing is known.
+/// A finished run whose history is being checked. If the history was not retained, all verdicts are unknown.
 struct Judging {
     row: Row,
     history: Option<Arc<History>>,
@@ -41,7 +41,7 @@ impl Underway {
         Ok(Self { seed, left: plan.judged().iter().rev().copied().collect(), budget: plan.budget(), stage })
     }
 
-    /// Does all of one seed.
+    /// Processes one seed to completion.
     pub fn whole(plan: &Plan, seed: u64) -> Result<Row, OpenError> {
         let mut underway = Self::begin(plan, seed)?;
         loop {
@@ -51,7 +51,7 @@ impl Underway {
         }
     }
 
-    /// Goes on for about so many events, or steps of a judgement; the row once it is finished.
+    /// Runs for about `effort` events or checker steps. Returns the row once it is finished.
     pub fn go_on(&mut self, effort: u32) -> Option<Row> {
         match &mut self.stage {
             Stage::Running(run) => {
@@ -66,7 +66,7 @@ impl Underway {
     }
 }
 
-/// How the run ended, if it has.
+/// Advances the run. Returns how it ended, if it has.
 fn go_on_running(run: &mut dyn Run, events: u32) -> Option<Ended> {
     match run.run_until(run.until(), events) {
         Ok(Progress::Underway) => None,

@@ -1,4 +1,4 @@
-//! Counters, sets and queues: states are numbered as they are met.
+//! Counters, sets and queues: states are numbered as they are encountered.
 
 use std::collections::BTreeMap;
 
@@ -6,17 +6,17 @@ use super::{Machine, StateId};
 use crate::linear::timeline::{OpId, Stage, Timeline};
 use crate::model::{Model, State};
 
-/// States of the specification, each with a number.
+/// The numbered states of the specification.
 pub(crate) struct Plain {
     timeline: Timeline,
     states: Vec<State>,
     numbers: BTreeMap<State, StateId>,
-    /// What is known of (state, operation).
+    /// Cached transitions, by (state, operation).
     known: BTreeMap<(StateId, OpId), Option<StateId>>,
 }
 
 impl Plain {
-    /// With the initial state of a model.
+    /// Starts with the model's initial state.
     pub fn new(model: Model, timeline: &Timeline) -> Self {
         let initial = State::initial(model);
         let numbers = BTreeMap::from([(initial.clone(), 0)]);

@@ -1,4 +1,4 @@
-//! Registers, with or without compare-and-set. A mutex is one that changes from free to held and back.
+//! Registers, with or without compare-and-set. A mutex is a register that alternates between free and held.
 
 use std::collections::BTreeMap;
 
@@ -10,20 +10,20 @@ use crate::model::Model;
 /// What an operation does to a register whose values are numbered.
 #[derive(Clone, Copy)]
 enum Action {
-    /// A read whose answer nobody knows.
+    /// A read with an unknown response.
     Look,
     Read(StateId),
     Write(StateId),
     Change(StateId, StateId),
-    /// What no register does or holds.
+    /// An operation or value that a register does not support.
     Impossible,
 }
 
-/// A register over the values that occur.
+/// A register over the values that occur in the timeline.
 pub(crate) struct Registers {
     actions: Vec<Action>,
     initial: StateId,
-    /// For each value the stage from which on no answer depends on it.
+    /// For each value, the first stage from which no response depends on it.
     forgotten_from: Vec<Stage>,
 }
 
@@ -95,9 +95,9 @@ fn action(model: Model, op: &Op, numbers: &mut BTreeMap<Value, StateId>) -> Acti
     }
 }
 
-/// A value is forgotten after the last answer that depends on it: a read of it, or a change from it. A change
-/// that was never answered depends on it only as long as something depends on what it changes it to, because
-/// otherwise it may as well not have happened.
+/// A value is forgotten after the last response that depends on it: a read of it, or a change from it. An
+/// unanswered change depends on its expected value only while something depends on its new value, because
+/// otherwise the change can be assumed not to have happened.
 fn forgotten_from(actions: &[Action], timeline: &Timeline, values: usize) -> Vec<Stage> {
     let mut from = vec![0; values];
     let mut unanswered = Vec::new();

@@ -1,4 +1,4 @@
-//! Keys of a key-value store: a state is a beginning of a text that somebody will read, or forgotten.
+//! Keys of a key-value store: a state is either a prefix of a string that will be read, or forgotten.
 
 use std::collections::BTreeMap;
 
@@ -9,48 +9,48 @@ use crate::model::text_of;
 
 /// What an operation does.
 enum Action {
-    /// A read whose answer nobody knows.
+    /// A read with an unknown response.
     Look,
-    /// A read, by the state in which it fits.
+    /// A read, with the state that it requires.
     Read(StateId),
-    /// A put, by the state it leaves.
+    /// A put, with the resulting state.
     Put(StateId),
     Append(Box<str>),
-    /// What no key-value store does or holds.
+    /// An operation or value that a key-value store does not support.
     Impossible,
 }
 
-/// A beginning of texts that are read.
+/// A prefix of one or more strings that are read.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 struct Beginning {
-    /// The first of the texts that begin like this, in their order.
+    /// The index of the first string with this prefix, in sorted order.
     first: usize,
-    /// Length of the beginning.
+    /// The length of the prefix.
     length: usize,
 }
 
-/// Text that is no beginning of any text read later reads as nothing anybody saw, whatever is appended to it,
-/// until it is replaced. So the states that matter are few, and a search cannot stray far from the answers.
+/// A string that is not a prefix of any string read later matches no response, whatever is appended to it,
+/// until it is overwritten. Few states therefore matter, and the search cannot stray far from the responses.
 pub(crate) struct Texts {
     actions: Vec<Action>,
     beginnings: Beginnings,
     initial: StateId,
-    /// What is known of (state, append).
+    /// Cached transitions, by (state, append).
     known: BTreeMap<(StateId, OpId), StateId>,
 }
 
-/// The beginnings that were met, each with a number.
+/// The prefixes encountered so far, numbered.
 struct Beginnings {
-    /// The texts that are read, ascending.
+    /// The strings that are read, in ascending order.
     texts: Vec<String>,
-    /// For each text the stage from which on nobody reads it.
+    /// For each string, the first stage from which it is no longer read.
     unread_from: Vec<Stage>,
     met: Vec<(Beginning, Stage)>,
     numbers: BTreeMap<Beginning, StateId>,
 }
 
 impl Texts {
-    /// Collects the texts that are read.
+    /// Collects the strings that are read.
     pub fn new(timeline: &Timeline) -> Self {
         let mut beginnings = Beginnings::new(timeline);
         let initial = beginnings.longer(None, "");
@@ -114,7 +114,7 @@ impl Beginnings {
         Self { texts, unread_from, met: Vec::new(), numbers: BTreeMap::new() }
     }
 
-    /// The number of a beginning followed by more text.
+    /// The state that results from appending `more` to a prefix.
     fn longer(&mut self, state: Option<StateId>, more: &str) -> StateId {
         let start = state.map_or(Beginning { first: 0, length: 0 }, |state| self.met[state as usize].0);
         let head = self.texts.get(start.first).map_or("", |text| &text[..start.length]).to_owned() + more;
@@ -136,7 +136,7 @@ fn action(op: &Op, beginnings: &mut Beginnings) -> Action {
     match &op.request {
         Request::Read => match &op.answer {
             None => Action::Look,
-            // A text that was read is a beginning of itself, so this finds it.
+            // A string that was read is a prefix of itself, so this lookup succeeds.
             Some(value) => {
                 text_of(value).map_or(Action::Impossible, |text| Action::Read(beginnings.longer(None, &text)))
             }

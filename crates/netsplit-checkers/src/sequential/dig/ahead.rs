@@ -1,24 +1,25 @@
-//! Looking ahead: whether the rest can be done at all, if writes got in each other's way no more than they
-//! do now. What fails here fails in every order, and is seen long before the exploration runs into it.
+//! Lookahead: checks whether the remaining operations can complete under the optimistic assumption that
+//! writes interfere no more than they do now. A failure here is a failure in every order, and is found long
+//! before the search would reach it.
 
 use std::collections::BTreeSet;
 
 use super::{Dig, Op};
 
-/// A run of the rest in which every value, once written, can be read at any time, and only what is held now
-/// must not be replaced before all who need it have found it.
+/// A relaxed execution of the remaining operations. Once written, a value can be read at any time. Only the
+/// current values must not be overwritten until all operations that need them have read them.
 struct Ahead<'a> {
     dig: &'a Dig,
     done: Vec<usize>,
-    /// For each key, how many must still find what it holds, if nobody can bring it back.
+    /// For each key, the number of operations that must still read its current state, if no operation can restore it.
     waiting: Vec<usize>,
-    /// (key, state) of what has been written, where the plan does not say who reads from whom.
+    /// The (key, state) pairs written so far, used when the plan has no reads-from edges.
     written: BTreeSet<(usize, usize)>,
     steps: u64,
 }
 
 impl Dig {
-    /// Whether some answer can never be explained from here, and how many steps it took to say.
+    /// Returns whether some response can never be explained from here, and the number of steps this check took.
     pub(super) fn leads_nowhere(&self) -> (bool, u64) {
         let waiting = |key: usize| {
             let number = |counts: &[usize]| counts.get(self.held[key]).copied().unwrap_or(0);
@@ -39,7 +40,7 @@ impl<'a> Ahead<'a> {
         self.dig.plan.processes[process].get(self.done[process])
     }
 
-    /// Lets a process go on as far as it can, and says whether it went at all.
+    /// Advances a process as far as possible. Returns whether it advanced at all.
     fn go_on(&mut self, process: usize) -> bool {
         let before = self.done[process];
         while let Some(op) = self.next(process).filter(|op| self.may(op)) {

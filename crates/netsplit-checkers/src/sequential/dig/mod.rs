@@ -1,4 +1,4 @@
-//! Exploring the orders of a plan, depth first, remembering what was tried.
+//! A memoized depth-first search over the orders of a plan.
 
 mod ahead;
 
@@ -8,21 +8,21 @@ use super::plan::{Op, Plan, StateId};
 use crate::history::{Request, Row};
 use crate::verdict::Reason;
 
-/// An exploration under way.
+/// A depth-first search in progress.
 pub(super) struct Dig {
     plan: Plan,
-    /// How many operations of each process have happened.
+    /// The number of operations applied for each process.
     done: Vec<usize>,
-    /// What each key holds.
+    /// The current state of each key.
     held: Vec<StateId>,
-    /// For each key and state, who must still find it, and who can still bring it back.
+    /// For each key and state, how many operations must still read it, and how many can still restore it.
     finders: Vec<Vec<usize>>,
     leavers: Vec<Vec<usize>>,
-    /// Operations that must be explained and are not yet.
+    /// The number of required operations that are not yet explained.
     open: usize,
     path: Vec<Taken>,
     frames: Vec<Frame>,
-    /// What was tried, as long as there is room; beyond that the search goes on without.
+    /// The visited configurations. Once this is full, the search continues without storing more.
     tried: BTreeSet<Box<[u64]>>,
     best: Vec<Row>,
     dead_ends: Vec<Reason>,
@@ -30,29 +30,29 @@ pub(super) struct Dig {
     pub steps: u64,
 }
 
-/// An operation that happened, and what its key held before.
+/// An applied operation, with the previous state of its key.
 #[derive(Clone, Copy)]
 struct Taken {
     process: usize,
     held: StateId,
 }
 
-/// A choice: the processes that may go on, the next one last.
+/// A choice point: the processes that may proceed, in reverse order.
 struct Frame {
     length: usize,
     candidates: Vec<usize>,
 }
 
-/// How far an exploration is.
+/// The status of the search.
 pub(super) enum Progress {
     Underway,
-    /// This order explains everything.
+    /// This order explains all responses.
     Found(Vec<Row>),
-    /// None does.
+    /// No order explains all responses.
     Exhausted,
 }
 
-/// Words of memory for what was tried: 32 MB.
+/// The memory limit for visited configurations, in words (32 MB).
 const MEMORY: usize = 4 << 20;
 
 impl Dig {
@@ -83,17 +83,17 @@ impl Dig {
         }
     }
 
-    /// The order that explained most so far.
+    /// The order that has explained the most so far.
     pub fn best(&self) -> &[Row] {
         &self.best
     }
 
-    /// Where the order that explained most came to its end.
+    /// The dead ends of the best order.
     pub fn dead_ends(&self) -> &[Reason] {
         &self.dead_ends
     }
 
-    /// Goes on for about so many steps.
+    /// Runs for about `steps` steps.
     pub fn run(&mut self, steps: u64) -> Progress {
         let until = self.steps.saturating_add(steps);
         while self.steps < until {
@@ -112,7 +112,7 @@ impl Dig {
         Progress::Underway
     }
 
-    /// Takes the next candidate of the last choice, or goes back from it.
+    /// Tries the next candidate of the latest choice point, or backtracks.
     fn try_next(&mut self) -> Option<()> {
         let frame = self.frames.last_mut()?;
         let (length, candidate) = (frame.length, frame.candidates.pop());
@@ -127,7 +127,8 @@ impl Dig {
         None
     }
 
-    /// Does all reads that fit; then either everything is explained, or the next choice begins.
+    /// Applies all reads that fit. Returns the order if everything is explained, and otherwise opens the next
+    /// choice point.
     fn arrive(&mut self) -> Option<Vec<Row>> {
         self.read_what_fits();
         if self.open == 0 {
@@ -148,7 +149,7 @@ impl Dig {
         hopeless
     }
 
-    /// Remembers the order that explained most.
+    /// Records the current order if it is the best so far.
     fn note_best(&mut self) {
         if self.path.len() > self.best.len() || self.best.is_empty() {
             self.best = self.order();
@@ -166,7 +167,7 @@ impl Dig {
         self.path.iter().map(row).collect()
     }
 
-    /// Whether it has not been here before, with each process as far and each key holding the same.
+    /// Whether this configuration (the progress of each process and the state of each key) is unvisited.
     fn is_new(&mut self) -> bool {
         let numbers: Vec<u64> = self.done.iter().chain(&self.held).map(|number| *number as u64).collect();
         let here: Box<[u64]> =
@@ -179,7 +180,7 @@ impl Dig {
         self.plan.processes[process].get(self.done[process])
     }
 
-    /// The processes that may go on, the first to be tried last: by their answers, the unanswered at the end.
+    /// The processes that may proceed, in reverse order. They are tried in response order, unanswered operations last.
     fn candidates(&self) -> Vec<usize> {
         let may = |op: &Op| op.needs.iter().all(|(process, count)| self.done[*process] >= *count);
         let mut candidates: Vec<(usize, usize)> = (0..self.done.len())
@@ -203,7 +204,7 @@ impl Dig {
         }
     }
 
-    /// What a key holds after an operation, if that fits what it holds now.
+    /// The state of a key after an operation, if the operation fits the current state.
     fn leaves(&self, op: &Op) -> Option<Left> {
         let held = self.held[op.key];
         match (&op.request, op.found, op.left) {
@@ -217,7 +218,7 @@ impl Dig {
         }
     }
 
-    /// Does the next operation of a process, if it fits and leaves a way on.
+    /// Applies the next operation of a process, if it fits and does not overwrite a state that is still needed.
     fn take(&mut self, process: usize) -> bool {
         let Some(op) = self.next(process) else { return false };
         let (key, found, left, required) = (op.key, op.found, op.left, op.required);
@@ -240,7 +241,7 @@ impl Dig {
         true
     }
 
-    /// Whether more than `own` must still find a state that nobody can bring back.
+    /// Whether more than `own` operations must still read a state that no operation can restore.
     fn is_needed(&self, key: usize, state: StateId, own: usize) -> bool {
         let number = |counts: &[usize]| counts.get(state).copied().unwrap_or(0);
         number(&self.finders[key]) > own && number(&self.leavers[key]) == 0
@@ -258,8 +259,8 @@ impl Dig {
         }
     }
 
-    /// Of each process the first answer to come that does not fit what is held here; if all of them would fit
-    /// one by one, the first answer to come.
+    /// For each process, the first remaining response that does not fit the current state. If each of them
+    /// would fit individually, returns the earliest remaining response.
     fn ends(&self) -> Vec<Reason> {
         let to_come = |process: usize| {
             self.plan.processes[process][self.done[process]..].iter().filter(|op| op.required)
@@ -287,7 +288,7 @@ impl Dig {
     }
 }
 
-/// What a key holds after an operation: a state that has a number, or one that may not have one yet.
+/// The state of a key after an operation: either already numbered, or computed and possibly new.
 enum Left {
     Known(StateId),
     Computed(crate::model::State),
