@@ -1,4 +1,4 @@
-//! What the author of a link saw, small enough to stand in it: `h=<digest><eight checkpoints>`.
+//! A fingerprint of the run that a link's author saw, small enough for the link: `h=<digest><eight checkpoints>`.
 
 use std::fmt;
 use std::str::FromStr;
@@ -9,22 +9,22 @@ use netsplit_sim::run::{Run, Stopped};
 
 use crate::error::{LinkError, clip};
 
-/// How many checkpoints lie on the way.
+/// Number of checkpoints before the final step.
 const CHECKPOINTS: usize = 8;
 
-/// The digest at a step, and 16 bits of the digests at every eighth of the way there, from the boot on.
+/// The digest at a step, plus 16 bits of the digest at each eighth of the way there, starting at boot.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Fingerprint {
-    /// At the step itself.
+    /// The digest at the step itself.
     pub digest: Digest,
-    /// At 0/8, 1/8, … 7/8 of the steps before it.
+    /// The low 16 bits of the digests at 0/8, 1/8, … 7/8 of the step count.
     pub checkpoints: [u16; CHECKPOINTS],
 }
 
-/// Where a replay left the author's run: it agreed at the first step and no longer at the second.
+/// The range of steps within which a replay diverged from the author's run.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Departure {
-    /// The last step known to agree; `None` if not even the boot did.
+    /// The last step known to match; `None` if even the boot state differs.
     pub agreed: Option<Step>,
     /// The first step known to differ.
     pub differs: Step,
@@ -42,7 +42,8 @@ impl Fingerprint {
         Ok(Self { digest: run.digest(), checkpoints })
     }
 
-    /// Where a replay whose fingerprint at the same `step` is `replayed` leaves this one, if it does.
+    /// Returns where a replay diverges from this fingerprint, if it does. `replayed` is the replay's
+    /// fingerprint at the same `step`.
     pub fn departure(&self, replayed: &Self, step: Step) -> Option<Departure> {
         let mut agreed = None;
         for part in 0..CHECKPOINTS {

@@ -1,5 +1,5 @@
-//! The grammar of fragments: `#s=z1.<payload>.<crc>&t=…` or `#scenario=raft/minority-leader@1&seed=7`,
-//! and `&vs=…` for a second run beside the first, by name or payload.
+//! The grammar of URL fragments: `#s=z1.<payload>.<crc>&t=…` or `#scenario=raft/minority-leader@1&seed=7`,
+//! plus `&vs=…` for a second run to compare with, given by name or payload.
 
 use std::borrow::Cow;
 use std::fmt;
@@ -9,52 +9,52 @@ use crate::fingerprint::Fingerprint;
 use crate::lesson::content::LessonPlace;
 use crate::{limits, link_repair, percent};
 
-/// A fragment taken apart.
+/// A parsed fragment.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Fragment {
-    /// Which run.
+    /// The run to open.
     pub source: Source,
-    /// Another seed than the source's own.
+    /// Overrides the source's seed.
     pub seed: Option<u64>,
     /// View position: everything up to and including this microsecond has happened.
     pub t: Option<u64>,
-    /// View position: exactly so many events and interventions have been applied; wins over `t`.
+    /// View position: the exact number of events and interventions applied. Takes precedence over `t`.
     pub step: Option<u64>,
-    /// What the author saw at `step`.
+    /// The fingerprint of the author's run at `step`.
     pub h: Option<Fingerprint>,
-    /// A run to show beside this one, at the same time: of the gallery, or a whole one.
+    /// A second run to show side by side at the same time: a gallery scenario or a payload.
     pub versus: Option<Source>,
-    /// The lesson that it is opened with, or by.
+    /// The lesson to open with the run, or that supplies the run.
     pub lesson: Option<LessonPlace>,
-    /// The goal of the lesson that the run is said to meet.
+    /// The lesson goal that the run claims to meet.
     pub goal: Option<String>,
-    /// Whose seed the lesson has.
+    /// The student whose seed the lesson uses.
     pub student: Option<String>,
-    /// Items that mean nothing here, kept as they stood for re-sharing; the value if there was a `=`.
+    /// Unrecognized items, preserved verbatim for re-sharing. An item has a value if it contained a `=`.
     pub unknown: Vec<(String, Option<String>)>,
 }
 
-/// Which run a fragment names.
+/// The run that a fragment refers to.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub enum Source {
-    /// None: the bare page.
+    /// No run: the page without parameters.
     #[default]
     Bare,
-    /// One of the gallery.
+    /// A gallery scenario.
     Gallery {
         /// Its path: `raft/minority-leader`.
         path: String,
         /// The number after `@`.
         revision: Option<u32>,
     },
-    /// A whole run: `<codec><envelope>.<payload>.<crc>`.
+    /// A complete encoded run: `<codec><envelope>.<payload>.<crc>`.
     Payload(String),
-    /// A file at this address, to be fetched once the person agrees.
+    /// A file at this URL, fetched once the user agrees.
     Address(String),
 }
 
 impl Source {
-    /// The item that names it.
+    /// The name of the fragment item for this source.
     fn item(&self) -> &'static str {
         match self {
             Self::Bare => "nothing",
@@ -64,7 +64,7 @@ impl Source {
         }
     }
 
-    /// Its value in a fragment.
+    /// The value of that item in a fragment.
     fn written(&self) -> Option<String> {
         match self {
             Self::Bare => None,
@@ -77,7 +77,7 @@ impl Source {
     }
 }
 
-/// Takes a fragment apart, with or without its `#`.
+/// Parses a fragment, with or without its `#`.
 pub fn parse_fragment(text: &str) -> Result<Fragment, LinkError> {
     if text.len() > limits::FRAGMENT_BYTES {
         return Err(LinkError::TooLong(limits::FRAGMENT_BYTES));
@@ -100,7 +100,7 @@ pub fn parse_fragment(text: &str) -> Result<Fragment, LinkError> {
 impl Fragment {
     fn take(&mut self, name: &str, value: &str) -> Result<(), LinkError> {
         let text = percent::decode(value);
-        // None of the values but a student's id and an address has punctuation at its end.
+        // Only a student id or a URL can end in punctuation.
         let exact = text.trim_end_matches(link_repair::is_punctuation);
         match name {
             "scenario" => self.name_source(gallery_source(exact)?),
@@ -144,7 +144,7 @@ impl Fragment {
     }
 }
 
-/// Names of the gallery have a slash, which payloads never have.
+/// Parses the value of `vs`. Gallery paths contain a slash; payloads never do.
 fn second_source(value: &str) -> Result<Source, LinkError> {
     if value.contains('/') { gallery_source(value) } else { Ok(Source::Payload(value.to_owned())) }
 }
@@ -176,7 +176,7 @@ fn number(item: &'static str, value: &str) -> Result<u64, LinkError> {
 }
 
 impl fmt::Display for Fragment {
-    /// With its `#`; nothing at all for the bare page.
+    /// Includes the leading `#`. The output is empty for the page without parameters.
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         let known = [
             self.source.written().map(|value| format!("{}={value}", self.source.item())),

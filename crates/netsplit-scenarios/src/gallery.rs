@@ -1,39 +1,39 @@
-//! The gallery: scenarios that come with the page, found by the build script in `gallery/`.
+//! The gallery: the scenarios bundled with the page, which the build script collects from `gallery/`.
 
 use crate::error::OpenError;
 use crate::run_record::RunRecord;
 
-/// One scenario of the gallery.
+/// A gallery scenario.
 #[derive(Debug)]
 pub struct GalleryItem {
     /// Its name in links: `raft/minority-leader`.
     pub path: &'static str,
-    /// The number after `@` in links; raised by whoever changes what its link shows.
+    /// The number after `@` in links. Increment it with any change to what the link shows.
     pub revision: u32,
-    /// A few words.
+    /// A short title.
     pub title: &'static str,
-    /// What it teaches.
+    /// The topic that the scenario teaches.
     pub topic: &'static str,
-    /// From 1, for a first look, to 3.
+    /// Difficulty, from 1 (introductory) to 3.
     pub level: u8,
     summary: &'static str,
     pub(crate) document: &'static str,
-    /// What links with a lower revision open, from revision 1 on.
+    /// The documents of earlier revisions, starting at revision 1, for links that name them.
     earlier: &'static [&'static str],
 }
 
 impl GalleryItem {
-    /// At most three sentences.
+    /// A summary of at most three sentences.
     pub fn summary(&self) -> &'static str {
         self.summary
     }
 
-    /// The run that it opens.
+    /// The scenario's run record.
     pub fn record(&self) -> Result<RunRecord, OpenError> {
         RunRecord::from_json(self.document)
     }
 
-    /// The run that it opened at this revision; `None` if there never was such a one.
+    /// The run record at this revision; `None` if the revision never existed.
     pub fn record_at(&self, revision: u32) -> Option<Result<RunRecord, OpenError>> {
         if revision == self.revision {
             return Some(self.record());
@@ -45,25 +45,25 @@ impl GalleryItem {
 
 include!(concat!(env!("OUT_DIR"), "/gallery.rs"));
 
-/// What the bare page opens.
+/// The scenario that the page opens by default.
 pub const FIRST: &str = "raft/playground";
 
-/// All of them, in the order of a course: by topic as it first appears, then level.
+/// All scenarios in course order: by topic, in order of first appearance, then by level.
 pub fn gallery() -> &'static [GalleryItem] {
     ITEMS
 }
 
-/// The one of this path.
+/// Looks up a scenario by path.
 pub fn find(path: &str) -> Option<&'static GalleryItem> {
     ITEMS.iter().find(|item| item.path == path)
 }
 
-/// The paths most like a name that is not there.
+/// The paths most similar to an unknown name.
 pub(crate) fn nearest(name: &str) -> Vec<&'static str> {
     nearest_of(name, ITEMS.iter().map(|item| item.path))
 }
 
-/// The names most like one that is not among them.
+/// The known names most similar to an unknown one.
 pub(crate) fn nearest_of(name: &str, known: impl Iterator<Item = &'static str>) -> Vec<&'static str> {
     const MOST: usize = 3;
     let name: String = name.chars().take(80).collect();
@@ -77,7 +77,7 @@ pub(crate) fn nearest_of(name: &str, known: impl Iterator<Item = &'static str>) 
     nearest.into_iter().map(|(_, path)| path).collect()
 }
 
-/// Levenshtein's edit distance.
+/// The Levenshtein edit distance.
 fn distance(left: &str, right: &str) -> usize {
     let right: Vec<char> = right.chars().collect();
     let mut row: Vec<usize> = (0..=right.len()).collect();

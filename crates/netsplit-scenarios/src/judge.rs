@@ -1,4 +1,4 @@
-//! What the clients of a run saw, as a history that a checker can judge, and by which model.
+//! Converts what a run's clients observed into a history for the checkers, and selects the model to check against.
 
 use std::collections::BTreeMap;
 use std::sync::Arc;
@@ -15,11 +15,12 @@ use netsplit_sim::run::Run;
 use crate::document::Scenario;
 use crate::registry;
 
-/// The operations invoked up to the cursor, as far as they are known after `by`: what is answered later is
-/// pending. Row `i` is `run.history()[i]`, times are nanoseconds, processes and keys keep their numbers.
+/// The operations invoked up to the cursor, as known after step `by`: operations that return later are
+/// pending. Row `i` is `run.history()[i]`, times are in nanoseconds, and processes and keys keep their
+/// numbers.
 ///
-/// A run that has forgotten its oldest operations ([`Memory::operations_forgotten`]) cannot be judged from
-/// what is left: there is no history then.
+/// Returns `None` if the run has evicted its oldest operations ([`Memory::operations_forgotten`]), because
+/// the rest cannot be checked without them.
 ///
 /// [`Memory::operations_forgotten`]: netsplit_sim::run::Memory::operations_forgotten
 pub fn history(run: &dyn Run, by: Step) -> Option<History> {
@@ -31,29 +32,29 @@ pub fn history(run: &dyn Run, by: Step) -> Option<History> {
     Some(History::new(operations).expect("the kernel gives a client one operation at a time"))
 }
 
-/// Which client each process belongs to: a client that gave up an operation goes on as another process, and
-/// remembers.
+/// Maps each process to its client. A client that gives up on an operation continues as a new process, but
+/// retains its session state.
 pub fn sessions(run: &dyn Run) -> Sessions {
     let client = |row: &OpRow| (Process(row.process.0), Session(u32::from(row.client.index())));
-    // To collect would first copy and sort a pair for every operation.
+    // `collect` would first copy and sort one pair per operation.
     let mut sessions = BTreeMap::new();
     sessions.extend(run.history().iter().map(client));
     Sessions(sessions)
 }
 
-/// The model of what a scenario's protocol stores under a key, with these parameters.
+/// The model of the object that a scenario's protocol stores under each key, given the scenario's parameters.
 pub fn model(scenario: &Scenario) -> Option<Model> {
     let protocol = registry::find(&scenario.protocol)?;
     let settings = (protocol.about)().settings(&scenario.params, &scenario.flaws).ok()?;
     Some((protocol.model)(&settings))
 }
 
-/// What is claimed first of what clients see of a scenario.
+/// The primary consistency claim about a scenario's client history.
 pub fn headline(scenario: &Scenario) -> Option<Consistency> {
     model(scenario).map(Consistency::headline)
 }
 
-/// The keys of which those replicas that should hold them do not hold the same.
+/// The keys whose values differ between the replicas responsible for them.
 pub fn differing(replicas: &Replicas) -> Vec<u32> {
     let differs = |held: &BTreeMap<NodeId, Vec<i64>>| {
         let mut values = held.values();
@@ -62,7 +63,7 @@ pub fn differing(replicas: &Replicas) -> Vec<u32> {
     replicas.iter().filter(|(_, held)| differs(held)).map(|(key, _)| *key).collect()
 }
 
-/// One operation of a [`history`], as far as it is known after `by`.
+/// One operation of a [`history`], as known after step `by`.
 pub fn operation(row: &OpRow, by: Step) -> Operation {
     let asked = &row.operation;
     let returned = row.returned_by(by);
@@ -89,7 +90,7 @@ fn request(asked: &history::Operation) -> Request {
     }
 }
 
-/// Only reads tell what they saw; what a store says of a write is its own affair.
+/// Converts an outcome. Only reads carry a value; whatever a store returns for a write is ignored.
 fn ended(asked: &history::Operation, outcome: history::Outcome) -> Outcome {
     let reads = asked.function == Function::Read;
     match outcome {

@@ -1,24 +1,24 @@
-//! Experiments as data: what a run is made of, how it is written down and shared, and how it is opened.
+//! Experiments as data: what a run consists of, and how it is serialized, shared and opened.
 //!
-//! | concept | room |
+//! | concept | module |
 //! |---|---|
-//! | a scenario, a run, a wall's geometry | [`document`], [`run_record`], [`sketch`] |
+//! | scenarios, run records and wall geometry | [`document`], [`run_record`], [`sketch`] |
 //! | reading and writing documents | serde's derives, `written_form`, `defaults`, [`versions`], `validate`, [`limits`] |
-//! | from a record to a live run | [`open`], [`registry`] |
-//! | protocols that are a text: reading it, and trying another | [`code`] |
-//! | text out of the bytes of any file | [`text`] |
+//! | starting a live run from a record | [`open`], [`registry`] |
+//! | scripted protocols: reading the source code, and trying other code | [`code`] |
+//! | decoding the bytes of any file as text | [`text`] |
 //! | links | [`fragment`], `codec`, [`link`], [`fingerprint`] |
-//! | links that came by mail, chat, form or web page | [`links_in_text`], `link_repair` |
-//! | scenarios that come with the page | [`gallery`] |
-//! | their topics in the order of a course | [`course`] |
-//! | changing a record: its conditions, who takes part, regions of real clouds | `conditions`, `participants`, [`region_presets`] |
-//! | what each protocol promises in which system model | [`promises`] |
-//! | random faults as entries of the script | [`profile`] |
-//! | what a run is expected to show | [`expectation`], [`expect`] |
-//! | what its clients saw, to be judged | [`judge`] |
+//! | links that passed through email, chat, a form or a web page | [`links_in_text`], `link_repair` |
+//! | scenarios bundled with the page | [`gallery`] |
+//! | their topics in course order | [`course`] |
+//! | editing a record: conditions, participants, regions of real clouds | `conditions`, `participants`, [`region_presets`] |
+//! | each protocol's guarantees, by system model | [`promises`] |
+//! | random faults as entries of the fault schedule | [`profile`] |
+//! | expectations about a run | [`expectation`], [`expect`] |
+//! | the client history, for the checkers | [`judge`] |
 //! | lessons, their goals, and links as solutions | [`lesson`] |
 //!
-//! A link becomes a run, and a run a link:
+//! From a link to a run and back:
 //!
 //! ```
 //! use netsplit_scenarios::fragment::parse_fragment;
@@ -35,8 +35,8 @@
 //! # Ok::<(), Box<dyn std::error::Error>>(())
 //! ```
 //!
-//! Together with the protocols this is the only crate that knows which protocols there are: everything
-//! outside sees [`Run`](netsplit_sim::run::Run) and [`describe`](netsplit_sim::describe).
+//! Apart from the protocols themselves, only this crate knows which protocols exist. All other code sees just
+//! [`Run`](netsplit_sim::run::Run) and [`describe`](netsplit_sim::describe).
 #![warn(missing_docs)]
 
 pub mod alternatives;

@@ -1,40 +1,41 @@
-//! How much a document may ask for. Links are hostile input, so everything has a limit.
+//! Limits on documents. Links are untrusted input, so everything has a limit.
 
 pub use netsplit_sim::limits::{
     BANDWIDTH, COUNT, DELAY_PARTS, DURATION, EXPONENT, KEYS, NUMBER, OPERATIONS, PPM, REPLICAS, TEXT, UNTIL,
 };
 
-/// Bytes of a fragment.
+/// Maximum size of a fragment, in bytes.
 pub const FRAGMENT_BYTES: usize = 64 * 1024;
-/// Bytes of a document, also once inflated: random faults of all kinds on the largest network have room.
+/// Maximum size of a document in bytes, also after decompression. It fits random faults of all kinds on the
+/// largest network.
 pub const DOCUMENT_BYTES: usize = 8 * 1024 * 1024;
-/// Levels of brackets in a document.
+/// Maximum nesting depth of a document.
 pub const DEPTH: usize = 32;
 
-/// Servers, at least one.
+/// Maximum number of servers. The minimum is one.
 pub const NODES: u64 = 100;
-/// Clients.
+/// Maximum number of clients.
 pub const CLIENTS: usize = 50;
-/// Servers and clients.
+/// Maximum number of servers and clients combined.
 pub(crate) const EVERYONE: usize = NODES as usize + CLIENTS;
-/// Interventions of a script.
+/// Maximum number of interventions in a fault schedule.
 pub const INTERVENTIONS: usize = 10_000;
-/// Cut links over all walls of a script together.
+/// Maximum number of cut links, summed over all walls in a fault schedule.
 pub const CUTS: usize = 500_000;
-/// Links with a behaviour of their own.
+/// Maximum number of links with their own model.
 pub const LINKS: usize = 10_000;
-/// Kinds of messages with a delay of their own.
+/// Maximum number of message kinds with their own delay.
 pub const KINDS: usize = 256;
-/// Virtual time per real time, in parts per million: a hundred times as fast.
+/// Maximum ratio of virtual to real time, in parts per million: a hundred times real time.
 pub const SPEED: u64 = 100 * PPM;
 
-/// Characters of a title or topic.
+/// Maximum length of a title or topic, in characters.
 pub const TITLE: usize = 120;
-/// Characters of a summary.
+/// Maximum length of a summary, in characters.
 pub const SUMMARY: usize = 600;
-/// Points of a sketch.
+/// Maximum number of points in a sketch.
 pub const SKETCH_POINTS: usize = 200;
-/// How far a sketch may leave the stage, in thousandths of the stage.
+/// How far a sketch may extend beyond the stage, in thousandths of the stage's size.
 pub const SKETCH_REACH: i64 = 100_000;
-/// Expectations of a document, nested ones included.
+/// Maximum number of expectations in a document, including nested ones.
 pub const EXPECTATIONS: usize = 200;

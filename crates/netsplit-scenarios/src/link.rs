@@ -12,54 +12,54 @@ use crate::registry;
 use crate::run_record::RunRecord;
 use crate::versions::ENGINE;
 
-/// Where in a run a link points.
+/// The position in a run that a link points to.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Position {
     /// Everything up to and including this microsecond has happened.
     pub micros: Option<u64>,
-    /// Exactly so many events and interventions have been applied; wins over `micros`.
+    /// The exact number of events and interventions applied. Takes precedence over `micros`.
     pub step: Option<u64>,
-    /// What the author saw at that step.
+    /// The fingerprint of the author's run at that step.
     pub fingerprint: Option<Fingerprint>,
 }
 
 impl Position {
-    /// Where the cursor of a run stands, so that a link finds the same spot again: the step, and the time
-    /// if the cursor stands later than that step's event.
+    /// The position of a run's cursor, precise enough for a link to restore it: the step, plus the time if
+    /// the cursor is later than that step's event.
     pub fn of(run: &dyn Run) -> Self {
         let at_event = run.event(run.step()).map_or(SimTime::ZERO, |event| event.time) == run.now();
         let micros = (!at_event).then_some(run.now().0 / 1_000);
         Self { micros, step: Some(run.step().0), fingerprint: None }
     }
 
-    /// The same moment by its time alone, or the end: for a run that goes another way here than where its
-    /// link was made, and ends before that step.
+    /// The same position by time alone, or the end of the run. Used when a replay diverges from the author's
+    /// run and ends before the linked step.
     pub fn by_time(&self) -> Self {
         Self { micros: Some(self.micros.unwrap_or(u64::MAX)), step: None, fingerprint: None }
     }
 }
 
-/// What a link opens.
+/// The result of opening a link.
 #[derive(Clone, Debug)]
 pub struct Opened {
     /// The run.
     pub record: RunRecord,
-    /// The gallery's scenario, if the link names one.
+    /// The gallery scenario, if the link names one.
     pub item: Option<&'static GalleryItem>,
-    /// Where to put the cursor: where the link points, else where the scenario opens.
+    /// The initial cursor position: the link's if it has one, otherwise the scenario's opening time.
     pub position: Position,
-    /// Why it may differ from what the author saw, if it may.
+    /// Set if the run may differ from what the author saw, with the reason.
     pub badge: Option<Badge>,
-    /// A run to show beside it.
+    /// A second run to show side by side.
     pub versus: Option<RunRecord>,
 }
 
-/// A run replayed by another engine or another version of its protocol than it was made with.
+/// A warning that a run is replayed with a different engine or protocol version than it was recorded with.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Badge {
-    /// The engine and the protocol's behaviour that it was made with.
+    /// The engine and behaviour versions that the run was recorded with.
     pub made_with: (u32, u32),
-    /// The engine and the behaviour that replay it here.
+    /// The engine and behaviour versions that replay it here.
     pub replayed_with: (u32, u32),
 }
 
@@ -70,7 +70,7 @@ impl Badge {
         (made_with != replayed_with).then_some(Self { made_with, replayed_with })
     }
 
-    /// In a sentence.
+    /// The warning as a sentence.
     pub fn sentence(&self) -> String {
         format!(
             "May differ from what its author saw: made with engine {}, behaviour {}; replayed with engine {}, behaviour {}.",
@@ -79,12 +79,12 @@ impl Badge {
     }
 }
 
-/// Opens what a fragment names. A fragment without a run opens the gallery's first.
+/// Opens the run that a fragment names, or the gallery's first scenario if it names none.
 pub fn load(fragment: &Fragment) -> Result<Opened, LinkError> {
     beside(fragment, load_first(fragment)?)
 }
 
-/// With the second run that the fragment names, if it does.
+/// Adds the second run, if the fragment names one.
 fn beside(fragment: &Fragment, first: Opened) -> Result<Opened, LinkError> {
     let Some(source) = fragment.versus.clone() else { return Ok(first) };
     let second = load_first(&Fragment { source, ..Fragment::default() })?;
@@ -103,7 +103,7 @@ fn load_first(fragment: &Fragment) -> Result<Opened, LinkError> {
     }
 }
 
-/// Opens a document that was fetched, pasted or dropped; the fragment says where to look.
+/// Opens a document that was fetched, pasted or dropped. The fragment supplies the position.
 pub fn load_text(fragment: &Fragment, text: &str) -> Result<Opened, LinkError> {
     beside(fragment, opened(fragment, RunRecord::from_json(text)?, None))
 }
@@ -133,7 +133,8 @@ fn opened(fragment: &Fragment, mut record: RunRecord, item: Option<&'static Gall
     Opened { record, item, position, badge, versus: None }
 }
 
-/// An item with a value that means nothing here: a misspelt name of a run must not open another one.
+/// Finds an item that suggests a run was meant, such as an unknown one with a value: a misspelt item must not
+/// open a different run.
 fn asks_for_something(fragment: &Fragment) -> Option<&str> {
     if fragment.versus.is_some() {
         return Some("vs");
@@ -141,8 +142,8 @@ fn asks_for_something(fragment: &Fragment) -> Option<&str> {
     fragment.unknown.iter().find(|(_, value)| value.is_some()).map(|(name, _)| name.as_str())
 }
 
-/// The shortest fragment that opens this run at this position. `keep` are the unknown items of the
-/// fragment that the page was opened with.
+/// The shortest fragment that opens this run at this position. `keep` holds the unknown items of the fragment
+/// that the page was opened with.
 pub fn share(record: &RunRecord, position: &Position, keep: &[(String, Option<String>)]) -> Fragment {
     let (source, seed) = match gallery_name(record) {
         Some((item, seed)) => {
@@ -161,8 +162,8 @@ pub fn share(record: &RunRecord, position: &Position, keep: &[(String, Option<St
     }
 }
 
-/// The same for two runs side by side. Seeds are the first run's, so only an untouched scenario of the
-/// gallery is named as the second one.
+/// Like `share`, for two runs side by side. The `seed` item applies to the first run, so the second is
+/// referred to by name only if it is an unmodified gallery scenario.
 pub fn share_pair(
     record: &RunRecord,
     versus: &RunRecord,
@@ -176,9 +177,9 @@ pub fn share_pair(
     Fragment { versus: Some(second), ..share(record, position, keep) }
 }
 
-/// The gallery's scenario that this is, and its seed if that is another.
+/// The gallery scenario that matches this record, and the record's seed if it differs.
 fn gallery_name(record: &RunRecord) -> Option<(&'static GalleryItem, Option<u64>)> {
-    // Titles first: reading every document of the gallery would take milliseconds at each sharing.
+    // Compare titles first: parsing every gallery document would add milliseconds to each share.
     let mut alike = gallery::gallery().iter().filter(|item| item.title == record.scenario.title);
     alike.find_map(|item| {
         let mut original: RunRecord = item.record().ok()?;

@@ -1,28 +1,28 @@
-//! Fragments as other programs pass them on, brought back to what they were.
+//! Repairs fragments that other programs have mangled.
 //!
-//! HTML writes `&` as `&amp;`, redirecting services escape a whole link, forms and chats escape parts of it, and
-//! programs that look for links in prose take the full stop or the bracket behind one for a part of it.
+//! HTML writes `&` as `&amp;`, redirect services escape the whole link, forms and chats escape parts of it,
+//! and link detectors include a trailing full stop or bracket.
 
 use std::borrow::Cow;
 
 use crate::percent;
 
-/// The items that have a meaning in a fragment.
+/// The recognized item names in a fragment.
 pub(crate) const ITEMS: [&str; 12] =
     ["scenario", "s", "src", "seed", "t", "step", "h", "vs", "lesson", "goal", "student", "ask"];
 
-/// Items whose value may hold an `&` of its own, escaped.
+/// Items whose value may itself contain an escaped `&`.
 const FREE: [&str; 2] = ["src=", "student="];
 
-/// How often a link may have been escaped on its way.
+/// Maximum number of escaping layers to undo.
 const LAYERS: usize = 3;
 
-/// Whether a fragment may need [`restored`]: almost none does, and the page need not load it at the start.
+/// Whether a fragment may need [`restored`]. Almost none does, so that code can stay out of the initial download.
 pub(crate) fn may_be_changed(fragment: &str) -> bool {
     fragment.contains(['%', ';', '\\']) || !fragment.ends_with(|last: char| last.is_ascii_alphanumeric())
 }
 
-/// The fragment as it was written.
+/// Restores a fragment to its original form.
 pub(crate) fn restored(fragment: &str) -> String {
     let fragment = without_entities(fragment);
     let mut items = Vec::new();
@@ -30,7 +30,7 @@ pub(crate) fn restored(fragment: &str) -> String {
     items.join("&")
 }
 
-/// Splits at each `&`, also where it was escaped.
+/// Splits at each `&`, including escaped ones.
 fn split(text: &str, layers: usize, items: &mut Vec<String>) {
     for item in with_plain_separators(text).split('&') {
         match hidden_items(item).filter(|_| layers > 0) {
@@ -40,7 +40,7 @@ fn split(text: &str, layers: usize, items: &mut Vec<String>) {
     }
 }
 
-/// `%26seed=7` is an item of its own: within a value, the `=` would be escaped as well.
+/// Treats `%26seed=7` as a separate item: inside a value, the `=` would be escaped as well.
 fn with_plain_separators(text: &str) -> String {
     let mut parts = text.split("%26");
     let mut plain = parts.next().unwrap_or_default().to_owned();
@@ -51,7 +51,7 @@ fn with_plain_separators(text: &str) -> String {
     plain
 }
 
-/// What an item becomes that was escaped as a whole, or with others behind it.
+/// Unescapes an item that was escaped as a whole, or together with the items after it.
 fn hidden_items(item: &str) -> Option<String> {
     let is_free = FREE.iter().any(|name| item.starts_with(name));
     let mut plain = item.to_owned();
@@ -68,35 +68,35 @@ fn hidden_items(item: &str) -> Option<String> {
     None
 }
 
-/// Whether a text begins with an item that has a meaning; its `=` may be escaped.
+/// Whether `text` starts with a recognized item. Its `=` may be escaped.
 pub(crate) fn has_meaning(text: &str) -> bool {
     const EQUALS: [&str; 5] = ["=", "%3D", "%3d", "%253D", "%253d"];
     behind_name(text).is_some_and(|rest| EQUALS.iter().any(|equals| rest.starts_with(equals)))
 }
 
-/// What follows on the name of an item, if the text begins with one.
+/// The text after the item name, if `text` starts with one.
 pub(crate) fn behind_name(text: &str) -> Option<&str> {
     let end = text.find(|letter: char| !letter.is_ascii_lowercase()).unwrap_or(text.len());
     let (name, rest) = text.split_at(end);
     ITEMS.contains(&name).then_some(rest)
 }
 
-/// What stands around a link and never in one: links escape it.
+/// Whether a character can surround a link but never appears unescaped inside one.
 pub(crate) fn is_around(letter: char) -> bool {
     letter.is_whitespace() || "()[]{}<>\"'`*|\\“”„‘’‚«»‹›…".contains(letter)
 }
 
-/// What ends a sentence. Links of today escape it at their end.
+/// Whether a character can end a sentence. Current links escape such a character at their end.
 pub(crate) fn ends_sentence(letter: char) -> bool {
     ".,;:!?".contains(letter)
 }
 
-/// Both.
+/// Whether a character can surround a link or end a sentence.
 pub(crate) fn is_punctuation(letter: char) -> bool {
     is_around(letter) || ends_sentence(letter)
 }
 
-/// What HTML writes as `&amp;` or `&#38;` and JSON as `\u0026`, as plain characters; also if it happened twice.
+/// Decodes HTML entities (`&amp;`, `&#38;`) and JSON escapes (`\u0026`), even if they were applied twice.
 pub(crate) fn without_entities(text: &str) -> Cow<'_, str> {
     let mut plain = Cow::Borrowed(text);
     for _ in 0..LAYERS {
@@ -108,7 +108,7 @@ pub(crate) fn without_entities(text: &str) -> Cow<'_, str> {
     plain
 }
 
-/// `None` if there are none.
+/// Decodes one layer of entities; `None` if there are none.
 fn once_without_entities(text: &str) -> Option<String> {
     let mut plain = String::with_capacity(text.len());
     let mut rest = text;
@@ -123,13 +123,13 @@ fn once_without_entities(text: &str) -> Option<String> {
     (plain != text).then_some(plain)
 }
 
-/// The character that an entity at the beginning of a text stands for, if any, and the entity's length.
+/// Parses an entity at the start of `text`, returning its character, if any, and its length.
 fn entity(text: &str) -> Option<(Option<char>, usize)> {
     if let Some(escaped) = text.strip_prefix('\\') {
         let code = escaped.strip_prefix('u').and_then(|code| code.get(..4));
         return match code.and_then(|code| u32::from_str_radix(code, 16).ok()) {
             Some(code) => Some((char::from_u32(code), 6)),
-            // Markdown and JSON put a backslash before characters that mean something to them.
+            // Markdown and JSON escape their special characters with a backslash.
             None => escaped.starts_with(['/', '_', '-', '&', '#', '=']).then_some((None, 1)),
         };
     }
@@ -145,7 +145,7 @@ fn entity(text: &str) -> Option<(Option<char>, usize)> {
     Some((Some(letter), end + 1))
 }
 
-/// The characters around and in links that HTML has names for.
+/// Named HTML entities for the characters that occur in and around links.
 const NAMED: [(&str, char); 16] = [
     ("amp", '&'),
     ("AMP", '&'),

@@ -1,4 +1,4 @@
-//! Links in the midst of text: in a sentence, a mail that wraps its lines, HTML, Markdown, or another link.
+//! Finds links embedded in text: in a sentence, a line-wrapped email, HTML, Markdown, or another link.
 //!
 //! ```
 //! use netsplit_scenarios::links_in_text::first_link;
@@ -18,13 +18,13 @@ mod wrapped;
 /// A part of a text.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Part {
-    /// A link that names a run, as it was written; its beginning before the `#` may be missing.
+    /// A link to a run, in its original form. The part before the `#` may be missing.
     Link(String),
-    /// What stands between links.
+    /// The text between links.
     Words(String),
 }
 
-/// The first link of a text, also if that is the markup of an embedded run.
+/// The first link in `text`. The markup of an embedded run also counts as a link.
 pub fn first_link(text: &str) -> Option<String> {
     of_element(text).or_else(|| {
         parts(text).into_iter().find_map(|part| match part {
@@ -34,7 +34,7 @@ pub fn first_link(text: &str) -> Option<String> {
     })
 }
 
-/// `<netsplit-lab scenario="raft/playground" seed="7">` has the items of a link as attributes.
+/// Builds a link from the attributes of `<netsplit-lab scenario="raft/playground" seed="7">`.
 fn of_element(text: &str) -> Option<String> {
     let (_, element) = text.split_once("<netsplit-lab")?;
     let attributes = element.split_once('>')?.0.split_whitespace().filter(|attribute| has_meaning(attribute));
@@ -42,7 +42,7 @@ fn of_element(text: &str) -> Option<String> {
     (!items.is_empty()).then(|| ["#", &items.join("&")].concat())
 }
 
-/// Takes a text apart into links and what stands between them.
+/// Splits text into links and the text between them.
 pub fn parts(text: &str) -> Vec<Part> {
     let text = text::clean(text);
     if let Some(link) = only_link(text.trim()) {
@@ -79,21 +79,21 @@ pub fn parts(text: &str) -> Vec<Part> {
     parts
 }
 
-/// A text that is a link and nothing else: then all of it belongs to the link, whatever characters it has.
+/// Handles text that consists of a single link. All of its characters then belong to the link.
 fn only_link(text: &str) -> Option<String> {
     let is_one = !text.contains(char::is_whitespace) && text.matches('#').count() == 1;
     let begins = text.starts_with("http") || text.starts_with('#');
     (is_one && begins && link_in(text).is_some()).then(|| mended(text))
 }
 
-/// Up to what never stands in a link, or to the next one.
+/// A word ends at the first character that never appears in a link, or where the next link starts.
 fn end_of_word(text: &str) -> usize {
     let end = text.find(is_around).unwrap_or(text.len());
     let next = [",http", ";http", ",#", ";#"].iter().filter_map(|next| text[..end].find(next)).min();
     next.map_or(end, |at| at + 1)
 }
 
-/// The link in a word, and what stands before it.
+/// Splits a word into a prefix and the link that it contains.
 fn link_in(word: &str) -> Option<(&str, String)> {
     let bare = ["scenario=", "lesson=", "s=z", "s=j"];
     if bare.iter().any(|item| word.strip_prefix(item).is_some_and(|value| !value.is_empty())) {
@@ -109,7 +109,7 @@ fn plain_link(word: &str) -> Option<(&str, String)> {
     Some((&word[..start], [&before[start..], fragment].concat()))
 }
 
-/// The link that another one leads to, escaped in it; or one whose `#` alone was escaped.
+/// Extracts a link that is escaped inside a redirecting link, or one in which only the `#` is escaped.
 fn inside_another(word: &str) -> Option<String> {
     let is_plain = |at: &usize| behind_name(&word[at + 3..]).is_some_and(|rest| rest.starts_with('='));
     if let Some(at) = word.match_indices("%23").map(|(at, _)| at).find(is_plain) {
@@ -122,7 +122,7 @@ fn inside_another(word: &str) -> Option<String> {
     })
 }
 
-/// A link with its fragment as it was written.
+/// The link with its fragment restored to the original form.
 fn mended(link: &str) -> String {
     match link.split_once('#') {
         Some((address, fragment)) => [address, "#", &restored(fragment)].concat(),
@@ -130,7 +130,7 @@ fn mended(link: &str) -> String {
     }
 }
 
-/// The source of a mail writes `=` as `=3D`, and breaks lines after another `=`.
+/// Decodes quoted-printable email source, which writes `=` as `=3D` and ends wrapped lines with `=`.
 fn from_quoted_printable(text: &str) -> Cow<'_, str> {
     let whole = text.replace("=\n", "");
     let is_source =

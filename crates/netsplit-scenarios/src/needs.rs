@@ -1,38 +1,39 @@
-//! Which protocols have to be loaded before something can be opened. Only a release of the page ever misses one.
+//! Determines which protocols must be loaded before something can be opened. Only a release build of the page
+//! can be missing one.
 //!
-//! What cannot be read needs nothing: opening it says what is wrong.
+//! Unreadable input needs no protocol: opening it reports the error.
 
 use netsplit_parts::{AnyPart, Missing};
 
 use crate::fragment::{Fragment, Source};
 use crate::{codec, gallery, lesson, open, registry};
 
-/// The part of each protocol.
+/// The lazily loaded part of each protocol.
 pub fn parts() -> impl Iterator<Item = &'static dyn AnyPart> {
     registry::names().filter_map(registry::part)
 }
 
-/// For what may use any protocol.
+/// Checks that all protocols are loaded, for code that may use any of them.
 pub fn all_protocols() -> Result<(), Missing> {
     parts().find_map(AnyPart::missing).map_or(Ok(()), Err)
 }
 
-/// For the run that a fragment names, and the one beside it.
+/// Checks that the protocols of a fragment's run and of its second run are loaded.
 pub fn of_fragment(fragment: &Fragment) -> Result<(), Missing> {
     loaded(|| protocols_of(fragment))
 }
 
-/// For the run of a document.
+/// Checks that the protocol of a document's run is loaded.
 pub fn of_document(document: &str) -> Result<(), Missing> {
     loaded(|| protocol_in(document))
 }
 
-/// For the runs of all steps of a lesson.
+/// Checks that the protocols of all steps of a lesson are loaded.
 pub fn of_lesson(name: &str) -> Result<(), Missing> {
     loaded(|| protocols_of_lesson(name))
 }
 
-/// Finding the names means reading documents twice, which is spared once everything is there.
+/// Finding the names means parsing documents twice, so it is skipped once all protocols are loaded.
 fn loaded<Names: IntoIterator<Item = String>>(names: impl FnOnce() -> Names) -> Result<(), Missing> {
     all_protocols().or_else(|_| {
         names().into_iter().find_map(|name| registry::part(&name)?.missing()).map_or(Ok(()), Err)
@@ -56,7 +57,7 @@ fn protocol_of_item(path: &str) -> Option<String> {
     protocol_in(gallery::find(path)?.document)
 }
 
-/// A document that names none has the default protocol, which is always loaded.
+/// A document that names no protocol uses the default one, which is always loaded.
 fn protocol_in(document: &str) -> Option<String> {
     Some(open::parse(document).ok()?.get("protocol")?.as_str()?.to_owned())
 }

@@ -20,22 +20,22 @@ use crate::validate::{self, bad_setting};
 use crate::versions::{self, SCHEMA};
 use crate::written_form::read_part;
 
-/// Checks a record like one from a stranger, without starting it.
+/// Validates a record as untrusted input, without starting a run.
 pub fn check(record: &RunRecord) -> Result<(), OpenError> {
     checked(record).map(|_| ())
 }
 
-/// Starts a run. The record is checked like one from a stranger.
+/// Starts a run, after validating the record as untrusted input.
 pub fn open(record: &RunRecord) -> Result<Box<dyn Run>, OpenError> {
     start(record, checked(record)?, |protocol| protocol.boot)
 }
 
-/// Starts a run whose record was just read from a document: reading it has checked it.
+/// Starts a run from a record that was just parsed from a document, and was therefore already checked.
 pub fn open_read(record: &RunRecord) -> Result<Box<dyn Run>, OpenError> {
     start(record, validate::validate(record)?, |protocol| protocol.boot)
 }
 
-/// The same run with nobody checking its properties, to see that checking them changes nothing.
+/// Starts the run without property checking, to verify that checking does not affect it.
 #[cfg(not(target_arch = "wasm32"))]
 #[inline]
 pub fn open_unwatched(record: &RunRecord) -> Result<Box<dyn Run>, OpenError> {
@@ -62,7 +62,7 @@ fn checked(record: &RunRecord) -> Result<(&'static Registered, Settings), OpenEr
 }
 
 impl Scenario {
-    /// The kernel's form of it, without the protocol's parameters.
+    /// The scenario as the kernel's `Setup`, without the protocol's parameters.
     pub fn setup(&self) -> Setup {
         Setup {
             seed: self.seed,
@@ -80,7 +80,7 @@ impl Scenario {
 }
 
 impl Scenario {
-    /// The kinds of messages with a delay of their own, by number; validation refuses unknown names.
+    /// The message kinds that have their own delay, by number. Validation rejects unknown names.
     fn kinds(&self) -> Vec<(u8, Delay)> {
         let messages = registry::about_in(self).map_or(&[][..], |about| about.messages);
         let number = |name: &str| messages.iter().position(|kind| kind.name == name);
@@ -90,8 +90,7 @@ impl Scenario {
 }
 
 impl RunRecord {
-    /// Reads a document: a file, or what a link unpacks to. What it leaves out has the frozen default of
-    /// its schema.
+    /// Parses a document from a file or an unpacked link. Omitted fields take the frozen defaults of its schema.
     pub fn from_json(text: &str) -> Result<Self, OpenError> {
         let mut document = parse(text)?;
         versions::upgrade(&document)?;
@@ -101,14 +100,14 @@ impl RunRecord {
         Ok(record)
     }
 
-    /// The document with every field, laid out for people.
+    /// The pretty-printed document, with every field.
     pub fn to_json(&self) -> String {
         let mut text = serde_json::to_string_pretty(&self.written()).expect(PLAIN);
         text.push('\n');
         text
     }
 
-    /// The document with every field: those of the scenario, and the run's own beside them.
+    /// The document with every field: the scenario's fields and the run's own, in one object.
     fn written(&self) -> Value {
         let mut document = serde_json::to_value(&self.scenario).expect(PLAIN);
         document["schema"] = SCHEMA.into();
@@ -117,7 +116,7 @@ impl RunRecord {
         document
     }
 
-    /// The document without what equals the frozen defaults, in one line.
+    /// The document on one line, omitting fields that equal the frozen defaults.
     pub(crate) fn to_slim_json(&self) -> String {
         let mut document = self.written();
         Defaults::frozen().slim(&mut document);
@@ -127,7 +126,7 @@ impl RunRecord {
 
 const PLAIN: &str = "a document has no keys but texts";
 
-/// What a run has beside its scenario. These fields stand in one object with the scenario's.
+/// The fields that a run adds to its scenario. They share one JSON object with the scenario's fields.
 #[derive(Deserialize)]
 struct Beside {
     #[serde(rename = "schema", deserialize_with = "whole::<1, { SCHEMA as u64 }, _, _>")]
@@ -144,7 +143,7 @@ fn read_record(document: &Value) -> Result<RunRecord, OpenError> {
     Ok(RunRecord { scenario, script, expect })
 }
 
-/// What is no scenario at all is told in fewer words than the names of all its fields.
+/// Shortens the error for input that is not a scenario at all, instead of listing every field.
 fn of_a_scenario(error: OpenError) -> OpenError {
     match error {
         OpenError::Bad { place, given, .. } if place.is_empty() => {
@@ -166,7 +165,7 @@ pub(crate) fn parse(text: &str) -> Result<Value, OpenError> {
         .map_err(|error| OpenError::NotJson { line: error.line(), column: error.column() })
 }
 
-/// How deep the brackets of a text nest, those inside of strings left aside.
+/// The maximum bracket nesting depth of `text`, ignoring brackets inside strings.
 fn depth(text: &str) -> usize {
     let (mut depth, mut deepest, mut quoted, mut escaped) = (0_usize, 0, false, false);
     for byte in text.bytes() {

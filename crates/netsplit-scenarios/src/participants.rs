@@ -1,4 +1,4 @@
-//! Adding and removing participants, with everything in a record that names them.
+//! Adds and removes participants, updating everything in a record that refers to them.
 
 use std::collections::BTreeSet;
 
@@ -16,11 +16,11 @@ use netsplit_checkers::model::Model;
 use crate::run_record::RunRecord;
 use crate::{judge, limits};
 
-/// What a participant is called from now on; `None` if it is gone.
+/// Maps a participant to its new id; `None` if it was removed.
 type Renamed<'a> = &'a dyn Fn(NodeId) -> Option<NodeId>;
 
 impl RunRecord {
-    /// Reads and updates in equal parts, of the kind of object that its protocol stores.
+    /// An even mix of reads and updates, suited to the type of object that the protocol stores.
     pub fn usual_mix(&self) -> Mix {
         let update = match judge::model(&self.scenario) {
             Some(Model::Counter) => Update::Increment,
@@ -30,8 +30,8 @@ impl RunRecord {
         Mix { update, ..Mix::uniform(2, 500_000) }
     }
 
-    /// Adds a client like the last one, unless that has fixed operations. It is where its server is: in the same region,
-    /// and on the same side of every wall.
+    /// Adds a client modelled on the last one, unless that one has a fixed list of operations. The new client
+    /// is placed with its server: in the same region and on the same side of every wall.
     pub fn add_client(&mut self) {
         let topology = self.scenario.topology();
         let id = NodeId::client(topology.clients);
@@ -54,7 +54,7 @@ impl RunRecord {
         }
     }
 
-    /// Removes a client and whatever is done to it; those after it move up.
+    /// Removes a client and all interventions on it. Later clients are renumbered.
     pub fn remove_client(&mut self, gone: NodeId) {
         if gone.is_client() && self.scenario.topology().contains(gone) {
             self.scenario.clients.remove(usize::from(gone.index()));
@@ -65,7 +65,7 @@ impl RunRecord {
         }
     }
 
-    /// Adds servers beside the last one, or removes the last ones and whatever is done to them.
+    /// Adds servers next to the last one, or removes the last servers and all interventions on them.
     pub fn set_servers(&mut self, count: u16) {
         let before = std::mem::replace(&mut self.scenario.nodes, count);
         for index in before.max(1)..count {
@@ -106,7 +106,7 @@ impl RunRecord {
     }
 }
 
-/// Says whether there is still somebody to whom it is done.
+/// Renames the participants in an intervention. Returns whether its target still exists.
 fn rename_in(what: &mut Intervention, to: Renamed<'_>) -> bool {
     use Intervention as I;
     match what {

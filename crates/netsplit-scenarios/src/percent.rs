@@ -2,7 +2,7 @@
 
 use std::borrow::Cow;
 
-/// Undoes one layer of escaping; a text that is not properly escaped is left as it is.
+/// Decodes one layer of escaping. Malformed input is returned unchanged.
 pub fn decode(text: &str) -> Cow<'_, str> {
     if !text.contains('%') {
         return Cow::Borrowed(text);
@@ -31,8 +31,8 @@ fn hex(digit: u8) -> Option<u8> {
     char::from(digit).to_digit(16).map(|value| value as u8)
 }
 
-/// Escapes what would end an item or leave the fragment's alphabet. Punctuation at the end as well: programs that
-/// look for links in a sentence leave it out.
+/// Escapes characters that would end an item or are not allowed in a fragment. Trailing punctuation is
+/// escaped too, because link detectors would drop it.
 pub fn encode(text: &str) -> String {
     let mut escaped = String::with_capacity(text.len());
     for (at, byte) in text.bytes().enumerate() {

@@ -1,5 +1,5 @@
-//! Random fault profiles: a few choices and a seed, expanded into entries of the fault script, so that
-//! what luck brought can be moved, muted, deleted and shared like anything else done to the system.
+//! Random fault profiles: a few options and a seed, expanded into entries of the fault schedule. Random
+//! faults can thus be moved, muted, deleted and shared like any other intervention.
 
 mod fault;
 
@@ -16,59 +16,60 @@ use crate::run_record::{Entry, RunRecord};
 use fault::Fault;
 use netsplit_words::word;
 
-/// Faults of one kind at most; with all kinds on the largest network the script stays within its limits.
+/// Maximum number of faults per kind. With all kinds on the largest network, the fault schedule stays within
+/// its limits.
 pub const MOST_OF_A_KIND: u16 = 20;
 
-/// What may go wrong, how often, and when.
+/// Specifies which faults occur, how often, and when.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct FaultProfile {
-    /// The seed of its draws. They have nothing to do with those of the run.
+    /// The seed for the profile's random draws, which are independent of the run's.
     pub seed: u64,
-    /// What may go wrong.
+    /// The kinds of fault to generate.
     pub kinds: BTreeSet<FaultKind>,
-    /// How many faults of each kind begin, at most [`MOST_OF_A_KIND`].
+    /// The number of faults of each kind, at most [`MOST_OF_A_KIND`].
     pub of_each: u16,
-    /// The first moment at which a fault begins.
+    /// The earliest time at which a fault starts.
     pub from: SimTime,
-    /// The last moment of all of them.
+    /// The end of the fault window.
     pub to: SimTime,
-    /// How long one fault lasts at most.
+    /// The maximum duration of one fault.
     pub longest: SimDuration,
-    /// Whether everything that is still wrong at `to` ends there. If not, it stays.
+    /// Whether faults that are still active at `to` heal then. Otherwise they persist.
     pub heals: bool,
 }
 
 /// A kind of fault.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum FaultKind {
-    /// A server's process dies and is started again.
+    /// A server process crashes and restarts.
     Crash,
-    /// A server dies with what it had not yet on its disk.
+    /// A server crashes and loses its unsynced writes.
     LoseUnsynced,
-    /// A server dies with its disk.
+    /// A server crashes and loses its disk.
     LoseDisk,
     /// A server freezes for a while.
     Pause,
-    /// A wall parts the participants into two sides.
+    /// A wall partitions the participants into two sides.
     Cut,
-    /// A wall that stops one direction only.
+    /// A wall that blocks one direction only.
     OneWayCut,
     /// Links that lose some messages.
     Loss,
     /// Links that deliver some messages twice.
     Duplication,
-    /// Links on which messages overtake each other.
+    /// Links that reorder messages.
     Reordering,
     /// Slow links.
     Delay,
-    /// A clock that is set wrong.
+    /// A clock that is offset from true time.
     ClockOffset,
     /// A clock that runs fast or slow.
     ClockDrift,
 }
 
 impl FaultKind {
-    /// All of them, in the order of a form.
+    /// All kinds, in the order in which a form lists them.
     pub const ALL: [Self; 12] = [
         Self::Crash,
         Self::LoseUnsynced,
@@ -84,7 +85,7 @@ impl FaultKind {
         Self::ClockDrift,
     ];
 
-    /// In a few words, for a form.
+    /// A short label for forms.
     pub const fn title(self) -> &'static str {
         match self {
             Self::Crash => word!("crashes"),
@@ -103,19 +104,19 @@ impl FaultKind {
     }
 }
 
-/// Where faults happen.
+/// The system that faults are generated for.
 #[derive(Clone, Debug)]
 pub struct Ground {
-    /// Who takes part.
+    /// The participants.
     pub topology: Topology,
-    /// How links behave when nothing is wrong with them.
+    /// The behaviour of links without faults.
     pub network: Network,
-    /// The first number for a wall that no other wall has.
+    /// The first unused wall id.
     pub free_wall: WallId,
 }
 
 impl Ground {
-    /// A run as it stands, with the walls of its script.
+    /// Describes a record's system, taking into account the walls already in its fault schedule.
     pub fn of(record: &RunRecord) -> Self {
         let walls = record.script.iter().filter_map(|entry| match entry.what {
             Intervention::SetWall(wall, _) | Intervention::RemoveWall(wall) => Some(wall.0),
@@ -127,8 +128,8 @@ impl Ground {
     }
 }
 
-/// The entries of a profile, in order of time. The same profile on the same ground gives the same
-/// entries, and another kind or another fault of each changes none of those that were there.
+/// Expands a profile into entries sorted by time. The same profile and `ground` give the same entries, and
+/// adding a kind or raising the count per kind does not change the existing ones.
 pub fn expand(profile: &FaultProfile, ground: &Ground) -> Vec<Entry> {
     let mut script = Vec::new();
     let (from, to) = fault::stretch(profile);
@@ -147,7 +148,7 @@ pub fn expand(profile: &FaultProfile, ground: &Ground) -> Vec<Entry> {
     in_order(script)
 }
 
-/// By time; of one instant, what was added first.
+/// Sorts by time, preserving insertion order within an instant.
 fn in_order(script: Vec<Entry>) -> Vec<Entry> {
     let mut ordered: Vec<Entry> = Vec::with_capacity(script.len());
     for entry in script {

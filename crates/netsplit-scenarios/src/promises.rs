@@ -1,6 +1,7 @@
-//! What each protocol promises, and the weakest system model in which it does.
+//! The guarantees of each protocol, and the weakest system model in which each holds.
 //!
-//! A promise is of the protocol as published: with its usual parameters, no flaw, and timeouts that fit the network.
+//! A guarantee applies to the protocol as published: with its usual parameters, no flaws, and timeouts that
+//! suit the network.
 
 use netsplit_sim::conditions::system_model::Delivery::{self, FairLossy, Reliable};
 use netsplit_sim::conditions::system_model::Failures::{self, Byzantine, CrashRecovery, CrashStop};
@@ -11,17 +12,17 @@ use netsplit_words::word;
 use crate::code;
 use crate::document::Scenario;
 
-/// One promise.
+/// A guarantee.
 #[derive(Debug)]
 #[non_exhaustive]
 pub struct Promise {
-    /// Who makes it, apart by spaces: protocols, with their design after a slash, and classics.
+    /// A space-separated list of the protocols (with the design after a slash) and classics that give the guarantee.
     pub of: &'static str,
-    /// Whether it says that nothing bad happens, rather than that something good does.
+    /// Whether this is a safety property rather than a liveness property.
     pub is_safety: bool,
     /// The weakest model in which it holds.
     pub needs: (Timing, Delivery, Failures),
-    /// What it says, in English.
+    /// The statement of the guarantee, in English.
     pub sentence: &'static str,
 }
 
@@ -33,7 +34,7 @@ const fn liveness(of: &'static str, needs: (Timing, Delivery, Failures), sentenc
     Promise { of, is_safety: false, needs, sentence }
 }
 
-/// All of them.
+/// All guarantees.
 #[rustfmt::skip]
 pub static PROMISES: &[Promise] = &[
     safety("raft multi-paxos zab register/cp", (Asynchronous, FairLossy, CrashRecovery),
@@ -88,14 +89,14 @@ pub static PROMISES: &[Promise] = &[
         word!("A snapshot holds all the money, if links keep their order and nobody crashes.")),
 ];
 
-/// What the protocol of a scenario promises; nothing if it is a text that somebody has written.
+/// The guarantees of a scenario's protocol; empty for a user-written script.
 pub fn promises(scenario: &Scenario) -> Vec<&'static Promise> {
     let param = |name| match scenario.params.get(name) {
         Some(ParamValue::Name(value)) => Some(value.as_str()),
         _ => None,
     };
     let name = match (code::param(scenario).and_then(param), param("design")) {
-        // Constants that a scenario changes stand after the name of its classic.
+        // The name of a classic may be followed by overrides for its constants.
         (Some(text), _) => text
             .split(|letter: char| !letter.is_alphanumeric() && letter != '-')
             .next()

@@ -1,4 +1,4 @@
-//! Regions to begin with: some that are equally far apart, and some of real clouds.
+//! Region presets: one with equidistant regions, and several from real clouds.
 
 use std::collections::BTreeSet;
 
@@ -11,29 +11,29 @@ use netsplit_words::word;
 
 use crate::run_record::RunRecord;
 
-/// The round trip within a region. IBM measures about this much between the zones of one.
+/// The round-trip time within a region. IBM measures about this much between the zones of one region.
 const WITHIN: SimDuration = SimDuration::from_millis(2);
-/// What regions are called that nobody has named.
+/// Default region names.
 const NAMES: [&str; REGIONS] = ["Frankfurt", "Virginia", "Oregon", "Tokyo", "Sydney"];
 
-/// Three regions.
+/// A preset of three regions.
 #[derive(Debug)]
 #[non_exhaustive]
 pub struct Preset {
     /// Its name on the command line.
     pub name: &'static str,
-    /// Its name for people.
+    /// Its display name.
     pub title: &'static str,
-    /// Who measured it, and when.
+    /// The source and date of the measurements.
     pub source: &'static str,
-    /// Where that is published; empty if it was not measured.
+    /// The URL where they are published; empty if the values were not measured.
     pub address: &'static str,
     regions: [&'static str; 3],
-    /// Round trips: first to second, first to third, second to third.
+    /// Round-trip times: first to second, first to third, second to third.
     millis: [u64; 3],
 }
 
-/// All of them.
+/// All presets.
 pub static PRESETS: [Preset; 4] = [
     Preset {
         name: "even",
@@ -70,14 +70,14 @@ pub static PRESETS: [Preset; 4] = [
 ];
 
 impl Preset {
-    /// Its regions, with nobody in them.
+    /// The preset's regions, without members.
     pub fn regions(&self) -> Regions {
         let [a, b, c] = self.millis.map(SimDuration::from_millis);
         let trips = [vec![], vec![a], vec![b, c]];
         Regions(self.regions.into_iter().zip(trips).map(|(name, trips)| region(name, trips)).collect())
     }
 
-    /// Whether these are its regions, whoever is in them.
+    /// Whether `regions` matches this preset, ignoring members.
     pub fn is(&self, regions: &Regions) -> bool {
         let mut emptied = regions.clone();
         emptied.0.iter_mut().for_each(|region| region.members.clear());
@@ -90,7 +90,7 @@ fn region(name: &str, mut round_trips: Vec<SimDuration>) -> Region {
     Region { name: name.to_owned(), members: BTreeSet::new(), round_trips }
 }
 
-/// Adds an empty region that is this far from all others, if there may be one more.
+/// Adds an empty region with this round-trip time to all others, unless the limit is reached.
 pub fn add_region(regions: &mut Regions, round_trip: SimDuration) {
     let free = NAMES.iter().find(|name| regions.0.iter().all(|region| region.name != **name));
     if let Some(name) = free.filter(|_| regions.0.len() < REGIONS) {
@@ -99,7 +99,8 @@ pub fn add_region(regions: &mut Regions, round_trip: SimDuration) {
 }
 
 impl RunRecord {
-    /// Spreads servers and clients evenly over these regions. Where clients keep asking, each region gets at least one.
+    /// Spreads servers and clients evenly over these regions. If clients generate requests continuously, each
+    /// region gets at least one.
     pub fn spread_over(&mut self, regions: Regions) {
         let count = regions.0.len().max(1);
         let keep_asking =

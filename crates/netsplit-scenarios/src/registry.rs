@@ -1,4 +1,4 @@
-//! Which protocols there are: one line each. To add one, add its line.
+//! The registry of protocols, one line each. To add a protocol, add its line.
 
 use std::borrow::Cow;
 
@@ -14,11 +14,12 @@ use netsplit_sim::setup::Setup;
 
 use crate::document::Scenario;
 
-/// Makes [`PROTOCOLS`] of lines that say: whether a release of the page loads the protocol on demand; its module and type;
-/// its name; the version of its behaviour; what it stores; and, if it is a text, how that is read.
+/// Builds [`PROTOCOLS`]. Each line gives: whether a release build of the page loads the protocol lazily; its
+/// module and type; its name; its behaviour version; the model of its stored data; and, for a scripted
+/// protocol, how to read its source code.
 macro_rules! protocols {
     ($($loading:ident $module:ident::$protocol:ident, $name:expr, $behaviour:expr, $model:expr $(, $texts:expr)?;)*) => {
-        /// In the order in which a page offers them.
+        /// The protocols, in the order in which the page offers them.
         static PROTOCOLS: &[Line] = &[$({
             static CODE: Part<Registered> = netsplit_parts::$loading!(
                 $module: Registered = Registered::of::<$module::$protocol>($module::boot, $model) $(.with_texts($texts))?
@@ -26,8 +27,8 @@ macro_rules! protocols {
             Line { name: $name, behaviour: $behaviour, code: &CODE }
         }),*];
 
-        /// How a run of this protocol boots with nobody checking its properties. That is the whole simulator once more for
-        /// each protocol; inlined, it is compiled only into a program that calls this.
+        /// The function that boots this protocol without property checking. It instantiates the whole
+        /// simulator again for each protocol, so it is inlined and only compiled into programs that call it.
         #[cfg(not(target_arch = "wasm32"))]
         #[inline]
         pub(crate) fn boot_unwatched(protocol: &Registered) -> Boot {
@@ -50,34 +51,35 @@ protocols! {
     lazy script::Scripted, script::NAME, 1, of_script, Texts { text_of: script::text_of, model_of: script::model_of };
 }
 
-/// What is known of a protocol before its code is loaded.
+/// A protocol's metadata, available before its code is loaded.
 struct Line {
     name: &'static str,
-    /// Raised when a change moves the digest of any of its runs.
+    /// Incremented when a change alters the digest of any of the protocol's runs.
     behaviour: u32,
     code: &'static Part<Registered>,
 }
 
 /// A protocol with everything that is needed to run it.
 pub(crate) struct Registered {
-    /// What it tells of itself.
+    /// The protocol's description.
     pub(crate) about: fn() -> &'static About,
-    /// What it tells of itself with these settings, if they make sense together in a run of this size.
+    /// Its description for these settings, if they are consistent and valid for this topology.
     pub(crate) about_with: fn(&Settings, Topology) -> Result<&'static About, BadSetting>,
-    /// What it stores under a key, as its clients' histories are judged.
+    /// The model of the object stored under each key, used to check client histories.
     pub(crate) model: fn(&Settings) -> Model,
     /// Boots a run.
     pub(crate) boot: Boot,
-    /// For a protocol that is a text.
+    /// Set for a scripted protocol.
     pub(crate) texts: Option<Texts>,
 }
 
-/// Reads texts of protocols. Called directly, these would bring the classics and the interpreter into their caller's part.
+/// Functions that read scripts. Calling them directly would link the classics and the interpreter into the
+/// caller's part.
 #[derive(Clone, Copy)]
 pub(crate) struct Texts {
-    /// The text that a value of the parameter stands for.
+    /// Resolves a parameter value to source code.
     pub(crate) text_of: fn(&str) -> Cow<'_, str>,
-    /// The name of what a text stores for its clients, if it answers any.
+    /// The name of the model that a script offers to clients, if it serves any.
     pub(crate) model_of: fn(&str) -> Option<&'static str>,
 }
 
@@ -93,8 +95,8 @@ impl Registered {
 
 pub(crate) type Boot = fn(Setup, &Settings, Vec<Scheduled>) -> Result<Box<dyn Run>, Refused>;
 
-/// What a replicated register holds: only a primary can compare and set, only merged data types count or
-/// collect, and a merged register keeps siblings.
+/// The model of a replicated register. Only a primary supports compare-and-set, only merged data types
+/// provide counters and sets, and a merged register retains siblings.
 fn of_register(settings: &Settings) -> Model {
     let available = settings.choice("design") == "ap";
     let merged = available && settings.choice("reconcile") == "crdt";
@@ -107,12 +109,12 @@ fn of_register(settings: &Settings) -> Model {
     }
 }
 
-/// What quorums replicate: one value where the last writer wins.
+/// The model of quorum replication: a single value if the last writer wins, otherwise siblings.
 fn of_quorums(settings: &Settings) -> Model {
     if settings.choice("reconciliation") == "siblings" { Model::Siblings } else { Model::Register }
 }
 
-/// What clients of a script use, says its text.
+/// The model of a script, as declared in its source code.
 fn of_script(settings: &Settings) -> Model {
     script::model_of(settings.choice("code")).and_then(Model::named).unwrap_or(Model::Register)
 }
@@ -125,7 +127,7 @@ fn line(name: &str) -> Option<&'static Line> {
     PROTOCOLS.iter().find(|line| line.name == name)
 }
 
-/// The protocol of this name, if there is one and it is loaded: see [`needs`](crate::needs).
+/// The protocol with this name, if it exists and is loaded; see [`needs`](crate::needs).
 pub(crate) fn find(name: &str) -> Option<&'static Registered> {
     line(name)?.code.get().ok()
 }
@@ -135,29 +137,29 @@ pub(crate) fn names() -> impl Iterator<Item = &'static str> {
     PROTOCOLS.iter().map(|line| line.name)
 }
 
-/// The part with the code of the protocol of this name.
+/// The lazily loaded part that contains this protocol's code.
 pub(crate) fn part(name: &str) -> Option<&'static dyn AnyPart> {
     Some(line(name)?.code)
 }
 
-/// What a scenario's protocol tells of itself with the parameters that it has there.
+/// The description of a scenario's protocol, given the scenario's parameters.
 pub(crate) fn about_in(scenario: &Scenario) -> Option<&'static About> {
     let protocol = find(&scenario.protocol)?;
     let settings = (protocol.about)().settings(&scenario.params, &scenario.flaws).ok()?;
     (protocol.about_with)(&settings, scenario.topology()).ok()
 }
 
-/// What the protocol of this name tells of itself, in the language of the reader.
+/// The description of the protocol with this name, in the reader's language.
 pub fn about(name: &str) -> Option<&'static About> {
     find(name).map(|protocol| (protocol.about)().spoken())
 }
 
-/// The version of the behaviour of the protocol of this name.
+/// The behaviour version of the protocol with this name.
 pub fn behaviour(name: &str) -> Option<u32> {
     line(name).map(|line| line.behaviour)
 }
 
-/// All protocols, in the order in which a page offers them.
+/// All protocols, in the order in which the page offers them.
 pub fn protocols() -> impl Iterator<Item = &'static About> {
     names().filter_map(about)
 }

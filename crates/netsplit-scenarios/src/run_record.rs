@@ -1,4 +1,4 @@
-//! A run as data: a scenario and everything that was done to the system, in order.
+//! A run as data: a scenario and all interventions, in order.
 
 use netsplit_sim::intervention::{Intervention, Scheduled};
 use netsplit_sim::time::SimTime;
@@ -14,35 +14,35 @@ use crate::written_form::WrittenEntry;
 pub struct RunRecord {
     /// The experiment.
     pub scenario: Scenario,
-    /// What was done to the system, in order of (time, rank).
+    /// The fault schedule, sorted by (time, rank).
     pub script: Vec<Entry>,
-    /// What the run, as it stands here, is expected to show.
+    /// The expectations for the run as recorded here.
     pub expect: Vec<Expectation>,
 }
 
-/// One intervention of the script.
+/// One intervention in the fault schedule.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(from = "WrittenEntry", into = "WrittenEntry")]
 pub struct Entry {
-    /// When.
+    /// The time of the intervention.
     pub at: SimTime,
-    /// How many events of that very instant come before it; beyond the last means after all of them.
+    /// The number of events at the same instant that precede it. If there are fewer events, it follows all of them.
     pub rank: u32,
-    /// What.
+    /// The intervention.
     pub what: Intervention,
-    /// How a wall was drawn. Only for show: what it cuts stands in `what`.
+    /// How a wall was drawn, for display only. The links that it cuts are in `what`.
     pub sketch: Option<Sketch>,
-    /// Whether it is left out of the run, to be taken in again later.
+    /// Whether the entry is excluded from the run until it is unmuted.
     pub muted: bool,
 }
 
 impl Entry {
-    /// Something done before all events of this instant.
+    /// An entry that precedes all events at this instant.
     pub fn new(at: SimTime, what: Intervention) -> Self {
         Scheduled { at, rank: 0, what }.into()
     }
 
-    /// As the kernel wants it.
+    /// The entry in the kernel's form.
     pub fn scheduled(&self) -> Scheduled {
         Scheduled { at: self.at, rank: self.rank, what: self.what.clone() }
     }
@@ -59,24 +59,24 @@ impl From<Scheduled> for Entry {
 }
 
 impl RunRecord {
-    /// The script as the kernel wants it: without what is muted.
+    /// The fault schedule in the kernel's form, without muted entries.
     pub fn scheduled(&self) -> Vec<Scheduled> {
         self.script.iter().filter(|entry| !entry.muted).map(Entry::scheduled).collect()
     }
 
-    /// Where in this script the kernel's entry of that number stands.
+    /// Maps an index in the kernel's schedule to the position in `script`.
     pub fn position_of(&self, scheduled: usize) -> Option<usize> {
         let mut heard = (0..self.script.len()).filter(|index| !self.script[*index].muted);
         heard.nth(scheduled)
     }
 
-    /// The number under which the kernel knows the entry at this position; `None` if it is muted.
+    /// Maps a position in `script` to the index in the kernel's schedule; `None` if the entry is muted.
     pub fn number_of(&self, position: usize) -> Option<usize> {
         let muted = self.script.get(position)?.muted;
         (!muted).then(|| self.script[..position].iter().filter(|entry| !entry.muted).count())
     }
 
-    /// The same experiment with other luck. What was expected of another seed is no longer expected.
+    /// Sets the seed. Changing it clears the expectations, which applied to the old seed.
     pub fn set_seed(&mut self, seed: u64) {
         if self.scenario.seed != seed {
             self.scenario.seed = seed;
@@ -84,7 +84,7 @@ impl RunRecord {
         }
     }
 
-    /// Puts an entry where it belongs in time, after those of the same instant; says where.
+    /// Inserts an entry in time order, after others at the same instant, and returns its position.
     pub fn insert(&mut self, entry: Entry) -> usize {
         let after = (entry.at, entry.rank);
         let place = self.script.partition_point(|other| (other.at, other.rank) <= after);
@@ -93,9 +93,8 @@ impl RunRecord {
         place
     }
 
-    /// Takes over the script of a live run. Entries that stay keep their sketches, and what is muted
-    /// stays; `sketch` belongs to the first entry that is new. What was expected of another script is
-    /// no longer expected.
+    /// Adopts the fault schedule of a live run. Unchanged entries keep their sketches, muted entries are
+    /// retained, and `sketch` is attached to the first new entry. Any change clears the expectations.
     pub fn follow(&mut self, script: &[Scheduled], sketch: Option<Sketch>) {
         let heard = self.script.iter().filter(|entry| !entry.muted);
         let kept = heard.zip(script).take_while(|(entry, scheduled)| entry.is(scheduled)).count();

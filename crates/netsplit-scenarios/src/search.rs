@@ -1,19 +1,19 @@
-//! Looking for a scenario or a lesson by a word: also by those that people use and that its title does not say.
+//! Keyword search for scenarios and lessons, including common terms that their titles do not contain.
 
-/// What somebody looks for: every word of it must be found.
+/// A search query. Every word in it must match.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Wanted {
     words: Vec<String>,
 }
 
 impl Wanted {
-    /// Words in any case, apart by spaces.
+    /// Parses space-separated words, ignoring case.
     pub fn new(words: &str) -> Self {
         Self { words: words.split_whitespace().map(str::to_lowercase).collect() }
     }
 
-    /// Whether each word stands in one of the texts, or in what people call the thing of this name. `shards`
-    /// finds what is called a shard.
+    /// Whether each word occurs in one of `texts` or in the synonyms for `name`. Plurals match too: `shards`
+    /// finds `shard`.
     pub fn finds(&self, name: &str, texts: &[&str]) -> bool {
         let mut all: Vec<String> = texts.iter().map(|text| text.to_lowercase()).collect();
         all.extend(also_called(name).map(str::to_owned));
@@ -23,18 +23,18 @@ impl Wanted {
     }
 }
 
-/// What people call the thing of this name, scenario or lesson, besides its own words.
+/// The synonyms for the scenario or lesson with this name.
 pub fn also_called(name: &str) -> impl Iterator<Item = &'static str> {
     let means = move |known: &str| known == name || (known.ends_with('/') && name.starts_with(known));
     called().filter(move |(_, names)| names.split(' ').any(means)).map(|(words, _)| words)
 }
 
-/// Every name in the table, for a test that each is there.
+/// Every name in the synonym table, so that a test can check that each exists.
 pub fn named() -> impl Iterator<Item = &'static str> {
     called().flat_map(|(_, names)| names.split(' ')).filter(|name| !name.ends_with('/'))
 }
 
-/// The field's words, and after them the names of what shows their meaning.
+/// The synonym table: terms of the field, each with the names of the scenarios and lessons that illustrate them.
 fn called() -> impl Iterator<Item = (&'static str, &'static str)> {
     let lines = include_str!("../gallery/called.txt").lines().filter(|line| !line.starts_with('#'));
     lines.filter_map(|line| line.rsplit_once(" = "))
@@ -55,7 +55,7 @@ mod tests {
             .collect()
     }
 
-    /// What people type, and what they must find.
+    /// Queries, each with a result that it must find.
     const TYPED: [(&str, &str); 96] = [
         ("two generals", "script/byzantine-generals"),
         ("leader", "raft/first-election"),
@@ -174,7 +174,7 @@ mod tests {
         assert_eq!(named().filter(|name| !there(name)).collect::<Vec<_>>(), Vec::<&str>::new());
     }
 
-    /// A line that is not read as words with names would be missed by everybody.
+    /// A line that fails to parse as terms and names would otherwise go unnoticed.
     #[test]
     fn every_line_of_the_table_is_read() {
         let lines = include_str!("../gallery/called.txt").lines();

@@ -1,4 +1,4 @@
-//! How a wall was drawn, kept beside what it cuts so that it can be shown and taken up again.
+//! The drawn shape of a wall, stored with its cuts so that it can be displayed and edited again.
 
 use netsplit_sim::bounded::{list, one_of, signed};
 use netsplit_sim::id::NodeId;
@@ -6,7 +6,7 @@ use serde::{Deserialize, Deserializer, Serialize};
 
 use crate::limits;
 
-/// The geometry of a wall, for display only: the truth is the set of links that its
+/// The geometry of a wall, for display only. The source of truth is the set of links that its
 /// [`SetWall`](netsplit_sim::intervention::Intervention::SetWall) cuts.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
@@ -14,13 +14,13 @@ pub struct Sketch {
     /// Points in thousandths of the stage's box, (0, 0) at the top left; they may lie outside of it.
     #[serde(deserialize_with = "path")]
     pub path: Vec<(i32, i32)>,
-    /// What kind of line it is.
+    /// The kind of line.
     pub shape: WallShape,
     /// Whether it cuts in one direction only.
     pub one_way: bool,
     /// Whether that direction is reversed.
     pub flipped: bool,
-    /// Nodes whose links it leaves alone.
+    /// Nodes whose links the wall does not cut.
     #[serde(deserialize_with = "list::<{ limits::EVERYONE }, _, _>")]
     pub doors: Vec<NodeId>,
 }
@@ -37,16 +37,16 @@ fn path<'de, D: Deserializer<'de>>(from: D) -> Result<Vec<(i32, i32)>, D::Error>
     Ok(points.into_iter().map(|Point(x, y)| (x, y)).collect())
 }
 
-/// What kind of line a wall is.
+/// The kind of line that forms a wall.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "snake_case")]
 pub enum WallShape {
-    /// A straight line without ends, from the palette.
+    /// An infinite straight line, from the palette.
     #[default]
     Line,
-    /// Drawn across the stage; its ends go on to the edges.
+    /// A stroke drawn across the stage; its ends extend to the edges.
     Stroke,
-    /// Drawn round some nodes; its ends meet.
+    /// A closed loop drawn around some nodes.
     Lasso,
 }
 

@@ -1,7 +1,8 @@
-//! From the bytes of a file, or from what somebody pasted, to text as everything here reads it.
+//! Normalizes file contents and pasted input into the text form that the rest of the code expects.
 //!
-//! Windows, spreadsheets, mails and chats save the same text in different ways: in UTF-8 with or without a
-//! byte-order mark, in UTF-16, in Windows-1252; with other line ends; with characters that nobody sees.
+//! Windows, spreadsheets, email and chat programs save the same text in different ways: as UTF-8 with or
+//! without a byte-order mark, UTF-16 or Windows-1252; with different line endings; and with invisible
+//! characters.
 //!
 //! ```
 //! use netsplit_scenarios::text;
@@ -12,28 +13,28 @@
 //! assert!(text::decode(b"\x89PNG\r\n\x1a\n\0\0\0\rIHDR\0\0\x02\0\0\0\x01\x40").is_err());
 //! # Ok::<(), text::NotText>(())
 //! ```
-// Own code, since `encoding_rs` brings the tables of all encodings: 105 kB more for the page, compressed.
+// Implemented here because `encoding_rs` includes tables for all encodings, which adds 105 kB (compressed) to the page.
 
 use std::borrow::Cow;
 
 use netsplit_words::say;
 use thiserror::Error;
 
-/// Why bytes are no text.
+/// The reason why bytes cannot be decoded as text.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Error)]
 pub enum NotText {
-    /// A spreadsheet or a document of an office program, or another zip file.
+    /// A spreadsheet, another office document, or any other zip file.
     #[error("{}", say!("this is an office document or another packed file, not text: save it as CSV or as plain text"))]
     Archive,
     /// A PDF.
     #[error("{}", say!("this is a PDF, not text: copy the text out of it, or save it as plain text"))]
     Pdf,
-    /// Pictures, programs and so on.
+    /// Images, executables and other binary data.
     #[error("{}", say!("this is binary data, such as a picture or a program, not text: export it as text"))]
     Binary,
 }
 
-/// The text that these bytes are, whatever program saved them.
+/// Decodes bytes as text, detecting the encoding.
 pub fn decode(bytes: &[u8]) -> Result<Cow<'_, str>, NotText> {
     if bytes.starts_with(b"PK\x03\x04") || bytes.starts_with(b"\xd0\xcf\x11\xe0") {
         return Err(NotText::Archive);
@@ -52,9 +53,9 @@ pub fn decode(bytes: &[u8]) -> Result<Cow<'_, str>, NotText> {
     }
 }
 
-/// A text with `\n` at the end of its lines, and without what was never meant to stand in it: byte-order marks,
-/// zeros and characters without width. A no-break space is a space, as web pages put them into code, but within
-/// double quotes it stays: there it may be part of a title.
+/// Normalizes line endings to `\n` and removes byte-order marks, NUL and zero-width characters. No-break
+/// spaces, which web pages insert into code, become spaces, except within double quotes, where they may be
+/// part of a title.
 pub fn clean(text: &str) -> Cow<'_, str> {
     // A byte-order mark that was once read as Windows-1252 and saved again.
     let text = text.strip_prefix("ï»¿").unwrap_or(text);
@@ -78,20 +79,20 @@ pub fn clean(text: &str) -> Cow<'_, str> {
     Cow::Owned(cleaned)
 }
 
-/// What no text needs: padding, marks of byte order, and what copying leaves between letters. Joiners, which some
-/// scripts need, are not among them.
+/// Whether a character is padding, a byte-order mark or a copy-and-paste artefact. Joiners are excluded,
+/// because some writing systems need them.
 fn is_stray(letter: char) -> bool {
     matches!(letter, '\0' | '\x1a' | '\u{feff}' | '\u{200b}' | '\u{2060}' | '\u{202a}'..='\u{202e}')
 }
 
-/// How UTF-16 orders the two bytes of a unit.
+/// The byte order of UTF-16.
 #[derive(Clone, Copy)]
 enum Order {
     Little,
     Big,
 }
 
-/// The order of UTF-16, if this is any: told by its mark, or by the zeros beside each plain letter.
+/// Detects UTF-16 and its byte order, from the byte-order mark or from the zero byte next to each Latin character.
 fn wide_order(bytes: &[u8]) -> Option<Order> {
     match bytes {
         [0xff, 0xfe, ..] => return Some(Order::Little),
@@ -121,8 +122,8 @@ fn from_utf16(bytes: &[u8], order: Order) -> String {
     char::decode_utf16(units).map(|letter| letter.unwrap_or(char::REPLACEMENT_CHARACTER)).collect()
 }
 
-/// UTF-8, also if a few of its bytes were damaged: then most letters beyond ASCII can still be read. Otherwise
-/// Windows-1252, which has a letter for every byte.
+/// Decodes as UTF-8, tolerating a few damaged bytes as long as most non-ASCII characters are valid. Otherwise
+/// falls back to Windows-1252, which maps every byte to a character.
 fn from_utf8_or_windows(bytes: &[u8]) -> Cow<'_, str> {
     let text = String::from_utf8_lossy(bytes);
     let damaged = text.matches(char::REPLACEMENT_CHARACTER).count();
@@ -132,9 +133,9 @@ fn from_utf8_or_windows(bytes: &[u8]) -> Cow<'_, str> {
     Cow::Owned(bytes.iter().map(|byte| windows(*byte)).collect())
 }
 
-/// A byte of Windows-1252.
+/// Decodes one Windows-1252 byte.
 fn windows(byte: u8) -> char {
-    /// 0x80 to 0x9f; elsewhere it is Latin-1.
+    /// The characters for 0x80 to 0x9f; all other bytes match Latin-1.
     const OWN: [char; 32] = [
         '€', '\u{81}', '‚', 'ƒ', '„', '…', '†', '‡', 'ˆ', '‰', 'Š', '‹', 'Œ', '\u{8d}', 'Ž',
         '\u{8f}', //
@@ -146,7 +147,8 @@ fn windows(byte: u8) -> char {
     }
 }
 
-/// Whether control characters are too many for accidents: more than one in fifty. Zeros at the end are padding.
+/// Whether more than one in fifty characters is a control character, too many to be accidental. Trailing NULs
+/// are padding.
 fn is_binary(text: &str) -> bool {
     let text = text.trim_end_matches(['\0', '\u{1a}']);
     let is_odd =

@@ -1,4 +1,4 @@
-//! Items of a link that mean nothing, in sentences.
+//! Warnings about unrecognized items in a link.
 
 use netsplit_words::say;
 
@@ -7,27 +7,27 @@ use crate::fragment::{Fragment, Source};
 use crate::gallery::nearest_of;
 use crate::link_repair::{ITEMS, is_punctuation};
 
-/// More sentences than this help nobody.
+/// Maximum number of warnings; more would not help.
 const MOST: usize = 3;
 
-/// The item that says which answer is shown. It means nothing to a run, so it stands among the unknown ones.
+/// The item that selects which answer is shown. It does not affect the run, so it is stored with the unknown items.
 const ASK: &str = "ask";
 
 impl Fragment {
-    /// Takes out what the link asks of its run.
+    /// Removes and returns the question that the link asks about its run.
     pub fn take_question(&mut self) -> Option<String> {
         let position = self.unknown.iter().position(|(name, _)| name == ASK)?;
         let question = self.unknown.remove(position).1?;
         Some(question.trim_end_matches(is_punctuation).to_owned())
     }
 
-    /// Lets the link ask something of its run.
+    /// Sets the question that the link asks about its run.
     pub fn ask(&mut self, question: String) {
         self.take_question();
         self.unknown.push((ASK.to_owned(), Some(question)));
     }
 
-    /// A sentence for each item that means nothing here, with the name that it may have been meant to be.
+    /// One warning for each unrecognized item, suggesting the nearest valid name.
     pub fn remarks(&self) -> Vec<String> {
         let means_nothing = |(name, value): &&(String, Option<String>)| {
             (value.is_some() || self.source != Source::Bare) && !is_of_a_tracker(name) && name != ASK
@@ -45,7 +45,7 @@ fn remark(name: &str) -> String {
     )
 }
 
-/// Mails and social networks add these by themselves: they are nobody's slip.
+/// Whether an item is a tracking parameter. Email services and social networks add these, so they are not typos.
 fn is_of_a_tracker(name: &str) -> bool {
     name.starts_with("utm_") || name.ends_with("clid")
 }

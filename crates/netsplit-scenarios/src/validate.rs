@@ -1,5 +1,5 @@
-//! What a document can only get wrong as a whole: names of participants that do not exist, parameters
-//! that the protocol does not have, too much of everything together.
+//! Validation that needs the whole document: references to nonexistent participants, parameters that the
+//! protocol does not have, and limits on totals.
 
 use netsplit_sim::conditions::Condition;
 use netsplit_sim::describe::{About, BadSetting, Settings};
@@ -13,7 +13,7 @@ use crate::limits;
 use crate::registry::{self, Registered};
 use crate::run_record::{Entry, RunRecord};
 
-/// Checks a record that was read, and gives its protocol and the settings to run it with.
+/// Validates a parsed record, and returns its protocol and the settings to run it with.
 pub(crate) fn validate(record: &RunRecord) -> Result<(&'static Registered, Settings), OpenError> {
     let scenario = &record.scenario;
     let protocol = registry::find(&scenario.protocol).ok_or_else(|| unknown_protocol(&scenario.protocol))?;
@@ -110,7 +110,7 @@ fn check_kinds(scenario: &Scenario, about: &About) -> Result<(), OpenError> {
     Ok(())
 }
 
-/// A script names kinds of messages by number.
+/// Checks for unknown message kinds, which the fault schedule refers to by number.
 fn unknown_kind(what: &Intervention, about: &About) -> Option<String> {
     let highest = match (what, what.condition()) {
         (Intervention::ChangeLinks(change), _) => change.kind()?,
@@ -142,7 +142,7 @@ fn bad_regions(entry: &Entry) -> Option<String> {
     })
 }
 
-/// Orders and ways to tamper are numbers of what the protocol describes.
+/// Checks the numbers of orders and tampering methods against the protocol's description.
 fn check_described(record: &RunRecord, about: &About) -> Result<(), OpenError> {
     for (index, entry) in record.script.iter().enumerate() {
         let (number, described, called, place) = match entry.what {

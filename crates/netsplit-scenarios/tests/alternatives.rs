@@ -16,7 +16,7 @@ fn named(record: &RunRecord, title: &str) -> Alternative {
     all.into_iter().find(|other| other.title == title).unwrap_or_else(|| panic!("{title} among {titles:?}"))
 }
 
-/// Raft, Multi-Paxos and a text answer the same five of six requests behind the same wall.
+/// Raft, Multi-Paxos and a script serve the same five of six requests behind the same wall.
 #[test]
 fn three_protocols_serve_the_same_clients_under_the_same_wall() {
     let raft = record("raft/minority-leader");

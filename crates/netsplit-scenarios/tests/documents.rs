@@ -1,4 +1,4 @@
-//! What a document may say, and what it is told when it says something else.
+//! Tests which documents are valid, and the error messages for invalid ones.
 
 use std::collections::BTreeSet;
 use std::path::Path;
@@ -27,15 +27,15 @@ proptest! {
     }
 }
 
-/// The frozen defaults, and below them the digest of each part: links out in the world rely on these, so parts are added
-/// and never changed.
+/// The frozen defaults, and the file with the digest of each part. Published links rely on them, so parts may
+/// be added but never changed.
 const DEFAULTS: [&str; 2] = ["defaults/1.json", "defaults/1.digests"];
 
 fn read(file: &str) -> String {
     fs::read_to_string(Path::new(env!("CARGO_MANIFEST_DIR")).join(file)).expect("it is committed")
 }
 
-/// What each part is called, and a digest of it.
+/// The name and digest of each part.
 fn parts(defaults: &str) -> Vec<String> {
     let defaults: Value = serde_json::from_str(defaults).expect("the defaults are JSON");
     let protocols = defaults["params"].as_object().expect("by protocol");
@@ -97,7 +97,7 @@ fn a_document_with_every_field_has_them_all_written() {
     }
 }
 
-/// A document with these fields is refused with a sentence that holds this.
+/// Asserts that the document is rejected with a message that contains `part`.
 fn refuses(document: &str, part: &str) {
     let error = RunRecord::from_json(document).err().unwrap_or_else(|| panic!("{document} was read"));
     let sentence = error.to_string();
@@ -156,7 +156,7 @@ fn times_may_be_written_as_people_do() {
     refuses(r#"{"disk": {"constant": "soon"}}"#, "disk.constant must be a whole number of nanoseconds");
 }
 
-/// Programs can put together what no document can say; it is refused by the same sentence.
+/// Code can construct records that no document can express. They are rejected with the same message.
 #[test]
 fn a_write_of_nothing_is_refused() {
     let nothing = Operation { value: Absent, ..Operation::write(0, 1) };

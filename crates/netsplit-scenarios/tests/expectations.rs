@@ -1,11 +1,11 @@
-//! Every kind of expectation can be met and can be missed, and then says what was found.
+//! Every kind of expectation can pass and can fail, and a failure reports what was found.
 
 use netsplit_scenarios::expect::check;
 use netsplit_scenarios::gallery::find;
 use netsplit_scenarios::open::open;
 use netsplit_scenarios::run_record::RunRecord;
 
-/// The minority leader, with one expectation written as in a document.
+/// The minority-leader scenario, with one expectation in document syntax.
 fn with_expectation(expectation: &str) -> RunRecord {
     let mut record = find("raft/minority-leader").expect("it is there").record().expect("it opens");
     let document = format!(r#"{{"clients": [{{}}, {{}}], "expect": [{expectation}]}}"#);

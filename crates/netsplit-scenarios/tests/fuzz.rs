@@ -1,4 +1,4 @@
-//! The decoder survives anything: it opens a run or says in one sentence why not.
+//! The decoder survives any input: it either opens a run or returns a one-sentence error.
 
 use std::thread;
 
@@ -12,7 +12,7 @@ use netsplit_sim::random::{Draw, Purpose, Stream};
 use rand::RngExt;
 use rand::seq::IndexedRandom;
 
-/// Pieces that a mutation puts into a document.
+/// Snippets that a mutation inserts into a document.
 const PIECES: [&str; 24] = [
     "0",
     "-1",
@@ -44,7 +44,7 @@ fn one_of<'a, T>(items: &'a [T], random: &mut Draw) -> &'a T {
     items.choose(random).expect("there are some")
 }
 
-/// Replaces, removes, doubles or inserts a stretch of the text, at its punctuation.
+/// Replaces, removes, duplicates or inserts a span of the text, at punctuation boundaries.
 fn mutate(text: &str, random: &mut Draw) -> String {
     let joints: Vec<usize> =
         text.char_indices().filter(|(_, letter)| "{}[],:\"".contains(*letter)).map(|(at, _)| at).collect();
@@ -85,7 +85,7 @@ fn spoil_letters(link: &str, random: &mut Draw) -> String {
     letters.into_iter().collect()
 }
 
-/// One hostile link, or a good one with a hostile second run beside it.
+/// A malicious link, or a valid one with a malicious second run.
 fn hostile_pair(documents: &[String], links: &[String], random: &mut Draw) -> String {
     let link = hostile(documents, links, random);
     match (random.random_range(0..4), link.strip_prefix("s=").or(link.strip_prefix("#s="))) {
@@ -94,7 +94,7 @@ fn hostile_pair(documents: &[String], links: &[String], random: &mut Draw) -> St
     }
 }
 
-/// One hostile link: noise, noise in a fitting envelope, a spoilt link, a spoilt document in a fitting envelope.
+/// A malicious link: noise, noise in a valid envelope, a corrupted link, or a corrupted document in a valid envelope.
 fn hostile(documents: &[String], links: &[String], random: &mut Draw) -> String {
     match random.random_range(0..8) {
         0 => String::from_utf8_lossy(&random_bytes(random)).into_owned(),
@@ -113,14 +113,14 @@ fn hostile(documents: &[String], links: &[String], random: &mut Draw) -> String 
     }
 }
 
-/// Opening is not all: what was let in must not stop the kernel either.
+/// An accepted record must not only open, but also run without bringing down the kernel.
 fn run_a_little(record: &RunRecord) {
     if let Ok(mut run) = open(record) {
         let _ = run.run_until(run.until(), 100);
     }
 }
 
-/// Each part has luck of its own, so that the links are the same on any number of cores.
+/// Each part has its own random stream, so that the links do not depend on the number of cores.
 const PARTS: u64 = 8;
 const LINKS_IN_A_PART: u64 = 12_500;
 
@@ -147,7 +147,7 @@ fn hostile_links_are_opened_or_refused_by_a_sentence() {
     assert!((1..99).contains(&percent), "{percent} % let in: the mutations are too weak or too strong");
 }
 
-/// How many links of a part are opened; the others are refused by a sentence.
+/// Counts the links in one part that open. The others must be rejected with a one-sentence error.
 fn let_in_of(documents: &[String], links: &[String], mut random: Draw) -> u64 {
     let mut let_in = 0;
     for _ in 0..scaled(LINKS_IN_A_PART) {

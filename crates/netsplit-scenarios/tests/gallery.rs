@@ -1,4 +1,4 @@
-//! The gallery's stories come true, are told well, and are written down in full.
+//! The gallery's scenarios meet their expectations, are described well, and spell out every field.
 
 use std::fs;
 use std::path::{Path, PathBuf};
@@ -12,7 +12,7 @@ use netsplit_sim::describe::ParamValue;
 use netsplit_sim::intervention::Intervention;
 use netsplit_sim::run::Progress;
 
-/// The stories that the page promises.
+/// The scenarios that the page must offer.
 const PROMISED: [&str; 21] = [
     "playground",
     "first-election",
@@ -46,7 +46,7 @@ fn file_of(item: &GalleryItem) -> PathBuf {
     Path::new(env!("CARGO_MANIFEST_DIR")).join("gallery").join(format!("{}.json", item.path))
 }
 
-/// What a changed record no longer shows of what the story promises.
+/// The scenario's expectations that a modified record no longer meets.
 fn unmet(record: &RunRecord) -> Vec<String> {
     check(record).err().into_iter().flatten().map(|unmet| unmet.to_string()).collect()
 }
@@ -121,7 +121,7 @@ fn a_message_takes_about_a_second_at_the_opening_speed() {
     }
 }
 
-/// Five real seconds.
+/// Five seconds of real time.
 const SOON: u64 = 5_000_000_000;
 
 #[test]

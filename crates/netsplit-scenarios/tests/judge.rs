@@ -1,4 +1,4 @@
-//! What a run's clients saw is handed to the checkers as they saw it.
+//! The checkers receive exactly the history that a run's clients observed.
 
 use std::collections::BTreeSet;
 

@@ -1,5 +1,5 @@
-//! Reading lessons from Markdown, as the build does it: what is wrong is told with its line, and nothing but
-//! values comes out.
+//! Tests the build's Markdown parser for lessons: errors are reported with their line, and the output
+//! contains only plain values.
 
 #[path = "../src/lesson/markdown/mod.rs"]
 mod markdown;

@@ -1,4 +1,4 @@
-//! Links that went through mail, chat, HTML, forms and other programs open the run that was meant.
+//! Links that passed through email, chat, HTML, forms and other programs still open the intended run.
 
 use netsplit_scenarios::fragment::{Fragment, parse_fragment};
 use netsplit_scenarios::gallery;
@@ -8,7 +8,7 @@ use netsplit_scenarios::links_in_text::{Part, first_link, parts};
 
 const PAGE: &str = "https://course.example/netsplit/?theme=dark";
 
-/// A scenario of the gallery at a moment, and a whole run as the solution of a goal.
+/// A link to a gallery scenario at a given time, and a link with a complete run as the solution to a goal.
 fn links() -> [String; 2] {
     let mut record = gallery::find("raft/playground").expect("it is there").record().expect("it opens");
     record.scenario.title = "A run of my own".to_owned();
@@ -38,7 +38,7 @@ fn escaped(text: &str) -> String {
         .collect()
 }
 
-/// Broken hard after so many characters, as mails do.
+/// Hard-wraps text after `width` characters, as email programs do.
 fn wrapped(text: &str, width: usize, between: &str) -> String {
     let letters: Vec<char> = text.chars().collect();
     letters.chunks(width).map(|line| line.iter().collect::<String>()).collect::<Vec<_>>().join(between)
@@ -76,7 +76,7 @@ fn a_fragment_opens_however_it_was_escaped() {
         {
             let mut passed_on = [fragment, behind].concat();
             let mut meant = meant(&link);
-            // An id may end in a full stop; only in a sentence is it known to be none of it.
+            // An id may end in a full stop. Only within a sentence is the stop known not to be part of it.
             if meant.student.take().is_some() {
                 passed_on = passed_on.replace("&student=ada", "");
             }

@@ -1,4 +1,4 @@
-//! What is shared opens again, and what is no link is refused by a sentence.
+//! Shared links open again, and invalid links are rejected with a one-sentence error.
 
 use netsplit_scenarios::error::{LinkError, OpenError};
 use netsplit_scenarios::fingerprint::Fingerprint;
@@ -25,7 +25,7 @@ fn link_to(record: &RunRecord) -> String {
     share(record, &Position::default(), &[]).to_string()
 }
 
-/// A payload with a fitting checksum around anything.
+/// Wraps arbitrary bytes in a payload with a valid checksum.
 fn sealed(codec: &str, bytes: &[u8]) -> String {
     let payload = data_encoding::BASE64URL_NOPAD.encode(bytes);
     format!("#s={codec}.{payload}.{:08x}", crc32fast::hash(payload.as_bytes()))

@@ -1,4 +1,4 @@
-//! The integration tests of documents, links and the gallery, as one program.
+//! The integration tests for documents, links and the gallery, as one binary.
 
 mod alternatives;
 mod common;

@@ -1,4 +1,4 @@
-//! Entries of the script that are left out of the run for a while.
+//! Muted entries of the fault schedule, which are temporarily excluded from the run.
 
 use netsplit_scenarios::open::open;
 use netsplit_scenarios::run_record::{Entry, RunRecord};

@@ -1,4 +1,4 @@
-//! Random fault profiles: the same choices give the same faults, and every list of them is a script.
+//! Random fault profiles: the same options give the same faults, and the result is always a valid fault schedule.
 
 use std::collections::BTreeSet;
 
@@ -34,7 +34,7 @@ fn faults(profile: &FaultProfile) -> Vec<Entry> {
     expand(profile, &Ground::of(&record("raft/first-election")))
 }
 
-/// The kind of fault that an entry begins.
+/// The kind of fault that an entry starts.
 fn begun(what: &Intervention, fresh: &RunRecord) -> Option<FaultKind> {
     let normal = &fresh.scenario.network.link;
     Some(match what {
@@ -154,13 +154,13 @@ fn a_profile_that_does_not_heal_leaves_something_wrong() {
     assert!(wrong >= 15, "{wrong} of 20");
 }
 
-/// What is still wrong.
+/// Describes the faults that are still active.
 fn unhealed(run: &dyn Run) -> Vec<String> {
     let everyone: Vec<NodeId> = run.topology().everyone().collect();
     let down = everyone.iter().filter(|id| run.status(**id) != Status::Up).map(|id| format!("{id} is down"));
     let skewed = everyone.iter().filter(|id| {
         let (reads, drift) = run.clock(**id);
-        // Drift may have left an offset behind; what was set wrong is set right.
+        // Drift may leave a residual offset; explicit offsets are reverted.
         drift != 0 || reads.0.abs_diff(run.now().0 as i64) > 100_000_000
     });
     let skewed = skewed.map(|id| format!("the clock of {id} is off"));

@@ -1,4 +1,4 @@
-//! Scenarios whose protocol is a text: what the text decides about them, and which of its lines ran.
+//! Scenarios with a scripted protocol: what the script determines about them, and which of its lines ran.
 
 use netsplit_checkers::model::Model;
 use netsplit_scenarios::code::{self, LineSearch};

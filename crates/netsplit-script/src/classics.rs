@@ -1,18 +1,18 @@
-//! Protocols that every course has, each as a page of text. To add one, add its file to `classics/`.
+//! Textbook protocols, each a one-page script. To add one, add its file to `classics/`.
 
 use std::borrow::Cow;
 
-/// A name, and what gives the text.
+/// A name and its source code.
 type Classic = (&'static str, &'static str);
 
 include!(concat!(env!("OUT_DIR"), "/classics.rs"));
 
-/// The names of all of them.
+/// The names of all classics.
 pub fn names() -> impl Iterator<Item = &'static str> {
     CLASSICS.iter().map(|(name, _)| *name)
 }
 
-/// The text that is called so: `lease-lock`, or `lease-lock FENCED=false` with other values of its constants.
+/// The source code of a classic: `lease-lock`, or `lease-lock FENCED=false` to override constants.
 pub fn text(called: &str) -> Option<Cow<'static, str>> {
     let mut words = called.split_whitespace();
     let name = words.next()?;
@@ -26,7 +26,7 @@ pub fn text(called: &str) -> Option<Cow<'static, str>> {
     })
 }
 
-/// The names of those that answer clients.
+/// The names of the classics that serve clients.
 pub fn that_answer() -> impl Iterator<Item = &'static str> {
     CLASSICS.iter().filter(|(_, text)| text.contains("fn on_request(")).map(|(name, _)| *name)
 }

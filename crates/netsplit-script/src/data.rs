@@ -1,4 +1,4 @@
-//! What a server knows and what a message carries: numbers, texts, true and false, lists and maps of these.
+//! The values in server state and messages: numbers, strings, booleans, and lists and maps of these.
 
 use std::fmt;
 use std::mem::size_of;
@@ -8,20 +8,21 @@ use netsplit_sim::footprint::Footprint;
 use netsplit_words::say;
 use rhai::{Array, Dynamic, DynamicReadLock, ImmutableString, Map};
 
-/// A plain value. It holds no function and shares nothing, so that a copy is a copy and equal values have equal digests.
+/// A plain value. It contains no functions and no shared references, so copies are independent and equal
+/// values have equal digests.
 #[derive(Clone, Debug, Default)]
 pub struct Data(Dynamic);
 
-/// How much a value may hold: texts count by their bytes, everything else as eight.
+/// Maximum size of a value, in bytes. Strings count by their length, everything else as eight bytes.
 const MOST: usize = 65_536;
 
 impl Data {
-    /// An empty map, in which a server's state begins.
+    /// An empty map, which is a server's initial state.
     pub fn map() -> Self {
         Self(Dynamic::from_map(Map::new()))
     }
 
-    /// Takes a value of a script, unless it holds something that is no plain data, or too much; then the reason.
+    /// Wraps a script value. Returns an error message if the value is not plain data or is too large.
     pub fn new(mut value: Dynamic) -> Result<Self, String> {
         let size = flatten(&mut value)?;
         if size > MOST {
@@ -30,34 +31,34 @@ impl Data {
         Ok(Self(value))
     }
 
-    /// The value as scripts use it.
+    /// Borrows the underlying Rhai value.
     pub fn value(&self) -> &Dynamic {
         &self.0
     }
 
-    /// The value, for a script to go on with.
+    /// Unwraps the Rhai value, to pass it to a script.
     pub fn into_value(self) -> Dynamic {
         self.0
     }
 
-    /// What a map holds under this name.
+    /// The value of this key in a map.
     pub fn get(&self, name: &str) -> Option<Self> {
         self.0.as_map_ref().ok()?.get(name).cloned().map(Self)
     }
 
-    /// Whether a map holds this value under this name.
+    /// Whether a map has this value under this key.
     pub fn has(&self, name: &str, value: &Self) -> bool {
         self.0.as_map_ref().is_ok_and(|map| map.get(name).is_some_and(|held| equal(held, &value.0)))
     }
 
-    /// Sets what a map holds under this name.
+    /// Sets the value of this key in a map.
     pub fn set(&mut self, name: &str, value: Self) {
         if let Ok(mut map) = self.0.as_map_mut() {
             map.insert(name.into(), value.0);
         }
     }
 
-    /// The names in a map, in order.
+    /// The keys of a map, in order.
     pub fn names(&self) -> Vec<String> {
         self.0.as_map_ref().map_or_else(|_| Vec::new(), |map| map.keys().map(ToString::to_string).collect())
     }
@@ -67,12 +68,12 @@ impl Data {
         self.0.as_array_ref().ok().map(|items| items.iter().cloned().map(Self).collect())
     }
 
-    /// A text, if it is one.
+    /// The value as a string, if it is one.
     pub fn text(&self) -> Option<String> {
         self.0.as_immutable_string_ref().ok().map(|text| text.to_string())
     }
 
-    /// About how many bytes it takes on the wire, the same on every machine.
+    /// The approximate size on the wire in bytes, which is the same on every machine.
     pub fn size(&self) -> usize {
         size(&self.0)
     }
@@ -96,7 +97,7 @@ impl From<String> for Data {
 }
 
 impl FromIterator<Data> for Data {
-    /// A list.
+    /// Collects the items into a list.
     fn from_iter<T: IntoIterator<Item = Self>>(items: T) -> Self {
         Self(Dynamic::from_array(items.into_iter().map(Self::into_value).collect()))
     }
@@ -114,7 +115,7 @@ fn size(value: &Dynamic) -> usize {
     }
 }
 
-/// Replaces what is shared by a copy of its own, and returns about how many bytes there are.
+/// Replaces shared values with owned copies, and returns the approximate size in bytes.
 fn flatten(value: &mut Dynamic) -> Result<usize, String> {
     if value.is_shared() {
         *value = std::mem::take(value).flatten();
@@ -142,7 +143,7 @@ fn flatten(value: &mut Dynamic) -> Result<usize, String> {
     Err(say!("a server can remember and send numbers, texts, lists and maps, but not {kind}", kind))
 }
 
-/// Each kind of value has a number, which is digested.
+/// Each type of value has a numeric tag, which is part of the digest.
 impl Encode for Data {
     fn encode(&self, out: &mut Encoder) {
         encode(&self.0, out);
@@ -207,7 +208,7 @@ impl PartialEq for Data {
     }
 }
 
-/// Whether no script can tell two plain values apart. The language lets it put a tag on any value.
+/// Whether two plain values are indistinguishable to a script. Rhai lets a script set a tag on any value.
 fn equal(one: &Dynamic, other: &Dynamic) -> bool {
     if one.tag() != other.tag() {
         false
@@ -234,7 +235,7 @@ fn both<'a, T: Clone + 'static>(
     Some((one.read_lock()?, other.read_lock()?))
 }
 
-/// As people write it: `[1, 2]`, `term 3, vote 2`.
+/// Formats the value for display: `[1, 2]`, `term 3, vote 2`.
 impl fmt::Display for Data {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         show(&self.0, f)

@@ -1,5 +1,5 @@
-//! `==`, `!=` and `contains` of lists and maps. They answer as those of the language do, which look the operator up anew
-//! for every item, and so take most of the time of a text that compares logs.
+//! Faster `==`, `!=` and `contains` for lists and maps. They give the same results as Rhai's built-ins, which
+//! look up the operator for every item and so dominate the run time of a script that compares logs.
 
 use rhai::{Array, Dynamic, Engine, EvalAltResult, Map, NativeCallContext};
 

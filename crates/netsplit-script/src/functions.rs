@@ -1,4 +1,4 @@
-//! The functions and variables that a script has besides those of the language.
+//! The functions and variables available to scripts in addition to Rhai's built-ins.
 
 use std::cell::RefCell;
 use std::collections::BTreeMap;
@@ -14,13 +14,13 @@ use crate::data::Data;
 use crate::names::Names;
 use crate::turn::{Effect, Reply, Turn};
 
-/// What the functions share while a handler runs.
+/// The state that these functions share while a handler runs.
 #[derive(Default)]
 pub(crate) struct Running {
     pub(crate) names: Rc<Names>,
-    /// What stands outside of functions in the text.
+    /// The script's top-level definitions.
     pub(crate) constants: BTreeMap<String, Dynamic>,
-    /// The moment; without one nothing can be done, only looked at.
+    /// The current handler's context. Without one, the script can read but cannot cause effects.
     pub(crate) turn: Option<Turn>,
     pub(crate) effects: Vec<Effect>,
     pub(crate) drew: bool,
@@ -29,14 +29,14 @@ pub(crate) struct Running {
 type Shared = Rc<RefCell<Running>>;
 type Done<T = ()> = Result<T, Box<EvalAltResult>>;
 
-/// One handler does at most so much.
+/// Maximum number of effects per handler call.
 const EFFECTS: usize = 500;
-/// Nobody sends any more while so much is under way.
+/// Sending fails while more than this many messages and timers are pending.
 const UNDER_WAY: usize = 20_000;
-/// A timer runs for at most a minute.
+/// Maximum timer duration: one minute, in milliseconds.
 const LONGEST: INT = 60_000;
 
-/// Gives the language what a server can do and see.
+/// Registers the functions and variables available to a server.
 pub(crate) fn register(engine: &mut Engine, running: &Shared) {
     sending(engine, running);
     timers(engine, running);
@@ -51,7 +51,7 @@ pub(crate) fn number_of(id: NodeId) -> INT {
     INT::from(id.index()) + 1
 }
 
-/// The position of whoever has this number, if it can be one: scripts may come up with any.
+/// Converts a script's 1-based number to an index, if it is in range. Scripts may pass any number.
 pub fn index_of(number: INT) -> Option<u16> {
     number.checked_sub(1).and_then(|index| u16::try_from(index).ok())
 }
@@ -233,12 +233,12 @@ fn answering(engine: &mut Engine, running: &Shared) {
     });
 }
 
-/// `me`, `servers`, `others`, `majority`, `now`, and the constants of the text.
+/// `me`, `servers`, `others`, `majority`, `now`, and the script's constants.
 fn variables(engine: &mut Engine, running: &Shared) {
     let shared = Rc::clone(running);
     #[expect(deprecated, reason = "marked so because it may change, and the version is pinned")]
     engine.on_var(move |name, index, _| {
-        // The others have a place among the function's own variables.
+        // A nonzero index refers to one of the function's local variables.
         if index > 0 {
             return Ok(None);
         }

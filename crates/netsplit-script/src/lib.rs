@@ -1,5 +1,5 @@
-//! Protocols as a page of text. A script is a few functions in [Rhai](https://rhai.rs): what a server does when it starts,
-//! when a message arrives and when a timer ends.
+//! Protocols as one-page scripts. A script is a few functions in [Rhai](https://rhai.rs) that define what a
+//! server does when it starts, when a message arrives and when a timer fires.
 //!
 //! ```
 //! use netsplit_script::Script;
@@ -16,21 +16,21 @@
 //! assert_eq!((script.names().messages.len(), script.names().timers.len()), (1, 1));
 //! ```
 //!
-//! | concept | room |
+//! | concept | module |
 //! |---|---|
-//! | a text that was understood, and running its handlers | [`script`] |
-//! | what a text names: messages, timers, roles, sentences, properties | [`names`] |
-//! | the functions and variables a script has | [`functions`] |
-//! | what a server knows and a message carries | [`data`] |
-//! | what a handler is told, and what it wants done | [`turn`] |
-//! | what must always or never be, or must be again and again | [`property`] |
-//! | which lines an event runs | [`lines`] |
-//! | what is wrong with a text, and where | [`mistake`] |
-//! | what it says while it cannot run | [`text`] |
-//! | protocols that every course has | [`classics`] |
+//! | compiling a script and running its handlers | [`script`] |
+//! | a script's names: messages, timers, roles, sentences, properties | [`names`] |
+//! | the functions and variables available to scripts | [`functions`] |
+//! | the values in server state and messages | [`data`] |
+//! | a handler's context and effects | [`turn`] |
+//! | properties that must hold always, never or repeatedly | [`property`] |
+//! | the lines that an event executes | [`lines`] |
+//! | errors in a script, with their location | [`mistake`] |
+//! | information available even if the script cannot run | [`text`] |
+//! | textbook protocols | [`classics`] |
 //!
-//! Nothing here knows how time passes or what the network does: a handler gets plain data and gives plain data back, so the
-//! same text does the same on every machine.
+//! This crate knows nothing about time or the network. A handler takes plain data and returns plain data, so
+//! a script behaves the same on every machine.
 #![warn(missing_docs)]
 
 pub mod classics;

@@ -1,4 +1,4 @@
-//! Which lines of a text run. Noting them takes time, so it is done only for events that somebody looks at.
+//! Traces which lines of a script execute. Tracing is slow, so it is enabled only for events that the user inspects.
 
 use std::cell::RefCell;
 use std::collections::BTreeSet;
@@ -7,11 +7,11 @@ use rhai::Engine;
 use rhai::debugger::DebuggerCommand;
 
 thread_local! {
-    /// The lines so far, while they are noted.
+    /// The lines executed so far; `None` unless tracing is on.
     static NOTED: RefCell<Option<BTreeSet<usize>>> = const { RefCell::new(None) };
 }
 
-/// The lines, from one, that handlers of any server run while `what` goes on.
+/// The 1-based lines that the handlers of any server execute during `what`.
 pub fn run_by(what: impl FnOnce()) -> BTreeSet<usize> {
     NOTED.set(Some(BTreeSet::new()));
     what();
@@ -22,7 +22,7 @@ pub(crate) fn are_noted() -> bool {
     NOTED.with_borrow(Option::is_some)
 }
 
-/// The engine, which from now on notes each line that it comes to.
+/// Makes the engine record each line that it executes.
 pub(crate) fn noting(mut engine: Engine) -> Engine {
     #[expect(deprecated, reason = "marked so because it may change, and the version is pinned")]
     engine.register_debugger(

@@ -1,30 +1,30 @@
-//! What is wrong with a text, and where.
+//! Errors in a script, with their location.
 
 use std::fmt;
 
 use netsplit_words::say;
 use rhai::{EvalAltResult, ParseError, Position};
 
-/// A mistake in a script, found when it was read or when it ran.
+/// A compile-time or run-time error in a script.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Mistake {
-    /// The line, from one; zero if nobody knows.
+    /// The 1-based line; zero if unknown.
     pub line: u16,
-    /// The column, from one; zero if nobody knows.
+    /// The 1-based column; zero if unknown.
     pub column: u16,
-    /// What is wrong, in a sentence without an end.
+    /// The error message, without a final full stop.
     pub what: String,
 }
 
 impl Mistake {
-    /// At this place.
+    /// An error at this position.
     pub(crate) fn at(position: Position, what: String) -> Self {
         let number = |found: Option<usize>| found.and_then(|found| u16::try_from(found).ok()).unwrap_or(0);
         Self { line: number(position.line()), column: number(position.position()), what }
     }
 }
 
-/// Where a mistake is that was told in words, in whatever language: line and column stand before everything else.
+/// Extracts the line and column from a formatted error. They come first in every language.
 pub fn place_in(told: &str) -> Option<(usize, usize)> {
     let (place, _) = told.split_once(':')?;
     let mut numbers =
@@ -45,12 +45,12 @@ impl fmt::Display for Mistake {
 }
 
 impl Mistake {
-    /// What could not be read in this text.
+    /// Converts a parse error in this source code.
     pub(crate) fn in_reading(text: &str, error: &ParseError) -> Self {
         let position = error.position();
         let line = position.line().and_then(|line| text.lines().nth(line - 1)).unwrap_or_default();
         let rest: String = line.chars().skip(position.position().unwrap_or(1) - 1).collect();
-        // As other languages have it.
+        // Arrow function syntax from other languages.
         if rest.starts_with("=>") {
             return Self::at(
                 position,
@@ -61,7 +61,7 @@ impl Mistake {
     }
 }
 
-/// What went wrong while it ran: the innermost call knows the place.
+/// Converts a run-time error. The innermost call has the position.
 impl From<Box<EvalAltResult>> for Mistake {
     fn from(error: Box<EvalAltResult>) -> Self {
         use EvalAltResult as Error;
@@ -96,7 +96,7 @@ impl From<Box<EvalAltResult>> for Mistake {
     }
 }
 
-/// Of `Unknown property 'length' - a getter is not registered for type 'array'`, what helps.
+/// Turns `Unknown property 'length' - a getter is not registered for type 'array'` into a helpful message.
 fn no_such_field(said: &str) -> String {
     match said.split('\'').nth(1).unwrap_or_default() {
         "length" | "size" | "count" => say!("how many there are is written len()").to_owned(),
@@ -104,14 +104,14 @@ fn no_such_field(said: &str) -> String {
     }
 }
 
-/// `max (i64, ())` as people write it.
+/// Rewrites a signature such as `max (i64, ())` with readable type names.
 fn signature(name: &str) -> String {
     let words =
         [("i64", "number"), ("&str | ImmutableString | String", "text"), ("&str", "text"), ("()", "nothing")];
     words.iter().fold(name.to_owned(), |name, (from, to)| name.replace(from, to))
 }
 
-/// A message of the language as the rest of a sentence.
+/// Reformats a Rhai error message so that it can continue a sentence.
 fn plain(message: &str) -> String {
     let mut letters = message.trim_end_matches('.').chars();
     letters.next().map_or_else(String::new, |first| first.to_lowercase().chain(letters).collect())

@@ -1,6 +1,6 @@
-//! What a text names: kinds of messages, timers, roles, sentences, fields of the state, and properties.
+//! The names that a script uses: message kinds, timers, roles, sentences, state fields and properties.
 //!
-//! They are read off the text before anything runs, so that a run has a fixed list of each.
+//! They are extracted from the source code before anything runs, so that a run has a fixed list of each.
 
 use std::collections::BTreeMap;
 
@@ -12,25 +12,25 @@ use crate::mistake::Mistake;
 use crate::property::{Expected, Property};
 use crate::text::{comment, line_of, quoted, title_of};
 
-/// At most so many of each.
+/// Maximum number of names of each kind.
 const MOST: usize = 200;
-/// The constant that names the fields which a server keeps on its disk.
+/// The constant that lists the fields a server stores on disk.
 const ON_DISK: &str = "ON_DISK";
-/// The constant that says what clients use.
+/// The constant that declares the model offered to clients.
 const MODEL: &str = "MODEL";
-/// What clients can use, and what they ask it for. The first is meant if the text says nothing.
+/// The available models, with the operations of each. The first is the default.
 const MODELS: [(&str, &[Function]); 3] = [
     ("register", &[Function::Read, Function::Write]),
     ("cas-register", &[Function::Read, Function::Write, Function::Cas]),
     ("counter", &[Function::Read, Function::Add]),
 ];
 
-/// The names in a text, in the order in which they stand there. Positions here are the numbers that effects carry.
+/// The names in a script, in source order. Effects refer to names by their index here.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Names {
-    /// What it is called: `Lamport's clock`.
+    /// The script's title: `Lamport's clock`.
     pub title: String,
-    /// The comment that the text begins with.
+    /// The script's leading comment.
     pub summary: String,
     /// Kinds of messages.
     pub messages: Vec<String>,
@@ -38,22 +38,22 @@ pub struct Names {
     pub timers: Vec<String>,
     /// Roles of a server, the values of `this.role`.
     pub roles: Vec<String>,
-    /// What `say` says, with `{node}`, `{n}`, `{key}` and `{value}` for what follows it.
+    /// The templates passed to `say`, with `{node}`, `{n}`, `{key}` and `{value}` as placeholders for the arguments.
     pub sentences: Vec<String>,
     /// Fields of a server's state.
     pub fields: Vec<String>,
-    /// Those that survive a crash.
+    /// The fields that survive a crash.
     pub on_disk: Vec<String>,
-    /// What must always or never be, or be again and again.
+    /// Properties that must hold always, never or repeatedly.
     pub properties: Vec<Property>,
-    /// What clients use, by the name of its consistency model: `register`.
+    /// The name of the consistency model offered to clients: `register`.
     pub model: &'static str,
-    /// What clients can ask for.
+    /// The operations that clients can request.
     pub functions: &'static [Function],
 }
 
 impl Names {
-    /// Reads them off a text and the constants that it sets.
+    /// Extracts the names from a script and its constants.
     pub(crate) fn of(text: &str, ast: &AST, constants: &BTreeMap<String, Dynamic>) -> Result<Self, Mistake> {
         let (summary, on_disk) = (comment(text.lines()), constants.get(ON_DISK).map_or_else(Vec::new, texts));
         let (model, functions) = model(text, constants.get(MODEL))?;
@@ -63,7 +63,7 @@ impl Names {
             found.extend(find(path));
             true
         });
-        // Functions come in an order that means nothing.
+        // The walk visits functions in arbitrary order.
         found.sort_by_key(|found| (found.at.line(), found.at.position()));
         found.iter().try_for_each(|found| names.take(found))?;
         if let Some(name) = names.on_disk.iter().find(|name| !names.fields.contains(*name)) {
@@ -77,7 +77,7 @@ impl Names {
         Ok(names)
     }
 
-    /// Whether something must be true again and again.
+    /// Whether any property must hold repeatedly.
     pub fn expects_again(&self) -> bool {
         self.properties.iter().any(|property| property.expected == Expected::Eventually)
     }
@@ -103,7 +103,7 @@ impl Names {
         if found.function == "say" { check_sentence(name, found.values, found.at) } else { Ok(()) }
     }
 
-    /// Whatever is sent or started needs a function that it leads to.
+    /// Checks that every message and timer has a handler.
     fn check_handlers(&mut self, text: &str, functions: &[ScriptFnMetadata<'_>]) -> Result<(), Mistake> {
         let arity =
             |name: &str| functions.iter().find(|function| function.name == name).map(|f| f.params.len());
@@ -129,7 +129,7 @@ impl Names {
     }
 }
 
-/// What clients use, and what they ask it for.
+/// The model offered to clients, with its operations.
 fn model(text: &str, named: Option<&Dynamic>) -> Result<(&'static str, &'static [Function]), Mistake> {
     let Some(name) = named.map(ToString::to_string) else { return Ok(MODELS[0]) };
     MODELS.into_iter().find(|(known, _)| *known == name).ok_or_else(|| {
@@ -141,7 +141,7 @@ fn model(text: &str, named: Option<&Dynamic>) -> Result<(&'static str, &'static 
     })
 }
 
-/// The texts in a list, each once.
+/// The strings in a list, without duplicates.
 fn texts(list: &Dynamic) -> Vec<String> {
     let mut texts = Vec::new();
     for text in list.as_array_ref().iter().flat_map(|items| items.iter()).map(ToString::to_string) {
@@ -152,18 +152,18 @@ fn texts(list: &Dynamic) -> Vec<String> {
     texts
 }
 
-/// A name, and where it stands.
+/// A name and its position in the source code.
 struct Found {
     at: Position,
-    /// The function that is given the name; `field` and `role` for what is set.
+    /// The function that the name is passed to; `field` or `role` for assignments.
     function: &'static str,
-    /// Nothing if something else stands there.
+    /// `None` if the argument is not a string literal.
     name: Option<String>,
-    /// How many more values the function is given.
+    /// The number of arguments after the name.
     values: usize,
 }
 
-/// Looks at one place of the text; the last of the path is there, and the others are around it.
+/// Looks for a name in one AST node. That node is the last in `path`; the others are its ancestors.
 fn find(path: &[ASTNode<'_>]) -> Option<Found> {
     let found = |at: &Position, function, name: &str| {
         Some(Found { at: *at, function, name: Some(name.to_owned()), values: 0 })
@@ -190,7 +190,7 @@ fn find_call(call: &FnCallExpr, at: Position) -> Option<Found> {
     })
 }
 
-/// `term` of `this.term` and of `this.term.x`.
+/// Extracts `term` from `this.term` or `this.term.x`.
 fn field(expression: &Expr) -> Option<&str> {
     match expression {
         Expr::Dot(both, ..) | Expr::Index(both, ..) => match (&both.lhs, &both.rhs) {
@@ -205,7 +205,7 @@ fn field(expression: &Expr) -> Option<&str> {
     }
 }
 
-/// Whether a text stands in what `this.role` becomes.
+/// Whether a string literal is part of an assignment to `this.role`.
 fn is_role(path: &[ASTNode<'_>]) -> bool {
     path.iter().any(|around| match around {
         ASTNode::Stmt(Stmt::Assignment(assigned)) => field(&assigned.1.lhs) == Some("role"),
@@ -213,7 +213,7 @@ fn is_role(path: &[ASTNode<'_>]) -> bool {
     })
 }
 
-/// The kinds of values a sentence can name.
+/// The placeholders that a sentence can use.
 const PLACEHOLDERS: [&str; 4] = ["node", "n", "key", "value"];
 
 fn check_sentence(sentence: &str, values: usize, at: Position) -> Result<(), Mistake> {

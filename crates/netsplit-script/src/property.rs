@@ -1,30 +1,30 @@
-//! What a text says about all servers together: functions named `always_…`, `never_…` and `eventually_…`.
+//! A script's properties over all servers: functions named `always_…`, `never_…` and `eventually_…`.
 
 use rhai::ScriptFnMetadata;
 
 use crate::text::{comment, line_of};
 
-/// A function that is given the states of all servers, and what is expected of its answer.
+/// A function over the states of all servers, with its expected result.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Property {
-    /// The function.
+    /// The function's name.
     pub function: String,
-    /// `Never two leaders`.
+    /// The display name: `Never two leaders`.
     pub title: String,
-    /// The comment above it.
+    /// The comment above the function.
     pub meaning: String,
-    /// What is expected.
+    /// The expected result.
     pub expected: Expected,
 }
 
-/// What is expected of a property's function.
+/// The expected result of a property's function.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Expected {
     /// True after every event.
     Always,
     /// False after every event.
     Never,
-    /// True again and again: it may be false, but not for long.
+    /// True repeatedly: it may be false, but not for long.
     Eventually,
 }
 
@@ -34,7 +34,7 @@ impl Expected {
 }
 
 impl Property {
-    /// The property that a function is, if its name makes it one.
+    /// The property that a function defines, if its name marks it as one.
     pub(crate) fn of(text: &str, function: &ScriptFnMetadata<'_>) -> Option<Self> {
         let named = Expected::NAMES.into_iter().find(|(begins, _)| function.name.starts_with(begins));
         let (_, expected) = named.filter(|_| function.params.len() == 1)?;

@@ -1,4 +1,4 @@
-//! A text that was understood, and running its handlers.
+//! Compiles a script and runs its handlers.
 
 use std::cell::{OnceCell, RefCell};
 use std::collections::BTreeMap;
@@ -22,31 +22,32 @@ use crate::property::Expected;
 use crate::text::line_of;
 use crate::turn::{Effect, Request, Turn};
 
-/// Steps of the language that one handler may take: far more than honest ones do, and less than a tenth of a second.
+/// Maximum number of interpreter operations per handler call: far more than legitimate handlers need, yet
+/// under a tenth of a second.
 const STEPS: u64 = 200_000;
 
-/// A protocol that was written as a text.
+/// A protocol written as a script.
 pub struct Script {
     text: String,
     engine: Engine,
-    /// The same, but it notes lines. It is made when somebody first asks for them.
+    /// A second engine that traces executed lines, created on first use.
     noting: OnceCell<Engine>,
     ast: AST,
     names: Rc<Names>,
     running: Rc<RefCell<Running>>,
 }
 
-/// What a handler led to.
+/// The result of running a handler.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Done {
-    /// What it wants done, in order.
+    /// The requested effects, in order.
     pub effects: Vec<Effect>,
-    /// Whether it used the randomness that it was given.
+    /// Whether the handler used its random draw.
     pub drew: bool,
 }
 
 impl Script {
-    /// Understands a text, or says what is wrong with it.
+    /// Compiles a script, or returns the error in it.
     pub fn new(text: &str) -> Result<Self, Mistake> {
         if text.chars().count() > limits::CODE {
             let what = say!("a script has at most {most} characters", most = limits::CODE);
@@ -65,17 +66,17 @@ impl Script {
         Ok(Self { text: text.to_owned(), engine, noting: OnceCell::new(), ast, names, running })
     }
 
-    /// The text.
+    /// The source code.
     pub fn text(&self) -> &str {
         &self.text
     }
 
-    /// What it names.
+    /// The names that the script uses.
     pub fn names(&self) -> &Names {
         &self.names
     }
 
-    /// A server starts.
+    /// Handles the start of a server.
     pub fn start(&self, state: &mut Data, turn: Turn) -> Result<Done, Mistake> {
         if self.ast.iter_functions().any(|function| function.name == "start") {
             self.handle("start", (), state, turn)
@@ -84,7 +85,7 @@ impl Script {
         }
     }
 
-    /// A message arrived.
+    /// Handles a message.
     pub fn on_message(
         &self,
         (from, message, body): (NodeId, u8, &Data),
@@ -95,13 +96,13 @@ impl Script {
         self.handle(&["on_", name].concat(), (number_of(from), body.value().clone()), state, turn)
     }
 
-    /// A timer ended.
+    /// Handles an expired timer.
     pub fn on_timer(&self, timer: u8, state: &mut Data, turn: Turn) -> Result<Done, Mistake> {
         let name = &self.names.timers[usize::from(timer)];
         self.handle(&["on_", name].concat(), (), state, turn)
     }
 
-    /// A client asks for something.
+    /// Handles a client request.
     pub fn on_request(&self, request: Request, state: &mut Data, turn: Turn) -> Result<Done, Mistake> {
         if self.names.functions.is_empty() {
             return Ok(Done::default());
@@ -109,7 +110,8 @@ impl Script {
         self.handle("on_request", (asked(request),), state, turn)
     }
 
-    /// Whether a property is as expected now; `nodes` are the states of all servers that run, each with its number as `id`.
+    /// Whether a property currently holds. `nodes` lists the states of all running servers, each with its
+    /// number as `id`.
     pub fn holds(&self, property: usize, nodes: Data) -> Result<bool, Mistake> {
         let property = &self.names.properties[property];
         self.running.borrow_mut().turn = None;
@@ -140,7 +142,7 @@ impl Script {
         running.turn = None;
         let done =
             Done { effects: std::mem::take(&mut running.effects), drew: std::mem::take(&mut running.drew) };
-        // After a mistake one can look at what the server knew.
+        // Store the state even after an error, so that it can be inspected.
         let kept = Data::new(this).map(|kept| *state = kept);
         let _what_it_returns = ended?;
         kept.map_err(|what| self.in_function(function, Mistake::at(Position::NONE, what)))?;
@@ -159,7 +161,7 @@ impl Script {
         ended.map_err(|error| self.in_function(function, error.into()))
     }
 
-    /// A mistake without a place is somewhere in the function that ran.
+    /// Attributes an error without a position to the function that was running.
     fn in_function(&self, function: &str, mistake: Mistake) -> Mistake {
         let line =
             if mistake.line == 0 { line_of(&self.text, function) + 1 } else { usize::from(mistake.line) };
@@ -173,7 +175,7 @@ impl fmt::Debug for Script {
     }
 }
 
-/// The language with what a server can do and see, and with bounds for texts from strangers.
+/// A Rhai engine with the server API, and with limits for untrusted scripts.
 fn language(running: &Rc<RefCell<Running>>) -> Engine {
     let mut engine = Engine::new();
     engine

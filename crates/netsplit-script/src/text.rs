@@ -1,8 +1,8 @@
-//! What the text itself says, also while it cannot run: its title, its comments, and where things stand.
+//! Information read directly from the source code, even if it cannot run: title, comments and positions.
 
 use rhai::Position;
 
-/// The line on which a function begins, from zero.
+/// The 0-based line on which a function starts.
 pub(crate) fn line_of(text: &str, function: &str) -> usize {
     text.lines().position(|line| begins(line, function)).unwrap_or(0)
 }
@@ -13,7 +13,7 @@ fn begins(line: &str, function: &str) -> bool {
     rest.is_some_and(|rest| rest.trim_start().starts_with('('))
 }
 
-/// The comment at the beginning of these lines.
+/// The comment at the start of these lines.
 pub(crate) fn comment<'a>(lines: impl Iterator<Item = &'a str>) -> String {
     let lines = lines.map(str::trim).skip_while(|line| line.is_empty());
     let said =
@@ -21,7 +21,7 @@ pub(crate) fn comment<'a>(lines: impl Iterator<Item = &'a str>) -> String {
     said.collect::<Vec<_>>().join(" ").trim().to_owned()
 }
 
-/// Where a name first stands in quotation marks.
+/// The position of the first occurrence of a name in quotation marks.
 pub(crate) fn quoted(text: &str, name: &str) -> Position {
     let quoted = format!("\"{name}\"");
     let found = text.lines().enumerate().find_map(|(line, words)| Some((line, words.find(&quoted)?)));
@@ -29,7 +29,7 @@ pub(crate) fn quoted(text: &str, name: &str) -> Position {
     found.map_or(Position::NONE, |(line, column)| Position::new(number(line), number(column)))
 }
 
-/// What the first comment of a text says, up to a colon, a bracket or its end.
+/// A script's title: its leading comment up to the first colon, full stop or bracket.
 pub fn title_of(text: &str) -> String {
     comment(text.lines()).split([':', '.', '(']).next().unwrap_or_default().trim().to_owned()
 }

@@ -1,4 +1,4 @@
-//! What a handler is told about the moment in which it runs, and what it wants done.
+//! The context that a handler runs in, and the effects that it requests.
 
 use std::rc::Rc;
 
@@ -9,85 +9,86 @@ use netsplit_sim::time::SimDuration;
 
 use crate::data::Data;
 
-/// The moment in which a handler runs.
+/// The context of one handler call.
 #[derive(Clone, Debug)]
 pub struct Turn {
-    /// Who runs it.
+    /// The server that runs the handler.
     pub me: NodeId,
-    /// How many servers there are.
+    /// The number of servers.
     pub servers: u16,
-    /// How many clients there are.
+    /// The number of clients.
     pub clients: u16,
-    /// What the server's own clock reads, in milliseconds.
+    /// The server's local clock, in milliseconds.
     pub now: i64,
-    /// How many messages and timers all servers have under way.
+    /// The number of in-flight messages and pending timers across all servers.
     pub under_way: usize,
-    /// The randomness it may use.
+    /// The handler's source of randomness.
     pub draw: Draw,
 }
 
-/// Something that a handler wants done. Names of messages, timers and sentences are positions in [`Names`](crate::Names).
+/// An effect that a handler requests. Messages, timers and sentences are identified by their index in
+/// [`Names`](crate::Names).
 #[derive(Clone, Debug, PartialEq)]
 pub enum Effect {
     /// Sends a message.
     Send {
-        /// To whom.
+        /// The receiver.
         to: NodeId,
-        /// Its name.
+        /// The index of the message's name.
         message: u8,
-        /// What it carries.
+        /// The payload.
         body: Rc<Data>,
     },
-    /// Starts a timer, or starts it again.
+    /// Starts or restarts a timer.
     Start {
-        /// Its name.
+        /// The index of the timer's name.
         timer: u8,
-        /// How long it runs.
+        /// The duration.
         after: SimDuration,
-        /// Whether it starts again whenever it ends.
+        /// Whether the timer restarts each time it fires.
         again: bool,
     },
     /// Stops a timer.
     Stop {
-        /// Its name.
+        /// The index of the timer's name.
         timer: u8,
     },
-    /// Says what just happened.
+    /// Reports what just happened.
     Say {
-        /// The sentence.
+        /// The index of the sentence.
         sentence: u16,
-        /// What it names.
+        /// The values for its placeholders.
         values: [i64; 4],
     },
-    /// Answers a client.
+    /// Responds to a client.
     Reply {
         /// The client.
         client: NodeId,
         /// The number of its request.
         number: u32,
-        /// The answer.
+        /// The response.
         answer: Reply,
     },
 }
 
-/// An answer to a client.
+/// A response to a client.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Reply {
-    /// It is done: what was read, or is stored now.
+    /// The operation succeeded. Contains the value that was read or is now stored.
     Done(Value),
-    /// It did not happen and never will.
+    /// The operation did not take effect and never will.
     Refused,
-    /// Another server has to be asked.
+    /// Redirects the client to another server.
     Ask(NodeId),
 }
 
-/// What a client asks for.
+/// A client request.
 #[derive(Clone, Copy, Debug)]
 pub struct Request {
-    /// Who asks.
+    /// The requesting client.
     pub client: NodeId,
-    /// The number of its request; if it asks again, the number is the same.
+    /// The request number, which stays the same on a retry.
     pub number: u32,
-    /// What for.
+    /// The requested operation.
     pub operation: Operation,
 }

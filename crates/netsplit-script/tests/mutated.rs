@@ -1,4 +1,4 @@
-//! Texts come from strangers, by links. Whatever stands in one, it ends soon and holds little memory.
+//! Scripts arrive in links and are untrusted. Any script must terminate quickly and use little memory.
 
 use std::rc::Rc;
 
@@ -9,12 +9,12 @@ use netsplit_sim::history::Operation;
 use netsplit_sim::id::NodeId;
 use netsplit_sim::random::{Draw, Purpose, Stream};
 
-/// The full count of texts.
+/// The number of scripts in a full run.
 const TEXTS: u64 = 100_000;
-/// No text may ever hold more than this, in bytes; a server with an honest one holds a few thousand.
+/// Memory limit for any script, in bytes. A server with a legitimate script uses a few thousand.
 const MOST: i64 = 64 << 20;
 
-/// What is likely to matter in the wrong place.
+/// Snippets that are likely to cause trouble in the wrong place.
 const PIECES: [&str; 24] = [
     "loop { }",
     "while true { }",
@@ -61,7 +61,7 @@ fn mutated(number: u64) -> String {
     words.concat()
 }
 
-/// Runs every handler of a text a few times; says how many ended without a mistake.
+/// Runs every handler of a script a few times, and returns how many calls finished without an error.
 fn run(script: &Script) -> usize {
     let me = NodeId::server(0);
     let turn = |index| Turn {
@@ -114,7 +114,7 @@ fn no_text_takes_the_page_with_it() {
         });
         assert!(held.bytes_max < MOST as u64, "{} bytes held by {text}", held.bytes_max);
     }
-    // Many can be read all the same, or little would have been tried.
+    // Many mutants must still compile, or the test would cover little.
     assert!(
         understood > texts / 10 && ended > texts as usize,
         "{understood} understood, {ended} handlers ended"

@@ -1,7 +1,8 @@
-//! How many seeds a test tries. One environment variable scales every loop over seeds or random cases.
+//! Controls how many seeds a test tries. One environment variable scales every loop over seeds or random cases.
 //!
-//! Each loop states its full count. `NETSPLIT_SEEDS` is the number of seeds that a loop with a full count of 1,000
-//! tries, and all others follow in proportion: 100 by default, 1000 in the long tier, 100000 for a search overnight.
+//! Each loop states its full count. `NETSPLIT_SEEDS` is the number of seeds tried by a loop with a full count
+//! of 1,000, and all other loops scale in proportion: 100 by default, 1000 in the long tier, 100000 for an
+//! overnight search.
 #![warn(missing_docs)]
 
 const FULL: u64 = 1_000;
@@ -12,22 +13,22 @@ pub fn scaled(full: u64) -> u64 {
     scale(full, setting())
 }
 
-/// The same for a loop that may grow and never shrinks: because it is cheap, or because its seeds have found a bug.
+/// Like `scaled`, but never less than `count`. For loops that are cheap, or whose seeds have found a bug.
 pub fn at_least(count: u64) -> u64 {
     scaled(count).max(count)
 }
 
-/// [`at_least`], as the number of cases that proptest takes.
+/// [`at_least`], as a proptest case count.
 pub fn cases(count: u32) -> u32 {
     u32::try_from(at_least(count.into())).unwrap_or(u32::MAX)
 }
 
-/// All of these cases if loops run in full, else every fourth: for slow tests of many moments or views.
+/// All cases if loops run in full, otherwise every fourth. For slow tests over many moments or views.
 pub fn sample<T>(cases: impl IntoIterator<Item = T>) -> impl Iterator<Item = T> {
     cases.into_iter().step_by(if is_full() { 1 } else { 4 })
 }
 
-/// Whether loops run in full, so that a test may leave out nothing.
+/// Whether loops run in full, in which case a test must not skip anything.
 pub fn is_full() -> bool {
     setting() >= FULL
 }
@@ -39,7 +40,7 @@ fn scale(full: u64, setting: u64) -> u64 {
 fn setting() -> u64 {
     #[cfg(not(target_arch = "wasm32"))]
     let given = std::env::var("NETSPLIT_SEEDS").ok();
-    // A browser has no environment, so the compiler reads it.
+    // A browser has no environment variables, so the value is read at compile time.
     #[cfg(target_arch = "wasm32")]
     let given = option_env!("NETSPLIT_SEEDS").map(str::to_owned);
     parse(given.as_deref())

@@ -1,6 +1,6 @@
-//! Values with bounds, for the attributes of serde's derives: whole numbers, times, texts, lists, one of some names.
+//! Bounded deserializers for serde attributes: integers, times, strings, lists and names from a fixed set.
 //!
-//! What each expects is told to whoever wrote something else, so it says in full what is allowed.
+//! Each `expecting` text is shown to the user on invalid input, so it states in full what is allowed.
 
 use std::fmt;
 use std::marker::PhantomData;
@@ -10,24 +10,24 @@ use serde::de::{Deserialize, Deserializer, Error, SeqAccess, Unexpected, Visitor
 use crate::limits;
 use crate::time::SimDuration;
 
-/// Whole numbers between bounds.
+/// An inclusive range of integers.
 #[derive(Clone, Copy, Debug)]
 pub struct Whole {
-    /// Of what, with a space behind it, such as `of bytes `; nothing for mere numbers.
+    /// The unit with a trailing space, such as `of bytes `; empty for plain numbers.
     pub of: &'static str,
-    /// The least.
+    /// The minimum.
     pub min: u64,
-    /// The most.
+    /// The maximum.
     pub max: u64,
 }
 
 impl Whole {
-    /// Reads one.
+    /// Reads an integer in this range.
     pub fn read<'de, T: TryFrom<u64>, D: Deserializer<'de>>(self, from: D) -> Result<T, D::Error> {
         self.fit(from.deserialize_u64(self)?)
     }
 
-    /// Reads one, or null.
+    /// Reads an integer in this range, or null.
     pub fn read_or_null<'de, T: TryFrom<u64>, D: Deserializer<'de>>(
         self,
         from: D,
@@ -60,7 +60,7 @@ impl Visitor<'_> for Whole {
     }
 }
 
-/// The same, or nothing.
+/// Wraps a visitor to also accept null.
 struct OrNull<V>(V);
 
 impl<'de, V: Visitor<'de>> Visitor<'de> for OrNull<V> {
@@ -79,7 +79,7 @@ impl<'de, V: Visitor<'de>> Visitor<'de> for OrNull<V> {
     }
 }
 
-/// Reads a whole number from `MIN` to `MAX`.
+/// Reads an integer from `MIN` to `MAX`.
 pub fn whole<'de, const MIN: u64, const MAX: u64, T, D>(from: D) -> Result<T, D::Error>
 where
     T: TryFrom<u64>,
@@ -101,7 +101,7 @@ where
     Whole { of: "of thousandths ", min: MIN, max: MAX }.read(from)
 }
 
-/// Reads a whole number from `-MOST` to `MOST`.
+/// Reads an integer from `-MOST` to `MOST`.
 pub fn signed<'de, const MOST: i64, T, D>(from: D) -> Result<T, D::Error>
 where
     T: TryFrom<i64>,
@@ -112,7 +112,7 @@ where
     T::try_from(number).map_err(|_| D::Error::invalid_value(Unexpected::Signed(number), &signed))
 }
 
-/// Reads a whole number from `-MOST` to `MOST`, or null.
+/// Reads an integer from `-MOST` to `MOST`, or null.
 pub fn signed_or_null<'de, const MOST: i64, D>(from: D) -> Result<Option<i64>, D::Error>
 where
     D: Deserializer<'de>,
@@ -120,7 +120,7 @@ where
     from.deserialize_option(OrNull(Signed(MOST)))
 }
 
-/// Whole numbers that may be negative.
+/// A visitor for bounded signed integers.
 #[derive(Clone, Copy)]
 struct Signed(i64);
 
@@ -145,7 +145,7 @@ impl Visitor<'_> for Signed {
     }
 }
 
-/// Reads a time in nanoseconds, or as people write it: `1.5s`.
+/// Reads a time, either in nanoseconds or as a string such as `1.5s`.
 pub fn nanoseconds<'de, const MIN: u64, const MAX: u64, D>(from: D) -> Result<u64, D::Error>
 where
     D: Deserializer<'de>,
@@ -153,7 +153,7 @@ where
     from.deserialize_any(Nanoseconds(Whole { of: "of nanoseconds ", min: MIN, max: MAX }))
 }
 
-/// Lengths of time.
+/// A visitor for durations.
 struct Nanoseconds(Whole);
 
 impl Visitor<'_> for Nanoseconds {
@@ -180,12 +180,12 @@ impl Visitor<'_> for Nanoseconds {
     }
 }
 
-/// Reads what may be null, or left out: then it is what it is by default.
+/// Reads a value, using the default if it is null or missing.
 pub fn or_default<'de, T: Default + Deserialize<'de>, D: Deserializer<'de>>(from: D) -> Result<T, D::Error> {
     Option::deserialize(from).map(Option::unwrap_or_default)
 }
 
-/// Reads a text of at most `MOST` characters.
+/// Reads a string of at most `MOST` characters.
 pub fn text<'de, const MOST: usize, D: Deserializer<'de>>(from: D) -> Result<String, D::Error> {
     from.deserialize_str(Text(MOST))
 }
@@ -208,7 +208,7 @@ impl Visitor<'_> for Text {
     }
 }
 
-/// Reads a list, or a set, of at most `MOST`.
+/// Reads a list or set of at most `MOST` items.
 pub fn list<'de, const MOST: usize, C, D>(from: D) -> Result<C, D::Error>
 where
     C: Default + Extend<C::Item> + IntoIterator<Item: Deserialize<'de>>,
@@ -245,7 +245,7 @@ where
     }
 }
 
-/// Reads one of some names.
+/// Reads a name from a fixed set.
 pub fn one_of<'de, T: Clone, D: Deserializer<'de>>(
     from: D,
     names: &[(&'static str, T)],
@@ -257,7 +257,7 @@ pub fn one_of<'de, T: Clone, D: Deserializer<'de>>(
     })
 }
 
-/// Reads a text that has a form of its own, such as `n1` or `n1>n2`.
+/// Reads a string with its own syntax, such as `n1` or `n1>n2`.
 pub fn parsed<'de, T, D: Deserializer<'de>>(
     from: D,
     allowed: &str,

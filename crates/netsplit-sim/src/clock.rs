@@ -1,14 +1,14 @@
-//! A node's own clock: what it reads, and how fast it runs.
+//! A node's local clock: its reading and its rate.
 
 use crate::encode_fields;
 use crate::time::{SimDuration, SimTime};
 
-/// What a node reads on its own clock, in nanoseconds; offset and drift make it differ from virtual time.
+/// A reading of a node's local clock, in nanoseconds. Offset and drift make it differ from virtual time.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct LocalTime(pub i64);
 
 impl LocalTime {
-    /// How long after `earlier` this reads; zero if it does not read later.
+    /// The time elapsed since `earlier`; zero if this reading is not later.
     pub fn since(self, earlier: Self) -> SimDuration {
         SimDuration(u64::try_from(self.0.saturating_sub(earlier.0)).unwrap_or(0))
     }
@@ -30,10 +30,10 @@ pub struct Clock {
 encode_fields!(Clock { base_true, base_local, drift_ppm });
 
 impl Clock {
-    /// What the clock reads at this virtual time.
+    /// The clock's reading at this virtual time.
     pub fn read(&self, now: SimTime) -> LocalTime {
         if self.drift_ppm == 0 {
-            // Most clocks run true, and a division of 128 bits takes as long as a whole small handler.
+            // Most clocks have no drift, and a 128-bit division costs as much as an entire small handler.
             let elapsed = i64::try_from(now.since(self.base_true).0).unwrap_or(i64::MAX);
             return LocalTime(self.base_local.0.saturating_add(elapsed));
         }
@@ -42,7 +42,7 @@ impl Clock {
         LocalTime(self.base_local.0.saturating_add(local as i64))
     }
 
-    /// How much virtual time passes while this clock counts `local`.
+    /// The virtual time that passes while this clock advances by `local`.
     pub fn true_duration(&self, local: SimDuration) -> SimDuration {
         if self.drift_ppm == 0 {
             return local;
@@ -51,13 +51,13 @@ impl Clock {
         SimDuration(u64::try_from(nanos).unwrap_or(u64::MAX))
     }
 
-    /// How much this clock counts while virtual time passes.
+    /// How far this clock advances during `elapsed` virtual time.
     pub fn local_duration(&self, elapsed: SimDuration) -> SimDuration {
         let nanos = u128::from(elapsed.0) * (1_000_000 + self.drift_ppm) as u128 / 1_000_000;
         SimDuration(u64::try_from(nanos).unwrap_or(u64::MAX))
     }
 
-    /// Shifts what the clock reads; timers count durations and do not notice.
+    /// Shifts the clock's reading. Timers measure durations and are not affected.
     pub fn shift(&mut self, now: SimTime, by_nanos: i64) {
         self.rebase(now);
         self.base_local.0 = self.base_local.0.saturating_add(by_nanos);

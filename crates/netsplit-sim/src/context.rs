@@ -1,4 +1,4 @@
-//! What a handler may see and do: its own clock, keyed randomness, its disk, and a buffer of effects.
+//! The interface available to a handler: its local clock, keyed randomness, its disk, and a buffer of effects.
 
 use crate::clock::LocalTime;
 use crate::history::Outcome;
@@ -9,7 +9,7 @@ use crate::random::{Draw, Purpose, Stream};
 use crate::setup::Configs;
 use crate::time::SimDuration;
 
-/// What a handler recorded. The kernel reuses one buffer for all events.
+/// The effects that a handler recorded. The kernel reuses one buffer for all events.
 pub struct Effects<P: Protocol> {
     /// Messages to send, in order.
     pub sends: Vec<Send<P::Message>>,
@@ -17,7 +17,7 @@ pub struct Effects<P: Protocol> {
     pub timers: Vec<(TimerName, Option<SimDuration>)>,
     /// Writes issued to the disk, already applied to the live image.
     pub writes: Vec<<P::Disk as Disk>::Write>,
-    /// What happened.
+    /// Notes on what happened.
     pub notes: Vec<Note>,
     /// The outcome of the client's operation.
     pub outcome: Option<Outcome>,
@@ -40,25 +40,25 @@ impl<P: Protocol> Default for Effects<P> {
     }
 }
 
-/// How often each of a node's protocol draws was made; survives restarts, so that no draw repeats.
+/// A node's draw count for each protocol purpose. It survives restarts, so that no draw repeats.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct DrawCounts(pub(crate) [u32; DrawCounts::PURPOSES]);
 
 impl DrawCounts {
-    /// A protocol numbers its draws below this.
+    /// The number of draw purposes available to a protocol.
     pub const PURPOSES: usize = 4;
 }
 
-/// Everything a handler may use. `D` is what the participant has of a disk: see [`ServerContext`]
-/// and [`ClientContext`].
+/// Everything that a handler may use. `D` is the participant's access to a disk; see [`ServerContext`] and
+/// [`ClientContext`].
 pub struct Context<'a, P: Protocol, D> {
-    /// Who is running.
+    /// The participant that runs the handler.
     pub me: NodeId,
     /// The protocol's parameters.
     pub config: &'a P::Config,
-    /// Who else there is.
+    /// The participants of the run.
     pub topology: Topology,
-    /// The logical process of a client; a server has number zero and no use for it.
+    /// A client's logical process. For servers it is zero and unused.
     pub process: ProcessId,
     pub(crate) configs: &'a Configs<P>,
     pub(crate) now: LocalTime,
@@ -69,9 +69,9 @@ pub struct Context<'a, P: Protocol, D> {
     pub(crate) disk: D,
 }
 
-/// What a server's handler gets.
+/// The context of a server's handler.
 pub type ServerContext<'a, P> = Context<'a, P, Images<'a, <P as Protocol>::Disk>>;
-/// What a client's handler gets: no disk.
+/// The context of a client's handler, which has no disk.
 pub type ClientContext<'a, P> = Context<'a, P, ()>;
 
 /// A disk as its server sees it, and as a crash would leave it.
@@ -81,13 +81,13 @@ pub struct Images<'a, D> {
 }
 
 impl<P: Protocol, D> Context<'_, P, D> {
-    /// What the node's own clock reads.
+    /// The current reading of the node's local clock.
     pub fn now(&self) -> LocalTime {
         self.now
     }
 
-    /// How many messages and timers everybody has under way. No node could know it: it is for protocols that strangers
-    /// write, which must not flood the memory of whoever runs them.
+    /// The number of in-flight messages and pending timers in the whole system. No real node could know this;
+    /// it exists so that untrusted protocols cannot exhaust the host's memory.
     pub fn under_way(&self) -> usize {
         self.under_way
     }
@@ -98,8 +98,8 @@ impl<P: Protocol, D> Context<'_, P, D> {
         self.topology.servers().filter(move |&id| id != me)
     }
 
-    /// The parameters of every server, this one included: for a bound that holds for all of them, which
-    /// whoever deploys servers with different parameters has to tell each.
+    /// The parameters of every server, including this one. Used for a bound that must hold across all
+    /// servers, which an operator who deploys different parameters would have to configure on each.
     pub fn server_configs(&self) -> impl Iterator<Item = &P::Config> {
         self.topology.servers().map(|id| self.configs.of(id))
     }
@@ -109,12 +109,12 @@ impl<P: Protocol, D> Context<'_, P, D> {
         self.effects.sends.push(Send { to, message, after_sync: false });
     }
 
-    /// (Re)starts a timer; `after` is counted by the node's own clock.
+    /// Starts or restarts a timer. `after` is measured by the node's local clock.
     pub fn set_timer(&mut self, timer: TimerName, after: SimDuration) {
         self.effects.timers.push((timer, Some(after)));
     }
 
-    /// Stops a timer; nothing happens if it does not run.
+    /// Stops a timer. Does nothing if it is not running.
     pub fn cancel_timer(&mut self, timer: TimerName) {
         self.effects.timers.push((timer, None));
     }
@@ -126,27 +126,27 @@ impl<P: Protocol, D> Context<'_, P, D> {
         draw
     }
 
-    /// What [`draw`](Self::draw) will give, for whoever does not know yet whether it is needed.
+    /// Peeks at the next result of [`draw`](Self::draw), for callers that may not need it.
     pub fn next_draw(&self, purpose: u8) -> Draw {
         let index = self.draws.0[usize::from(purpose)];
         Draw::keyed(self.seed, Stream::Node(self.me), Purpose::Protocol(purpose), u64::from(index))
     }
 
-    /// One of the other servers, each as likely; `None` if there is no other.
+    /// One of the other servers, chosen uniformly at random; `None` if there is no other.
     pub fn draw_peer(&mut self, purpose: u8) -> Option<NodeId> {
         let others = self.peers().count() as u64;
         let place = if others == 0 { 0 } else { self.draw(purpose).below(others) };
         self.peers().nth(place as usize)
     }
 
-    /// Tells what just happened.
+    /// Records a note on what just happened.
     pub fn note(&mut self, note: Note) {
         self.effects.notes.push(note);
     }
 }
 
 impl<P: Protocol> ServerContext<'_, P> {
-    /// The disk as it is once everything written so far has arrived there.
+    /// The disk contents, including all writes issued so far.
     pub fn disk(&self) -> &P::Disk {
         self.disk.live
     }
@@ -170,7 +170,7 @@ impl<P: Protocol> ServerContext<'_, P> {
 }
 
 impl<P: Protocol> ClientContext<'_, P> {
-    /// Ends the operation in flight.
+    /// Completes the operation in flight.
     pub fn complete(&mut self, outcome: Outcome) {
         self.effects.outcome = Some(outcome);
     }

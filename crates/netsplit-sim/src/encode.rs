@@ -1,7 +1,7 @@
-//! Digests: one fixed-width little-endian serializer and 64-bit XXH64 over what it wrote.
+//! Digests: a fixed-width little-endian serializer, and 64-bit XXH64 over its output.
 //!
-//! `derive(Hash)` is not portable (it writes `usize` and native endianness), so state is written by
-//! [`Encode`], which exists for no `usize`, no float and no text.
+//! `derive(Hash)` is not portable (it writes `usize` and uses native endianness), so state is serialized with
+//! [`Encode`], which is not implemented for `usize`, floats or strings.
 
 use std::collections::{BTreeMap, BTreeSet, VecDeque};
 use std::fmt;
@@ -47,7 +47,7 @@ impl<'de> Deserialize<'de> for Digest {
     }
 }
 
-/// Bytes that an encoder holds without allocating: more than an entry of a log takes.
+/// Bytes that an encoder holds without allocating: more than a log entry needs.
 const INLINE: usize = 120;
 
 /// Collects fixed-width little-endian bytes.
@@ -92,7 +92,7 @@ impl Encoder {
         if self.spilled.is_empty() { &self.inline[..self.len] } else { &self.spilled }
     }
 
-    /// The digest of all that was written, leaving the encoder empty and its memory in place.
+    /// Returns the digest of everything written and clears the encoder, retaining its allocation.
     pub fn finish(&mut self) -> Digest {
         let digest = Digest::of_bytes(self.written());
         self.len = 0;
@@ -101,7 +101,7 @@ impl Encoder {
     }
 }
 
-/// A value with one portable byte form. Two values with equal bytes are equal.
+/// A value with a single portable encoding. Two values with equal encodings are equal.
 pub trait Encode {
     /// Appends the value.
     fn encode(&self, out: &mut Encoder);
@@ -125,7 +125,8 @@ macro_rules! encode_integers {
 }
 encode_integers!(u8 u16 u32 u64 i32 i64);
 
-/// Writes `Encode` for a struct as the fields named, in the order given; the derive takes all fields in theirs.
+/// Implements `Encode` for a struct with the named fields, in the order given. The derive uses all fields, in
+/// declaration order.
 #[macro_export]
 macro_rules! encode_fields {
     ($name:ty { $($field:tt),* $(,)? }) => {
@@ -191,7 +192,7 @@ impl<A: Encode, B: Encode> Encode for (A, B) {
     }
 }
 
-/// A count, then each item, so that neighbouring lists cannot trade items.
+/// Writes the count and then each item, so that the boundary between adjacent lists is unambiguous.
 fn encode_all<'a, T: Encode + 'a>(items: impl ExactSizeIterator<Item = &'a T>, out: &mut Encoder) {
     (items.len() as u64).encode(out);
     for item in items {
@@ -258,7 +259,7 @@ mod tests {
         }
     }
 
-    /// What the derive reads off; its fields are only written.
+    /// Input for the derive. Its fields are only encoded.
     #[derive(Encode)]
     enum Derived {
         Empty,

@@ -1,4 +1,4 @@
-//! What happened, one row per event or intervention, each naming its cause.
+//! The record of what happened: one row per event or intervention, each with its cause.
 
 use crate::history::{Deferred, Operation, Outcome};
 use crate::id::{MessageId, NodeId, ProcessId, Step, TimerName};
@@ -9,78 +9,78 @@ use crate::time::SimTime;
 /// One event or intervention of the run.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Event {
-    /// Its number, from one.
+    /// Its 1-based number.
     pub step: Step,
     /// Its virtual time.
     pub time: SimTime,
     /// What happened.
     pub kind: EventKind,
-    /// The event that led to it: the sender's, the one that set the timer or issued the write.
-    /// `None` for interventions, workload arrivals and what the boot began.
+    /// The event that caused this one by sending the message, setting the timer or issuing the write. `None`
+    /// for interventions, workload arrivals and anything started at boot.
     pub cause: Option<Step>,
 }
 
-/// What kind of event.
+/// The kind of an event.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum EventKind {
     /// A message arrived.
     Deliver {
-        /// Which.
+        /// Identifies the message.
         message: MessageId,
         /// The protocol's number for its kind.
         kind: u8,
-        /// What became of it.
+        /// The result of the delivery.
         arrival: Arrival,
     },
     /// A disk reported writes durable.
     Durable {
-        /// Whose disk.
+        /// The disk's server.
         node: NodeId,
     },
-    /// A timer fell due.
+    /// A timer expired.
     Timer {
-        /// Whose.
+        /// The timer's node.
         node: NodeId,
-        /// Which.
+        /// Identifies the timer.
         timer: TimerName,
-        /// Whether its node was paused or busy, so that it waits.
+        /// Whether the timer has to wait because its node was paused or busy.
         waits: bool,
     },
     /// A workload's operation arrived at its client.
     Request {
         /// The client.
         client: NodeId,
-        /// What it asks.
+        /// The requested operation.
         operation: Operation,
-        /// Whether the client was busy, so that it waits.
+        /// Whether the operation has to wait because the client was busy.
         waits: bool,
     },
-    /// The intervention at this position of the script was applied.
+    /// An intervention from the fault schedule was applied.
     Intervene {
-        /// Position in the script.
+        /// Its index in the fault schedule.
         index: u32,
-        /// Why it changed nothing, if it changed nothing.
+        /// The reason why it had no effect, if it had none.
         refused: Option<NoEffect>,
     },
 }
 
-/// What became of a message that reached its destination.
+/// The result for a message that reached its destination.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Arrival {
     /// The destination handled it.
     Handled,
-    /// The destination is paused: it waits there.
+    /// The destination is paused, so the message waits there.
     Waits,
-    /// The destination is crashed: it is lost.
+    /// The destination is crashed, so the message is lost.
     NobodyThere,
-    /// The destination's work takes time: another event tells when it has handled the message.
+    /// Processing takes time at the destination. A later event reports when the message has been handled.
     Queued,
-    /// The destination's queue is full: it is lost.
+    /// The destination's queue is full, so the message is lost.
     QueueFull,
 }
 
 impl EventKind {
-    /// At whom it happened; `None` for an intervention, whose target its own value tells.
+    /// The node at which the event happened. `None` for an intervention, which names its own target.
     pub fn node(&self) -> Option<NodeId> {
         match *self {
             Self::Deliver { message, .. } => Some(message.link.to),
@@ -91,7 +91,7 @@ impl EventKind {
     }
 }
 
-/// What becomes of a message under way.
+/// The fate of a message in flight.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Fate {
     /// It will arrive.
@@ -105,84 +105,85 @@ pub enum Fate {
 /// Why a message will not arrive.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Loss {
-    /// The link loses some messages.
+    /// Random loss on the link.
     Random,
-    /// The link was cut when it was sent, or was cut while it was under way.
+    /// The link was cut when the message was sent, or while it was in flight.
     Cut,
     /// An intervention dropped it.
     Dropped,
 }
 
-/// A message sent by an event, or one under way to which an intervention did something.
+/// A message that an event sent, or an in-flight message that an intervention changed.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Sent {
-    /// Which.
+    /// Identifies the message.
     pub id: MessageId,
     /// The protocol's number for its kind.
     pub kind: u8,
     /// When it arrives, or would have.
     pub deliver_at: SimTime,
-    /// What becomes of it, as far as that step decides.
+    /// Its fate as of that step.
     pub fate: Fate,
 }
 
 /// A change of the client history.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum HistoryChange {
-    /// A process invoked an operation: row `row` begins.
+    /// A process invoked an operation, which starts row `row`.
     Invoked {
         /// Position in the history.
         row: u32,
         /// The logical process.
         process: ProcessId,
-        /// The client that carries it.
+        /// The client that runs the process.
         client: NodeId,
-        /// What it asks.
+        /// The requested operation.
         operation: Operation,
     },
-    /// The operation that was just invoked had been wanted before.
+    /// The operation that was just invoked had been requested earlier.
     Deferred(Deferred),
     /// A live server received a message that the client of row `row` had sent.
     Received {
         /// Position in the history.
         row: u32,
-        /// The event that had sent it: it is about this operation only if it began no later.
+        /// The event that sent the message. The message belongs to this operation only if the operation
+        /// started no later.
         sent: Step,
     },
-    /// Row `row` ended.
+    /// The operation in row `row` completed.
     Returned {
         /// Position in the history.
         row: u32,
-        /// How it ended.
+        /// Its outcome.
         outcome: Outcome,
     },
 }
 
-/// Everything one step of the world tells. The kernel reuses one buffer for all steps.
+/// Everything that one step of the world reports. The kernel reuses one buffer for all steps.
 #[derive(Clone, Debug, Default)]
 pub struct StepReport {
     /// The event; `None` before the first step.
     pub event: Option<Event>,
-    /// What happened, in the protocol's rules.
+    /// Notes on the protocol rules that were applied.
     pub notes: Vec<Note>,
-    /// What was sent.
+    /// The messages sent.
     pub sent: Vec<Sent>,
-    /// The size of each of these on the wire, in bytes.
+    /// The wire size of each sent message, in bytes.
     pub sizes: Vec<u32>,
-    /// What an intervention did to messages that were under way: as they are after it.
+    /// The in-flight messages that an intervention changed, in their new state.
     pub changed: Vec<Sent>,
-    /// What changed in the history.
+    /// The changes to the history.
     pub history: Vec<HistoryChange>,
 }
 
 impl StepReport {
-    /// Takes in a message that was sent.
+    /// Records a sent message.
     pub(crate) fn tell_sent(&mut self, sent: Sent, size: u32) {
         self.sent.push(sent);
         self.sizes.push(size);
     }
 
-    /// Empties the report, keeping its memory.
+    /// Clears the report, retaining its allocations.
     pub fn clear(&mut self) {
         self.event = None;
         self.notes.clear();

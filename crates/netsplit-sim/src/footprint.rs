@@ -1,4 +1,4 @@
-//! How much memory a value holds, so that what is kept of a run can have a budget.
+//! Measures the memory usage of values, so that a run's retained data can have a budget.
 
 use std::collections::{BTreeMap, BTreeSet, VecDeque};
 use std::mem::{size_of, size_of_val};
@@ -12,16 +12,16 @@ use crate::history::{Operation, Value};
 use crate::id::{Link, MessageId, NodeId, ProcessId, Step, TimerName, WallId};
 use crate::time::{SimDuration, SimTime};
 
-/// Bytes on the heap, counted by capacity. The default is for values that hold none.
+/// Heap usage in bytes, counted by capacity. The default suits values that own no heap memory.
 pub trait Footprint {
-    /// Bytes that this value holds on the heap, without those that it shares with `other` through
-    /// an `Rc`. What cannot be told apart is counted twice rather than not at all.
+    /// The heap bytes that this value owns, excluding those shared with `other` through an `Rc`. When in
+    /// doubt, bytes are counted twice rather than not at all.
     fn heap(&self, _other: Option<&Self>) -> usize {
         0
     }
 }
 
-/// Writes [`Footprint`] for a struct of which only the fields named hold something; the derive takes all fields.
+/// Implements [`Footprint`] for a struct in which only the named fields own heap memory. The derive uses all fields.
 #[macro_export]
 macro_rules! footprint_fields {
     ($name:ty { $($field:tt),* $(,)? }) => {
@@ -42,7 +42,7 @@ macro_rules! holds_nothing {
 }
 holds_nothing!(() bool Digest LocalTime Operation Value u8 u16 u32 u64 i32 i64 Link MessageId NodeId ProcessId Step TimerName WallId SimDuration SimTime);
 
-/// What stands before the value in an `Rc`: two counts.
+/// The size of an `Rc`'s header: two reference counts.
 pub const RC_HEADER: usize = 2 * size_of::<usize>();
 
 impl<T: Footprint + ?Sized> Footprint for Rc<T> {
@@ -91,7 +91,7 @@ impl<T: Footprint> Footprint for VecDeque<T> {
     }
 }
 
-/// B-tree nodes have room for eleven items and, but for the root, at least five.
+/// B-tree nodes have capacity for eleven items and, except for the root, hold at least five.
 fn tree(len: usize, item: usize) -> usize {
     len.div_ceil(5) * (11 * item + 3 * size_of::<usize>())
 }

@@ -1,4 +1,4 @@
-//! Client operations and what came of them: neutral rows that any checker can judge.
+//! Client operations and their outcomes, as protocol-neutral rows for any checker.
 
 use std::rc::Rc;
 
@@ -11,7 +11,7 @@ use crate::limits;
 use crate::time::SimTime;
 use crate::written_form::WrittenOperation;
 
-/// What an operation does to one key. The numbers of the functions are frozen: they are digested.
+/// The effect of an operation on one key. The discriminants must not change, because they are part of the digest.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Function {
     /// Return the value.
@@ -22,7 +22,7 @@ pub enum Function {
     Cas,
     /// Add a number: to a counter, or as an element to a set.
     Add,
-    /// Take an element out of a set.
+    /// Remove an element from a set.
     Remove,
 }
 
@@ -32,7 +32,7 @@ pub enum Value {
     /// Nothing was ever written.
     #[default]
     Absent,
-    /// A number; texts of the page show small ones as letters.
+    /// A number. The page displays small ones as letters.
     Number(i64),
 }
 
@@ -57,16 +57,16 @@ impl<'de> Deserialize<'de> for Value {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
 #[serde(from = "WrittenOperation", into = "WrittenOperation")]
 pub struct Operation {
-    /// What it does.
+    /// The kind of operation.
     pub function: Function,
-    /// On which key.
+    /// The target key.
     pub key: u32,
     /// The value written, added or removed; `Absent` for a read.
     pub value: Value,
     /// Expected value of a compare-and-set; `Absent` otherwise.
     pub expected: Value,
-    /// How many replicas have to answer it: R of a read, W of what writes. Without it the protocol's
-    /// parameters say; protocols that let nobody choose ignore it.
+    /// The number of replicas that must respond: R for a read, W for an update. If `None`, the protocol's
+    /// parameters apply. Protocols without per-operation quorums ignore it.
     pub replicas: Option<u8>,
 }
 
@@ -95,17 +95,17 @@ impl Operation {
         Self::new(Function::Add, key, Value::Number(number))
     }
 
-    /// Takes `number` out of the set under `key`.
+    /// Removes `number` from the set under `key`.
     pub const fn remove(key: u32, number: i64) -> Self {
         Self::new(Function::Remove, key, Value::Number(number))
     }
 
-    /// Whether it changes nothing.
+    /// Whether the operation is read-only.
     pub const fn is_read(&self) -> bool {
         matches!(self.function, Function::Read)
     }
 
-    /// The same, ended by the answers of that many replicas.
+    /// The same operation, completing once this many replicas have responded.
     pub const fn by_replicas(self, replicas: u8) -> Self {
         Self { replicas: Some(replicas), ..self }
     }
@@ -114,19 +114,19 @@ impl Operation {
 /// How an operation ended.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Outcome {
-    /// It happened; a read carries what it saw.
+    /// The operation took effect. A read carries the value that it saw.
     Ok(Value),
-    /// It happened: a read that saw several numbers side by side, in ascending order: siblings, or the
-    /// elements of a set.
+    /// A successful read that saw several numbers, in ascending order: siblings, or the elements of a set.
     Many(Rc<[i64]>),
-    /// It did not happen and never will.
+    /// The operation did not take effect and never will.
     Fail,
-    /// Unknown: it may have happened, or may yet. The process id is retired.
+    /// Unknown: the operation may have taken effect, or may still do so. The process id is retired.
     Info,
 }
 
 impl Outcome {
-    /// Whether it is no answer to such an operation. That a compare-and-set found another value is one.
+    /// Whether this outcome leaves such an operation unserved. A compare-and-set that found a different value
+    /// counts as served.
     pub fn is_failure(&self, asked: Function) -> bool {
         matches!(self, Self::Info) || (matches!(self, Self::Fail) && asked != Function::Cas)
     }
@@ -137,43 +137,43 @@ impl Outcome {
 pub struct OpRow {
     /// The logical process, never reused after [`Outcome::Info`].
     pub process: ProcessId,
-    /// The client that carries the process.
+    /// The client that runs the process.
     pub client: NodeId,
-    /// What was asked.
+    /// The requested operation.
     pub operation: Operation,
     /// The event of the invocation.
     pub invoked: Moment,
-    /// When a live server first received a message about it; `None` if none has. What nobody received,
-    /// nobody owes an answer (Gilbert and Lynch 2002, §2.3).
+    /// When a live server first received a message about the operation; `None` if none has. A request that no
+    /// server received requires no response (Gilbert and Lynch 2002, §2.3).
     pub received: Option<Moment>,
     /// The event of the response, and the outcome; `None` while it is pending.
     pub returned: Option<(Moment, Outcome)>,
 }
 
 impl OpRow {
-    /// The response as far as it is known after `step`: an operation answered later is pending there.
+    /// The response as known after `step`. An operation that returns later is still pending at that step.
     pub fn returned_by(&self, step: Step) -> Option<(Moment, Outcome)> {
         self.returned.clone().filter(|(moment, _)| moment.step <= step)
     }
 
-    /// When a live server first received it, as far as that is known after `step`.
+    /// When a live server first received the operation, as known after `step`.
     pub fn received_by(&self, step: Step) -> Option<Moment> {
         self.received.filter(|moment| moment.step <= step)
     }
 }
 
-/// An operation that was invoked later than it was wanted: its client was busy, or an earlier attempt failed.
+/// An operation that was invoked later than requested, because its client was busy or an earlier attempt failed.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Deferred {
     /// The event that invoked it.
     pub invoked: Step,
-    /// When it was first wanted.
+    /// When it was first requested.
     pub wanted: SimTime,
-    /// The event that invoked the attempt before it, if there was one.
+    /// The event that invoked the previous attempt, if there was one.
     pub retry_of: Option<Step>,
 }
 
-/// A point of the run: which event, and its virtual time.
+/// A point in the run: an event and its virtual time.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Moment {
     /// The event.
@@ -183,8 +183,8 @@ pub struct Moment {
 }
 
 impl Encode for Operation {
-    /// The number of replicas stands in the function's byte, and only if there is one: the digests of
-    /// operations that leave it to the protocol are older than this field.
+    /// The replica count is flagged in the function's byte and encoded only if set, so that operations
+    /// without one keep the digests that predate this field.
     fn encode(&self, out: &mut Encoder) {
         let named = self.replicas.map_or(0, |_| NAMES_REPLICAS);
         (self.function as u8 | named).encode(out);

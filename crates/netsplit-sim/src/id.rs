@@ -1,4 +1,4 @@
-//! Names of the things in a run: nodes, processes, messages, timers, walls.
+//! Identifiers for nodes, processes, messages, timers and walls.
 
 use std::fmt;
 use std::str::FromStr;
@@ -9,21 +9,21 @@ use thiserror::Error;
 
 use crate::bounded::{parsed, whole};
 
-/// A participant: a server (`n1`, `n2`, …) or a client (`c1`, `c2`, …), counted from zero inside and
-/// from one in every text. Servers order before clients.
+/// A participant: a server (`n1`, `n2`, …) or a client (`c1`, `c2`, …). Indices are 0-based internally and
+/// 1-based in all text. Servers sort before clients.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct NodeId(u16);
 
-/// The bit that tells a client from a server.
+/// The bit that distinguishes a client from a server.
 const CLIENT: u16 = 1 << 15;
 
 impl NodeId {
-    /// The `index`-th server, from zero.
+    /// The server with this 0-based index.
     pub const fn server(index: u16) -> Self {
         Self(index)
     }
 
-    /// The `index`-th client, from zero.
+    /// The client with this 0-based index.
     pub const fn client(index: u16) -> Self {
         Self(index | CLIENT)
     }
@@ -33,7 +33,7 @@ impl NodeId {
         self.0 & CLIENT != 0
     }
 
-    /// The position among the servers, or among the clients, from zero.
+    /// The 0-based index among the servers, or among the clients.
     pub const fn index(self) -> u16 {
         self.0 & !CLIENT
     }
@@ -43,7 +43,7 @@ impl NodeId {
         self.0
     }
 
-    /// The participant whose [`raw`](Self::raw) number this is.
+    /// The participant with this [`raw`](Self::raw) number.
     pub const fn from_raw(raw: u16) -> Self {
         Self(raw)
     }
@@ -56,7 +56,7 @@ impl fmt::Display for NodeId {
     }
 }
 
-/// A text that names no participant.
+/// A string that is not a valid participant name.
 #[derive(Debug, Clone, PartialEq, Eq, Error)]
 #[error("{}", say!("“{it}” names no participant: servers are n1, n2, … and clients c1, c2, …", it = _0))]
 pub struct BadNodeName(pub String);
@@ -118,7 +118,7 @@ impl Topology {
         self.servers as usize + self.clients as usize
     }
 
-    /// Whether there is nobody at all.
+    /// Whether there are no participants.
     pub const fn is_empty(self) -> bool {
         self.len() == 0
     }
@@ -139,9 +139,9 @@ impl Topology {
 /// A directed link.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Link {
-    /// Who sends on it.
+    /// The sender.
     pub from: NodeId,
-    /// Who receives.
+    /// The receiver.
     pub to: NodeId,
 }
 
@@ -163,7 +163,7 @@ impl fmt::Display for Link {
     }
 }
 
-/// Documents have letters of ASCII only: `n1>n2`.
+/// Documents use ASCII only: `n1>n2`.
 impl Serialize for Link {
     fn serialize<S: Serializer>(&self, to: S) -> Result<S::Ok, S::Error> {
         to.collect_str(&format_args!("{}>{}", self.from, self.to))
@@ -177,21 +177,21 @@ impl<'de> Deserialize<'de> for Link {
 }
 
 impl Link {
-    /// The link that a document writes so.
+    /// Parses a link in document syntax.
     fn written(text: &str) -> Option<Self> {
         let (from, to) = text.split_once('>')?;
         Some(Self::new(from.parse().ok()?, to.parse().ok()?))
     }
 }
 
-/// A message as every replay of the run finds it again: the `index`-th on its link, and which copy.
+/// Identifies a message across replays of a run: its link, its index on that link, and its copy number.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct MessageId {
     /// The link it travels on.
     pub link: Link,
     /// How many messages the link carried before it, lost ones included.
     pub index: u32,
-    /// 0 for the original, 1 for the network's own duplicate, from 2 for those made by hand.
+    /// 0 for the original, 1 for the network's own duplicate, 2 and up for duplicates made by interventions.
     pub copy: u32,
 }
 
@@ -202,7 +202,7 @@ impl fmt::Display for MessageId {
     }
 }
 
-/// `n1>n2#5`, or `n1>n2#5+1` for the first copy of it.
+/// Serializes as `n1>n2#5`, or `n1>n2#5+1` for the first copy.
 impl Serialize for MessageId {
     fn serialize<S: Serializer>(&self, to: S) -> Result<S::Ok, S::Error> {
         let Self { link: Link { from, to: receiver }, index, copy } = self;
@@ -238,17 +238,17 @@ pub struct OrderName(#[serde(deserialize_with = "whole::<0, { u8::MAX as u64 }, 
 #[serde(transparent)]
 pub struct TamperName(#[serde(deserialize_with = "whole::<0, { u8::MAX as u64 }, _, _>")] pub u8);
 
-/// A wall, numbered by whoever raised it.
+/// Identifies a wall. The number is chosen by the wall's creator.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
 #[serde(transparent)]
 pub struct WallId(#[serde(deserialize_with = "whole::<0, { u32::MAX as u64 }, _, _>")] pub u32);
 
-/// A logical client process: at most one operation in flight, never used again after an operation
-/// whose outcome is unknown (Jepsen's rule).
+/// A logical client process. It has at most one operation in flight, and is never reused after an operation
+/// with an unknown outcome (Jepsen's rule).
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct ProcessId(pub u32);
 
-/// The number of an event or intervention in the run, from one; zero is the boot before all of them.
+/// The 1-based number of an event or intervention in the run. Zero is the boot, which precedes all of them.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Step(pub u64);
 

@@ -15,93 +15,93 @@ use crate::network::{LinkChange, LinkGroup, LinkModel};
 use crate::run::Stopped;
 use crate::time::SimTime;
 
-/// What a crash takes with it besides memory.
+/// Specifies what a crash destroys besides memory.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum CrashKind {
     /// The process dies; everything it wrote still reaches the disk.
     KeepWritten,
-    /// The machine dies: writes that were not yet durable are gone.
+    /// The machine dies: writes that were not yet durable are lost.
     LoseUnsynced,
     /// The disk dies: it comes back empty.
     LoseDisk,
 }
 
-/// Something done to the system.
+/// An action applied to the system from outside.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Intervention {
-    /// Stops a server and takes its memory.
+    /// Stops a server and discards its memory.
     Crash(NodeId, CrashKind),
     /// Starts a crashed server from its disk.
     Restart(NodeId),
-    /// Freezes a server: what arrives and what falls due waits in order.
+    /// Freezes a server. Arriving messages and expiring timers are queued in order.
     Pause(NodeId),
-    /// Lets a paused server go on.
+    /// Resumes a paused server.
     Resume(NodeId),
-    /// Shifts what a node's clock reads, in nanoseconds.
+    /// Shifts a node's clock, in nanoseconds.
     ClockOffset(NodeId, i64),
-    /// Sets how fast a node's clock runs, in parts per million more than true time.
+    /// Sets the drift of a node's clock relative to true time, in parts per million.
     ClockDrift(NodeId, i32),
-    /// Raises a wall, or moves one that stands: it cuts exactly these links.
+    /// Raises a wall, or moves an existing one, so that it cuts exactly these links.
     SetWall(WallId, BTreeSet<Link>),
-    /// Takes a wall away.
+    /// Removes a wall.
     RemoveWall(WallId),
-    /// Gives a link another behaviour.
+    /// Sets a link's behaviour.
     SetLink(Link, LinkModel),
-    /// Gives a link its original behaviour back.
+    /// Restores a link's original behaviour.
     ResetLink(Link),
-    /// Loses a message that is under way.
+    /// Drops an in-flight message.
     Drop(MessageId),
-    /// Sends a second copy of a message that is under way, arriving at the same time.
+    /// Duplicates an in-flight message. The copy arrives at the same time.
     Duplicate(MessageId),
-    /// Lets a message that is under way arrive now.
+    /// Delivers an in-flight message now.
     DeliverNow(MessageId),
-    /// Lets a message that is under way arrive at this time instead; now, if that has passed.
+    /// Reschedules an in-flight message to arrive at this time, or now if that time has passed.
     Retime(MessageId, SimTime),
-    /// Changes what a message under way says, as its protocol describes.
+    /// Alters an in-flight message in a way that its protocol describes.
     Tamper(MessageId, TamperName),
-    /// Makes a running timer due now.
+    /// Fires a running timer now.
     FireTimer(NodeId, TimerName),
-    /// Tells a server to do something that its protocol describes.
+    /// Gives a server one of the orders that its protocol describes.
     Order(NodeId, OrderName),
-    /// Has a client ask for an operation, of the named server if there is one.
+    /// Makes a client send a request, to the given server if there is one.
     Request {
         /// The client.
         client: NodeId,
-        /// What it asks.
+        /// The requested operation.
         operation: Operation,
-        /// Whom it asks first.
+        /// The server to contact first.
         via: Option<NodeId>,
     },
     /// Changes many links at once.
     ChangeLinks(Box<LinkChange>),
-    /// Lets a server's disk take this long for a sync, or as long as it did at first.
+    /// Sets the sync latency of a server's disk. `None` restores the original latency.
     SetDisk(NodeId, Option<Delay>),
-    /// Sets one of the conditions that the system runs under. This is no fault.
+    /// Sets one of the conditions that the system runs under. This is not a fault.
     Set(Box<Condition>),
 }
 
-/// An intervention with its place in the run's order.
+/// An intervention with its position in the run's order.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Scheduled {
-    /// When.
+    /// The time of the intervention.
     pub at: SimTime,
-    /// How many events of that very instant come before it; beyond the last means after all of them.
+    /// The number of events at the same instant that precede it. If there are fewer events, it follows all of them.
     pub rank: u32,
-    /// What.
+    /// The intervention.
     pub what: Intervention,
 }
 
 impl Scheduled {
-    /// The condition that it sets before anything happens, if it does.
+    /// The condition that this entry sets before any event, if it sets one.
     pub fn initial_condition(&self) -> Option<&Condition> {
         self.what.condition().filter(|_| (self.at, self.rank) == (SimTime::ZERO, 0))
     }
 }
 
-/// Why an intervention changed nothing. It stays in the script, visibly.
+/// The reason why an intervention had no effect. The intervention remains visible in the fault schedule.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Error)]
 pub enum NoEffect {
-    /// The server is crashed already.
+    /// The server has already crashed.
     #[error("{}", say!("it has already crashed"))]
     AlreadyCrashed,
     /// The server is not crashed.
@@ -113,22 +113,22 @@ pub enum NoEffect {
     /// The server is not paused.
     #[error("{}", say!("it is not paused"))]
     NotPaused,
-    /// No such wall stands.
+    /// No such wall is active.
     #[error("{}", say!("that wall does not stand"))]
     NoSuchWall,
-    /// The message is not under way, or lost already.
+    /// The message is not in flight, or is already lost.
     #[error("{}", say!("that message is not under way"))]
     NoSuchMessage,
-    /// The message has nothing of the kind that was to be changed.
+    /// The message has no content that this kind of tampering could change.
     #[error("{}", say!("that message has nothing to tamper with"))]
     NothingToTamperWith,
     /// The timer is not running.
     #[error("{}", say!("that timer is not running"))]
     NoSuchTimer,
-    /// Everything was as asked already.
+    /// The system was already in the requested state.
     #[error("{}", say!("it changes nothing"))]
     NothingToChange,
-    /// It cannot happen in the model that was chosen.
+    /// The selected system model rules it out.
     #[error("{}", say!("the system model rules it out"))]
     OutsideModel,
 }
@@ -136,7 +136,7 @@ pub enum NoEffect {
 /// Why an intervention cannot be part of this run at all.
 #[derive(Clone, Debug, PartialEq, Eq, Error)]
 pub enum BadIntervention {
-    /// Somebody is named who is not in the run.
+    /// The named participant is not in the run.
     #[error("{}", say!("{it} is not in this run", it = _0))]
     NoSuchNode(NodeId),
     /// A client where a server is needed.
@@ -151,7 +151,7 @@ pub enum BadIntervention {
     /// More drift than a clock may have.
     #[error("{}", say!("a clock may drift by at most {newest} parts per million, not {it}", newest = MAX_DRIFT_PPM, it = _0))]
     TooMuchDrift(i32),
-    /// The run cannot go on.
+    /// The run cannot continue.
     #[error("{0}")]
     Stopped(Stopped),
 }
@@ -162,7 +162,7 @@ impl Intervention {
         if let Self::Set(condition) = self { Some(condition) } else { None }
     }
 
-    /// The message under way that it is done to, if it is done to one.
+    /// The in-flight message that the intervention targets, if any.
     pub fn message(&self) -> Option<MessageId> {
         match self {
             Self::Drop(id)
@@ -174,7 +174,7 @@ impl Intervention {
         }
     }
 
-    /// Checks that everybody named exists and that the numbers are possible.
+    /// Checks that all named participants exist and that the values are in range.
     pub fn check(&self, topology: Topology) -> Result<(), BadIntervention> {
         match self {
             Self::Crash(id, _) | Self::Order(id, _) | Self::SetDisk(id, _) => check_server(*id, topology),
@@ -270,7 +270,7 @@ impl Intervention {
 }
 
 impl Encode for Intervention {
-    /// The kind and its target. What a link or wall is set to shows in the state digest.
+    /// Encodes the kind and its target. The new settings of a link or wall are covered by the state digest.
     fn encode(&self, out: &mut Encoder) {
         self.tag().encode(out);
         match self {

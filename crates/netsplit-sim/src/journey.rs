@@ -1,4 +1,4 @@
-//! What became of messages: sent when, and then handled, lost, held, or still under way.
+//! The life cycle of messages: when each was sent, and whether it was handled, lost or held, or is still in flight.
 
 use crate::event::{Arrival, EventKind, Fate, Loss, Sent};
 use crate::history::Moment;
@@ -7,10 +7,10 @@ use crate::intervention::Intervention;
 use crate::run::Run;
 use crate::time::SimTime;
 
-/// One message from its sending to its end.
+/// The life cycle of one message, from sending to its end.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Journey {
-    /// Which.
+    /// Identifies the message.
     pub id: MessageId,
     /// Position in [`About::messages`](crate::describe::About::messages).
     pub kind: u8,
@@ -18,20 +18,20 @@ pub struct Journey {
     pub sent: Moment,
     /// When it arrived, arrives, or would have arrived.
     pub arrives: SimTime,
-    /// How it ended, as far as that has happened.
+    /// How the journey ended, if it has.
     pub ending: Ending,
 }
 
 /// How a journey ended.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Ending {
-    /// It has not ended.
+    /// The message is still in flight.
     UnderWay,
-    /// A cut holds it since then.
+    /// A cut has held the message since this moment.
     Held(Moment),
-    /// It reached its destination.
+    /// The message reached its destination.
     Arrived(Moment, Arrival),
-    /// It was lost, and when that was decided.
+    /// The message was lost; the moment is when that was decided.
     Lost(Loss, Moment),
 }
 
@@ -46,7 +46,8 @@ impl Ending {
 }
 
 impl dyn Run + '_ {
-    /// The journeys up to the cursor of the wanted messages sent at `since` or later, in the order sent.
+    /// The journeys, up to the cursor, of the messages that match `wanted` and were sent at or after `since`,
+    /// in sending order.
     pub fn journeys(&self, since: Step, wanted: impl Fn(&Sent) -> bool) -> Vec<Journey> {
         let mut journeys = Vec::new();
         for step in (since.0..=self.step().0).map(Step) {
@@ -68,12 +69,12 @@ impl dyn Run + '_ {
         journeys
     }
 
-    /// When a step happened; the start of the run for the boot, and for what was forgotten.
+    /// The moment of a step. The time is zero for the boot and for evicted steps.
     pub fn moment(&self, step: Step) -> Moment {
         Moment { step, time: self.event(step).map_or(SimTime::ZERO, |event| event.time) }
     }
 
-    /// The walls that cut a link right after a step, with the moment at which each began to.
+    /// The walls that cut a link just after a step, each with the moment at which it started to do so.
     pub fn cutting(&self, link: Link, step: Step) -> Vec<(WallId, Moment)> {
         let mut cutting: Vec<(WallId, Moment)> = Vec::new();
         for (index, line) in self.script().iter().enumerate() {
@@ -95,7 +96,7 @@ impl dyn Run + '_ {
     }
 }
 
-/// A message under way is among the last that were sent, so the search begins there.
+/// In-flight messages are among the most recently sent, so the search starts at the end.
 fn end(journeys: &mut [Journey], id: MessageId, ending: Ending, arrives: SimTime) {
     if let Some(journey) = journeys.iter_mut().rev().find(|journey| journey.id == id) {
         (journey.ending, journey.arrives) = (ending, arrives);

@@ -1,5 +1,5 @@
-//! Delay models. The only module of the kernel that touches floating point, and only through
-//! `libm`, whose pure Rust gives the same bits natively and in WebAssembly.
+//! Delay models. This is the only kernel module that uses floating point, and only through `libm`, whose pure
+//! Rust implementation gives the same bits natively and in WebAssembly.
 
 use serde::{Deserialize, Serialize};
 
@@ -16,20 +16,20 @@ use crate::written_form::{parts, points};
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(remote = "Self", rename_all = "snake_case", deny_unknown_fields)]
 pub enum Delay {
-    /// Always the same.
+    /// A constant delay.
     Constant(SimDuration),
-    /// Evenly spread over `min ..= max`.
+    /// Uniformly distributed over `min ..= max`.
     Uniform {
-        /// Shortest.
+        /// The minimum.
         min: SimDuration,
-        /// Longest.
+        /// The maximum.
         max: SimDuration,
     },
-    /// A fixed part, then an exponential one of the given mean.
+    /// A fixed part plus an exponentially distributed part with the given mean.
     ShiftedExponential {
         /// The fixed part.
         min: SimDuration,
-        /// Mean of what comes on top of it.
+        /// The mean of the exponential part.
         mean: SimDuration,
     },
     /// Log-normal: half of the draws below `median`.
@@ -42,19 +42,19 @@ pub enum Delay {
     },
     /// Pareto: never below `scale`, with a heavy tail.
     Pareto {
-        /// The least value (x_m).
+        /// The minimum value (x_m).
         scale: SimDuration,
         /// The tail index (α), in thousandths: the smaller, the heavier the tail.
         #[serde(rename = "shape", deserialize_with = "thousandths::<1, 1_000_000, _>")]
         shape_milli: u32,
     },
-    /// One of several models, chosen anew for each draw by weight.
+    /// One of several models, chosen by weight for each draw.
     Mixture(#[serde(with = "parts")] Vec<(u32, Delay)>),
-    /// Measured quantiles: points (parts per million, value), joined by straight lines.
+    /// Measured quantiles: points (parts per million, value), linearly interpolated.
     Empirical(#[serde(deserialize_with = "points")] Vec<(u32, SimDuration)>),
 }
 
-/// No single delay exceeds an hour, so that a heavy tail cannot leave the run.
+/// Caps any single delay at one hour, so that a heavy tail cannot exceed the run.
 const LONGEST: f64 = 3.6e12;
 
 impl Delay {
@@ -78,7 +78,7 @@ impl Delay {
         }
     }
 
-    /// The value that half of the draws stay below, to within what a page shows.
+    /// The median delay, accurate enough for display.
     pub fn median(&self) -> SimDuration {
         match self {
             Self::Constant(value) => *value,
@@ -119,8 +119,8 @@ fn nanos(value: f64) -> SimDuration {
     SimDuration(value.clamp(0.0, LONGEST) as u64)
 }
 
-/// Marsaglia's polar method, of which one half is thrown away: a draw must not depend on another draw's
-/// leftovers. Points in a square are drawn until one lies in the disc, so that no cosine is needed.
+/// Marsaglia's polar method, which samples points in a square until one lies in the disc and so needs no
+/// cosine. The second result is discarded, because a draw must not depend on leftovers from another draw.
 fn standard_normal(draw: &mut Draw) -> f64 {
     loop {
         let (x, y) = (2.0 * draw.unit() - 1.0, 2.0 * draw.unit() - 1.0);

@@ -1,24 +1,24 @@
 //! A deterministic simulator of distributed protocols.
 //!
-//! | concept | room |
+//! | concept | module |
 //! |---|---|
-//! | virtual time, names, digests, memory | [`time`], [`id`], [`encode`], [`footprint`] |
+//! | virtual time, identifiers, digests, memory usage | [`time`], [`id`], [`encode`], [`footprint`] |
 //! | keyed randomness and delay models | [`random`], [`latency`] |
-//! | what a protocol is, and what its handlers may do | [`protocol`], [`context`], [`note`] |
-//! | what a protocol tells of itself | [`describe`], [`property`] |
+//! | the protocol interface, and what handlers may do | [`protocol`], [`context`], [`note`] |
+//! | a protocol's self-description | [`describe`], [`property`] |
 //! | links, clocks, clients | [`network`], [`clock`], [`workload`], [`history`] |
-//! | regions, work that takes time, retries, system models | [`conditions`], [`load`] |
-//! | what is done to the system | [`intervention`] |
-//! | what happens | [`event`], [`world`] |
-//! | what became of a message | [`journey`] |
-//! | how data of runs stands in documents | serde's derives, with the bounds of [`bounded`] and [`limits`] |
+//! | regions, server capacity, retries, system models | [`conditions`], [`load`] |
+//! | faults and other interventions | [`intervention`] |
+//! | events and their execution | [`event`], [`world`] |
+//! | the life cycle of a message | [`journey`] |
+//! | serializing run data in documents | serde's derives, with the bounds of [`bounded`] and [`limits`] |
 //! | a run of any protocol | [`run`], [`execution`] |
 //!
-//! This crate knows no protocol and performs no I/O. The same set-up and script give the same
-//! digest on every machine.
+//! This crate knows no protocol and performs no I/O. The same setup and fault schedule give the same digest
+//! on every machine.
 #![warn(missing_docs)]
 
-// So that the derives name this crate in the same way here and elsewhere.
+// Lets the derives refer to this crate by the same name here as in other crates.
 #[allow(unused_extern_crates)]
 extern crate self as netsplit_sim;
 

@@ -1,38 +1,38 @@
-//! How much a document may ask of a run. Links are hostile input, so everything has a limit.
+//! Limits on what a document may request of a run. Links are untrusted input, so everything has a limit.
 
-/// Virtual time of a run: two hours, in nanoseconds.
+/// Maximum virtual time of a run: two hours, in nanoseconds.
 pub const UNTIL: u64 = 7_200_000_000_000;
-/// One delay, gap or wait: an hour, in nanoseconds.
+/// Maximum length of one delay, gap or wait: an hour, in nanoseconds.
 pub const DURATION: u64 = 3_600_000_000_000;
-/// Whole numbers that JavaScript's numbers hold exactly lie below this.
+/// Exclusive upper bound of the integers that JavaScript numbers represent exactly.
 pub const NUMBER: u64 = 1 << 53;
 /// Parts per million.
 pub const PPM: u64 = 1_000_000;
-/// Parts of a mixture, and points of a measured delay.
+/// Maximum number of parts in a mixture, or of points in a measured delay.
 pub const DELAY_PARTS: usize = 100;
-/// Replicas that can be asked to answer an operation.
+/// Maximum number of replicas that an operation can require to respond.
 pub const REPLICAS: u64 = 100;
-/// Exponent of Zipf's law, in thousandths.
+/// Maximum Zipf exponent, in thousandths.
 pub const EXPONENT: u64 = 10_000;
-/// Operations of one client's script.
+/// Maximum number of operations in one client's fixed workload.
 pub const OPERATIONS: usize = 10_000;
-/// Operations of a generated workload.
+/// Maximum number of operations in a generated workload.
 pub const COUNT: u64 = 1_000_000;
-/// Keys of the store.
+/// Maximum number of keys in the store.
 pub const KEYS: u64 = 1_000;
-/// Bytes per second of a link: a terabyte.
+/// Maximum link bandwidth, in bytes per second: a terabyte.
 pub const BANDWIDTH: u64 = 1_000_000_000_000;
-/// Characters of a parameter that is a text, such as a protocol's code.
+/// Maximum length in characters of a string parameter, such as a protocol's source code.
 pub const CODE: usize = 30_000;
-/// Characters of a name or an expected value.
+/// Maximum length in characters of a name or an expected value.
 pub const TEXT: usize = 400;
-/// Regions of a run.
+/// Maximum number of regions in a run.
 pub const REGIONS: usize = 5;
-/// Characters of a region's name.
+/// Maximum length in characters of a region's name.
 pub const REGION_NAME: usize = 24;
-/// Workers of a server.
+/// Maximum number of workers per server.
 pub const WORKERS: u64 = 1_000;
-/// Messages that wait at a server.
+/// Maximum number of messages queued at a server.
 pub const QUEUE: u64 = 5_000;
-/// Retries of one operation.
+/// Maximum number of retries per operation.
 pub const RETRIES: u64 = 20;

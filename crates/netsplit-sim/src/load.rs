@@ -1,4 +1,5 @@
-//! How busy a server is whose work takes time, now and over the run. It is only looked at, and no part of a digest.
+//! Current and past load statistics for a server with limited capacity. They are only displayed and are not
+//! part of any digest.
 
 use crate::time::{SimDuration, SimTime};
 
@@ -6,33 +7,33 @@ use crate::time::{SimDuration, SimTime};
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct Load {
-    /// How many workers it has.
+    /// The number of workers.
     pub workers: u32,
-    /// How many of them are at work.
+    /// The number of busy workers.
     pub busy: u32,
-    /// How many messages wait for one.
+    /// The number of messages waiting for a worker.
     pub waiting: u32,
-    /// How many messages a worker has begun with.
+    /// The number of messages whose processing has started.
     pub begun: u64,
     /// How many of these had to wait.
     pub delayed: u64,
-    /// How long they waited together.
+    /// Their total waiting time.
     pub waited: SimDuration,
-    /// How many messages found the queue full.
+    /// The number of messages dropped because the queue was full.
     pub dropped: u64,
-    /// The run so far, in periods of equal length; the last one is not over.
+    /// The run so far, in periods of equal length. The last one is still in progress.
     pub periods: Vec<Period>,
-    /// Their length. It doubles whenever they would become too many.
+    /// The length of a period. It doubles whenever there would be too many periods.
     pub period: SimDuration,
     counted_until: SimTime,
 }
 
-/// A stretch of time at one server.
+/// One server's statistics for one period.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Period {
-    /// How long its workers were busy, on average.
+    /// The average busy time per worker.
     pub busy: SimDuration,
-    /// The most messages that waited at once.
+    /// The peak queue length.
     pub longest_queue: u32,
 }
 
@@ -40,12 +41,12 @@ const MOST_PERIODS: u64 = 64;
 const SHORTEST_PERIOD: SimDuration = SimDuration::from_millis(25);
 
 impl Load {
-    /// The share of the time so far that its workers were busy, in parts per million.
+    /// The fraction of the time so far that the workers were busy, in parts per million.
     pub fn utilisation_ppm(&self) -> u32 {
         self.utilisation_since(0)
     }
 
-    /// The same of the last eight periods.
+    /// The utilisation over the last eight periods, in parts per million.
     pub fn recent_utilisation_ppm(&self) -> u32 {
         self.utilisation_since(self.periods.len().saturating_sub(8))
     }
@@ -56,7 +57,7 @@ impl Load {
         (u128::from(busy) * 1_000_000 / u128::from(time.0.max(1))) as u32
     }
 
-    /// Nothing has changed up to this time.
+    /// Advances the statistics to `now`, assuming that the load has not changed.
     pub(crate) fn advance(&mut self, now: SimTime) {
         self.period = self.period.max(SHORTEST_PERIOD);
         while now.0 / self.period.0 >= MOST_PERIODS {

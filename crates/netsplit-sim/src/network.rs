@@ -1,4 +1,4 @@
-//! What a link does to the messages it carries.
+//! Link models: how a link treats the messages that it carries.
 
 use std::collections::BTreeSet;
 
@@ -15,21 +15,21 @@ use crate::time::SimDuration;
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct LinkModel {
-    /// From the last byte sent to the arrival; at least one nanosecond is taken.
+    /// The time from sending the last byte to arrival; at least one nanosecond.
     pub delay: Delay,
-    /// How often a message is lost.
+    /// The probability that a message is lost.
     #[serde(rename = "loss", deserialize_with = "ppm")]
     pub loss_ppm: u32,
-    /// How often a message arrives twice.
+    /// The probability that a message arrives twice.
     #[serde(rename = "duplicate", deserialize_with = "ppm")]
     pub duplicate_ppm: u32,
-    /// How often a message waits a while longer, so that later ones overtake it.
+    /// The probability that a message gets an extra delay, so that later ones overtake it.
     #[serde(rename = "reorder", deserialize_with = "ppm")]
     pub reorder_ppm: u32,
-    /// The longest such wait.
+    /// The maximum extra delay.
     pub reorder_by: SimDuration,
-    /// Whether messages arrive in the order they were sent, also after a cut that held them and after
-    /// a change of the link. Only a single message to which an intervention did something leaves its place.
+    /// Whether messages arrive in sending order, even after a cut held them or the link changed. Only a
+    /// message that an intervention targets individually can arrive out of order.
     pub fifo: bool,
     /// Bytes per second; without a limit sending takes no time.
     #[serde(deserialize_with = "bandwidth")]
@@ -41,7 +41,7 @@ fn bandwidth<'de, D: Deserializer<'de>>(from: D) -> Result<Option<u64>, D::Error
 }
 
 impl Default for LinkModel {
-    /// A quiet local network: 3 ms, and nothing goes wrong.
+    /// A quiet local network: 3 ms delay and no faults.
     fn default() -> Self {
         Self {
             delay: Delay::Constant(SimDuration::from_millis(3)),
@@ -55,18 +55,18 @@ impl Default for LinkModel {
     }
 }
 
-/// A change of many links at once. What it leaves out stays as it is; one that leaves out everything restores them.
+/// A change to many links at once. Omitted settings stay unchanged; omitting all of them restores the links.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Encode, Serialize, Deserialize)]
 #[serde(default, deny_unknown_fields)]
 pub struct LinkChange {
-    /// Which links; without a group, all.
+    /// The affected links; all links if `None`.
     pub group: Option<LinkGroup>,
     /// Their delay.
     pub delay: Option<Delay>,
-    /// How often they lose a message, in parts per million.
+    /// Their loss rate, in parts per million.
     #[serde(rename = "loss", deserialize_with = "loss")]
     pub loss_ppm: Option<u32>,
-    /// Bytes per second of each.
+    /// The bandwidth of each link, in bytes per second.
     #[serde(deserialize_with = "bandwidth")]
     pub bandwidth: Option<u64>,
 }
@@ -75,30 +75,30 @@ fn loss<'de, D: Deserializer<'de>>(from: D) -> Result<Option<u32>, D::Error> {
     Whole { of: "of parts per million, or null, ", min: 0, max: limits::PPM }.read_or_null(from)
 }
 
-/// Some links, in both directions.
+/// A set of links, in both directions.
 #[derive(Clone, Debug, PartialEq, Eq, Encode, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum LinkGroup {
-    /// Those between these participants and all others.
+    /// The links between these participants and all others.
     Around(BTreeSet<NodeId>),
-    /// Those among these participants.
+    /// The links among these participants.
     Among(BTreeSet<NodeId>),
-    /// All, but only for the messages at this position of [`About::messages`](crate::describe::About::messages).
+    /// All links, but only for the message kind at this index in [`About::messages`](crate::describe::About::messages).
     Kind(#[serde(deserialize_with = "whole::<0, 255, _, _>")] u8),
 }
 
 impl LinkChange {
-    /// Whether it gives links their original behaviour back.
+    /// Whether the change restores the links' original behaviour.
     pub fn restores(&self) -> bool {
         self.delay.is_none() && self.loss_ppm.is_none() && self.bandwidth.is_none()
     }
 
-    /// The one kind of message that it is about, if there is one.
+    /// The single message kind that the change applies to, if any.
     pub fn kind(&self) -> Option<u8> {
         if let Some(LinkGroup::Kind(kind)) = self.group { Some(kind) } else { None }
     }
 
-    /// Whether it is about this link.
+    /// Whether the change applies to this link.
     pub fn covers(&self, link: Link) -> bool {
         match &self.group {
             Some(LinkGroup::Around(inside)) => inside.contains(&link.from) != inside.contains(&link.to),
@@ -107,7 +107,7 @@ impl LinkChange {
         }
     }
 
-    /// How a link behaves after it.
+    /// A link's model after the change.
     pub fn applied_to(&self, before: &LinkModel) -> LinkModel {
         LinkModel {
             delay: self.delay.as_ref().unwrap_or(&before.delay).clone(),
@@ -118,7 +118,7 @@ impl LinkChange {
     }
 }
 
-/// What happens to messages under way on a link that is cut. Real tools disagree, so a scenario says.
+/// The fate of in-flight messages when their link is cut. Real tools differ on this, so the scenario chooses.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "snake_case")]
 pub enum UnderWay {
@@ -127,7 +127,7 @@ pub enum UnderWay {
     Drop,
     /// They arrive.
     Deliver,
-    /// They wait for the cut to end and then go on.
+    /// They are held until the cut ends, and then continue.
     Hold,
 }
 

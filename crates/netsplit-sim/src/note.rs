@@ -1,4 +1,4 @@
-//! Notes: what happened, in the words of a protocol's rules, at no cost until somebody reads them.
+//! Notes: records of the protocol rules that were applied. They cost nothing until they are read.
 
 use crate::id::NodeId;
 
@@ -13,7 +13,7 @@ pub struct Note {
 }
 
 impl Note {
-    /// The rule with these values; the rest are zero.
+    /// A note for this rule with these values. The remaining arguments are zero.
     pub fn new<const N: usize>(rule: u16, values: [u64; N]) -> Self {
         let mut args = [0; 4];
         args[..N].copy_from_slice(&values);
@@ -26,7 +26,7 @@ pub fn node(id: NodeId) -> u64 {
     u64::from(id.raw())
 }
 
-/// A whole number, perhaps below zero, as a note's argument, for `{int}`.
+/// A signed integer as a note's argument, for `{int}`.
 pub const fn int(number: i64) -> u64 {
     number as u64
 }

@@ -1,4 +1,4 @@
-//! Properties: what must hold after every event, checked from outside.
+//! Properties: invariants that must hold after every event, checked from outside the protocol.
 
 use crate::describe::Violation;
 use crate::footprint::Footprint;
@@ -6,18 +6,17 @@ use crate::id::{NodeId, Topology};
 use crate::protocol::Protocol;
 use crate::world::World;
 
-/// Watches a world and reports what it finds broken. It cannot act: it sees `&World`, draws no
-/// randomness and records no effect, so that the digest of a run is the same with and without it.
-/// It keeps what it needs from earlier steps in small summaries, never a clone of a node, which
-/// would defeat copy-on-write.
+/// Observes a world and reports violations. An observer cannot affect the run: it sees `&World`, draws no
+/// randomness and records no effects, so the digest is the same with and without it. It retains small
+/// summaries of earlier steps, never a clone of a node, which would defeat copy-on-write.
 pub trait Properties<P: Protocol>: Clone + Footprint + 'static {
-    /// Ready to watch a new run.
+    /// Creates an observer for a new run.
     fn new(config: &P::Config, topology: Topology) -> Self;
-    /// Looks at the world after a step that ran at `touched` (`None` if at no one participant).
+    /// Checks the world after a step that ran at `touched` (`None` if it involved no single participant).
     fn after_step(&mut self, world: &World<P>, touched: Option<NodeId>, found: &mut Vec<Violation>);
 }
 
-/// Watches nothing.
+/// Checks nothing.
 impl<P: Protocol> Properties<P> for () {
     fn new(_config: &P::Config, _topology: Topology) -> Self {}
     fn after_step(&mut self, _: &World<P>, _: Option<NodeId>, _: &mut Vec<Violation>) {}

@@ -1,34 +1,34 @@
-//! The queue of events to come: a heap of 24-byte keys, four children to a node, over a slab of payloads.
+//! The queue of pending events: a 4-ary heap of 24-byte keys over a slab of payloads.
 //!
-//! Measured: a binary heap takes 25 ns per push and pop at 64 entries, natively and in WebAssembly alike;
-//! boxed closures cost 1.3–1.6 times as much, a `BTreeMap` 1.8–2.4. Every payload knows where its key lies,
-//! so that a timer that is set anew moves: keys left behind dead would make a leader's busy followers pile
-//! up thousands of them.
+//! Measured: a binary heap takes 25 ns per push and pop at 64 entries, both natively and in WebAssembly;
+//! boxed closures cost 1.3–1.6 times as much, and a `BTreeMap` 1.8–2.4 times. Every payload stores the
+//! position of its key, so that resetting a timer moves the key. Otherwise a leader's busy followers would
+//! accumulate thousands of stale keys.
 
 use crate::footprint::Footprint;
 use crate::time::SimTime;
 
-/// The class of an event: its place in the order of one instant.
+/// The class of an event, which orders events within one instant.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Class {
     /// A message arrives.
     Delivery = 0,
     /// A disk has synced.
     Durable = 1,
-    /// A timer falls due.
+    /// A timer expires.
     Timer = 2,
-    /// A workload asks.
+    /// A workload issues a request.
     Workload = 3,
-    /// A worker is done.
+    /// A worker finishes.
     Work = 4,
 }
 
-/// The place of an event in the total order: (time, class, destination, source, index, copy), never
-/// the order of insertion.
+/// An event's position in the total order: (time, class, destination, source, index, copy). Insertion order
+/// never matters.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(crate) struct Key {
     pub(crate) time: SimTime,
-    /// Class (4 bits), destination (14), source (14), index (32), from the top.
+    /// Class (4 bits), destination (14), source (14) and index (32), from the most significant bit.
     pub(crate) order: u64,
     pub(crate) copy: u32,
 }
@@ -47,7 +47,7 @@ impl Key {
     }
 }
 
-/// Where a payload lies until its key comes up.
+/// The slab index of a payload, valid until its key is popped.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) struct Slot(u32);
 
@@ -69,9 +69,9 @@ impl Entry {
         Key { time: self.time, order: self.order, copy: self.copy }
     }
 
-    /// Whether it comes up before the other; equal keys are refused when they do.
+    /// Whether this entry is popped before the other. Equal keys are rejected when they are popped.
     fn is_before(self, other: Self) -> bool {
-        // Times are rarely equal, and WebAssembly has no comparison of 128 bits.
+        // Times are rarely equal, and WebAssembly has no 128-bit comparison.
         if self.time == other.time {
             (self.order, self.copy) < (other.order, other.copy)
         } else {
@@ -87,7 +87,7 @@ struct Held<T> {
     at: u32,
 }
 
-/// Events to come.
+/// The pending events.
 #[derive(Clone, Debug)]
 pub(crate) struct Queue<T> {
     heap: Vec<Entry>,
@@ -101,7 +101,7 @@ impl<T> Default for Queue<T> {
     }
 }
 
-/// Children of a node: flatter than a binary heap, and four keys lie on two cache lines.
+/// Children per heap node. The heap is flatter than a binary one, and four keys fit in two cache lines.
 const CHILDREN: usize = 4;
 
 impl<T> Queue<T> {
@@ -125,7 +125,7 @@ impl<T> Queue<T> {
         slot
     }
 
-    /// Takes the event out before its time.
+    /// Removes an event before it is due.
     pub(crate) fn take(&mut self, slot: Slot) -> Option<T> {
         let held = &mut self.slab[slot.0 as usize];
         let payload = held.payload.take()?;
@@ -135,7 +135,7 @@ impl<T> Queue<T> {
         Some(payload)
     }
 
-    /// Lets an event come up at another time, with what `change` makes of it.
+    /// Reschedules an event with a new key and payload.
     pub(crate) fn postpone(&mut self, slot: Slot, key: Key, payload: T) {
         let held = &mut self.slab[slot.0 as usize];
         held.payload = Some(payload);
@@ -143,12 +143,12 @@ impl<T> Queue<T> {
         self.settle(at, Entry::new(key, slot));
     }
 
-    /// The key that comes up next.
+    /// The key of the next event.
     pub(crate) fn next(&self) -> Option<Key> {
         self.heap.first().map(|entry| entry.key())
     }
 
-    /// The next event, removed.
+    /// Removes and returns the next event.
     pub(crate) fn pop(&mut self) -> Option<(Key, T)> {
         let entry = *self.heap.first()?;
         let payload = self.slab[entry.slot as usize].payload.take().expect("every key has its payload");
@@ -167,7 +167,7 @@ impl<T> Queue<T> {
         }
     }
 
-    /// Puts a key that replaces another one there where it belongs.
+    /// Sifts a key that replaces the one at this position up or down into place.
     fn settle(&mut self, at: usize, entry: Entry) {
         if at > 0 && entry.is_before(self.heap[(at - 1) / CHILDREN]) {
             self.rise(at, entry);
@@ -212,12 +212,12 @@ impl<T> Queue<T> {
         self.slab[entry.slot as usize].at = at as u32;
     }
 
-    /// How many events are to come.
+    /// The number of pending events.
     pub(crate) fn len(&self) -> usize {
         self.heap.len()
     }
 
-    /// All events to come, in no particular order.
+    /// All pending events, in no particular order.
     pub(crate) fn iter(&self) -> impl Iterator<Item = (Slot, &T)> {
         let slots = (0u32..).map(Slot);
         slots.zip(&self.slab).filter_map(|(slot, held)| held.payload.as_ref().map(|payload| (slot, payload)))
@@ -268,7 +268,7 @@ mod tests {
         assert_eq!(queue.pop(), None);
     }
 
-    /// Against a map in which nothing needs to be moved.
+    /// Compares the queue with a map, in which nothing needs to be moved.
     #[test]
     fn whatever_is_pushed_taken_and_postponed_the_least_comes_up() {
         let mut random = 7u64;

@@ -1,5 +1,5 @@
-//! Actions: what a control, or a lesson by itself, does to the system. An action says what is wanted; which
-//! interventions that takes depends on what stands already.
+//! Actions that a control, or the lesson itself, applies to the system. An action states the intended result;
+//! the interventions needed for it depend on the current state.
 
 use std::collections::BTreeSet;
 
@@ -19,44 +19,44 @@ use crate::open::open;
 use crate::run_record::{Entry, RunRecord};
 use crate::written_form::cuts::parse_group as parse_cuts;
 
-/// Something done to the system.
+/// An action applied to the system.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum LessonAction {
-    /// A wall that cuts these links.
+    /// Adds a wall that cuts these links.
     Cut(BTreeSet<Link>),
-    /// All walls go.
+    /// Removes all walls.
     Heal,
-    /// Links behave otherwise.
+    /// Changes the behaviour of these links.
     Link(Vec<Link>, Change),
-    /// The message that arrives next on this link is changed on its way.
+    /// Tampers with the next message to arrive on this link.
     Tamper(Link, TamperName),
-    /// Something that is one intervention whatever stands.
+    /// An action that maps to one intervention regardless of the current state.
     One(Intervention),
 }
 
-/// How a link behaves otherwise.
+/// A change to a link's behaviour.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Change {
-    /// It always takes this long.
+    /// Sets a constant delay.
     Slow(SimDuration),
-    /// It loses so many of a million messages.
+    /// Sets the loss rate, in parts per million.
     Lose(u32),
-    /// It is as it was.
+    /// Restores the original behaviour.
     Mend,
 }
 
-/// An action at its moment.
+/// An action with its time.
 #[derive(Clone, Debug, PartialEq, Eq, Deserialize)]
 #[serde(try_from = "WrittenDone")]
 pub struct Done {
-    /// When.
+    /// The time of the action.
     pub at: SimTime,
-    /// What.
+    /// The action.
     pub what: LessonAction,
 }
 
 impl LessonAction {
-    /// Reads what stands after `do:`, or says what would be one.
+    /// Parses the text after `do:`. The error describes the expected syntax.
     pub(super) fn parse(verb: &str, rest: &str) -> Result<Self, &'static str> {
         let one = |what: Option<Intervention>, allowed| what.map(Self::One).ok_or(allowed);
         let node = || rest.parse::<NodeId>().ok();
@@ -85,7 +85,7 @@ impl LessonAction {
         }
     }
 
-    /// What it takes to do this at the cursor of a run, whose record this is.
+    /// The interventions that perform this action at the cursor of `run`, whose record is `record`.
     pub fn interventions(&self, record: &RunRecord, run: &dyn Run) -> Vec<Intervention> {
         match self {
             Self::Cut(links) => vec![Intervention::SetWall(free_wall(record), links.clone())],
@@ -99,8 +99,8 @@ impl LessonAction {
     }
 }
 
-/// Puts actions into the script of a record, each at its moment, after all events of that instant: as if
-/// somebody had stopped there.
+/// Inserts actions into a record's fault schedule, each after all events of its instant, as if the user had
+/// paused there.
 pub fn perform(record: &mut RunRecord, actions: &[Done]) -> Result<(), OpenError> {
     for done in actions {
         let mut run = open(record)?;
@@ -112,7 +112,7 @@ pub fn perform(record: &mut RunRecord, actions: &[Done]) -> Result<(), OpenError
     Ok(())
 }
 
-/// A number that no wall of the script has.
+/// A wall id that the fault schedule does not use.
 fn free_wall(record: &RunRecord) -> WallId {
     let used = record.script.iter().filter_map(|entry| match entry.what {
         Intervention::SetWall(wall, _) => Some(wall.0),
@@ -131,7 +131,7 @@ fn changed(run: &dyn Run, link: Link, change: Change) -> Intervention {
     Intervention::SetLink(link, model)
 }
 
-/// The message under way on this link that arrives next.
+/// The next in-flight message to arrive on this link.
 fn next_on(run: &dyn Run, link: Link) -> Option<MessageId> {
     let mut flights = Vec::new();
     run.flights(&mut flights);

@@ -1,6 +1,7 @@
-//! Whether a run may count for a goal: it has to be the lesson's run, except for what a solution may change.
-//! Each difference is a sentence. A run that was made with another behaviour of the protocol is no other run: it
-//! is judged by how it goes with this one.
+//! Decides whether a run is eligible for a goal: it must equal the lesson's run, except for the changes that
+//! a solution may make. Each difference is reported as a message. A run recorded with another behaviour
+//! version of the protocol still counts as the same run, and is checked by replaying it with the current
+//! version.
 
 use netsplit_sim::describe::ParamValue;
 use netsplit_words::say;
@@ -9,7 +10,7 @@ use super::allowed_changes::AllowedChanges;
 use crate::document::Scenario;
 use crate::run_record::{Entry, RunRecord};
 
-/// What differs from the lesson's run and may not; nothing if the run counts.
+/// The disallowed differences from the lesson's run; empty if the run is eligible.
 pub fn differences(lesson: &RunRecord, given: &RunRecord, may: &AllowedChanges) -> Vec<String> {
     let (ours, theirs) = (&lesson.scenario, &given.scenario);
     if ours.protocol != theirs.protocol {
@@ -48,7 +49,7 @@ fn flaws(ours: &Scenario, theirs: &Scenario, may: &AllowedChanges, found: &mut V
     found.extend(missing.map(|name| say!("the flaw {name} is switched off", name)));
 }
 
-/// What no solution may change. Titles and the like are only presentation.
+/// Compares the settings that no solution may change. Presentation fields such as titles are ignored.
 fn surroundings(ours: &Scenario, theirs: &Scenario, found: &mut Vec<String>) {
     let parts = [
         (say!("the number of servers is different"), ours.nodes == theirs.nodes),
@@ -62,13 +63,13 @@ fn surroundings(ours: &Scenario, theirs: &Scenario, found: &mut Vec<String>) {
     found.extend(parts.iter().filter(|(_, same)| !same).map(|(what, _)| (*what).to_owned()));
 }
 
-/// Sketches are only presentation; what is muted does not happen.
+/// Compares entries, ignoring sketches, which are only presentation. Muted entries have no effect on the run.
 fn same(one: &Entry, other: &Entry) -> bool {
     (one.at, one.rank, &one.what) == (other.at, other.rank, &other.what)
 }
 
-/// Whoever does something discards what was scripted for later, since it was made for another future. So the
-/// lesson's own entries have to stand up to the first one that was added.
+/// An intervention discards all later entries, since they were scheduled for a different future. The lesson's
+/// own entries are therefore required only up to the first added one.
 fn script(ours: &[Entry], theirs: &[Entry], may: &AllowedChanges, found: &mut Vec<String>) {
     let mut left: Vec<&Entry> = ours.iter().filter(|entry| !entry.muted).collect();
     let mut added: Vec<&Entry> = Vec::new();
@@ -81,7 +82,7 @@ fn script(ours: &[Entry], theirs: &[Entry], may: &AllowedChanges, found: &mut Ve
     let first = added.iter().find(|entry| entry.initial_condition().is_none()).map(|entry| entry.at);
     if !may.script() {
         let missing = left.iter().filter(|entry| match entry.initial_condition() {
-            // No later deed discards it; only another of its kind takes its place.
+            // Later actions do not discard an initial condition; only another of the same kind replaces it.
             Some(own) => !added.iter().filter_map(|new| new.initial_condition()).any(|new| new.replaces(own)),
             None => first.is_none_or(|first| entry.at < first),
         });

@@ -1,10 +1,10 @@
-//! What a solution may change about the run of its lesson.
+//! The changes that a solution may make to its lesson's run.
 
 use std::collections::BTreeSet;
 
 use netsplit_sim::intervention::Intervention;
 
-/// What may be changed. Everything else has to be as the lesson has it.
+/// The allowed changes. Everything else must match the lesson.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct AllowedChanges(BTreeSet<Change>);
 
@@ -13,7 +13,7 @@ pub struct AllowedChanges(BTreeSet<Change>);
 pub(super) enum Change {
     /// Interventions of this kind.
     Do(Kind),
-    /// The lesson's own interventions, moved or taken away.
+    /// Moving or removing the lesson's own interventions.
     Script,
     /// The seed.
     Seed,
@@ -39,8 +39,8 @@ pub(super) enum Kind {
     Conditions,
 }
 
-/// Names as lessons have them; `faults` are all but the last three. Tampering is one of the things that can be done
-/// to messages, so `messages` allows it, too.
+/// The names used in lesson files; `faults` covers all but the last three. Tampering is an intervention on
+/// messages, so `messages` allows it too.
 const KINDS: [(&str, Kind); 11] = [
     ("walls", Kind::Walls),
     ("crashes", Kind::Crashes),
@@ -56,12 +56,12 @@ const KINDS: [(&str, Kind); 11] = [
 ];
 const FAULTS: usize = 8;
 
-/// What a lesson may allow, in words.
+/// The list of keywords that a lesson may allow, for error messages.
 pub(super) const KNOWN: &str = "faults, walls, crashes, pauses, links, clocks, messages, tampering, timers, requests, \
                                 orders, conditions, script, seed, params, flaws, “param NAME” and “flaw NAME”";
 
 impl AllowedChanges {
-    /// Takes in what a word of a lesson allows; says whether it is one.
+    /// Allows the changes that a lesson's keyword names. Returns whether the keyword is valid.
     pub(super) fn allow(&mut self, word: &str) -> bool {
         let one = match word {
             "faults" => {
@@ -77,29 +77,29 @@ impl AllowedChanges {
         one.map(|change| self.0.insert(change)).is_some()
     }
 
-    /// Whether a solution may do this.
+    /// Whether a solution may make this intervention.
     pub fn does(&self, what: &Intervention) -> bool {
         let kind = kind(what);
         let wider = if kind == Kind::Tampering { Kind::Messages } else { kind };
         self.0.contains(&Change::Do(kind)) || self.0.contains(&Change::Do(wider))
     }
 
-    /// Whether it may move and take away what the lesson does by itself.
+    /// Whether a solution may move or remove the lesson's own interventions.
     pub fn script(&self) -> bool {
         self.0.contains(&Change::Script)
     }
 
-    /// Whether it may have another seed.
+    /// Whether a solution may use a different seed.
     pub fn seed(&self) -> bool {
         self.0.contains(&Change::Seed)
     }
 
-    /// Whether it may set this parameter.
+    /// Whether a solution may set this parameter.
     pub fn param(&self, name: &str) -> bool {
         self.0.contains(&Change::Param(None)) || self.0.contains(&Change::Param(Some(name.to_owned())))
     }
 
-    /// Whether it may switch this flaw.
+    /// Whether a solution may toggle this flaw.
     pub fn flaw(&self, name: &str) -> bool {
         self.0.contains(&Change::Flaw(None)) || self.0.contains(&Change::Flaw(Some(name.to_owned())))
     }

@@ -1,4 +1,4 @@
-//! What a lesson is made of, as the page shows it: no Markdown and no HTML, only values.
+//! The content of a lesson as the page displays it: plain values, with no Markdown or HTML.
 
 use std::fmt;
 
@@ -20,27 +20,27 @@ use crate::limits;
 pub struct Lesson {
     /// Its name in links.
     pub name: String,
-    /// A few words.
+    /// A short title.
     pub title: String,
-    /// What one will understand, in a sentence.
+    /// One sentence on what the reader will learn.
     pub summary: String,
-    /// What it teaches.
+    /// The topic that the lesson teaches.
     pub topic: String,
-    /// From 1, for a first look, to 3.
+    /// Difficulty, from 1 (introductory) to 3.
     #[serde(deserialize_with = "whole::<1, 3, _, _>")]
     pub level: u8,
-    /// How long it takes.
+    /// The expected duration.
     #[serde(deserialize_with = "whole::<1, 600, _, _>")]
     pub minutes: u16,
-    /// Whether every student can have a seed of their own.
+    /// Whether each student can get their own seed.
     pub personal: bool,
-    /// The run that it begins with.
+    /// The initial run.
     pub setting: Setting,
-    /// What a solution may change.
+    /// The changes that a solution may make.
     pub may: AllowedChanges,
     /// Shown before the first step.
     pub intro: Vec<Block>,
-    /// At least one.
+    /// The steps; at least one.
     pub steps: Vec<Step>,
 }
 
@@ -49,29 +49,29 @@ pub struct Lesson {
 pub struct Step {
     /// Its heading.
     pub title: String,
-    /// What it does to the page when it is entered.
+    /// The changes to the page on entering the step.
     pub stage: Option<Stage>,
-    /// What it says.
+    /// The step's content.
     pub body: Vec<Block>,
 }
 
-/// What a step does to the page when it is entered.
+/// The changes to the page on entering a step.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Deserialize)]
 pub struct Stage {
-    /// If there is one, the step has a run of its own: that of the steps before, with this changed.
+    /// If set, the step has its own run: the previous steps' run with these changes.
     pub setting: Option<Setting>,
-    /// The cursor goes here.
+    /// The time that the cursor moves to.
     pub at: Option<SimTime>,
-    /// Then it plays up to here.
+    /// The time up to which the run then plays.
     pub play: Option<SimTime>,
-    /// Who is selected.
+    /// The node to select.
     pub select: Option<NodeId>,
-    /// The panel that is shown, by its name in `panels=`.
+    /// The panel to show, by its name in `panels=`.
     #[serde(default, deserialize_with = "panel")]
     pub show: Option<String>,
 }
 
-/// A part of what a step says.
+/// A block of a step's content.
 #[derive(Clone, Debug, PartialEq, Eq, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum Block {
@@ -88,13 +88,13 @@ pub enum Block {
         /// Its items.
         items: Vec<Vec<Block>>,
     },
-    /// Words of somebody else.
+    /// A block quote.
     Quote(Vec<Block>),
-    /// Code, as it stands.
+    /// A verbatim code block.
     Code(String),
     /// A table.
     Table {
-        /// The cells of its head.
+        /// The header cells.
         head: Vec<Vec<Span>>,
         /// The cells of its rows.
         rows: Vec<Vec<Vec<Span>>>,
@@ -103,39 +103,39 @@ pub enum Block {
     Predict(Predict),
     /// A goal.
     Goal(Goal),
-    /// A question that nobody judges.
+    /// An ungraded question.
     Question(Question),
 }
 
-/// A run of text.
+/// A span of inline text.
 #[derive(Clone, Debug, PartialEq, Eq, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum Span {
-    /// Plain.
+    /// Plain text.
     Text(String),
-    /// As it stands.
+    /// Verbatim inline code.
     Code(String),
     /// *Emphasised.*
     #[serde(rename = "em")]
     Emphasis(Vec<Span>),
     /// **Strong.**
     Strong(Vec<Span>),
-    /// Something to do to the run.
+    /// A control that acts on the run.
     Control(String, Control),
-    /// Another lesson, and its step from one.
+    /// A link to another lesson, with a 1-based step.
     Lesson(Vec<Span>, LessonPlace),
-    /// A run, as a fragment.
+    /// A link to a run, as a fragment.
     Run(Vec<Span>, String),
-    /// A page elsewhere.
+    /// A link to an external page.
     Elsewhere(Vec<Span>, String),
 }
 
-/// A lesson and a step of it, as links name them: `first-cut/3`.
+/// A lesson and one of its steps, as written in links: `first-cut/3`.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct LessonPlace {
     /// The lesson's name.
     pub name: String,
-    /// The step, from one.
+    /// The 1-based step number.
     pub step: Option<u16>,
 }
 
@@ -148,7 +148,7 @@ impl fmt::Display for LessonPlace {
     }
 }
 
-/// A prediction: which of these will come true?
+/// A prediction: the reader picks the choice that will come true.
 #[derive(Clone, Debug, PartialEq, Eq, Deserialize)]
 pub struct Predict {
     /// Its line in the lesson's file.
@@ -156,14 +156,14 @@ pub struct Predict {
     pub line: u64,
     /// The question.
     pub ask: Vec<Span>,
-    /// What is done to the step's run when the answer is revealed.
+    /// The actions applied to the step's run when the answer is revealed.
     #[serde(rename = "do")]
     pub doing: Vec<Done>,
-    /// Where the reveal begins.
+    /// The time at which the reveal starts.
     pub from: Option<SimTime>,
-    /// Where it is judged.
+    /// The time at which the choices are checked.
     pub at: SimTime,
-    /// Shown with the answer.
+    /// The explanation shown with the answer.
     #[serde(default, deserialize_with = "or_default")]
     pub why: Vec<Span>,
     /// At least two; exactly one comes true.
@@ -173,14 +173,14 @@ pub struct Predict {
 /// A possible answer.
 #[derive(Clone, Debug, PartialEq, Eq, Deserialize)]
 pub struct Choice {
-    /// In words.
+    /// The text of the choice.
     pub say: Vec<Span>,
-    /// In data.
+    /// The expectation that holds if the choice is correct.
     #[serde(deserialize_with = "spoken_expectation")]
     pub expect: Expectation,
 }
 
-/// A goal: something to bring about.
+/// A goal: an outcome that the reader has to bring about.
 #[derive(Clone, Debug, PartialEq, Eq, Deserialize)]
 pub struct Goal {
     /// Its line in the lesson's file.
@@ -189,37 +189,37 @@ pub struct Goal {
     /// Its name in links.
     #[serde(deserialize_with = "goal_name")]
     pub name: String,
-    /// In words.
+    /// The text of the goal.
     pub say: Vec<Span>,
-    /// In data.
+    /// The expectation that must hold.
     #[serde(deserialize_with = "spoken_expectation")]
     pub expect: Expectation,
-    /// Judged once, at this time; if `None`, met as soon as it holds after some event.
+    /// If set, the goal is checked once, at this time. Otherwise it is met as soon as it holds after any event.
     pub at: Option<SimTime>,
-    /// What a solution may change, if other than the lesson says.
+    /// Overrides the lesson's allowed changes.
     pub may: Option<AllowedChanges>,
-    /// For whoever asks.
+    /// A hint, shown on request.
     #[serde(default, deserialize_with = "or_default")]
     pub hint: Vec<Span>,
-    /// Shown once it is met.
+    /// Shown once the goal is met.
     #[serde(default, deserialize_with = "or_default")]
     pub done: Vec<Span>,
-    /// How it can be met; the page does not know.
+    /// The reference solution, which is not shipped with the page.
     pub solution: Option<Solution>,
 }
 
-/// How a goal can be met.
+/// A way to meet a goal.
 #[derive(Clone, Debug, PartialEq, Eq, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum Solution {
-    /// By the run of this link.
+    /// The run of this link.
     Link(String),
-    /// By doing this to the step's run.
+    /// The step's run with these actions applied.
     #[serde(rename = "do")]
     Doing(Vec<Done>),
 }
 
-/// A question that nobody judges.
+/// An ungraded question.
 #[derive(Clone, Debug, PartialEq, Eq, Deserialize)]
 pub struct Question {
     /// The question.
@@ -227,7 +227,7 @@ pub struct Question {
 }
 
 impl Lesson {
-    /// All predictions, with the step in which each stands.
+    /// All predictions, each with the index of its step.
     pub fn predictions(&self) -> impl Iterator<Item = (usize, &Predict)> {
         self.blocks().filter_map(|(step, block)| match block {
             Block::Predict(predict) => Some((step, predict)),
@@ -235,7 +235,7 @@ impl Lesson {
         })
     }
 
-    /// All goals, with the step in which each stands.
+    /// All goals, each with the index of its step.
     pub fn goals(&self) -> impl Iterator<Item = (usize, &Goal)> {
         self.blocks().filter_map(|(step, block)| match block {
             Block::Goal(goal) => Some((step, goal)),
@@ -243,7 +243,7 @@ impl Lesson {
         })
     }
 
-    /// All questions, with the step in which each stands.
+    /// All questions, each with the index of its step.
     pub fn questions(&self) -> impl Iterator<Item = (usize, &Question)> {
         self.blocks().filter_map(|(step, block)| match block {
             Block::Question(question) => Some((step, question)),
@@ -251,7 +251,7 @@ impl Lesson {
         })
     }
 
-    /// The blocks of all steps; predictions, goals and questions stand in none of them.
+    /// The top-level blocks of all steps. Predictions, goals and questions are never nested in other blocks.
     pub fn blocks(&self) -> impl Iterator<Item = (usize, &Block)> {
         let steps = self.steps.iter().enumerate();
         steps.flat_map(|(number, step)| step.body.iter().map(move |block| (number, block)))

@@ -8,40 +8,40 @@ use thiserror::Error;
 use super::action::LessonAction;
 use crate::limits;
 
-/// Something that a word in the prose does.
+/// The effect of a control embedded in the prose.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Control {
-    /// Sets a parameter; the run begins again.
+    /// Sets a parameter and restarts the run.
     Set(String, ParamValue),
-    /// Switches a flaw on or off; the run begins again.
+    /// Switches a flaw on or off and restarts the run.
     Flaw(String, bool),
-    /// Another seed; the run begins again.
+    /// Sets the seed and restarts the run.
     Seed(u64),
-    /// The cursor goes to a time.
+    /// Moves the cursor to a time.
     Go(SimTime),
-    /// The cursor goes right after a step.
+    /// Moves the cursor to just after a step.
     Step(u64),
-    /// Plays, up to a time if there is one.
+    /// Plays, up to a time if one is given.
     Play(Option<SimTime>),
-    /// Rests.
+    /// Pauses playback.
     Rest,
-    /// The run as the step has it.
+    /// Resets the run to the one that the step defines.
     Reset,
     /// Selects a participant.
     Select(NodeId),
     /// Shows a panel, by its name in `panels=`.
     Show(String),
-    /// Does something to the system.
+    /// Applies an action to the system.
     Do(LessonAction),
 }
 
-/// A control that means nothing.
+/// An invalid control.
 #[derive(Clone, Debug, PartialEq, Eq, Error)]
 #[error("“{control}” is no control: {allowed}")]
 pub struct BadControl {
-    /// As it stands.
+    /// The control as written.
     pub control: String,
-    /// What would be one.
+    /// A description of the expected syntax.
     pub allowed: &'static str,
 }
 
@@ -49,13 +49,13 @@ pub struct BadControl {
 pub const PANELS: [&str; 9] =
     ["spacetime", "log", "history", "metrics", "events", "inspector", "settings", "script", "why"];
 
-/// All panels that a lesson can show. The length of [`PANELS`] is part of its type, so that it cannot grow.
+/// All panels that a lesson can show. [`PANELS`] cannot grow, because its length is part of its type.
 pub fn panels() -> Vec<&'static str> {
     [&PANELS[..], &["answers"]].concat()
 }
 
 impl Control {
-    /// Reads a control, without its `do:`.
+    /// Parses a control without its `do:` prefix.
     pub fn parse(text: &str) -> Result<Self, BadControl> {
         let (verb, rest) = text.split_once(':').unwrap_or((text, ""));
         let bad = |allowed| BadControl { control: text.to_owned(), allowed };
@@ -86,7 +86,7 @@ fn set(text: &str) -> Option<Control> {
     Some(Control::Set(name.to_owned(), param(value)))
 }
 
-/// A value of a parameter: a duration, a whole number, a switch, or a name.
+/// Parses a parameter value: a duration, an integer, a boolean or a name.
 pub(super) fn param(text: &str) -> ParamValue {
     let number = time(text).map(|time| time.0).or_else(|| text.parse().ok());
     match (number, text) {
@@ -96,7 +96,7 @@ pub(super) fn param(text: &str) -> ParamValue {
     }
 }
 
-/// A moment within what a run may last.
+/// Parses a time within the maximum length of a run.
 pub(super) fn time(text: &str) -> Option<SimTime> {
     let SimDuration(nanos) = text.parse().ok()?;
     (nanos <= limits::UNTIL).then_some(SimTime(nanos))

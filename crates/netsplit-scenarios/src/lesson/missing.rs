@@ -1,4 +1,4 @@
-//! What a run still lacks for a goal, in words for whoever tries to meet it.
+//! Describes to the reader what a run still lacks to meet a goal.
 
 use netsplit_sim::describe::shown_value;
 use netsplit_sim::id::NodeId;
@@ -10,8 +10,8 @@ use crate::document::Scenario;
 use crate::expect::{Tally, count_now, duration, field, missing_now};
 use crate::expectation::{Answer, Claim, Expectation, ExpectedOutcome};
 
-/// Each part of an expectation that does not hold at the cursor, in a few words: `answers to c1 while the
-/// servers are divided: 0 of 1`. Where the goal itself says all there is to say, nothing.
+/// Briefly describes each part of an expectation that does not hold at the cursor: `answers to c1 while the
+/// servers are divided: 0 of 1`. Parts are omitted if there is nothing to add to the goal's own text.
 pub fn missing(run: &dyn Run, scenario: &Scenario, expectation: &Expectation, tally: &Tally) -> Vec<String> {
     if missing_now(run, scenario, expectation, tally).is_none() {
         return Vec::new();
@@ -24,7 +24,7 @@ pub fn missing(run: &dyn Run, scenario: &Scenario, expectation: &Expectation, ta
     }
 }
 
-/// What is counted: `servers that are leader at the same time: 1 of 2`.
+/// Describes an unmet count: `servers that are leader at the same time: 1 of 2`.
 fn counted(run: &dyn Run, expectation: &Expectation, tally: &Tally) -> Option<String> {
     let (count, least, most) = in_english(|| count_now(run, expectation, tally))?;
     let what = match expectation {
@@ -59,7 +59,7 @@ fn counted(run: &dyn Run, expectation: &Expectation, tally: &Tally) -> Option<St
     })
 }
 
-/// What is compared: `the status of n1 is up, and has to be crashed`.
+/// Describes a failed comparison: `the status of n1 is up, and has to be crashed`.
 fn shown(run: &dyn Run, expectation: &Expectation) -> Option<String> {
     Some(match expectation {
         Expectation::Field { node, name, is, .. } if name == "role" => {
@@ -132,14 +132,14 @@ fn span(after: SimTime, by: Option<SimTime>) -> String {
     }
 }
 
-/// A role has its English name in documents.
+/// Translates a role name; documents use the English one.
 fn told_role(run: &dyn Run, english: &str) -> String {
     let roles = in_english(|| run.about()).roles;
     let place = roles.iter().position(|role| role.name == english);
     place.map_or(english, |place| run.about().roles[place].name).to_owned()
 }
 
-/// The sentence of a rule about nobody in particular: `… votes for … in term ….`
+/// A rule's sentence with its placeholders blanked out: `… votes for … in term ….`
 fn blanked(sentence: &str) -> String {
     let mut parts = sentence.trim_end_matches('.').split('{');
     let first = parts.next().unwrap_or_default().to_owned();

@@ -1,13 +1,13 @@
-//! Lessons: prose whose steps, predictions and goals are about runs. Written in Markdown (`lessons/README.md`),
-//! read at build time into the values of this room.
+//! Lessons: prose with steps, predictions and goals that refer to runs. They are written in Markdown
+//! (`lessons/README.md`) and converted at build time into this module's types.
 //!
-//! | concept | room |
+//! | concept | module |
 //! |---|---|
-//! | what a lesson is made of | [`content`], [`control`], [`action`], [`allowed_changes`] |
-//! | which run a step, a prediction, a goal is about | [`stage`] |
-//! | whether a run may count for a goal | [`admit`] |
+//! | the content of a lesson | [`content`], [`control`], [`action`], [`allowed_changes`] |
+//! | the run behind a step, prediction or goal | [`stage`] |
+//! | whether a run is eligible for a goal | [`admit`] |
 //! | when a goal is met, and what is missing until then | [`watch`], [`missing`] |
-//! | a link as a solution, and a student's seed | [`solution`], [`student`] |
+//! | links as solutions, and per-student seeds | [`solution`], [`student`] |
 
 pub mod action;
 pub mod admit;
@@ -27,18 +27,18 @@ use crate::error::OpenError;
 pub use content::{Block, Goal, Lesson, Predict, Question, Span};
 pub use control::Control;
 
-/// One lesson as the gallery lists it.
+/// A lesson as listed in the gallery.
 #[derive(Debug)]
 pub struct LessonItem {
     /// Its name in links: `first-cut`.
     pub name: &'static str,
-    /// A few words.
+    /// A short title.
     pub title: &'static str,
-    /// What it teaches.
+    /// The topic that the lesson teaches.
     pub topic: &'static str,
-    /// From 1, for a first look, to 3.
+    /// Difficulty, from 1 (introductory) to 3.
     pub level: u8,
-    /// How long it takes.
+    /// The expected duration.
     pub minutes: u16,
     summary: &'static str,
     document: &'static str,
@@ -46,7 +46,7 @@ pub struct LessonItem {
 
 /// A lesson in another language.
 struct Translation {
-    /// As a folder of lessons/ is called: `de`.
+    /// The language code, which is also its folder name in `lessons/`: `de`.
     language: &'static str,
     name: &'static str,
     /// Its title and its summary.
@@ -56,23 +56,23 @@ struct Translation {
 
 include!(concat!(env!("OUT_DIR"), "/lessons.rs"));
 
-/// What is wrong with a lesson or a link to one.
+/// An error in a lesson or in a link to one.
 #[derive(Clone, Debug, PartialEq, Eq, Error)]
 pub enum LessonError {
-    /// There is none of this name.
+    /// No lesson has this name.
     #[error("there is no lesson “{name}”; the nearest are {nearest}")]
     Unknown {
         /// The name given.
         name: String,
-        /// Names like it.
+        /// Similar names.
         nearest: String,
     },
-    /// The text of the lesson says something that means nothing.
+    /// The lesson file is invalid.
     #[error("lessons/{name}.md: {problem}")]
     Bad {
         /// The lesson.
         name: String,
-        /// What is wrong, and where.
+        /// The error and its location.
         problem: OpenError,
     },
     /// The lesson has no such goal.
@@ -82,18 +82,18 @@ pub enum LessonError {
         lesson: String,
         /// The name given.
         goal: String,
-        /// The names there are.
+        /// The names of the lesson's goals.
         known: String,
     },
 }
 
 impl LessonItem {
-    /// What one will understand, in a sentence.
+    /// One sentence on what the reader will learn.
     pub fn summary(&self) -> &'static str {
         self.summary
     }
 
-    /// Its title and its summary in the language of the reader.
+    /// The title and summary in the reader's language.
     pub fn card(&self) -> [&'static str; 2] {
         let language = netsplit_words::language().code;
         let translated =
@@ -101,17 +101,17 @@ impl LessonItem {
         translated.map_or_else(|| [self.title, self.summary()].map(netsplit_words::told), |known| known.card)
     }
 
-    /// The lesson itself, in the language of the reader; in English if there is none in that.
+    /// The lesson in the reader's language, falling back to English.
     pub fn lesson(&self) -> Result<Lesson, LessonError> {
         self.lesson_in(netsplit_words::language().code).unwrap_or_else(|| self.english())
     }
 
-    /// The lesson as it was written first.
+    /// The English original of the lesson.
     pub fn english(&self) -> Result<Lesson, LessonError> {
         Lesson::from_json(self.name, self.document)
     }
 
-    /// The lesson in another language, if it was translated into that.
+    /// The lesson in another language, if that translation exists.
     pub fn lesson_in(&self, language: &str) -> Option<Result<Lesson, LessonError>> {
         let mut known = TRANSLATIONS.iter().filter(|known| known.name == self.name);
         known
@@ -119,18 +119,18 @@ impl LessonItem {
             .map(|known| Lesson::from_json(self.name, known.document))
     }
 
-    /// The document that the build made of it, for whoever compares translations.
+    /// The JSON that the build generated for the lesson, for comparing translations.
     pub fn document(&self) -> &'static str {
         self.document
     }
 }
 
-/// All lessons, in the order of a course: from easy to hard, then from short to long, topics together.
+/// All lessons in course order: from easy to hard, then from short to long, with topics grouped together.
 pub fn all() -> &'static [LessonItem] {
     LESSONS
 }
 
-/// The one of this name.
+/// Looks up a lesson by name.
 pub fn find(name: &str) -> Result<&'static LessonItem, LessonError> {
     LESSONS.iter().find(|item| item.name == name).ok_or_else(|| LessonError::Unknown {
         name: crate::error::clip(name),

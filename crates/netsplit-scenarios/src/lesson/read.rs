@@ -1,5 +1,5 @@
-//! Reading the JSON that the build made of a lesson. What a block says about runs is checked here, so a mistake in it
-//! names the line of its block.
+//! Deserializes the JSON that the build generated for a lesson. A block's statements about runs are validated
+//! here, so an error reports the line of its block.
 
 use std::collections::BTreeMap;
 
@@ -21,7 +21,7 @@ use crate::expectation::Expectation;
 use crate::written_form::{WrittenIntervention, read};
 
 impl Lesson {
-    /// Reads what the build made of a lesson, or of its translation.
+    /// Deserializes the generated JSON of a lesson or of a translation.
     pub fn from_json(name: &str, text: &str) -> Result<Self, LessonError> {
         let bad = |problem| LessonError::Bad { name: name.to_owned(), problem };
         let mut document: Value = serde_json::from_str(text)
@@ -31,7 +31,8 @@ impl Lesson {
     }
 }
 
-/// An error with the line of the lesson's file on which the innermost block around it begins, or else its step.
+/// Annotates an error with the line in the lesson file at which the innermost enclosing block, or else the
+/// step, starts.
 fn with_line(error: OpenError, document: &Value, steps: &Value) -> OpenError {
     let (OpenError::Bad { place, .. }
     | OpenError::Impossible { place, .. }
@@ -55,7 +56,7 @@ fn with_line(error: OpenError, document: &Value, steps: &Value) -> OpenError {
     }
 }
 
-/// `{"at": …, "do": "crash:n3"}`, or `{"at": …, "what": {"crash": "n3"}}` in a document's words.
+/// `{"at": …, "do": "crash:n3"}`, or `{"at": …, "what": {"crash": "n3"}}` in document syntax.
 #[derive(Deserialize)]
 pub(super) struct WrittenDone {
     at: SimTime,
@@ -102,7 +103,7 @@ impl<'de> Deserialize<'de> for AllowedChanges {
 }
 
 impl LessonPlace {
-    /// Reads `quorums` or `quorums/3`.
+    /// Parses `quorums` or `quorums/3`.
     pub fn parse(text: &str) -> Option<Self> {
         let (name, step) = match text.split_once('/') {
             Some((name, step)) => (name, Some(step.parse().ok().filter(|step| *step > 0)?)),
@@ -113,7 +114,7 @@ impl LessonPlace {
     }
 }
 
-/// Goals are named like lessons.
+/// Goal names follow the same rules as lesson names.
 pub(super) fn goal_name<'de, D: Deserializer<'de>>(from: D) -> Result<String, D::Error> {
     parsed(from, "lower-case letters, digits and hyphens", |name| {
         LessonPlace::parse(name).filter(|place| place.step.is_none()).map(|place| place.name)
@@ -131,7 +132,7 @@ pub(super) fn panel<'de, D: Deserializer<'de>>(from: D) -> Result<Option<String>
     }
 }
 
-/// Any value of a parameter may be written as a time.
+/// Deserializes parameters. Any value may be written as a time.
 pub(super) fn params<'de, D: Deserializer<'de>>(from: D) -> Result<BTreeMap<String, ParamValue>, D::Error> {
     let mut params: BTreeMap<String, ParamValue> = or_default(from)?;
     for value in params.values_mut() {
@@ -142,7 +143,7 @@ pub(super) fn params<'de, D: Deserializer<'de>>(from: D) -> Result<BTreeMap<Stri
     Ok(params)
 }
 
-/// The block says when it is judged, so nothing in it has a moment of its own.
+/// Deserializes an expectation and rejects any time in it, because the enclosing block sets when it is checked.
 pub(super) fn spoken_expectation<'de, D: Deserializer<'de>>(from: D) -> Result<Expectation, D::Error> {
     let expectation = Expectation::deserialize(from)?;
     match has_moment(&expectation) {

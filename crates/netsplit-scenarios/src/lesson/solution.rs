@@ -1,4 +1,5 @@
-//! A link as a solution: whether its run is the lesson's, but for what may be changed, and which goals it meets.
+//! Checks a link submitted as a solution: whether its run is the lesson's apart from allowed changes, and
+//! which goals it meets.
 
 use netsplit_sim::encode::Digest;
 use netsplit_sim::history::Moment;
@@ -20,52 +21,52 @@ use crate::link;
 use crate::open::open;
 use crate::run_record::RunRecord;
 
-/// What came of a goal.
+/// The result for one goal.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Checked {
     /// The goal.
     pub goal: String,
-    /// What differs from the lesson's run and may not: then the run does not count.
+    /// Disallowed differences from the lesson's run. If there are any, the run is not eligible.
     pub differences: Vec<String>,
-    /// When it was met first, if it was.
+    /// When the goal was first met, if ever.
     pub met: Option<Moment>,
 }
 
 impl Checked {
-    /// Whether the goal is met by a run that counts.
+    /// Whether an eligible run meets the goal.
     pub fn counts(&self) -> bool {
         self.differences.is_empty() && self.met.is_some()
     }
 }
 
-/// What came of a link.
+/// The result of checking a link.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Report {
     /// The lesson.
     pub lesson: String,
-    /// Whose solution it is.
+    /// The student whose solution this is.
     pub student: Option<Student>,
     /// The digest at the end of the run.
     pub digest: Digest,
-    /// How many interventions it uses, requests not counted.
+    /// The number of interventions used, excluding requests.
     pub interventions: usize,
-    /// Each goal that was asked for.
+    /// The result for each requested goal.
     pub goals: Vec<Checked>,
 }
 
 /// Why a link cannot be checked.
 #[derive(Clone, Debug, PartialEq, Eq, Error)]
 pub enum SolutionError {
-    /// It opens nothing.
+    /// The link does not open.
     #[error(transparent)]
     Link(#[from] LinkError),
-    /// Its lesson or goal is not there.
+    /// The lesson or goal does not exist.
     #[error(transparent)]
     Lesson(#[from] LessonError),
-    /// It names no lesson, and none was given.
+    /// The link names no lesson, and none was given.
     #[error("the link names no lesson, and none was given")]
     NoLesson,
-    /// Its run cannot go on.
+    /// The run cannot continue.
     #[error(transparent)]
     Stopped(#[from] Stopped),
 }
@@ -76,18 +77,19 @@ impl From<OpenError> for SolutionError {
     }
 }
 
-/// What was asked for; what is not said here the link may say.
+/// What to check. Unset fields are taken from the link.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Asked {
     /// The lesson.
     pub lesson: Option<String>,
-    /// One goal; all of the lesson if `None`.
+    /// A single goal; all of the lesson's goals if `None`.
     pub goal: Option<String>,
-    /// Whose seed it has to have. Wins over the link's own word.
+    /// The student whose seed the run must use. Overrides the student named in the link.
     pub student: Option<Student>,
 }
 
-/// Checks a link. Without a goal, all goals of the lesson are looked at, and those count whose run it is.
+/// Checks a link. If no goal is given, all of the lesson's goals are checked, and only those for which the
+/// run is eligible count.
 pub fn check(fragment: &Fragment, asked: &Asked) -> Result<Report, SolutionError> {
     let place = fragment.lesson.as_ref().map(|place| place.name.clone());
     let name = asked.lesson.clone().or(place).ok_or(SolutionError::NoLesson)?;
@@ -105,7 +107,7 @@ pub fn check(fragment: &Fragment, asked: &Asked) -> Result<Report, SolutionError
     Ok(report)
 }
 
-/// Whether the run, replayed, is what the author of the link saw; says so if not.
+/// Returns a message if the replayed run differs from the one that the link's author saw.
 fn departs(fragment: &Fragment, given: &RunRecord) -> Result<Option<String>, SolutionError> {
     let Some((step, saw)) = fragment.step.map(Step).zip(fragment.h) else { return Ok(None) };
     let replayed = Fingerprint::take(&mut *open(given)?, step)?;
@@ -113,8 +115,8 @@ fn departs(fragment: &Fragment, given: &RunRecord) -> Result<Option<String>, Sol
     Ok(departure.map(|_| say!("replayed here, the run differs from the one that its author saw").to_owned()))
 }
 
-/// Which choice of a prediction comes true, from one; its place is counted from one, too. `None` if the lesson
-/// has no such prediction.
+/// The correct choice of a prediction. The result and `place` are both 1-based. `None` if the lesson has no
+/// such prediction.
 pub fn right_choice(
     lesson: &str,
     place: (usize, usize),
@@ -131,14 +133,14 @@ pub fn right_choice(
     Ok(comes_true(&*run, &record, predict).map(|choice| choice + 1))
 }
 
-/// Which choice of a prediction comes true at the cursor of this run.
+/// The choice of a prediction that holds at the cursor of this run.
 pub fn comes_true(run: &dyn Run, record: &RunRecord, predict: &Predict) -> Option<usize> {
     let tally = Tally::so_far(run);
     let holds = |expect| missing_now(run, &record.scenario, expect, &tally).is_none();
     predict.choices.iter().position(|choice| holds(&choice.expect))
 }
 
-/// Judges a run for these goals of a lesson.
+/// Checks a run against these goals of a lesson.
 pub fn judge(
     lesson: &Lesson,
     goals: &[(usize, &Goal)],

@@ -1,4 +1,4 @@
-//! Which run a step, a prediction or a goal is about.
+//! Builds the run behind a step, prediction or goal.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -17,25 +17,26 @@ use crate::link;
 use crate::open;
 use crate::run_record::RunRecord;
 
-/// What a lesson or a step changes about the run.
+/// The changes that a lesson or step makes to the run.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Deserialize)]
 pub struct Setting {
-    /// Another scenario of the gallery; forgets what steps before have set.
+    /// Switches to another gallery scenario and discards the settings of earlier steps.
     pub scenario: Option<String>,
-    /// Another seed.
+    /// Overrides the seed.
     pub seed: Option<u64>,
-    /// Other values of parameters.
+    /// Overrides parameter values.
     #[serde(default, deserialize_with = "params")]
     pub params: BTreeMap<String, ParamValue>,
-    /// The flaws that are switched on, if others.
+    /// Overrides the set of enabled flaws.
     pub flaws: Option<BTreeSet<String>>,
-    /// What happens by itself, beside the scenario's own script; replaces that of the steps before.
+    /// Actions performed automatically, in addition to the scenario's fault schedule. Replaces the actions of
+    /// earlier steps.
     #[serde(rename = "do")]
     pub doing: Option<Vec<Done>>,
 }
 
 impl Setting {
-    /// This one, with what a later step changes.
+    /// This setting with a later step's changes applied.
     fn with(&self, later: &Self) -> Self {
         if later.scenario.is_some() {
             return later.clone();
@@ -50,19 +51,19 @@ impl Setting {
 }
 
 impl Lesson {
-    /// The step whose run this step shows: the last one that has a run of its own.
+    /// The step whose run this step shows: the most recent one that has its own run.
     pub fn run_of(&self, step: usize) -> usize {
         let begins = |step: &content::Step| step.stage.as_ref().is_some_and(|stage| stage.setting.is_some());
         self.steps.iter().take(step + 1).rposition(begins).unwrap_or(0)
     }
 
-    /// The scenarios of its steps, by their paths in the gallery.
+    /// The gallery paths of the scenarios that the steps use.
     pub fn scenarios(&self) -> impl Iterator<Item = &str> {
         let later = self.steps.iter().filter_map(|step| step.stage.as_ref()?.setting.as_ref());
         std::iter::once(&self.setting).chain(later).filter_map(|setting| setting.scenario.as_deref())
     }
 
-    /// The run of a step, before anybody has touched it.
+    /// The run of a step, before the reader has changed it.
     pub fn record(&self, step: usize, student: Option<&Student>) -> Result<RunRecord, LinkError> {
         let stages =
             self.steps.iter().take(step + 1).filter_map(|step| step.stage.as_ref()?.setting.as_ref());
@@ -93,7 +94,7 @@ impl Lesson {
         Ok(record)
     }
 
-    /// The goal of this name, and the step in which it stands.
+    /// The goal with this name, and the index of its step.
     pub fn goal(&self, name: &str) -> Result<(usize, &Goal), LessonError> {
         self.goals().find(|(_, goal)| goal.name == name).ok_or_else(|| LessonError::NoGoal {
             lesson: self.name.clone(),
@@ -102,13 +103,13 @@ impl Lesson {
         })
     }
 
-    /// What a solution of this goal may change.
+    /// The changes that a solution to this goal may make.
     pub fn may<'a>(&'a self, goal: &'a Goal) -> &'a AllowedChanges {
         goal.may.as_ref().unwrap_or(&self.may)
     }
 
-    /// The run that meets a goal of this step, as the lesson's author would; nothing in the page, which
-    /// does not know it.
+    /// The run of the author's solution to a goal of this step. Returns `None` in the page, which ships
+    /// without solutions.
     pub fn solved(
         &self,
         step: usize,

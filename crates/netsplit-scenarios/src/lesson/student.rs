@@ -1,18 +1,18 @@
-//! A seed of one's own, so that answers cannot be copied.
+//! Per-student seeds, so that answers cannot be copied.
 
 use crate::error::clip;
 
-/// Letters of a student's id at most.
+/// Maximum number of characters in a student id.
 const LONGEST: usize = 64;
-/// Seeds stay short enough to be read out.
+/// Upper bound for seeds, which keeps them short enough to read aloud.
 const SEEDS: u64 = 1_000_000_000;
 
-/// Who works on a lesson, as the course calls them. Kept as it was given, but for its length.
+/// A student's id in the course. It is stored as given, apart from being truncated.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Student(String);
 
 impl Student {
-    /// The student of this id; nobody if it is empty.
+    /// The student with this id; `None` if the id is empty.
     pub fn new(id: &str) -> Option<Self> {
         let id: String = clip(id.trim()).chars().take(LONGEST).collect();
         (!id.is_empty()).then_some(Self(id))
@@ -23,8 +23,8 @@ impl Student {
         &self.0
     }
 
-    /// The seed that this student has in this lesson: FNV-1a over both, finished by SplitMix64's mixing.
-    /// Frozen: links of last year's course are checked with it.
+    /// This student's seed for this lesson: FNV-1a over both names, followed by the SplitMix64 finalizer. It
+    /// must never change, because links from past courses are checked with it.
     pub fn seed(&self, lesson: &str) -> u64 {
         let bytes = self.0.bytes().chain([0]).chain(lesson.bytes());
         let mut hash = bytes.fold(0xcbf2_9ce4_8422_2325_u64, |hash, byte| {

@@ -1,5 +1,5 @@
-//! When a goal is met: a walk over the run, event by event, on a copy of its own so that nobody's cursor
-//! moves. The page walks in slices behind the person; the command line and the tests walk to the end.
+//! Detects when goals are met by walking through a private copy of the run, event by event, so that no other
+//! cursor moves. The page walks in slices, trailing the user; the command line and the tests walk to the end.
 
 use netsplit_sim::describe::Replicas;
 use netsplit_sim::history::Moment;
@@ -12,19 +12,19 @@ use crate::document::Scenario;
 use crate::expect::{Tally, missing_now};
 use crate::expectation::Expectation;
 
-/// A goal that is looked out for.
+/// A goal being watched.
 #[derive(Clone, Debug)]
 struct Wanted {
     expect: Expectation,
     at: Option<SimTime>,
     met: Option<Moment>,
-    /// What its answer depended on when it was last looked for.
+    /// The state that the result depended on at the last check.
     seen: Option<Stamp>,
-    /// What was missing when it was judged at its time.
+    /// The parts that were missing when the goal was checked at its fixed time.
     judged: Vec<String>,
 }
 
-/// What most expectations depend on. While it is the same, they say the same.
+/// The state that most expectations depend on. While it is unchanged, so are their results.
 #[derive(Clone, Debug, PartialEq)]
 struct Stamp {
     asked: usize,
@@ -34,7 +34,7 @@ struct Stamp {
     replicas: Option<Replicas>,
 }
 
-/// Looks out for goals in a run.
+/// Watches a run for goals being met.
 pub struct Watch {
     run: Box<dyn Run>,
     scenario: Scenario,
@@ -43,7 +43,7 @@ pub struct Watch {
 }
 
 impl Watch {
-    /// Looks out for these in a run, from its beginning. `run` is a copy of one's own.
+    /// Watches for these goals from the start of the run. `run` must be a private copy.
     pub fn new<'a>(
         mut run: Box<dyn Run>,
         scenario: Scenario,
@@ -60,13 +60,13 @@ impl Watch {
         Ok(Self { run, scenario, tally: Tally::default(), wanted: goals.map(wanted).collect() })
     }
 
-    /// When each was met, in the order in which they were given.
+    /// When each goal was met, in the order in which the goals were given.
     pub fn met(&self) -> impl Iterator<Item = Option<Moment>> {
         self.wanted.iter().map(|wanted| wanted.met)
     }
 
-    /// What is still missing for the goal of this number, each in a few words for people: now, or at the time
-    /// at which it was judged.
+    /// Short descriptions of what the goal at this index still lacks, either now or at the time at which it
+    /// was checked.
     pub fn missing(&self, number: usize) -> Vec<String> {
         match self.wanted.get(number) {
             Some(wanted) if wanted.met.is_some() => Vec::new(),
@@ -76,7 +76,7 @@ impl Watch {
         }
     }
 
-    /// Walks on to this moment, while `goes_on`. Says whether it is there.
+    /// Advances to this moment while `goes_on` returns true. Returns whether it arrived.
     pub fn walk(&mut self, to: (SimTime, Step), goes_on: &dyn Fn() -> bool) -> Result<bool, Stopped> {
         loop {
             let next = self.run.next_at().filter(|next| *next <= self.run.until());
@@ -101,8 +101,8 @@ impl Watch {
         self.walk((self.run.until(), Step(u64::MAX)), &|| true).map(drop)
     }
 
-    /// The run is another from some point on. Goes on from where it is if that lies before the difference,
-    /// else from the beginning. What is met stays met.
+    /// Switches to a run that differs from some point on. Continues from the current position if that
+    /// precedes the difference, and otherwise starts over. Goals that were met stay met.
     pub fn follow(&mut self, run: &dyn Run) -> Result<(), Stopped> {
         if self.run.script() == run.script() {
             return Ok(());
@@ -127,7 +127,7 @@ impl Watch {
         self.wanted.iter().all(|wanted| wanted.met.is_some())
     }
 
-    /// Goals with a time of their own are judged once, when all events up to it have happened.
+    /// Checks each goal with a fixed time once, after all events up to that time.
     fn look_at_times(&mut self, to: SimTime, next: Option<SimTime>) {
         let step = self.run.step();
         for index in 0..self.wanted.len() {
@@ -146,7 +146,7 @@ impl Watch {
         }
     }
 
-    /// The others are looked for after every event that could have changed the answer.
+    /// Checks the goals without a fixed time after every event that could have changed their result.
     fn look(&mut self) {
         let now = Moment { step: self.run.step(), time: self.run.now() };
         for index in 0..self.wanted.len() {
@@ -192,7 +192,7 @@ impl Stamp {
     }
 }
 
-/// Not covered by the stamp.
+/// Whether the expectation depends on state that the stamp does not cover.
 fn changes_at_every_event(expect: &Expectation) -> bool {
     mentions(expect, &|part| {
         matches!(

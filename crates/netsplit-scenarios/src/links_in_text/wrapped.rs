@@ -1,16 +1,17 @@
-//! Links that a mail broke into several lines.
+//! Rejoins links that an email wrapped across several lines.
 
 use super::{link_in, mended};
 use crate::link_repair::{ends_sentence, has_meaning, is_around};
 use crate::{codec, gallery, lesson, limits};
 
-/// The items behind a payload are short: they never take more lines.
+/// Maximum number of lines for the items after a payload, which are short.
 const LINES: usize = 8;
 
-/// From this length on, a line may have been full.
+/// Minimum length at which a line may have been wrapped.
 const FULL: usize = 60;
 
-/// A word with what belongs to it on the next lines, and what comes after; `None` if it was not broken.
+/// Joins a word with its continuation on the following lines, and returns it with the remaining text; `None`
+/// if it was not wrapped.
 pub(super) fn rest_of<'a>(word: &str, after: &'a str) -> Option<(String, &'a str)> {
     let mut broken = Broken { whole: word.to_owned(), after, last: 0, widest: 0 };
     broken.take_payload();
@@ -24,11 +25,11 @@ pub(super) fn rest_of<'a>(word: &str, after: &'a str) -> Option<(String, &'a str
     (broken.whole != word).then_some((broken.whole, broken.after))
 }
 
-/// A link that is put together again.
+/// A link being reassembled.
 struct Broken<'a> {
     whole: String,
     after: &'a str,
-    /// The lengths of its last line and of the longest, without the first, which may begin with other words.
+    /// The lengths of the last line and the longest line. The first line is excluded, as it may start with other words.
     last: usize,
     widest: usize,
 }
@@ -41,12 +42,12 @@ impl<'a> Broken<'a> {
         self.widest = self.widest.max(self.last);
     }
 
-    /// Whether its last line is as long as those that were broken before it: then it was broken as well.
+    /// Whether the last line is as long as the wrapped lines before it, which means that it was wrapped too.
     fn is_full(&self, next: &Next<'_>) -> bool {
         self.widest > 0 && self.last == self.widest && self.whole.len() > 3 * self.widest && next.is_alone
     }
 
-    /// Puts a payload together: its checksum says where it ends, and that it is whole.
+    /// Reassembles a payload. Its checksum marks the end and confirms that it is complete.
     fn take_payload(&mut self) {
         let is_payload = |name: &str, value: &str| name == "s" || name == "vs" && !value.contains('/');
         let Some(begun) = value_of_last(&self.whole, is_payload) else { return };
@@ -64,7 +65,7 @@ impl<'a> Broken<'a> {
     }
 }
 
-/// A word, and how it follows on the one before.
+/// The next word, and how it is separated from the previous one.
 struct Next<'a> {
     word: &'a str,
     after: &'a str,
@@ -73,7 +74,7 @@ struct Next<'a> {
 }
 
 impl<'a> Next<'a> {
-    /// Behind white space, and the marks of quoted lines; `None` if there is another link or nothing.
+    /// Skips whitespace and email quote markers. `None` if another link or no word follows.
     fn of(text: &'a str) -> Option<Self> {
         let from = text.trim_start_matches(|letter: char| letter.is_whitespace() || ">|".contains(letter));
         let gap = &text[..text.len() - from.len()];
@@ -90,7 +91,7 @@ impl<'a> Next<'a> {
     }
 }
 
-/// What there is of a payload: `<codec>.<bytes>.<8 digits>`.
+/// The part of a payload read so far: `<codec>.<bytes>.<8 digits>`.
 #[derive(Default)]
 struct Payload {
     text: String,
@@ -115,15 +116,15 @@ impl Payload {
     }
 }
 
-/// The value of the last item so far, if it is one of these.
+/// The value of the last item so far, if `is_wanted` accepts it.
 fn value_of_last(word: &str, is_wanted: impl Fn(&str, &str) -> bool) -> Option<String> {
     let fragment = mended(&link_in(word)?.1);
     let (name, value) = fragment.rsplit(['#', '&']).next()?.split_once('=')?;
     is_wanted(name, value).then(|| value.to_owned())
 }
 
-/// Whether the next word belongs to this link: the link breaks off where none ends, or both parts make an item
-/// that neither is alone.
+/// Whether the next word continues this link: either the link stops where no link can end, or the two parts
+/// form a valid item only when joined.
 fn goes_on(whole: &str, next: &Next<'_>) -> bool {
     let word = next.word.trim_end_matches(ends_sentence);
     let more = word.split('&').skip(1).any(has_meaning);
@@ -154,5 +155,5 @@ fn is_goal(name: &str) -> bool {
     lesson::all().iter().filter_map(|item| item.english().ok()).any(|lesson| lesson.goal(name).is_ok())
 }
 
-/// Digits of a fingerprint.
+/// Number of hex digits in a fingerprint.
 const HEX: usize = 48;

@@ -1,4 +1,4 @@
-//! One random fault: when it begins and ends, whom it hits, and what it does.
+//! A single random fault: its start, end, target and effect.
 
 use std::collections::BTreeSet;
 
@@ -14,11 +14,11 @@ use crate::run_record::Entry;
 
 use super::{FaultKind, FaultProfile, Ground};
 
-/// A thousandth of a second, to which all times are rounded so that they read well.
+/// One millisecond. All times are rounded to it for readability.
 const MILLI: u64 = 1_000_000;
-/// A hundredth, in parts per million.
+/// One percent, in parts per million.
 const PERCENT: u32 = 10_000;
-/// Links that one fault disturbs at most.
+/// Maximum number of links that one fault degrades.
 const MOST_LINKS: usize = 30;
 
 /// The first and the last millisecond of a profile.
@@ -26,17 +26,17 @@ pub(super) fn stretch(profile: &FaultProfile) -> (u64, u64) {
     (profile.from.0.div_ceil(MILLI), profile.to.0 / MILLI)
 }
 
-/// A fault that was drawn.
+/// A randomly drawn fault.
 pub(super) struct Fault {
     kind: FaultKind,
     draw: Draw,
     begin: SimTime,
-    /// `None` if it stays.
+    /// `None` if the fault never heals.
     end: Option<SimTime>,
 }
 
 impl Fault {
-    /// When a fault begins and ends, in a stretch that is not empty; what it hits is drawn afterwards.
+    /// Draws a fault's start and end within a non-empty window. Its target is drawn later.
     pub(super) fn drawn(kind: FaultKind, mut draw: Draw, profile: &FaultProfile) -> Self {
         let (from, to) = stretch(profile);
         let begin = draw.between(from, to - 1);
@@ -46,7 +46,7 @@ impl Fault {
         Self { kind, draw, begin: time(begin), end: end.map(time) }
     }
 
-    /// Adds what begins it and what ends it.
+    /// Adds the entries that start and end the fault.
     pub(super) fn add(mut self, ground: &Ground, wall: WallId, script: &mut Vec<Entry>) {
         let server = NodeId::server(self.draw.below(u64::from(ground.topology.servers)) as u16);
         let (first, last) = match self.kind {
@@ -78,14 +78,14 @@ impl Fault {
         script.extend(self.end.map(|end| entry(end, last)));
     }
 
-    /// A number of this size, ahead or back.
+    /// Draws a number with a magnitude in this range and a random sign.
     fn signed(&mut self, least: u64, most: u64) -> i64 {
         let size = self.draw.between(least, most) as i64;
         if self.draw.chance(500_000) { size } else { -size }
     }
 
-    /// The links between two random sides with a server on each if there are two, in both directions
-    /// or in one.
+    /// The links between two random sides, in one or both directions. Each side gets a server if there are at
+    /// least two.
     fn cuts(&mut self, topology: Topology) -> BTreeSet<Link> {
         let servers = u64::from(topology.servers);
         let (inside, outside) = (self.draw.below(servers), self.draw.below(servers.saturating_sub(1).max(1)));
@@ -103,7 +103,7 @@ impl Fault {
         links(topology).filter(apart).filter(|link| !one_way || side.contains(&link.from)).collect()
     }
 
-    /// About a third of the links behave badly.
+    /// Degrades about a third of the links.
     fn disturb(mut self, ground: &Ground, script: &mut Vec<Entry>) {
         let change = self.change();
         let mut left = MOST_LINKS;
@@ -128,7 +128,7 @@ impl Fault {
     }
 }
 
-/// What a link does worse than before.
+/// A way in which a link is degraded.
 enum Change {
     Loss(u32),
     Duplication(u32),
@@ -157,7 +157,7 @@ fn entry(at: SimTime, what: Intervention) -> Entry {
     Entry { at, rank: 0, what, sketch: None, muted: false }
 }
 
-/// Every directed link there is; clients have none among themselves.
+/// All directed links. There are none between clients.
 fn links(topology: Topology) -> impl Iterator<Item = Link> {
     let from = move |from: NodeId| topology.everyone().map(move |to| Link::new(from, to));
     let exists = |link: &Link| link.from != link.to && !(link.from.is_client() && link.to.is_client());

@@ -1,5 +1,5 @@
-//! What a wall cuts, in groups: `n1,n2|n3,n4,n5` cuts every link between the two sides, `n1>n2,n3` those
-//! from the left to the right. Clients have no links among themselves, so there is none to cut.
+//! Serializes the links that a wall cuts, in groups: `n1,n2|n3,n4,n5` cuts every link between the two sides,
+//! and `n1>n2,n3` only the links from left to right. There are no links between clients to cut.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -9,7 +9,7 @@ use serde::{Deserialize, Deserializer, Serializer};
 
 use crate::limits;
 
-/// The links of one text.
+/// The links of one group string.
 struct Group(Vec<Link>);
 
 impl<'de> Deserialize<'de> for Group {
@@ -18,13 +18,13 @@ impl<'de> Deserialize<'de> for Group {
     }
 }
 
-/// The number of groups is limited by that of senders, since no more are ever needed.
+/// The number of groups is limited to the number of senders, since more are never needed.
 pub(crate) fn deserialize<'de, D: Deserializer<'de>>(from: D) -> Result<BTreeSet<Link>, D::Error> {
     let groups: Vec<Group> = list::<{ limits::EVERYONE }, _, _>(from)?;
     Ok(groups.into_iter().flat_map(|Group(links)| links).collect())
 }
 
-/// Senders with the same receivers make a group; two groups that mirror each other become one.
+/// Senders with the same receivers form a group. Two groups that mirror each other are merged.
 pub(crate) fn serialize<S: Serializer>(cuts: &BTreeSet<Link>, to: S) -> Result<S::Ok, S::Error> {
     let mut groups = by_receivers(cuts);
     let mut lines = Vec::new();
@@ -40,7 +40,7 @@ pub(crate) fn serialize<S: Serializer>(cuts: &BTreeSet<Link>, to: S) -> Result<S
     to.collect_seq(lines)
 }
 
-/// The links of one group.
+/// Parses one group into its links.
 pub(crate) fn parse_group(text: &str) -> Option<Vec<Link>> {
     let (left, right, both) = match text.split_once('|') {
         Some((left, right)) => (left, right, true),
@@ -52,7 +52,7 @@ pub(crate) fn parse_group(text: &str) -> Option<Vec<Link>> {
     Some(if both { there.flat_map(|link| [link, link.reversed()]).collect() } else { there.collect() })
 }
 
-/// A side names each participant once, so that a short text cannot stand for millions of links.
+/// A side may name each participant only once, so that a short string cannot expand to millions of links.
 fn parse_side(text: &str) -> Option<Side> {
     let mut side = Side::new();
     for name in text.split(',') {
@@ -65,14 +65,14 @@ fn parse_side(text: &str) -> Option<Side> {
 
 type Side = BTreeSet<NodeId>;
 
-/// Receivers → all senders that are cut off from exactly these.
+/// Maps each set of receivers to all senders that are cut off from exactly that set.
 fn by_receivers(cuts: &BTreeSet<Link>) -> BTreeMap<Side, Side> {
     let mut receivers: BTreeMap<NodeId, Side> = BTreeMap::new();
     for link in cuts {
         receivers.entry(link.from).or_default().insert(link.to);
     }
     let mut groups: BTreeMap<Side, Side> = BTreeMap::new();
-    // Servers come before clients, and a client joins servers whose side differs by clients only.
+    // Servers sort before clients, and a client joins a group of servers whose receivers differ only by clients.
     for (from, to) in receivers {
         let joined = groups.keys().find(|side| from.is_client() && servers_of(side) == to).cloned();
         groups.entry(joined.unwrap_or(to)).or_default().insert(from);

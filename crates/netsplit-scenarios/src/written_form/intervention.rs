@@ -1,4 +1,4 @@
-//! Entries of a script: `{"at": …, "rank": 0, "do": {"crash": "n1"}}`.
+//! The serialized form of fault schedule entries: `{"at": …, "rank": 0, "do": {"crash": "n1"}}`.
 
 use std::collections::BTreeSet;
 
@@ -18,7 +18,7 @@ use crate::limits;
 use crate::run_record::Entry;
 use crate::sketch::Sketch;
 
-/// An entry as it stands in a document.
+/// An entry as written in a document.
 #[derive(Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub(crate) struct WrittenEntry {
@@ -43,7 +43,7 @@ impl From<Entry> for WrittenEntry {
     }
 }
 
-/// What is done, by its verb. How a wall was drawn stands beside what it cuts.
+/// An intervention, tagged by its verb. A wall's sketch is stored next to its cuts.
 #[derive(Serialize, Deserialize)]
 #[serde(rename_all = "snake_case", deny_unknown_fields)]
 pub(crate) enum WrittenIntervention {
@@ -108,7 +108,7 @@ pub(crate) enum WrittenIntervention {
 }
 
 impl WrittenIntervention {
-    /// As the kernel has it, and how it was drawn.
+    /// Converts to the kernel's form, plus the sketch if there is one.
     pub(crate) fn read(self) -> (Intervention, Option<Sketch>) {
         let what = match self {
             Self::Crash(id) => Intervention::Crash(id, CrashKind::KeepWritten),

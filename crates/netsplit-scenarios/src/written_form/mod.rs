@@ -1,4 +1,4 @@
-//! How documents are written, where serde's derives on their types do not say it all.
+//! The parts of the document format that serde's derives on the types cannot express.
 
 pub(crate) mod cuts;
 mod intervention;

@@ -1,7 +1,7 @@
-//! Reading JSON with serde so that every error is a sentence with its place: `clients[0].workload.gap must be …`.
+//! A serde JSON deserializer whose errors are sentences that include the path: `clients[0].workload.gap must be …`.
 //!
-//! An error gets its place on its way out, step by step. `serde_path_to_error` would name places, too, but it wraps
-//! every reader in another, which makes a quarter more code for the page to load.
+//! The path is built one segment at a time as the error propagates. `serde_path_to_error` also reports paths,
+//! but it wraps every deserializer in another, which makes the code that the page loads a quarter larger.
 
 use std::fmt;
 use std::slice;
@@ -15,13 +15,13 @@ use serde_json::{Value, map};
 
 use crate::error::{OpenError, clip};
 
-/// Reads a value of a document.
+/// Deserializes a value from a document.
 pub(crate) fn read<'de, T: Deserialize<'de>>(value: &'de Value) -> Result<T, OpenError> {
     T::deserialize(At(Some(value))).map_err(|Wrong(error)| given(*error, value))
 }
 
-/// Reads a struct whose fields stand in one object with those of others. `beside` are the names of the others; without
-/// them whatever else stands there is none of its business.
+/// Deserializes a struct that shares one JSON object with other structs. `beside` lists the other structs'
+/// fields; if it is `None`, all unknown fields are ignored.
 pub(crate) fn read_part<'de, T: Deserialize<'de>>(
     value: &'de Value,
     beside: Option<&'static [&'static str]>,
@@ -29,7 +29,7 @@ pub(crate) fn read_part<'de, T: Deserialize<'de>>(
     T::deserialize(Part { value, beside }).map_err(|Wrong(error)| given(*error, value))
 }
 
-/// An error on its way out. It is boxed, because every reader hands it on.
+/// An error being propagated. It is boxed because every deserializer passes it on.
 #[derive(Debug)]
 pub(crate) struct Wrong(Box<OpenError>);
 
@@ -38,13 +38,13 @@ impl Wrong {
         Self(Box::new(error))
     }
 
-    /// What would have been right where this value stands.
+    /// An error that states what was expected at this position.
     #[cold]
     fn expected(allowed: String) -> Self {
         Self::new(OpenError::Bad { place: String::new(), allowed, given: String::new() })
     }
 
-    /// The same, of a value that stands at this step within another.
+    /// Prepends `step`, the value's position within its parent, to the error's path.
     #[cold]
     fn within(self, step: &str, value: &Value) -> Self {
         let mut error = given(*self.0, value);
@@ -61,7 +61,7 @@ impl Wrong {
     }
 }
 
-/// An error that does not know yet what was given there: this.
+/// Records the offending value in an error that does not have one yet.
 fn given(mut error: OpenError, value: &Value) -> OpenError {
     if let OpenError::Bad { given, .. } = &mut error
         && given.is_empty()
@@ -71,7 +71,7 @@ fn given(mut error: OpenError, value: &Value) -> OpenError {
     error
 }
 
-/// A value as an error quotes it.
+/// Formats a value for an error message.
 fn shown(value: &Value) -> String {
     match value {
         Value::Null => "null".to_owned(),
@@ -117,12 +117,12 @@ impl de::Error for Wrong {
     }
 }
 
-/// A choice is an object with one field, whose name says which.
+/// An enum must be an object with a single field, whose name selects the variant.
 fn no_choice(known: &[&str]) -> Wrong {
     Wrong::expected(format!("an object with one field, one of {}", known.join(", ")))
 }
 
-/// A value that is read, or the place where there is none.
+/// A deserializer for one value, which may be missing.
 #[derive(Clone, Copy)]
 struct At<'de>(Option<&'de Value>);
 
@@ -131,7 +131,7 @@ impl<'de> At<'de> {
         self.0.ok_or_else(|| Wrong::new(OpenError::Missing(String::new())))
     }
 
-    /// An error of this value, which stands at this step within another.
+    /// Adds this value, and `step`, its position within its parent, to an error.
     #[cold]
     fn wrong(self, step: &str, wrong: Wrong) -> Wrong {
         wrong.within(step, self.0.unwrap_or(&Value::Null))
@@ -146,7 +146,7 @@ fn number<'de, V: Visitor<'de>>(number: &serde_json::Number, visitor: V) -> Resu
     }
 }
 
-/// Reads all items.
+/// Deserializes a list, requiring the visitor to consume all items.
 fn items<'de, V: Visitor<'de>>(items: &'de [Value], visitor: V) -> Result<V::Value, Wrong> {
     let mut rest = Items { items: items.iter(), next: 0 };
     let read = visitor.visit_seq(&mut rest)?;
@@ -163,7 +163,7 @@ fn not_this<'de, V: Visitor<'de>>(visitor: &V) -> Wrong {
 impl<'de> Deserializer<'de> for At<'de> {
     type Error = Wrong;
 
-    /// For what can be of several kinds.
+    /// Used for values that can have several types.
     fn deserialize_any<V: Visitor<'de>>(self, visitor: V) -> Result<V::Value, Wrong> {
         match self.value()? {
             Value::Null => visitor.visit_unit(),
@@ -204,7 +204,7 @@ impl<'de> Deserializer<'de> for At<'de> {
         self.deserialize_str(visitor)
     }
 
-    /// What is left out is as good as null.
+    /// A missing value is treated as null.
     fn deserialize_option<V: Visitor<'de>>(self, visitor: V) -> Result<V::Value, Wrong> {
         match self.0 {
             None | Some(Value::Null) => visitor.visit_none(),
@@ -239,8 +239,8 @@ impl<'de> Deserializer<'de> for At<'de> {
         }
     }
 
-    /// Fields are read in the order of the struct, as if they were a list: serde makes a quarter less code of that
-    /// than of fields in any order.
+    /// Fields are visited in declaration order, as a sequence: serde generates a quarter less code for that
+    /// than for fields in arbitrary order.
     fn deserialize_struct<V: Visitor<'de>>(
         self,
         _: &'static str,
@@ -250,7 +250,7 @@ impl<'de> Deserializer<'de> for At<'de> {
         visitor.visit_seq(Fields { of: fields(self.value()?, known, &[])?, names: known.iter() })
     }
 
-    /// A mere text stands for the variant `text`, if there is one: most of prose is that.
+    /// A bare string stands for the variant `text`, if the enum has one, because most prose is plain text.
     fn deserialize_enum<V: Visitor<'de>>(
         self,
         _: &'static str,
@@ -297,7 +297,7 @@ impl<'de> SeqAccess<'de> for &mut Items<'de> {
     }
 }
 
-/// The object that is read here, with no fields but the known ones.
+/// Returns the value as an object, rejecting unknown fields.
 fn fields<'de>(value: &'de Value, known: &[&str], beside: &[&str]) -> Result<&'de Object, Wrong> {
     let names = || [known, beside].concat().join(", ");
     let Value::Object(object) = value else {
@@ -314,7 +314,7 @@ fn fields<'de>(value: &'de Value, known: &[&str], beside: &[&str]) -> Result<&'d
     }
 }
 
-/// A struct among others in one object.
+/// A deserializer for a struct that shares one object with others.
 struct Part<'de> {
     value: &'de Value,
     beside: Option<&'static [&'static str]>,
@@ -348,7 +348,7 @@ impl<'de> Deserializer<'de> for Part<'de> {
 
 type Object = map::Map<String, Value>;
 
-/// The fields of a struct, in its order.
+/// The fields of a struct, in declaration order.
 struct Fields<'de> {
     of: &'de Object,
     names: slice::Iter<'static, &'static str>,
@@ -371,7 +371,7 @@ impl<'de> SeqAccess<'de> for Fields<'de> {
     }
 }
 
-/// The entries of an object whose names the document chooses.
+/// The entries of an object with arbitrary keys.
 struct Entries<'de> {
     fields: map::Iter<'de>,
     next: Option<(&'de str, &'de Value)>,
@@ -392,7 +392,7 @@ impl<'de> MapAccess<'de> for Entries<'de> {
     }
 }
 
-/// One of several things, by its name.
+/// An enum variant, selected by name.
 struct Choice<'de> {
     name: &'de str,
     of: At<'de>,

@@ -1,4 +1,4 @@
-//! Arbitrary valid records, for tests that write one down and read it back.
+//! Arbitrary valid records for round-trip tests.
 
 use netsplit_scenarios::document::{ClockSpec, Network, Rollout, Speed};
 use netsplit_scenarios::expectation::{Answer, Claim, Expectation, ExpectedOutcome};
@@ -17,7 +17,7 @@ use proptest::collection::{btree_set, vec};
 use proptest::option;
 use proptest::prelude::{Just, Strategy, any, prop_oneof};
 
-/// Everybody in the records made here: five servers and two clients.
+/// The generated records have five servers and two clients.
 const SERVERS: u16 = 5;
 const CLIENTS: u16 = 2;
 

@@ -1,4 +1,4 @@
-//! How much work a server can do.
+//! The processing capacity of a server.
 
 use serde::{Deserialize, Deserializer, Serialize};
 
@@ -8,22 +8,22 @@ use crate::id::NodeId;
 use crate::latency::Delay;
 use crate::limits;
 
-/// Workers that take messages from one queue, first come, first served. A message takes effect when its worker is
-/// done. A timer takes no time, but waits in the same queue while all workers are busy.
+/// A pool of workers that take messages from one FIFO queue. A message takes effect when its worker finishes.
+/// A timer takes no time, but waits in the same queue while all workers are busy.
 #[derive(Clone, Debug, PartialEq, Eq, Encode, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Capacity {
-    /// Whose; without one, every server's.
+    /// The server that this applies to; all servers if `None`.
     pub server: Option<NodeId>,
-    /// How many messages it works on at once.
+    /// The number of messages processed concurrently.
     #[serde(deserialize_with = "whole::<1, { limits::WORKERS }, _, _>")]
     pub workers: u32,
-    /// How many messages may wait; one that finds the queue full is lost.
+    /// The queue length. A message that arrives at a full queue is dropped.
     #[serde(deserialize_with = "whole::<0, { limits::QUEUE }, _, _>")]
     pub queue: u32,
-    /// How long a worker takes for a message, unless `kinds` says otherwise.
+    /// The service time per message, unless `kinds` overrides it.
     pub time: Delay,
-    /// Kinds of messages that take another time; a later entry wins.
+    /// Service times for specific message kinds. Later entries take precedence.
     #[serde(default, deserialize_with = "kinds")]
     pub kinds: Vec<ServiceTime>,
 }
@@ -35,19 +35,19 @@ fn kinds<'de, D: Deserializer<'de>>(from: D) -> Result<Vec<ServiceTime>, D::Erro
     or_default(from).map(|Kinds(all)| all)
 }
 
-/// How long a worker takes for a kind of message.
+/// The service time for one kind of message.
 #[derive(Clone, Debug, PartialEq, Eq, Encode, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct ServiceTime {
     /// Position in [`About::messages`](crate::describe::About::messages).
     #[serde(deserialize_with = "whole::<0, 255, _, _>")]
     pub kind: u8,
-    /// How long.
+    /// The service time.
     pub time: Delay,
 }
 
 impl Capacity {
-    /// How long a worker takes for this kind of message.
+    /// The service time for this kind of message.
     pub fn time_of(&self, kind: u8) -> &Delay {
         self.kinds.iter().rfind(|own| own.kind == kind).map_or(&self.time, |own| &own.time)
     }

@@ -1,8 +1,9 @@
-//! The conditions that a system runs under: where everybody is, how much work a server can do, how clients try
-//! again, and which model holds. Without them every link is as the set-up says, and work takes no time.
+//! The conditions that a system runs under: regions, server capacity, client retries and the system model.
+//! Without them, every link behaves as configured in the setup, and processing takes no time.
 //!
-//! A condition is set by a line of the script, [`Intervention::Set`](crate::intervention::Intervention::Set). Those that
-//! the script begins with, at time zero, hold from the boot on.
+//! A condition is set by an entry in the fault schedule,
+//! [`Intervention::Set`](crate::intervention::Intervention::Set). Conditions at the start of the schedule, at
+//! time zero, apply from boot.
 
 pub mod capacity;
 pub mod regions;
@@ -23,18 +24,18 @@ use system_model::SystemModel;
 #[derive(Clone, Debug, PartialEq, Eq, Encode, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case", deny_unknown_fields)]
 pub enum Condition {
-    /// Where everybody is.
+    /// The placement of participants in regions.
     Regions(Regions),
-    /// What may go wrong.
+    /// The system model, which determines what may fail.
     Model(SystemModel),
-    /// How much work servers can do.
+    /// The processing capacity of servers.
     Capacity(Capacity),
-    /// How long a client waits, and how it tries again.
+    /// A client's timeout and retry policy.
     Retries(RetryPolicy),
 }
 
 impl Condition {
-    /// The one participant that it is about, if there is one.
+    /// The single participant that the condition applies to, if any.
     pub fn target(&self) -> Option<NodeId> {
         match self {
             Self::Regions(_) | Self::Model(_) => None,
@@ -43,7 +44,7 @@ impl Condition {
         }
     }
 
-    /// Whether both say the same kind of thing about the same participants.
+    /// Whether both conditions are of the same kind and apply to the same participants.
     pub fn replaces(&self, other: &Self) -> bool {
         std::mem::discriminant(self) == std::mem::discriminant(other) && self.target() == other.target()
     }

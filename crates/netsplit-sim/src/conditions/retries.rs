@@ -1,4 +1,4 @@
-//! How long a client waits, and how it tries again.
+//! Client timeouts and retries.
 
 use serde::{Deserialize, Serialize};
 
@@ -9,32 +9,32 @@ use crate::limits;
 use crate::random::Draw;
 use crate::time::SimDuration;
 
-/// What the application does about an operation that is refused or times out. Each attempt is an operation of its own
-/// in the history, and may take effect by itself.
+/// How the application handles an operation that is rejected or times out. Each attempt is a separate
+/// operation in the history, and may take effect independently.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Encode, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct RetryPolicy {
-    /// Whose.
+    /// The client that the policy applies to.
     pub client: NodeId,
-    /// How long it waits for one attempt; without one, as long as its protocol says.
+    /// The timeout per attempt; the protocol's own timeout if `None`.
     pub timeout: Option<SimDuration>,
-    /// How often it tries again.
+    /// The maximum number of retries.
     #[serde(deserialize_with = "whole::<0, { limits::RETRIES }, _, _>")]
     pub retries: u32,
-    /// How long it waits before the first retry; twice as long before each further one.
+    /// The wait before the first retry. It doubles for each further retry.
     pub backoff: SimDuration,
-    /// Up to which share of that wait is left out at random, in parts per million.
+    /// The largest fraction by which that wait is randomly shortened, in parts per million.
     #[serde(rename = "jitter", deserialize_with = "ppm")]
     pub jitter_ppm: u32,
 }
 
 impl RetryPolicy {
-    /// What a client does unless it is told otherwise: one attempt.
+    /// The default policy: a single attempt.
     pub const fn none(client: NodeId) -> Self {
         Self { client, timeout: None, retries: 0, backoff: SimDuration::ZERO, jitter_ppm: 0 }
     }
 
-    /// The wait after so many retries; `None` if no other follows.
+    /// The wait after `retried` retries; `None` if no retries remain.
     pub fn wait(&self, retried: u32, draw: &mut Draw) -> Option<SimDuration> {
         let longest = self.backoff.0.saturating_mul(2_u64.saturating_pow(retried)).min(limits::DURATION);
         let jitter = longest * u64::from(self.jitter_ppm).min(limits::PPM) / limits::PPM;

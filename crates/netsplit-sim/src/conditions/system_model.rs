@@ -1,5 +1,5 @@
-//! System models, by their names in the literature. A run keeps to its model: links behave as it says, and a fault that
-//! it rules out has no effect.
+//! System models, named as in the literature. A run conforms to its model: links behave as the model
+//! specifies, and a fault that it rules out has no effect.
 
 use serde::{Deserialize, Deserializer, Serialize};
 
@@ -11,30 +11,30 @@ use crate::network::LinkModel;
 use crate::random::Draw;
 use crate::time::{SimDuration, SimTime};
 
-/// What is assumed. A part that is left out changes nothing and rules nothing out.
+/// The assumptions about a system. An omitted assumption changes nothing and rules nothing out.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Encode, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct SystemModel {
-    /// Of time.
+    /// The timing assumption.
     pub timing: Option<Timing>,
-    /// Of links.
+    /// The assumption about links.
     pub delivery: Option<Delivery>,
-    /// Of servers.
+    /// The assumption about server failures.
     pub failures: Option<Failures>,
-    /// The global stabilisation time, from which on a partially synchronous system is synchronous.
+    /// The global stabilisation time, after which a partially synchronous system is synchronous.
     #[serde(default, deserialize_with = "or_default")]
     pub stable_from: SimTime,
 }
 
-/// How long things may take. Each allows all that the one before allows.
+/// Timing assumptions. Each variant allows everything that the previous one does.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Encode, Serialize)]
 #[serde(rename_all = "kebab-case")]
 pub enum Timing {
-    /// No message takes more than twice the median of its link; nobody pauses, and clocks run true.
+    /// No message takes more than twice its link's median delay, no node pauses, and clocks are accurate.
     Synchronous,
-    /// The same from some time on (Dwork, Lynch and Stockmeyer 1988).
+    /// Synchronous from some time on (Dwork, Lynch and Stockmeyer 1988).
     PartiallySynchronous,
-    /// There is no bound.
+    /// Delays are unbounded.
     Asynchronous,
 }
 
@@ -51,15 +51,15 @@ impl<'de> Deserialize<'de> for Timing {
     }
 }
 
-/// What links may do to messages. Each allows all that the one before allows.
+/// Delivery assumptions for links. Each variant allows everything that the previous one does.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Encode, Serialize)]
 #[serde(rename_all = "kebab-case")]
 pub enum Delivery {
-    /// Each arrives, once.
+    /// Every message arrives exactly once.
     Reliable,
-    /// Some are lost or doubled; one that is sent often enough arrives.
+    /// Messages may be lost or duplicated, but one that is sent often enough arrives.
     FairLossy,
-    /// They may be changed as well.
+    /// Messages may also be altered.
     Arbitrary,
 }
 
@@ -72,15 +72,15 @@ impl<'de> Deserialize<'de> for Delivery {
     }
 }
 
-/// How servers may fail. Each allows all that the one before allows.
+/// Failure assumptions for servers. Each variant allows everything that the previous one does.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Encode, Serialize)]
 #[serde(rename_all = "kebab-case")]
 pub enum Failures {
-    /// They crash, and stay down.
+    /// Servers crash and stay down.
     CrashStop,
-    /// They may come back, with what was on their disk.
+    /// Servers may restart with the contents of their disk.
     CrashRecovery,
-    /// They may forget, and lie.
+    /// Servers may lose their state and may lie.
     Byzantine,
 }
 
@@ -97,15 +97,15 @@ impl<'de> Deserialize<'de> for Failures {
     }
 }
 
-/// What links that are not reliable lose at least, in parts per million.
+/// Minimum loss rate of unreliable links, in parts per million.
 const LOSS: u32 = 100_000;
-/// What they deliver twice at least.
+/// Minimum duplication rate of unreliable links, in parts per million.
 const DUPLICATION: u32 = 20_000;
-/// The messages that are held up where there is no bound.
+/// The fraction of messages that get an extra delay while delays are unbounded, in parts per million.
 const HELD_UP: u32 = 200_000;
 
 impl SystemModel {
-    /// Whether this cannot happen at this time.
+    /// Whether the model rules out this intervention at this time.
     pub fn rules_out(&self, what: &Intervention, now: SimTime) -> bool {
         let reliable = self.delivery == Some(Delivery::Reliable);
         let bounded = self.bounded_from().is_some_and(|from| from <= now);
@@ -129,7 +129,7 @@ impl SystemModel {
         }
     }
 
-    /// Lets a link lose and double what it does in this model.
+    /// Adjusts a link's loss and duplication rates to this model.
     pub(crate) fn shape(&self, link: &mut LinkModel) {
         (link.loss_ppm, link.duplicate_ppm) = match self.delivery {
             None => return,
@@ -138,7 +138,8 @@ impl SystemModel {
         };
     }
 
-    /// When a message arrives that was `sent` on a link of this median delay, and would else arrive at `due`.
+    /// The arrival time of a message that was `sent` on a link with this median delay and would otherwise
+    /// arrive at `due`.
     pub(crate) fn arrival(
         &self,
         sent: SimTime,

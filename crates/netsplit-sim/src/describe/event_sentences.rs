@@ -1,4 +1,4 @@
-//! Sentences about messages, walls and outages of a run, for whoever explains something.
+//! Sentences about a run's messages, walls and outages, for use in explanations.
 
 use netsplit_words::say;
 
@@ -12,8 +12,8 @@ use crate::run::{Run, Status};
 use super::{Sentence, Target};
 
 impl Sentence {
-    /// Goes on with a message: `heartbeat #31`. It points to the message while that is under way, then
-    /// to where it ended.
+    /// Appends a message's name: `heartbeat #31`. It links to the message while that is in flight, and
+    /// afterwards to the event that ended it.
     #[must_use]
     pub fn journey(self, run: &dyn Run, journey: &Journey) -> Self {
         let name = run.about().messages[usize::from(journey.kind)].name;
@@ -25,7 +25,7 @@ impl Sentence {
         }
     }
 
-    /// What became of a message, which the first words name: `heartbeat #31 was lost at the wall at 1.284 s.`
+    /// Describes the fate of a message, with `message` as the subject: `heartbeat #31 was lost at the wall at 1.284 s.`
     #[must_use]
     pub fn fate(run: &dyn Run, journey: &Journey, message: Self) -> Self {
         let to = journey.id.link.to;
@@ -76,8 +76,8 @@ impl Sentence {
         }
     }
 
-    /// The wall or walls that cut a link right after a step: `the wall`. Each points to the wall while it
-    /// stands, then to the moment it was raised.
+    /// Names the wall or walls that cut a link just after a step: `the wall`. The phrase links to the wall
+    /// while that is active, and afterwards to the moment it was raised.
     #[must_use]
     pub fn cut(run: &dyn Run, link: Link, step: Step) -> Self {
         let cutting = run.cutting(link, step);
@@ -90,7 +90,7 @@ impl Sentence {
 }
 
 impl dyn Run + '_ {
-    /// Whether a server ran right after a step, and since when it did not.
+    /// A server's status just after a step, and the moment at which it entered that status.
     pub fn status_at(&self, id: NodeId, step: Step) -> (Status, Moment) {
         let mut status = (Status::Up, Moment::default());
         for (index, line) in self.script().iter().enumerate() {

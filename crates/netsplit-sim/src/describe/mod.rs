@@ -1,5 +1,5 @@
-//! How a protocol tells about itself: plain values from which a page, a terminal or a document can
-//! show any protocol without knowing it.
+//! A protocol's self-description: plain values that let a page, a terminal or a document present any protocol
+//! without knowing it.
 
 mod event_sentences;
 mod question;
@@ -33,48 +33,47 @@ pub use shown::{
 };
 pub use text::{shown_key, shown_number, shown_value, value_arg};
 
-/// The lines of a card: (where, what). Cards are long and seldom read, so they are functions: a page can
-/// fetch them when somebody reads them.
+/// The rows of a card: (reference, text). Cards are long and rarely read, so they are returned by functions,
+/// which lets the page load them on demand.
 pub type Card = &'static [(&'static str, &'static str)];
 
-/// What never changes about a protocol.
+/// The static description of a protocol.
 #[derive(Debug)]
 pub struct About {
     /// Its name in documents and links: lower case, no spaces.
     pub name: &'static str,
-    /// Its name for people.
+    /// Its display name.
     pub title: &'static str,
-    /// One sentence: what it is for.
+    /// One sentence on its purpose.
     pub summary: &'static str,
-    /// Roles of servers and clients; [`NodeView::role`] is a position here.
+    /// Roles of servers and clients; [`NodeView::role`] is an index into this.
     pub roles: &'static [Role],
-    /// Message kinds; [`Message::kind`](crate::protocol::Message::kind) is a position here.
+    /// Message kinds; [`Message::kind`](crate::protocol::Message::kind) is an index into this.
     pub messages: &'static [MessageKind],
-    /// Rules; [`Note::rule`] is a position here.
+    /// Rules; [`Note::rule`] is an index into this.
     pub rules: &'static [Rule],
-    /// Timers of servers; [`TimerName`] is a position here.
+    /// Server timers; [`TimerName`] is an index into this.
     pub timers: &'static [TimerKind],
-    /// What clients can ask for.
+    /// The operations that clients can request.
     pub functions: &'static [Function],
-    /// Whether an operation may say how many replicas have to answer it; see
+    /// Whether an operation may specify how many replicas must respond; see
     /// [`Operation::replicas`](crate::history::Operation::replicas).
     pub replica_choice: bool,
-    /// What a server can be told to do; [`OrderName`](crate::id::OrderName) is a position here.
+    /// The orders that a server accepts; [`OrderName`](crate::id::OrderName) is an index into this.
     pub orders: &'static [Order],
-    /// How a message under way can be tampered with; [`TamperName`](crate::id::TamperName) is a position
-    /// here.
+    /// The ways to tamper with an in-flight message; [`TamperName`](crate::id::TamperName) is an index into this.
     pub tampers: &'static [Tampering],
     /// Parameters, in the order a form shows them.
     pub params: &'static [Param],
-    /// Names of the parameters that may differ from server to server; the others are an agreement of all.
+    /// Names of the parameters that may differ between servers. All servers must agree on the others.
     pub rollouts: &'static [&'static str],
     /// Rules that can be broken on purpose.
     pub flaws: &'static [Flaw],
-    /// What is checked after every event; [`Violation::property`] is a position here.
+    /// The properties checked after every event; [`Violation::property`] is an index into this.
     pub properties: &'static [Property],
-    /// The rules in short, as the paper numbers them.
+    /// A summary of the rules, numbered as in the paper.
     pub rule_card: fn() -> Card,
-    /// What the protocol assumes, and what it promises as long as that holds.
+    /// The protocol's assumptions, and its guarantees as long as they hold.
     pub model_card: fn() -> Card,
     /// Where this implementation departs from the paper, and why.
     pub departures: fn() -> Card,
@@ -83,7 +82,7 @@ pub struct About {
 }
 
 impl About {
-    /// A protocol that tells nothing yet: a description begins from it, and names what there is.
+    /// An empty description, used as a base so that a protocol sets only the fields that it needs.
     pub const NOTHING: Self = Self {
         name: "",
         title: "",
@@ -110,28 +109,28 @@ impl About {
 /// An assumption that an intervention can break.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Assumption {
-    /// What was made durable stays: broken by a crash that loses the disk.
+    /// Durable writes persist. Broken by a crash that loses the disk.
     StableStorage,
     /// Clocks run at nearly the same speed: broken by drift beyond what the parameters allow.
     BoundedDrift,
-    /// Messages arrive as they were sent, or not at all: broken by whoever tampers with one.
+    /// Messages arrive unaltered or not at all. Broken by tampering.
     GenuineMessages,
 }
 
-/// A colour role. The page maps it to a colour; it never stands alone, shapes and letters repeat it.
+/// A colour role, which the page maps to a colour. It is never the only cue: shapes and letters repeat it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Tone {
-    /// In charge, and what those in charge send.
+    /// Leaders and their messages.
     Lead,
-    /// Striving to be in charge, and asking for it.
+    /// Candidates for leadership and their requests.
     Contend,
     /// Agreement.
     Assent,
-    /// Clients and what they say.
+    /// Clients and their messages.
     Client,
-    /// Nothing special.
+    /// Neutral.
     Plain,
-    /// Information of another kind.
+    /// Other information.
     Info,
 }
 
@@ -144,7 +143,7 @@ pub enum Shape {
     Hexagon,
     /// A square on its corner.
     Diamond,
-    /// A square with round corners.
+    /// A square with rounded corners.
     Square,
 }
 
@@ -164,9 +163,9 @@ pub struct Role {
 /// A kind of message.
 #[derive(Debug)]
 pub struct MessageKind {
-    /// As the paper calls it: `RequestVote`.
+    /// The name used in the paper: `RequestVote`.
     pub name: &'static str,
-    /// In two words for a legend: `vote?`.
+    /// A label of up to two words, for a legend: `vote?`.
     pub short: &'static str,
     /// One letter, drawn on the dot.
     pub letter: char,
@@ -174,44 +173,43 @@ pub struct MessageKind {
     pub tone: Tone,
 }
 
-/// A rule of the protocol and the sentence that says it was applied.
+/// A rule of the protocol, with the sentence that reports its application.
 #[derive(Debug)]
 pub struct Rule {
     /// Lower case with dashes, unique in the protocol: `grant-vote`.
     pub name: &'static str,
-    /// Where the paper states it; empty if nowhere.
+    /// The section of the paper that states the rule; empty if there is none.
     pub section: &'static str,
-    /// A whole sentence with `{placeholders}` for the note's values, taken in order; the text between
-    /// the braces says how to show the value: `{node}` a participant, `{n}` a number, `{int}` one
-    /// that may be below zero, `{key}` a key,
-    /// `{value}` a value as [`value_arg`] wrote it, `{ns}` a duration. A translation that needs them in
-    /// another order says which it means: `{2 node}`.
+    /// A complete sentence with `{placeholders}` for the note's values, filled in order. The text between the
+    /// braces selects the format: `{node}` a participant, `{n}` an unsigned number, `{int}` a signed number,
+    /// `{key}` a key, `{value}` a value encoded by [`value_arg`], `{ns}` a duration. A translation that needs
+    /// a different order gives the position: `{2 node}`.
     pub sentence: &'static str,
-    /// Whether it is one of the moments that people look for.
+    /// The mark for this rule, if users are likely to look for its events.
     pub mark: Option<Mark>,
-    /// Whether the sentence deserves the stage, or happens all the time.
+    /// Whether the sentence is shown on the stage or is routine.
     pub weight: Weight,
 }
 
-/// How much a rule's sentence deserves to be read.
+/// The importance of a rule's sentence.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Weight {
-    /// Happens all the time: event list only.
+    /// Happens all the time; shown only in the event list.
     Routine,
-    /// Says what is going on: the stage shows it.
+    /// Explains what is going on; shown on the stage.
     Notable,
 }
 
-/// A kind of moment that people look for.
+/// A kind of event that users are likely to look for.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Mark {
-    /// Somebody came into charge.
+    /// A node became leader.
     Election,
-    /// Something became final.
+    /// A value or entry became final.
     Commit,
-    /// Something was done to the system.
+    /// A fault was injected.
     Fault,
-    /// A property was broken.
+    /// A property was violated.
     Violation,
     /// A client's operation ended.
     Client,
@@ -243,18 +241,18 @@ impl<'de> Deserialize<'de> for Mark {
     }
 }
 
-/// A timer of servers.
+/// A kind of server timer.
 #[derive(Debug)]
 pub struct TimerKind {
     /// In lower case: `election timer`.
     pub name: &'static str,
     /// Whether the stage draws it as an arc.
     pub on_stage: bool,
-    /// Kinds of messages that make it start again, or stop: what was missed if it falls due.
+    /// The message kinds that restart or stop the timer. If it fires, these are the messages that were missed.
     pub reset_by: &'static [u8],
 }
 
-/// Something that an operator can tell a server to do: join, leave, hand over.
+/// An order that an operator can give a server, such as join, leave or hand over.
 #[derive(Debug)]
 pub struct Order {
     /// In lower case, as a menu shows it: `leave the ring`.
@@ -263,7 +261,7 @@ pub struct Order {
     pub meaning: &'static str,
 }
 
-/// Something that somebody on the way can do to what a message says.
+/// A way for an attacker to alter a message in flight.
 #[derive(Debug)]
 pub struct Tampering {
     /// In lower case, as a menu shows it: `raise its term`.
@@ -286,31 +284,31 @@ pub struct Param {
 /// Type, range and default of a parameter.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum ParamKind {
-    /// Nanoseconds.
+    /// A duration in nanoseconds.
     Duration {
-        /// Least.
+        /// The minimum.
         min: u64,
-        /// Most.
+        /// The maximum.
         max: u64,
-        /// When nothing is said.
+        /// The default value.
         default: u64,
     },
-    /// A whole number.
+    /// An integer.
     Count {
-        /// Least.
+        /// The minimum.
         min: u64,
-        /// Most.
+        /// The maximum.
         max: u64,
-        /// When nothing is said.
+        /// The default value.
         default: u64,
     },
     /// On or off.
     Switch {
-        /// When nothing is said.
+        /// The default value.
         default: bool,
     },
-    /// One of some names; without any, a text of whatever kind, empty when nothing is said. A text has no variant of its own,
-    /// since programs that match on all of these would no longer compile.
+    /// One of a fixed set of names. With no options, any string is allowed and the default is empty. Strings
+    /// have no variant of their own, because adding one would break code that matches exhaustively.
     Choice {
         /// Name and meaning of each; the first is the default.
         options: &'static [(&'static str, &'static str)],
@@ -326,42 +324,42 @@ pub struct Flaw {
     pub meaning: &'static str,
 }
 
-/// Something that must hold after every event.
+/// An invariant that must hold after every event.
 #[derive(Debug)]
 pub struct Property {
     /// Its name in documents: `election-safety`.
     pub name: &'static str,
-    /// Its name for people: `Election safety`.
+    /// Its display name: `Election safety`.
     pub title: &'static str,
-    /// One sentence: what it says.
+    /// The property, stated in one sentence.
     pub meaning: &'static str,
-    /// Whether it counts among those that the verdict on the stage names.
+    /// Whether the verdict on the stage names this property.
     pub headline: bool,
-    /// Where the paper states it.
+    /// The section of the paper that states it.
     pub section: &'static str,
 }
 
-/// A property that was found broken. It stays broken for the rest of the run.
+/// A detected violation of a property. The property stays violated for the rest of the run.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Violation {
     /// Position in [`About::properties`].
     pub property: u16,
-    /// How, as a rule with values.
+    /// How it was violated, as a rule with values.
     pub note: Note,
 }
 
-/// What a protocol tells of itself.
+/// A protocol's self-description.
 pub trait Describe: Protocol {
-    /// What never changes.
+    /// The static description.
     fn about() -> &'static About;
-    /// The same for a run with these parameters, where they decide what there is: messages, roles, rules.
+    /// The description for a run with these parameters, for protocols whose messages, roles or rules depend on them.
     fn about_of(_config: &Self::Config) -> &'static About {
         Self::about()
     }
-    /// Turns checked settings into the protocol's parameters, refusing combinations that make no sense.
+    /// Converts validated settings into the protocol's parameters, rejecting invalid combinations.
     fn configure(settings: &Settings, topology: Topology) -> Result<Self::Config, BadSetting>;
-    /// A server, with what the window shows of its log. `server` is `None` while it is crashed; then only
-    /// the disk is left to show.
+    /// The view of a server, with the log entries in `window`. `server` is `None` while it is crashed, and
+    /// then only the disk is shown.
     fn server(
         config: &Self::Config,
         id: NodeId,
@@ -369,28 +367,29 @@ pub trait Describe: Protocol {
         disk: Images<'_, Self>,
         window: Window,
     ) -> NodeView;
-    /// Position in [`About::roles`] of what a server is; `server` is `None` while it is crashed.
+    /// The index of a server's role in [`About::roles`]. `server` is `None` while it is crashed.
     fn role(config: &Self::Config, server: Option<&Self::Server>) -> u16;
-    /// A client.
+    /// The view of a client.
     fn client(config: &Self::Config, id: NodeId, client: &Self::Client) -> NodeView;
-    /// A message; without more, the name of its kind.
+    /// The view of a message. The default shows only the name of its kind.
     fn message(message: &Self::Message) -> MessageView {
         let kind = message.kind();
         let name = Self::about().spoken().messages[usize::from(kind)].name;
         MessageView { kind, title: name.to_owned(), fields: Vec::new() }
     }
-    /// What these servers can do among themselves.
+    /// Describes what these servers can do without the others.
     fn side(config: &Self::Config, topology: Topology, members: &BTreeSet<NodeId>) -> SideView;
-    /// What the replicas hold, key by key, each with those servers that should hold it and are not crashed.
-    /// Protocols whose replicas may differ for long tell it, so that convergence can be seen.
+    /// The replicas' contents by key, covering the servers that are responsible for the key and not crashed.
+    /// Protocols whose replicas may diverge for a long time implement this, so that convergence can be
+    /// observed.
     fn replicas(_world: &World<Self>) -> Replicas {
         Replicas::new()
     }
-    /// What can be asked at the cursor about something that has not happened.
+    /// The "why not?" questions available at the cursor.
     fn questions(_world: &World<Self>, _run: &dyn Run, _about: Subject) -> Vec<Question> {
         Vec::new()
     }
-    /// The answer at the cursor. A question that no longer makes sense is answered by saying so.
+    /// Answers a question at the cursor. If the question no longer applies, the answer says so.
     fn answer(_world: &World<Self>, _run: &dyn Run, _ask: Ask) -> Answer {
         Answer::default()
     }
@@ -398,9 +397,9 @@ pub trait Describe: Protocol {
 
 /// A server's disk: as written, and as a crash would leave it.
 pub struct Images<'a, P: Protocol> {
-    /// With every write issued.
+    /// The image with all issued writes.
     pub live: &'a P::Disk,
-    /// With durable writes only.
+    /// The image with durable writes only.
     pub durable: &'a P::Disk,
 }
 

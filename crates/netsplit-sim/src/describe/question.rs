@@ -5,7 +5,7 @@ use std::fmt::Display;
 use crate::history::Moment;
 use crate::id::{Link, MessageId, NodeId, WallId};
 
-/// What a question is about.
+/// The subject of a question.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Subject {
     /// The system as a whole.
@@ -18,90 +18,90 @@ pub enum Subject {
     Operation(u32),
 }
 
-/// A question, as its protocol recognizes it.
+/// Identifies a question to its protocol.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Ask {
-    /// What it is about.
+    /// The question's subject.
     pub subject: Subject,
-    /// Which of the protocol's questions.
+    /// The protocol's number for the question.
     pub number: u8,
 }
 
 /// A question that can be asked at the cursor.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Question {
-    /// Which.
+    /// Identifies the question.
     pub ask: Ask,
-    /// A whole sentence: `Why is entry 3 of n1 not committed?`
+    /// The question as a complete sentence: `Why is entry 3 of n1 not committed?`
     pub label: String,
 }
 
-/// What the protocol says, sentence by sentence, the most important first.
+/// The protocol's answer as a list of sentences, most important first.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Answer {
-    /// Whole sentences.
+    /// Complete sentences.
     pub sentences: Vec<Sentence>,
 }
 
-/// A sentence whose words can point to what they name.
+/// A sentence whose phrases can link to the things that they name.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Sentence {
-    /// Its words, in order.
+    /// Its phrases, in order.
     pub parts: Vec<Part>,
-    /// Where the paper states the rule behind it; empty if nowhere.
+    /// The section of the paper that states the underlying rule; empty if there is none.
     pub section: &'static str,
 }
 
-/// Some words of a sentence.
+/// A phrase of a sentence.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Part {
-    /// As text.
+    /// The text of the phrase.
     pub text: String,
-    /// What they name, if it can be shown.
+    /// The thing that the phrase names, if it can be shown.
     pub target: Option<Target>,
 }
 
-/// Something that words point to.
+/// The target of a phrase.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Target {
     /// A participant.
     Node(NodeId),
     /// A link.
     Link(Link),
-    /// A message under way.
+    /// A message in flight.
     Message(MessageId),
     /// A wall.
     Wall(WallId),
-    /// A point of the run.
+    /// A point in the run.
     Moment(Moment),
 }
 
 impl Sentence {
-    /// Goes on with the name of a participant.
+    /// Appends the name of a participant.
     #[must_use]
     pub fn node(self, id: NodeId) -> Self {
         self.part(id, Some(Target::Node(id)))
     }
 
-    /// Goes on with what happened at a moment.
+    /// Appends a phrase that links to the event at a moment.
     #[must_use]
     pub fn event(self, words: impl Display, moment: Moment) -> Self {
         self.part(words, Some(Target::Moment(moment)))
     }
 
-    /// Goes on with a message: `AppendEntries #31`.
+    /// Appends the name of a message: `AppendEntries #31`.
     #[must_use]
     pub fn message(self, name: &str, id: MessageId) -> Self {
         self.part(format_args!("{name} #{}", id.index), Some(Target::Message(id)))
     }
 
-    /// Goes on with words that point somewhere.
+    /// Appends a phrase that links to a target.
     #[must_use]
     pub fn pointing(self, words: impl Display, target: Target) -> Self {
         self.part(words, Some(target))
     }
 
-    /// The whole sentence.
+    /// The sentence as plain text.
     pub fn text(&self) -> String {
         self.parts.iter().map(|part| part.text.as_str()).collect()
     }

@@ -1,4 +1,4 @@
-//! Whole sentences whose arguments point to what they name.
+//! Complete sentences whose arguments link to the things that they name.
 
 use std::fmt::Display;
 
@@ -8,8 +8,8 @@ use super::{Part, Sentence, Target};
 use crate::history::Moment;
 use crate::id::NodeId;
 
-/// A sentence in the language of the reader, like `netsplit_words::say!`, but with arguments that can point to
-/// what they name: participants, moments, and sentences of one part such as a message.
+/// Builds a sentence in the reader's language, like `netsplit_words::say!`, but its arguments can link to the
+/// things that they name: participants, moments, and single-phrase sentences such as a message's name.
 #[macro_export]
 macro_rules! sentence {
     ($text:literal $(,)?) => {{
@@ -25,9 +25,9 @@ macro_rules! sentence {
     }};
 }
 
-/// Something that a sentence can name.
+/// A value that can be an argument of a sentence.
 pub trait Named {
-    /// Its words, with what they point to.
+    /// The value's phrases, with their targets.
     fn parts(&self) -> Vec<Part>;
 }
 
@@ -47,7 +47,7 @@ impl Named for Moment {
     }
 }
 
-/// Names in a row: `n1, n3 and n4`.
+/// Formats a list of names: `n1, n3 and n4`.
 impl Named for [NodeId] {
     fn parts(&self) -> Vec<Part> {
         let (last, before) = match self {
@@ -97,7 +97,7 @@ macro_rules! named_by_display {
 named_by_display!(str, String, u8, u16, u32, u64, usize, i64, crate::time::SimTime, crate::time::SimDuration);
 
 impl Sentence {
-    /// What [`sentence!`](crate::sentence) does.
+    /// The implementation of [`sentence!`](crate::sentence).
     pub fn told(english: &'static str, arguments: &[(&str, &dyn Named)]) -> Self {
         let parts: Vec<_> = arguments.iter().map(|(_, named)| named.parts()).collect();
         let texts: Vec<String> =
@@ -112,7 +112,7 @@ impl Sentence {
         sentence
     }
 
-    /// Goes on with another sentence, unless one of them is empty.
+    /// Appends another sentence, separated by a space unless either is empty.
     #[must_use]
     pub fn then(mut self, next: Self) -> Self {
         if !self.parts.is_empty() && !next.parts.is_empty() {
@@ -122,7 +122,7 @@ impl Sentence {
         self
     }
 
-    /// The same about a rule of this section.
+    /// Sets the section of the paper that the sentence refers to.
     #[must_use]
     pub fn of(self, section: &'static str) -> Self {
         Self { section, ..self }

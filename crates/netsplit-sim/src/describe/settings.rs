@@ -26,7 +26,7 @@ pub enum ParamValue {
     Name(String),
 }
 
-/// Names and ranges are the protocol's business; here a value only has to be of a kind there is.
+/// Only checks that the value has a supported type. Names and ranges are validated against the protocol.
 impl<'de> Deserialize<'de> for ParamValue {
     fn deserialize<D: Deserializer<'de>>(from: D) -> Result<Self, D::Error> {
         from.deserialize_any(OfAnyKind)
@@ -62,16 +62,16 @@ impl Visitor<'_> for OfAnyKind {
 /// One value for each parameter described, in that order.
 type Values = Vec<(&'static str, ParamValue)>;
 
-/// Parameters checked against their descriptions, every default filled in, and the flaws switched on.
+/// Validated parameters with all defaults filled in, and the enabled flaws.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Settings {
     values: Values,
     flaws: Vec<&'static str>,
-    /// What servers have of their own, in whole.
+    /// The complete parameter sets of the servers that have overrides.
     own: BTreeMap<NodeId, Values>,
 }
 
-/// Why settings were refused.
+/// The reason why settings were rejected.
 #[derive(Clone, Debug, PartialEq, Eq, Error)]
 pub enum BadSetting {
     /// No parameter has this name.
@@ -81,15 +81,15 @@ pub enum BadSetting {
         protocol: &'static str,
         /// The name given.
         name: String,
-        /// The names there are.
+        /// The valid names.
         allowed: String,
     },
-    /// A parameter on which all servers have to agree.
+    /// A per-server override of a parameter on which all servers must agree.
     #[error("{}", say!("all servers share “{name}”; some can have a {allowed} of their own", name, allowed))]
     Shared {
         /// The parameter.
         name: &'static str,
-        /// The names of those that may differ.
+        /// The names of the parameters that may differ.
         allowed: String,
     },
     /// No flaw has this name.
@@ -99,7 +99,7 @@ pub enum BadSetting {
         protocol: &'static str,
         /// The name given.
         name: String,
-        /// The names there are.
+        /// The valid names.
         allowed: String,
     },
     /// A value of the wrong type or out of range.
@@ -107,18 +107,18 @@ pub enum BadSetting {
     OutOfRange {
         /// The parameter.
         name: &'static str,
-        /// What is allowed.
+        /// The allowed values.
         allowed: String,
-        /// What was given.
+        /// The given value.
         given: String,
     },
-    /// Values that make no sense together.
+    /// An invalid combination of values.
     #[error("{0}")]
     Combination(String),
 }
 
 impl About {
-    /// Checks what a document says against the parameters and flaws described, and fills in defaults.
+    /// Validates a document's parameters and flaws against this description, and fills in defaults.
     pub fn settings(
         &self,
         params: &BTreeMap<String, ParamValue>,
@@ -132,7 +132,7 @@ impl About {
         Ok(Settings { values, flaws, own: BTreeMap::new() })
     }
 
-    /// Gives some servers parameters of their own, on top of what they have so far.
+    /// Overrides parameters for some servers, on top of their current values.
     pub fn roll_out(
         &self,
         settings: &mut Settings,
@@ -179,13 +179,13 @@ fn list<'a>(names: impl Iterator<Item = &'a str>) -> String {
     names.collect::<Vec<_>>().join(", ")
 }
 
-/// Names from links are hostile: an error quotes no more than a line of one.
+/// Names from links are untrusted, so an error quotes at most one line's worth.
 fn clip(text: &str) -> String {
     text.chars().take(60).collect()
 }
 
 impl ParamKind {
-    /// The value when nothing is said.
+    /// The default value.
     pub fn default(&self) -> ParamValue {
         match *self {
             Self::Duration { default, .. } | Self::Count { default, .. } => ParamValue::Number(default),
@@ -210,7 +210,7 @@ impl ParamKind {
         }
     }
 
-    /// What is allowed, in words.
+    /// Describes the allowed values.
     pub fn allowed(&self) -> String {
         match self {
             Self::Duration { min, max, .. } => format!("a whole number of nanoseconds from {min} to {max}"),
@@ -223,7 +223,7 @@ impl ParamKind {
 }
 
 impl ParamValue {
-    /// As text.
+    /// Formats the value for display.
     pub fn shown(&self) -> String {
         match self {
             Self::Number(number) => number.to_string(),
@@ -234,7 +234,7 @@ impl ParamValue {
 }
 
 impl Settings {
-    /// A duration or count. The name must be one that the protocol described as such.
+    /// The value of a duration or count parameter. The protocol must have declared it with that type.
     pub fn number(&self, name: &str) -> u64 {
         match self.value(name) {
             Some(ParamValue::Number(number)) => *number,
@@ -242,7 +242,7 @@ impl Settings {
         }
     }
 
-    /// A switch. The name must be one that the protocol described as such.
+    /// The value of a switch parameter. The protocol must have declared it with that type.
     pub fn switch(&self, name: &str) -> bool {
         match self.value(name) {
             Some(ParamValue::Switch(on)) => *on,
@@ -250,7 +250,7 @@ impl Settings {
         }
     }
 
-    /// A choice. The name must be one that the protocol described as such.
+    /// The value of a choice parameter. The protocol must have declared it with that type.
     pub fn choice(&self, name: &str) -> &str {
         match self.value(name) {
             Some(ParamValue::Name(choice)) => choice,
@@ -258,7 +258,7 @@ impl Settings {
         }
     }
 
-    /// The servers with parameters of their own, and all parameters of each.
+    /// The servers that have overrides, each with its complete settings.
     pub fn rolled_out(&self) -> impl Iterator<Item = (NodeId, Settings)> {
         let whole = |values: &Values| Settings {
             values: values.clone(),

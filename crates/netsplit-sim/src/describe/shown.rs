@@ -1,4 +1,5 @@
-//! Participants, messages and sides of a wall as they can be shown: what [`Describe`](super::Describe) gives to whoever draws.
+//! View models of participants, messages and sides of a wall, which [`Describe`](super::Describe) provides
+//! for rendering.
 
 use std::collections::BTreeMap;
 use std::ops::RangeInclusive;
@@ -6,7 +7,7 @@ use std::ops::RangeInclusive;
 use crate::id::{NodeId, TimerName};
 use crate::time::SimTime;
 
-/// A participant as it can be shown.
+/// The view model of a participant.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct NodeView {
     /// Position in [`About::roles`].
@@ -22,20 +23,20 @@ pub struct NodeView {
 /// One named piece of state.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Field {
-    /// As the paper calls it: `voted_for`.
+    /// The name used in the paper: `voted_for`.
     pub name: &'static str,
-    /// As text.
+    /// The formatted value.
     pub value: String,
-    /// One sentence: the law of this field.
+    /// The field's invariant, in one sentence.
     pub meaning: &'static str,
 }
 
-/// A larger part of a node's state, of a kind that pages know how to draw.
+/// A larger part of a node's state, of a kind that the page can draw.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Panel {
-    /// A sequence of entries with positions marked in it.
+    /// A sequence of entries with marked positions.
     Log(LogPanel),
-    /// Rows of texts.
+    /// A table of strings.
     Table(TablePanel),
     /// Points and keys on a circle.
     Ring(RingPanel),
@@ -44,32 +45,32 @@ pub enum Panel {
 /// A sequence of entries that other nodes have too, aligned by index.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct LogPanel {
-    /// The entries asked for, in order of index.
+    /// The requested entries, in index order.
     pub entries: Vec<LogCell>,
-    /// Index of the last entry there is; zero if there is none.
+    /// Index of the log's last entry; zero if the log is empty.
     pub last: u64,
-    /// How many entries this node knows to be final, from the first on.
+    /// The length of the prefix that this node knows to be final.
     pub settled: u64,
-    /// Positions marked in it: `commit`, `applied`, …
+    /// Marked positions: `commit`, `applied`, …
     pub marks: Vec<LogMark>,
 }
 
-/// Which entries of a log are asked for: a long one is not shown whole at every frame.
+/// A range of log entries to show, so that a long log is not rendered in full on every frame.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Window {
-    /// Index of the first; without one, the window lies at the end.
+    /// Index of the first entry. If `None`, the window is at the end of the log.
     pub first: Option<u64>,
-    /// How many, at most.
+    /// The maximum number of entries.
     pub width: u64,
 }
 
 impl Window {
-    /// The end of the log, as much as a node on a stage could show.
+    /// The end of the log, with as many entries as a node on the stage could show.
     pub const END: Self = Self { first: None, width: 64 };
     /// Every entry.
     pub const ALL: Self = Self { first: Some(1), width: u64::MAX };
 
-    /// The indices in it, of a log that ends at `last`.
+    /// The indices in this window, for a log that ends at `last`.
     pub fn indices(self, last: u64) -> RangeInclusive<u64> {
         let first = self.first.unwrap_or_else(|| (last + 1).saturating_sub(self.width)).max(1);
         first..=last.min(first.saturating_add(self.width - 1))
@@ -79,11 +80,11 @@ impl Window {
 /// One entry.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct LogCell {
-    /// From one.
+    /// The 1-based index.
     pub index: u64,
-    /// Two or three characters.
+    /// A label of two or three characters.
     pub label: String,
-    /// The whole entry in words.
+    /// A full description of the entry.
     pub title: String,
     /// Shown small beside the label: the term.
     pub epoch: u64,
@@ -96,90 +97,90 @@ pub struct LogCell {
 /// A position in a log.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct LogMark {
-    /// What stands there: `commit`, `next n2`.
+    /// The position's label: `commit`, `next n2`.
     pub label: String,
-    /// The entry it stands at; zero is before the first.
+    /// The index of the marked entry; zero is before the first.
     pub index: u64,
 }
 
-/// Rows of texts.
+/// A table of strings.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct TablePanel {
-    /// What the rows are.
+    /// The table's title.
     pub title: &'static str,
     /// Column headings.
     pub columns: Vec<&'static str>,
-    /// Rows, as wide as the headings.
+    /// The rows, each with one cell per column.
     pub rows: Vec<Vec<String>>,
 }
 
-/// A circle of hash values, divided among its members: who is responsible for which keys.
+/// A hash ring divided among its members, showing which is responsible for which keys.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct RingPanel {
-    /// What the ring is.
+    /// The ring's title.
     pub title: &'static str,
-    /// Where members stand, by position: each owns what lies between the point before it and its own.
+    /// The members' points, sorted by position. Each owns the arc from the previous point to its own.
     pub points: Vec<RingPoint>,
-    /// The keys in use, by position.
+    /// The keys in use, sorted by position.
     pub keys: Vec<RingKey>,
 }
 
 /// A point of a ring.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct RingPoint {
-    /// Where, in parts per million of the circle.
+    /// The position, in parts per million of the circle.
     pub at: u32,
-    /// Whose.
+    /// The node that owns the point.
     pub owner: NodeId,
-    /// Whether it is the node that shows the ring.
+    /// Whether the owner is the node whose ring is shown.
     pub own: bool,
 }
 
 /// A key on a ring.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct RingKey {
-    /// Where, in parts per million of the circle.
+    /// The position, in parts per million of the circle.
     pub at: u32,
-    /// What it is called.
+    /// The key's name.
     pub label: String,
-    /// Who is responsible for it, the first first.
+    /// The nodes responsible for the key, in preference order.
     pub homes: Vec<NodeId>,
-    /// Whether the node that shows the ring holds it.
+    /// Whether the node whose ring is shown stores the key.
     pub held: bool,
 }
 
-/// What replicas hold: for every key each server that should hold it, with the numbers it holds, in
-/// ascending order: none, one, or several side by side.
+/// The replicas' contents: for every key, each responsible server with its values in ascending order. A
+/// server may hold no value, one, or several.
 pub type Replicas = BTreeMap<u32, BTreeMap<NodeId, Vec<i64>>>;
 
-/// A message as it can be shown.
+/// The view model of a message.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct MessageView {
     /// Position in [`About::messages`].
     pub kind: u8,
-    /// Kind and content in a line: `AppendEntries term 3, 2 entries after 4`.
+    /// Kind and content on one line: `AppendEntries term 3, 2 entries after 4`.
     pub title: String,
     /// Its content.
     pub fields: Vec<Field>,
 }
 
-/// What some nodes can do among themselves.
+/// Describes what a group of nodes can do without the others.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct SideView {
-    /// `2 of 5: cannot commit`.
+    /// The label: `2 of 5: cannot commit`.
     pub text: String,
-    /// Whether they can go on without the others.
+    /// Whether the group can make progress without the others.
     pub able: bool,
 }
 
-/// A timer that runs, for arcs and lists.
+/// A running timer, for arcs and lists.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct TimerView {
-    /// Which.
+    /// Identifies the timer.
     pub timer: TimerName,
     /// When it was started.
     pub set_at: SimTime,
-    /// When it falls due.
+    /// When it expires.
     pub due_at: SimTime,
 }
 

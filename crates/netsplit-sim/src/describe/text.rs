@@ -1,4 +1,4 @@
-//! Sentences of notes, and values, keys and nodes as people read them.
+//! Formats notes, values, keys and nodes for display.
 
 use netsplit_words::say;
 
@@ -16,7 +16,7 @@ impl About {
     }
 }
 
-/// A value of a history as a note's argument, for `{value}`.
+/// Encodes a history value as a note's argument, for `{value}`.
 pub fn value_arg(value: Value) -> u64 {
     match value {
         Value::Absent => 0,
@@ -24,7 +24,7 @@ pub fn value_arg(value: Value) -> u64 {
     }
 }
 
-/// A value as people read it: the first 26 numbers are letters, so that `x = D` fits a log cell.
+/// Formats a value for display. The numbers 1 to 26 become letters, so that `x = D` fits a log cell.
 pub fn shown_value(value: Value) -> String {
     match value {
         Value::Absent => say!("nothing").to_owned(),
@@ -33,7 +33,7 @@ pub fn shown_value(value: Value) -> String {
     }
 }
 
-/// A value as a number, where it is one to reckon with and no letter would do.
+/// Formats a value as a number, for arithmetic values where a letter would make no sense.
 pub fn shown_number(value: Value) -> String {
     match value {
         Value::Absent => say!("nothing").to_owned(),
@@ -41,7 +41,7 @@ pub fn shown_number(value: Value) -> String {
     }
 }
 
-/// A key as people read it: x, y, z, then k3, k4, …
+/// Formats a key for display: x, y, z, then k3, k4, …
 pub fn shown_key(key: u32) -> String {
     match key {
         0 => "x".to_owned(),
@@ -51,7 +51,7 @@ pub fn shown_key(key: u32) -> String {
     }
 }
 
-/// Fills a sentence's placeholders with a note's values, in order, or by their places: `{2 node}`.
+/// Fills a sentence's placeholders with a note's values, in order or by explicit position: `{2 node}`.
 fn render(sentence: &str, args: &[u64; 4]) -> String {
     let mut text = String::with_capacity(sentence.len() + 8);
     let mut rest = sentence;
@@ -60,7 +60,7 @@ fn render(sentence: &str, args: &[u64; 4]) -> String {
         let (form, after) = after.split_once('}').expect("a rule's placeholder is closed");
         let (place, form) = placed(form).unwrap_or((next, form));
         text.push_str(before);
-        // A rule has at most four placeholders; a pseudo-language that says it twice begins anew.
+        // A rule has at most four placeholders. The index wraps for a pseudo-locale that repeats the sentence.
         text.push_str(&shown_arg(form, args[place % args.len()]));
         rest = after;
         next += 1;
@@ -68,7 +68,7 @@ fn render(sentence: &str, args: &[u64; 4]) -> String {
     text + rest
 }
 
-/// The place, from zero, that a translation's placeholder names before its form.
+/// Splits a translation's placeholder into its explicit position, made 0-based, and its format.
 fn placed(form: &str) -> Option<(usize, &str)> {
     let (place, form) = form.split_once(' ')?;
     Some((place.parse::<usize>().ok()?.checked_sub(1)?, form))

@@ -1,4 +1,4 @@
-//! A protocol's description in the language of the reader.
+//! Translates a protocol's description into the reader's language.
 
 use std::cell::RefCell;
 
@@ -6,7 +6,7 @@ use netsplit_words::{told, tongue};
 
 use super::{About, Flaw, MessageKind, Order, Param, ParamKind, Property, Role, Rule, Tampering, TimerKind};
 
-/// A description with the language it was made for.
+/// A cached translation of a description, with its language.
 struct Made {
     tongue: usize,
     english: &'static About,
@@ -14,13 +14,13 @@ struct Made {
 }
 
 thread_local! {
-    /// A description is asked for in every frame, so it is made once and kept.
+    /// Descriptions are requested on every frame, so each translation is built once and cached.
     static MADE: RefCell<Vec<Made>> = const { RefCell::new(Vec::new()) };
 }
 
 impl About {
-    /// The same in the language of the reader. What documents know by name keeps its name, and the cards
-    /// are told where they are shown.
+    /// This description in the reader's language. Names that documents refer to stay untranslated, and cards
+    /// are translated where they are displayed.
     pub fn spoken(&'static self) -> &'static Self {
         match tongue() {
             0 => self,
@@ -65,7 +65,7 @@ impl About {
         }
     }
 
-    /// Every text that people read, in English: what translators translate.
+    /// Every user-visible string, in English, for translators.
     pub fn texts(&self) -> Vec<&'static str> {
         let mut texts = vec![self.title, self.summary];
         texts.extend(self.roles.iter().map(|role| role.name));

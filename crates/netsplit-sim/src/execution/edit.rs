@@ -1,4 +1,4 @@
-//! Doing something to a run, and changing what was done.
+//! Intervening in a run, and editing its fault schedule.
 
 use crate::describe::Describe;
 use crate::history::Moment;
@@ -10,7 +10,7 @@ use crate::time::SimTime;
 use super::Execution;
 use super::keyframes::State;
 
-/// Ordered by (time, rank), equals in the order given. Scripts come almost always in order already.
+/// Sorts stably by (time, rank). Fault schedules are almost always sorted already.
 pub(super) fn in_order(script: Vec<Scheduled>) -> Vec<Scheduled> {
     let mut ordered: Vec<Scheduled> = Vec::with_capacity(script.len());
     for line in script {
@@ -20,16 +20,16 @@ pub(super) fn in_order(script: Vec<Scheduled>) -> Vec<Scheduled> {
     ordered
 }
 
-/// The lines that an ordered script begins with and that set conditions: the boot depends on them.
+/// The leading entries of a sorted fault schedule that set initial conditions. The boot depends on them.
 pub(super) fn initial(script: &[Scheduled]) -> &[Scheduled] {
     &script[..script.iter().take_while(|line| line.initial_condition().is_some()).count()]
 }
 
 impl<P: Describe, O: Properties<P>> Execution<P, O> {
-    /// Does this now, and returns what the script held for later.
+    /// Applies an intervention now, and returns the later entries that it discarded from the fault schedule.
     pub(super) fn do_now(&mut self, what: Intervention) -> Result<Vec<Scheduled>, BadIntervention> {
         what.check(self.here.world.topology())?;
-        // Initial conditions belong to every future.
+        // Initial conditions are never discarded, so apply them first.
         while self.here.applied < initial(&self.script).len() {
             self.advance().map_err(BadIntervention::Stopped)?;
         }
@@ -38,7 +38,7 @@ impl<P: Describe, O: Properties<P>> Execution<P, O> {
         if initial(&self.script).len() == self.script.len() {
             *self = Self::booted(self.here.world.fixed(), std::mem::take(&mut self.script), self.limits);
         }
-        // At once, unless its rank has it wait, in a replay as here.
+        // Apply it immediately, unless its rank makes it wait, exactly as in a replay.
         while self.here.applied < self.script.len() {
             if let Err(stopped) = self.advance() {
                 self.script.pop();
@@ -48,15 +48,15 @@ impl<P: Describe, O: Properties<P>> Execution<P, O> {
         Ok(discarded)
     }
 
-    /// The rank of what is done now: as many events as there were, but never before what was done last. That
-    /// may have asked to come after more events of this instant than there are.
+    /// The rank for an intervention made now: the number of events so far at this instant, but never less
+    /// than the previous intervention's rank, which may exceed that number.
     fn rank_now(&self) -> u32 {
         let events = self.here.world.events_at(self.cursor);
         let last = self.here.applied.checked_sub(1).map(|last| &self.script[last]);
         last.filter(|line| line.at == self.cursor).map_or(events, |line| line.rank.max(events))
     }
 
-    /// Forgets every future of the cursor: the script's and what was known to follow from it.
+    /// Discards everything after the cursor: the remaining fault schedule, keyframes and log.
     fn cut_off_future(&mut self) -> Vec<Scheduled> {
         let here = self.here.step();
         self.keyframes.truncate(|state| state.step() <= here);
@@ -64,7 +64,7 @@ impl<P: Describe, O: Properties<P>> Execution<P, O> {
         self.script.split_off(self.here.applied)
     }
 
-    /// Replaces the script, keeping what does not depend on the difference.
+    /// Replaces the fault schedule, retaining all results that the change does not affect.
     pub(super) fn replace_script(&mut self, script: Vec<Scheduled>) -> Result<(), BadIntervention> {
         script.iter().try_for_each(|line| line.what.check(self.here.world.topology()))?;
         let script = in_order(script);
@@ -87,7 +87,7 @@ impl<P: Describe, O: Properties<P>> Execution<P, O> {
         Ok(())
     }
 
-    /// Forgets what became known at this time or later, unless it lies behind the cursor.
+    /// Discards the log from this time on, except for what the cursor has already passed.
     fn forget_since(&mut self, time: SimTime) {
         let last = self.keyframes.last(|_| true, |_| false);
         let base = if last.step() > self.here.step() { last } else { &self.here };

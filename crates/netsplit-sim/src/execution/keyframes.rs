@@ -1,4 +1,4 @@
-//! Keyframes: where a run can be picked up again without replaying it from the start.
+//! Keyframes: snapshots from which a run can resume without replaying from the start.
 
 use std::rc::Rc;
 
@@ -12,21 +12,21 @@ use crate::run::{Limits, Memory, Stopped, Traffic};
 use crate::time::SimTime;
 use crate::world::World;
 
-/// Keyframes never lie further apart than this, unless they are given up altogether.
+/// Maximum number of steps between keyframes, unless keyframes are evicted outright.
 const WIDEST: u64 = 32_768;
 
-/// More keyframes than this are thinned out within any budget, so that long runs take less memory,
+/// Above this count, keyframes are thinned out even within budget, so that long runs use less memory.
 const PLENTY: usize = 256;
-/// but only up to a stride whose replay nobody notices.
+/// That thinning stops at this stride, which still replays without noticeable delay.
 const UNNOTICED: u64 = 4_096;
 
-/// Everything that moves with the cursor. A clone shares what has not changed since.
+/// All state that moves with the cursor. Clones share their unchanged parts.
 pub(super) struct State<P: Protocol, O> {
     pub(super) world: World<P>,
     pub(super) watch: O,
-    /// How many interventions lie behind.
+    /// The number of interventions applied so far.
     pub(super) applied: usize,
-    /// What was sent so far, by kind of message.
+    /// The traffic so far, by message kind.
     pub(super) traffic: Vec<Traffic>,
 }
 
@@ -35,12 +35,12 @@ impl<P: Protocol, O: Properties<P>> State<P, O> {
         self.world.step_count()
     }
 
-    /// Where the next intervention would stand: its time and rank.
+    /// The time and rank that the next intervention would get.
     pub(super) fn place(&self) -> (SimTime, u32) {
         (self.world.now(), self.world.events_at(self.world.now()))
     }
 
-    /// Counts what a step sent.
+    /// Adds a step's messages to the traffic counters.
     pub(super) fn count(&mut self, report: &StepReport) {
         for (sent, size) in report.sent.iter().zip(&report.sizes) {
             let traffic = &mut self.traffic[usize::from(sent.kind)];
@@ -63,7 +63,7 @@ impl<P: Protocol, O: Properties<P>> State<P, O> {
     }
 }
 
-// Written by hand, because a derive would ask for `P: Clone`, and `P` is only a name.
+// Implemented by hand, because a derive would require `P: Clone`, and `P` is only a marker type.
 impl<P: Protocol, O: Clone> Clone for State<P, O> {
     fn clone(&self) -> Self {
         let (world, watch) = (self.world.clone(), self.watch.clone());
@@ -71,13 +71,13 @@ impl<P: Protocol, O: Clone> Clone for State<P, O> {
     }
 }
 
-/// A state of the past with its digest.
+/// A past state with its digest.
 struct Keyframe<P: Protocol, O> {
     state: State<P, O>,
     digest: Digest,
 }
 
-/// A keyframe, shared between branches, and the bytes that it does not share with the one before.
+/// A keyframe, shared between branches, with the number of bytes that it does not share with its predecessor.
 struct Kept<P: Protocol, O> {
     frame: Rc<Keyframe<P, O>>,
     bytes: usize,
@@ -89,13 +89,13 @@ impl<P: Protocol, O> Clone for Kept<P, O> {
     }
 }
 
-/// The keyframes of a run in order; the first is its start.
+/// The keyframes of a run, in order. The first is the initial state.
 pub(super) struct Keyframes<P: Protocol, O> {
     kept: Vec<Kept<P, O>>,
-    /// Steps from one to the next. Doubles as often as the budget asks.
+    /// The number of steps between keyframes. It doubles as often as the budget requires.
     stride: u64,
     budget: usize,
-    /// The last one given up because even the widest stride took too much.
+    /// The latest keyframe that was evicted because even the widest stride exceeded the budget.
     given_up: Option<Step>,
 }
 
@@ -128,7 +128,7 @@ impl<P: Protocol, O: Properties<P>> Keyframes<P, O> {
         Step((step.0 / self.stride + 1) * self.stride)
     }
 
-    /// Keeps this state, or, if the run was here before, sees whether it is as it was then.
+    /// Stores this state or, if the run has reached this step before, checks that the state is unchanged.
     pub(super) fn visit(&mut self, state: &State<P, O>) -> Result<(), Stopped> {
         let step = state.step();
         let at = self.kept.partition_point(|kept| kept.frame.state.step() < step);
@@ -158,12 +158,12 @@ impl<P: Protocol, O: Properties<P>> Keyframes<P, O> {
         }
     }
 
-    /// Whoever has asked for a stride below the usual one keeps it.
+    /// Whether there are enough keyframes to thin them out. A requested stride below the default is exempt.
     fn are_plenty(&self) -> bool {
         self.kept.len() > PLENTY && (Limits::default().stride..=UNNOTICED / 2).contains(&self.stride)
     }
 
-    /// What a keyframe shared with one that is gone is its own now.
+    /// Recomputes the sizes: data that a keyframe shared with an evicted one now counts as its own.
     fn weigh(&mut self) {
         for at in 0..self.kept.len() {
             let before = at.checked_sub(1).map(|before| &self.kept[before].frame.state);
@@ -175,7 +175,7 @@ impl<P: Protocol, O: Properties<P>> Keyframes<P, O> {
         self.kept.iter().map(|kept| kept.bytes).sum()
     }
 
-    /// Sets other limits. A stride that is already wider stays.
+    /// Applies new limits. A stride that is already wider is retained.
     pub(super) fn set_limits(&mut self, limits: &Limits) {
         self.budget = limits.keyframe_bytes;
         if self.kept.len() == 1 {
@@ -184,8 +184,9 @@ impl<P: Protocol, O: Properties<P>> Keyframes<P, O> {
         self.keep_budget();
     }
 
-    /// The last keyframe for which `holds`, which holds up to one of them and for none after it; before
-    /// that, if there is one, where `lacks_past` says that nothing is known of how it came about.
+    /// The last keyframe that satisfies `holds`, which must be true for a prefix of the keyframes only. If
+    /// `lacks_past` reports that the events leading up to it are unknown, returns its predecessor, if there
+    /// is one.
     pub(super) fn last(
         &self,
         holds: impl Fn(&State<P, O>) -> bool,
@@ -198,13 +199,13 @@ impl<P: Protocol, O: Properties<P>> Keyframes<P, O> {
         &self.kept[position].frame.state
     }
 
-    /// Forgets the keyframes for which `holds` no longer does; the start always stays.
+    /// Discards the keyframes that no longer satisfy `holds`. The initial state is always retained.
     pub(super) fn truncate(&mut self, holds: impl Fn(&State<P, O>) -> bool) {
         let after = self.kept.partition_point(|kept| holds(&kept.frame.state));
         self.kept.truncate(after.max(1));
     }
 
-    /// Adds what is kept here.
+    /// Reports the keyframes' memory usage.
     pub(super) fn report(&self, memory: &mut Memory) {
         memory.keyframes = self.kept.len();
         memory.stride = self.stride;

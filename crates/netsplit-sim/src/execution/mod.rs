@@ -1,12 +1,12 @@
-//! A run of one protocol: a world, the script of what is done to it, and what became known of it.
+//! A run of one protocol: a world, its fault schedule, and its log.
 //!
-//! | what | room |
+//! | concept | file |
 //! |---|---|
-//! | going forward, and how a run is booted | here |
-//! | going back | `keyframes.rs` |
-//! | doing and undoing | `edit.rs` |
-//! | what became known | `log/` |
-//! | all of it as `dyn Run` | `as_run.rs` |
+//! | booting and stepping forward | this file |
+//! | going back in time | `keyframes.rs` |
+//! | intervening and editing | `edit.rs` |
+//! | the log | `log/` |
+//! | the `dyn Run` interface | `as_run.rs` |
 
 mod as_run;
 mod edit;
@@ -30,19 +30,19 @@ use log::Log;
 
 use thiserror::Error;
 
-/// Why a run was not booted.
+/// The reason why a run failed to boot.
 #[derive(Clone, Debug, PartialEq, Eq, Error)]
 pub enum Refused {
-    /// Because of its parameters.
+    /// Its parameters are invalid.
     #[error(transparent)]
     Setting(#[from] BadSetting),
-    /// Because of its script.
+    /// Its fault schedule is invalid.
     #[error(transparent)]
     Intervention(#[from] BadIntervention),
 }
 
-/// Boots a run of protocol `P`, watched by `O`. Each protocol calls this from one plain function of its
-/// own, so that the simulator is compiled for it in the protocol's crate, at the level which that has.
+/// Boots a run of protocol `P`, checked by `O`. Each protocol calls this from its own non-generic function,
+/// so that the simulator is instantiated in the protocol's crate, at that crate's optimization level.
 pub fn boot<P: Describe, O: Properties<P>>(
     setup: Setup,
     settings: &Settings,
@@ -52,7 +52,7 @@ pub fn boot<P: Describe, O: Properties<P>>(
     Ok(Execution::<P, O>::with(setup, configs, script)?.boxed())
 }
 
-/// The parameters that checked settings stand for: everybody's, and those of servers that have their own.
+/// Converts validated settings into the shared parameters and the per-server overrides.
 pub fn configure<P: Describe>(settings: &Settings, topology: Topology) -> Result<Configs<P>, BadSetting> {
     let mut configs = Configs::shared(P::configure(settings, topology)?);
     for (id, own) in settings.rolled_out() {
@@ -61,9 +61,9 @@ pub fn configure<P: Describe>(settings: &Settings, topology: Topology) -> Result
     Ok(configs)
 }
 
-/// A run of protocol `P`, watched by `O`. Pass `()` to watch nothing; the digest is the same.
+/// A run of protocol `P`, checked by `O`. Pass `()` to check nothing; the digest is the same.
 pub struct Execution<P: Describe, O: Properties<P>> {
-    /// What moves with the cursor.
+    /// The state at the cursor.
     here: State<P, O>,
     /// Never before the last step, never after `until`.
     cursor: SimTime,
@@ -84,7 +84,7 @@ impl<P: Describe, O: Properties<P>> Execution<P, O> {
         Self::with(setup, Configs::shared(config), script)
     }
 
-    /// The same, of servers that need not agree on their parameters.
+    /// Like `new`, but servers may have different parameters.
     pub fn with(setup: Setup, configs: Configs<P>, script: Vec<Scheduled>) -> Result<Self, BadIntervention> {
         let topology = setup.topology();
         script.iter().try_for_each(|line| line.what.check(topology))?;
@@ -118,12 +118,12 @@ impl<P: Describe, O: Properties<P>> Execution<P, O> {
         }
     }
 
-    /// As a run of any protocol.
+    /// Erases the protocol type.
     pub fn boxed(self) -> Box<dyn Run> {
         Box::new(self)
     }
 
-    /// What the protocol tells of itself in this run.
+    /// The protocol's description for this run.
     fn about(&self) -> &'static About {
         P::about_of(self.here.world.config())
     }
@@ -133,7 +133,7 @@ impl<P: Describe, O: Properties<P>> Execution<P, O> {
         &self.here.world
     }
 
-    /// Whether the next thing to happen is the script's next line rather than the next event.
+    /// Whether the fault schedule's next entry comes before the next event.
     fn script_is_next(&self) -> bool {
         let Some(line) = self.script.get(self.here.applied) else { return false };
         match self.here.world.next_event_at() {
@@ -154,7 +154,7 @@ impl<P: Describe, O: Properties<P>> Execution<P, O> {
         next.filter(|&at| at <= world.setup().until)
     }
 
-    /// One event or intervention, if there is one.
+    /// Executes the next event or intervention, if there is one.
     fn advance(&mut self) -> Result<(), Stopped> {
         let touched = self.step_world()?;
         self.here.count(&self.report);
@@ -187,7 +187,7 @@ impl<P: Describe, O: Properties<P>> Execution<P, O> {
         seen
     }
 
-    /// Takes the run up at the latest keyframe for which `holds`: always, or only if that lies ahead.
+    /// Resumes from the latest keyframe that satisfies `holds`. Unless `always` is set, only jumps forward.
     fn jump(&mut self, holds: impl Fn(&State<P, O>) -> bool, always: bool) {
         let lacks_past = |step: Step| step.0 > 0 && self.log.event(step).is_none();
         let state = self.keyframes.last(holds, lacks_past);
@@ -199,7 +199,7 @@ impl<P: Describe, O: Properties<P>> Execution<P, O> {
     }
 }
 
-// Written by hand, because a derive would ask for `P: Clone`, and `P` is only a name.
+// Implemented by hand, because a derive would require `P: Clone`, and `P` is only a marker type.
 impl<P: Describe, O: Properties<P>> Clone for Execution<P, O> {
     fn clone(&self) -> Self {
         Self {

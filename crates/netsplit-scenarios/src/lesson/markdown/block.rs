@@ -1,10 +1,10 @@
-//! Fenced blocks that do something: `predict`, `goal`, `question`.
+//! Interactive fenced blocks: `predict`, `goal` and `question`.
 
 use serde_json::{Value, json};
 
 use super::{Fields, Read, keys, mistake, prose, toml_json};
 
-/// The block of this kind, as `{kind: …}`; `None` if it is only code.
+/// Converts a block of this kind to `{kind: …}`; `None` for an ordinary code block.
 pub(super) fn block(kind: &str, text: &str, line: usize) -> Read<Option<Value>> {
     let fields = match kind {
         "predict" => predict(text, line)?,
@@ -65,13 +65,13 @@ fn goal(text: &str, line: usize) -> Read<Fields> {
     Ok(fields)
 }
 
-/// Several expectations side by side must all hold.
+/// A list of expectations means that all of them must hold.
 fn expected(value: &toml::Value) -> Value {
     let read = toml_json::json("expect", value);
     if read.is_array() { json!({ "all": read }) } else { read }
 }
 
-/// The texts of a block.
+/// Parses the text fields of a block.
 fn said(table: &toml::Table, needed: &[&str], optional: &[&str], line: usize) -> Read<Fields> {
     let mut fields = Fields::new();
     for name in needed.iter().chain(optional) {

@@ -1,13 +1,13 @@
-//! Tables of TOML with the keys that are known: the front matter, and what a step sets.
+//! TOML tables with a fixed set of keys: the front matter and a step's settings.
 
 use serde_json::{Value, json};
 
 use super::{Fields, Mistake, Read, mistake, toml_json};
 
-/// Keys that say which run it is.
+/// The keys that define the run.
 const SETTING: [&str; 5] = ["scenario", "seed", "params", "flaws", "do"];
 
-/// Reads the front matter.
+/// Parses the front matter.
 pub(super) fn front(text: &str, line: usize) -> Read<Fields> {
     const HEAD: [&str; 7] = ["title", "summary", "topic", "level", "minutes", "may", "personal"];
     let known: Vec<_> = HEAD.iter().chain(&SETTING).copied().collect();
@@ -31,7 +31,7 @@ pub(super) fn front(text: &str, line: usize) -> Read<Fields> {
     Ok(fields)
 }
 
-/// Reads what a step sets.
+/// Parses a step's settings.
 pub(super) fn stage(text: &str, line: usize) -> Read<Value> {
     const MOVES: [&str; 5] = ["at", "play", "select", "show", "fresh"];
     let known: Vec<_> = MOVES.iter().chain(&SETTING).copied().collect();
@@ -61,7 +61,7 @@ fn setting(table: &toml::Table, line: usize) -> Read<Value> {
     Ok(Value::Object(setting))
 }
 
-/// A table with none but these keys.
+/// Parses a table, rejecting any key not in `known`.
 pub(super) fn table(text: &str, line: usize, known: &[&str]) -> Read<toml::Table> {
     let table: toml::Table = text.parse().map_err(|error: toml::de::Error| {
         let before = error.span().map_or("", |span| text.get(..span.start).unwrap_or(text));

@@ -1,8 +1,8 @@
-//! Reading a lesson from Markdown, at build time: front matter, steps, prose and blocks become JSON, which
-//! is all that the page ever sees. The build script and the tests use this room; the library does not.
+//! Parses a lesson from Markdown at build time. Front matter, steps, prose and blocks become JSON, which is
+//! all that the page sees. The build script and the tests use this module; the library does not.
 //!
-//! Only the shape is checked here. What names, moments, expectations and controls mean is checked where the
-//! JSON is read, and by running it.
+//! Only the structure is checked here. Names, times, expectations and controls are validated when the JSON is
+//! deserialized, and by running the lesson.
 
 mod block;
 mod keys;
@@ -14,12 +14,12 @@ use std::fmt;
 use pulldown_cmark::{Event, MetadataBlockKind, Options, Parser, Tag, TagEnd};
 use serde_json::{Map, Value, json};
 
-/// What is wrong with a lesson, and where.
+/// An error in a lesson, with its location.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Mistake {
-    /// The line of the file, from one.
+    /// The 1-based line in the file.
     pub line: usize,
-    /// What is wrong and what is allowed, in a sentence.
+    /// One sentence that states the problem and what is allowed.
     pub problem: String,
 }
 
@@ -29,13 +29,13 @@ impl fmt::Display for Mistake {
     }
 }
 
-/// What reading gives.
+/// The result of parsing.
 type Read<T> = Result<T, Mistake>;
 
-/// An event of the Markdown, with the line on which it begins.
+/// A Markdown event with the line on which it starts.
 type Line<'a> = (Event<'a>, usize);
 
-/// Reads a lesson.
+/// Parses a lesson.
 pub fn read(name: &str, text: &str) -> Read<Value> {
     let lines = events(text);
     let (front, rest) = front_matter(&lines)?;
@@ -49,7 +49,7 @@ pub fn read(name: &str, text: &str) -> Read<Value> {
     Ok(Value::Object(lesson))
 }
 
-/// Takes away what would give the game away: the goals' solutions.
+/// Removes the goals' solutions, so that they are not revealed.
 pub fn hide_solutions(lesson: &mut Value) {
     match lesson {
         Value::Array(items) => items.iter_mut().for_each(hide_solutions),
@@ -72,7 +72,7 @@ fn events(text: &str) -> Vec<Line<'_>> {
         .collect()
 }
 
-/// The text of the front matter with the line on which it begins, and what follows it.
+/// Returns the text of the front matter with its first line number, and the events that follow it.
 fn front_matter<'a, 'b>(lines: &'b [Line<'a>]) -> Read<((&'b str, usize), &'b [Line<'a>])> {
     match lines {
         [
@@ -85,7 +85,7 @@ fn front_matter<'a, 'b>(lines: &'b [Line<'a>]) -> Read<((&'b str, usize), &'b [L
     }
 }
 
-/// The steps, and the line on which each begins.
+/// Parses the steps, with the line on which each starts.
 fn steps(prose: &mut prose::Prose<'_, '_>) -> Read<(Vec<Value>, Vec<usize>)> {
     let (mut steps, mut lines) = (Vec::new(), Vec::new());
     while let Some((title, line)) = prose.step_heading()? {
@@ -103,7 +103,7 @@ fn steps(prose: &mut prose::Prose<'_, '_>) -> Read<(Vec<Value>, Vec<usize>)> {
     Ok((steps, lines))
 }
 
-/// File names are parts of links.
+/// Validates the file name, which becomes part of links.
 fn checked_name(name: &str) -> Read<&str> {
     let fine = |letter: char| letter.is_ascii_lowercase() || letter.is_ascii_digit() || letter == '-';
     if !name.is_empty() && name.chars().all(fine) {
@@ -116,5 +116,5 @@ fn mistake(line: usize, problem: impl Into<String>) -> Mistake {
     Mistake { line, problem: problem.into() }
 }
 
-/// Fields of JSON.
+/// The fields of a JSON object.
 type Fields = Map<String, Value>;

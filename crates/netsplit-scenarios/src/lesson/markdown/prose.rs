@@ -1,19 +1,19 @@
-//! Prose: the events of the Markdown as blocks and runs of text. What the page could not show as plain
-//! text nodes is a mistake.
+//! Converts Markdown events into blocks and inline spans. Anything that the page could not render as plain
+//! text nodes is an error.
 
 use pulldown_cmark::{CodeBlockKind, Event, HeadingLevel, Tag};
 use serde_json::{Value, json};
 
 use super::{Line, Mistake, Read, block, events, keys, mistake};
 
-/// Controls by their first word; what follows it is read where they are done.
+/// The verbs of all controls. Their arguments are parsed where the controls are executed.
 const CONTROLS: [&str; 26] = [
     "set", "flaw", "no-flaw", "seed", "go", "step", "play", "rest", "reset", "cut", "heal", "crash",
     "restart", "pause", "resume", "clock", "drift", "slow", "lose", "mend", "ask", "timer", "order",
     "select", "show", "tamper",
 ];
 
-/// The events of a lesson, read from front to back.
+/// A lesson's Markdown events, consumed in order.
 pub(super) struct Prose<'a, 'b> {
     lines: &'b [Line<'a>],
     next: usize,
@@ -49,7 +49,7 @@ impl<'a, 'b> Prose<'a, 'b> {
         }
     }
 
-    /// What the step sets, if its first block says so.
+    /// Parses the step's settings, if its first block contains them.
     pub(super) fn stage(&mut self) -> Read<Value> {
         let line = self.line() + 1;
         match self.peek() {
@@ -61,7 +61,7 @@ impl<'a, 'b> Prose<'a, 'b> {
         }
     }
 
-    /// Everything up to the next step.
+    /// Parses all blocks up to the next step.
     pub(super) fn blocks_until_heading(&mut self) -> Read<Vec<Value>> {
         let mut blocks = Vec::new();
         while let Some(event) = self.peek() {
@@ -99,7 +99,7 @@ impl<'a, 'b> Prose<'a, 'b> {
             CodeBlockKind::Fenced(kind) => &**kind,
             CodeBlockKind::Indented => "",
         };
-        // The content begins on the line after the fence.
+        // The content starts on the line after the fence.
         Ok(block::block(kind, &text, line + 1)?.unwrap_or_else(|| json!({ "code": text.trim_end() })))
     }
 
@@ -123,7 +123,7 @@ impl<'a, 'b> Prose<'a, 'b> {
         Ok(items)
     }
 
-    /// Blocks up to the end of what they stand in; loose text is a paragraph.
+    /// Parses blocks up to the end of the enclosing element. Loose text becomes a paragraph.
     fn until_end(&mut self) -> Read<Vec<Value>> {
         let mut blocks = Vec::new();
         loop {
@@ -159,14 +159,14 @@ impl<'a, 'b> Prose<'a, 'b> {
         Ok(cells)
     }
 
-    /// Runs of text up to the end of what they stand in, which is taken too.
+    /// Parses inline spans up to the end of the enclosing element, and consumes the end event.
     fn inlines(&mut self) -> Read<Vec<Value>> {
         let runs = self.loose()?;
         self.next += 1;
         Ok(runs)
     }
 
-    /// Runs of text up to an end, or a block.
+    /// Parses inline spans up to an end event or the start of a block.
     fn loose(&mut self) -> Read<Vec<Value>> {
         let mut runs: Vec<Value> = Vec::new();
         loop {
@@ -189,7 +189,7 @@ impl<'a, 'b> Prose<'a, 'b> {
     }
 }
 
-/// Runs of text of a single paragraph.
+/// Parses the inline spans of a single paragraph.
 pub(super) fn paragraph(text: &str, line: usize) -> Read<Value> {
     let lines: Vec<Line<'_>> = events(text).into_iter().map(|(event, _)| (event, line)).collect();
     let mut prose = Prose::new(&lines);
@@ -238,7 +238,7 @@ fn link(to: &str, inner: Vec<Value>, line: usize) -> Read<Value> {
     }
 }
 
-/// The text alone, for what can have no emphasis: headings of steps, and buttons.
+/// Extracts plain text for elements that allow no emphasis: step headings and buttons.
 fn plain(runs: &[Value], line: usize) -> Read<Value> {
     let texts: Option<Vec<&str>> = runs.iter().map(Value::as_str).collect();
     let text = texts.map(|texts| texts.concat()).filter(|text| !text.trim().is_empty());

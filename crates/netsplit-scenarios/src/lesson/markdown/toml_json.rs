@@ -1,10 +1,10 @@
-//! TOML as JSON. Moments such as `"1.2s"` stay as they are written: the library reads them.
+//! Converts TOML to JSON. Times such as `"1.2s"` remain strings, which the library parses.
 
 use serde_json::{Value, json};
 
 use super::{Fields, Read, mistake};
 
-/// The same as JSON. `"nothing"` under `ok` is a read that saw nothing, for which TOML has no word.
+/// Converts a value to JSON. TOML has no null, so `"nothing"` under `ok` stands for a read that found no value.
 pub(super) fn json(key: &str, value: &toml::Value) -> Value {
     match value {
         toml::Value::String(text) if key == "ok" && text == "nothing" => Value::Null,
@@ -22,7 +22,7 @@ fn fields(table: &toml::Table) -> Fields {
     table.iter().map(|(name, value)| (name.clone(), json(name, value))).collect()
 }
 
-/// What is done at which moment: `"1.2s crash:n3"`, or `{ at = "1.2s", do = { … } }` in a document's words.
+/// Converts a list of timed actions, each either `"1.2s crash:n3"` or `{ at = "1.2s", do = { … } }` in document syntax.
 pub(super) fn doing(value: &toml::Value, line: usize) -> Read<Value> {
     let items = value.as_array().ok_or_else(|| mistake(line, "what is done is a list"))?;
     items.iter().map(|item| done(item, line)).collect()

@@ -1,6 +1,6 @@
-//! What became known of a run: events, notes, sent messages, marks, violations, history. It lies
-//! outside the world, grows at the run's furthest point only, and is the same wherever the cursor goes,
-//! except that the budget decides which pages of events are kept.
+//! The log of a run: events, notes, sent messages, marks, violations and history. It is stored outside the
+//! world, grows only at the furthest point reached, and does not depend on the cursor, except that the budget
+//! determines which pages of events are retained.
 
 mod page;
 mod pages;
@@ -21,18 +21,18 @@ use page::Page;
 use pages::Pages;
 use tail::Tail;
 
-/// More operations than this are not kept, nor twice as many marks: the oldest are forgotten.
+/// Maximum number of operations retained; the limit for marks is twice this. The oldest are evicted first.
 const MOST_ROWS: usize = 131_072;
 
-/// What became known. What grows all the time is shared between branches until one of them adds to it.
+/// The log of a run. Branches share the parts that grow continuously until one of them appends.
 #[derive(Clone, Debug)]
 pub(super) struct Log {
     pages: Pages,
     known: Moment,
     marks: Tail<Marked>,
-    /// What came of each intervention, by its position in the script.
+    /// The outcome of each intervention, by its index in the fault schedule.
     outcomes: Vec<Applied>,
-    /// Per server the moments at which its role changed, from the boot on.
+    /// For each server, the moments at which its role changed, starting at boot.
     roles: Vec<Vec<(Moment, u16)>>,
     sent_by_kind: Vec<u32>,
     violations: Vec<(Moment, Violation)>,
@@ -41,7 +41,7 @@ pub(super) struct Log {
 }
 
 impl Log {
-    /// Knows the boot only.
+    /// Creates a log that contains only the boot.
     pub(super) fn new(
         about: &About,
         topology: Topology,
@@ -64,7 +64,7 @@ impl Log {
         log
     }
 
-    /// Takes in a step. Returns whether it is news, rather than a replay of what is known.
+    /// Records a step. Returns whether it is new rather than a replay of a known step.
     pub(super) fn record(
         &mut self,
         about: &About,
@@ -136,13 +136,13 @@ impl Log {
         }
     }
 
-    /// An operation by its number, if it is not forgotten.
+    /// Looks up an operation by its number, unless it was evicted.
     fn operation_mut(&mut self, row: u32) -> Option<&mut OpRow> {
         let kept = u64::from(row).checked_sub(self.history.forgotten)?;
         Rc::make_mut(&mut self.history.rows).get_mut(kept as usize)
     }
 
-    /// Takes in what role a server has now.
+    /// Records a server's current role.
     pub(super) fn record_role(&mut self, id: NodeId, role: u16) {
         let roles = &mut self.roles[usize::from(id.index())];
         if roles.last().is_none_or(|(_, last)| *last != role) {
@@ -150,7 +150,7 @@ impl Log {
         }
     }
 
-    /// Forgets what happened after `known`, up to which that many messages of each kind were sent.
+    /// Discards everything after `known`. `sent_by_kind` holds the message counts up to that moment.
     pub(super) fn truncate(&mut self, known: Moment, sent_by_kind: Vec<u32>) {
         if known.step >= self.known.step {
             return;
@@ -172,12 +172,12 @@ impl Log {
         }
     }
 
-    /// Sets how many bytes of pages may be kept.
+    /// Sets the memory budget for pages, in bytes.
     pub(super) fn set_budget(&mut self, budget: usize, cursor: Step) {
         self.pages.set_budget(budget, cursor);
     }
 
-    /// Adds what is kept here.
+    /// Reports the log's memory usage.
     pub(super) fn report(&self, memory: &mut Memory) {
         memory.log_bytes = self.pages.bytes();
         memory.row_bytes = self.marks.bytes() + self.history.bytes() + self.deferred.bytes();
@@ -186,7 +186,7 @@ impl Log {
         memory.operations_forgotten = self.history.forgotten;
     }
 
-    /// The latest step taken in.
+    /// The latest recorded step.
     pub(super) fn known(&self) -> Moment {
         self.known
     }

@@ -1,4 +1,4 @@
-//! A page of the log: what consecutive steps told.
+//! A page of the log: the reports of consecutive steps.
 
 use std::ops::Range;
 
@@ -9,9 +9,10 @@ use crate::note::Note;
 /// A page ends at every step that is a multiple of this.
 pub(super) const PAGE: u64 = 1_024;
 
-/// What consecutive steps told, from `first` on. The boot is a page of its own, without an event.
+/// The reports of consecutive steps, starting at `first`. The boot has its own page, without an event.
 ///
-/// Notes and messages of all steps lie in one array each; the step at position `k` owns what ends at `ends[k]`.
+/// The notes and messages of all steps are stored in one array each; the rows of the step at position `k` end
+/// at `ends[k]`.
 #[derive(Clone, Debug)]
 pub(super) struct Page {
     first: u64,
@@ -22,7 +23,7 @@ pub(super) struct Page {
     changed: Vec<Sent>,
 }
 
-/// How many notes and messages there are up to a step.
+/// The cumulative numbers of notes and messages up to a step.
 #[derive(Clone, Copy, Debug, Default)]
 struct Ends {
     notes: u32,
@@ -36,7 +37,7 @@ pub(super) fn number(step: Step) -> usize {
 }
 
 impl Page {
-    /// An empty page that begins with this step, with as much room as a page `like` this has used.
+    /// An empty page that starts at this step, with capacity based on what the page `like` has used.
     pub(super) fn starting(first: Step, like: Option<&Self>) -> Self {
         let room = |used: fn(&Self) -> usize| like.map_or(0, |page| used(page) + used(page) / 8);
         Self {
@@ -49,14 +50,14 @@ impl Page {
         }
     }
 
-    /// The same page emptied, to begin with this step.
+    /// Clears the page for reuse, starting at this step.
     pub(super) fn begun_anew(mut self, first: Step) -> Self {
         self.truncate(Step(self.first.saturating_sub(1)));
         self.first = first.0;
         self
     }
 
-    /// Takes in the step after the last.
+    /// Appends the next step.
     pub(super) fn push(&mut self, report: &StepReport) {
         self.events.extend(report.event);
         add(&mut self.notes, &report.notes);
@@ -74,7 +75,7 @@ impl Page {
         Step(self.first + self.ends.len() as u64)
     }
 
-    /// Its number among the pages.
+    /// The page number.
     pub(super) fn number(&self) -> usize {
         number(Step(self.first))
     }
@@ -88,7 +89,7 @@ impl Page {
         (self.first..self.next().0).contains(&step.0)
     }
 
-    /// Forgets what comes after `step`.
+    /// Discards everything after `step`.
     pub(super) fn truncate(&mut self, step: Step) {
         let len = (step.0 + 1).saturating_sub(self.first) as usize;
         self.events.truncate(len);
@@ -131,7 +132,7 @@ impl Page {
         &self.changed[self.range(step, |ends| ends.changed)]
     }
 
-    /// Where the rows of a step lie in their array; nowhere if it is not on this page.
+    /// The range of a step's rows in their array; empty if the step is not on this page.
     fn range(&self, step: Step, end: fn(&Ends) -> u32) -> Range<usize> {
         let position = self.position(step);
         let Some(own) = self.ends.get(position) else { return 0..0 };
@@ -147,7 +148,7 @@ impl Page {
     }
 }
 
-/// One by one: a step tells a row or two, and in a browser copying a slice is a call out of the module.
+/// Pushes rows one by one: a step has only one or two, and in a browser a slice copy is a call out of the module.
 fn add<T: Copy>(rows: &mut Vec<T>, told: &[T]) {
     for row in told {
         rows.push(*row);

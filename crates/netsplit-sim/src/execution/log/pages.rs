@@ -1,5 +1,5 @@
-//! The pages of the log: within a budget, those farthest from the cursor are forgotten first, and come
-//! back when a replay passes through them.
+//! The pages of the log. To stay within budget, the pages farthest from the cursor are evicted first. They
+//! are rebuilt when a replay passes through them.
 
 use std::mem;
 use std::rc::Rc;
@@ -13,21 +13,21 @@ use super::page::{Page, number};
 #[derive(Clone, Debug)]
 pub(super) struct Pages {
     boot: Rc<Page>,
-    /// By number; `None` where the page was forgotten, or lies in `frontier`.
+    /// Indexed by page number; `None` if the page was evicted or is the `frontier`.
     kept: Vec<Option<Rc<Page>>>,
-    /// The page that grows at the latest step known.
+    /// The page that grows at the latest known step.
     frontier: Page,
-    /// A forgotten page that a replay is filling again.
+    /// An evicted page that a replay is rebuilding.
     refill: Option<Page>,
     /// Bytes of `kept`.
     bytes: usize,
-    /// One that was forgotten, for its memory.
+    /// An evicted page, retained to reuse its allocation.
     spare: Option<Rc<Page>>,
     budget: usize,
 }
 
 impl Pages {
-    /// Knows the boot only.
+    /// Creates pages that contain only the boot.
     pub(super) fn new(boot: &StepReport, budget: usize) -> Self {
         let mut page = Page::starting(Step(0), None);
         page.push(boot);
@@ -35,7 +35,7 @@ impl Pages {
         Self { boot: Rc::new(page), kept: Vec::new(), frontier, refill: None, bytes: 0, spare: None, budget }
     }
 
-    /// Takes in the step after the latest known.
+    /// Records the step after the latest known one.
     pub(super) fn push(&mut self, report: &StepReport) {
         let step = self.frontier.next();
         self.frontier.push(report);
@@ -47,7 +47,7 @@ impl Pages {
         }
     }
 
-    /// Takes in a step that was known before, if it was forgotten since.
+    /// Records a replayed step, if it has been evicted.
     pub(super) fn push_again(&mut self, step: Step, report: &StepReport) {
         let goes_on = self.refill.as_ref().is_some_and(|page| page.next() == step);
         if !goes_on {
@@ -63,12 +63,12 @@ impl Pages {
             self.put_back();
             self.forget_beyond_budget(step);
         } else if page.next() == self.frontier.next() {
-            // It holds all that the frontier does, and what was forgotten before it.
+            // The rebuilt page now holds everything in the frontier, plus the evicted steps before it.
             self.frontier = self.refill.take().expect("it was just filled");
         }
     }
 
-    /// The page to be filled from `step` on: what is kept of it, if that ends right there.
+    /// The page to fill from `step` on. Reuses the retained part of the page if that ends exactly there.
     fn begin(&mut self, step: Step) -> Page {
         let kept = self.kept.get_mut(number(step));
         match kept.and_then(|slot| slot.take_if(|page| page.next() == step)) {
@@ -87,7 +87,7 @@ impl Pages {
         }
     }
 
-    /// Keeps what was filled again, unless more of that page is kept already.
+    /// Stores the rebuilt page, unless more of that page is already retained.
     fn put_back(&mut self) {
         let Some(page) = self.refill.take() else { return };
         let more = |kept: &Rc<Page>| kept.events().len() >= page.events().len();
@@ -107,7 +107,7 @@ impl Pages {
         self.bytes -= before.map_or(0, |page| page.bytes());
     }
 
-    /// The page of the cursor stays, however large it is.
+    /// Evicts pages until the budget is met. The cursor's page is always retained, whatever its size.
     fn forget_beyond_budget(&mut self, cursor: Step) {
         let here = number(cursor);
         while self.bytes > self.budget {
@@ -123,13 +123,13 @@ impl Pages {
         }
     }
 
-    /// Sets how many bytes may be kept.
+    /// Sets the memory budget, in bytes.
     pub(super) fn set_budget(&mut self, budget: usize, cursor: Step) {
         self.budget = budget;
         self.forget_beyond_budget(cursor);
     }
 
-    /// Forgets what comes after `step`.
+    /// Discards everything after `step`.
     pub(super) fn truncate(&mut self, step: Step) {
         self.refill = None;
         if step.0 + 1 >= self.frontier.next().0 {
@@ -152,7 +152,7 @@ impl Pages {
         }
     }
 
-    /// The page that holds a step, if it is not forgotten.
+    /// The page that holds a step, unless it was evicted.
     pub(super) fn page(&self, step: Step) -> Option<&Page> {
         if step.0 == 0 {
             return Some(&self.boot);
@@ -162,7 +162,7 @@ impl Pages {
         candidates.find(|page| page.holds(step))
     }
 
-    /// The events of each page that is kept, in order.
+    /// The events of each retained page, in order.
     pub(super) fn events(&self) -> Vec<&[Event]> {
         let refill = self.refill.as_ref();
         let behind = |page: &&Page| refill.is_none_or(|refill| page.number() != refill.number());
@@ -177,7 +177,7 @@ impl Pages {
         events
     }
 
-    /// How many events are kept.
+    /// The number of retained events.
     pub(super) fn len(&self) -> u64 {
         self.events().iter().map(|page| page.len() as u64).sum()
     }

@@ -1,17 +1,17 @@
-//! Rows that grow for as long as a run does, of which the latest are kept.
+//! A list that grows throughout a run and retains only its latest rows.
 
 use std::rc::Rc;
 
 use crate::time::SimTime;
 
-/// So many rows show at what rate they come.
+/// The number of rows needed to estimate their arrival rate.
 const ENOUGH_FOR_A_RATE: usize = 4_096;
 
-/// The last rows of many, shared between clones until one of them changes.
+/// The latest rows of a list, shared between clones until one of them is modified.
 #[derive(Clone, Debug)]
 pub(super) struct Tail<T> {
     pub(super) rows: Rc<Vec<T>>,
-    /// How many rows before them were forgotten.
+    /// The number of earlier rows that were evicted.
     pub(super) forgotten: u64,
     most: usize,
     /// When the run ends.
@@ -23,10 +23,11 @@ impl<T: Clone> Tail<T> {
         Self { rows: Rc::default(), forgotten: 0, most, until }
     }
 
-    /// Adds a row that comes `now`.
+    /// Appends a row at time `now`.
     ///
-    /// Many rows get room at once for all that the run will have at their rate. The memory of a WebAssembly module never
-    /// shrinks, and rows that grow bit by bit leave a hole of their size behind each time: several times what they need.
+    /// Once there are many rows, capacity is reserved for the whole run at the current rate. WebAssembly
+    /// memory never shrinks, and each incremental reallocation would leave a hole of the old size, wasting
+    /// several times the memory needed.
     pub(super) fn push(&mut self, row: T, now: SimTime) {
         let rows = Rc::make_mut(&mut self.rows);
         if rows.len() == self.most {
@@ -55,7 +56,8 @@ impl<T: Clone> Tail<T> {
 mod tests {
     use super::*;
 
-    /// The capacities beyond the first few thousand that a tail goes through, if so many rows come, one a millisecond.
+    /// The capacities above the first few thousand that a tail passes through when it receives `rows` rows,
+    /// one per millisecond.
     fn capacities(most: usize, until_ms: u64, rows: u64) -> Vec<usize> {
         let mut tail = Tail::new(most, SimTime::from_millis(until_ms));
         let mut capacities = Vec::new();
