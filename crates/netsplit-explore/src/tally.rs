@@ -1,17 +1,17 @@
-//! How often which length of time was seen, finely enough that a percentile is exact to a twentieth of a percent.
+//! A histogram of durations, fine enough that percentiles are accurate to 0.05 %.
 
 use netsplit_sim::time::SimDuration;
 
-/// Cells between two powers of two.
+/// Base-2 logarithm of the number of cells between two powers of two.
 const CELLS_BITS: u32 = 11;
-/// From a nanosecond to four hours: beyond lies nothing that is drawn.
+/// Covers one nanosecond to four hours; longer durations are never plotted.
 const OCTAVES: usize = 44;
 const LENGTH: usize = OCTAVES << CELLS_BITS;
-/// The bits of 1.0.
+/// The bit pattern of 1.0.
 const ONE: u64 = 0x3ff0_0000_0000_0000;
 
-/// Counts of durations in nanoseconds, in cells 0.05 % wide; what lies below a nanosecond counts as none.
-/// Two tallies add up exactly, in any order.
+/// Counts durations in nanoseconds, in cells 0.05 % wide. Durations below one nanosecond count as zero.
+/// Merging tallies is exact and independent of order.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Tally {
     none: u64,
@@ -26,7 +26,7 @@ impl Default for Tally {
 }
 
 impl Tally {
-    /// Counts one.
+    /// Records one duration.
     #[inline(always)]
     pub fn add(&mut self, nanos: f64) {
         self.total += 1;
@@ -38,7 +38,7 @@ impl Tally {
         }
     }
 
-    /// Adds what another one has counted.
+    /// Adds the counts of another tally.
     pub fn merge(&mut self, other: &Self) {
         self.none += other.none;
         self.total += other.total;
@@ -47,13 +47,13 @@ impl Tally {
         }
     }
 
-    /// How many were counted.
+    /// Number of recorded durations.
     pub fn total(&self) -> u64 {
         self.total
     }
 
-    /// How many are at most this long, an exact count but for those in the cell of the bound itself, which
-    /// are taken as evenly spread.
+    /// Number of durations up to `bound`. The count is exact except in the cell that contains `bound`, where
+    /// durations are assumed to be uniformly distributed.
     pub fn at_most(&self, bound: SimDuration) -> f64 {
         let nanos = bound.0 as f64;
         if nanos < 1.0 {
@@ -65,17 +65,17 @@ impl Tally {
         before as f64 + f64::from(self.cells[last]) * ((nanos - from) / (to - from)).min(1.0)
     }
 
-    /// The share of those that are at most this long.
+    /// Fraction of durations up to `bound`.
     pub fn share_at_most(&self, bound: SimDuration) -> f64 {
         self.at_most(bound) / self.total.max(1) as f64
     }
 
-    /// What so many of a million do not exceed; zero if nothing was counted.
+    /// The quantile at `ppm` parts per million; zero if the tally is empty.
     pub fn quantile(&self, ppm: u32) -> SimDuration {
         self.ranked(self.total as f64 * f64::from(ppm) / 1e6)
     }
 
-    /// The duration that `rank` of those counted do not exceed.
+    /// The duration that `rank` of the recorded durations do not exceed.
     pub fn ranked(&self, rank: f64) -> SimDuration {
         let mut left = rank - self.none as f64;
         if left <= 0.0 {
@@ -92,14 +92,14 @@ impl Tally {
         self.longest()
     }
 
-    /// Where the longest that was counted lies.
+    /// Upper bound of the cell that contains the longest recorded duration.
     pub fn longest(&self) -> SimDuration {
         let last = self.cells.iter().rposition(|count| *count > 0);
         last.map_or(SimDuration::ZERO, |cell| SimDuration(begin(cell + 1) as u64))
     }
 }
 
-/// Where a cell begins, in nanoseconds.
+/// Lower bound of a cell, in nanoseconds.
 fn begin(cell: usize) -> f64 {
     f64::from_bits(ONE + ((cell as u64) << (52 - CELLS_BITS)))
 }
@@ -108,7 +108,7 @@ fn begin(cell: usize) -> f64 {
 mod tests {
     use super::{SimDuration, Tally};
 
-    /// 1 to 100,000 microseconds, each once, and a thousand that took no time.
+    /// One sample each of 1 to 99,000 microseconds, and a thousand samples of zero.
     fn tally() -> Tally {
         let mut tally = Tally::default();
         (1..=99_000).for_each(|micros| tally.add(f64::from(micros) * 1_000.0));

@@ -1,34 +1,37 @@
-//! Logarithms and powers of numbers in (0, 1), for inverse transforms: nearly as exact as `libm`, several
-//! times as fast, and made of + − × and bits alone, so that they are the same natively and in WebAssembly.
+//! Logarithms and powers of numbers in (0, 1), for inverse transform sampling. They are nearly as accurate as
+//! `libm` and several times faster. They use only + − × and bit operations, so native and WebAssembly builds
+//! give identical results.
 //!
-//! A number is 2^k · c · (1 + r) with c the centre of one of 256 cells and |r| ≤ 2⁻⁹. What belongs to k and to
-//! c stands in tables made by `libm`; what belongs to r is a polynomial of degree six, cut off below 2⁻⁵⁶.
+//! A number is written as 2^k · c · (1 + r), where c is the centre of one of 256 cells and |r| ≤ 2⁻⁹. The
+//! terms for k and c come from tables computed with `libm`; the term for r is a polynomial of degree six,
+//! with a truncation error below 2⁻⁵⁶.
 
-/// Cells between two powers of two.
+/// Number of cells between two powers of two.
 const CELLS: usize = 256;
-/// Bits of a fraction.
+/// Number of fraction bits in an `f64`.
 const FRACTION: u32 = 52;
-/// Where the cells begin: 0.707, so that numbers near 1 have k = 0 and lose no digit by cancelling.
+/// Start of the first cell: 0.707, so that numbers near 1 have k = 0 and lose no digits to cancellation.
 const BEGIN: u64 = 0x3fe6_a000_0000_0000;
-/// The last cell below 1 has 1 as its centre, so that its logarithm is as exact near 1 as elsewhere.
+/// The last cell below 1 is centred on 1, so that the logarithm is as accurate near 1 as elsewhere.
 const LAST_BELOW_ONE: usize = ((0x3ff0_0000_0000_0000 - BEGIN) >> (FRACTION - 8)) as usize - 1;
-/// Powers of two below 1 that an `f64` of 52 random bits, stretched by its part of a mixture, may have.
+/// Number of powers of two below 1 that an input can span: an `f64` of 52 random bits, rescaled by its
+/// mixture component.
 const OCTAVES: usize = 128;
 
-/// A number in (0, 1), taken apart.
+/// The decomposition of a number in (0, 1).
 struct Parts {
-    /// The k of 2^k is minus this.
+    /// The negated exponent k of 2^k.
     octave: usize,
     cell: usize,
     rest: f64,
 }
 
-/// What all functions know of a cell.
+/// Precomputed values for one cell.
 #[derive(Clone, Copy)]
 struct Cell {
     centre: f64,
     inverse: f64,
-    /// The function at the centre.
+    /// The function's value at the centre.
     value: f64,
 }
 
@@ -40,11 +43,11 @@ fn take_apart(number: f64, cells: &[Cell; CELLS]) -> Parts {
     let exponent = (above as i64) >> FRACTION;
     let within = f64::from_bits(bits.wrapping_sub((exponent as u64) << FRACTION));
     let Cell { centre, inverse, .. } = cells[cell];
-    // The difference is exact, since both lie in one cell.
+    // The subtraction is exact because both values lie in the same cell.
     Parts { octave: (-exponent) as usize % OCTAVES, cell, rest: (within - centre) * inverse }
 }
 
-/// The cells with a function's value at each centre.
+/// Builds the cell table from a function's value at each centre.
 fn cells(value: impl Fn(f64) -> f64) -> [Cell; CELLS] {
     core::array::from_fn(|cell| {
         let begin = BEGIN + ((cell as u64) << (FRACTION - 8));
@@ -67,7 +70,7 @@ impl Logarithm {
         Self { cells: Box::new(cells(|centre| -libm::log(centre))) }
     }
 
-    /// −ln(`number`), which lies in (0, 1).
+    /// Returns −ln(`number`) for a `number` in (0, 1).
     #[inline(always)]
     pub(crate) fn of(&self, number: f64) -> f64 {
         const C: [f64; 6] = [-1.0, 1.0 / 2.0, -1.0 / 3.0, 1.0 / 4.0, -1.0 / 5.0, 1.0 / 6.0];
@@ -77,7 +80,7 @@ impl Logarithm {
     }
 }
 
-/// Numbers to a negative power, down to −2.
+/// Raises numbers to a negative power, down to −2.
 #[derive(Clone)]
 pub(crate) struct Power {
     cells: Box<[Cell; CELLS]>,
@@ -85,11 +88,11 @@ pub(crate) struct Power {
     series: [f64; 7],
 }
 
-/// The steepest power that the series is exact for.
+/// The largest exponent magnitude for which the series is accurate.
 const STEEPEST: f64 = 2.0;
 
 impl Power {
-    /// `factor` · number^(−`power`); `None` if the power is steeper than the series allows.
+    /// Prepares `factor` · number^(−`power`). Returns `None` if `power` is outside the range that the series supports.
     pub(crate) fn new(factor: f64, power: f64) -> Option<Self> {
         if !(0.0..=STEEPEST).contains(&power) {
             return None;
@@ -109,7 +112,7 @@ impl Power {
         })
     }
 
-    /// The power of `number`, which lies in (0, 1).
+    /// Evaluates the power for a `number` in (0, 1).
     #[inline(always)]
     pub(crate) fn of(&self, number: f64) -> f64 {
         let Parts { octave, cell, rest } = take_apart(number, &self.cells);
@@ -117,7 +120,7 @@ impl Power {
     }
 }
 
-/// Estrin's scheme: short chains of multiplications, which a processor carries out side by side.
+/// Estrin's scheme: short chains of multiplications that the processor can execute in parallel.
 #[inline(always)]
 fn polynomial<const TERMS: usize>(terms: &[f64; TERMS], x: f64) -> f64 {
     let term = |n: usize| if n < TERMS { terms[n] } else { 0.0 };
@@ -127,8 +130,8 @@ fn polynomial<const TERMS: usize>(terms: &[f64; TERMS], x: f64) -> f64 {
     low + high * (square * square)
 }
 
-/// Maps 64 random bits to (0, 1) as `netsplit_sim::random::unit` does, by bits instead of a conversion, which
-/// WebAssembly does slowly for 64 bits.
+/// Maps 64 random bits to (0, 1) like `netsplit_sim::random::unit`, but with bit operations, because
+/// converting a 64-bit integer is slow in WebAssembly.
 #[inline(always)]
 pub(crate) fn unit(bits: u64) -> f64 {
     f64::from_bits(0x3ff0_0000_0000_0000 | bits >> 12) - (1.0 - f64::EPSILON / 2.0)
@@ -141,7 +144,7 @@ mod tests {
 
     use super::{Logarithm, Power, unit};
 
-    /// Random numbers, and those near the ends and the borders of cells.
+    /// Random numbers, plus numbers near the ends of the range and near cell boundaries.
     fn numbers() -> Vec<f64> {
         let mut draw = Draw::keyed(1, Stream::Node(NodeId::server(0)), Purpose::Choice, 0);
         let mut numbers: Vec<f64> = (0..200_000).map(|_| draw.unit()).collect();

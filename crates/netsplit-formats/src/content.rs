@@ -1,16 +1,16 @@
-//! What a text is that somebody brings, for the page and the command line: told by its content, not by its name.
+//! Detects the format of user input from its content rather than its file name, for the page and the command line.
 
 use netsplit_words::say;
 
 use crate::history::form::is_history;
 
-/// What a text is.
+/// The format of an input.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub enum Content {
-    /// Nothing but blanks.
+    /// Empty or only whitespace.
     Nothing,
-    /// A picture, which may name the run that it shows.
+    /// An image, which may identify the run that it shows.
     Picture,
     /// A run with its events, as [`trace`](crate::trace) writes it.
     Trace,
@@ -20,16 +20,16 @@ pub enum Content {
     SequenceDiagram,
     /// A history with the order that explains it, as [`porcupine`](crate::porcupine) writes it.
     ExplainedHistory,
-    /// A history of client operations, in a form that [`history`](crate::history) reads.
+    /// A history of client operations, in a format that [`history`](crate::history) reads.
     History,
-    /// A scenario or a run: an object of JSON that is none of the others.
+    /// A scenario or a run: a JSON object that matches none of the other formats.
     Document,
-    /// None of these. It may be a link.
+    /// None of the above; possibly a link.
     Other,
 }
 
 impl Content {
-    /// What this text is. It need not be a whole or a right one of its kind.
+    /// Detects the format of `text`, which need not be complete or valid.
     pub fn of(text: &str) -> Self {
         let text = text.trim_start_matches('\u{feff}').trim_start();
         let first_name = text.strip_prefix('{').and_then(|rest| rest.trim_start().strip_prefix('"'));
@@ -59,7 +59,7 @@ impl Content {
 }
 
 impl Content {
-    /// Why a text of this kind opens nothing, if that is so: it was written for other tools.
+    /// Explains why input of this kind cannot be opened (it was written for other tools); otherwise `None`.
     pub fn why_not(self) -> Option<&'static str> {
         match self {
             Self::Nothing => Some(say!("It is empty.")),
@@ -77,7 +77,7 @@ impl Content {
     }
 }
 
-/// A host and its vector clock: `n1 {"n1":4}`.
+/// Returns whether a line is a host and its vector clock: `n1 {"n1":4}`.
 fn is_clocked(line: &str) -> bool {
     let clock = line.split_once(' ').map(|(_, clock)| clock);
     clock.is_some_and(|clock| clock.starts_with("{\"") && clock.ends_with('}'))

@@ -1,7 +1,7 @@
-//! Doors to other tools: what lies behind a run's cursor, written in the formats they read, and the client
-//! histories they write, read.
+//! Interfaces to other tools: exports a run up to its cursor in the formats they read, and imports the client
+//! histories they write.
 //!
-//! | format | room | who reads it |
+//! | format | module | consumers |
 //! |---|---|---|
 //! | trace: JSON lines | [`trace`] | `netsplit replay`, `jq`, notebooks; its JSON Schema is `trace.schema.json` |
 //! | vector-clock log | [`shiviz`] | ShiViz |
@@ -9,11 +9,11 @@
 //! | client history: EDN | [`jepsen`] | Jepsen, Knossos |
 //! | client history with the order that explains it | [`porcupine`] | any browser; as data, Porcupine's visualisation |
 //!
-//! And read: client histories that Jepsen and others wrote, in any of their forms, by [`history`] and [`edn`].
-//! [`content`] tells what a text is that somebody brings.
+//! The modules [`history`] and [`edn`] import client histories from Jepsen and other tools, in any of their
+//! formats, and [`content`] detects the format of user input.
 //!
-//! Exporters of events replay the past in a [`Walk`](walk::Walk) of their own, so the cursor stays and nothing
-//! is missing that the run forgot meanwhile:
+//! Event exporters replay the run in their own [`Walk`](walk::Walk), so the cursor does not move and events
+//! that the run has since evicted are still included:
 //!
 //! ```
 //! use netsplit_formats::shiviz;
@@ -28,7 +28,7 @@
 //! # Ok::<(), Box<dyn std::error::Error>>(())
 //! ```
 //!
-//! The sentences are the caller's: the page and the command line hand in those of `netsplit-view`.
+//! The caller supplies the event descriptions: the page and the command line use those from `netsplit-view`.
 #![warn(missing_docs)]
 
 use std::io;
@@ -48,7 +48,7 @@ pub mod shiviz;
 pub mod trace;
 pub mod walk;
 
-/// How an event is told in a sentence, in the run that has just reached it.
+/// Describes an event in one sentence, given the run immediately after that event.
 pub type Tell = fn(&dyn Run, &Event) -> String;
 
 /// Why an export failed.
@@ -57,7 +57,7 @@ pub enum ExportError {
     /// The file cannot be written to.
     #[error("it cannot be written: {0}")]
     Io(#[from] io::Error),
-    /// The past cannot be replayed.
+    /// The run cannot be replayed.
     #[error(transparent)]
     Stopped(#[from] Stopped),
 }

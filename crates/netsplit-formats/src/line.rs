@@ -1,10 +1,10 @@
-//! One JSON object in one line, its fields in the order given, so that a person finds the number first.
+//! Writes a JSON object on one line, with fields in the given order, so that a reader sees the number first.
 
 use std::fmt::Write;
 
 use serde_json::Value;
 
-/// An object that is being written.
+/// A partially written object.
 pub(crate) struct Line(String);
 
 impl Line {
@@ -12,7 +12,7 @@ impl Line {
         Self("{".to_owned())
     }
 
-    /// A field whose value is JSON already.
+    /// Adds a field whose value is already JSON.
     pub(crate) fn json(mut self, name: &str, value: &str) -> Self {
         if self.0.len() > 1 {
             self.0.push(',');
@@ -29,7 +29,7 @@ impl Line {
         self.json(name, &value.to_string())
     }
 
-    /// Nothing at all for an empty list.
+    /// Adds a list field, or omits it if the list is empty.
     pub(crate) fn list(self, name: &str, items: &[String]) -> Self {
         if items.is_empty() { self } else { self.json(name, &format!("[{}]", items.join(","))) }
     }
@@ -39,7 +39,7 @@ impl Line {
     }
 }
 
-/// A text as JSON.
+/// Quotes `text` as a JSON string.
 pub(crate) fn quoted(text: &str) -> String {
     Value::from(text).to_string()
 }

@@ -1,8 +1,8 @@
-//! A log with vector clocks, as ShiViz reads it: per event a line of text, then host and clock.
+//! Exports a ShiViz log with vector clocks: for each event, a line of text followed by the host and its clock.
 //!
-//! Every server and client is a host. What is done to the network as a whole happens at the host `network`.
-//! A receive takes over the clock of the event that sent the message; a lost message has no receive, so its
-//! fate stands in the text of the event that sent it.
+//! Every server and client is a host. Interventions on the whole network happen at the host `network`. A
+//! receive merges the clock of the event that sent the message. A lost message has no receive, so its fate
+//! appears in the text of the event that sent it.
 
 use std::collections::BTreeMap;
 use std::io::Write;
@@ -16,13 +16,13 @@ use crate::line::Line;
 use crate::walk::{Walk, place};
 use crate::{ExportError, Tell};
 
-/// ShiViz's own: text, then host and clock. The line after it would separate several executions.
+/// ShiViz's default pattern: text, then host and clock. The line after it would hold the delimiter between executions.
 const PARSER: &str = r"(?<event>.*)\n(?<host>\S*) (?<clock>{.*})";
 
-/// How many events of each host are known; `None` is the network.
+/// The number of known events per host; `None` is the network.
 type Clock = BTreeMap<Option<NodeId>, u64>;
 
-/// Writes what lies behind the cursor, in English, whatever the reader speaks: files go to other people.
+/// Writes the run up to the cursor. The output is always in English, because files are shared with other people.
 pub fn write(run: &dyn Run, tell: Tell, out: &mut dyn Write) -> Result<(), ExportError> {
     in_english(|| write_lines(run, tell, out))
 }
@@ -47,7 +47,7 @@ fn write_lines(run: &dyn Run, tell: Tell, out: &mut dyn Write) -> Result<(), Exp
     Ok(())
 }
 
-/// The clock of each host, and those that messages carry.
+/// The clock of each host, and the clocks that messages carry.
 #[derive(Default)]
 struct Clocks {
     hosts: BTreeMap<Option<NodeId>, Clock>,
@@ -78,7 +78,7 @@ fn written(clock: &Clock) -> String {
     entries.fold(Line::new(), |line, (host, known)| line.number(&name(*host), *known)).end()
 }
 
-/// One line; a message says how long it was under way.
+/// Describes an event in one line. A delivery includes the message's time in flight.
 fn text(walk: &Walk, event: &Event, tell: Tell) -> String {
     let mut text = tell(walk.run(), event).replace(['\n', '\r'], " ");
     if let EventKind::Deliver { message, .. } = event.kind

@@ -1,4 +1,4 @@
-//! The past of a run, gone through once more from the boot.
+//! Replays a run from the boot.
 
 use std::collections::BTreeMap;
 
@@ -7,18 +7,18 @@ use netsplit_sim::id::{MessageId, NodeId, Step};
 use netsplit_sim::run::{Run, Stopped};
 use netsplit_sim::time::SimTime;
 
-/// What lies behind a run's cursor, event by event, in another run with the same past. What is asked of
-/// [`run`](Self::run) in between is as it was right after the last event.
+/// Iterates over a run's events up to its cursor by replaying them in a fork. Between events,
+/// [`run`](Self::run) reflects the state immediately after the latest one.
 pub struct Walk {
     run: Box<dyn Run>,
     to: Step,
     posted: BTreeMap<MessageId, Posted>,
 }
 
-/// A message as it was when it was sent.
+/// A message at the time it was sent.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Posted {
-    /// Kind and content in a line.
+    /// A one-line summary of its kind and content.
     pub title: String,
     /// When it was sent.
     pub at: SimTime,
@@ -27,7 +27,7 @@ pub struct Posted {
 }
 
 impl Walk {
-    /// Begins at the boot; ends where the run's cursor stands.
+    /// Starts at the boot and ends at the run's cursor.
     pub fn behind(run: &dyn Run) -> Result<Self, Stopped> {
         let to = run.step();
         let mut run = run.fork();
@@ -55,12 +55,12 @@ impl Walk {
         &*self.run
     }
 
-    /// A message that was sent, kept until [`forget`](Self::forget).
+    /// Looks up a sent message. It is retained until [`forget`](Self::forget) is called.
     pub fn posted(&self, id: MessageId) -> Option<&Posted> {
         self.posted.get(&id)
     }
 
-    /// Lets go of a message whose end has been told.
+    /// Discards a message whose outcome has been reported.
     pub fn forget(&mut self, id: MessageId) {
         self.posted.remove(&id);
     }
@@ -75,7 +75,7 @@ impl Walk {
     }
 }
 
-/// At whom an event happened: for an intervention its target, if it has one.
+/// The node at which an event happened; for an intervention, its target, if any.
 pub(crate) fn place(run: &dyn Run, event: &Event) -> Option<NodeId> {
     match event.kind {
         EventKind::Intervene { index, .. } => run.script().get(index as usize)?.what.target(),

@@ -1,4 +1,4 @@
-//! The integration tests of the formats, as one program.
+//! The integration tests of the formats, built as one binary.
 
 mod exports;
 mod histories;

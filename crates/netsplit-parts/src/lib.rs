@@ -1,8 +1,9 @@
-//! Code that a release of the page loads on demand. Internal to the workspace, with no stable interface.
+//! Code that a release build of the page loads on demand. Internal to the workspace, with no stable interface.
 //!
-//! A [`Part`] is a table of function pointers. With the feature `split`, wasm-split moves whatever only that table
-//! reaches into files of its own. Its split points are `async`; the table lets synchronous code call across one, once
-//! the part is loaded. Without the feature, as in tests and on the command line, every part is always there.
+//! A [`Part`] is a table of function pointers. With the `split` feature, wasm-split moves all code that is
+//! reachable only through that table into separate files. Its split points are `async`; the table lets
+//! synchronous code call across one once the part is loaded. Without the feature, as in tests and on the
+//! command line, every part is always available.
 #![doc(hidden)]
 
 use std::fmt;
@@ -12,7 +13,7 @@ use std::sync::OnceLock;
 #[cfg(feature = "split")]
 pub use wasm_split_helpers as helpers;
 
-/// A table of functions that may not be loaded yet. Made by [`lazy!`] or [`eager!`].
+/// A table of functions that may not be loaded yet. Created by [`lazy!`] or [`eager!`].
 pub struct Part<T: 'static> {
     name: &'static str,
     place: Place<T>,
@@ -26,7 +27,7 @@ enum Place<T: 'static> {
 /// One attempt to load a part.
 pub type Loading<T> = Pin<Box<dyn Future<Output = Result<T, LoadFailed>>>>;
 
-/// A part did not arrive. The browser's console has the cause.
+/// A part failed to load. The cause is logged to the browser console.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct LoadFailed;
 
@@ -38,17 +39,17 @@ impl From<helpers::SplitLoaderError> for LoadFailed {
 }
 
 impl<T: Sync> Part<T> {
-    /// For [`eager!`].
+    /// Used by [`eager!`].
     pub const fn in_main(name: &'static str, table: &'static T) -> Self {
         Self { name, place: Place::Main(table) }
     }
 
-    /// For [`lazy!`].
+    /// Used by [`lazy!`].
     pub const fn split(name: &'static str, fetch: fn() -> Loading<&'static T>) -> Self {
         Self { name, place: Place::Split { fetch, table: OnceLock::new() } }
     }
 
-    /// The table, if it is loaded. This starts no loading.
+    /// Returns the table if it is loaded. Does not start loading it.
     pub fn get(&'static self) -> Result<&'static T, Missing> {
         match &self.place {
             Place::Main(table) => Ok(table),
@@ -57,15 +58,15 @@ impl<T: Sync> Part<T> {
     }
 }
 
-/// A part, whatever its table.
+/// A part with its table type erased.
 pub trait AnyPart: Sync {
-    /// As in the name of its file.
+    /// The part's name, as used in its file name.
     fn name(&self) -> &'static str;
 
-    /// Nothing, if it is loaded.
+    /// Returns `None` if the part is loaded.
     fn missing(&'static self) -> Option<Missing>;
 
-    /// Loads it. After a failure, the next call tries again.
+    /// Loads the part. After a failure, the next call retries.
     fn load(&'static self) -> Loading<()>;
 }
 
@@ -89,7 +90,7 @@ impl<T: Sync> AnyPart for Part<T> {
     }
 }
 
-/// The part that has to be loaded before something can be done.
+/// A part that must be loaded before an operation can proceed.
 #[derive(Clone, Copy)]
 pub struct Missing(pub &'static dyn AnyPart);
 
@@ -114,7 +115,7 @@ macro_rules! eager {
     }};
 }
 
-/// A [`Part`] with files of its own: `lazy!(name: Table = value)`. No two parts may have the same name.
+/// A [`Part`] in separate files: `lazy!(name: Table = value)`. Part names must be unique.
 #[cfg(feature = "split")]
 #[macro_export]
 macro_rules! lazy {

@@ -1,5 +1,6 @@
-//! Epidemic gossip: a server that heard something new tells random others, until it has met enough who knew it (Demers
-//! and others, *Epidemic Algorithms for Replicated Database Maintenance*, 1987, §1.4: push, feedback, counter).
+//! Epidemic gossip: a server pushes a new update to random peers until it has met enough that already have it
+//! (Demers et al., *Epidemic Algorithms for Replicated Database Maintenance*, 1987, §1.4: push, feedback,
+//! counter).
 
 use crate::kit::prelude::*;
 
@@ -16,9 +17,9 @@ impl Protocol for Gossip {
 }
 
 params! {
-    /// The same for everyone, and constant during a run.
+    /// The configuration, identical for all nodes and constant during a run.
     pub struct Config(settings, _topology) {
-        /// Rules broken on purpose.
+        /// The enabled flaws.
         flaws: Flaws = Flaws::of(settings),
     }
 
@@ -31,20 +32,20 @@ params! {
 }
 
 flaws! {
-    /// Rules broken on purpose, each caught by a property.
+    /// Deliberate rule violations, each detected by a property.
     pub struct Flaws {
         believe_anything: "A server takes over whatever it is told, even if what it has is newer.",
     }
 }
 
-/// What servers and clients send each other.
+/// Messages between servers and clients.
 #[derive(Clone, Debug, Encode, Footprint)]
 pub enum Message {
-    /// What is new under a key.
+    /// An update to a key.
     News(u32, Update),
-    /// The answer of a server that knew it.
+    /// The reply of a server that already had the update.
     Known(u32, Update),
-    /// Between a client and a server.
+    /// A message between a client and a server.
     Client(ClientMessage),
 }
 
@@ -58,13 +59,13 @@ messages! { Message, 64 bytes;
 boots!(Gossip, watched by GossipProperties);
 clients!(Gossip: Message::Client, timer::CLIENT_TIMEOUT, client_timeout);
 
-/// What a server knows beside its store.
+/// A server's state apart from its store.
 #[derive(Clone, Debug, Default, Encode, Footprint)]
 pub struct Peer {
     has_heard: bool,
-    /// The keys of which it has news, and how many servers it has met that knew it.
+    /// The keys whose updates it is spreading, each with the number of servers it has met that already had the update.
     news: BTreeMap<u32, u32>,
-    /// The latest operation of each client that it has served.
+    /// The latest operation served for each client.
     served: BTreeMap<NodeId, u32>,
 }
 
@@ -79,7 +80,7 @@ impl Server<Gossip> for Peer {
         match message {
             Message::News(key, update) => self.on_news(from, key, update, ctx),
             Message::Known(key, update) => self.on_known(from, key, update, ctx),
-            // The network may double a request: a write that counts twice would bring an old value back.
+            // The network may duplicate a request, and applying a write twice would restore an old value.
             Message::Client(ClientMessage::Request(serial, _)) if self.served.get(&from) >= Some(&serial) => {
             }
             Message::Client(ClientMessage::Request(serial, operation)) => {
@@ -92,7 +93,7 @@ impl Server<Gossip> for Peer {
         }
     }
 
-    /// Tells a server drawn at random all news.
+    /// Sends all updates that are being spread to a random peer.
     fn on_timer(&mut self, _timer: TimerName, ctx: &mut Context<'_>) {
         let Some(to) = ctx.draw_peer(0).filter(|_| !self.news.is_empty()) else { return };
         for key in self.news.keys() {
@@ -161,7 +162,7 @@ properties! {
     headline NEWER_STAYS, "The newer value stays": "No server replaces a value on its disk by an older one.";
 }
 
-/// Watches the disks.
+/// Checks the properties against the disks.
 #[derive(Clone, Debug, Footprint)]
 pub struct GossipProperties(Vec<Store>, Broken);
 

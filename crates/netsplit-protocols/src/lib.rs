@@ -1,21 +1,21 @@
 //! Distributed protocols as pure state machines over [`netsplit_sim`].
 //!
-//! | protocol | room |
+//! | protocol | module |
 //! |---|---|
 //! | rumors that spread from server to server | [`gossip`] |
 //! | consensus on each entry of a log | [`multi_paxos`] |
-//! | agreement although some servers lie | [`pbft`] |
-//! | replication by quorums over a ring | [`quorum_replication`] |
-//! | consensus by a strong leader | [`raft`] |
-//! | a replicated register: consistent, available, or neither behind a wall | [`register`] |
-//! | whatever a page of text says | [`script`] |
+//! | agreement even though some servers lie | [`pbft`] |
+//! | quorum replication over a ring | [`quorum_replication`] |
+//! | consensus with a strong leader | [`raft`] |
+//! | a replicated register that is consistent, available or neither behind a wall | [`register`] |
+//! | a protocol defined by a script | [`script`] |
 //!
-//! What several of them share: [`quorum`], what a majority is; [`version_vector`], who has seen which write; and `kit`,
-//! the tables, clients and tests that every protocol needs.
+//! Shared modules: [`quorum`] for majorities; [`version_vector`] for tracking which writes a node has seen;
+//! and `kit` for the tables, clients and test helpers that every protocol needs.
 //!
-//! Each room holds a server and a client that record effects and perform none, the properties that
-//! must hold after every event, and a description from which any page can show them. Nothing here
-//! does I/O, reads a clock of the machine, or knows how it is shown.
+//! Each protocol module contains a server and a client that record effects without performing them, the
+//! properties that must hold after every event, and a description from which any page can display them. This
+//! crate does no I/O, reads no system clock and does not depend on how it is displayed.
 #![warn(missing_docs)]
 
 pub mod gossip;

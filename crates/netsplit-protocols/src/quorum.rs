@@ -1,21 +1,21 @@
-//! Quorum arithmetic: what a majority is, which servers are in a set, what a majority has reached.
-//! Knows no message.
+//! Quorum arithmetic: majorities, sets of servers, and the value that a majority has reached. Independent of
+//! any message type.
 
 use netsplit_sim::encode::Encode;
 use netsplit_sim::footprint::Footprint;
 use netsplit_sim::id::NodeId;
 
-/// Sets of servers are bit sets of this many.
+/// The capacity of a server set, which is a bit set.
 pub const MOST_SERVERS: u16 = 128;
 
-/// The smallest number of `servers` that any other such number intersects.
+/// The smallest size at which any two subsets of `servers` intersect.
 pub const fn majority(servers: u32) -> u32 {
     servers / 2 + 1
 }
 
 /// The largest value that at least `needed` of `values` have reached; `None` if there are too few.
 pub fn reached_by<T: Copy + Ord>(values: impl Iterator<Item = T> + Clone, needed: u32) -> Option<T> {
-    // Quadratic in a handful of servers, and without sorting a copy at every acknowledgement.
+    // Quadratic in the small number of servers, but avoids sorting a copy at every acknowledgement.
     let reached = |bar: T| values.clone().filter(|value| *value >= bar).count() as u32;
     values
         .clone()
@@ -37,30 +37,30 @@ impl ServerSet {
         set
     }
 
-    /// Adds a server; nothing changes if it is there already.
+    /// Adds a server. Does nothing if it is already present.
     pub fn insert(&mut self, id: NodeId) {
         let word = if id.index() < 64 { &mut self.low } else { &mut self.high };
         *word |= 1 << (id.index() % 64);
     }
 
-    /// Takes a server out; nothing changes if it is not there.
+    /// Removes a server. Does nothing if it is not present.
     pub fn remove(&mut self, id: NodeId) {
         let word = if id.index() < 64 { &mut self.low } else { &mut self.high };
         *word &= !(1 << (id.index() % 64));
     }
 
-    /// Whether a server is in it.
+    /// Returns whether the set contains a server.
     pub fn contains(self, id: NodeId) -> bool {
         let word = if id.index() < 64 { self.low } else { self.high };
         word >> (id.index() % 64) & 1 == 1
     }
 
-    /// How many servers are in it.
+    /// Number of servers in the set.
     pub const fn count(self) -> u32 {
         self.low.count_ones() + self.high.count_ones()
     }
 
-    /// Whether nobody is in it.
+    /// Returns whether the set is empty.
     pub const fn is_empty(self) -> bool {
         self.low | self.high == 0
     }
@@ -116,7 +116,7 @@ mod tests {
         check(&[5, 3], 3);
         check(&[9, 0, 0], 0);
         check(&[2, 9, 4], 4);
-        // By string order 10 would come before 9.
+        // In string order, 10 would come before 9.
         check(&[10, 9, 9, 2, 1], 9);
         check(&[7, 7, 7, 7], 7);
         assert_eq!(reached_by([1, 2].into_iter(), 3), None);

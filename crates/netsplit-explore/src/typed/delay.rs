@@ -1,4 +1,4 @@
-//! One delay: a model, or a mixture of models.
+//! Parses one delay: a model or a mixture of models.
 
 use netsplit_sim::latency::Delay;
 use netsplit_sim::time::SimDuration;
@@ -6,10 +6,10 @@ use netsplit_sim::time::SimDuration;
 use super::BadText;
 use super::scan::{Read, Scan};
 
-/// As many parts as a document may have.
+/// Maximum number of mixture components, the same as in a document.
 const PARTS: usize = 100;
 
-/// Reads a delay.
+/// Parses a delay.
 pub fn delay(text: &str) -> Result<Delay, BadText> {
     let mut scan = Scan::new(text);
     let delay = mixture(&mut scan)?;
@@ -19,7 +19,7 @@ pub fn delay(text: &str) -> Result<Delay, BadText> {
     }
 }
 
-/// Reads a time, such as `75ms`.
+/// Parses a duration, such as `75ms`.
 pub fn duration(text: &str) -> Result<SimDuration, BadText> {
     let mut scan = Scan::new(text);
     let duration = scan.duration()?;
@@ -42,14 +42,14 @@ pub(super) fn mixture(scan: &mut Scan<'_>) -> Read<Delay> {
     }
 }
 
-/// A model with its weight, in parts per million; without one it is all there is.
+/// Parses a model and its weight in parts per million. The weight defaults to 100 %.
 fn part(scan: &mut Scan<'_>) -> Read<(u32, Delay)> {
     let mut ahead = *scan;
     if let (true, Ok(percent)) = (ahead.begins_with_number(), ahead.number())
         && ahead.takes("%")
     {
         *scan = ahead;
-        // Too large a weight is a wrong sum.
+        // An oversized weight is reported as a wrong sum.
         let weight = (percent * 1e4).round().min(1e9) as u32;
         return Ok((weight, model(scan)?));
     }

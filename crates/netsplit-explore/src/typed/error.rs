@@ -1,34 +1,34 @@
-//! What can be wrong with a typed text, and what would be right.
+//! Parse errors for typed input, each stating what was expected.
 
 use thiserror::Error;
 
-/// A text that is no delay, or no legs. Places count characters from 1.
+/// The input is not a valid delay or set of legs. Positions count characters from 1.
 #[derive(Clone, Debug, PartialEq, Eq, Error)]
 pub enum BadText {
-    /// Something else stands there than what belongs there.
+    /// Unexpected input.
     #[error("at character {place}: expected {wanted}, found {found}")]
     Expected {
-        /// Where.
+        /// Position of the error.
         place: usize,
-        /// What belongs there.
+        /// The expected input.
         wanted: &'static str,
-        /// What stands there.
+        /// The actual input.
         found: String,
     },
     /// A number that is too small or too large.
     #[error("at character {place}: {what} must be {allowed}")]
     OutOfRange {
-        /// Where.
+        /// Position of the number.
         place: usize,
-        /// Of what.
+        /// The quantity that the number specifies.
         what: &'static str,
-        /// What it may be.
+        /// The allowed range.
         allowed: &'static str,
     },
-    /// Parts of a mixture that do not make a whole.
+    /// The weights of a mixture do not add up to 100 %.
     #[error("the parts of a mixture must add up to 100 %, and these add up to {percent} %")]
     Sum {
-        /// What they add up to.
+        /// The sum of the weights.
         percent: String,
     },
     /// A leg without a delay.

@@ -1,4 +1,4 @@
-//! The four legs of a trial.
+//! Parses the four legs of a trial.
 
 use netsplit_sim::latency::Delay;
 
@@ -7,12 +7,12 @@ use super::delay::mixture;
 use super::scan::{Read, Scan};
 use crate::pbs::legs::{FITS, Legs};
 
-/// W, A, R and S, as far as they were said.
+/// The delays specified so far for W, A, R and S.
 type Said = [Option<Delay>; 4];
 
 const LETTERS: [&str; 4] = ["W", "A", "R", "S"];
 
-/// Reads four legs.
+/// Parses the four legs.
 pub fn legs(text: &str) -> Result<Legs, BadText> {
     let mut scan = Scan::new(text);
     let mut said = Said::default();
@@ -30,7 +30,7 @@ pub fn legs(text: &str) -> Result<Legs, BadText> {
     Ok(Legs { w: leg(w, 'W')?, a: leg(a, 'A')?, r: leg(r, 'R')?, s: leg(s, 'S')? })
 }
 
-/// A name, `W A = delay`, or a delay for all.
+/// Parses one clause: a name, `W A = delay`, or one delay for all legs.
 fn clause(scan: &mut Scan<'_>, said: &mut Said) -> Read<()> {
     if let Some(legs) = published(scan) {
         *said = [Some(legs.w), Some(legs.a), Some(legs.r), Some(legs.s)];
@@ -52,12 +52,12 @@ fn published(scan: &mut Scan<'_>) -> Option<Legs> {
     Some((fit.legs)())
 }
 
-/// Which legs a clause is about: those named before its `=`, or all.
+/// The legs that a clause applies to: the ones named before its `=`, or else all four.
 fn letters(scan: &mut Scan<'_>) -> Read<[bool; 4]> {
     let mut which = [false; 4];
     while let Some(leg) = letter(scan)? {
         which[leg] = true;
-        // A comma between letters is as good as a space.
+        // Letters may be separated by commas or spaces.
         scan.takes(",");
     }
     if which == [false; 4] {
@@ -67,7 +67,7 @@ fn letters(scan: &mut Scan<'_>) -> Read<[bool; 4]> {
     Ok(which)
 }
 
-/// The position of the leg whose letter stands here; `None` if what stands here is no single letter.
+/// Parses a leg's letter and returns its index; `None` if the next word is not a single letter.
 fn letter(scan: &mut Scan<'_>) -> Read<Option<usize>> {
     let mut ahead = *scan;
     let word = ahead.word();

@@ -1,17 +1,17 @@
-//! Delays as people type them: `38% pareto(1.05ms, 1.51) + 62% exp(.183/ms)`.
+//! The input syntax for delays: `38% pareto(1.05ms, 1.51) + 62% exp(.183/ms)`.
 //!
-//! | written | is |
+//! | syntax | meaning |
 //! |---|---|
-//! | `3ms` | always the same |
-//! | `uniform(1ms, 4ms)` | evenly spread |
-//! | `exp(5ms)`, `exp(.2/ms)` | exponential, by its mean or by its rate |
-//! | `1ms + …`, `exp(1ms, 5ms)` | a fixed part first: the second form, since `+` joins parts of a mixture |
-//! | `lognormal(20ms, .5)` | by its median and the standard deviation of its logarithm |
-//! | `pareto(1.05ms, 1.51)` | by its least value and its tail index α |
-//! | `40% 1ms + 60% exp(5ms)` | a mixture, chosen anew for each draw |
+//! | `3ms` | constant |
+//! | `uniform(1ms, 4ms)` | uniform |
+//! | `exp(5ms)`, `exp(.2/ms)` | exponential, given by its mean or its rate |
+//! | `1ms + …`, `exp(1ms, 5ms)` | a fixed offset: use the second form, because `+` joins the components of a mixture |
+//! | `lognormal(20ms, .5)` | given by its median and the standard deviation of its logarithm |
+//! | `pareto(1.05ms, 1.51)` | given by its minimum and its tail index α |
+//! | `40% 1ms + 60% exp(5ms)` | a mixture; each sample picks a component |
 //!
-//! Legs are one delay for all four, a name such as `LNKD-DISK`, or several of them, later ones winning:
-//! `LNKD-SSD; W = 38% pareto(1.05ms, 1.51) + 62% exp(.183/ms)`.
+//! Legs are given as one delay for all four, as a name such as `LNKD-DISK`, or as several clauses, where
+//! later ones override earlier ones: `LNKD-SSD; W = 38% pareto(1.05ms, 1.51) + 62% exp(.183/ms)`.
 
 mod delay;
 mod error;

@@ -1,15 +1,15 @@
-//! A text and a place in it.
+//! A scanner: an input string and a position in it.
 
 use netsplit_sim::time::SimDuration;
 
 use super::BadText;
 
-/// Unit and nanoseconds; longer names first, so that `ms` is not taken for `m` and something.
+/// Units and their lengths in nanoseconds. Longer names come first, so that `ms` is not parsed as `m` plus a remainder.
 const UNITS: [(&str, f64); 5] = [("ns", 1.0), ("us", 1e3), ("µs", 1e3), ("ms", 1e6), ("s", 1e9)];
-/// An hour.
+/// One hour, in nanoseconds.
 const LONGEST: f64 = 3.6e12;
 
-/// Reads a text from left to right.
+/// Scans the input from left to right.
 #[derive(Clone, Copy)]
 pub(super) struct Scan<'a> {
     whole: &'a str,
@@ -23,7 +23,7 @@ impl<'a> Scan<'a> {
         Self { whole: text, rest: text.trim_start() }
     }
 
-    /// Where it stands, in characters from 1.
+    /// The current position, in characters from 1.
     pub(super) fn place(&self) -> usize {
         let passed = self.whole.len() - self.rest.len();
         self.whole[..passed].chars().count() + 1
@@ -33,19 +33,19 @@ impl<'a> Scan<'a> {
         self.rest.is_empty()
     }
 
-    /// Passes over this mark, if it stands here.
+    /// Consumes `mark` if it comes next, and returns whether it did.
     pub(super) fn takes(&mut self, mark: &str) -> bool {
         let Some(rest) = self.rest.strip_prefix(mark) else { return false };
         self.rest = rest.trim_start();
         true
     }
 
-    /// Passes over this mark, which must stand here.
+    /// Consumes `mark`, or fails if it does not come next.
     pub(super) fn must(&mut self, mark: &str, wanted: &'static str) -> Read<()> {
         if self.takes(mark) { Ok(()) } else { Err(self.expected(wanted)) }
     }
 
-    /// The word that stands here; empty if none does.
+    /// Consumes the next word; empty if there is none.
     pub(super) fn word(&mut self) -> &'a str {
         let end = self.rest.find(|letter: char| !letter.is_alphanumeric() && !"-_".contains(letter));
         let (word, rest) = self.rest.split_at(end.unwrap_or(self.rest.len()));
@@ -53,7 +53,7 @@ impl<'a> Scan<'a> {
         word
     }
 
-    /// The number that stands here.
+    /// Consumes a number.
     pub(super) fn number(&mut self) -> Read<f64> {
         let end = self.rest.find(|digit: char| !digit.is_ascii_digit() && digit != '.');
         let (number, rest) = self.rest.split_at(end.unwrap_or(self.rest.len()));
@@ -66,7 +66,7 @@ impl<'a> Scan<'a> {
         self.rest.starts_with(|letter: char| letter.is_ascii_digit() || letter == '.')
     }
 
-    /// A number with a unit of time.
+    /// Consumes a number with a time unit.
     pub(super) fn duration(&mut self) -> Read<SimDuration> {
         let begun = *self;
         let number = self.number()?;
@@ -74,7 +74,7 @@ impl<'a> Scan<'a> {
         begun.duration_of(number * unit)
     }
 
-    /// A mean as a duration, or as a rate: `.183/ms` is a mean of 5.46 ms.
+    /// Consumes a mean, given as a duration or as a rate: `.183/ms` is a mean of 5.46 ms.
     pub(super) fn mean(&mut self) -> Read<SimDuration> {
         let begun = *self;
         let number = self.number()?;
@@ -86,7 +86,7 @@ impl<'a> Scan<'a> {
         begun.duration_of(number * unit)
     }
 
-    /// A shape in thousandths.
+    /// Consumes a shape parameter and returns it in thousandths.
     pub(super) fn milli(&mut self, most: u32, what: &'static str, allowed: &'static str) -> Read<u32> {
         let begun = *self;
         let milli = (self.number()? * 1_000.0).round();

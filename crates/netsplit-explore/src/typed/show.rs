@@ -1,10 +1,10 @@
-//! A delay as it would be typed.
+//! Formats a delay in the input syntax.
 
 use netsplit_sim::latency::Delay;
 use netsplit_sim::time::SimDuration;
 
-/// Writes a delay so that [`delay`](super::delay) reads the same one. Measured delays, which come from files
-/// only, are named and not spelt out.
+/// Formats a delay so that [`delay`](super::delay) parses it back. Measured delays, which come only from
+/// files, are summarised instead.
 pub fn show(delay: &Delay) -> String {
     match delay {
         Delay::Constant(value) => time(*value),
@@ -31,7 +31,7 @@ fn milli(milli: u32) -> String {
     (f64::from(milli) / 1_000.0).to_string()
 }
 
-/// In the largest unit of which it is at least one.
+/// Formats a duration in the largest unit in which it is at least 1.
 fn time(duration: SimDuration) -> String {
     let nanos = duration.0 as f64;
     match duration.0 {

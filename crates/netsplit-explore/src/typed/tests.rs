@@ -1,4 +1,4 @@
-//! What people type, right and wrong.
+//! Tests of valid and invalid input.
 
 use netsplit_sim::latency::Delay;
 use netsplit_sim::time::SimDuration;
@@ -89,7 +89,7 @@ fn legs_that_miss_one_or_name_another_are_refused() {
     assert!(legs("W 1ms").is_err() && legs("1ms; ; 2ms").is_err() && legs("LNKD").is_err());
 }
 
-/// Whatever is typed is answered.
+/// The parser returns a result for any input.
 #[test]
 fn no_text_of_odd_characters_breaks_the_reader() {
     let pieces =

@@ -1,9 +1,9 @@
-//! Data without parts: numbers, names, characters and strings.
+//! Parses atoms: numbers, names, characters and strings.
 
 use super::cursor::{Cursor, is_blank};
 use super::{BadEdn, Form, Place, Reason};
 
-/// A string, its opening quote still to be read.
+/// Parses a string, starting at its opening quote.
 pub(super) fn string(cursor: &mut Cursor<'_>) -> Result<Form, BadEdn> {
     let at = cursor.at();
     let unfinished = || BadEdn { at, reason: Reason::Unfinished("string") };
@@ -35,7 +35,7 @@ fn unescaped(escaped: char, cursor: &mut Cursor<'_>, at: Place) -> Result<char, 
     })
 }
 
-/// Four hexadecimal digits. Half of a surrogate pair stands for no character.
+/// Parses four hexadecimal digits. Half of a surrogate pair becomes the replacement character.
 fn unit(cursor: &mut Cursor<'_>, at: Place) -> Result<char, BadEdn> {
     let mut code = 0;
     for _ in 0..4 {
@@ -46,7 +46,7 @@ fn unit(cursor: &mut Cursor<'_>, at: Place) -> Result<char, BadEdn> {
     Ok(char::from_u32(code).unwrap_or(char::REPLACEMENT_CHARACTER))
 }
 
-/// A character such as `\a` or `\newline`.
+/// Parses a character such as `\a` or `\newline`.
 pub(super) fn character(cursor: &mut Cursor<'_>) -> Result<Form, BadEdn> {
     let at = cursor.at();
     let mut text = String::from("\\");
@@ -56,7 +56,7 @@ pub(super) fn character(cursor: &mut Cursor<'_>) -> Result<Form, BadEdn> {
     Ok(Form::Other(text))
 }
 
-/// A keyword, its colon still to be read.
+/// Parses a keyword, starting at its colon.
 pub(super) fn keyword(cursor: &mut Cursor<'_>) -> Result<Form, BadEdn> {
     let at = cursor.at();
     cursor.next();
@@ -66,7 +66,7 @@ pub(super) fn keyword(cursor: &mut Cursor<'_>) -> Result<Form, BadEdn> {
     }
 }
 
-/// A number or a symbol.
+/// Parses a number or a symbol.
 pub(super) fn word(cursor: &mut Cursor<'_>) -> Result<Form, BadEdn> {
     let at = cursor.at();
     let text = name(cursor);
@@ -78,7 +78,7 @@ pub(super) fn word(cursor: &mut Cursor<'_>) -> Result<Form, BadEdn> {
         "nil" => Form::Nil,
         "true" => Form::Boolean(true),
         "false" => Form::Boolean(false),
-        // Clojure marks integers of arbitrary size by N.
+        // Clojure marks arbitrary-precision integers with N.
         _ => match text.strip_suffix('N').unwrap_or(text).parse() {
             Ok(number) => Form::Integer(number),
             Err(_) => Form::Other(text.to_owned()),
@@ -86,7 +86,7 @@ pub(super) fn word(cursor: &mut Cursor<'_>) -> Result<Form, BadEdn> {
     })
 }
 
-/// All characters up to the next blank, bracket, quote or comment.
+/// Consumes all characters up to the next whitespace, bracket, quote or comment.
 pub(super) fn name<'a>(cursor: &mut Cursor<'a>) -> &'a str {
     cursor.take_while(|next| !is_blank(next) && !next.is_control() && !"[](){}\";\\".contains(next))
 }

@@ -1,8 +1,8 @@
-//! A position in a text, and what is blank there.
+//! Tracks the position in the input and skips whitespace.
 
 use super::Place;
 
-/// What is still to be read, and where it begins.
+/// The remaining input and its position.
 #[derive(Clone, Copy, Debug)]
 pub(super) struct Cursor<'a> {
     rest: &'a str,
@@ -10,7 +10,7 @@ pub(super) struct Cursor<'a> {
 }
 
 impl<'a> Cursor<'a> {
-    /// At the beginning of a text, or of a part of one.
+    /// Creates a cursor at the start of an input, or of a slice of one.
     pub(super) fn new(rest: &'a str, at: Place) -> Self {
         Self { rest, at }
     }
@@ -38,7 +38,7 @@ impl<'a> Cursor<'a> {
         Some(next)
     }
 
-    /// Takes all characters up to the first that is not wanted.
+    /// Consumes characters while `wanted` returns true.
     pub(super) fn take_while(&mut self, wanted: impl Fn(char) -> bool) -> &'a str {
         let before = self.rest;
         while self.peek().is_some_and(&wanted) {
@@ -47,7 +47,7 @@ impl<'a> Cursor<'a> {
         &before[..before.len() - self.rest.len()]
     }
 
-    /// Passes spaces, line ends, commas and comments.
+    /// Skips spaces, line breaks, commas and comments.
     pub(super) fn skip_blank(&mut self) {
         loop {
             self.take_while(is_blank);

@@ -1,14 +1,14 @@
-//! Reading EDN, the notation of Clojure data, as far as histories use it.
+//! Parses the subset of EDN, Clojure's data notation, that histories use.
 //!
-//! | concept | room |
+//! | concept | module |
 //! |---|---|
-//! | from a text to data, datum by datum | [`reader`] |
-//! | where in the text, and what is blank there | `cursor` |
+//! | parsing, one datum at a time | [`reader`] |
+//! | input position and whitespace | `cursor` |
 //! | numbers, strings and names | `atom` |
-//! | from data to a text | `print` |
+//! | printing | `print` |
 //!
-//! A text is hostile: depth and number of data are bounded, and whatever it holds, the answer is data or a
-//! place with a reason.
+//! Input is untrusted: nesting depth and the number of values are bounded, and every input yields either data
+//! or an error with a position.
 
 mod atom;
 mod cursor;
@@ -19,42 +19,42 @@ use thiserror::Error;
 
 pub(crate) use print::quoted;
 
-/// How deep collections and tags may be nested.
+/// Maximum nesting depth of collections and tags.
 pub const DEPTH: u32 = 32;
-/// How many data one element of a history may hold: a read of a large set holds thousands.
+/// Maximum number of values in one element of a history. A read of a large set contains thousands.
 pub const DATA: u32 = 200_000;
 
-/// A place in a text, both numbers from 1.
+/// A position in the input. Both numbers start at 1.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Place {
     /// The line.
     pub line: u32,
-    /// The character in it.
+    /// The character within the line.
     pub column: u32,
 }
 
-/// A datum and where it begins.
+/// A datum and its start position.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Datum {
-    /// Where.
+    /// The start position.
     pub at: Place,
-    /// What.
+    /// The value.
     pub form: Form,
 }
 
 /// The kinds of data.
 #[derive(Clone, Debug, PartialEq)]
 pub enum Form {
-    /// Nothing.
+    /// `nil`.
     Nil,
     /// `true` or `false`.
     Boolean(bool),
-    /// A number of at most 64 bits.
+    /// An integer of at most 64 bits.
     Integer(i64),
-    /// Another number, a character or a symbol, as it is written: no operation needs to know more of it, and
-    /// errors of a JVM hold many that are hardly EDN.
+    /// Any other number, a character or a symbol, kept verbatim. No operation needs it parsed, and JVM errors
+    /// contain many that are barely valid EDN.
     Other(String),
-    /// A text.
+    /// A string.
     Text(String),
     /// A keyword, without its colon.
     Keyword(String),
@@ -64,12 +64,12 @@ pub enum Form {
     Set(Vec<Datum>),
     /// A map.
     Map(Vec<(Datum, Datum)>),
-    /// A tag and what it marks.
+    /// A tag and the tagged datum.
     Tagged(String, Box<Datum>),
 }
 
 impl Datum {
-    /// What a keyword is called, or a text that stands for one in files without keywords.
+    /// The name of a keyword, or the string that replaces one in files without keywords.
     pub(crate) fn name(&self) -> Option<&str> {
         match &self.form {
             Form::Keyword(name) | Form::Text(name) => Some(name),
@@ -77,7 +77,7 @@ impl Datum {
         }
     }
 
-    /// What lies under all tags.
+    /// The datum with all tags removed.
     pub fn untagged(&self) -> &Datum {
         match &self.form {
             Form::Tagged(_, inner) => inner.untagged(),
@@ -86,47 +86,47 @@ impl Datum {
     }
 }
 
-/// A text is no EDN.
+/// An EDN syntax error.
 #[derive(Clone, Debug, PartialEq, Eq, Error)]
 #[error("line {}, column {}: {reason}", at.line, at.column)]
 pub struct BadEdn {
-    /// Where.
+    /// Position of the error.
     pub at: Place,
-    /// Why.
+    /// Cause of the error.
     pub reason: Reason,
 }
 
-/// Why a text is no EDN.
+/// The cause of an EDN syntax error.
 #[derive(Clone, Debug, PartialEq, Eq, Error)]
 pub enum Reason {
-    /// The text ends too early.
+    /// The input ends unexpectedly.
     #[error("the text ends within the {0} that begins here")]
     Unfinished(&'static str),
-    /// A bracket that closes nothing.
+    /// An unmatched closing bracket.
     #[error("{0} closes nothing here")]
     Unmatched(char),
     /// A key without a value.
     #[error("this map ends with a key that has no value")]
     OddMap,
-    /// A tag or a discard with nothing behind it.
+    /// A tag or a discard is not followed by a datum.
     #[error("nothing follows this {0}")]
     NothingFollows(&'static str),
-    /// No such escape.
+    /// An unknown escape sequence.
     #[error("\\{0} means nothing in a string; there are \\n, \\t, \\r, \\b, \\f, \\\", \\\\ and \\uXXXX")]
     BadEscape(char),
     /// A keyword without a name.
     #[error("a keyword needs a name after its colon")]
     NamelessKeyword,
-    /// Nothing begins like this.
+    /// No datum starts with this character.
     #[error("no datum begins with {0:?}")]
     Unreadable(char),
     /// Nested too deeply.
     #[error("nested deeper than {DEPTH}")]
     TooDeep,
-    /// Something after the end.
+    /// Input after the closing bracket.
     #[error("nothing may follow the closing bracket")]
     After,
-    /// Too many data.
+    /// Too many values in one element.
     #[error("more than {DATA} data in one element")]
     TooMany,
 }

@@ -1,4 +1,4 @@
-//! From data to a text: for labels, for messages, and for export.
+//! Prints EDN data, for labels, messages and export.
 
 use std::fmt::{self, Display, Formatter};
 
@@ -37,7 +37,7 @@ fn map(f: &mut Formatter<'_>, pairs: &[(Datum, Datum)]) -> fmt::Result {
     f.write_str("}")
 }
 
-/// A text as an EDN string.
+/// Quotes `text` as an EDN string.
 pub(crate) fn quoted(text: &str) -> String {
     let mut out = String::from("\"");
     for next in text.chars() {

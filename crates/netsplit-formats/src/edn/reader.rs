@@ -1,9 +1,9 @@
-//! From a text to data.
+//! The EDN parser.
 
 use super::cursor::Cursor;
 use super::{BadEdn, DATA, DEPTH, Datum, Form, Place, Reason, atom};
 
-/// Reads the elements of a text one after another, so that a long history is never in memory as data.
+/// Parses the elements of an input one at a time, so that a long history is never in memory as a whole parse tree.
 ///
 /// ```
 /// use netsplit_formats::edn::reader::Elements;
@@ -18,12 +18,12 @@ use super::{BadEdn, DATA, DEPTH, Datum, Form, Place, Reason, atom};
 #[derive(Debug)]
 pub struct Elements<'a> {
     reader: Reader<'a>,
-    /// The bracket around all elements, if there is one.
+    /// The bracket that encloses all elements, if any.
     within: Option<Bracket>,
 }
 
 impl<'a> Elements<'a> {
-    /// The elements of the one vector or list of a text, or else the data it holds side by side.
+    /// Iterates over the elements of the input's single vector or list, or else over its top-level values.
     pub fn of(text: &'a str) -> Self {
         let mut reader = Reader::at(text, Place { line: 1, column: 1 });
         reader.cursor.skip_blank();
@@ -38,7 +38,7 @@ impl<'a> Elements<'a> {
         Self { reader, within }
     }
 
-    /// The data that a part of a text holds side by side.
+    /// Iterates over the consecutive values in a slice of the input.
     pub fn side_by_side(text: &'a str, at: Place) -> Self {
         Self { reader: Reader::at(text, at), within: None }
     }
@@ -53,7 +53,7 @@ impl<'a> Elements<'a> {
         Ok(next)
     }
 
-    /// After the closing bracket only comments may come.
+    /// Only comments may follow the closing bracket.
     fn nothing_more(&mut self) -> Result<Option<Datum>, BadEdn> {
         match self.reader.element(None, 0)? {
             Some(Datum { at, .. }) => Err(BadEdn { at, reason: Reason::After }),
@@ -62,7 +62,7 @@ impl<'a> Elements<'a> {
     }
 }
 
-/// What is open.
+/// An open bracket.
 #[derive(Clone, Copy, Debug)]
 struct Bracket {
     closer: char,
@@ -73,7 +73,7 @@ struct Bracket {
 #[derive(Debug)]
 struct Reader<'a> {
     cursor: Cursor<'a>,
-    /// How many data may still come in this element.
+    /// Number of values still allowed in this element.
     left: u32,
 }
 
@@ -82,7 +82,7 @@ impl<'a> Reader<'a> {
         Self { cursor: Cursor::new(text, at), left: DATA }
     }
 
-    /// The next datum before the bracket closes, or the text ends if nothing is open.
+    /// Parses the next datum; `None` at the closing bracket, or at the end of the input if no bracket is open.
     fn element(&mut self, within: Option<Bracket>, depth: u32) -> Result<Option<Datum>, BadEdn> {
         loop {
             self.cursor.skip_blank();
@@ -108,7 +108,7 @@ impl<'a> Reader<'a> {
         self.following(at, "#_", depth + 1).map(|_| ())
     }
 
-    /// The datum that belongs to a tag or a discard.
+    /// Parses the datum that follows a tag or a discard.
     fn following(&mut self, at: Place, what: &'static str, depth: u32) -> Result<Datum, BadEdn> {
         if depth > DEPTH {
             return bad(at, Reason::TooDeep);
@@ -124,7 +124,7 @@ impl<'a> Reader<'a> {
         }
     }
 
-    /// The datum that begins here.
+    /// Parses the datum at the cursor.
     fn datum(&mut self, depth: u32) -> Result<Datum, BadEdn> {
         let at = self.cursor.at();
         if depth > DEPTH {
@@ -165,7 +165,7 @@ impl<'a> Reader<'a> {
         Ok(pairs)
     }
 
-    /// A set or a tagged datum.
+    /// Parses a set or a tagged datum.
     fn marked(&mut self, depth: u32) -> Result<Form, BadEdn> {
         let at = self.cursor.at();
         self.cursor.next();

@@ -1,29 +1,29 @@
-//! Why a text is no history: the line and the reason.
+//! Errors in a history, each with a line and a reason.
 
 use netsplit_words::say;
 use thiserror::Error;
 
 use crate::edn::{BadEdn, Datum};
 
-/// The most bytes that a history may have.
+/// Maximum size of a history, in bytes.
 pub const BYTES: usize = 16 << 20;
-/// The most rows, two for an operation.
+/// Maximum number of rows; an operation takes two.
 pub const ROWS: usize = 200_000;
 
-/// The most rows of the nemesis.
+/// Maximum number of nemesis rows.
 pub const DEEDS: usize = 5_000;
 
-/// A text is no history.
+/// The input is not a valid history.
 #[derive(Clone, Debug, PartialEq, Eq, Error)]
 #[error("{}{reason}", self.place())]
 pub struct BadHistory {
     /// The line, from 1.
     pub line: u32,
-    /// What is wrong with it.
+    /// Cause of the error.
     pub reason: Reason,
 }
 
-/// What is wrong with a row.
+/// The cause of an error in a history.
 #[derive(Clone, Debug, PartialEq, Eq, Error)]
 pub enum Reason {
     /// More bytes than allowed.
@@ -32,93 +32,93 @@ pub enum Reason {
     /// More rows than allowed.
     #[error("this history has more than {ROWS} rows")]
     TooLong,
-    /// More rows of the nemesis than allowed.
+    /// More nemesis rows than allowed.
     #[error("the nemesis of this history has more than {DEEDS} rows")]
     TooManyDeeds,
-    /// The row is no EDN.
+    /// The row is not valid EDN.
     #[error("column {column}: {reason}")]
     Edn {
-        /// The character in the line.
+        /// The character within the line.
         column: u32,
-        /// Why.
+        /// The EDN error.
         reason: crate::edn::Reason,
     },
-    /// The text holds nothing, or nothing but comments.
+    /// The input is empty or contains only comments.
     #[error("{}", say!("it is empty"))]
     Empty,
-    /// The text holds something else.
+    /// The input contains no client operation.
     #[error("{}", no_operation(*.lines))]
     NoOperation {
-        /// How many lines hold something else.
+        /// Number of lines with other content.
         lines: usize,
     },
-    /// No object has all the operations.
+    /// No single model supports all the operations.
     #[error("{}", say!("no model has all of its operations: a history is about objects of one kind"))]
     NoModel,
-    /// The text ends before the bracket that stands around all rows is closed.
+    /// The input ends before the bracket that encloses all rows is closed.
     #[error("{}", say!("the text ends before its bracket is closed; it may have been cut off"))]
     CutShort,
-    /// The row or message is no JSON.
+    /// The row or message is not valid JSON.
     #[error("column {column}: this is no JSON: {reason}")]
     Json {
-        /// The character in the line.
+        /// The character within the line.
         column: usize,
-        /// Why.
+        /// The JSON parser's message.
         reason: String,
     },
-    /// The row is no map.
+    /// The row is not a map.
     #[error("a row is a map such as {{:process 0, :type :invoke, :f :read, :value nil}}; this is {0}")]
     NotAMap(String),
-    /// The line has none of the forms.
+    /// The line matches none of the formats.
     #[error("a row is an EDN map, or a line such as INFO  jepsen.util - 0 :invoke :read nil; this is {0}")]
     NotALine(String),
     /// A field is missing.
     #[error("this row has no {0}")]
     Lacks(&'static str),
-    /// A field is there twice.
+    /// A field appears twice.
     #[error("this row has {0} twice")]
     Twice(String),
-    /// No process.
+    /// Invalid process.
     #[error("a process is a number or :nemesis; this is {0}")]
     BadProcess(String),
-    /// No type.
+    /// Invalid type.
     #[error("a type is :invoke, :ok, :fail or :info; this is {0}")]
     BadType(String),
-    /// No function of any model.
+    /// No model has this function.
     #[error("no model has a function {0}; there are {known}", known = super::function::KNOWN)]
     BadFunction(String),
-    /// No time.
+    /// Invalid time.
     #[error("a time is a whole number of nanoseconds from 0; this is {0}")]
     BadTime(String),
-    /// A value that the function does not take or give.
+    /// A value that the function does not accept or return.
     #[error("{function} {wanted}; this is {found}")]
     BadValue {
-        /// Which function.
+        /// The function's name.
         function: &'static str,
-        /// What it takes or gives.
+        /// The expected value.
         wanted: &'static str,
-        /// What stands there.
+        /// The actual value.
         found: String,
     },
-    /// A completed value without the key that all others have.
+    /// A completion's value lacks the key that all other values have.
     #[error("values of this history are [key value]; this is {0}")]
     NoKey(String),
-    /// A process has two operations under way.
+    /// A process has two operations in progress.
     #[error("process {process} invokes again before its operation of line {line} has completed")]
     Overlaps {
-        /// Which process.
+        /// The process number.
         process: i64,
-        /// Where its first operation was invoked.
+        /// The line that invoked its first operation.
         line: u32,
     },
-    /// A process goes on after an operation of unknown outcome.
+    /// A process continues after an operation with an unknown outcome.
     #[error(
         "process {process} goes on after its :info of line {line}: what comes after belongs to a new process"
     )]
     Reappears {
-        /// Which process.
+        /// The process number.
         process: i64,
-        /// Where it ended.
+        /// The line where the process ended.
         line: u32,
     },
     /// A completion without an invocation.
@@ -127,27 +127,27 @@ pub enum Reason {
     /// The model has no such operation.
     #[error("an object of the model {model} has no {function}")]
     NotOfModel {
-        /// Which model.
+        /// The model's name.
         model: &'static str,
-        /// Which operation.
+        /// The operation's name.
         function: &'static str,
     },
-    /// The halves of an operation differ.
+    /// A completion does not match its invocation.
     #[error("this completes {what}{found}, but line {line} invoked {invoked}")]
     OtherHalf {
-        /// In what they differ.
+        /// The part that differs.
         what: &'static str,
-        /// What the completion says.
+        /// Its value in the completion.
         found: String,
-        /// Where it was invoked.
+        /// The line of the invocation.
         line: u32,
-        /// What the invocation says.
+        /// Its value in the invocation.
         invoked: String,
     },
 }
 
 impl BadHistory {
-    /// Where it is, if it is at one place.
+    /// The line prefix of the message; empty if the error has no single location.
     fn place(&self) -> String {
         match self.reason {
             Reason::Empty | Reason::NoOperation { .. } | Reason::NoModel => String::new(),
@@ -173,17 +173,17 @@ impl From<BadEdn> for BadHistory {
     }
 }
 
-/// A datum as a message may show it.
+/// Formats a datum for an error message.
 pub(super) fn shown(datum: &Datum) -> String {
     short(&datum.to_string())
 }
 
-/// The beginning of a text, if it is too long for a message.
+/// Truncates `text` to fit in an error message.
 pub(super) fn short(text: &str) -> String {
     clipped(text, 60)
 }
 
-/// The beginning of a text, if it has more characters than these.
+/// Truncates `text` to `most` characters.
 pub(super) fn clipped(text: &str, most: usize) -> String {
     match text.char_indices().nth(most) {
         Some((end, _)) => format!("{}…", &text[..end]),

@@ -1,4 +1,4 @@
-//! A history as exporters are told of it: of a file, or of a run.
+//! The input of the history exporters, taken from a file or from a run.
 
 use netsplit_checkers::history::{History, Key, Operation, Process};
 use netsplit_checkers::model::Model;
@@ -6,28 +6,28 @@ use netsplit_sim::describe::shown_key;
 
 use super::{Band, Imported, Names};
 
-/// What an exporter writes.
+/// A history to export.
 #[derive(Clone, Copy, Debug)]
 pub struct ExportHistory<'a> {
     /// The operations.
     pub history: &'a History,
-    /// What keys and processes are called.
+    /// The names of keys and processes.
     pub names: &'a Names,
-    /// What was done to the system.
+    /// The faults injected into the system.
     pub bands: &'a [Band],
-    /// What is stored under a key.
+    /// The kind of object stored under each key.
     pub model: Model,
 }
 
 impl Imported {
-    /// As exporters want it, with what is stored under a key.
+    /// Prepares this history for export with the given model.
     pub fn told(&self, model: Model) -> ExportHistory<'_> {
         ExportHistory { history: &self.history, names: &self.names, bands: &self.bands, model }
     }
 }
 
 impl Names {
-    /// What the keys and processes of a run's history are called: keys as on the page, processes by number.
+    /// Names the keys and processes of a run's history: keys as on the page, processes by number.
     pub fn of_run(history: &History) -> Self {
         let count = |number: fn(&Operation) -> u32| {
             let numbers = history.operations().iter().map(number);
@@ -39,12 +39,12 @@ impl Names {
         }
     }
 
-    /// What a key is called; empty if it has no name.
+    /// The name of a key; empty if it has none.
     pub fn key(&self, key: Key) -> &str {
         self.keys.get(key.0 as usize).map_or("", String::as_str)
     }
 
-    /// What a process is called.
+    /// The name of a process.
     pub fn process(&self, process: Process) -> &str {
         self.processes.get(process.0 as usize).map_or("", String::as_str)
     }

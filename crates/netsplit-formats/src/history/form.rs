@@ -1,25 +1,25 @@
-//! In which form a text holds its rows.
+//! Detects the format of a history's rows.
 
 use super::json::Objects;
 use super::log_line;
 use super::maelstrom::is_message;
 
-/// The forms.
+/// The supported formats.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Form {
     /// EDN maps, in a vector or one after another.
     Maps,
     /// JSON objects, in an array or one after another.
     Objects,
-    /// Lines among others, as loggers write them.
+    /// Log lines, mixed with other log output.
     Lines,
 }
 
 impl Form {
-    /// The form of a text, by what it begins with.
+    /// Detects the format from the start of the input.
     pub(crate) fn of(text: &str) -> Self {
         let begun = begun(text);
-        // A bracket may stand around all rows, or, as in a log, around a time.
+        // A bracket may enclose all rows or, in a log, a timestamp.
         let first = begun.strip_prefix(['[', '(']).map_or(begun, self::begun);
         let inside = first.strip_prefix('{').map(str::trim_start);
         match inside.and_then(|inside| inside.chars().next()) {
@@ -33,8 +33,8 @@ impl Form {
     }
 }
 
-/// Whether a text holds a history, be it a broken one: rows in one of the forms, or messages of clients. An object
-/// of JSON may as well be a document.
+/// Returns whether the input is a history, valid or not: rows in one of the formats, or client messages. A
+/// JSON object could also be a document.
 pub(crate) fn is_history(text: &str) -> bool {
     match Form::of(text) {
         Form::Maps => !begun(text).is_empty(),
@@ -43,7 +43,8 @@ pub(crate) fn is_history(text: &str) -> bool {
     }
 }
 
-/// Whether the first object is a row or a message. One that is broken is told by the names in its first line.
+/// Returns whether the first object is a row or a message. A malformed object is recognised by the field
+/// names in its first line.
 fn is_of_history(text: &str) -> bool {
     match Objects::of(text).advance() {
         Ok(first) => first.is_some_and(|(_, object)| {
@@ -56,7 +57,7 @@ fn is_of_history(text: &str) -> bool {
     }
 }
 
-/// A text from where it is neither blank nor a comment of EDN.
+/// Skips leading whitespace and EDN comments.
 fn begun(text: &str) -> &str {
     let mut rest = text.trim_start();
     while rest.starts_with(';') {
@@ -65,7 +66,7 @@ fn begun(text: &str) -> &str {
     rest
 }
 
-/// Whether this is a map with a tag, such as `#jepsen.history.Op{…}`, or a discarded one, and not a link.
+/// Returns whether this is a tagged map, such as `#jepsen.history.Op{…}`, or a discarded map, rather than a link.
 fn is_tagged(text: &str) -> bool {
     let is_of_name = |next: char| next.is_alphanumeric() || "._-/".contains(next);
     let tag = text.strip_prefix('#').map(|tag| tag.trim_start_matches(is_of_name));

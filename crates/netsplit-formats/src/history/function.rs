@@ -1,4 +1,4 @@
-//! What operations are called, what they take, and what they give.
+//! The names, arguments and results of operations.
 
 use std::sync::Arc;
 
@@ -7,11 +7,11 @@ use netsplit_checkers::history::{Request, Value};
 use super::bad::{Reason, shown};
 use crate::edn::{Datum, Form};
 
-/// All names, for messages.
+/// All function names, for error messages.
 pub(super) const KNOWN: &str =
     ":read, :write, :cas, :get, :put, :append, :add, :remove, :enqueue, :dequeue, :acquire, :release";
 
-/// What an operation is called.
+/// The function that an operation calls.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Function {
     Read,
@@ -44,7 +44,7 @@ impl Function {
         Self::Release,
     ];
 
-    /// By its name, which is a keyword, or a text in histories of other tools.
+    /// Looks up a function by name: a keyword, or a string in histories from other tools.
     pub(super) fn of(datum: &Datum) -> Result<Self, Reason> {
         let known = Self::ALL
             .into_iter()
@@ -69,12 +69,12 @@ impl Function {
         }
     }
 
-    /// Whether what it returns is more than that it happened.
+    /// Returns whether the function returns a value rather than only an acknowledgement.
     pub(super) fn returns(self) -> bool {
         matches!(self, Self::Read | Self::Get | Self::Dequeue)
     }
 
-    /// What is asked for with this value.
+    /// Builds the request that has this value as its argument.
     pub(super) fn request(self, value: &Datum) -> Result<Request, Reason> {
         let bad = |wanted| Reason::BadValue { function: self.name(), wanted, found: shown(value) };
         let stored =
@@ -97,8 +97,9 @@ impl Function {
         })
     }
 
-    /// What was done in truth, by the value of a completion. It counts before that of the invocation, as Knossos has
-    /// it, if the function takes such a value: the fence of a lock or the version of a row beside it is none.
+    /// The request that was actually executed, according to a completion's value. As in Knossos, it overrides
+    /// the invocation's value if the function accepts it; a lock's fencing token or an accompanying row
+    /// version does not.
     pub(super) fn done(self, value: &Datum) -> Option<Request> {
         let is_plain = |datum: &Datum| {
             matches!(datum.untagged().form, Form::Integer(_) | Form::Text(_) | Form::Keyword(_))
@@ -112,7 +113,7 @@ impl Function {
         is_taken.then(|| self.request(value).ok()).flatten()
     }
 
-    /// What was returned. Nothing at all is unknown, not absent: clients of Jepsen do not tell them apart.
+    /// The returned value. Nil means unknown rather than absent, because Jepsen clients do not distinguish the two.
     pub(super) fn returned(self, value: &Datum) -> Option<Value> {
         match &value.untagged().form {
             Form::Nil => None,
@@ -122,8 +123,8 @@ impl Function {
     }
 }
 
-/// A value that can be stored. Storing nil is making it absent again. What is neither a number nor a text is compared
-/// by how it is printed.
+/// Converts a datum to a storable value. Storing nil makes the value absent again. Values other than numbers
+/// and strings are compared by their printed form.
 fn stored(datum: &Datum) -> Option<Value> {
     let datum = datum.untagged();
     Some(match &datum.form {
@@ -140,7 +141,7 @@ fn printed(datum: &Datum) -> Value {
     Value::Text(Arc::from(sorted(datum).to_string()))
 }
 
-/// The same map or set, whatever the order in which it was written.
+/// Sorts maps and sets, so that the order in which they were written does not matter.
 fn sorted(datum: &Datum) -> Datum {
     let all = |data: &[Datum]| data.iter().map(sorted).collect::<Vec<_>>();
     let form = match &datum.untagged().form {
@@ -173,7 +174,7 @@ fn number(datum: &Datum) -> Option<i64> {
     }
 }
 
-/// The elements of a set, or siblings side by side.
+/// The elements of a set, or a list of siblings.
 fn several(data: &[Datum]) -> Option<Value> {
     let mut numbers: Vec<i64> = data.iter().map(number).collect::<Option<_>>()?;
     numbers.sort_unstable();

@@ -1,4 +1,4 @@
-//! By which model a history is probably meant to be judged, and which one fits at all.
+//! Guesses the model to check a history against, and tests whether a model fits.
 
 use netsplit_checkers::history::{Operation, Outcome, Request, Value};
 use netsplit_checkers::model::Model;
@@ -7,7 +7,8 @@ use super::Imported;
 use super::bad::{BadHistory, Reason};
 use super::function::Function;
 
-/// The model whose functions were used, else any that has them; `None` if no model has all of them.
+/// The model suggested by the functions used, or else any model that supports them; `None` if no model
+/// supports them all.
 pub(super) fn model(functions: &[Function], operations: &[Operation]) -> Option<Model> {
     use Function::{Acquire, Add, Append, Cas, Dequeue, Enqueue, Get, Put, Release, Remove};
     let uses = |any: &[Function]| functions.iter().any(|function| any.contains(function));
@@ -32,13 +33,13 @@ pub(super) fn model(functions: &[Function], operations: &[Operation]) -> Option<
     [likely].into_iter().chain(Model::EVERY.iter().copied()).find(has_all)
 }
 
-/// Whether it is a read that returned several values: of a set, or of siblings.
+/// Returns whether the operation is a read that returned several values: a set, or siblings.
 fn saw_several(operation: &Operation) -> bool {
     matches!(operation.returned, Some((_, Outcome::Ok(Some(Value::Many(_))))))
 }
 
 impl Imported {
-    /// Whether objects of this model have all the operations; else where the first stands that they have not.
+    /// Checks that this model supports all operations. The error points to the first unsupported one.
     pub fn fits(&self, model: Model) -> Result<(), BadHistory> {
         let operations = self.history.operations().iter();
         let mut strange = operations.zip(&self.lines).filter(|(operation, _)| !model.has(&operation.request));

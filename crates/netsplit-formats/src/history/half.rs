@@ -1,10 +1,10 @@
-//! One row: a half of an operation, or a deed of the nemesis.
+//! One row: an invocation, a completion or a nemesis action.
 
 use super::bad::{BadHistory, Reason, shown};
 use super::function::Function;
 use crate::edn::{Datum, Form, Place};
 
-/// A row of a history, its value not yet understood.
+/// A row of a history whose value has not been interpreted yet.
 #[derive(Clone, Debug)]
 pub(super) struct Half {
     pub(super) line: u32,
@@ -12,12 +12,12 @@ pub(super) struct Half {
     pub(super) who: Who,
     pub(super) key: Option<Datum>,
     pub(super) value: Datum,
-    /// Whether a read says that it found nothing, which a value of nil leaves open.
+    /// Whether a read explicitly found no value; nil alone is ambiguous.
     pub(super) absent: bool,
     pub(super) time: Option<u64>,
 }
 
-/// Which half.
+/// The row's type.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Kind {
     Invoke,
@@ -26,14 +26,14 @@ pub(super) enum Kind {
     Info,
 }
 
-/// Whose row it is, and what it is about.
+/// The row's process and function.
 #[derive(Clone, Debug)]
 pub(super) enum Who {
     Client { process: i64, function: Function },
     Nemesis { deed: String },
 }
 
-/// The fields that matter, as they are found.
+/// The relevant fields of a row, as found in the input.
 #[derive(Debug, Default)]
 pub(super) struct Fields {
     pub(super) process: Option<Datum>,
@@ -46,7 +46,7 @@ pub(super) struct Fields {
 }
 
 impl Half {
-    /// A row written as a map; its tag, if any, says nothing more.
+    /// Parses a row written as a map, ignoring any tag.
     pub(super) fn of_map(row: &Datum) -> Result<Self, BadHistory> {
         let line = row.at.line;
         let bad = |reason| BadHistory { line, reason };
@@ -61,7 +61,7 @@ impl Half {
         Self::of(fields, row.at).map_err(bad)
     }
 
-    /// A row of these fields.
+    /// Builds a row from its fields.
     pub(super) fn of(fields: Fields, at: Place) -> Result<Self, Reason> {
         let process = fields.process.ok_or(Reason::Lacks(":process"))?;
         let kind = Kind::of(&fields.kind.ok_or(Reason::Lacks(":type"))?)?;
@@ -79,7 +79,7 @@ impl Half {
 }
 
 impl Fields {
-    /// The field of this name, if it matters.
+    /// The field with this name; `None` if it is irrelevant.
     fn named(&mut self, name: &Datum) -> Option<&mut Option<Datum>> {
         Some(match name.name()? {
             "process" => &mut self.process,
@@ -122,7 +122,7 @@ impl Who {
     }
 }
 
-/// Jepsen writes -1 where it has no time. Seconds with a fraction are none either: then the order of rows counts.
+/// Jepsen writes -1 for a missing time. Fractional seconds also count as missing, in which case row order is used.
 fn time(datum: &Datum) -> Result<Option<u64>, Reason> {
     match &datum.form {
         Form::Integer(time) => Ok(u64::try_from(*time).ok()),

@@ -5,14 +5,14 @@ use serde_json::{Deserializer, Value as Json};
 use super::bad::{BadHistory, Reason, short};
 use crate::edn::{Datum, Form, Place};
 
-/// Reads the objects of a text one after another, so that a long history is never in memory as data.
+/// Parses objects one at a time, so that a long history is never in memory as a whole parse tree.
 #[derive(Debug)]
 pub(super) struct Objects<'a> {
     rest: &'a str,
     at: Place,
-    /// Whether a bracket stands around all objects.
+    /// Whether a bracket encloses all objects.
     within: bool,
-    /// Lines between the objects that are no JSON, such as what a program said while it logged its messages.
+    /// Number of non-JSON lines between objects, such as other output of the program that logged the messages.
     pub(super) other_lines: usize,
 }
 
@@ -28,7 +28,7 @@ impl<'a> Objects<'a> {
         objects
     }
 
-    /// The next object and where it begins; `None` at the end.
+    /// The next object and its start position; `None` at the end.
     pub(super) fn advance(&mut self) -> Result<Option<(Place, Json)>, BadHistory> {
         self.skip_blank();
         if self.within && self.rest.starts_with(']') {
@@ -58,7 +58,7 @@ impl<'a> Objects<'a> {
         Ok(Some((at, value)))
     }
 
-    /// Passes blanks, and the commas between objects.
+    /// Skips whitespace and the commas between objects.
     fn skip_blank(&mut self) {
         let is_blank = |next: char| next.is_whitespace() || next == ',';
         self.pass(self.rest.find(|next| !is_blank(next)).unwrap_or(self.rest.len()));
@@ -78,15 +78,15 @@ impl<'a> Objects<'a> {
 
 fn no_json(at: Place, error: &serde_json::Error) -> BadHistory {
     let told = error.to_string();
-    // It counts lines and columns from where the object begins.
+    // The JSON parser counts lines and columns from the start of the object.
     let reason = told.split(" at line ").next().unwrap_or_default().to_owned();
     let before = if error.line() <= 1 { at.column as usize - 1 } else { 0 };
     let line = at.line + (error.line().max(1) - 1) as u32;
     BadHistory { line, reason: Reason::Json { column: before + error.column(), reason } }
 }
 
-/// A value as EDN would have it. A text that begins with a colon is a keyword that JSON has no form for, and a
-/// number without a fraction is a whole one, however it was written.
+/// Converts JSON to EDN. A string that starts with a colon becomes a keyword, which JSON lacks, and a number
+/// without a fractional part becomes an integer, however it was written.
 pub(super) fn datum(json: &Json, at: Place) -> Datum {
     let all = |items: &[Json]| items.iter().map(|item| datum(item, at)).collect();
     let form = match json {
@@ -109,7 +109,7 @@ pub(super) fn datum(json: &Json, at: Place) -> Datum {
 }
 
 fn whole(number: &serde_json::Number) -> Option<i64> {
-    /// Beyond this not every whole number has a floating-point number of its own.
+    /// Above this limit, floating-point numbers cannot represent every integer.
     const EXACT: f64 = 9_007_199_254_740_992.0;
     let float = || number.as_f64().filter(|float| float.fract() == 0.0 && float.abs() <= EXACT);
     number.as_i64().or_else(|| float().map(|float| float as i64))

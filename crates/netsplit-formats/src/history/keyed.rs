@@ -1,4 +1,4 @@
-//! Which key an operation is on: written as `:key`, or in front of each value, or nowhere.
+//! Finds an operation's key, which is in a `:key` field, in front of each value, or omitted.
 
 use super::bad::{Reason, shown};
 use super::function::Function;
@@ -8,17 +8,17 @@ use crate::edn::{Datum, Form};
 /// How a history names keys.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Keying {
-    /// Not at all: there is one.
+    /// Keys are omitted: there is only one.
     One,
-    /// In a field of its own.
+    /// In a separate field.
     Field,
     /// In front of the value: `[key value]`.
     Tuple,
 }
 
 impl Keying {
-    /// How these rows name keys. A vector of two is a key and a value only if every invocation has one,
-    /// since reads of unkeyed histories are invoked with nil.
+    /// Detects how these rows name keys. A two-element vector is a key and a value only if every invocation
+    /// has one, because reads in unkeyed histories are invoked with nil.
     pub(super) fn of(halves: &[Half]) -> Self {
         let mut invocations = halves.iter().filter_map(invocation).peekable();
         if halves.iter().any(|half| half.key.is_some()) {
@@ -42,7 +42,7 @@ impl Keying {
         }
     }
 
-    /// The same of a completion, which may leave the key out: it is the invocation's.
+    /// The key and the value of a completion. If the key is omitted, the invocation's key applies.
     pub(super) fn completed(self, half: &Half) -> (Option<&Datum>, &Datum) {
         match self {
             Self::One => (None, &half.value),
@@ -61,7 +61,7 @@ fn invocation(half: &Half) -> Option<(Function, &Datum)> {
 
 fn is_tuple(function: Function, value: &Datum) -> bool {
     match tuple(value) {
-        // A swap of an unkeyed history is a vector of two as well.
+        // A compare-and-set in an unkeyed history is also a two-element vector.
         Some((_, inner)) => function != Function::Cas || tuple(inner).is_some(),
         None => false,
     }

@@ -1,4 +1,4 @@
-//! Rows as Jepsen logs them, among the lines of others: `INFO  jepsen.util - 0 :invoke :write 3`.
+//! Parses rows that Jepsen logs among other output: `INFO  jepsen.util - 0 :invoke :write 3`.
 
 use super::bad::BadHistory;
 use super::half::{Fields, Half};
@@ -6,10 +6,10 @@ use crate::edn::Place;
 use crate::edn::reader::Elements;
 
 const TYPES: [&str; 4] = [":invoke", ":ok", ":fail", ":info"];
-/// Time, level, thread and logger are fewer words than these.
+/// Time, level, thread and logger together take fewer words than this.
 const HEADER: usize = 32;
 
-/// The row of a line; `None` if it holds none.
+/// Parses the row in a line; `None` if there is none.
 pub(super) fn row(text: &str, line: u32) -> Result<Option<Half>, BadHistory> {
     let Some(start) = start(text) else { return Ok(None) };
     let column = text[..start].chars().count() as u32 + 1;
@@ -25,13 +25,13 @@ pub(super) fn row(text: &str, line: u32) -> Result<Option<Half>, BadHistory> {
     Half::of(fields, at).map(Some).map_err(|reason| BadHistory { line, reason })
 }
 
-/// Whether a line holds a row.
+/// Returns whether a line contains a row.
 pub(super) fn holds_row(text: &str) -> bool {
     start(text).is_some()
 }
 
-/// Where the row begins. Loggers put different things in front of it and change their names, but a process, a type
-/// and a function stand side by side in no other line.
+/// The offset at which the row starts. Prefixes and logger names vary, but no other line has a process, a
+/// type and a function in sequence.
 fn start(text: &str) -> Option<usize> {
     let place = |word: &str| word.as_ptr() as usize - text.as_ptr() as usize;
     let words: Vec<&str> = text.split_whitespace().take(HEADER).collect();

@@ -1,7 +1,7 @@
-//! Messages between clients and nodes as Maelstrom writes them, each a JSON object.
+//! Parses Maelstrom's messages between clients and nodes, each a JSON object.
 //!
-//! A client that asks again before it was answered has given its operation up: like one that ended with an
-//! indefinite error, it goes on as a new process.
+//! A client that sends a new request before receiving a response has abandoned its operation. As after an
+//! indefinite error, it continues as a new process.
 
 use std::collections::BTreeMap;
 
@@ -12,22 +12,22 @@ use super::half::{Fields, Half};
 use super::json::{Objects, datum};
 use crate::edn::{Datum, Form, Place};
 
-/// Errors after which the operation did not happen.
+/// Error codes that mean the operation definitely did not happen.
 const DEFINITE: [i64; 9] = [1, 10, 11, 12, 14, 20, 21, 22, 30];
-/// What a client says before it asks for anything.
+/// Setup messages that a client sends before its first request.
 const SET_UP: [&str; 2] = ["init", "topology"];
 
-/// Whether a text holds messages.
+/// Returns whether the input consists of messages.
 pub fn is_messages(text: &str) -> bool {
     matches!(Objects::of(text).advance(), Ok(Some((_, first))) if is_message(&first))
 }
 
-/// Whether an object is a message and not a row.
+/// Returns whether an object is a message rather than a row.
 pub(super) fn is_message(object: &Json) -> bool {
     object.get("dest").is_some() || object.get("body").is_some()
 }
 
-/// Clients, and what each waits for.
+/// The clients and their pending requests.
 #[derive(Debug, Default)]
 pub(super) struct Clients {
     waiting: BTreeMap<String, Waiting>,
@@ -37,12 +37,12 @@ pub(super) struct Clients {
 #[derive(Debug)]
 struct Waiting {
     process: i64,
-    /// The message that has no answer yet, what it asked, and on which key.
+    /// The pending request: its message id, type and key.
     asked: Option<(i64, String, Option<Datum>)>,
 }
 
 impl Clients {
-    /// The rows of a message: none if no client sent it or got it.
+    /// Converts a message to rows; empty if neither its sender nor its receiver is a client.
     pub(super) fn rows(&mut self, message: &Json, at: Place) -> Result<Vec<Half>, BadHistory> {
         let bad = |reason| BadHistory { line: at.line, reason };
         let end = |name: &'static str| message[name].as_str().ok_or_else(|| bad(Reason::Lacks(name)));
@@ -79,7 +79,7 @@ impl Clients {
         let answers = body["in_reply_to"].as_i64();
         let waiting = self.waiting.get_mut(client);
         let Some(asked) = waiting.and_then(|it| it.asked.take_if(|asked| Some(asked.0) == answers)) else {
-            // The answer to what was given up, or to the set-up.
+            // A response to an abandoned request or to a setup message.
             return Ok(Vec::new());
         };
         let kind = match (body["type"].as_str(), body["code"].as_i64()) {
@@ -105,7 +105,7 @@ impl Clients {
         half(process, kind, &asked, key, value, at)
     }
 
-    /// The process of a client, a new one if the last has ended.
+    /// The client's process, or a new one if its previous process has ended.
     fn process(&mut self, client: &str) -> i64 {
         if let Some(waiting) = self.waiting.get(client) {
             return waiting.process;
@@ -137,7 +137,7 @@ fn half(
     Half::of(fields, at)
 }
 
-/// What is asked with or comes back, under whatever name the workload has for it.
+/// The argument or result, under whichever field name the workload uses.
 fn value(body: &Json, at: Place) -> Form {
     if let (Some(from), Some(to)) = (body.get("from"), body.get("to")) {
         return Form::Sequence(vec![datum(from, at), datum(to, at)]);

@@ -1,20 +1,20 @@
-//! Histories of client operations, read from whatever form they are in.
+//! Parses histories of client operations in any of the supported formats.
 //!
-//! | concept | room |
+//! | concept | module |
 //! |---|---|
-//! | in which form a text holds its rows | `form` |
+//! | format detection | `form` |
 //! | one row, written as a map | `half` |
-//! | one row, written as a line of a log | `log_line` |
+//! | one row, written as a log line | `log_line` |
 //! | rows and messages written in JSON | `json` |
 //! | one message | `maelstrom` |
-//! | what operations are called, take and give | `function` |
-//! | which key an operation is on | `keyed` |
-//! | each invocation finds its completion | `pairing` |
-//! | what the nemesis did | `nemesis` |
-//! | by which model it is meant to be judged | `guess` |
-//! | why a text is no history | [`bad`] |
-//! | what is to be said of how one was read | `remarks` |
-//! | what exporters are told | `told` |
+//! | names, arguments and results of operations | `function` |
+//! | the key of an operation | `keyed` |
+//! | matching invocations with completions | `pairing` |
+//! | nemesis actions | `nemesis` |
+//! | choosing the model to check against | `guess` |
+//! | errors | [`bad`] |
+//! | remarks on how a history was parsed | `remarks` |
+//! | the input of exporters | `export_history` |
 //!
 //! ```
 //! use netsplit_formats::history;
@@ -67,45 +67,45 @@ use pairing::Pairing;
 #[deprecated(note = "renamed to `ExportHistory`")]
 pub type Told<'a> = ExportHistory<'a>;
 
-/// A history that was read, with what is needed to show it.
+/// A parsed history, with the data needed to display it.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Imported {
-    /// The operations, in the order of their invocations.
+    /// The operations, in invocation order.
     pub history: History,
-    /// What keys and processes are called.
+    /// The names of keys and processes.
     pub names: Names,
-    /// What its times count.
+    /// The unit of the history's times.
     pub clock: Clock,
-    /// What was done to the system.
+    /// The faults injected into the system.
     pub bands: Vec<Band>,
-    /// Where each operation stands, by its row.
+    /// The source lines of each operation, indexed by row.
     pub lines: Vec<Lines>,
-    /// The model that has all its operations, if there is one; of several the likeliest.
+    /// The most likely model that supports all operations, if any.
     pub model: Option<Model>,
 }
 
-/// What things of a history are called.
+/// The names used in a history.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Names {
-    /// Keys, by number; empty for the one key of a history that names none.
+    /// Key names, by number. The single key of an unkeyed history has an empty name.
     pub keys: Vec<String>,
-    /// Processes, by number.
+    /// Process names, by number.
     pub processes: Vec<String>,
 }
 
-/// What the times of a history count.
+/// The unit of a history's times.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum Clock {
-    /// Nanoseconds: every row says its time, and they are in order.
+    /// Nanoseconds: every row has a time, and the times are in order.
     Nanoseconds,
-    /// Lines of the text.
+    /// Line numbers.
     #[default]
     Lines,
-    /// Rows, since several stand in one line.
+    /// Row numbers, used when several rows share a line.
     Rows,
 }
 
-/// In which lines of the text the two halves of an operation stand, from 1.
+/// The line numbers, from 1, of an operation's invocation and completion.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Lines {
     /// The invocation.
@@ -114,20 +114,21 @@ pub struct Lines {
     pub returned: Option<u32>,
 }
 
-/// A history with what was found beside it.
+/// A history, with statistics from parsing it.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct Found {
     /// The history.
     pub imported: Imported,
-    /// How many lines hold no part of it, as between the operations of a log.
+    /// Number of lines that are not part of the history, such as other log output.
     pub other_lines: usize,
-    /// How many operations completed with another value than they were invoked with. The completion's counts.
+    /// Number of operations whose completion has a different value from their invocation. The completion's
+    /// value is used.
     pub completed_otherwise: usize,
 }
 
-/// Finds the history in a text: EDN maps in a vector or one after another, the same in JSON, operations among the
-/// lines of a log, or Maelstrom's messages. A text without any operation of a client is refused.
+/// Finds the history in the input: EDN maps in a vector or one after another, the same in JSON, operations
+/// among the lines of a log, or Maelstrom messages. Rejects input without any client operation.
 pub fn find(text: &str) -> Result<Found, BadHistory> {
     let found = parsed(text)?;
     let is_blank = || text.trim_start_matches('\u{feff}').trim().is_empty();
@@ -140,7 +141,7 @@ pub fn find(text: &str) -> Result<Found, BadHistory> {
     Err(BadHistory { line: 1, reason })
 }
 
-/// The same, but a text without rows is the empty history.
+/// Like `find`, but input without rows yields the empty history.
 pub fn read(text: &str) -> Result<Imported, BadHistory> {
     let Found { imported, other_lines: lines, .. } = parsed(text)?;
     let is_other = lines > 0 && imported.history.operations().is_empty() && imported.bands.is_empty();
@@ -154,7 +155,7 @@ fn parsed(text: &str) -> Result<Found, BadHistory> {
     if text.len() > BYTES {
         return Err(BadHistory { line: 1, reason: Reason::TooLarge });
     }
-    // A byte order mark is no part of the text.
+    // Skip a byte order mark.
     let text = text.strip_prefix('\u{feff}').unwrap_or(text);
     let (halves, other_lines) = match Form::of(text) {
         Form::Maps => (of_maps(text)?, 0),
@@ -173,7 +174,7 @@ fn of_maps(text: &str) -> Result<Vec<Half>, BadHistory> {
     Ok(halves)
 }
 
-/// The rows among the lines of a log, and how many lines are none.
+/// Returns the rows in a log and the number of other lines.
 fn of_lines(text: &str) -> Result<(Vec<Half>, usize), BadHistory> {
     let (mut halves, mut others) = (Vec::new(), 0);
     for (line, text) in (1..).zip(text.lines()) {
@@ -185,7 +186,7 @@ fn of_lines(text: &str) -> Result<(Vec<Half>, usize), BadHistory> {
     Ok((halves, others))
 }
 
-/// Rows or messages in JSON, and how many lines are neither.
+/// Returns the rows from JSON rows or messages, and the number of other lines.
 fn of_objects(text: &str) -> Result<(Vec<Half>, usize), BadHistory> {
     let (mut objects, mut clients, mut halves) = (Objects::of(text), Clients::default(), Vec::new());
     while let Some((at, object)) = objects.advance()? {

@@ -1,32 +1,32 @@
-//! What the nemesis did, as bands over the history.
+//! Converts nemesis actions to bands over the history.
 
 use netsplit_checkers::history::Time;
 
 use super::bad::clipped;
 use crate::edn::{Datum, Form};
 
-/// A stretch of the history in which something was done to the system.
+/// An interval of the history during which a fault was active.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Band {
-    /// What was done.
+    /// Describes the fault.
     pub label: String,
-    /// From when.
+    /// The start time.
     pub from: Time,
-    /// Until when; `None` if it was never undone.
+    /// The end time; `None` if the fault was never reverted.
     pub to: Option<Time>,
 }
 
-/// Collects bands from the rows of the nemesis, of which each deed has one or two.
+/// Builds bands from nemesis rows. Each action has one or two rows.
 #[derive(Debug, Default)]
 pub(super) struct Nemesis {
     bands: Vec<Band>,
-    /// What is not undone yet, with the band.
+    /// Faults that are still active, each with its band.
     open: Vec<(String, usize)>,
-    /// The deed whose second row may come, with its band.
+    /// The action whose second row may follow, with its band.
     under_way: Option<(String, Option<usize>)>,
 }
 
-/// What a deed is to its subject.
+/// The effect of an action on its subject.
 enum Part {
     Opens(String),
     Closes(String),
@@ -34,7 +34,7 @@ enum Part {
 }
 
 impl Nemesis {
-    /// A row: its deed, its value, and when.
+    /// Processes a row, given its action, value and time.
     pub(super) fn row(&mut self, deed: &str, value: &Datum, time: Time) {
         match self.under_way.take() {
             Some((first, band)) if first == deed => self.ended(band, value, time),
@@ -45,7 +45,7 @@ impl Nemesis {
         }
     }
 
-    /// All of them, in the order in which they began.
+    /// All bands, ordered by start.
     pub(super) fn bands(self) -> Vec<Band> {
         self.bands
     }
@@ -66,7 +66,7 @@ impl Nemesis {
         }
     }
 
-    /// Which of the open deeds is undone: the one with this very value, else the latest.
+    /// Finds the active fault to end: the one with exactly this value, or else the latest.
     fn opened(&self, subject: &str, value: &Datum) -> Option<usize> {
         let exact = label(subject, value);
         let same =
@@ -74,7 +74,7 @@ impl Nemesis {
         same.or_else(|| self.open.iter().rposition(|(open, _)| open == subject))
     }
 
-    /// The second row of a deed tells what came of it, and when it was over.
+    /// An action's second row gives its result and its end time.
     fn ended(&mut self, band: Option<usize>, value: &Datum, time: Time) {
         let Some(band) = band.map(|band| &mut self.bands[band]) else { return };
         match band.to {
@@ -101,7 +101,7 @@ impl Nemesis {
         }
         let is_killed = self.open.iter().any(|(open, _)| open == "kill");
         match deed {
-            // Starting processes again, or the nemesis.
+            // `start` either restarts killed processes or starts the nemesis.
             "start" if is_killed => Part::Closes("kill".to_owned()),
             "start" => Part::Opens("nemesis".to_owned()),
             "stop" | "heal" => Part::Closes("nemesis".to_owned()),
@@ -112,7 +112,7 @@ impl Nemesis {
     }
 }
 
-/// How many characters of a value a label shows.
+/// Maximum number of characters of a value shown in a label.
 const LABEL: usize = 200;
 
 fn label(subject: &str, value: &Datum) -> String {

@@ -1,4 +1,4 @@
-//! From rows to operations: each invocation finds its completion.
+//! Builds operations from rows by matching each invocation with its completion.
 
 use std::collections::BTreeMap;
 
@@ -11,18 +11,18 @@ use super::keyed::Keying;
 use super::{Lines, Names};
 use crate::edn::{Datum, Form};
 
-/// Operations that are being put together.
+/// The operations assembled so far.
 #[derive(Debug)]
 pub(super) struct Pairing<'a> {
     keying: Keying,
     keys: BTreeMap<String, Key>,
     processes: BTreeMap<i64, Known<'a>>,
-    /// Those that were used, each once.
+    /// The functions used, without duplicates.
     pub(super) functions: Vec<Function>,
     pub(super) operations: Vec<Operation>,
     pub(super) lines: Vec<Lines>,
     pub(super) names: Names,
-    /// How many completions named another value than their invocations.
+    /// Number of completions whose value differs from their invocation's.
     pub(super) completed_otherwise: usize,
 }
 
@@ -49,7 +49,7 @@ impl<'a> Pairing<'a> {
         }
     }
 
-    /// A row of a client.
+    /// Processes a client row.
     pub(super) fn row(
         &mut self,
         half: &'a Half,
@@ -79,7 +79,7 @@ impl<'a> Pairing<'a> {
         Ok(())
     }
 
-    /// A process that may invoke.
+    /// Looks up a process and checks that it may invoke an operation.
     fn free(&mut self, number: i64) -> Result<Process, Reason> {
         let Some(known) = self.processes.get(&number) else {
             self.names.processes.push(number.to_string());
@@ -101,7 +101,7 @@ impl<'a> Pairing<'a> {
             (Some((_, Outcome::Info)), Some(line)) => {
                 return Err(Reason::Reappears { process: number, line });
             }
-            // What a client says without being asked, as Jepsen allows.
+            // An unsolicited `:info` row, which Jepsen allows.
             (Some(_), _) if half.kind == Kind::Info => return Ok(()),
             (Some(_), _) => return Err(Reason::NotInvoked(number)),
             (None, _) => {}
@@ -140,12 +140,12 @@ impl<'a> Pairing<'a> {
 }
 
 impl Known<'_> {
-    /// What was done, if the completion says so, and what it says was returned.
+    /// Returns the executed request, if the completion states one, and the returned value.
     fn completed(&self, keying: Keying, half: &Half) -> Result<(Option<Request>, Option<Value>), Reason> {
         let (invoked_key, _) = keying.invoked(self.invoked)?;
         let (key, mut value) = keying.completed(half);
         if let (Some(key), Some(invoked)) = (key, invoked_key)
-            // Comparing texts leaves out where they stand.
+            // Comparing the printed forms ignores source positions.
             && key.to_string() != invoked.to_string()
         {
             if self.function.returns() {

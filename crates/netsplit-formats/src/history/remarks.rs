@@ -1,11 +1,11 @@
-//! What a reader should know of how a history was read.
+//! Remarks for the user about how a history was parsed.
 
 use netsplit_words::say;
 
 use super::Found;
 
 impl Found {
-    /// Whole sentences; none if there is nothing to say.
+    /// The remarks as complete sentences; empty if there are none.
     pub fn remarks(&self) -> Vec<String> {
         let (lines, operations) = (self.other_lines, self.completed_otherwise);
         let passed_over = (lines > 0).then(|| {

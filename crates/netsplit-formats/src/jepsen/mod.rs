@@ -1,7 +1,7 @@
-//! A client history as Jepsen and Knossos read it: one EDN map a line, in the order of time.
+//! Exports a client history for Jepsen and Knossos: one EDN map per line, in time order.
 //!
-//! Keys stand in front of the values if there is more than one. EDN has no form for the tuples of
-//! `jepsen.independent`, so the file says how it is to be read.
+//! If there is more than one key, each value is preceded by its key. EDN cannot represent the tuples of
+//! `jepsen.independent`, so the file includes instructions for loading it.
 
 mod nothing;
 mod order;
@@ -17,13 +17,13 @@ use crate::history::ExportHistory;
 use nothing::Nothing;
 use order::{Moment, What};
 
-/// What whoever opens a file has to know.
+/// The header comment of an exported file.
 const ABOUT: &str = "\
 ; Client history for Jepsen and Knossos, whose models begin with nil: a read that found nothing says nil, with
 ; :absent true beside it. If something had been there before, it says :absent, which no model accepts.
 ";
 
-/// The same of values with keys.
+/// The additional header for histories with keys.
 const ABOUT_KEYS: &str = "\
 ; Values are [key value]. jepsen.independent sees keys only in its own tuples, so read this file like this:
 ;   (defn tupled [op] (cond-> op (vector? (:value op)) (update :value #(apply jepsen.independent/tuple %))))
@@ -48,17 +48,17 @@ fn first_key(told: &ExportHistory<'_>) -> u32 {
     told.history.operations().first().map_or(0, |operation| operation.key.0)
 }
 
-/// Which half of an operation.
+/// An operation's call or its return.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 enum Half {
     Call,
     Return,
 }
 
-/// What every row needs to know.
+/// The context needed to write any row.
 struct Writer<'a> {
     told: &'a ExportHistory<'a>,
-    /// Whether keys stand in front of values.
+    /// Whether values are preceded by their keys.
     keyed: bool,
     nothing: Nothing,
 }
@@ -68,7 +68,7 @@ impl Writer<'_> {
         let (row, count) = match moment.what {
             What::Call(row) => (self.half(row, Half::Call), 1),
             What::Return(row) => (self.half(row, Half::Return), 1),
-            // Jepsen's nemesis has a row when it begins a deed and one when it is done.
+            // Jepsen's nemesis logs one row when an action starts and one when it completes.
             What::Begins(band) => (nemesis("start", &self.told.bands[band].label), 2),
             What::Ends(band) => (nemesis("stop", &self.told.bands[band].label), 2),
         };
@@ -121,7 +121,7 @@ fn function(request: &Request, is_store: bool) -> &'static str {
     }
 }
 
-/// What was asked with, or what came back.
+/// The operation's argument or result.
 fn value(operation: &Operation, outcome: Option<&Outcome>, model: Model) -> String {
     match (&operation.request, outcome) {
         (Request::Read | Request::Dequeue, Some(Outcome::Ok(Some(seen)))) => stored(seen, model),
@@ -142,7 +142,7 @@ fn stored(value: &Value, model: Model) -> String {
         Value::Text(text) => quoted(text),
         Value::Many(numbers) => {
             let numbers: Vec<String> = numbers.iter().map(i64::to_string).collect();
-            // Knossos compares what a set holds with a set.
+            // Knossos compares a set's contents with an EDN set.
             let open = if model == Model::Set { "#{" } else { "[" };
             let close = if model == Model::Set { "}" } else { "]" };
             format!("{open}{}{close}", numbers.join(" "))
@@ -150,7 +150,7 @@ fn stored(value: &Value, model: Model) -> String {
     }
 }
 
-/// The name of a key: a number or a keyword as it is, anything else as a text.
+/// Formats a key's name: a number or a keyword verbatim, anything else as a string.
 fn name(name: &str) -> String {
     let bare = name.strip_prefix(':').unwrap_or(name);
     let is_plain = bare.chars().all(|next| next.is_ascii_alphanumeric() || next == '-') && !bare.is_empty();
@@ -160,7 +160,7 @@ fn name(name: &str) -> String {
     }
 }
 
-/// The label `wall: n1 | n2` is the deed `start-wall` with the value "n1 | n2".
+/// The label `wall: n1 | n2` becomes the action `start-wall` with the value "n1 | n2".
 fn nemesis(verb: &str, label: &str) -> String {
     let (subject, value) = match label.split_once(": ") {
         Some((subject, value)) => (subject, quoted(value)),

@@ -1,7 +1,8 @@
-//! How a read that found nothing is written, so that Jepsen judges it as we do.
+//! Encodes reads that found no value, so that Jepsen reaches the same verdict as Netsplit.
 //!
-//! To a register of Jepsen's, nil is the value it begins with, and a read of nil is one whose value is not known:
-//! always legal. That is right as long as nothing can have been there, since such reads can all come first.
+//! In Jepsen's register model, nil is the initial value, and a read of nil has an unknown value and is always
+//! legal. That is correct as long as the key cannot have had a value yet, because all such reads can be
+//! ordered first.
 
 use std::collections::BTreeSet;
 
@@ -11,7 +12,7 @@ use netsplit_checkers::model::Model;
 use super::order::{Moment, What};
 use crate::history::ExportHistory;
 
-/// The operations that began after their key held something.
+/// The operations that started after their key had a value.
 pub(super) struct Nothing {
     late: BTreeSet<Row>,
 }
@@ -19,7 +20,7 @@ pub(super) struct Nothing {
 impl Nothing {
     pub(super) fn of(told: &ExportHistory<'_>, moments: &[Moment]) -> Self {
         let operations = told.history.operations();
-        // Where nothing was written back, finding it may be right again.
+        // If a key was reset to absent, a read may legally find no value again.
         let emptied: BTreeSet<Key> =
             operations.iter().filter(|it| stores(it) == Some(&Value::Absent)).map(|it| it.key).collect();
         let (mut filled, mut late) = (BTreeSet::new(), BTreeSet::new());
@@ -37,7 +38,7 @@ impl Nothing {
         Self { late }
     }
 
-    /// The value of such a read, and the field that tells our own reader that nothing was found.
+    /// The value to write for such a read, and the field that tells Netsplit's parser that no value was found.
     pub(super) fn written(&self, row: Row, model: Model) -> (String, &'static str) {
         const MARK: &str = ", :absent true";
         let (value, mark) = match model {
@@ -51,7 +52,7 @@ impl Nothing {
     }
 }
 
-/// What an operation leaves behind, if it happened.
+/// The value that an operation stores if it takes effect.
 fn stores(operation: &Operation) -> Option<&Value> {
     match &operation.request {
         Request::Write(value) | Request::Cas { new: value, .. } => Some(value),
@@ -59,7 +60,7 @@ fn stores(operation: &Operation) -> Option<&Value> {
     }
 }
 
-/// Whether its answer proves that something was there.
+/// Returns whether the operation's response proves that the key had a value.
 fn shows_something(operation: &Operation) -> bool {
     let Some((_, Outcome::Ok(seen))) = &operation.returned else { return false };
     seen.as_ref().or(stores(operation)).is_some_and(|value| *value != Value::Absent)

@@ -1,4 +1,4 @@
-//! In which order the halves of operations are written.
+//! The order in which calls and returns are written.
 
 use std::collections::BTreeMap;
 
@@ -6,17 +6,18 @@ use netsplit_checkers::history::{Process, Row, Time};
 
 use crate::history::ExportHistory;
 
-/// Something that is written in a row of its own.
+/// An event that is written as its own row.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(super) struct Moment {
     pub(super) time: Time,
-    /// What comes first at one time. Intervals are closed, so what ends when another begins is concurrent with it:
-    /// calls come first and returns last, but for processes that end one operation and begin the next.
+    /// Orders events with the same time. Intervals are closed, so an operation that ends when another starts
+    /// is concurrent with it: calls come first and returns last, except where a process ends one operation
+    /// and starts the next.
     level: u32,
     pub(super) what: What,
 }
 
-/// What is written.
+/// The kind of event.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(super) enum What {
     Begins(usize),
@@ -25,15 +26,15 @@ pub(super) enum What {
     Ends(usize),
 }
 
-/// Where a return stands that its process lets nothing follow at that time.
+/// The level of a return that is its process's last event at that time.
 const LAST: u32 = u32::MAX - 1;
 
-/// Everything in the order of time.
+/// All events in time order.
 ///
-/// If two processes each end an operation and begin the next at one time, no order of rows keeps all four
-/// concurrent that are. Then some of them follow one another in the file.
+/// If two processes each end an operation and start the next at the same time, no row order preserves all
+/// concurrency among the four operations. Some of them then appear sequential in the file.
 pub(super) fn moments(told: &ExportHistory<'_>) -> Vec<Moment> {
-    // The last half of each process, and its step among those at the same time.
+    // The latest call or return of each process, and its rank among those with the same time.
     let mut latest: BTreeMap<Process, (usize, u32)> = BTreeMap::new();
     let mut moments: Vec<Moment> = Vec::new();
     for (row, operation) in told.history.operations().iter().enumerate() {

@@ -1,4 +1,4 @@
-//! What came of every message, and whether its arrow may stand where it arrived.
+//! The outcome of each message, and whether its arrow can be drawn at its arrival.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -8,25 +8,25 @@ use netsplit_sim::run::{Run, Stopped};
 
 use crate::walk::{Walk, place};
 
-/// What came of a message, as far as the cursor knows.
+/// The outcome of a message as of the cursor.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Ending {
-    /// It arrived with this event; nobody may have been there.
+    /// Arrived at this step, possibly at a node that was down.
     Arrived(Step),
-    /// It never will, as was decided when it was sent.
+    /// Lost, as decided when it was sent.
     LostAtOnce(Loss),
-    /// It never will, because of something done while it was under way.
+    /// Lost because of an intervention while it was in flight.
     LostLater,
-    /// It is on its way still.
+    /// Still in flight.
     UnderWay,
 }
 
-/// The endings of all messages behind a cursor.
+/// The outcomes of all messages sent up to the cursor.
 #[derive(Default)]
 pub(super) struct Endings {
     arrived: BTreeMap<MessageId, Step>,
     under_way: BTreeSet<MessageId>,
-    /// The steps at which a participant sent, received or did something worth reading.
+    /// The steps at which each participant sent, received or did something notable.
     busy: BTreeMap<NodeId, BTreeSet<Step>>,
 }
 
@@ -64,7 +64,7 @@ impl Endings {
         }
     }
 
-    /// Whether the sender did something else between sending it and its arrival.
+    /// Returns whether the sender did something else between sending the message and its arrival.
     pub(super) fn crosses(&self, sent_by: Step, id: MessageId, arrived: Step) -> bool {
         let between = Step(sent_by.0 + 1)..arrived;
         let busy = self.busy.get(&id.link.from);

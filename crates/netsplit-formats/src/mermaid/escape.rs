@@ -1,6 +1,6 @@
-//! Texts that Mermaid takes for texts.
+//! Escapes text so that Mermaid treats it literally.
 
-/// `#` and `;` mean something in a diagram, and so does the word `end`, which breaks it.
+/// Escapes `#` and `;`, which have special meanings in a diagram, and the word `end`, which breaks it.
 pub(super) fn escape(text: &str) -> String {
     let words: Vec<String> = text.split_whitespace().map(quote_end).collect();
     let mut escaped = String::new();
@@ -14,7 +14,7 @@ pub(super) fn escape(text: &str) -> String {
     escaped
 }
 
-/// Quotes the word, and leaves what stands around it: `end.` becomes `"end".`
+/// Quotes the word but not the punctuation around it: `end.` becomes `"end".`
 fn quote_end(word: &str) -> String {
     let bare = word.trim_matches(|letter: char| !letter.is_alphanumeric());
     if bare.eq_ignore_ascii_case("end") {

@@ -1,4 +1,4 @@
-//! Leaving out as much as it takes for Mermaid to draw the rest.
+//! Omits as many events as needed to fit Mermaid's size limit.
 
 use std::cmp::Reverse;
 use std::ops::Range;
@@ -9,23 +9,23 @@ use netsplit_words::say;
 use super::CHARACTERS;
 use super::rows::EventRows;
 
-/// The background while a wall stands: light enough for text in either theme of Mermaid.
+/// The background while a wall is active, light enough for text in both Mermaid themes.
 const WALL: &str = "rect rgba(200, 80, 60, 0.15)";
-/// More than a note about what is left out needs, with a wall that opens and closes around it.
+/// Upper bound on the length of an omission note, including a wall rectangle that opens and closes around it.
 const NOTE: usize = 200;
 
-/// What a diagram does not show.
+/// The parts omitted from a diagram.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct LeftOut {
-    /// Stretches in which nothing but routine happened.
+    /// Number of omitted stretches that contain only routine events.
     pub quiet_stretches: usize,
-    /// Where it begins, if not at the boot.
+    /// The diagram's start time, if later than the boot.
     pub begins: Option<SimTime>,
 }
 
 impl LeftOut {
-    /// In a sentence, if anything is left out.
+    /// Describes the omissions in one sentence; `None` if there are none.
     pub fn sentence(&self) -> Option<String> {
         let count = self.quiet_stretches;
         match self.begins {
@@ -42,7 +42,7 @@ impl LeftOut {
     }
 }
 
-/// The rows of a diagram that Mermaid draws; `note` makes one over all participants.
+/// Returns diagram rows that fit Mermaid's limit. `note` builds a note that spans all participants.
 pub(super) fn fit(
     head: Vec<String>,
     events: Vec<EventRows>,
@@ -80,20 +80,20 @@ pub(super) fn fit(
     (diagram.rows, left_out)
 }
 
-/// A row with its indent and its end, as JavaScript counts characters.
+/// The length of a row, including indentation and line break, as JavaScript counts characters.
 fn length(row: &str) -> usize {
     row.encode_utf16().count() + 3
 }
 
 impl EventRows {
-    /// With the rectangle that it may open and close.
+    /// The length of the rows, including any rectangle that the event opens and closes.
     fn length(&self) -> usize {
         let wall = if self.wall_before == self.wall_after { 0 } else { length(WALL) + length("end") };
         self.rows.iter().map(|row| length(row)).sum::<usize>() + wall
     }
 }
 
-/// The longest quiet stretches, as many as it takes, in the order of time.
+/// Selects the longest quiet stretches, as many as needed, and returns them in time order.
 fn quiet_to_leave_out(events: &[EventRows], lengths: &[usize], room: usize) -> Vec<Range<usize>> {
     let length = |stretch: &Range<usize>| lengths[stretch.clone()].iter().sum::<usize>();
     let mut stretches: Vec<Range<usize>> = Vec::new();
@@ -117,7 +117,7 @@ fn quiet_to_leave_out(events: &[EventRows], lengths: &[usize], room: usize) -> V
     chosen
 }
 
-/// From which event on the rest fits.
+/// The first event from which the rest of the diagram fits.
 fn first_that_fits(quiet: &[Range<usize>], lengths: &[usize], room: usize) -> usize {
     let mut left = room;
     let mut first = lengths.len();
@@ -127,7 +127,7 @@ fn first_that_fits(quiet: &[Range<usize>], lengths: &[usize], room: usize) -> us
             Some(stretch) => (stretch.start, NOTE),
             None => (first - 1, lengths[first - 1]),
         };
-        // A diagram that begins later says so.
+        // A diagram that starts late needs a note that says so.
         let needed = if next == 0 { length } else { length + NOTE };
         if needed > left {
             break;
@@ -137,7 +137,7 @@ fn first_that_fits(quiet: &[Range<usize>], lengths: &[usize], room: usize) -> us
     first
 }
 
-/// Rows, and whether a rectangle is open.
+/// The rows so far, and whether a rectangle is open.
 struct Drawing {
     rows: Vec<String>,
     walled: bool,

@@ -1,11 +1,11 @@
-//! A sequence diagram as Mermaid draws it: an arrow a message, notes for what is worth reading, a rectangle
-//! while a wall stands.
+//! Exports a Mermaid sequence diagram: one arrow per message, notes for notable events, and a rectangle while
+//! a wall is active.
 //!
-//! Mermaid cannot slant an arrow, so one stands where its message arrives. If its sender did something else
-//! meanwhile, the arrow would claim that it was sent after that: then a note says where it was sent.
+//! Mermaid cannot slant arrows, so each is drawn where its message arrives. If the sender did something else
+//! in the meantime, the arrow would imply the wrong order, so a note marks where the message was sent.
 //!
-//! Mermaid refuses a text that is longer than [`CHARACTERS`], so quiet stretches are left out of one that would be,
-//! and if that is not enough it begins later.
+//! Mermaid rejects input longer than [`CHARACTERS`]. A longer diagram omits quiet stretches and, if that is
+//! not enough, starts later.
 
 mod endings;
 mod escape;
@@ -24,25 +24,25 @@ use endings::Endings;
 pub use fitting::LeftOut;
 use rows::{Rows, note_over};
 
-/// The longest text that Mermaid draws, as JavaScript counts characters.
+/// Maximum input length that Mermaid renders, as JavaScript counts characters.
 pub const CHARACTERS: usize = 50_000;
 
-/// A diagram that Mermaid draws.
+/// A diagram that fits Mermaid's size limit.
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct Diagram {
-    /// In Mermaid's language.
+    /// The Mermaid source.
     pub text: String,
-    /// What it does not show, since it would be too long.
+    /// The parts omitted to fit the limit.
     pub left_out: LeftOut,
 }
 
-/// Draws what lies behind the cursor, in English, whatever the reader speaks: files go to other people.
+/// Draws the run up to the cursor. The output is always in English, because files are shared with other people.
 pub fn draw(run: &dyn Run, tell: Tell) -> Result<Diagram, Stopped> {
     in_english(|| drawn(run, tell))
 }
 
-/// Writes the text of the diagram.
+/// Writes the diagram's source.
 pub fn write(run: &dyn Run, tell: Tell, out: &mut dyn Write) -> Result<(), ExportError> {
     Ok(out.write_all(draw(run, tell)?.text.as_bytes())?)
 }
@@ -63,7 +63,7 @@ fn drawn(run: &dyn Run, tell: Tell) -> Result<Diagram, Stopped> {
     Ok(Diagram { text, left_out })
 }
 
-/// From the first participant to the last, as a note stands over all of them.
+/// The range from the first participant to the last, for a note that spans all of them.
 fn over_all(run: &dyn Run) -> String {
     let everyone: Vec<NodeId> = run.topology().everyone().collect();
     format!("{},{}", everyone[0], everyone[everyone.len() - 1])

@@ -1,4 +1,4 @@
-//! The rows of each event.
+//! Converts each event to diagram rows.
 
 use netsplit_sim::describe::Weight;
 use netsplit_sim::event::{Arrival, Event, EventKind, Fate, Loss, Sent};
@@ -16,15 +16,15 @@ use crate::walk::{Walk, place};
 pub(super) struct EventRows {
     pub(super) time: SimTime,
     pub(super) rows: Vec<String>,
-    /// Whether nothing but routine happened.
+    /// Whether the event is purely routine.
     pub(super) is_quiet: bool,
-    /// Whether a wall stood right before.
+    /// Whether a wall was active immediately before the event.
     pub(super) wall_before: bool,
-    /// Whether one stands right after.
+    /// Whether a wall is active immediately after the event.
     pub(super) wall_after: bool,
 }
 
-/// Writes rows, and remembers whether a wall stands.
+/// Builds rows and tracks whether a wall is active.
 pub(super) struct Rows<'a> {
     endings: &'a Endings,
     tell: Tell,
@@ -68,7 +68,7 @@ impl<'a> Rows<'a> {
         })
     }
 
-    /// Interventions, broken properties and what the protocol finds worth reading.
+    /// A note for an intervention, a property violation or an event that the protocol marks as notable.
     fn note(&self, run: &dyn Run, event: &Event) -> Option<String> {
         let rules = run.notes(event.step).iter();
         let mut rules = rules.filter_map(|note| run.about().rules.get(usize::from(note.rule)));
@@ -102,7 +102,7 @@ impl<'a> Rows<'a> {
     }
 }
 
-/// Messages that an intervention lost, in the rows where it did.
+/// Rows for the in-flight messages that this event's intervention dropped.
 fn lost_under_way(walk: &Walk, event: &Event) -> Vec<String> {
     let mut rows = Vec::new();
     for message in walk.run().changed(event.step) {

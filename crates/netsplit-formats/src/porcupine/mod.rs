@@ -1,8 +1,8 @@
-//! A client history as Porcupine's visualisation takes it: a partition a key, with the order that explains
-//! most of it, and what was done to the system as annotations.
+//! Exports a client history for Porcupine's visualisation: one partition per key, with the order that
+//! explains the most operations, and faults as annotations.
 //!
-//! The visualisation draws times as places, so they are written as ranks. It puts descriptions of states into
-//! its page as they are, so they are escaped for HTML.
+//! The visualisation uses times as coordinates, so they are written as ranks. It inserts state descriptions
+//! into its page verbatim, so they are HTML-escaped.
 
 mod page;
 mod partition;
@@ -20,7 +20,7 @@ pub use page::write_page;
 use partition::Partition;
 use times::Times;
 
-/// Writes a history with an order that a verdict of linearizability named.
+/// Writes a history with the order from a linearizability verdict.
 pub fn write(told: &ExportHistory<'_>, order: &Order, out: &mut dyn Write) -> io::Result<()> {
     let times = Times::of(told);
     let partitions: Vec<String> =
@@ -35,7 +35,7 @@ fn partitions(told: &ExportHistory<'_>, order: &Order) -> BTreeMap<Key, Partitio
     let operations = told.history.operations();
     let mut keys: BTreeMap<Key, Partition> = BTreeMap::new();
     for (row, operation) in operations.iter().enumerate() {
-        // What did not happen is no part of what has to be explained.
+        // Failed operations had no effect and need no explanation.
         if !matches!(operation.returned, Some((_, Outcome::Fail))) {
             keys.entry(operation.key).or_default().rows.push(row);
         }
@@ -48,7 +48,7 @@ fn partitions(told: &ExportHistory<'_>, order: &Order) -> BTreeMap<Key, Partitio
     keys
 }
 
-/// A few words for a small box.
+/// A short label for an operation's box.
 fn described(operation: &Operation) -> String {
     let asked = match &operation.request {
         Request::Read => "read".to_owned(),
@@ -81,7 +81,7 @@ fn shown(value: &Value) -> String {
     }
 }
 
-/// What was done to the system, in a row of its own for each thing that was.
+/// The annotation for a fault. Each fault gets its own row.
 fn annotation(band: &Band, times: &Times) -> String {
     let subject = band.label.split(": ").next().unwrap_or_default();
     Line::new()
@@ -101,7 +101,7 @@ fn array(items: &[String]) -> String {
     format!("[{}]", items.join(","))
 }
 
-/// A text as HTML shows it.
+/// Escapes `text` for HTML.
 fn escaped(text: &str) -> String {
     text.replace('&', "&amp;").replace('<', "&lt;").replace('>', "&gt;")
 }

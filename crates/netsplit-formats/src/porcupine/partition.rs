@@ -13,9 +13,9 @@ use crate::line::Line;
 /// The operations on one key.
 #[derive(Debug, Default)]
 pub(super) struct Partition {
-    /// Those that may have happened, ascending.
+    /// The operations that may have taken effect, in ascending order.
     pub(super) rows: Vec<Row>,
-    /// Those that an order explains, in that order.
+    /// The operations that an order explains, in that order.
     pub(super) order: Vec<Row>,
 }
 
@@ -28,7 +28,7 @@ impl Partition {
             Line::new().number("Index", *index as u64).text("StateDescription", state).end()
         };
         let partial: Vec<String> = steps.iter().map(step).collect();
-        // An order without a single operation is one that cannot be drawn.
+        // An empty order cannot be drawn.
         let partials = if partial.is_empty() { Vec::new() } else { vec![array(&partial)] };
         Line::new()
             .json("History", &array(&history))
@@ -37,8 +37,8 @@ impl Partition {
             .end()
     }
 
-    /// Each operation of the order, with the state that it led to. If the order explains all that was answered,
-    /// what may yet happen follows, where it can.
+    /// Each operation in the order, with the resulting state. If the order explains all completed operations,
+    /// the open ones follow where they are legal.
     pub(super) fn steps(&self, told: &ExportHistory<'_>) -> Vec<(usize, String)> {
         let explained: BTreeSet<Row> = self.order.iter().copied().collect();
         let rest = || self.rows.iter().filter(|row| !explained.contains(row));
@@ -68,7 +68,7 @@ pub(super) fn is_open(told: &ExportHistory<'_>, row: Row) -> bool {
 fn element(told: &ExportHistory<'_>, times: &Times, row: Row) -> String {
     let operation = &told.history.operations()[row];
     let end = operation.returned.as_ref().map(|(time, _)| *time);
-    // What has an unknown outcome may take effect at any later time.
+    // An operation with an unknown outcome may take effect at any later time.
     let closed = end.filter(|_| !is_open(told, row));
     Line::new()
         .number("ClientId", u64::from(operation.process.0))

@@ -1,4 +1,4 @@
-//! Times as ranks, far enough apart for the visualisation to move one a little.
+//! Converts times to ranks, spaced so that the visualisation can shift them slightly.
 
 use netsplit_checkers::history::Time;
 
@@ -7,7 +7,7 @@ use crate::history::ExportHistory;
 /// The distance that the visualisation expects between two times.
 const APART: u64 = 100;
 
-/// All times of a history in order, each once.
+/// All times in a history, sorted and deduplicated.
 pub(super) struct Times(Vec<Time>);
 
 impl Times {
@@ -27,7 +27,7 @@ impl Times {
         self.0.partition_point(|known| *known < time) as u64 * APART
     }
 
-    /// When everything else is over.
+    /// A rank after all other times.
     pub(super) fn after_all(&self) -> u64 {
         self.0.len() as u64 * APART
     }

@@ -1,18 +1,18 @@
-//! Where a replay leaves a recorded trace.
+//! Finds where a replay diverges from a recorded trace.
 
 use std::fmt;
 
 use netsplit_sim::id::Step;
 use serde_json::Value;
 
-/// The first place in which two runs that should be one differ.
+/// The first difference between two runs that should be identical.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Difference {
-    /// The event; of the whole run if it is none of them.
+    /// The step of the event; `None` if the difference concerns the run as a whole.
     pub step: Option<Step>,
     /// The field, such as `time` or `changed[0].is`.
     pub field: String,
-    /// Its value in the trace, as JSON; `nothing` if it is not there.
+    /// Its value in the trace, as JSON; `nothing` if it is missing.
     pub recorded: String,
     /// Its value in the replay.
     pub replayed: String,
@@ -28,10 +28,10 @@ impl fmt::Display for Difference {
     }
 }
 
-/// What is told, not what happened: another version may use other words for the same run.
+/// Descriptive fields. Another version may word them differently for the same run.
 const WORDS: [&str; 2] = ["sentence", "sections"];
 
-/// The other fields, those first that say the most about where two runs part.
+/// The other fields, starting with those that best show where two runs diverge.
 const FACTS: [&str; 17] = [
     "step",
     "time",
@@ -52,7 +52,7 @@ const FACTS: [&str; 17] = [
     "violated",
 ];
 
-/// The first field in which an event differs, words aside.
+/// The first field in which an event differs, ignoring descriptive fields.
 pub(super) fn in_what_happened(step: Step, recorded: &Value, replayed: &Value) -> Option<Difference> {
     let known = |name: &str| FACTS.contains(&name) || WORDS.contains(&name);
     let added =
@@ -61,7 +61,7 @@ pub(super) fn in_what_happened(step: Step, recorded: &Value, replayed: &Value) -
     first(step, &[&FACTS[..], &added].concat(), recorded, replayed)
 }
 
-/// The first of the words in which an event differs.
+/// The first descriptive field in which an event differs.
 pub(super) fn in_words(step: Step, recorded: &Value, replayed: &Value) -> Option<Difference> {
     first(step, &WORDS, recorded, replayed)
 }
@@ -73,7 +73,7 @@ fn first(step: Step, names: &[&str], recorded: &Value, replayed: &Value) -> Opti
     })
 }
 
-/// The first part in which two values differ: its path, and what both have there.
+/// The first nested difference between two values: its path and both values at that path.
 fn deepest(path: &str, one: Option<&Value>, other: Option<&Value>) -> Option<(String, String, String)> {
     if one == other {
         return None;

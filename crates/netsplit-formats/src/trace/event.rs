@@ -1,4 +1,4 @@
-//! One event as a line.
+//! Serialises one event as a line.
 
 use netsplit_sim::event::{Arrival, Event, EventKind, Fate, Loss, Sent};
 use netsplit_sim::history::{Function, Operation, Value};
@@ -9,7 +9,7 @@ use crate::Tell;
 use crate::line::{Line, quoted};
 use crate::walk::place;
 
-/// The line of the event that the run has just reached; `changed` are the fields it changed, as JSON.
+/// The line for the event that the run has just reached. `changed` holds the fields that it changed, as JSON.
 pub(super) fn line(run: &dyn Run, event: &Event, changed: &[String], tell: Tell) -> String {
     let line = Line::new().number("step", event.step.0).number("time", event.time.0);
     let line = place(run, event)
@@ -67,7 +67,7 @@ fn arrival_name(arrival: Arrival) -> &'static str {
     }
 }
 
-/// A protocol names the timers of its servers; those of clients have numbers.
+/// Server timers are named by the protocol; client timers are numbered.
 fn timer_name(run: &dyn Run, node: NodeId, timer: TimerName) -> String {
     let described = run.about().timers.get(usize::from(timer.0)).filter(|_| !node.is_client());
     described.map_or_else(|| format!("timer {}", timer.0), |kind| kind.name.to_owned())

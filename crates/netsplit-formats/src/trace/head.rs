@@ -1,4 +1,4 @@
-//! The first line: the run itself, how far it was recorded, and its digest there.
+//! The header line: the run itself, how far it was recorded, and its digest at that point.
 
 use netsplit_scenarios::run_record::RunRecord;
 use netsplit_sim::run::Run;
@@ -7,7 +7,7 @@ use serde_json::Value;
 use super::VERSION;
 use crate::line::Line;
 
-/// The line for what lies behind the cursor.
+/// The header line for the run up to the cursor.
 pub(super) fn line(record: &RunRecord, run: &dyn Run) -> String {
     Line::new()
         .number("trace", VERSION)
@@ -18,7 +18,7 @@ pub(super) fn line(record: &RunRecord, run: &dyn Run) -> String {
         .end()
 }
 
-/// A document is laid out for people; here it takes one line.
+/// Compacts a pretty-printed document to one line.
 fn in_one_line(document: &str) -> String {
     let value: Value = serde_json::from_str(document).expect("a document is JSON");
     value.to_string()

@@ -1,7 +1,7 @@
-//! A run as JSON lines: first the run itself, then one event a line. [`write()`] writes it, [`replay()`] runs
-//! the recorded run again and compares.
+//! A run as JSON lines: first the run itself, then one event per line. [`write()`] writes a trace;
+//! [`replay()`] reruns the recorded run and compares the results.
 //!
-//! The file `trace.schema.json` of this crate documents the lines.
+//! This crate's `trace.schema.json` documents the lines.
 
 mod difference;
 mod event;
@@ -19,5 +19,5 @@ pub use write::write;
 /// The JSON Schema of the lines.
 pub const SCHEMA: &str = include_str!("../../trace.schema.json");
 
-/// The version of the lines. The document inside of the first has its own.
+/// The version of the trace format. The document in the first line has its own version.
 pub const VERSION: u64 = 1;

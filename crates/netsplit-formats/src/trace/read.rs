@@ -1,4 +1,4 @@
-//! Reading a trace back: the run in its first line, the events as they were recorded.
+//! Reads a trace: the run in its first line, then the recorded events.
 
 use std::io::{self, BufRead};
 
@@ -13,37 +13,37 @@ use thiserror::Error;
 
 use super::VERSION;
 
-/// Why a trace cannot be read, or not be replayed.
+/// Why a trace cannot be read or replayed.
 #[derive(Debug, Error)]
 pub enum TraceError {
     /// The file cannot be read.
     #[error("it cannot be read: {0}")]
     Io(#[from] io::Error),
-    /// A line is not what stands in a trace.
+    /// A line is not a valid trace line.
     #[error("line {line}: {problem}")]
     BadLine {
-        /// From one.
+        /// The line number, from 1.
         line: u64,
-        /// What is wrong with it, and what is allowed.
+        /// Describes the error and what is allowed.
         problem: String,
     },
     /// The run in the first line cannot be opened.
     #[error("line 1: {0}")]
     Document(#[from] OpenError),
-    /// The run cannot go on where the recorded one did.
+    /// The replay stopped earlier than the recorded run.
     #[error(transparent)]
     Stopped(#[from] Stopped),
 }
 
-/// A trace whose first line was read; the events are still to come.
+/// A trace whose first line has been read, but not yet its events.
 pub struct Recorded<R> {
     /// The run.
     pub record: RunRecord,
-    /// How many events it holds.
+    /// Number of recorded events.
     pub steps: Step,
-    /// Where the cursor stood.
+    /// The time of the cursor.
     pub time: SimTime,
-    /// The digest there.
+    /// The digest at the cursor.
     pub digest: Digest,
     lines: io::Lines<R>,
     line: u64,
@@ -79,7 +79,7 @@ pub fn read<R: BufRead>(input: R) -> Result<Recorded<R>, TraceError> {
 }
 
 impl<R: BufRead> Recorded<R> {
-    /// The next line that holds anything, as it stands; `None` at the end.
+    /// The next non-blank line, unparsed; `None` at the end.
     pub(super) fn next_line(&mut self) -> Result<Option<String>, TraceError> {
         for line in self.lines.by_ref() {
             self.line += 1;
@@ -91,7 +91,7 @@ impl<R: BufRead> Recorded<R> {
         Ok(None)
     }
 
-    /// A line of this trace as an object.
+    /// Parses a line of this trace as an object.
     pub(super) fn object(&self, text: &str) -> Result<Value, TraceError> {
         object(text, self.line)
     }

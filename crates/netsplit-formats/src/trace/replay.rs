@@ -1,4 +1,4 @@
-//! Running a recorded run again and comparing, event by event.
+//! Reruns a recorded run and compares it event by event.
 
 use std::io::BufRead;
 
@@ -12,21 +12,21 @@ use super::read::{Recorded, TraceError};
 use super::write::Lines;
 use crate::Tell;
 
-/// What a replay found.
+/// The result of a replay.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Replayed {
-    /// How many events were compared.
+    /// Number of events compared.
     pub events: u64,
-    /// The first difference in what happened; `None` if it is the same run.
+    /// The first difference in behaviour; `None` if the runs are identical.
     pub differs: Option<Difference>,
-    /// The first difference in the words for it, which is none of the run.
+    /// The first difference in wording, which does not make the runs different.
     pub reworded: Option<Difference>,
 }
 
-/// How far a run moves before `goes_on` is asked again.
+/// Maximum number of steps between calls to `goes_on`.
 const SLICE: u32 = 20_000;
 
-/// Runs a recorded run again. `goes_on` is called now and then with the run, to show how far it is.
+/// Reruns a recorded run. Calls `goes_on` periodically with the run, to report progress.
 pub fn replay<R: BufRead>(
     mut recorded: Recorded<R>,
     tell: Tell,
@@ -73,7 +73,7 @@ fn compare<R: BufRead>(
     Ok(())
 }
 
-/// One of the two has no such event.
+/// The difference to report when either the trace or the replay ends before this event.
 fn ended(step: Step, recorded_goes_on: bool) -> Difference {
     let shown = |goes_on| if goes_on { "an event" } else { "the end" }.to_owned();
     Difference {
@@ -84,7 +84,7 @@ fn ended(step: Step, recorded_goes_on: bool) -> Difference {
     }
 }
 
-/// State that no event shows, and the number of events that the first line claims.
+/// Compares state that no event shows, and the event count in the first line.
 fn in_the_whole<R>(recorded: &Recorded<R>, run: &dyn Run) -> Option<Difference> {
     let of_the_whole = |field: &str, recorded: Value, replayed: Value| {
         (recorded != replayed).then(|| Difference {

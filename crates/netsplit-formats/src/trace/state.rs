@@ -1,4 +1,4 @@
-//! What an event changed in what a participant shows.
+//! The changes that an event made to a participant's visible state.
 
 use netsplit_sim::describe::{LogCell, LogPanel, NodeView, Panel, Window};
 use netsplit_sim::id::{NodeId, Step};
@@ -6,10 +6,10 @@ use netsplit_sim::run::{Run, Status};
 
 use crate::line::Line;
 
-/// Entries of a log that a line shows.
+/// Number of log entries that a line shows.
 const TAIL: u64 = 4;
 
-/// What everybody showed after the last event.
+/// The visible state of all participants after the last event.
 pub(super) struct Shown {
     everybody: Vec<(NodeId, Fields)>,
 }
@@ -21,7 +21,7 @@ impl Shown {
         Self { everybody: run.topology().everyone().map(|id| (id, fields(run, id))).collect() }
     }
 
-    /// What this step changed, as JSON objects, and takes it over.
+    /// Returns this step's changes as JSON objects and updates the stored state.
     pub(super) fn follow(&mut self, run: &dyn Run, step: Step) -> Vec<String> {
         let mut changes = Vec::new();
         for (id, was) in self.everybody.iter_mut().filter(|(id, _)| run.changed_at(*id) == step) {
@@ -33,7 +33,7 @@ impl Shown {
     }
 }
 
-/// Fields come and go with a role or a crash: what is not shown is `null`.
+/// Fields appear and disappear with role changes and crashes. A missing field is `null`.
 fn changed(id: NodeId, was: &Fields, is: &Fields) -> Vec<String> {
     let of = |fields: &Fields, name: &str| fields.iter().find(|(known, _)| *known == name).cloned();
     let gone = was.iter().filter(|(name, _)| of(is, name).is_none());
@@ -80,7 +80,7 @@ fn logs(view: &NodeView) -> Fields {
     found.map_or_else(Vec::new, log_fields)
 }
 
-/// A log by its end, so that a line of a long run is as short as one of a short run.
+/// Summarises a log by its tail, so that lines do not grow with the length of the run.
 fn log_fields(log: &LogPanel) -> Fields {
     let entry = |entry: &LogCell| format!("{}:{}@{}", entry.index, entry.label, entry.epoch);
     let tail: Vec<String> = log.entries.iter().map(entry).collect();

@@ -11,7 +11,7 @@ use super::{event, head};
 use crate::walk::Walk;
 use crate::{ExportError, Tell};
 
-/// Writes what lies behind the cursor of `run`, which `record` opens.
+/// Writes `run` up to its cursor. `record` is the record that opens the run.
 pub fn write(record: &RunRecord, run: &dyn Run, tell: Tell, out: &mut dyn Write) -> Result<(), ExportError> {
     writeln!(out, "{}", head::line(record, run))?;
     let mut lines = Lines::behind(run, tell)?;
@@ -21,7 +21,7 @@ pub fn write(record: &RunRecord, run: &dyn Run, tell: Tell, out: &mut dyn Write)
     Ok(())
 }
 
-/// The lines of the events behind a cursor.
+/// Produces the lines for the events up to a cursor.
 pub(super) struct Lines {
     walk: Walk,
     shown: Shown,
@@ -35,8 +35,8 @@ impl Lines {
         Ok(Self { walk, shown, tell })
     }
 
-    /// The next line, without its end; `None` after the last. In English, whatever the reader speaks: traces
-    /// are compared with those of others.
+    /// The next line, without a line break; `None` after the last. Always in English, because traces from
+    /// different users are compared.
     pub(super) fn advance(&mut self) -> Result<Option<String>, Stopped> {
         in_english(|| self.advance_by_one())
     }

@@ -1,4 +1,4 @@
-//! Runs to export, and words for their events.
+//! Runs to export, and descriptions of their events.
 
 use netsplit_scenarios::gallery::{find, gallery};
 use netsplit_scenarios::open::open;
@@ -6,10 +6,10 @@ use netsplit_scenarios::run_record::RunRecord;
 use netsplit_sim::event::Event;
 use netsplit_sim::run::Run;
 
-/// Runs with more events are a seventh of the gallery and two thirds of its events.
+/// Runs with more events than this make up a seventh of the gallery but two thirds of its events.
 const SHORT: u64 = 2_000;
 
-/// The runs of the gallery at their ends, with name and record; the long ones only in the long tier.
+/// The gallery's runs, each run to its end, with name and record. Long runs are included only in the long tier.
 pub fn runs() -> impl Iterator<Item = (&'static str, RunRecord, Box<dyn Run>)> {
     let all = gallery().iter().map(|item| {
         let (record, run) = run(item.path);
@@ -18,7 +18,7 @@ pub fn runs() -> impl Iterator<Item = (&'static str, RunRecord, Box<dyn Run>)> {
     all.filter(|(.., run)| run.step().0 <= SHORT || netsplit_seeds::is_full())
 }
 
-/// One run of the gallery, at its end.
+/// One gallery run, run to its end.
 pub fn run(name: &str) -> (RunRecord, Box<dyn Run>) {
     let record = find(name).expect("it is in the gallery").record().expect("a gallery scenario is valid");
     let mut run = open(&record).expect("a gallery scenario opens");
@@ -26,13 +26,13 @@ pub fn run(name: &str) -> (RunRecord, Box<dyn Run>) {
     (record, run)
 }
 
-/// The protocol's own sentences.
+/// Describes an event with the protocol's own sentences.
 pub fn tell(run: &dyn Run, event: &Event) -> String {
     let notes = run.notes(event.step).iter();
     notes.map(|note| run.about().sentence(note)).collect::<Vec<_>>().join(" ")
 }
 
-/// What an exporter wrote.
+/// Captures an exporter's output.
 pub fn text(write: impl FnOnce(&mut Vec<u8>)) -> String {
     let mut out = Vec::new();
     write(&mut out);

@@ -1,4 +1,4 @@
-//! Sequence diagrams that Mermaid accepts, in which arrows claim no order that was not.
+//! Mermaid accepts the exported diagrams, and their arrows imply no false order.
 
 use netsplit_formats::mermaid::{self, CHARACTERS, Diagram, LeftOut};
 use netsplit_scenarios::open::open;
@@ -12,7 +12,7 @@ fn diagram(run: &dyn netsplit_sim::run::Run) -> String {
     text(|out| mermaid::write(run, tell, out).expect("memory takes a diagram"))
 }
 
-/// What Mermaid's grammar would refuse, if anything.
+/// Why Mermaid's grammar would reject the diagram; `None` if it would not.
 fn refused(diagram: &str) -> Option<String> {
     let mut lines = diagram.lines();
     if lines.next() != Some("sequenceDiagram") {
@@ -62,7 +62,7 @@ fn mermaid_draws_every_story_and_says_what_it_leaves_out() {
         assert_eq!(text.matches(" quiet events are left out").count(), left_out.quiet_stretches, "{name}");
         assert_eq!(text.contains(": this diagram begins at "), left_out.begins.is_some(), "{name}");
         assert_eq!(left_out.sentence().is_some(), left_out != LeftOut::default(), "{name}");
-        // What is left out is worth it.
+        // A shortened diagram still uses more than half of the limit.
         assert!(left_out == LeftOut::default() || length > CHARACTERS / 2, "{name}: {length}");
         shortened += u32::from(left_out != LeftOut::default());
     }

@@ -1,4 +1,4 @@
-//! What is exported keeps the rules of the tools that read it.
+//! Exports follow the rules of the tools that read them.
 
 mod common;
 mod mermaid;

@@ -1,4 +1,4 @@
-//! As much of JSON Schema as the schema of the trace uses; a keyword beyond that is a failure.
+//! A validator for the subset of JSON Schema that the trace schema uses. Any other keyword is a failure.
 
 use std::sync::LazyLock;
 
@@ -8,7 +8,7 @@ static SCHEMA: LazyLock<Value> = LazyLock::new(|| {
     serde_json::from_str(include_str!("../../trace.schema.json")).expect("the schema is JSON")
 });
 
-/// What is wrong with a line of a trace; `None` if nothing is.
+/// Validates a trace line and returns the error, if any.
 pub fn wrong(line: &Value) -> Option<String> {
     problem(&SCHEMA, &SCHEMA, line)
 }

@@ -1,4 +1,4 @@
-//! The rules by which ShiViz accepts a log, judged by a reader that knows nothing of the writer.
+//! Checks ShiViz's rules for logs, using a parser that is independent of the writer.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -32,7 +32,7 @@ fn logged(pair: &[&str]) -> Logged {
     Logged { text: pair[0].to_owned(), host: host.to_owned(), clock }
 }
 
-/// What ShiViz would refuse, if anything.
+/// Why ShiViz would reject the log; `None` if it would not.
 fn refused(log: &[Logged]) -> Option<String> {
     let mut events: BTreeMap<&str, BTreeSet<u64>> = BTreeMap::new();
     for event in log {
@@ -71,7 +71,7 @@ fn a_log_that_shiviz_refuses_is_noticed() {
     assert!(refused(&log).is_some());
 }
 
-/// A receive ticks the receiver and knows all that the sender knew.
+/// A receive increments the receiver's clock and merges the sender's.
 #[test]
 fn a_receive_knows_what_its_sender_knew() {
     let (_, run) = run("raft/minority-leader");

@@ -1,4 +1,4 @@
-//! A trace says what happened, is what its schema says, and replays; a changed one does not.
+//! A trace records what happened, matches its schema and replays. A modified trace does not replay.
 
 use std::io::Cursor;
 
@@ -21,7 +21,7 @@ fn replayed(text: &str) -> Result<Replayed, TraceError> {
     trace::replay(trace::read(Cursor::new(text))?, tell, |_| {})
 }
 
-/// The trace of a short story with one text in it replaced.
+/// The trace of a short scenario with one string replaced.
 fn changed(from: &str, to: &str) -> String {
     let trace = trace_of("raft/first-election");
     assert!(trace.contains(from), "{from} stands in the trace");
@@ -60,7 +60,7 @@ fn an_election_is_told_by_its_cause_its_messages_and_what_it_changed() {
     let field = |name: &str| changed.iter().find(|change| change["field"] == name).expect(name);
     assert_eq!((&field("role")["was"], &field("role")["is"]), (&"follower".into(), &"candidate".into()));
     assert_eq!(field("current_term")["is"], "1");
-    // The vote for itself has to be on the disk before it asks anybody.
+    // The candidate's own vote must be on disk before it requests votes.
     let asking = lines.iter().find(|line| line["cause"] == candidacy["step"]).expect("it asks");
     assert_eq!((&asking["kind"], &asking["node"]), (&"durable".into(), &candidacy["node"]));
     let request = &asking["sent"][0];

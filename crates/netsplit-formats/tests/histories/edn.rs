@@ -1,4 +1,4 @@
-//! EDN is read as Clojure prints it.
+//! The parser reads EDN as Clojure prints it.
 
 use netsplit_formats::edn::reader::Elements;
 use netsplit_formats::edn::{BadEdn, Datum};
@@ -12,7 +12,7 @@ fn all(text: &str) -> Result<Vec<Datum>, BadEdn> {
     Ok(all)
 }
 
-/// What a text holds, printed again.
+/// Parses `text` and compares the printed result.
 fn check(text: &str, printed: &[&str]) {
     let data = all(text).unwrap_or_else(|bad| panic!("{text}: {bad}"));
     assert_eq!(data.iter().map(ToString::to_string).collect::<Vec<_>>(), printed, "{text}");

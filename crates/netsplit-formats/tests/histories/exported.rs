@@ -1,4 +1,4 @@
-//! What is exported for Jepsen is read back as the same history, with the same verdict.
+//! A Jepsen export reads back as the same history, with the same verdict.
 
 use std::collections::BTreeMap;
 
@@ -22,14 +22,14 @@ pub fn read_back(told: &ExportHistory<'_>) -> Imported {
     read(&text).unwrap_or_else(|bad| panic!("{bad} in\n{text}"))
 }
 
-/// The same as Knossos reads it: nil is what a register begins with, a read of nil any read, and `:absent` a value
-/// like others, here one that nobody writes. It knows no field `:absent`.
+/// Reads an export as Knossos does: nil is a register's initial value, a read of nil matches any value, and
+/// `:absent` is an ordinary value, here one that is never written. Knossos ignores the `:absent` field.
 pub fn read_by_knossos(told: &ExportHistory<'_>) -> Imported {
     let text = exported(told).replace(", :absent true", "").replace(":absent", "-987654321");
     read(&text).unwrap_or_else(|bad| panic!("{bad} in\n{text}"))
 }
 
-/// The operations of each process, in its order, with the names of their keys.
+/// The operations of each process, in order, with the names of their keys.
 pub fn by_process(history: &History, names: &Names) -> BTreeMap<String, Vec<(String, Operation)>> {
     let mut all: BTreeMap<String, Vec<(String, Operation)>> = BTreeMap::new();
     let keys = names.keys.len();
@@ -150,7 +150,7 @@ fn at_one_time_calls_come_first_except_after_their_own_return() {
     );
 }
 
-/// Rows in which the write is over before the read begins would make it a stale read.
+/// If the rows ended the write before the read starts, the read would appear stale.
 #[test]
 fn at_one_time_a_return_waits_for_calls_of_others_that_go_on() {
     let found_nothing = |time| Some((time, Outcome::Ok(Some(Value::Absent))));
@@ -186,7 +186,7 @@ fn bands_that_overlap_keep_their_ends() {
 proptest! {
     #![proptest_config(ProptestConfig::with_cases(netsplit_seeds::cases(256)))]
 
-    /// Whatever a text holds, it is written so that it is read back.
+    /// Any string survives a round trip.
     #[test]
     fn any_text_comes_back(text in any::<String>(), key in any::<String>(), numbers in prop::collection::btree_set(any::<i64>(), 0..4)) {
         let request = Request::Write(Value::Text(text.as_str().into()));

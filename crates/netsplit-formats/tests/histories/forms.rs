@@ -1,4 +1,4 @@
-//! Every form that tools write is read into the same operations.
+//! All supported formats parse to the same operations.
 
 use std::sync::Arc;
 
@@ -13,7 +13,7 @@ fn imported(text: &str) -> Imported {
     read(text).unwrap_or_else(|bad| panic!("{bad} in\n{text}"))
 }
 
-/// What was asked and what came of it.
+/// Each operation's request and outcome.
 fn outcomes(text: &str) -> Vec<(Request, Option<Outcome>)> {
     let operations = imported(text).history.operations().to_vec();
     operations.into_iter().map(|it| (it.request, it.returned.map(|(_, outcome)| outcome))).collect()

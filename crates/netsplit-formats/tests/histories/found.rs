@@ -1,4 +1,4 @@
-//! Histories as Jepsen and people save them: among other lines, in JSON, with answers that say more than was asked.
+//! Histories as Jepsen and users save them: among other lines, in JSON, or with completions that carry extra data.
 
 use netsplit_checkers::history::{Operation, Outcome, Request, Value};
 use netsplit_checkers::search::{Budget, judge};
@@ -23,7 +23,7 @@ fn endings(found: &Found) -> Vec<Option<Outcome>> {
     found.imported.history.operations().iter().map(ending).collect()
 }
 
-/// A write of 2 and a read of 3, as their parts.
+/// The fields of a write of 2 and a read of 3.
 const STALE: [[&str; 4]; 4] = [
     ["1", "invoke", "write", "2"],
     ["1", "ok", "write", "2"],

@@ -1,11 +1,11 @@
-//! Whatever a text holds, reading it ends with a history or a reason.
+//! Parsing any input ends with a history or an error.
 
 use netsplit_formats::history;
 use proptest::prelude::{ProptestConfig, any, prop, prop_oneof};
 use proptest::strategy::{Just, Strategy};
 use proptest::{prop_assert, proptest};
 
-/// Pieces of histories, so that chance gets beyond the first character.
+/// Fragments of histories, so that random input gets past the first character.
 fn piece() -> impl Strategy<Value = String> {
     let rows = "{:process 0 :type :invoke :f :read|{:process 1 :type :invoke :f :write :value 3}|:type :ok|:f|\
                 :value [1 2]|:time 5|:key \"a\"|}|{|[|]|(|)|#{|#_|#x|;|\n|\"|\\|\\u00|:|-|9|9999999999999999999|nil|\

@@ -1,10 +1,10 @@
-//! Small histories of every model, as a tester would write them down, and what they prove.
+//! Small histories for every model, as a tester would write them, and their verdicts.
 
 use netsplit_checkers::search::{Budget, judge};
 use netsplit_checkers::verdict::Consistency;
 use netsplit_formats::history::read;
 
-/// What comes of judging rows of the older form by the model that is guessed.
+/// Checks rows in the older format against the guessed model and compares the verdict.
 fn check(model: &str, rows: &[&str], verdict: &str) {
     let text = rows.join("\n");
     let imported = read(&text).unwrap_or_else(|bad| panic!("{bad} in\n{text}"));

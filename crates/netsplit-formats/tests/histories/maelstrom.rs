@@ -1,10 +1,10 @@
-//! Messages of Maelstrom's clients are operations.
+//! Maelstrom client messages are parsed as operations.
 
 use netsplit_checkers::history::{Operation, Outcome, Request, Value};
 use netsplit_checkers::model::Model;
 use netsplit_formats::history::{Imported, read};
 
-/// Messages of c1, unless they say otherwise.
+/// Parses messages, which belong to c1 unless they specify otherwise.
 fn imported(messages: &[&str]) -> Imported {
     let text = messages.join("\n");
     read(&text).unwrap_or_else(|bad| panic!("{bad} in\n{text}"))

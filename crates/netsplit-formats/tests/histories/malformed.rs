@@ -1,4 +1,4 @@
-//! What is no history is refused; the first line of each file in `tests/data/malformed` says with what words.
+//! Invalid histories are rejected. The first line of each file in `tests/data/malformed` gives the expected message.
 
 use std::fs;
 use std::path::Path;

@@ -1,4 +1,4 @@
-//! Histories of other tools are read, or refused with line and reason.
+//! Histories from other tools are parsed, or rejected with a line and a reason.
 
 mod edn;
 mod exported;

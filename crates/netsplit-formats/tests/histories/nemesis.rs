@@ -1,9 +1,9 @@
-//! Rows of the nemesis become bands.
+//! Nemesis rows become bands.
 
 use netsplit_checkers::history::Time;
 use netsplit_formats::history::{Band, read};
 
-/// The bands of a history in the older form, whose times are its lines.
+/// The bands of a history in the older format, whose times are line numbers.
 fn bands(rows: &[&str]) -> Vec<(String, u64, Option<u64>)> {
     let text: Vec<String> =
         rows.iter().map(|row| format!("INFO  jepsen.util - :nemesis :info {row}")).collect();

@@ -1,5 +1,5 @@
-//! What Porcupine's visualisation takes for granted of its data, judged by a reader that knows nothing of the
-//! writer.
+//! Checks the assumptions that Porcupine's visualisation makes about its data, using a parser that is
+//! independent of the writer.
 
 use netsplit_checkers::history::{History, Key, Operation, Outcome, Process, Request, Time, Value};
 use netsplit_checkers::model::Model;
@@ -29,7 +29,7 @@ fn number(json: &Json, name: &str) -> u64 {
     json[name].as_u64().unwrap_or_else(|| panic!("{name} is a number in {json}"))
 }
 
-/// What its script would stumble over, if anything.
+/// The problem that would break the visualisation's script, if any.
 fn stumbles(data: &Json) -> Option<String> {
     for partition in list(data, "Partitions") {
         let history = list(partition, "History");
@@ -99,7 +99,7 @@ fn each_key_is_a_partition_of_its_own() {
     let named: Vec<&Json> =
         list(&json, "Partitions").iter().map(|it| &list(it, "History")[0]["Metadata"]).collect();
     assert_eq!(named, [":x", ":y", "7"]);
-    // A write that nobody saw returning may have happened: it has no end, and comes last.
+    // A write that was never seen to return may have happened: it has no end and comes last.
     let open = &list(&list(&json, "Partitions")[2], "History")[0];
     assert_eq!(
         (open["Description"].as_str(), open["OriginalEnd"].as_str()),

@@ -1,4 +1,4 @@
-//! The page of a history opens by itself and shows what the data for Porcupine say.
+//! A history's page is self-contained and matches the data exported for Porcupine.
 
 use netsplit_checkers::model::Model;
 use netsplit_checkers::search::{Budget, judge};

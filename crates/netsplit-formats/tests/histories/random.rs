@@ -1,4 +1,4 @@
-//! Random histories, with many equal times, come back from EDN as they were.
+//! Random histories with many equal times survive a round trip through EDN.
 
 use std::collections::BTreeMap;
 
@@ -12,11 +12,10 @@ use proptest::{prop_assert, prop_assert_eq, proptest};
 
 use super::exported::{by_process, read_back, read_by_knossos};
 
-/// What is drawn for an operation: of which client, on which key, how long after its last and how long, what,
-/// and how it ends.
+/// The random choices for an operation: client, key, gap after the previous operation, duration, kind and outcome.
 type Drawn = (u32, u32, u64, u64, u8, u8);
 
-/// Each client goes on as another process after an unknown outcome, and says nothing more if it waits.
+/// A client continues as a new process after an unknown outcome, and issues nothing more while an operation is pending.
 fn history(drawn: &[Drawn]) -> History {
     let mut clients = [(0, Time(0), false); 4];
     let mut operations = Vec::new();
@@ -50,8 +49,8 @@ fn history(drawn: &[Drawn]) -> History {
     History::new(operations).expect("each process has one operation at a time")
 }
 
-/// Whether rows can say all that is concurrent: not if two processes each end an operation and begin another at
-/// one time, since rows follow one another.
+/// Returns whether rows can express all concurrency. Rows are sequential, so they cannot if two processes
+/// each end an operation and start another at the same time.
 fn fits_into_rows(history: &History) -> bool {
     let mut ended: BTreeMap<Process, Time> = BTreeMap::new();
     let mut goes_on: BTreeMap<Time, Process> = BTreeMap::new();
@@ -83,7 +82,7 @@ proptest! {
         prop_assert!(before.name() != "unknown");
         prop_assert_eq!(before.name(), after.name());
         let by_knossos = verdict(&read_by_knossos(&told).history);
-        // More order can only break what held.
+        // Extra ordering can only introduce violations, not remove them.
         if fits_into_rows(&history) || before.name() == "violation" {
             prop_assert_eq!(by_knossos.name(), before.name());
         }

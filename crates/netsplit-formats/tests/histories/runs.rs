@@ -1,4 +1,4 @@
-//! What is exported of a run is read back as the same history, with the same verdict.
+//! A run's exported history reads back as the same history, with the same verdict.
 
 use netsplit_checkers::history::History;
 use netsplit_checkers::model::Model;

@@ -1,4 +1,4 @@
-//! What one write does among many servers.
+//! How one write spreads among many servers.
 
 use netsplit_seeds::at_least;
 use netsplit_sim::history::Operation;
@@ -12,7 +12,7 @@ use crate::kit::lab::{self, C1, C2, ms, n, ok};
 type Plan = lab::Plan<Gossip, GossipProperties>;
 type Lab = lab::Lab<Gossip, GossipProperties>;
 
-/// One write at the first of a hundred servers, and time for everybody to fall silent.
+/// Writes once at the first of a hundred servers, then runs until all have stopped gossiping.
 fn told(k: u64, seed: u64) -> Lab {
     let mut lab = Plan::new(100).number("k", k).seed(seed).start();
     lab.ask(C1, n(1), Operation::write(0, 4)).pass(ms(5_000));
@@ -20,7 +20,7 @@ fn told(k: u64, seed: u64) -> Lab {
     lab
 }
 
-/// How many of a thousand never hear of it, over forty runs.
+/// The number of servers per thousand that never receive the write, over forty runs.
 fn missed(k: u64) -> usize {
     (1..=40).map(|seed| told(k, seed).are("susceptible").len()).sum::<usize>() / 4
 }

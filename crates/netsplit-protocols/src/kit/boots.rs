@@ -1,7 +1,8 @@
-//! How a run of a protocol begins.
+//! Defines the function that boots a protocol's run.
 
-/// `boots!(Gossip, watched by GossipProperties)`: a plain function, so that the simulator is compiled for the protocol in
-/// this crate, at the level that it has for the page. Where a generic function is named, it would be that crate's.
+/// `boots!(Gossip, watched by GossipProperties)` defines a non-generic function, so that the simulator is
+/// instantiated for the protocol in this crate, at this crate's optimisation level for the page. A generic
+/// function would be compiled at the level of the crate that uses it.
 macro_rules! boots {
     ($protocol:ty, watched by $properties:ty) => {
         /// Boots a run whose properties are checked after every event.

@@ -1,5 +1,6 @@
-//! A client for protocols whose clients need no more than to ask a server: it goes where it is sent, asks the next server
-//! on silence if the protocol wants that, and gives up in the end without knowing what became of its request.
+//! A client for protocols in which clients only send requests to a server. It follows redirects, retries at
+//! the next server if it gets no response and the protocol enables retries, and finally gives up with an
+//! unknown outcome.
 
 use netsplit_sim::context::ClientContext;
 use netsplit_sim::describe::{NodeView, value_arg};
@@ -14,59 +15,59 @@ use netsplit_words::{say, word};
 
 use super::shown::{field, shown_operation};
 
-/// What a client and a server say to each other. The number is that of the client's operation.
+/// Messages between a client and a server. The number is the serial number of the client's operation.
 #[derive(Clone, Debug, PartialEq, Eq, Encode, Footprint)]
 pub enum ClientMessage {
-    /// A client asks for an operation; if it asks again, the number is the same.
+    /// A request for an operation. A retry has the same number.
     Request(u32, Operation),
-    /// The answer to it.
+    /// The response to a request.
     Reply(u32, Answer),
 }
 
-/// What a client is told.
+/// A response to a client.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Encode, Footprint)]
 pub enum Answer {
-    /// It is done: what was read, or is stored now.
+    /// The operation succeeded; holds the value read or now stored.
     Done(Value),
-    /// It did not happen and never will.
+    /// The operation did not take effect and never will.
     Refused,
-    /// Another server has to be asked.
+    /// A redirect to another server.
     Ask(NodeId),
 }
 
 /// The state of a client.
 #[derive(Clone, Debug, Encode, Footprint)]
 pub struct Client {
-    /// Whom it asks; an operation that names another changes nothing for the next.
+    /// The default server for requests. An operation that names another server does not change it.
     server: NodeId,
     serial: u32,
-    /// Whom it has asked last, and for what.
+    /// The server that was last sent the pending operation, and that operation.
     pending: Option<(NodeId, Operation)>,
 }
 
-/// A protocol with these clients.
+/// A protocol that uses this client.
 pub(crate) trait HasClients: Protocol<Client = Client> {
     /// The rules that [`rules_with_clients`] adds, in the order of [`Said`].
     const RULES: [u16; 9];
-    /// Runs from the request on; at its end the client gives up.
+    /// The timer that starts with a request. When it fires, the client gives up.
     const TIMEOUT: TimerName;
 
-    /// How long that runs.
+    /// The duration of that timer.
     fn patience(config: &Self::Config) -> SimDuration;
 
-    /// The timer that runs while the client waits for one server, and how long: at its end it asks the next one. Without it,
-    /// the client asks only once.
+    /// The timer that runs while the client waits for one server, and its duration. When it fires, the client
+    /// tries the next server. With `None`, the client does not retry.
     fn retry(_config: &Self::Config) -> Option<(TimerName, SimDuration)> {
         None
     }
 
-    /// What the protocol sends for it.
+    /// Wraps a client message in the protocol's message type.
     fn wrap(message: ClientMessage) -> Self::Message;
-    /// The number and the answer, if the message is one.
+    /// The serial number and the response, if the message is a reply.
     fn reply(message: Self::Message) -> Option<(u32, Answer)>;
 }
 
-/// The rules of a protocol, followed by those of its clients.
+/// Declares a protocol's rules, followed by the client's rules.
 macro_rules! rules_with_clients {
     ($($rules:tt)*) => {
         $crate::kit::tables::rules! {
@@ -85,8 +86,9 @@ macro_rules! rules_with_clients {
 }
 pub(crate) use rules_with_clients;
 
-/// Gives a protocol these clients. Its rules are made by [`rules_with_clients`]; it has a timer and a parameter for how
-/// long clients wait, and a message that carries a [`ClientMessage`]. Another timer and parameter make them ask again.
+/// Makes a protocol use this client. The protocol must declare its rules with [`rules_with_clients`], and
+/// needs a timer and a parameter for the client timeout and a message that carries a [`ClientMessage`]. A
+/// second timer and parameter enable retries.
 macro_rules! clients {
     ($protocol:ident: $wrap:path, $timeout:path, $patience:ident $(, $retry:path, $interval:ident)?) => {
         impl $crate::kit::client::HasClients for $protocol {
@@ -130,7 +132,7 @@ macro_rules! clients {
 }
 pub(crate) use clients;
 
-/// What there is to say of a client.
+/// The client events that produce notes.
 #[derive(Clone, Copy)]
 enum Said {
     Read,
@@ -171,7 +173,7 @@ impl<P: HasClients> protocol::Client<P> for Client {
         self.ask(ctx);
     }
 
-    /// An answer to an earlier operation is no news.
+    /// Ignores responses to earlier operations.
     fn on_message(&mut self, from: NodeId, message: P::Message, ctx: &mut ClientContext<'_, P>) {
         let Some((_, answer)) = P::reply(message).filter(|(serial, _)| *serial == self.serial) else {
             return;
@@ -190,7 +192,7 @@ impl<P: HasClients> protocol::Client<P> for Client {
         self.finish(outcome, ctx);
     }
 
-    /// A timeout says nothing about the operation: it may have taken effect, or may yet.
+    /// After a timeout the outcome is unknown: the operation may have taken effect, or may still do so.
     fn on_timer(&mut self, timer: TimerName, ctx: &mut ClientContext<'_, P>) {
         if timer == P::TIMEOUT {
             say_that(Said::Unknown, [node(ctx.me)], ctx);
@@ -227,7 +229,7 @@ impl Client {
         ctx.complete(outcome);
     }
 
-    /// As it can be shown, in this role.
+    /// The client's view model, with the given role.
     pub(crate) fn view(&self, role: u16) -> NodeView {
         let fields = vec![
             field("server", self.server, word!("Whom it asks, unless an operation names another.")),
@@ -239,7 +241,7 @@ impl Client {
 }
 
 impl ClientMessage {
-    /// In a line.
+    /// A one-line summary.
     pub(crate) fn title(&self) -> String {
         match self {
             Self::Request(_, operation) => {

@@ -5,21 +5,21 @@ use std::rc::Rc;
 
 use netsplit_sim::footprint::Footprint;
 
-/// Items per chunk and chunks per block: a push to a shared vector copies at most so many of each.
+/// Items per chunk and chunks per block. A push to a shared vector copies at most this many of each.
 const CHUNK: usize = 32;
 
 type Chunk<T> = Rc<Vec<T>>;
 type Block<T> = Rc<Vec<Chunk<T>>>;
 
-/// Grows and shrinks at its end. A clone costs three reference counts, whatever the length, so that
-/// a keyframe of a run with long logs stays small.
+/// A vector that grows and shrinks at its end. A clone costs three reference count increments regardless of
+/// length, which keeps keyframes small in runs with long logs.
 #[derive(Clone, Debug)]
 pub struct CowVec<T> {
     /// Full blocks of full chunks.
     blocks: Rc<Vec<Block<T>>>,
-    /// The full chunks after them, too few for a block.
+    /// The remaining full chunks, too few for a block.
     chunks: Block<T>,
-    /// The items after those, too few for a chunk.
+    /// The remaining items, too few for a chunk.
     last: Chunk<T>,
 }
 
@@ -30,7 +30,7 @@ impl<T> Default for CowVec<T> {
 }
 
 impl<T: Clone> CowVec<T> {
-    /// How many items there are.
+    /// Returns the number of items.
     pub fn len(&self) -> usize {
         self.full_chunks() * CHUNK + self.last.len()
     }
@@ -39,7 +39,7 @@ impl<T: Clone> CowVec<T> {
         self.blocks.len() * CHUNK + self.chunks.len()
     }
 
-    /// A chunk by its number, the last one included.
+    /// The full chunk with this number, whether or not it belongs to a full block.
     fn chunk(&self, number: usize) -> Option<&Chunk<T>> {
         let block = self.blocks.get(number / CHUNK).unwrap_or(&self.chunks);
         if number < self.full_chunks() { block.get(number % CHUNK) } else { None }
@@ -89,8 +89,8 @@ impl<T: Clone> CowVec<T> {
         Rc::make_mut(&mut self.last).truncate(len % CHUNK);
     }
 
-    /// Holds what equals its counterpart in `other` only once from now on. Two items that are the `same`
-    /// must have the same items before them, as those of running hashes do.
+    /// Shares storage with `other` wherever the contents are equal. Two items that are the `same` must be
+    /// preceded by the same items, as is true of running hashes.
     pub fn share_with(&mut self, other: &Self, same: impl Fn(&T, &T) -> bool) {
         let same_chunk = |ours: &Chunk<T>, theirs: &Chunk<T>| {
             !Rc::ptr_eq(ours, theirs) && ours.last().zip(theirs.last()).is_some_and(|(a, b)| same(a, b))
@@ -165,7 +165,7 @@ mod tests {
     proptest! {
         #![proptest_config(ProptestConfig::with_cases(netsplit_seeds::cases(256)))]
 
-        /// Positive numbers push that many items, others truncate to a share of the length.
+        /// Positive numbers push that many items; others truncate to a fraction of the length.
         #[test]
         fn it_behaves_like_a_plain_vector_and_its_clones_stay_as_they_were(
             steps in prop::collection::vec(-100i32..700, 1..30),

@@ -1,21 +1,21 @@
-//! What was found broken: broken is final, so each property is reported once.
+//! Tracks violated properties. A violation is final, so each property is reported once.
 
 use netsplit_sim::describe::Violation;
 use netsplit_sim::footprint::Footprint;
 use netsplit_sim::note::Note;
 
-/// The properties found broken so far, by position.
+/// The indices of the properties violated so far.
 #[derive(Clone, Debug, Default, Footprint)]
 pub(crate) struct Broken(Vec<u16>);
 
 impl Broken {
-    /// Takes reports for the step that was just looked at.
+    /// Returns a collector for violations in the step being checked.
     pub(crate) fn report<'a>(&'a mut self, found: &'a mut Vec<Violation>) -> Report<'a> {
         Report { broken: self, found }
     }
 }
 
-/// Collects violations, each property's first only.
+/// Collects the first violation of each property.
 pub(crate) struct Report<'a> {
     broken: &'a mut Broken,
     found: &'a mut Vec<Violation>,

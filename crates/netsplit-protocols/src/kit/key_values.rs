@@ -1,4 +1,4 @@
-//! The keys and values that a replicated log of operations leads to.
+//! The key-value state that results from a replicated log of operations.
 
 use std::collections::BTreeMap;
 
@@ -13,7 +13,7 @@ use netsplit_words::say;
 pub(crate) struct KeyValues(BTreeMap<u32, Value>);
 
 impl KeyValues {
-    /// The value under a key.
+    /// The value of a key.
     pub(crate) fn get(&self, key: u32) -> Value {
         self.0.get(&key).copied().unwrap_or_default()
     }
@@ -23,8 +23,8 @@ impl KeyValues {
         self.0.iter().map(|(key, value)| (*key, *value))
     }
 
-    /// Returns what was read, or is stored now; nothing if another value was found than the expected one, or if the
-    /// operation is none on a key with a value.
+    /// Returns the value read or now stored. Returns `None` if a compare-and-set finds an unexpected value,
+    /// or if the operation does not apply to single-valued keys.
     pub(crate) fn execute(&mut self, operation: &Operation) -> Option<Value> {
         let found = || self.get(operation.key);
         match operation.function {
@@ -38,7 +38,7 @@ impl KeyValues {
     }
 }
 
-/// The same as a table for whoever looks at a server.
+/// Formats keys and values as a table for a server's view.
 pub(crate) fn panel(values: impl Iterator<Item = (u32, Value)>) -> TablePanel {
     let rows = values.map(|(key, value)| vec![shown_key(key), shown_value(value)]).collect();
     TablePanel { title: say!("key-value store"), columns: vec![say!("key"), say!("value")], rows }

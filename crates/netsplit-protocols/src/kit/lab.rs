@@ -1,5 +1,5 @@
-//! A laboratory for tests of protocols: clusters described in a few words, driven by what can be done to a real system,
-//! and asked what they look like. What only one protocol has, its own tests add.
+//! A test harness for protocols: describe a cluster briefly, drive it with actions that are possible on a
+//! real system, and inspect its state. Each protocol's tests add their own helpers.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::marker::PhantomData;
@@ -17,7 +17,7 @@ use netsplit_sim::setup::Setup;
 use netsplit_sim::time::{SimDuration, SimTime};
 use netsplit_sim::workload::{ClientSpec, Workload};
 
-/// What a cluster is made of, before it runs. `W` watches it.
+/// A cluster's configuration before it starts. `W` checks its properties.
 pub(crate) struct Plan<P, W> {
     pub(crate) setup: Setup,
     params: BTreeMap<String, ParamValue>,
@@ -26,12 +26,12 @@ pub(crate) struct Plan<P, W> {
     of: PhantomData<(P, W)>,
 }
 
-/// A cluster that runs.
+/// A running cluster.
 pub(crate) struct Lab<P: Describe, W: Properties<P>> {
     pub(crate) run: Execution<P, W>,
 }
 
-/// The `number`-th server, from one, as every text counts them.
+/// The `number`-th server, counted from one as in all user-facing text.
 pub(crate) fn n(number: u16) -> NodeId {
     NodeId::server(number - 1)
 }
@@ -41,28 +41,28 @@ pub(crate) const C1: NodeId = NodeId::client(0);
 /// The second client.
 pub(crate) const C2: NodeId = NodeId::client(1);
 
-/// That many milliseconds.
+/// A duration in milliseconds.
 pub(crate) fn ms(millis: u64) -> SimDuration {
     SimDuration::from_millis(millis)
 }
 
-/// An outcome with a number.
+/// A successful outcome with one number.
 pub(crate) fn ok(number: i64) -> Option<Outcome> {
     Some(Outcome::Ok(Value::Number(number)))
 }
 
-/// An outcome with several.
+/// A successful outcome with several numbers.
 pub(crate) fn many(numbers: &[i64]) -> Option<Outcome> {
     Some(Outcome::Many(numbers.into()))
 }
 
-/// Who asks for nothing by itself.
+/// A client with no workload.
 pub(crate) fn idle(home: Option<NodeId>) -> ClientSpec {
     ClientSpec { home, roaming: false, workload: Workload::Script(Vec::new()) }
 }
 
 impl<P: Describe, W: Properties<P>> Plan<P, W> {
-    /// Servers on a quiet network of 3 ms a link with disks of 1 ms, and two idle clients.
+    /// Servers on a reliable network with 3 ms links and 1 ms disks, and two idle clients.
     pub(crate) fn new(servers: u16) -> Self {
         let setup = Setup {
             seed: 1,
@@ -111,14 +111,14 @@ impl<P: Describe, W: Properties<P>> Plan<P, W> {
         self
     }
 
-    /// With durations of its own at this server.
+    /// Overrides duration parameters for one server.
     pub(crate) fn at<const N: usize>(mut self, id: NodeId, own: [(&str, SimDuration); N]) -> Self {
         let own = own.map(|(name, value)| (name.to_owned(), ParamValue::Number(value.0)));
         self.own.push((id, own.into()));
         self
     }
 
-    /// With an option of its own at this server.
+    /// Overrides a choice parameter for one server.
     pub(crate) fn choice_at(mut self, id: NodeId, name: &str, option: &str) -> Self {
         self.own.push((id, [(name.to_owned(), ParamValue::Name(option.to_owned()))].into()));
         self
@@ -139,7 +139,7 @@ impl<P: Describe, W: Properties<P>> Plan<P, W> {
 }
 
 impl<P: Describe, W: Properties<P>> Lab<P, W> {
-    /// Lets that much time pass.
+    /// Advances the run by `time`.
     pub(crate) fn pass(&mut self, time: SimDuration) -> &mut Self {
         let target = self.run.now() + time;
         while self.run.run_until(target, 10_000).expect("no livelock") == Progress::Underway {}
@@ -151,7 +151,7 @@ impl<P: Describe, W: Properties<P>> Lab<P, W> {
         self
     }
 
-    /// A client asks this server.
+    /// Makes a client send a request to this server.
     pub(crate) fn ask(&mut self, client: NodeId, server: NodeId, operation: Operation) -> &mut Self {
         self.act(Intervention::Request { client, operation, via: Some(server) })
     }
@@ -168,8 +168,8 @@ impl<P: Describe, W: Properties<P>> Lab<P, W> {
         self.act(Intervention::Restart(server))
     }
 
-    /// Raises or moves the wall: it cuts every link between these servers and all other servers. Clients reach
-    /// everyone.
+    /// Creates or moves the wall so that it cuts every link between these servers and all other servers.
+    /// Clients still reach every server.
     pub(crate) fn wall(&mut self, side: &[NodeId]) -> &mut Self {
         let cuts = self.across(side);
         self.cut(1, cuts)
@@ -191,7 +191,7 @@ impl<P: Describe, W: Properties<P>> Lab<P, W> {
         self.act(Intervention::RemoveWall(WallId(1)))
     }
 
-    /// Gives the link this delay.
+    /// Sets the link's delay.
     pub(crate) fn slow(&mut self, from: NodeId, to: NodeId, delay: SimDuration) -> &mut Self {
         let model = LinkModel { delay: Delay::Constant(delay), ..LinkModel::default() };
         self.act(Intervention::SetLink(Link::new(from, to), model))
@@ -201,29 +201,29 @@ impl<P: Describe, W: Properties<P>> Lab<P, W> {
         self.run.world().server(id).expect("the server is up")
     }
 
-    /// The servers of this role, by its name.
+    /// The servers that have the named role.
     pub(crate) fn are(&self, role: &str) -> Vec<NodeId> {
         let is = |id: &NodeId| self.run.about().roles[usize::from(self.run.node(*id).role)].name == role;
         self.run.world().topology().servers().filter(is).collect()
     }
 
-    /// How operations ended so far, in the order in which they began.
+    /// The outcomes of all operations so far, in invocation order.
     pub(crate) fn outcomes(&self) -> Vec<Option<Outcome>> {
         self.run.history().iter().map(|row| row.returned.clone().map(|(_, outcome)| outcome)).collect()
     }
 
-    /// How the latest operation ended.
+    /// The outcome of the latest operation.
     pub(crate) fn last(&self) -> Option<Outcome> {
         self.outcomes().pop().flatten()
     }
 
-    /// The names of properties found broken, each once.
+    /// The names of the violated properties, without duplicates.
     pub(crate) fn broken(&self) -> BTreeSet<&'static str> {
         let properties = self.run.about().properties;
         self.run.violations().iter().map(|(_, found)| properties[usize::from(found.property)].name).collect()
     }
 
-    /// All sentences so far that belong to this rule.
+    /// The text of all notes so far for this rule.
     pub(crate) fn said(&self, rule: &str) -> Vec<String> {
         let about = self.run.about();
         let notes = (0..=self.run.step().0).flat_map(|step| self.run.notes(Step(step)));

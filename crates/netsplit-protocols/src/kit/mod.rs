@@ -1,18 +1,18 @@
-//! What every protocol needs beside its algorithm, written once.
+//! Shared code that every protocol needs in addition to its algorithm.
 //!
-//! | what | file |
+//! | concept | file |
 //! |---|---|
-//! | tables of rules, roles, messages, timers and properties; each row is also a constant | `tables.rs` |
-//! | parameters and flaws: the table of a form, and the values that servers use | `params.rs` |
-//! | a client that asks, is sent on, asks again and gives up | `client.rs` |
-//! | a store in which the latest write wins | `store.rs` |
-//! | keys and values that operations are executed on | `key_values.rs` |
+//! | tables of rules, roles, messages, timers and properties; each row also defines a constant | `tables.rs` |
+//! | parameters and flaws: the form's table, and the values that servers use | `params.rs` |
+//! | a client that sends requests, follows redirects, retries and times out | `client.rs` |
+//! | a last-write-wins store | `store.rs` |
+//! | the key-value state that operations are executed on | `key_values.rs` |
 //! | a long vector that is cheap to clone | `cow_vec.rs` |
-//! | how a run begins | `boots.rs` |
-//! | each broken property reported once | `findings.rs` |
-//! | state and operations as text | `shown.rs` |
-//! | what can be asked about a request | `questions.rs` |
-//! | who could reach whom, and what became of messages, for answers to questions | `past.rs` |
+//! | booting a run | `boots.rs` |
+//! | reporting each violated property once | `findings.rs` |
+//! | formatting state and operations | `shown.rs` |
+//! | questions about a request | `questions.rs` |
+//! | reachability and message outcomes, for answering questions | `past.rs` |
 //! | a cluster for tests | `lab.rs` |
 
 pub(crate) mod boots;

@@ -1,10 +1,10 @@
-//! Parameters and flaws: one table from which come the form, what documents may say, and the values that servers use.
+//! Parameters and flaws. One table defines the form, the values allowed in documents, and the values that servers use.
 
 use netsplit_sim::describe::{BadSetting, ParamKind, Settings};
 use netsplit_sim::time::SimDuration;
 use netsplit_words::say;
 
-/// A millisecond, for tables of parameters.
+/// One millisecond, for parameter tables.
 pub(crate) const MS: u64 = 1_000_000;
 
 /// A duration of at most a minute.
@@ -22,7 +22,7 @@ pub(crate) const fn switch(default: bool) -> ParamKind {
     ParamKind::Switch { default }
 }
 
-/// Refuses timeouts with which followers could elect no leader, or would keep none.
+/// Rejects timeouts with which followers could not elect a leader or could not keep one.
 pub(crate) fn check_election_timeouts(
     min: SimDuration,
     max: SimDuration,
@@ -48,7 +48,7 @@ pub(crate) fn check_election_timeouts(
 
 /// A type that a parameter can have.
 pub(crate) trait Setting {
-    /// The value of the parameter of this name, which its description allows.
+    /// Reads the named parameter, whose value has been validated against its description.
     fn of(settings: &Settings, name: &str) -> Self;
 }
 
@@ -76,8 +76,8 @@ macro_rules! counts {
 
 counts!(u8, u16, u32, u64);
 
-/// `PARAMS`, in the order in which a form shows them, and the struct of their values. What stands in the struct's braces
-/// follows from something else than one parameter; a parameter without a type has no field of its own.
+/// Defines `PARAMS`, in form order, and the struct that holds their values. The fields inside the struct's
+/// braces are derived rather than read from a single parameter. A parameter without a type has no field.
 macro_rules! params {
     (
         $(#[$attribute:meta])*
@@ -101,7 +101,7 @@ macro_rules! params {
         }),*];
 
         impl $config {
-            /// What checked settings stand for; whether it makes sense together is not looked at.
+            /// Builds the configuration from validated settings, without checking that they are mutually consistent.
             fn of($settings: &netsplit_sim::describe::Settings, $topology: netsplit_sim::id::Topology) -> Self {
                 Self {
                     $($field: $value,)*
@@ -113,7 +113,7 @@ macro_rules! params {
 }
 pub(crate) use params;
 
-/// The options of a parameter: an enum, and what each option means in a form. The first is the default.
+/// Defines a parameter's options: an enum, and each option's description for the form. The first is the default.
 macro_rules! choices {
     (
         $(#[$attribute:meta])*
@@ -144,7 +144,7 @@ macro_rules! choices {
 }
 pub(crate) use choices;
 
-/// Rules that can be broken on purpose: `FLAWS`, and the struct that says which are.
+/// Defines the rules that can be broken deliberately: `FLAWS`, and a struct with a flag for each.
 macro_rules! flaws {
     (
         $(#[$attribute:meta])*
@@ -158,7 +158,7 @@ macro_rules! flaws {
             $(#[doc = $meaning] pub $name: bool,)*
         }
 
-        /// Rules that can be broken on purpose.
+        /// The rules that can be broken deliberately.
         pub(super) const FLAWS: &[netsplit_sim::describe::Flaw] = &[$(netsplit_sim::describe::Flaw {
             name: $crate::kit::tables::dashed!($name),
             meaning: $meaning,

@@ -1,5 +1,5 @@
-//! What the past of a run tells whoever looks from outside: who could reach whom, and what became of messages. Answers to
-//! questions rest on it.
+//! Queries on a run's past from an outside observer's point of view: which nodes could reach each other, and
+//! what happened to messages. Answers to questions are built from these.
 
 use netsplit_sim::describe::{About, Sentence};
 use netsplit_sim::history::Moment;
@@ -9,7 +9,7 @@ use netsplit_sim::note::{Note, node};
 use netsplit_sim::run::{Run, Status};
 use netsplit_sim::sentence;
 
-/// Steps looked back for a message or a note.
+/// Maximum number of steps to search backwards for a message or a note.
 const LOOKED_BACK: u64 = 20_000;
 
 /// A run up to its cursor.
@@ -18,21 +18,21 @@ pub(crate) struct Past<'a> {
     pub(crate) run: &'a dyn Run,
 }
 
-/// Why two servers cannot work together.
+/// Why two servers cannot communicate.
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum Obstacle {
-    /// The other one is down.
+    /// The peer is down.
     Crashed,
-    /// The other one is frozen.
+    /// The peer is paused.
     Paused,
-    /// Nothing gets there.
+    /// Messages do not reach the peer.
     Unreachable,
-    /// What it answers does not come back.
+    /// The peer's replies do not arrive.
     Unheard,
 }
 
 impl Past<'_> {
-    /// Whether a server can send to another and get an answer.
+    /// Returns whether a server can send to another and receive a reply.
     pub(crate) fn reaches(&self, from: NodeId, to: NodeId) -> bool {
         self.obstacle(from, to).is_none()
     }
@@ -47,7 +47,7 @@ impl Past<'_> {
         }
     }
 
-    /// What keeps a server from working with these, in few sentences.
+    /// Explains in a few sentences why a server cannot communicate with these peers.
     pub(crate) fn obstacles(&self, from: NodeId, to: &[NodeId]) -> Vec<Sentence> {
         let kinds = [Obstacle::Crashed, Obstacle::Paused, Obstacle::Unreachable, Obstacle::Unheard];
         let told = |kind: Obstacle| {
@@ -63,7 +63,7 @@ impl Past<'_> {
         kinds.into_iter().flat_map(told).collect()
     }
 
-    /// `n2 has been crashed since 1.284 s.`; nothing for a server that runs.
+    /// `n2 has been crashed since 1.284 s.`; empty for a running server.
     pub(crate) fn outage(&self, id: NodeId) -> Sentence {
         let (status, since) = self.run.status_at(id, self.run.step());
         match status {
@@ -83,30 +83,30 @@ impl Past<'_> {
         sentence!("{from} reaches {those}, but {wall} stops the answers.", from, those, wall)
     }
 
-    /// The journeys of messages of some kinds on a link, from a step on.
+    /// The journeys of messages of the given kinds on a link, starting at step `since`.
     pub(crate) fn sent(&self, link: Link, kinds: &[u8], since: Step) -> Vec<Journey> {
         let since = Step(since.0.max(self.run.step().0.saturating_sub(LOOKED_BACK)));
         self.run.journeys(since, |sent| sent.id.link == link && kinds.contains(&sent.kind))
     }
 
-    /// A message to a server and what became of it: `heartbeat #31 to n4 was lost at the wall at 1.284 s.`
+    /// Describes a message to a server and its fate: `heartbeat #31 to n4 was lost at the wall at 1.284 s.`
     pub(crate) fn journey_to(&self, journey: &Journey, to: NodeId) -> Sentence {
         let message = Sentence::default().journey(self.run, journey);
         Sentence::fate(self.run, journey, sentence!("{message} to {to}", message, to))
     }
 
-    /// A message from a server and what became of it.
+    /// Describes a message from a server and its fate.
     pub(crate) fn journey_from(&self, journey: &Journey, from: NodeId) -> Sentence {
         let message = Sentence::default().journey(self.run, journey);
         Sentence::fate(self.run, journey, sentence!("{message} from {from}", message, from))
     }
 
-    /// The last note of one of these rules at a participant, and when.
+    /// A participant's latest note for any of these rules, and its moment.
     pub(crate) fn last_note(&self, id: NodeId, rules: &[u16]) -> Option<(Moment, Note)> {
         self.last(|note| rules.contains(&note.rule) && note.args[0] == node(id))
     }
 
-    /// The last note of this kind, and when.
+    /// The latest matching note, and its moment.
     pub(crate) fn last(&self, wanted: impl Fn(&Note) -> bool) -> Option<(Moment, Note)> {
         let step = self.run.step().0;
         let back = (step.saturating_sub(LOOKED_BACK)..=step).rev().map(Step);
@@ -117,7 +117,7 @@ impl Past<'_> {
     }
 }
 
-/// The sentence of a rule that was applied, pointing to when.
+/// The sentence for an applied rule, linked to the moment when it was applied.
 pub(crate) fn quoted(about: &'static About, moment: Moment, note: &Note) -> Sentence {
     let about = about.spoken();
     let told = Sentence::default().event(about.sentence(note), moment);

@@ -1,4 +1,4 @@
-//! What a protocol in one file names most.
+//! Common imports for single-file protocols.
 
 pub(crate) use std::collections::{BTreeMap, BTreeSet};
 

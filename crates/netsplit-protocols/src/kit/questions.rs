@@ -8,13 +8,13 @@ use netsplit_words::say;
 
 use super::shown::shown_request;
 
-/// The last operation of a client, by its row of the history.
+/// The history row of a client's latest operation.
 pub(crate) fn last_row(run: &dyn Run, client: NodeId) -> Option<u32> {
     let row = run.history().iter().rposition(|row| row.client == client)?;
     u32::try_from(row).ok()
 }
 
-/// What can be asked about a client's operation, as the protocol's question of this number; nothing if it ended well.
+/// The question about a client's operation, with the protocol's question `number`; `None` if the operation succeeded.
 pub(crate) fn about_row(run: &dyn Run, row: u32, number: u8) -> Option<Question> {
     let asked = run.history().get(row as usize)?;
     let what = shown_request(asked);

@@ -1,4 +1,4 @@
-//! State and operations as text.
+//! Formats state and operations as text.
 
 use std::collections::BTreeSet;
 
@@ -7,12 +7,12 @@ use netsplit_sim::history::{Function, OpRow, Operation, Value};
 use netsplit_sim::id::{NodeId, Topology};
 use netsplit_words::say;
 
-/// A field with its law.
+/// A field with its description.
 pub(crate) fn field(name: &'static str, value: impl ToString, meaning: &'static str) -> Field {
     Field { name, value: value.to_string(), meaning }
 }
 
-/// An operation as a phrase: `x = D`.
+/// Formats an operation: `x = D`.
 pub(crate) fn shown_operation(operation: &Operation) -> String {
     let (key, value) = (shown_key(operation.key), shown_value(operation.value));
     let number = match operation.value {
@@ -29,7 +29,7 @@ pub(crate) fn shown_operation(operation: &Operation) -> String {
     }
 }
 
-/// A request by its name: `c1's write x = D`.
+/// Names a request: `c1's write x = D`.
 pub(crate) fn shown_request(row: &OpRow) -> String {
     let (client, key, value) = (row.client, shown_key(row.operation.key), shown_value(row.operation.value));
     match row.operation.function {
@@ -41,7 +41,7 @@ pub(crate) fn shown_request(row: &OpRow) -> String {
     }
 }
 
-/// At most three characters for a cell of a log: the value written, or `?x` for a read.
+/// At most three characters for a log cell: the value written, or `?x` for a read.
 pub(crate) fn operation_in_a_cell(operation: &Operation) -> String {
     match operation.function {
         Function::Read => format!("?{}", shown_key(operation.key)),
@@ -51,13 +51,13 @@ pub(crate) fn operation_in_a_cell(operation: &Operation) -> String {
     }
 }
 
-/// The end of a long number tells neighbours apart best.
+/// Keeps the last digits of a long number, which best distinguish adjacent values.
 fn short(value: String) -> String {
     let digits = value.len();
     if digits <= 3 { value } else { format!("…{}", &value[digits - 2..]) }
 }
 
-/// What a side can do where every server answers from what it has.
+/// Describes a side of a partition for protocols in which every server responds from its local state.
 pub(crate) fn each_answers(topology: Topology, members: &BTreeSet<NodeId>) -> SideView {
     let count = members.iter().filter(|id| !id.is_client()).count();
     let (servers, verb) = (topology.servers, say!("answer, may be stale"));

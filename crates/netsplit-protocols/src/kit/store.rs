@@ -1,4 +1,4 @@
-//! A key-value store on disk in which the latest write wins, by the clocks of the servers that took the writes.
+//! A last-write-wins key-value store on disk, ordered by the clocks of the servers that accepted the writes.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
@@ -15,7 +15,7 @@ use netsplit_words::say;
 
 use super::client::Answer;
 
-/// A value with its age. A later one is greater; of two of the same age, that of the later server.
+/// A timestamped value. Later updates compare greater; ties go to the higher server id.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Encode, Footprint)]
 pub struct Update {
     written: LocalTime,
@@ -24,23 +24,23 @@ pub struct Update {
 }
 
 impl Update {
-    /// What was written.
+    /// The written value.
     pub(crate) fn value(self) -> Value {
         Value::Number(self.number)
     }
 
-    /// With its key: `x = B`.
+    /// Formats the update with its key: `x = B`.
     pub(crate) fn shown(self, key: u32) -> String {
         format!("{} = {}", shown_key(key), shown_value(self.value()))
     }
 
-    /// The same as a note's argument.
+    /// The value, encoded as a note argument.
     pub(crate) fn arg(self) -> u64 {
         value_arg(self.value())
     }
 }
 
-/// What a server stores under each key. A clone shares it.
+/// A server's stored update for each key. Clones share the data.
 #[derive(Clone, Debug, Default, Encode, Footprint)]
 pub struct Store(Rc<BTreeMap<u32, Update>>);
 
@@ -61,8 +61,8 @@ impl Store {
         self.0.get(&key).copied()
     }
 
-    /// What a server answers from its own store, and the update if the operation is one. It follows what is stored,
-    /// whatever the clock says.
+    /// Returns the response from the local store, and the update if the operation is a write. The update is
+    /// ordered after the stored value, regardless of the clock.
     pub(crate) fn serve(
         &self,
         operation: &Operation,
@@ -80,13 +80,13 @@ impl Store {
         }
     }
 
-    /// A key whose value is older here than there, or missing.
+    /// Finds a key whose value is missing here or older than in `other`.
     pub(crate) fn behind(&self, other: &Self) -> Option<u32> {
         let is_behind = |(key, update): &(&u32, &Update)| self.get(**key) < Some(**update);
         other.0.iter().find(is_behind).map(|(key, _)| *key)
     }
 
-    /// A row for each key.
+    /// A table with one row per key.
     pub(crate) fn panel(&self) -> Panel {
         let row = |(key, update): (&u32, &Update)| vec![shown_key(*key), shown_value(update.value())];
         let rows = self.0.iter().map(row).collect();
@@ -98,7 +98,7 @@ impl Store {
     }
 }
 
-/// What each server that is up stores of each key, if every server should store all.
+/// The value of each key at each running server, for protocols in which every server should store every key.
 pub(crate) fn replicas<P: Protocol<Disk = Store>>(world: &World<P>) -> Replicas {
     let up = || world.topology().servers().filter(|id| world.server(*id).is_some());
     let keys: BTreeSet<u32> = up().flat_map(|id| world.disk(id).0.keys().copied()).collect();

@@ -1,9 +1,9 @@
-//! Tables that describe a protocol, one row for each thing. Each row is also a constant, its position, by which the code
-//! of the protocol names it.
+//! Macros for the tables that describe a protocol. Each row also defines a constant with its index, which the
+//! protocol's code uses to refer to it.
 
 use netsplit_sim::describe::{Mark, Rule, Weight};
 
-/// Constants that count from zero.
+/// Defines constants numbered from zero.
 macro_rules! positions {
     ($type:ident; $($name:ident)*) => {
         #[allow(non_camel_case_types, clippy::upper_case_acronyms)]
@@ -18,7 +18,7 @@ macro_rules! positions {
 }
 pub(crate) use positions;
 
-/// `START_ELECTION` or `commit_old_terms` as documents write it: with dashes.
+/// Converts a name such as `START_ELECTION` or `commit_old_terms` to the dashed form used in documents.
 macro_rules! dashed {
     ($name:ident) => {{
         const NAME: &str = stringify!($name);
@@ -42,7 +42,7 @@ pub(crate) const fn with_dashes<const LENGTH: usize>(name: &str) -> [u8; LENGTH]
     dashed
 }
 
-/// What may be left out.
+/// Expands to its optional argument, or to an empty string.
 macro_rules! or_empty {
     () => {
         ""
@@ -53,14 +53,14 @@ macro_rules! or_empty {
 }
 pub(crate) use or_empty;
 
-/// `RULES`: how much a rule matters, its name, where the paper states it, and the sentence that says it was applied. A
-/// note names a rule by its constant.
+/// Defines `RULES`: each rule's weight, its name, its section in the paper, and the sentence shown when it is
+/// applied. A note refers to a rule by its constant.
 ///
-/// A rule is `routine` if it happens all the time, `notable` if it says what is going on, and otherwise called by its
-/// [`Mark`]: a moment that people look for.
+/// A rule is `routine` if it applies all the time and `notable` if it explains what is happening. Otherwise
+/// it is declared by its [`Mark`]: a moment that users look for.
 macro_rules! rules {
     ($($kind:ident $name:ident $(($section:expr))?: $sentence:literal;)*) => {
-        /// The rules; a note names one by its position here.
+        /// The rules. A note refers to a rule by its index in this table.
         pub(super) const RULES: &[netsplit_sim::describe::Rule] = &[$($crate::kit::tables::$kind(
             $crate::kit::tables::dashed!($name),
             $crate::kit::tables::or_empty!($($section)?),
@@ -93,7 +93,7 @@ kinds_of_rules! {
     client: Some(Mark::Client), Notable;
 }
 
-/// `ROLES`, and their positions in a module `role`.
+/// Defines `ROLES`, and their indices in the module `role`.
 macro_rules! roles {
     ($($name:ident: $called:literal, $letter:literal, $tone:ident, $shape:ident;)*) => {
         const ROLES: &[netsplit_sim::describe::Role] = &[$(netsplit_sim::describe::Role {
@@ -103,7 +103,7 @@ macro_rules! roles {
             shape: netsplit_sim::describe::Shape::$shape,
         }),*];
 
-        /// Positions in the table of roles.
+        /// Indices into the role table.
         pub(super) mod role {
             $crate::kit::tables::positions!(u16; $($name)*);
         }
@@ -111,10 +111,10 @@ macro_rules! roles {
 }
 pub(crate) use roles;
 
-/// `MESSAGES`: which messages are of a kind, its name, its name in a legend, its letter and its colour. Their positions
-/// are in a module `kind`, and `kind_of` finds that of a message.
+/// Defines `MESSAGES`: each kind's pattern, name, legend label, letter and colour. Their indices are in the
+/// module `kind`, and `kind_of` returns a message's index.
 ///
-/// If all messages are about as long, `Message, 64 bytes;` is all that the kernel needs to know.
+/// If all messages have about the same size, `Message, 64 bytes;` gives the kernel all it needs.
 macro_rules! messages {
     ($message:ident, $size:literal bytes; $($rows:tt)*) => {
         $crate::kit::tables::messages! { $message; $($rows)* }
@@ -140,7 +140,7 @@ macro_rules! messages {
                 tone: netsplit_sim::describe::Tone::$tone,
             }),*];
 
-        /// Positions in the table of messages; timers name those that reset them.
+        /// Indices into the message table. Timers use them to list the messages that reset them.
         #[allow(dead_code)]
         pub(super) mod kind {
             $crate::kit::tables::positions!(u8; $($name)*);
@@ -155,8 +155,8 @@ macro_rules! messages {
 }
 pub(crate) use messages;
 
-/// `TIMERS`: their names, whether the stage draws them, and the kinds of messages that reset them. Their names in the
-/// protocol's code are in a module `timer`.
+/// Defines `TIMERS`: each timer's name, whether the stage draws it, and the message kinds that reset it. The
+/// constants for the protocol's code are in the module `timer`.
 macro_rules! timers {
     ($($name:ident: $called:literal, on_stage: $on_stage:literal, reset_by: $reset_by:expr;)*) => {
         const TIMERS: &[netsplit_sim::describe::TimerKind] = &[$(netsplit_sim::describe::TimerKind {
@@ -165,7 +165,7 @@ macro_rules! timers {
             reset_by: &$reset_by,
         }),*];
 
-        /// What servers and clients call their timers.
+        /// The timer names that servers and clients use.
         pub(super) mod timer {
             use netsplit_sim::id::TimerName;
             $crate::kit::tables::positions!(TimerName(u8); $($name)*);
@@ -174,8 +174,8 @@ macro_rules! timers {
 }
 pub(crate) use timers;
 
-/// `PROPERTIES`: whether the verdict on the stage names it (`headline`) or not (`law`), where the paper states it, its
-/// title, and what it says. Their positions are in a module `property`.
+/// Defines `PROPERTIES`: whether the verdict on the stage names the property (`headline`) or not (`law`), its
+/// section in the paper, its title and its statement. Their indices are in the module `property`.
 macro_rules! properties {
     ($($kind:ident $name:ident $(($section:expr))?, $title:literal: $meaning:literal;)*) => {
         const PROPERTIES: &[netsplit_sim::describe::Property] = &[$(netsplit_sim::describe::Property {
@@ -186,7 +186,7 @@ macro_rules! properties {
             section: $crate::kit::tables::or_empty!($($section)?),
         }),*];
 
-        /// Positions in the table of properties.
+        /// Indices into the property table.
         pub(super) mod property {
             $crate::kit::tables::positions!(u16; $($name)*);
         }

@@ -1,4 +1,4 @@
-//! What never changes about Multi-Paxos: names, shapes, timers and properties.
+//! Static metadata for Multi-Paxos: names, shapes, timers and properties.
 
 use netsplit_sim::describe::About;
 use netsplit_sim::history::Function;
@@ -9,7 +9,7 @@ use super::message::{MESSAGES, kind};
 use super::rules::RULES;
 use crate::kit::tables::{properties, roles, timers};
 
-/// Multi-Paxos, described.
+/// The description of Multi-Paxos.
 pub(super) static ABOUT: About = About {
     name: "multi-paxos",
     title: "Multi-Paxos",
@@ -38,13 +38,13 @@ roles! {
 }
 
 timers! {
-    // Runs at everybody but the leader: at its end they ask for promises.
+    // Runs on every server except the leader. When it fires, the server requests promises.
     ELECTION: "election timer", on_stage: true, reset_by: [kind::HEARTBEAT, kind::ACCEPT, kind::PREPARE];
-    // Runs at leaders: at its end they send heartbeats.
+    // Runs on leaders. When it fires, the leader sends heartbeats.
     HEARTBEAT: "heartbeat timer", on_stage: true, reset_by: [];
-    // Runs while a client waits for one server; at its end it asks the next.
+    // Runs while a client waits for one server. When it fires, the client tries the next.
     CLIENT_RETRY: "client retry timer", on_stage: false, reset_by: [kind::CLIENT_REPLY];
-    // Runs from the request on; at its end the client gives up.
+    // Starts with a request. When it fires, the client gives up.
     CLIENT_TIMEOUT: "client timeout", on_stage: true, reset_by: [kind::CLIENT_REPLY];
 }
 

@@ -10,7 +10,7 @@ use super::rules;
 use super::server::{Context, Server};
 
 impl Server {
-    /// Phase 1: an acceptor promises a ballot above all that it has promised, and tells what it has accepted.
+    /// Phase 1: an acceptor promises a ballot higher than any it has promised, and reports what it has accepted.
     pub(super) fn on_prepare(&mut self, from: NodeId, ballot: Ballot, known: u64, ctx: &mut Context<'_>) {
         let promised = ctx.disk().promised;
         if ballot < promised {
@@ -29,7 +29,7 @@ impl Server {
         ctx.send_after_sync(from, Message::Promise { ballot, known, chosen, accepted });
     }
 
-    /// Phase 2: an acceptor accepts a proposal unless it has promised a higher ballot. Says whether it has.
+    /// Phase 2: an acceptor accepts a proposal unless it has promised a higher ballot. Returns whether it accepted.
     pub(super) fn on_accept(
         &mut self,
         from: NodeId,
@@ -46,7 +46,7 @@ impl Server {
             return false;
         }
         self.follow(from, ballot, ctx);
-        // What is chosen stays, and this is the same.
+        // A chosen value is final, and this proposal carries the same value.
         if index > ctx.disk().chosen.last_index() {
             ctx.note(Note::new(rules::ACCEPT, [node(ctx.me), node(from), index]));
             ctx.persist(Write::Accept(index, Proposal { ballot, command }));
@@ -55,7 +55,7 @@ impl Server {
         true
     }
 
-    /// Takes the sender for the leader, and waits for its next word.
+    /// Treats the sender as the leader and waits for its next message.
     pub(super) fn follow(&mut self, leader: NodeId, ballot: Ballot, ctx: &mut Context<'_>) {
         self.adopt(ballot, ctx);
         self.leader = Some(leader);

@@ -1,4 +1,4 @@
-//! Ballots, the numbers of proposals: no two servers ever use the same (§2.2).
+//! Ballots (proposal numbers). No two servers ever use the same ballot (§2.2).
 
 use std::fmt;
 
@@ -6,20 +6,20 @@ use netsplit_sim::encode::Encode;
 use netsplit_sim::footprint::Footprint;
 use netsplit_sim::id::NodeId;
 
-/// A round and its proposer; of two in one round the later server's is higher.
+/// A round and its proposer. Within a round, the higher server id has the higher ballot.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Encode, Footprint)]
 pub struct Ballot {
-    /// Counted from one.
+    /// The round, counted from one.
     pub round: u32,
-    /// Whose it is.
+    /// The server that owns the ballot.
     pub proposer: NodeId,
 }
 
 impl Ballot {
-    /// Below every ballot that a proposer uses.
+    /// Lower than every ballot that a proposer uses.
     pub const NONE: Self = Self { round: 0, proposer: NodeId::server(0) };
 
-    /// The next one above this that belongs to `proposer`.
+    /// The ballot of `proposer` in the next round.
     pub fn next(self, proposer: NodeId) -> Self {
         Self { round: self.round + 1, proposer }
     }

@@ -1,8 +1,8 @@
-//! The cards of Multi-Paxos: its rules, its model and its departures in a few lines each.
+//! The Multi-Paxos cards: short summaries of its rules, its model and its departures from the paper.
 
 use netsplit_sim::describe::Assumption;
 
-/// The rules in short.
+/// A summary of the rules.
 pub(super) const RULE_CARD: &[(&str, &str)] = &[
     (
         "§2.2, phase 1",
@@ -25,7 +25,7 @@ pub(super) const RULE_CARD: &[(&str, &str)] = &[
     ),
 ];
 
-/// What is assumed, and what is promised as long as that holds.
+/// The assumptions, and the guarantees that hold under them.
 pub(super) const MODEL_CARD: &[(&str, &str)] = &[
     ("assumes of the network", "Messages may be slow, lost, duplicated or out of order; none are forged."),
     ("assumes of servers", "They may crash, pause and restart at any time. What was written durably stays."),

@@ -9,11 +9,11 @@ use crate::kit::params::{MS, check_election_timeouts, count, duration, flaws, pa
 use crate::quorum::{self, MOST_SERVERS};
 
 params! {
-    /// The same for everyone, and constant during a run.
+    /// The configuration, identical for all nodes and constant during a run.
     pub struct Config(settings, topology) {
-        /// How many servers there are.
+        /// Number of servers.
         servers: u16 = topology.servers,
-        /// Rules broken on purpose.
+        /// The enabled flaws.
         flaws: Flaws = Flaws::of(settings),
     }
 
@@ -32,7 +32,7 @@ params! {
 }
 
 flaws! {
-    /// Rules broken on purpose, each caught by a property.
+    /// Deliberate rule violations, each detected by a property.
     pub struct Flaws {
         propose_own_value:
             "A new leader proposes its own values even where a promise tells of an accepted one, against phase 2 of §2.2.",
@@ -48,7 +48,7 @@ flaws! {
 }
 
 impl Config {
-    /// The parameters that checked settings stand for, unless they make no sense together.
+    /// Builds the configuration from validated settings. Fails if they are mutually inconsistent.
     pub(super) fn new(settings: &Settings, topology: Topology) -> Result<Self, BadSetting> {
         let config = Self::of(settings, topology);
         config.check().map(|()| config)
@@ -74,12 +74,12 @@ impl Config {
         check_election_timeouts(self.election_timeout_min, self.election_timeout_max, self.heartbeat_interval)
     }
 
-    /// How many servers accept a value until it is chosen.
+    /// Number of servers that must accept a value for it to be chosen.
     pub fn phase_2_quorum(&self) -> u32 {
         if self.accept_quorum == 0 { quorum::majority(self.servers.into()) } else { self.accept_quorum }
     }
 
-    /// How many promises a proposer needs: any quorum of phase 2 has one of these servers in it.
+    /// Number of promises that a proposer needs: enough to intersect every phase 2 quorum.
     pub fn phase_1_quorum(&self) -> u32 {
         let meeting = u32::from(self.servers) + 1 - self.phase_2_quorum();
         let enough = if self.flaws.quorums_need_not_meet { meeting - 1 } else { meeting };

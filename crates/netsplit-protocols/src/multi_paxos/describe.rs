@@ -1,4 +1,4 @@
-//! How Multi-Paxos shows itself.
+//! The `Describe` implementation for Multi-Paxos.
 
 use std::collections::BTreeSet;
 
@@ -64,7 +64,7 @@ impl Describe for MultiPaxos {
         MessageView { kind: message.kind(), title: title(message), fields: Vec::new() }
     }
 
-    /// §2.2: leading takes a quorum of promises, and choosing one of acceptances.
+    /// §2.2: leading requires a quorum of promises, and choosing a value requires a quorum of acceptances.
     fn side(config: &Config, topology: Topology, members: &BTreeSet<NodeId>) -> SideView {
         let count = members.iter().filter(|id| !id.is_client()).count() as u32;
         let servers = u32::from(topology.servers);
@@ -131,7 +131,7 @@ fn fields(config: &Config, server: Option<&Server>, disk: &Disk) -> Vec<Field> {
     fields
 }
 
-/// What is chosen, and after it what was accepted, with its holes.
+/// The chosen entries, followed by the accepted ones, including any gaps.
 fn log(disk: &Images<'_, MultiPaxos>, window: Window) -> LogPanel {
     let (live, durable) = (disk.live, disk.durable);
     let known = live.chosen.last_index();

@@ -1,4 +1,4 @@
-//! What a server must not forget: what it has promised and accepted (§2.5), and what it knows to be chosen.
+//! A server's persistent state: its promises and accepted proposals (§2.5), and the entries it knows are chosen.
 
 use std::collections::BTreeMap;
 
@@ -10,7 +10,7 @@ use super::ballot::Ballot;
 use super::state_machine::Request;
 use crate::kit::cow_vec::CowVec;
 
-/// What an entry holds: a client's request, or nothing, where a leader found a hole (§3).
+/// The content of an entry: a client request, or `None` for a no-op with which a leader filled a gap (§3).
 pub type Command = Option<Request>;
 
 /// A value with the ballot in which it is proposed.
@@ -22,25 +22,25 @@ pub struct Proposal {
     pub command: Command,
 }
 
-/// What a server keeps on disk, and a restart with it.
+/// The state that a server stores on disk and recovers after a restart.
 #[derive(Clone, Debug, Default, Encode, Footprint)]
 pub struct Disk {
-    /// Nothing below this ballot is accepted any more; never decreases.
+    /// Proposals below this ballot are rejected. Never decreases.
     pub promised: Ballot,
     /// The last proposal accepted for each entry that is not known to be chosen.
     pub accepted: BTreeMap<u64, Proposal>,
-    /// The entries known to be chosen, from the first on without a hole.
+    /// The entries known to be chosen, as a contiguous prefix of the log.
     pub chosen: Chosen,
 }
 
-/// One write, applied whole or not at all.
+/// One atomic write.
 #[derive(Clone, Debug, Encode, Footprint)]
 pub enum Write {
-    /// Promises a ballot, or (by a flaw only) forgets what was promised.
+    /// Promises a ballot, or (only with a flaw) discards the promise.
     Promise(Ballot),
     /// Accepts a proposal for this entry.
     Accept(u64, Proposal),
-    /// Knows the value of the next entry to be chosen.
+    /// Records the chosen value of the next entry.
     Learn(Command),
 }
 
@@ -63,8 +63,8 @@ impl protocol::Disk for Disk {
     }
 }
 
-/// Chosen values by index, from one on. Each has a hash of all up to it, so that neither a digest nor a comparison
-/// walks the log.
+/// Chosen values, indexed from one. Each has a hash of the prefix that it ends, so that digests and
+/// comparisons need not scan the log.
 #[derive(Clone, Debug, Default, Footprint)]
 pub struct Chosen(CowVec<Entry>);
 
@@ -85,7 +85,7 @@ impl Chosen {
         self.0.get(index.checked_sub(1)? as usize).map(|entry| &entry.command)
     }
 
-    /// Up to `most` values from this index on.
+    /// Up to `most` values after this index.
     pub fn after(&self, index: u64, most: u64) -> Vec<Command> {
         let end = self.last_index().min(index.saturating_add(most));
         (index + 1..=end).filter_map(|index| self.get(index).copied()).collect()
@@ -97,7 +97,7 @@ impl Chosen {
     }
 }
 
-/// The length and the last hash stand for all entries.
+/// The length and the last hash represent all entries.
 impl Encode for Chosen {
     fn encode(&self, out: &mut Encoder) {
         self.last_index().encode(out);

@@ -1,4 +1,4 @@
-//! Phase 2: the leader proposes values for the entries of the log, and notices which are chosen (§2.2, §2.3, §3).
+//! Phase 2: the leader proposes values for log entries and detects when they are chosen (§2.2, §2.3, §3).
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -18,26 +18,26 @@ use super::state_machine::{Recall, Request};
 use crate::kit::client::Answer;
 use crate::quorum::ServerSet;
 
-/// What a leader keeps in mind.
+/// A leader's volatile state.
 #[derive(Clone, Debug, Default, Encode, Footprint)]
 pub struct Leadership {
-    /// By index the entries that it has proposed and does not yet know to be chosen together with all before them.
+    /// The proposed entries, by index, that are not yet part of the known chosen prefix.
     pub under_way: BTreeMap<u64, UnderWay>,
-    /// Clients that wait for an answer, with the numbers of their requests.
+    /// Clients waiting for a response, with the serial numbers of their requests.
     pub waiting: BTreeSet<(NodeId, u32)>,
 }
 
 /// An entry that the leader has proposed.
 #[derive(Clone, Copy, Debug, Default, Encode, Footprint)]
 pub struct UnderWay {
-    /// Who has accepted it.
+    /// The servers that have accepted it.
     pub accepted_by: ServerSet,
-    /// Whether a heartbeat has passed since: who has not answered by then is asked again.
+    /// Whether a heartbeat has been sent since the proposal. Servers that have not replied by then get it again.
     is_late: bool,
 }
 
 impl Server {
-    /// Begins with what the promises told, and fills the holes between with nothing (§3).
+    /// Proposes the values reported in the promises, and fills the gaps between them with no-ops (§3).
     pub(super) fn begin_to_lead(&mut self, accepted: BTreeMap<u64, Proposal>, ctx: &mut Context<'_>) {
         (self.role, self.leader) = (Role::Leader(Leadership::default()), Some(ctx.me));
         ctx.cancel_timer(timer::ELECTION);
@@ -56,7 +56,7 @@ impl Server {
         self.send_heartbeats(ctx);
     }
 
-    /// A client asks. Only the leader proposes; others say who that is.
+    /// Handles a client request. Only the leader proposes; other servers redirect the client to it.
     pub(super) fn on_request(
         &mut self,
         client: NodeId,
@@ -65,7 +65,7 @@ impl Server {
         ctx: &mut Context<'_>,
     ) {
         let Role::Leader(leadership) = &mut self.role else {
-            // Without a leader the client asks the next server after a while.
+            // If no leader is known, the client tries the next server after a timeout.
             if let Some(leader) = self.leader {
                 Self::answer(client, serial, Answer::Ask(leader), ctx);
             }
@@ -79,12 +79,12 @@ impl Server {
                 ctx.note(Note::new(rules::PROPOSE, [node(ctx.me), node(client), index]));
                 self.propose(index, Some(Request { client, serial, operation }), ctx);
             }
-            // It is under way, or its client waits for nothing.
+            // The request is already in progress, or its client no longer waits for it.
             Recall::New | Recall::Outdated => {}
         }
     }
 
-    /// Phase 2: asks everybody to accept a value.
+    /// Phase 2: asks all servers to accept a value.
     fn propose(&mut self, index: u64, command: Command, ctx: &mut Context<'_>) {
         let Role::Leader(leadership) = &mut self.role else { return };
         leadership.under_way.insert(index, UnderWay::default());
@@ -125,7 +125,7 @@ impl Server {
         }
     }
 
-    /// Entries take effect in order, whatever the order in which they are chosen (§3).
+    /// Entries are applied in log order, regardless of the order in which they are chosen (§3).
     fn learn_chosen(&mut self, ctx: &mut Context<'_>) {
         while let Role::Leader(leadership) = &mut self.role {
             let next = ctx.disk().chosen.last_index() + 1;
@@ -139,7 +139,7 @@ impl Server {
         }
     }
 
-    /// Says that it is there, and proposes again what somebody has not answered since the last time.
+    /// Sends heartbeats, and resends proposals to servers that have not replied since the previous heartbeat.
     pub(super) fn on_heartbeat_due(&mut self, ctx: &mut Context<'_>) {
         let Role::Leader(leadership) = &mut self.role else { return };
         let (ballot, chosen) = (ctx.disk().promised, ctx.disk().chosen.last_index());

@@ -9,11 +9,11 @@ use super::message::Message;
 use super::rules;
 use super::server::{Context, Role, Server};
 
-/// So many entries are told at once.
+/// Maximum number of entries in one `Tell` message.
 pub(super) const MOST_TOLD: u64 = 64;
 
 impl Server {
-    /// Takes in the value of the next entry, and answers whoever waits for it.
+    /// Learns the value of the next entry and responds to the client waiting for it, if any.
     pub(super) fn learn(&mut self, command: Command, ctx: &mut Context<'_>) {
         ctx.persist(Write::Learn(command));
         ctx.note(Note::new(rules::LEARN, [node(ctx.me), ctx.disk().chosen.last_index()]));
@@ -25,8 +25,8 @@ impl Server {
         }
     }
 
-    /// The leader of this ballot says what is chosen. What was accepted in its ballot is what it has proposed; what was
-    /// accepted before may not be.
+    /// Learns the entries that the leader of this ballot reports as chosen. Only values accepted in this
+    /// ballot are certain to be the leader's proposals; earlier ones may differ.
     pub(super) fn learn_up_to(&mut self, ballot: Ballot, chosen: u64, ctx: &mut Context<'_>) {
         while ctx.disk().chosen.last_index() < chosen {
             let next = ctx.disk().chosen.last_index() + 1;
@@ -56,8 +56,9 @@ impl Server {
     }
 
     pub(super) fn on_told(&mut self, from: NodeId, known: u64, chosen: &[Command], ctx: &mut Context<'_>) {
-        // It asked before it led. Acceptors take a leader's own proposals for chosen as far as it says that entries are
-        // (`learn_up_to`), so it may learn only by counting who has accepted them.
+        // This server sent its `Ask` before it became leader. Acceptors treat a leader's own proposals as
+        // chosen up to the index that it announces (`learn_up_to`), so a leader may learn only by counting
+        // acceptances.
         if matches!(self.role, Role::Leader(_)) {
             return;
         }
@@ -67,7 +68,7 @@ impl Server {
         }
     }
 
-    /// Learns what another server knows to be chosen after `known`, as far as it is new here.
+    /// Learns the entries after `known` that another server reports as chosen, skipping those already learned.
     pub(super) fn learn_from(
         &mut self,
         from: NodeId,

@@ -1,4 +1,4 @@
-//! What servers and clients send each other.
+//! Messages between servers and clients.
 
 use netsplit_sim::encode::Encode;
 use netsplit_sim::footprint::Footprint;
@@ -9,64 +9,64 @@ use super::disk::{Command, Proposal};
 use crate::kit::client::ClientMessage;
 use crate::kit::tables::messages;
 
-/// A message. Two phases, each a question and an answer (§2.2); what else there is makes them quicker.
+/// A message. Each of the two phases is a request and a reply (§2.2); the other messages are optimisations.
 #[derive(Clone, Debug, Encode, Footprint)]
 pub enum Message {
-    /// Phase 1: asks for a promise.
+    /// Phase 1: requests a promise.
     Prepare {
-        /// What nothing may be accepted below.
+        /// The ballot below which no proposal may be accepted.
         ballot: Ballot,
         /// The last entry that the proposer knows to be chosen.
         known: u64,
     },
-    /// Phase 1: promises a ballot, and tells what there is after the entry named.
+    /// Phase 1: promises a ballot and reports the entries after `known`.
     Promise {
-        /// The ballot that was asked for.
+        /// The requested ballot.
         ballot: Ballot,
         /// The last entry that the proposer knew to be chosen.
         known: u64,
-        /// What was chosen after it.
+        /// The chosen values after that entry.
         chosen: Vec<Command>,
-        /// What the acceptor has accepted after that.
+        /// The proposals that the acceptor has accepted after those.
         accepted: Vec<(u64, Proposal)>,
     },
     /// Phase 2: proposes a value for an entry.
     Accept {
         /// The proposer's ballot.
         ballot: Ballot,
-        /// The entry.
+        /// The entry's index.
         index: u64,
         /// The value.
         command: Command,
         /// All entries up to this one are chosen.
         chosen: u64,
     },
-    /// Phase 2: has accepted a proposal.
+    /// Phase 2: the sender has accepted a proposal.
     Accepted {
-        /// Its ballot.
+        /// The proposal's ballot.
         ballot: Ballot,
-        /// Its entry.
+        /// The entry's index.
         index: u64,
     },
-    /// Has promised a higher ballot.
+    /// The sender has promised a higher ballot.
     Refused {
         /// The ballot that is too low.
         ballot: Ballot,
-        /// The one that was promised.
+        /// The promised ballot.
         promised: Ballot,
     },
-    /// The leader is there.
+    /// The leader is alive.
     Heartbeat {
-        /// Its ballot.
+        /// The leader's ballot.
         ballot: Ballot,
         /// All entries up to this one are chosen.
         chosen: u64,
     },
-    /// Asks for what is chosen after this entry.
+    /// Requests the chosen values after this entry.
     Ask(u64),
-    /// What was chosen after this entry.
+    /// The chosen values after this entry.
     Tell(u64, Vec<Command>),
-    /// Between a client and a server.
+    /// A message between a client and a server.
     Client(ClientMessage),
 }
 
@@ -83,7 +83,7 @@ messages! { Message;
     CLIENT_REPLY: Message::Client(ClientMessage::Reply(..)) => "client reply", "answer", '✓', Client;
 }
 
-/// Bytes of addresses, ballots and the like in front of every message, and of a request or a proposal.
+/// Sizes in bytes of a message header (addresses, ballots and so on) and of a request or a proposal.
 const HEADER: u32 = 64;
 const COMMAND: u32 = 48;
 

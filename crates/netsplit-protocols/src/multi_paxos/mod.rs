@@ -1,27 +1,28 @@
-//! Multi-Paxos: a log of which each entry is chosen by Paxos (Lamport, *Paxos Made Simple*, 2001; Howard, Malkhi and
-//! Spiegelman, *Flexible Paxos*, 2016, for quorums that are no majorities).
+//! Multi-Paxos: a log in which each entry is chosen by Paxos (Lamport, *Paxos Made Simple*, 2001; Howard,
+//! Malkhi and Spiegelman, *Flexible Paxos*, 2016, for non-majority quorums).
 //!
 //! # Rule card
 //!
-//! | where | rule | file |
+//! | section | rule | file |
 //! |---|---|---|
 //! | §2.2, phase 1 | a proposer asks a quorum to promise its ballot, once for all entries | `proposer.rs` |
-//! | §2.2, phase 1 | an acceptor promises a ballot above all others, and tells what it has accepted | `acceptor.rs` |
-//! | §2.2, phase 2 | of what it is told, a proposer takes over the proposal with the highest ballot | `proposer.rs` |
+//! | §2.2, phase 1 | an acceptor promises a ballot higher than all others, and reports what it has accepted | `acceptor.rs` |
+//! | §2.2, phase 2 | a proposer adopts the reported proposal with the highest ballot | `proposer.rs` |
 //! | §2.2, phase 2 | an acceptor accepts unless it has promised a higher ballot | `acceptor.rs` |
-//! | §2.3 | a value is chosen once a quorum has accepted it; others are told | `leader.rs`, `learner.rs` |
-//! | §2.4 | one proposer at a time: whoever hears from no leader for a while begins phase 1 | `proposer.rs` |
-//! | §2.5 | promises and accepted proposals are on disk before they are told | `disk.rs` |
-//! | §3 | the leader gives requests the next entries, and fills holes with empty ones | `leader.rs` |
+//! | §2.3 | a value is chosen once a quorum has accepted it; the others are notified | `leader.rs`, `learner.rs` |
+//! | §2.4 | one proposer at a time: a server that hears from no leader for a while starts phase 1 | `proposer.rs` |
+//! | §2.5 | promises and accepted proposals are on disk before they are announced | `disk.rs` |
+//! | §3 | the leader assigns requests to the next entries, and fills gaps with no-ops | `leader.rs` |
 //!
 //! An *entry* of the log is what the paper calls an instance of the consensus algorithm.
 //!
 //! # Where we depart from the paper
 //!
-//! - Every server is proposer, acceptor and learner, and the leader tells the others what is chosen.
-//! - Refusals are told, so that a proposer with a ballot too low gives up at once (§2.5 recommends it).
-//! - A promise carries what is chosen beyond what its proposer knows, beside what was accepted.
-//! - Leaders are found by silence, as in Raft, so that both can be compared: the paper leaves it open (§2.4).
+//! - Every server is a proposer, an acceptor and a learner, and the leader announces chosen values to the others.
+//! - Acceptors send rejections, so that a proposer whose ballot is too low gives up at once (as §2.5 recommends).
+//! - In addition to accepted proposals, a promise carries the chosen entries that its proposer lacks.
+//! - Leaders are elected after a timeout, as in Raft, so that the two can be compared. The paper leaves the
+//!   method open (§2.4).
 
 mod about;
 mod acceptor;

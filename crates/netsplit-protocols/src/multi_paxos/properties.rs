@@ -1,5 +1,5 @@
-//! What must hold after every event, over the ghost fact “chosen”: a quorum of phase 2 has the same proposal on its disks, in
-//! one ballot. No server may know that yet.
+//! The invariants checked after every event. They use the ghost fact “chosen”: a phase 2 quorum has the same
+//! proposal on disk in the same ballot, even if no server knows it yet.
 
 use std::collections::BTreeMap;
 
@@ -19,14 +19,15 @@ use crate::kit::cow_vec::CowVec;
 use crate::kit::findings::{Broken, Report};
 use crate::quorum::ServerSet;
 
-/// Watches the disks.
+/// Checks the properties against the disks.
 #[derive(Clone, Debug, Footprint)]
 pub struct PaxosProperties {
-    /// How many acceptances choose a value.
+    /// Number of acceptances needed to choose a value.
     quorum: u32,
-    /// Each server as its disk was after its last event.
+    /// Each server's disk state after its last event.
     seen: Vec<Seen>,
-    /// By entry and ballot the value proposed and who has accepted it, as long as that could still choose another one.
+    /// The proposed value and its acceptors, by entry and ballot. Retained while they could still choose a
+    /// different value.
     accepted: BTreeMap<(u64, Ballot), (Command, ServerSet)>,
     chosen: Facts,
     broken: Broken,
@@ -35,18 +36,18 @@ pub struct PaxosProperties {
 #[derive(Clone, Debug, Default, Footprint)]
 struct Seen {
     promised: Ballot,
-    /// The ballots of what it has accepted.
+    /// The ballots of the server's accepted proposals.
     accepted: BTreeMap<u64, Ballot>,
-    /// By entry and ballot what it has accepted and not synced yet.
+    /// The values that the server has accepted but not yet synced, by entry and ballot.
     unsynced: BTreeMap<(u64, Ballot), Command>,
-    /// How many entries it took for chosen.
+    /// Number of entries that the server considers chosen.
     learned: u64,
 }
 
-/// What is chosen, by entry.
+/// The chosen values, by entry.
 #[derive(Clone, Debug, Default, Footprint)]
 struct Facts {
-    /// From the first entry on without a hole.
+    /// The contiguous prefix of chosen values.
     first: CowVec<Command>,
     later: BTreeMap<u64, Command>,
 }
@@ -138,7 +139,7 @@ impl PaxosProperties {
         new.into_iter().for_each(|(index, proposal)| self.count(id, index, proposal, report));
     }
 
-    /// Somebody has accepted a proposal: perhaps it is chosen now.
+    /// Counts a server's acceptance and checks whether the proposal is now chosen.
     fn count(&mut self, id: NodeId, index: u64, proposal: Proposal, report: &mut Report<'_>) {
         let Proposal { ballot, command } = proposal;
         if self.chosen.get(index) == Some(&command) {
@@ -159,7 +160,7 @@ impl PaxosProperties {
             return;
         }
         self.chosen.add(index, command);
-        // More of the same cannot choose anything else.
+        // Further acceptances of the same value cannot choose a different one.
         self.accepted.retain(|(other, _), (proposed, _)| *other != index || *proposed != command);
     }
 

@@ -14,18 +14,18 @@ use super::rules;
 use super::server::{Context, Role, Server};
 use crate::quorum::ServerSet;
 
-/// The promises so far, and what they tell.
+/// The promises received so far and the proposals they report.
 #[derive(Clone, Debug, Default, Encode, Footprint)]
 pub struct Campaign {
-    /// Who has promised.
+    /// The servers that have promised.
     pub promises: ServerSet,
-    /// For each entry the proposal to be taken over.
+    /// The proposal to adopt for each entry.
     accepted: BTreeMap<u64, Proposal>,
 }
 
 impl Server {
-    /// Phase 1: asks everybody to promise a ballot of its own, for all entries at once. Nobody hears of it before it is on
-    /// disk, since a restarted server must not use it again.
+    /// Phase 1: asks all servers to promise a new ballot, for all entries at once. The ballot is sent only
+    /// after it is on disk, because a restarted server must not reuse it.
     pub(super) fn prepare(&mut self, ctx: &mut Context<'_>) {
         let ballot = ctx.disk().promised.next(ctx.me);
         ctx.persist(Write::Promise(ballot));
@@ -75,7 +75,8 @@ impl Server {
         }
     }
 
-    /// Phase 2 begins once a quorum has promised: what was accepted is proposed again, since it may be chosen.
+    /// Phase 2 starts once a quorum has promised. Accepted values are proposed again, because they may have
+    /// been chosen.
     fn lead_with_quorum(&mut self, ctx: &mut Context<'_>) {
         let Role::Proposer(campaign) = &mut self.role else { return };
         let (promises, needed) = (campaign.promises.count(), ctx.config.phase_1_quorum());
@@ -88,7 +89,7 @@ impl Server {
         self.begin_to_lead(accepted, ctx);
     }
 
-    /// §2.5: a proposer that hears of a higher ballot gives up its own, and will use a higher one.
+    /// §2.5: a proposer that learns of a higher ballot abandons its own and will use a higher one next time.
     pub(super) fn on_refused(&mut self, ballot: Ballot, promised: Ballot, ctx: &mut Context<'_>) {
         if ballot == ctx.disk().promised {
             self.adopt(promised, ctx);

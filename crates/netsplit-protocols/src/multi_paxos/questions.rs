@@ -1,5 +1,5 @@
-//! What can be asked of Multi-Paxos about something that has not happened, and the answers. No server knows as much: they
-//! are for those who look from outside.
+//! Answers to "why not?" questions about Multi-Paxos. They take an outside observer's view and use more
+//! information than any server has.
 
 use netsplit_sim::describe::{Answer, Ask, Question, Sentence, Subject};
 use netsplit_sim::history::Outcome;
@@ -18,13 +18,13 @@ use super::{MultiPaxos, rules};
 use crate::kit::past::{Past, quoted};
 use crate::kit::questions::{about_row, last_row};
 
-/// Why does this server, or nobody, lead?
+/// Why is this server not the leader, or why is there no leader?
 const LEADS: u8 = 0;
-/// Why was a ballot refused?
+/// Why was a ballot rejected?
 const REFUSED: u8 = 1;
 /// Why is an entry not chosen?
 const CHOSEN: u8 = 2;
-/// What became of a client's request?
+/// What happened to a client's request?
 const ANSWERED: u8 = 3;
 
 /// The world at the cursor and the run's past.
@@ -33,7 +33,7 @@ struct Facts<'a> {
     past: Past<'a>,
 }
 
-/// The questions that make sense at the cursor.
+/// The questions that apply at the cursor.
 pub(super) fn questions(world: &World<MultiPaxos>, run: &dyn Run, about: Subject) -> Vec<Question> {
     let facts = Facts { world, past: Past { run } };
     let question = |subject, number, label| Question { ask: Ask { subject, number }, label };
@@ -96,7 +96,7 @@ impl Facts<'_> {
         matches!(self.world.server(id), Some(server) if matches!(server.role, Role::Leader(_)))
     }
 
-    /// The leader with the highest ballot. Others may believe that they lead.
+    /// The leader with the highest ballot. Other servers may also consider themselves leaders.
     fn leader(&self) -> Option<NodeId> {
         let leaders = self.world.topology().servers().filter(|id| self.leads(*id));
         leaders.max_by_key(|id| self.world.disk(*id).promised)
@@ -105,7 +105,7 @@ impl Facts<'_> {
     fn nobody_leads(&self) -> Vec<Sentence> {
         let servers = self.world.topology().servers();
         let up = servers.filter(|id| self.past.run.status(*id) == Status::Up);
-        // Whoever has come furthest says most.
+        // The server that has made the most progress gives the most informative answer.
         match up.max_by_key(|id| self.world.disk(*id).promised.proposer == *id) {
             Some(id) => self.does_not_lead(id),
             None => vec![sentence!("No server runs.")],
@@ -141,7 +141,7 @@ impl Facts<'_> {
         }
     }
 
-    /// `n2 has heard from no leader lately, and asks for promises in 84 ms.`
+    /// `n2 knows of no leader, and asks for promises in 84 ms.`
     fn waits(&self, id: NodeId) -> Option<Sentence> {
         let timer = self.past.run.timers(id).into_iter().find(|timer| timer.timer == timer::ELECTION)?;
         let left = timer.due_at.since(self.past.run.now());
@@ -163,7 +163,7 @@ impl Facts<'_> {
         })
     }
 
-    /// The last round of this server that somebody refused, unless it has led since.
+    /// This server's latest rejected round, unless it has become leader since.
     fn refused(&self, id: NodeId) -> Option<u64> {
         let (moment, _) = self.refusal(id)?;
         let led = self.past.last_note(id, &[rules::LEAD]).is_some_and(|(led, _)| led.step > moment.step);
@@ -179,7 +179,7 @@ impl Facts<'_> {
         let Some((moment, refusal)) = self.refusal(id) else { return Vec::new() };
         let (acceptor, promised_to, round) = (refusal.args[0], refusal.args[2], refusal.args[3]);
         let mut told = vec![quoted(&ABOUT, moment, &refusal)];
-        // An acceptor that is a proposer itself has promised its own ballot by beginning it.
+        // An acceptor that is itself a proposer promised its own ballot when it started that ballot.
         let given = self.past.last(|note| match note.rule {
             rules::PROMISE => note.args[..3] == [acceptor, promised_to, round],
             rules::PREPARE => acceptor == promised_to && note.args[..2] == [acceptor, round],
@@ -193,7 +193,7 @@ impl Facts<'_> {
         told
     }
 
-    /// Whether a server does not know what is chosen for an entry that somebody has a value for.
+    /// Returns whether a server does not know the chosen value of an entry for which some server has a value.
     fn is_open(&self, id: NodeId, index: u64) -> bool {
         let somebody_has = |other: NodeId| {
             let disk = self.world.disk(other);
@@ -267,7 +267,7 @@ impl Facts<'_> {
         told
     }
 
-    /// Where a request stands in the logs.
+    /// Describes a request's status in the logs.
     fn stands(&self, is_it: impl Fn(&Request) -> bool) -> Vec<Sentence> {
         for id in self.world.topology().servers() {
             let disk = self.world.disk(id);

@@ -1,4 +1,4 @@
-//! Every rule of Multi-Paxos that can be seen at work, with the sentence that says so.
+//! The observable rules of Multi-Paxos, each with the sentence shown when it is applied.
 
 use crate::kit::client::rules_with_clients;
 

@@ -20,22 +20,22 @@ use crate::kit::client::{Answer, ClientMessage};
 
 pub(super) type Context<'a> = ServerContext<'a, MultiPaxos>;
 
-/// What a server keeps in memory.
+/// A server's volatile state.
 #[derive(Clone, Debug, Encode, Footprint)]
 pub struct Server {
-    /// What it does besides accepting and learning.
+    /// The server's role in addition to accepting and learning.
     pub role: Role,
-    /// Whom it takes for the leader.
+    /// The server that it believes to be the leader.
     pub leader: Option<NodeId>,
-    /// What the chosen entries lead to.
+    /// The state that results from the chosen entries.
     pub machine: StateMachine,
 }
 
-/// What a server does besides accepting and learning. A proposer and a leader have promised their own ballot to themselves:
-/// once they promise another, they are neither any more.
+/// A server's role in addition to accepting and learning. A proposer or leader has promised its own ballot,
+/// and loses its role once it promises another.
 #[derive(Clone, Debug, Encode, Footprint)]
 pub enum Role {
-    /// Only that.
+    /// Only accepts and learns.
     Acceptor,
     /// Collects promises (phase 1).
     Proposer(Campaign),
@@ -91,7 +91,7 @@ impl protocol::Server<MultiPaxos> for Server {
         }
     }
 
-    /// What a server promises and accepts itself counts like that of any other: once it is on its disk.
+    /// A server's own promises and acceptances count like any other server's: only once they are on disk.
     fn on_durable(&mut self, ctx: &mut Context<'_>) {
         match self.role {
             Role::Acceptor => {}
@@ -102,7 +102,7 @@ impl protocol::Server<MultiPaxos> for Server {
 }
 
 impl Server {
-    /// Promises this ballot, if it is higher than what was promised. Whoever led or wanted to no longer does.
+    /// Promises this ballot if it is higher than the current promise. A leader or proposer steps down.
     pub(super) fn adopt(&mut self, ballot: Ballot, ctx: &mut Context<'_>) {
         if ballot <= ctx.disk().promised {
             return;
@@ -119,8 +119,8 @@ impl Server {
         }
     }
 
-    /// §2.4: only whoever hears from no leader for a while tries to become one. The time is drawn anew each time, so that
-    /// two proposers do not take the promises away from each other for ever.
+    /// §2.4: a server tries to become leader only after hearing from no leader for a while. The timeout is
+    /// randomised each time, so that two proposers do not preempt each other forever.
     pub(super) fn wait_for_leader(&self, ctx: &mut Context<'_>) {
         let (least, most) = (ctx.config.election_timeout_min.0, ctx.config.election_timeout_max.0);
         let after = SimDuration(ctx.draw(0).between(least, most));

@@ -1,5 +1,5 @@
-//! What a replicated log of clients' requests leads to: keys with values, and for each client the last request that it was
-//! answered, since a request that arrives twice takes effect once only.
+//! The state that results from a replicated log of client requests: keys with values, and each client's last
+//! response, so that a duplicated request takes effect only once.
 
 use std::collections::BTreeMap;
 use std::rc::Rc;
@@ -12,18 +12,18 @@ use netsplit_sim::id::NodeId;
 use crate::kit::client::Answer;
 use crate::kit::key_values::KeyValues;
 
-/// What a client asks for. If it asks again, the number is the same.
+/// A client request. A retry has the same serial number.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Encode, Footprint)]
 pub struct Request {
-    /// Who asks.
+    /// The requesting client.
     pub client: NodeId,
-    /// The number of its operation.
+    /// The serial number of the operation.
     pub serial: u32,
-    /// What it asks for.
+    /// The requested operation.
     pub operation: Operation,
 }
 
-/// The entries of the log that were applied so far, as one state. A clone shares it until the next one.
+/// The state after the log entries applied so far. Clones share it until the next entry is applied.
 #[derive(Clone, Debug, Default, Footprint)]
 pub struct StateMachine {
     applied: u64,
@@ -33,28 +33,28 @@ pub struct StateMachine {
 #[derive(Clone, Debug, Default, Footprint)]
 struct State {
     values: KeyValues,
-    /// By client its latest request that was applied, and the answer.
+    /// Each client's latest applied request and its response.
     answered: BTreeMap<NodeId, (u32, Answer)>,
 }
 
-/// What is known of a request.
+/// The status of a request.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Recall {
-    /// It was not applied yet.
+    /// Not applied yet.
     New,
-    /// It was applied, with this answer.
+    /// Applied, with this response.
     Answered(Answer),
-    /// Its client has asked for something else since.
+    /// The client has since sent a newer request.
     Outdated,
 }
 
 impl StateMachine {
-    /// How many entries were applied.
+    /// Number of applied entries.
     pub fn applied(&self) -> u64 {
         self.applied
     }
 
-    /// Applies the next entry, which may be empty. Returns the answer if it took effect.
+    /// Applies the next entry, which may be a no-op. Returns the response if the entry took effect.
     pub fn apply(&mut self, request: Option<&Request>) -> Option<Answer> {
         self.applied += 1;
         let Request { client, serial, operation } = request?;
@@ -67,7 +67,7 @@ impl StateMachine {
         Some(answer)
     }
 
-    /// What is known of a client's request.
+    /// Looks up the status of a client's request.
     pub fn recall(&self, client: NodeId, serial: u32) -> Recall {
         match self.state.answered.get(&client) {
             Some((latest, answer)) if *latest == serial => Recall::Answered(*answer),
@@ -76,7 +76,7 @@ impl StateMachine {
         }
     }
 
-    /// The value under a key.
+    /// The value of a key.
     pub fn value(&self, key: u32) -> Value {
         self.state.values.get(key)
     }
@@ -87,7 +87,7 @@ impl StateMachine {
     }
 }
 
-/// The entries that were applied determine the rest.
+/// The applied entries determine the rest of the state.
 impl Encode for StateMachine {
     fn encode(&self, out: &mut Encoder) {
         self.applied.encode(out);

@@ -1,4 +1,4 @@
-//! Multi-Paxos rule by rule, and what breaks when one is left out.
+//! Tests each rule of Multi-Paxos, and what breaks when a rule is omitted.
 
 use netsplit_seeds::at_least;
 use netsplit_sim::describe::{Ask, Subject};
@@ -15,7 +15,7 @@ use crate::kit::lab::{self, C1, C2, ms, n, ok};
 type Plan = lab::Plan<MultiPaxos, PaxosProperties>;
 type Lab = lab::Lab<MultiPaxos, PaxosProperties>;
 
-/// A cluster in which no server asks for promises unless its timer is fired.
+/// A cluster in which a server requests promises only when the test fires its timer.
 fn still(servers: u16) -> Plan {
     Plan::new(servers)
         .number("election_timeout_min", 20_000_000_000)
@@ -24,12 +24,12 @@ fn still(servers: u16) -> Plan {
         .number("client_timeout", 20_000_000_000)
 }
 
-/// This server asks for promises now, and there is time for both phases.
+/// Makes this server request promises now, and allows time for both phases.
 fn stand(lab: &mut Lab, id: u16) {
     lab.fire(n(id), timer::ELECTION).pass(ms(30));
 }
 
-/// What each server knows to be chosen.
+/// The number of entries that each server knows to be chosen.
 fn chosen(lab: &Lab) -> Vec<u64> {
     let world = lab.run.world();
     world.topology().servers().map(|id| world.disk(id).chosen.last_index()).collect()
@@ -41,7 +41,7 @@ fn a_request_takes_one_round_trip_once_somebody_leads() {
     stand(&mut lab, 1);
     let before = lab.run.sent_by_kind().to_vec();
     lab.ask(C1, n(1), Operation::write(0, 4));
-    // 3 ms each way for the client, and 6 ms and a disk for the servers.
+    // 3 ms each way for the client, plus 6 ms and one disk write for the servers.
     lab.pass(ms(14));
     assert_eq!(lab.last(), ok(4));
     let sent: Vec<u32> =
@@ -88,7 +88,7 @@ fn two_proposers_take_the_promises_away_from_each_other_and_one_leads_in_the_end
     }
 }
 
-/// Runs many schedules of crashes, walls and rival proposers, and names the properties that broke in any of them.
+/// Runs many schedules of crashes, walls and competing proposers, and returns the properties violated in any of them.
 fn broken_by(flaw: &str, quorum: u64, servers: u16) -> Vec<&'static str> {
     let mut broken = std::collections::BTreeSet::new();
     for seed in 1..=at_least(300) {
@@ -132,7 +132,7 @@ fn each_flaw_is_found() {
     }
 }
 
-/// Howard, Malkhi and Spiegelman: with four servers, two to promise and two to accept choose two values in some run.
+/// Howard, Malkhi and Spiegelman: with four servers and quorums of two in both phases, some run chooses two values.
 #[test]
 fn quorums_that_need_not_meet_choose_two_values() {
     assert!(broken_by("quorums-need-not-meet", 2, 4).contains(&"one-value"));

@@ -1,4 +1,4 @@
-//! What never changes about PBFT: names, shapes, timers and properties.
+//! Static metadata for PBFT: names, shapes, timers and properties.
 
 use netsplit_sim::describe::About;
 use netsplit_sim::history::Function;
@@ -9,7 +9,7 @@ use super::message::{MESSAGES, kind};
 use super::rules::RULES;
 use crate::kit::tables::{properties, roles, timers};
 
-/// PBFT, described.
+/// The description of PBFT.
 pub(super) static ABOUT: About = About {
     name: "pbft",
     title: "PBFT",
@@ -33,7 +33,7 @@ pub(super) static ABOUT: About = About {
 roles! {
     PRIMARY: "primary", 'P', Lead, Hexagon;
     BACKUP: "backup", 'B', Plain, Circle;
-    // It has left its view, and the next has not begun.
+    // The server has left its view, and the next view has not started.
     WAITING: "between views", 'V', Contend, Diamond;
     LYING_PRIMARY: "lying primary", 'L', Info, Hexagon;
     LIAR: "liar", 'L', Info, Circle;
@@ -41,13 +41,14 @@ roles! {
 }
 
 timers! {
-    // Runs while a server waits for a request, or for a view that a quorum wants: at its end it asks for the next view.
+    // Runs while a server waits for a request, or for a view that a quorum has requested. When it fires, the
+    // server requests the next view.
     VIEW_CHANGE: "view change timer", on_stage: true, reset_by: [kind::COMMIT, kind::NEW_VIEW];
-    // Runs while a server waits for anything: at its end it repeats what it asked for.
+    // Runs while a server waits for anything. When it fires, the server retransmits its requests.
     STATUS: "status timer", on_stage: false, reset_by: [kind::COMMIT, kind::NEW_VIEW];
-    // Runs while a client waits: at its end it asks everybody.
+    // Runs while a client waits. When it fires, the client sends its request to all servers.
     CLIENT_RETRY: "client retry timer", on_stage: false, reset_by: [kind::REPLY];
-    // Runs from the request on; at its end the client gives up.
+    // Starts with a request. When it fires, the client gives up.
     CLIENT_TIMEOUT: "client timeout", on_stage: true, reset_by: [kind::REPLY];
 }
 

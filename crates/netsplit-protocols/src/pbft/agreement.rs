@@ -1,4 +1,4 @@
-//! Agreement on which request has which number (§4.2): pre-prepare, prepare, commit.
+//! Agreement on the sequence number of each request (§4.2): pre-prepare, prepare, commit.
 
 use netsplit_sim::id::NodeId;
 use netsplit_sim::note::{Note, node};
@@ -10,7 +10,7 @@ use super::rules;
 use super::server::{Context, Role, Server, Votes};
 
 impl Server {
-    /// §4.2: the primary gives each request that has none the next number, and multicasts a PRE-PREPARE.
+    /// §4.2: the primary assigns the next sequence number to each unnumbered request and multicasts a PRE-PREPARE.
     pub(super) fn propose(&mut self, ctx: &mut Context<'_>) {
         if self.role != Role::Primary {
             return;
@@ -36,8 +36,8 @@ impl Server {
         }
     }
 
-    /// §4.2: a backup accepts what the primary of its view proposes, if it has accepted no other request under that number
-    /// in this view.
+    /// §4.2: a backup accepts a proposal from the primary of its view unless it has accepted a different
+    /// request for that sequence number in this view.
     fn consider(&mut self, proposal: &Proposal, ctx: &mut Context<'_>) {
         let disk = ctx.disk();
         if !disk.is_in_view() || proposal.view != disk.view {
@@ -51,7 +51,8 @@ impl Server {
         }
     }
 
-    /// In a new view, a backup looks at what its primary proposed before it heard that the view had begun.
+    /// After entering a view, a backup processes the proposals that arrived before it learned that the view
+    /// had started.
     pub(super) fn consider_early_proposals(&mut self, ctx: &mut Context<'_>) {
         let view = ctx.disk().view;
         let primary = view.primary(ctx.topology.servers);
@@ -70,7 +71,7 @@ impl Server {
         self.accept(proposal, ctx);
     }
 
-    /// Agrees to a proposal, and to no other under its number in this view.
+    /// Accepts a proposal, which rules out any other for its sequence number in this view.
     pub(super) fn accept(&mut self, proposal: &Proposal, ctx: &mut Context<'_>) {
         ctx.persist(Write::Accept(*proposal));
         self.check_prepared(proposal, ctx);
@@ -90,8 +91,9 @@ impl Server {
         }
     }
 
-    /// §4.2: a proposal is prepared once this server has accepted it and, with the primary and itself, a quorum has. No
-    /// other request can get that far under this number in this view. The server multicasts a COMMIT.
+    /// §4.2: a proposal is prepared once this server has accepted it and a quorum has too, counting the
+    /// primary and this server. No other request can be prepared for this sequence number in this view. The
+    /// server multicasts a COMMIT.
     fn check_prepared(&mut self, proposal: &Proposal, ctx: &mut Context<'_>) {
         let entry = ctx.disk().entry(proposal.number);
         let is_known = entry.prepared.is_some_and(|certificate| certificate.proposal == *proposal);
@@ -105,10 +107,10 @@ impl Server {
         }
     }
 
-    /// §4.2: a proposal is committed once a quorum has prepared it. Then every later view begins with it.
+    /// §4.2: a proposal is committed once a quorum has prepared it. Every later view then includes it.
     fn check_committed(&mut self, proposal: &Proposal, ctx: &mut Context<'_>) {
         let mut signers = self.votes.get(proposal).copied().unwrap_or_default().commits;
-        // Its own word counts once it cannot be forgotten any more.
+        // The server's own vote counts only once it is durable.
         let prepared = ctx.durable().entry(proposal.number).prepared;
         if prepared.is_some_and(|certificate| certificate.proposal == *proposal) {
             signers.insert(ctx.me);
@@ -118,7 +120,7 @@ impl Server {
         }
     }
 
-    /// Looks again at what this server has prepared, now that more of it is on its disk.
+    /// Rechecks this server's prepared proposals now that more of them are durable.
     pub(super) fn count_own_commits(&mut self, ctx: &mut Context<'_>) {
         let is_open = |proposal: &Proposal| proposal.number > self.state.last_executed();
         let prepared = ctx.durable().log.values().filter_map(|entry| entry.prepared);
@@ -126,7 +128,7 @@ impl Server {
         open.iter().for_each(|proposal| self.check_committed(proposal, ctx));
     }
 
-    /// Keeps the proof that a proposal is committed, and executes what it can.
+    /// Stores the commit certificate and executes any requests that are ready.
     pub(super) fn commit(&mut self, certificate: &Certificate, ctx: &mut Context<'_>) {
         let number = certificate.proposal.number;
         let is_new = number > self.state.last_executed() && ctx.disk().entry(number).committed.is_none();
@@ -137,8 +139,8 @@ impl Server {
         }
     }
 
-    /// Hears of a request from another server, and says whether it has to do with its number now: between the watermarks
-    /// (§4.3).
+    /// Records a request learned from another server. Returns whether its sequence number is between the
+    /// watermarks (§4.3).
     fn hears_of(&mut self, proposal: &Proposal, ctx: &mut Context<'_>) -> bool {
         if let Some(request) = proposal.request {
             self.wait_for(request, ctx);
@@ -148,7 +150,7 @@ impl Server {
     }
 }
 
-/// Tells of a rule that was applied to a request under a number. The null request is not worth a sentence.
+/// Emits a note for a rule applied to a proposal. The null request gets no note.
 fn tell(rule: u16, proposal: &Proposal, ctx: &mut Context<'_>) {
     if let Some(request) = proposal.request {
         let values = [node(ctx.me), node(request.client), proposal.number.0, proposal.view.0];

@@ -1,8 +1,8 @@
-//! PBFT's cards: its rules, its model and its departures in a few lines each.
+//! The PBFT cards: short summaries of its rules, its model and its departures from the paper.
 
 use netsplit_sim::describe::Assumption;
 
-/// The rules in short.
+/// A summary of the rules.
 pub(super) const RULE_CARD: &[(&str, &str)] = &[
     (
         "§4",
@@ -45,7 +45,7 @@ pub(super) const RULE_CARD: &[(&str, &str)] = &[
     ),
 ];
 
-/// What is assumed, and what is promised as long as that holds.
+/// The assumptions, and the guarantees that hold under them.
 pub(super) const MODEL_CARD: &[(&str, &str)] = &[
     (
         "assumes of the servers",

@@ -1,5 +1,5 @@
-//! What servers do about lost messages, and about what they missed while they were away (Castro and Liskov 2002, on
-//! retransmission): who waits tells the others how far it is, and they send what it lacks.
+//! Recovery from lost messages and downtime (Castro and Liskov 2002, on retransmission): a waiting server
+//! reports its progress, and the others send what it is missing.
 
 use netsplit_sim::id::NodeId;
 use netsplit_sim::note::{Note, node};
@@ -10,7 +10,7 @@ use super::rules;
 use super::server::{Context, Role, Server};
 
 impl Server {
-    /// A server that waits repeats what it asked for, and multicasts its status.
+    /// A waiting server retransmits its requests and multicasts its status.
     pub(super) fn on_no_progress(&mut self, ctx: &mut Context<'_>) {
         if self.role == Role::Waiting {
             self.tell_view_change(ctx);
@@ -22,12 +22,13 @@ impl Server {
         ctx.set_timer(timer::STATUS, ctx.config.status_interval);
     }
 
-    /// A backup tells the primary of every request for which it waits: the primary may never have heard of it.
+    /// A backup forwards every pending request to the primary, which may never have received it.
     pub(super) fn remind_primary(&self, ctx: &mut Context<'_>) {
         self.waiting.iter().for_each(|request| self.pass_on(request, ctx));
     }
 
-    /// Sends what a server lacks: the view that has begun, what was executed, and this server's own word on the rest.
+    /// Sends what a server is missing: the current view, the executed requests, and this server's own votes
+    /// on the rest.
     pub(super) fn on_status(&mut self, from: NodeId, status: Status, ctx: &mut Context<'_>) {
         let disk = ctx.disk();
         let mut lacks = Vec::new();
@@ -52,7 +53,7 @@ impl Server {
         lacks.into_iter().for_each(|message| Self::send(from, message, ctx));
     }
 
-    /// Executes what it missed, as far as quorums have signed it.
+    /// Executes the missed requests, as far as quorums have signed them.
     pub(super) fn on_state_transfer(
         &mut self,
         from: NodeId,

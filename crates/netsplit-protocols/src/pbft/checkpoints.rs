@@ -1,4 +1,4 @@
-//! Checkpoints (§4.3): what all have executed need not be remembered one by one.
+//! Checkpoints (§4.3): requests that all servers have executed need not be stored individually.
 
 use netsplit_sim::id::NodeId;
 use netsplit_sim::note::{Note, node};
@@ -18,7 +18,7 @@ impl Server {
         }
     }
 
-    /// §4.3: every few numbers each server tells all others what state it has reached.
+    /// §4.3: counts a server's vote for a state. Each server multicasts its state every few sequence numbers.
     pub(super) fn count_checkpoint(&mut self, signer: NodeId, state: StateMachine) {
         let known = self.checkpoints.iter_mut().find(|checkpoint| checkpoint.state == state);
         match known {
@@ -36,8 +36,8 @@ impl Server {
         }
     }
 
-    /// §4.3: a stable checkpoint takes the place of everything up to its number, and moves both watermarks. A server
-    /// that has not got that far goes on from its state.
+    /// §4.3: a stable checkpoint replaces everything up to its sequence number and advances both watermarks.
+    /// A server that is behind continues from the checkpoint's state.
     pub(super) fn adopt_checkpoint(&mut self, checkpoint: &Checkpoint, ctx: &mut Context<'_>) {
         let number = checkpoint.number();
         if number <= ctx.disk().checkpoint.number() {

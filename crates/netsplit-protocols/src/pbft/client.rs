@@ -1,4 +1,4 @@
-//! A client (§4.1): it asks the primary, then everybody, and believes what f + 1 servers tell it alike.
+//! A client (§4.1): sends a request to the primary, then to all servers, and accepts a result once f + 1 replies match.
 
 use std::collections::BTreeMap;
 
@@ -19,21 +19,21 @@ use super::rules;
 use super::state_machine::Answer;
 use super::types::Timestamp;
 
-/// What a client's handlers may use.
+/// The context available to a client's handlers.
 type Context<'a> = ClientContext<'a, Pbft>;
 
 /// The state of a client.
 #[derive(Clone, Debug, Encode, Footprint)]
 pub struct Client {
-    /// Whom to ask first: the primary, as far as it knows.
+    /// The server to contact first: the last known primary.
     pub(super) primary: NodeId,
-    /// How many requests it has made.
+    /// Number of requests issued.
     pub(super) timestamp: Timestamp,
-    /// The request that it waits for.
+    /// The pending request.
     pub(super) pending: Option<Request>,
-    /// What each server has replied to it.
+    /// Each server's reply to the pending request.
     pub(super) replies: BTreeMap<NodeId, Answer>,
-    /// The last answer that it believed, and to which request.
+    /// The last accepted result, with the timestamp of its request.
     pub(super) believed: Option<(Timestamp, Answer)>,
 }
 
@@ -80,7 +80,7 @@ impl protocol::Client<Pbft> for Client {
 }
 
 impl Client {
-    /// §4.1: a client that has not enough replies in time sends its request to all servers.
+    /// §4.1: a client that does not receive enough replies in time sends its request to all servers.
     fn ask_everybody(&mut self, ctx: &mut Context<'_>) {
         let Some(request) = self.pending else { return };
         ctx.note(Note::new(rules::CLIENT_RETRY, [node(ctx.me)]));
@@ -90,7 +90,7 @@ impl Client {
         ctx.set_timer(timer::CLIENT_RETRY, ctx.config.client_retry);
     }
 
-    /// §4.1: f + 1 equal replies are the answer, since one of them is from an honest server.
+    /// §4.1: f + 1 matching replies determine the result, because at least one is from an honest server.
     fn on_reply(&mut self, from: NodeId, reply: &Reply, ctx: &mut Context<'_>) {
         let Some(request) = self.pending.filter(|request| request.timestamp == reply.timestamp) else {
             return;
@@ -120,7 +120,7 @@ impl Client {
         self.finish(outcome, ctx);
     }
 
-    /// A timeout says nothing about the request: it may have been executed, or may yet be.
+    /// After a timeout the outcome is unknown: the request may have been executed, or may still be.
     fn give_up(&mut self, ctx: &mut Context<'_>) {
         ctx.note(Note::new(rules::CLIENT_UNKNOWN, [node(ctx.me)]));
         self.finish(Outcome::Info, ctx);

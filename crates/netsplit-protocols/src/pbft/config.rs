@@ -1,4 +1,4 @@
-//! PBFT's parameters: as documents and forms name them, and as servers and clients use them.
+//! PBFT's parameters: their names in documents and forms, and the values that servers and clients use.
 
 use netsplit_sim::describe::{BadSetting, Settings};
 use netsplit_sim::id::Topology;
@@ -10,11 +10,11 @@ use crate::kit::params::{MS, choices, count, duration, flaws, params};
 use crate::quorum::MOST_SERVERS;
 
 params! {
-    /// What one server goes by; most of it is the same for all.
+    /// One server's configuration. Most of it is the same for all servers.
     pub struct Config(settings, topology) {
-        /// How many servers there are; from this follows how many of them may lie.
+        /// Number of servers, which determines how many may lie.
         servers: u16 = topology.servers,
-        /// Rules broken on purpose.
+        /// The enabled flaws.
         flaws: Flaws = Flaws::of(settings),
     }
 
@@ -32,11 +32,11 @@ params! {
         "How long a client waits in all before it gives up, not knowing what became of its request.";
 }
 
-/// Parameters that every server can have of its own.
+/// Parameters that can be set per server.
 pub(super) const ROLLOUTS: &[&str] = &["behaviour", "view_change_timeout", "status_interval"];
 
 choices! {
-    /// Whether a server follows the protocol, and how it does not.
+    /// Whether a server follows the protocol and, if not, how it deviates.
     pub enum Behaviour {
         Honest = "honest", "Follows the protocol.";
         Silent = "silent", "Receives everything and says nothing.";
@@ -48,7 +48,7 @@ choices! {
 }
 
 flaws! {
-    /// Rules broken on purpose, each caught by a property.
+    /// Deliberate rule violations, each detected by a property.
     pub struct Flaws {
         small_quorums:
             "A quorum is f + 1 servers instead of 2f + 1, so that two quorums need not have an honest server in common, against §4.",
@@ -63,7 +63,7 @@ flaws! {
 }
 
 impl Config {
-    /// The parameters that checked settings stand for, unless there are more servers than fit in a set.
+    /// Builds the configuration from validated settings. Fails if there are more servers than a server set can hold.
     pub(super) fn new(settings: &Settings, topology: Topology) -> Result<Self, BadSetting> {
         let config = Self::of(settings, topology);
         if config.servers > MOST_SERVERS {
@@ -77,17 +77,18 @@ impl Config {
         Ok(config)
     }
 
-    /// f: how many servers may lie. Of four servers one may, and of seven two.
+    /// f: the maximum number of servers that may lie. It is one for four servers and two for seven.
     pub fn most_liars(&self) -> u32 {
         (u32::from(self.servers) - 1) / 3
     }
 
-    /// f + 1: so many cannot all be liars.
+    /// f + 1: this many servers include at least one honest server.
     pub fn weak_quorum(&self) -> u32 {
         self.most_liars() + 1
     }
 
-    /// 2f + 1 of 3f + 1 servers. With any other number, the fewest such that two quorums have an honest server in common.
+    /// 2f + 1 of 3f + 1 servers. For other cluster sizes, the smallest size at which any two quorums share an
+    /// honest server.
     pub fn quorum(&self) -> u32 {
         if self.flaws.small_quorums {
             return self.weak_quorum();
@@ -95,17 +96,17 @@ impl Config {
         (u32::from(self.servers) + self.most_liars()) / 2 + 1
     }
 
-    /// How many equal replies a client believes (§4.1).
+    /// Number of matching replies that a client needs (§4.1).
     pub fn equal_replies(&self) -> u32 {
         if self.flaws.first_reply { 1 } else { self.weak_quorum() }
     }
 
-    /// Whether servers take a checkpoint after this number (§4.3).
+    /// Returns whether servers take a checkpoint after this sequence number (§4.3).
     pub fn is_checkpoint(&self, number: SequenceNumber) -> bool {
         number.0.is_multiple_of(u64::from(self.checkpoint_interval))
     }
 
-    /// The high watermark: the last number that may be in use above this stable checkpoint (§4.3).
+    /// The high watermark: the highest usable sequence number, given this stable checkpoint (§4.3).
     pub fn high_watermark(&self, checkpoint: SequenceNumber) -> SequenceNumber {
         SequenceNumber(checkpoint.0 + 2 * u64::from(self.checkpoint_interval))
     }

@@ -1,4 +1,4 @@
-//! How PBFT shows itself: what `Describe` asks for, each answered by a room of its own.
+//! The `Describe` implementation for PBFT. It delegates to separate modules.
 
 use std::collections::BTreeSet;
 
@@ -49,7 +49,7 @@ impl Describe for Pbft {
         views::message::view(message)
     }
 
-    /// §4: agreeing on anything needs a quorum. Liars count here, since nobody knows them.
+    /// §4: any agreement needs a quorum. Liars are counted, because the other servers cannot identify them.
     fn side(config: &Config, topology: Topology, members: &BTreeSet<NodeId>) -> SideView {
         let count = members.iter().filter(|id| !id.is_client()).count() as u32;
         let servers = u32::from(topology.servers);

@@ -1,5 +1,5 @@
-//! What a server keeps on disk. Whatever it has told others can be read off this, so that a server that restarts is late,
-//! and no liar.
+//! A server's persistent state. Everything that a server has sent can be derived from it, so a restarted
+//! server is merely behind rather than faulty.
 
 use std::collections::BTreeMap;
 
@@ -14,41 +14,41 @@ use super::types::{SequenceNumber, View};
 /// The persistent state of a server.
 #[derive(Clone, Debug, Default, Encode, Footprint)]
 pub struct Disk {
-    /// The view that it is in, or has asked for; never decreases.
+    /// The view that the server is in or has requested. Never decreases.
     pub view: View,
-    /// How the last view that it entered began. In view 0 nobody had to say anything.
+    /// The NEW-VIEW of the last view that the server entered. View 0 starts without a message.
     pub new_view: NewView,
     /// The last stable checkpoint; its number is the low watermark (§4.3).
     pub checkpoint: Checkpoint,
-    /// What it knows of the numbers after that.
+    /// The entries for the sequence numbers after the checkpoint.
     pub log: BTreeMap<SequenceNumber, Entry>,
 }
 
-/// What a server knows of a number.
+/// A server's state for one sequence number.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Encode, Footprint)]
 pub struct Entry {
-    /// What it has agreed to in its view; at most one proposal in each.
+    /// The proposal accepted in the current view; at most one per view.
     pub accepted: Option<Proposal>,
-    /// The latest proposal to which a quorum has agreed: no other can be prepared in that view.
+    /// The latest proposal that a quorum has accepted. No other can be prepared in that view.
     pub prepared: Option<Certificate>,
-    /// The proposal that a quorum has prepared: it stays for ever.
+    /// The proposal that a quorum has prepared. It is final.
     pub committed: Option<Certificate>,
 }
 
-/// One write, applied whole or not at all.
+/// One atomic write.
 #[derive(Clone, Debug, Encode, Footprint)]
 pub enum Write {
-    /// It asks for a view, and agrees to nothing more in those before.
+    /// The server requests a view and accepts nothing more in earlier views.
     AskForView(View),
-    /// It enters a view.
+    /// The server enters a view.
     EnterView(NewView),
-    /// It agrees to a proposal.
+    /// The server accepts a proposal.
     Accept(Proposal),
     /// A proposal is prepared.
     Prepared(Certificate),
     /// A proposal is committed.
     Committed(Certificate),
-    /// A checkpoint is stable, and takes the place of all up to it.
+    /// A checkpoint is stable and replaces all entries up to it.
     Stable(Checkpoint),
 }
 
@@ -85,35 +85,35 @@ impl Disk {
         self.log.entry(proposal.number).or_default()
     }
 
-    /// What it knows of this number.
+    /// The entry for this sequence number.
     pub fn entry(&self, number: SequenceNumber) -> Entry {
         self.log.get(&number).copied().unwrap_or_default()
     }
 
-    /// Whether it takes part in its view, or waits for it to begin.
+    /// Returns whether the server is active in its view, rather than waiting for the view to start.
     pub fn is_in_view(&self) -> bool {
         self.new_view.view == self.view
     }
 
-    /// The last number that has a request.
+    /// The highest sequence number assigned to a request.
     pub fn last_number(&self) -> SequenceNumber {
         let is_taken = |entry: &Entry| entry.accepted.is_some() || entry.committed.is_some();
         let taken = self.log.iter().rev().find(|(_, entry)| is_taken(entry));
         taken.map_or(self.checkpoint.number(), |(number, _)| *number)
     }
 
-    /// Whether the request has a number in this view.
+    /// Returns whether the request has a sequence number in this view.
     pub fn has_number(&self, request: &Request) -> bool {
         let accepted = self.log.values().filter_map(|entry| entry.accepted);
         accepted.map(|proposal| proposal.request).any(|accepted| accepted == Some(*request))
     }
 
-    /// What is committed after a number.
+    /// The commit certificates after a sequence number.
     pub fn committed_after(&self, number: SequenceNumber) -> impl Iterator<Item = Certificate> {
         self.log.range(number.next()..).filter_map(|(_, entry)| entry.committed)
     }
 
-    /// What the server says when it asks for its view.
+    /// The VIEW-CHANGE message with which the server requests its view.
     pub fn view_change(&self) -> ViewChange {
         let prepared = self.log.values().filter_map(|entry| entry.prepared).collect();
         ViewChange { view: self.view, checkpoint: self.checkpoint.clone(), prepared }

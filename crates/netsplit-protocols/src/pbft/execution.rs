@@ -1,4 +1,4 @@
-//! From requests to replies (§4.1, §4.2): who waits for what, execution in order, answers.
+//! From requests to replies (§4.1, §4.2): pending requests, in-order execution and responses.
 
 use netsplit_sim::describe::value_arg;
 use netsplit_sim::history::Function;
@@ -13,8 +13,8 @@ use super::server::{Context, Role, Server};
 use super::state_machine::Answer;
 
 impl Server {
-    /// §4.1, §4.2: a request that was executed is answered again; any other gets a number from the primary, to which a
-    /// backup passes on what a client sends.
+    /// §4.1, §4.2: resends the reply to a request that was already executed. Any other request gets a
+    /// sequence number from the primary, to which backups forward client requests.
     pub(super) fn on_request(&mut self, from: NodeId, request: Request, ctx: &mut Context<'_>) {
         if self.state.has_executed(&request) {
             self.reply(&request, ctx);
@@ -36,13 +36,13 @@ impl Server {
         }
     }
 
-    /// §4.4: a server that knows of a request gives the primary some time to have it executed.
+    /// §4.4: a server that knows of a request gives the primary a limited time to get it executed.
     pub(super) fn wait_for(&mut self, request: Request, ctx: &mut Context<'_>) {
         if self.state.has_executed(&request) {
             return;
         }
         match self.waiting.iter_mut().find(|known| known.client == request.client) {
-            // A later request takes the place of the one that its client no longer waits for.
+            // A client's later request replaces the one that it no longer waits for.
             Some(known) => *known = request.max(*known),
             None => {
                 self.waiting.push(request);
@@ -53,7 +53,7 @@ impl Server {
         }
     }
 
-    /// §4.2: executes what is committed, in the order of numbers and without a gap.
+    /// §4.2: executes committed requests in sequence number order, without gaps.
     pub(super) fn execute(&mut self, ctx: &mut Context<'_>) {
         let before = self.state.last_executed();
         while let Some((request, answer)) = self.execute_next(ctx) {
@@ -70,8 +70,8 @@ impl Server {
         }
     }
 
-    /// Executes the next number, if this server knows what is committed under it. After a restart that is all there is to
-    /// do, since it has told everybody before.
+    /// Executes the next sequence number if this server knows the request committed for it. Nothing more is
+    /// needed after a restart, because the messages were sent before.
     pub(super) fn execute_next(&mut self, ctx: &Context<'_>) -> Option<(Option<Request>, Option<Answer>)> {
         let next = ctx.disk().entry(self.state.last_executed().next()).committed?;
         let request = next.proposal.request;
@@ -82,7 +82,7 @@ impl Server {
         Some((request, answer))
     }
 
-    /// After progress: waits for the rest only, and makes use of new room for numbers.
+    /// After progress, drops executed requests from the waiting list and uses any newly available sequence numbers.
     pub(super) fn go_on(&mut self, ctx: &mut Context<'_>) {
         let first = self.waiting.first().copied();
         let state = &self.state;
@@ -94,8 +94,8 @@ impl Server {
         self.propose(ctx);
     }
 
-    /// §4.4: the timers run for the request that has waited longest, so that a primary cannot leave out a client for ever.
-    /// A server that waits for a view has its own reasons to start them.
+    /// §4.4: the timers run for the oldest pending request, so that a primary cannot starve a client. While
+    /// the server waits for a view, the view change controls them instead.
     pub(super) fn restart_timers(&mut self, ctx: &mut Context<'_>) {
         if self.role == Role::Waiting {
             return;
@@ -109,7 +109,7 @@ impl Server {
         }
     }
 
-    /// §4.2: every server replies to the client itself.
+    /// §4.2: every server replies directly to the client.
     fn reply(&self, request: &Request, ctx: &mut Context<'_>) {
         if let Some(answer) = self.state.answer_to(request) {
             let (view, timestamp) = (ctx.disk().new_view.view, request.timestamp);

@@ -1,5 +1,5 @@
-//! What servers do that do not follow the protocol. They can leave out, contradict themselves and make things up, but
-//! sign for nobody else, neither for a server nor for a client.
+//! The behaviour of Byzantine servers. They can omit messages, equivocate and fabricate data, but cannot
+//! forge the signature of another server or a client.
 
 use std::rc::Rc;
 
@@ -17,27 +17,28 @@ use super::state_machine::Answer;
 use super::types::View;
 use crate::quorum::ServerSet;
 
-/// Whether a server belongs to the second half, which is told something else than the first.
+/// Returns whether a server is in the second half, which receives different messages from the first.
 fn is_in_second_half(id: NodeId) -> bool {
     id.index() % 2 == 1
 }
 
 impl Server {
-    /// Whether this server lies, and has dealt with the message in its own way.
+    /// Returns whether this server is a liar and has handled the message in its own way.
     pub(super) fn lies(&mut self, from: NodeId, message: &Message, ctx: &mut Context<'_>) -> bool {
         match (ctx.config.behaviour, message) {
             (Behaviour::Honest | Behaviour::LiesToClients, _) => return false,
             (Behaviour::Silent, _) => {}
             (Behaviour::Equivocates, Message::Request(request)) => self.tell_one_half(*request, ctx),
             (Behaviour::Equivocates, Message::Prepare(proposal)) => self.agree_with(from, proposal, ctx),
-            // It takes part in view changes, since it wants to be primary again.
+            // The liar takes part in view changes because it wants to become primary again.
             (Behaviour::Equivocates, Message::ViewChange(_) | Message::NewView(_)) => return false,
             (Behaviour::Equivocates, _) => {}
         }
         true
     }
 
-    /// As the primary, it tells the first half of one request and the second half of the next, both under the same number.
+    /// As primary, proposes one request to the first half and the next request to the second half, with the
+    /// same sequence number.
     fn tell_one_half(&mut self, request: Request, ctx: &mut Context<'_>) {
         let disk = ctx.disk();
         let in_this_view = self.told.iter().filter(|proposal| proposal.view == disk.view);
@@ -56,8 +57,8 @@ impl Server {
         }
     }
 
-    /// It agrees with everybody, and tells nobody else. A server that has accepted what its half was told then hears of
-    /// the other request, too.
+    /// Agrees with each server privately. A server that has accepted its half's request is then also sent the
+    /// other request.
     fn agree_with(&mut self, from: NodeId, proposal: &Proposal, ctx: &mut Context<'_>) {
         let heard = &mut self.votes.entry(*proposal).or_default().prepares;
         if heard.contains(from) {
@@ -77,7 +78,7 @@ impl Server {
         }
     }
 
-    /// What a server tells this one of its peers: the truth, unless it equivocates and the other is in the second half.
+    /// The message to send to this peer: unchanged, unless this server equivocates and the peer is in the second half.
     pub(super) fn told_to(peer: NodeId, message: &Message, ctx: &Context<'_>) -> Message {
         if ctx.config.behaviour != Behaviour::Equivocates || !is_in_second_half(peer) {
             return message.clone();
@@ -89,7 +90,7 @@ impl Server {
         }
     }
 
-    /// What a server tells a client: the answer, or that nothing is there and nothing was changed.
+    /// The response to send to a client: the true one, or the lie that the key is absent or that nothing changed.
     pub(super) fn told_to_client(request: &Request, answer: Answer, ctx: &mut Context<'_>) -> Answer {
         if ctx.config.behaviour != Behaviour::LiesToClients {
             return answer;
@@ -102,7 +103,7 @@ impl Server {
     }
 }
 
-/// Claims that the first number after the checkpoint was given to nobody, with no signature but its own.
+/// Claims, with only the liar's signature, that the first sequence number after the checkpoint holds the null request.
 fn with_a_false_claim(change: &ViewChange, liar: NodeId) -> ViewChange {
     let view = View(change.view.0 - 1);
     let proposal = Proposal { view, number: change.checkpoint.number().next(), request: None };
@@ -110,7 +111,7 @@ fn with_a_false_claim(change: &ViewChange, liar: NodeId) -> ViewChange {
     ViewChange { prepared: Rc::new([claim]), ..change.clone() }
 }
 
-/// Begins the view as if whatever was prepared before had been nothing.
+/// Starts the view with every previously prepared request replaced by the null request.
 fn with_null_requests(new_view: &NewView) -> NewView {
     let nothing = |proposal: &Proposal| Proposal { request: None, ..*proposal };
     NewView { proposals: new_view.proposals.iter().map(nothing).collect(), ..new_view.clone() }

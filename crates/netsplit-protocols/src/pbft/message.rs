@@ -1,4 +1,4 @@
-//! What servers and clients send each other. The sender's name travels on the envelope, as its signature would.
+//! Messages between servers and clients. The sender id on the envelope stands in for a signature.
 
 use std::rc::Rc;
 
@@ -12,59 +12,59 @@ use super::state_machine::{Answer, StateMachine};
 use super::types::{SequenceNumber, Timestamp, View};
 use crate::kit::tables::messages;
 
-/// A message of PBFT.
+/// A PBFT message.
 #[derive(Clone, Debug, PartialEq, Eq, Encode, Footprint)]
 pub enum Message {
-    /// A client asks for something, or a server passes that on (§4.1).
+    /// A client request, sent by the client or forwarded by a server (§4.1).
     Request(Request),
-    /// The primary gives a request a number (§4.2).
+    /// The primary assigns a sequence number to a request (§4.2).
     PrePrepare(Proposal),
-    /// A backup agrees (§4.2).
+    /// A backup accepts the proposal (§4.2).
     Prepare(Proposal),
-    /// A server knows that a quorum agrees (§4.2).
+    /// A server knows that a quorum has accepted the proposal (§4.2).
     Commit(Proposal),
-    /// A server tells a client what came of its request (§4.2).
+    /// A server sends a client the result of its request (§4.2).
     Reply(Reply),
-    /// A server tells what state it has reached (§4.3).
+    /// A server announces the state that it has reached (§4.3).
     Checkpoint(StateMachine),
-    /// A server asks for another view (§4.4).
+    /// A server requests another view (§4.4).
     ViewChange(ViewChange),
-    /// The primary of a view begins it (§4.4).
+    /// A primary starts its view (§4.4).
     NewView(NewView),
-    /// A server that waits tells how far it is, so that others can send what it missed.
+    /// A waiting server reports its progress, so that others can send what it missed.
     Status(Status),
-    /// What it missed (§4.3).
+    /// The state that a server missed (§4.3).
     StateTransfer(StateTransfer),
 }
 
-/// The answer to a client, from one server.
+/// One server's response to a client.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Encode, Footprint)]
 pub struct Reply {
     /// The server's view, from which the client learns who is primary.
     pub view: View,
-    /// Which of the client's requests it answers.
+    /// Identifies the client's request.
     pub timestamp: Timestamp,
-    /// What came of it.
+    /// The result of the request.
     pub answer: Answer,
 }
 
-/// How far a server is.
+/// A server's progress.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Encode, Footprint)]
 pub struct Status {
-    /// The last view that it has entered.
+    /// The last view that the server entered.
     pub view: View,
-    /// The number of its last stable checkpoint.
+    /// The sequence number of its last stable checkpoint.
     pub checkpoint: SequenceNumber,
-    /// The number that it has executed last.
+    /// The last sequence number that it executed.
     pub last_executed: SequenceNumber,
 }
 
-/// What another server has executed already, with the proofs.
+/// The requests that another server has already executed, with proofs.
 #[derive(Clone, Debug, PartialEq, Eq, Encode, Footprint)]
 pub struct StateTransfer {
     /// The last stable checkpoint.
     pub checkpoint: Checkpoint,
-    /// What is committed after that.
+    /// The commit certificates after the checkpoint.
     pub committed: Rc<[Certificate]>,
 }
 
@@ -81,15 +81,16 @@ messages! { Message;
     STATE: Message::StateTransfer(_) => "STATE", "state", 'S', Info;
 }
 
-/// Bytes of addresses, lengths and a signature around every message, and around each one that a proof quotes.
+/// Bytes of addresses, lengths and signature in every message, including each message quoted in a proof.
 const HEADER: u32 = 100;
-/// Bytes of a request; of numbers with a digest in a request's place; of a state, which is small here.
+/// Sizes in bytes of a request, of numbers plus a digest that replaces a request, and of a state, which is small here.
 const REQUEST_SIZE: u32 = 48;
 const DIGEST_SIZE: u32 = 40;
 const STATE_SIZE: u32 = 400;
 
 impl protocol::Message for Message {
-    /// As the paper sends them: digests where this model carries the whole, and a signed message for each signer.
+    /// The size according to the paper: digests where this model carries full contents, and one signed
+    /// message per signer.
     fn wire_size(&self) -> u32 {
         let proofs = |certificates: &[Certificate]| -> u32 {
             certificates.iter().map(|certificate| certificate.signers.count() * (HEADER + DIGEST_SIZE)).sum()

@@ -1,36 +1,39 @@
-//! PBFT: a replicated state machine although some servers lie (Castro and Liskov, *Practical Byzantine Fault Tolerance*,
-//! OSDI 1999, whose sections are cited here; *Practical Byzantine Fault Tolerance and Proactive Recovery*, TOCS 2002).
+//! PBFT: a replicated state machine that tolerates lying servers (Castro and Liskov, *Practical Byzantine
+//! Fault Tolerance*, OSDI 1999, whose sections are cited here; *Practical Byzantine Fault Tolerance and
+//! Proactive Recovery*, TOCS 2002).
 //!
 //! # Rule card
 //!
-//! | where | rule | file |
+//! | section | rule | file |
 //! |---|---|---|
-//! | §4 | two quorums have an honest server in common; f + 1 servers are not all liars | `config.rs` |
-//! | §4.1 | a client believes what f + 1 servers reply alike | `client.rs` |
-//! | §4.2 | pre-prepare, prepare, commit: one request for each number | `agreement.rs` |
-//! | §4.2 | requests are executed in order, each once, and answered by every server | `execution.rs`, `state_machine.rs` |
-//! | §4.3 | a state that a quorum has signed replaces the log up to there | `checkpoints.rs` |
-//! | §4.4 | who waits too long asks for the next view; it begins with whatever was prepared | `view_change.rs`, `new_view.rs` |
+//! | §4 | any two quorums share an honest server; any f + 1 servers include an honest one | `config.rs` |
+//! | §4.1 | a client accepts a result once f + 1 replies match | `client.rs` |
+//! | §4.2 | pre-prepare, prepare, commit: one request per sequence number | `agreement.rs` |
+//! | §4.2 | requests are executed in order, once each, and every server replies | `execution.rs`, `state_machine.rs` |
+//! | §4.3 | a state signed by a quorum replaces the log up to that point | `checkpoints.rs` |
+//! | §4.4 | a server that times out requests the next view, which starts with all prepared requests | `view_change.rs`, `new_view.rs` |
 //!
-//! What lost messages need is in `catching_up.rs`, and what liars do instead of all this in `liars.rs`.
+//! Recovery from lost messages is in `catching_up.rs`, and the behaviour of liars is in `liars.rs`.
 //!
 //! # Model card
 //!
-//! Assumed: at most f of 3f + 1 servers lie. They may say nothing, or tell each something else, and work together, but
-//! nobody can sign for another. The sender's name on a message is its signature, and a proof is the set of those who
-//! signed ([`Certificate`]). The other servers may crash and restart, and what their disks reported durable stays;
-//! messages may be lost, duplicated, late and out of order. Promised then: the properties of [`PbftProperties`], of honest
-//! servers and all clients. Requests are answered while 2f + 1 honest servers reach each other, and messages and disks
-//! take much less time than `view_change_timeout`.
+//! Assumptions: at most f of 3f + 1 servers lie. They may stay silent, equivocate and collude, but cannot
+//! forge signatures. The sender id on a message is its signature, and a proof is the set of signers
+//! ([`Certificate`]). The other servers may crash and restart, and data that their disks reported as durable
+//! survives. Messages may be lost, duplicated, delayed and reordered.
+//!
+//! Guarantees: the properties of [`PbftProperties`] hold for honest servers and all clients. Requests get
+//! responses while 2f + 1 honest servers can reach each other and message and disk latencies are well below
+//! `view_change_timeout`.
 //!
 //! # Where we depart from the paper
 //!
-//! - Servers write down what they agree to before they say so, and are not faulty when they restart.
-//! - PREPARE, COMMIT and CHECKPOINT carry the request or the state itself instead of its digest. Hence 2f + 1 COMMITs
-//!   are enough to execute a request, even for a server that has not seen its PRE-PREPARE.
+//! - Servers persist their votes before sending them, and do not count as faulty when they restart.
+//! - PREPARE, COMMIT and CHECKPOINT carry the request or the state itself instead of its digest. Hence 2f + 1
+//!   COMMITs are enough to execute a request, even for a server that has not seen its PRE-PREPARE.
 //! - With n servers, where n is not 3f + 1, a quorum is ⌊(n + f) / 2⌋ + 1. Three servers tolerate no liar.
-//! - A primary, too, asks for another view if nothing is executed.
-//! - Retransmission follows the paper of 2002 in its idea, not in its messages (`catching_up.rs`).
+//! - The primary also requests another view if nothing is executed.
+//! - Retransmission follows the idea of the 2002 paper, but not its messages (`catching_up.rs`).
 //! - No batches, tentative execution, read-only requests, authentication codes or proactive recovery.
 
 mod about;

@@ -1,4 +1,4 @@
-//! What is said to change views, and what follows from it (§4.4).
+//! The view change messages, and how a new view is derived from them (§4.4).
 
 use std::rc::Rc;
 
@@ -10,30 +10,30 @@ use super::proposal::{Certificate, Checkpoint, Proposal};
 use super::types::{SequenceNumber, View};
 use crate::quorum::ServerSet;
 
-/// A server asks for a view, and tells what it knows from those before.
+/// A server requests a view and reports its state from earlier views.
 #[derive(Clone, Debug, PartialEq, Eq, Encode, Footprint)]
 pub struct ViewChange {
-    /// The view it asks for.
+    /// The requested view.
     pub view: View,
-    /// Its last stable checkpoint.
+    /// The server's last stable checkpoint.
     pub checkpoint: Checkpoint,
-    /// What it has prepared after that: one certificate for each number, the latest.
+    /// The latest prepared certificate for each sequence number after the checkpoint.
     pub prepared: Rc<[Certificate]>,
 }
 
-/// The primary of a view begins it.
+/// A primary starts its view.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Encode, Footprint)]
 pub struct NewView {
-    /// The view that begins.
+    /// The new view.
     pub view: View,
-    /// Who asked for it, and what they told: a quorum.
+    /// The quorum of servers that requested the view, with their VIEW-CHANGE messages.
     pub view_changes: Rc<[(NodeId, ViewChange)]>,
-    /// What is proposed again, number by number from the latest stable checkpoint on.
+    /// The renewed proposals, one per sequence number after the latest stable checkpoint.
     pub proposals: Rc<[Proposal]>,
 }
 
 impl ViewChange {
-    /// Whether quorums have signed everything that it tells.
+    /// Returns whether every claim in the message is signed by a quorum.
     pub fn is_proven(&self, quorum: u32) -> bool {
         let proves = |certificate: &Certificate| {
             certificate.proposal.view < self.view && certificate.signers.count() >= quorum
@@ -43,8 +43,9 @@ impl ViewChange {
 }
 
 impl NewView {
-    /// §4.4: each number up to the last that was prepared gets the request that was prepared for it in the latest view,
-    /// and the null request if there is none. Every server computes the same from the same view changes.
+    /// §4.4: each sequence number up to the last prepared one gets the request prepared for it in the latest
+    /// view, or the null request if there is none. Every server computes the same result from the same view
+    /// changes.
     pub fn following_from(view: View, view_changes: Rc<[(NodeId, ViewChange)]>) -> Self {
         let prepared = || view_changes.iter().flat_map(|(_, change)| change.prepared.iter());
         let propose = |number| {
@@ -59,7 +60,7 @@ impl NewView {
         Self { view, view_changes, proposals }
     }
 
-    /// Whether that many servers asked for the view, and what is proposed follows from what they told.
+    /// Returns whether a quorum requested the view and the proposals follow from its VIEW-CHANGE messages.
     pub fn is_proven(&self, quorum: u32) -> bool {
         let askers: ServerSet = self.view_changes.iter().map(|(server, _)| *server).collect();
         askers.count() >= quorum
@@ -67,7 +68,7 @@ impl NewView {
             && *self == Self::following_from(self.view, self.view_changes.clone())
     }
 
-    /// The latest stable checkpoint that one of the askers has.
+    /// The latest stable checkpoint in any of the VIEW-CHANGE messages.
     pub fn checkpoint(&self) -> Checkpoint {
         latest_checkpoint(&self.view_changes)
     }

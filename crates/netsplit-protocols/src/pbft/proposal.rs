@@ -1,5 +1,5 @@
-//! What servers agree on, and the proofs that enough of them have. Nobody can sign for another server, so a proof is
-//! the list of those who signed.
+//! Proposals, and proofs that enough servers have agreed to them. Signatures cannot be forged, so a proof is
+//! the list of signers.
 
 use netsplit_sim::encode::Encode;
 use netsplit_sim::footprint::Footprint;
@@ -10,53 +10,53 @@ use super::state_machine::StateMachine;
 use super::types::{SequenceNumber, Timestamp, View};
 use crate::quorum::ServerSet;
 
-/// What a client asks for, signed by the client: no server can make one up (§4.1).
+/// A request signed by its client, so that no server can forge one (§4.1).
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Encode, Footprint)]
 pub struct Request {
-    /// Who asks, and gets the replies.
+    /// The client that sends the request and receives the replies.
     pub client: NodeId,
-    /// A client's later request has a higher one; a request that is sent again has the same.
+    /// Increases with each of a client's requests. A retry has the same timestamp.
     pub timestamp: Timestamp,
-    /// What to do.
+    /// The requested operation.
     pub operation: Operation,
 }
 
-/// A request under a number in a view: what PRE-PREPARE, PREPARE and COMMIT are about (§4.2).
+/// A request with a sequence number and a view: the subject of PRE-PREPARE, PREPARE and COMMIT (§4.2).
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Encode, Footprint)]
 pub struct Proposal {
     /// The view in which it was proposed.
     pub view: View,
-    /// The place in the order.
+    /// The position in the execution order.
     pub number: SequenceNumber,
     /// The request; `None` is the null request, which does nothing (§4.4).
     pub request: Option<Request>,
 }
 
-/// A proposal, and who signed a message that agrees to it.
+/// A proposal and the servers that signed a vote for it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Encode, Footprint)]
 pub struct Certificate {
-    /// What they agreed to.
+    /// The proposal that was voted for.
     pub proposal: Proposal,
-    /// Who.
+    /// The servers that signed.
     pub signers: ServerSet,
 }
 
-/// The state after some number, and who signed that it is so (§4.3).
+/// The state after a sequence number, and the servers that signed it (§4.3).
 #[derive(Clone, Debug, Default, PartialEq, Eq, Encode, Footprint)]
 pub struct Checkpoint {
     /// The state.
     pub state: StateMachine,
-    /// Who has reached it.
+    /// The servers that have reached this state.
     pub signers: ServerSet,
 }
 
 impl Checkpoint {
-    /// The number after which the state was so.
+    /// The last sequence number included in the state.
     pub fn number(&self) -> SequenceNumber {
         self.state.last_executed()
     }
 
-    /// Whether that many servers vouch for it. What all begin with needs no proof.
+    /// Returns whether a quorum has signed the checkpoint. The initial state needs no proof.
     pub fn is_stable(&self, quorum: u32) -> bool {
         self.number() == SequenceNumber::default() || self.signers.count() >= quorum
     }

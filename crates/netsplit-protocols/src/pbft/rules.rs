@@ -1,9 +1,9 @@
-//! Every rule of PBFT that can be seen at work, with the sentence that says so.
+//! The observable rules of PBFT, each with the sentence shown when it is applied.
 
 use crate::kit::tables::rules;
 
 rules! {
-    // Agreement on a number.
+    // Agreement on a sequence number.
     notable PRE_PREPARE ("§4.2"): "{node} gives {node}'s request number {n} in view {n}, and tells all others.";
     routine PREPARE ("§4.2"): "{node} accepts {node}'s request as number {n} in view {n}, and tells all others.";
     notable REFUSE_SECOND ("§4.2"):

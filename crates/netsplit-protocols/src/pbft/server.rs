@@ -1,4 +1,4 @@
-//! A server: its volatile state, its roles, and the one place where each event finds its rule.
+//! A server: its volatile state, its roles, and the dispatch of each event to its handler.
 
 use std::collections::BTreeMap;
 
@@ -16,47 +16,47 @@ use super::proposal::{Checkpoint, Proposal, Request};
 use super::state_machine::StateMachine;
 use crate::quorum::ServerSet;
 
-/// What a server's handlers may use.
+/// The context available to a server's handlers.
 pub(super) type Context<'a> = ServerContext<'a, Pbft>;
 
-/// What a server keeps in memory; a crash loses it.
+/// A server's volatile state, which is lost in a crash.
 #[derive(Clone, Debug, Encode, Footprint)]
 pub struct Server {
-    /// What it does in its view.
+    /// The server's role in its view.
     pub(super) role: Role,
-    /// The replicated state machine; after a restart it begins from the last stable checkpoint.
+    /// The replicated state machine. After a restart it starts from the last stable checkpoint.
     pub(super) state: StateMachine,
-    /// Requests that it knows of and has not executed, in the order in which it heard of them; one of each client.
+    /// Known requests that are not executed yet, in order of arrival; one per client.
     pub(super) waiting: Vec<Request>,
-    /// Who else has agreed to what, between the watermarks.
+    /// Other servers' votes for each proposal between the watermarks.
     pub(super) votes: BTreeMap<Proposal, Votes>,
-    /// Who has reached which state, after the last stable checkpoint.
+    /// The states after the last stable checkpoint, and the servers that have reached each.
     pub(super) checkpoints: Vec<Checkpoint>,
-    /// Who asks for which view, and what they tell.
+    /// The latest VIEW-CHANGE from each server.
     pub(super) view_changes: BTreeMap<NodeId, ViewChange>,
-    /// How many views in a row ended before anything was executed; the timeout doubles with each.
+    /// Number of consecutive views that ended before anything was executed. The timeout doubles with each.
     pub(super) failed_views: u32,
-    /// What it has told one half of the servers and not the other, if it equivocates.
+    /// The proposals that an equivocating server has sent to only half of the servers.
     pub(super) told: Vec<Proposal>,
 }
 
-/// What a server does in its view.
+/// A server's role in its view.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Encode, Footprint)]
 pub enum Role {
-    /// Gives requests their numbers.
+    /// Assigns sequence numbers to requests.
     Primary,
-    /// Agrees to them, and watches the primary.
+    /// Accepts the assignments and monitors the primary.
     Backup,
-    /// Has asked for this view, and waits for its primary to begin it.
+    /// Has requested this view and waits for its primary to start it.
     Waiting,
 }
 
-/// Who else has agreed to a proposal.
+/// Other servers' votes for a proposal.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Encode, Footprint)]
 pub struct Votes {
-    /// Who has sent a PREPARE.
+    /// The servers that have sent a PREPARE.
     pub prepares: ServerSet,
-    /// Who has sent a COMMIT.
+    /// The servers that have sent a COMMIT.
     pub commits: ServerSet,
 }
 
@@ -94,7 +94,7 @@ impl protocol::Server<Pbft> for Server {
             Message::NewView(new_view) => self.on_new_view(from, new_view, ctx),
             Message::Status(status) => self.on_status(from, status, ctx),
             Message::StateTransfer(transfer) => self.on_state_transfer(from, &transfer, ctx),
-            // Servers ask nobody for anything to be executed.
+            // Servers issue no requests of their own, so they expect no replies.
             Message::Reply(_) => {}
         }
     }
@@ -107,7 +107,7 @@ impl protocol::Server<Pbft> for Server {
         }
     }
 
-    /// What this server agrees to counts once it is on its disk.
+    /// This server's own votes count once they are on disk.
     fn on_durable(&mut self, ctx: &mut Context<'_>) {
         self.count_own_commits(ctx);
         self.settle_checkpoint(ctx);
@@ -125,14 +125,15 @@ impl Server {
         };
     }
 
-    /// Tells all other servers, once what the message rests on is on this server's disk: it keeps its word after a restart.
+    /// Sends a message to all other servers once the state behind it is on disk, so that it remains valid
+    /// after a restart.
     pub(super) fn multicast(&self, message: &Message, ctx: &mut Context<'_>) {
         for peer in ctx.peers() {
             Self::send(peer, Self::told_to(peer, message, ctx), ctx);
         }
     }
 
-    /// The same to one.
+    /// Like `multicast`, but to a single node.
     pub(super) fn send(to: NodeId, message: Message, ctx: &mut Context<'_>) {
         ctx.send_after_sync(to, message);
     }

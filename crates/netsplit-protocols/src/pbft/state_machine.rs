@@ -1,4 +1,4 @@
-//! The replicated state machine: keys with values, and the last answer to each client (§4.2).
+//! The replicated state machine: keys with values, and the last response to each client (§4.2).
 
 use std::collections::BTreeMap;
 use std::rc::Rc;
@@ -12,10 +12,10 @@ use super::proposal::Request;
 use super::types::{SequenceNumber, Timestamp};
 use crate::kit::key_values::KeyValues;
 
-/// What the requests executed so far have led to. Clones share it until the next request changes it.
+/// The state after the requests executed so far. Clones share it until the next request changes it.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Encode, Footprint)]
 pub struct StateMachine {
-    /// The number executed last; increases by one at a time.
+    /// The last executed sequence number. Increases by one at a time.
     last_executed: SequenceNumber,
     content: Rc<Content>,
 }
@@ -23,26 +23,26 @@ pub struct StateMachine {
 #[derive(Clone, Debug, Default, PartialEq, Eq, Encode, Footprint)]
 struct Content {
     values: KeyValues,
-    /// The last request executed for each client, and the answer to it.
+    /// The last request executed for each client, and its response.
     answers: BTreeMap<NodeId, (Timestamp, Answer)>,
 }
 
-/// What came of a request.
+/// The result of a request.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Encode, Footprint)]
 pub enum Answer {
-    /// It was executed: what was read, or is stored now.
+    /// The request was executed; holds the value read or now stored.
     Done(Value),
-    /// It was executed, found another value than the expected one, and changed nothing.
+    /// The request was executed, found an unexpected value and changed nothing.
     NotExpected,
 }
 
 impl StateMachine {
-    /// The number executed last.
+    /// The last executed sequence number.
     pub fn last_executed(&self) -> SequenceNumber {
         self.last_executed
     }
 
-    /// The value under a key.
+    /// The value of a key.
     pub fn value(&self, key: u32) -> Value {
         self.content.values.get(key)
     }
@@ -52,24 +52,24 @@ impl StateMachine {
         self.content.values.iter()
     }
 
-    /// The last answer to each client.
+    /// The last response to each client.
     pub fn answers(&self) -> impl Iterator<Item = (NodeId, (Timestamp, Answer))> {
         self.content.answers.iter().map(|(client, answer)| (*client, *answer))
     }
 
-    /// Whether this request, or a later one of its client, was executed.
+    /// Returns whether this request, or a later one from the same client, was executed.
     pub fn has_executed(&self, request: &Request) -> bool {
         let last = self.content.answers.get(&request.client);
         last.is_some_and(|(timestamp, _)| *timestamp >= request.timestamp)
     }
 
-    /// The answer to a request, if it is the last that was executed for its client.
+    /// The response to a request, if it is the last one executed for its client.
     pub fn answer_to(&self, request: &Request) -> Option<Answer> {
         let (timestamp, answer) = self.content.answers.get(&request.client)?;
         (*timestamp == request.timestamp).then_some(*answer)
     }
 
-    /// Executes what has the next number: a request, if it was not executed before, or nothing.
+    /// Executes the next sequence number. The null request and already executed requests have no effect.
     pub fn execute(&mut self, request: Option<&Request>) -> Option<Answer> {
         self.last_executed = self.last_executed.next();
         let request = request.filter(|request| !self.has_executed(request))?;

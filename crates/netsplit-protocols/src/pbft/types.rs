@@ -1,4 +1,4 @@
-//! The numbers of PBFT, each a type of its own: views, sequence numbers, timestamps.
+//! Distinct types for PBFT's numbers: views, sequence numbers and timestamps.
 
 use std::fmt;
 
@@ -6,7 +6,7 @@ use netsplit_sim::encode::Encode;
 use netsplit_sim::footprint::Footprint;
 use netsplit_sim::id::NodeId;
 
-/// A time with one primary (§4). Views are numbered from zero.
+/// A period with one primary (§4). Views are numbered from zero.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash, Encode, Footprint)]
 pub struct View(pub u64);
 
@@ -22,18 +22,18 @@ impl View {
     }
 }
 
-/// The place of a request in the order in which all servers execute them, from one. Zero stands before the first.
+/// A request's position in the order in which all servers execute requests, from one. Zero precedes the first.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash, Encode, Footprint)]
 pub struct SequenceNumber(pub u64);
 
 impl SequenceNumber {
-    /// The number after this one.
+    /// The next sequence number.
     pub const fn next(self) -> Self {
         Self(self.0 + 1)
     }
 }
 
-/// Which of a client's requests, increasing over the client's life (§4.1).
+/// Identifies a client's request. Increases over the client's lifetime (§4.1).
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash, Encode, Footprint)]
 pub struct Timestamp(pub u32);
 

@@ -1,4 +1,4 @@
-//! From a primary that gets nothing done to the next (§4.4, §4.5.2).
+//! View changes: replacing a primary that makes no progress (§4.4, §4.5.2).
 
 use netsplit_sim::id::NodeId;
 use netsplit_sim::note::{Note, node};
@@ -12,11 +12,11 @@ use super::rules;
 use super::server::{Context, Role, Server};
 use super::types::View;
 
-/// The timeout doubles at most so often.
+/// Maximum number of times that the timeout doubles.
 const MOST_DOUBLINGS: u32 = 10;
 
 impl Server {
-    /// §4.4: a server that has waited too long asks for the next view.
+    /// §4.4: a server that times out requests the next view.
     pub(super) fn on_view_change_timeout(&mut self, ctx: &mut Context<'_>) {
         let view = ctx.disk().view;
         let waited = self.patience(ctx);
@@ -24,13 +24,13 @@ impl Server {
         self.ask_for_view(view.next(), ctx);
     }
 
-    /// §4.5.2: how long a server gives a view, twice as long after each in which nothing was executed.
+    /// §4.5.2: the timeout for a view. It doubles after each view in which nothing was executed.
     pub(super) fn patience(&self, ctx: &Context<'_>) -> SimDuration {
         let doublings = self.failed_views.saturating_sub(1).min(MOST_DOUBLINGS);
         SimDuration(ctx.config.view_change_timeout.0 << doublings)
     }
 
-    /// §4.4: from now on it agrees to nothing in older views, so that what it tells of them stays true.
+    /// §4.4: from now on the server accepts nothing in older views, so that its report on them stays true.
     fn ask_for_view(&mut self, view: View, ctx: &mut Context<'_>) {
         let next = view.primary(ctx.topology.servers);
         ctx.note(Note::new(rules::ASK_FOR_VIEW, [node(ctx.me), view.0, node(next)]));
@@ -41,7 +41,7 @@ impl Server {
         self.tell_view_change(ctx);
     }
 
-    /// §4.4: multicasts a VIEW-CHANGE; again and again while the view does not begin.
+    /// §4.4: multicasts a VIEW-CHANGE, and repeats it until the view starts.
     pub(super) fn tell_view_change(&mut self, ctx: &mut Context<'_>) {
         let change = ctx.disk().view_change();
         self.multicast(&Message::ViewChange(change.clone()), ctx);
@@ -49,7 +49,7 @@ impl Server {
         self.count_view_change(ctx.me, change, ctx);
     }
 
-    /// Who asks for a view that has begun is told how; anybody else must prove what it tells.
+    /// A server that requests a view that has already started is sent the NEW-VIEW. Any other must prove its claims.
     pub(super) fn on_view_change(&mut self, from: NodeId, change: ViewChange, ctx: &mut Context<'_>) {
         let begun = &ctx.disk().new_view;
         if change.view <= begun.view {
@@ -62,7 +62,7 @@ impl Server {
         }
     }
 
-    /// §4.4: what a VIEW-CHANGE says was prepared needs the signatures of a quorum.
+    /// §4.4: each prepared request in a VIEW-CHANGE needs the signatures of a quorum.
     fn believes(change: &ViewChange, ctx: &Context<'_>) -> bool {
         ctx.config.flaws.unproven_view_change || change.is_proven(ctx.config.quorum())
     }
@@ -79,7 +79,8 @@ impl Server {
         if self.role != Role::Waiting || ctx.disk().view != view {
             return;
         }
-        // §4.5.2: the time for the new view begins once a quorum wants one, so that nobody runs ahead alone.
+        // §4.5.2: the timer for the new view starts only once a quorum requests one, so that no server runs
+        // ahead alone.
         let quorum = ctx.config.quorum();
         if before < quorum && now >= quorum {
             ctx.set_timer(timer::VIEW_CHANGE, self.patience(ctx));
@@ -87,13 +88,13 @@ impl Server {
         self.begin_view(ctx);
     }
 
-    /// How many servers ask for this view or a later one.
+    /// Number of servers that request this view or a later one.
     pub(super) fn askers(&self, view: View) -> u32 {
         self.view_changes.values().filter(|change| change.view >= view).count() as u32
     }
 
-    /// §4.5.2: if f + 1 servers want later views, one of them is honest: this server asks for the first of these views,
-    /// though its own timer still runs.
+    /// §4.5.2: if f + 1 servers request later views, at least one of them is honest, so this server requests
+    /// the lowest of those views even though its own timer has not fired.
     fn follow_others(&mut self, ctx: &mut Context<'_>) {
         let current = ctx.disk().view;
         let later = self.view_changes.values().map(|change| change.view).filter(|view| *view > current);
@@ -104,7 +105,7 @@ impl Server {
         }
     }
 
-    /// §4.4: the primary of a view for which a quorum asks begins it with a NEW-VIEW.
+    /// §4.4: once a quorum has requested a view, its primary starts it with a NEW-VIEW.
     fn begin_view(&mut self, ctx: &mut Context<'_>) {
         let view = ctx.disk().view;
         let asked = self.view_changes.iter().filter(|(_, change)| change.view == view);
@@ -118,7 +119,8 @@ impl Server {
         }
     }
 
-    /// §4.4: a backup enters a view if it can see that what the primary proposes follows from what a quorum told.
+    /// §4.4: a backup enters a view if it can verify that the primary's proposals follow from a quorum's
+    /// VIEW-CHANGE messages.
     pub(super) fn on_new_view(&mut self, from: NodeId, new_view: NewView, ctx: &mut Context<'_>) {
         let disk = ctx.disk();
         if new_view.view < disk.view || new_view.view == disk.new_view.view {
@@ -133,14 +135,14 @@ impl Server {
         }
     }
 
-    /// §4.4: the new view begins where the latest stable checkpoint ends, and with what was prepared after it.
+    /// §4.4: the new view starts from the latest stable checkpoint, with the requests prepared after it.
     fn enter_view(&mut self, new_view: &NewView, ctx: &mut Context<'_>) {
         let primary = new_view.view.primary(ctx.topology.servers);
         ctx.note(Note::new(rules::ENTER_VIEW, [node(ctx.me), new_view.view.0, node(primary)]));
         ctx.persist(Write::EnterView(new_view.clone()));
         self.votes.retain(|proposal, _| proposal.view >= new_view.view);
         self.view_changes.retain(|_, change| change.view > new_view.view);
-        // Nothing new gets a number before those that are taken.
+        // Prevents new requests from being numbered before the renewed proposals are accepted.
         self.role = Role::Waiting;
         self.adopt_checkpoint(&new_view.checkpoint(), ctx);
         let stable = ctx.disk().checkpoint.number();

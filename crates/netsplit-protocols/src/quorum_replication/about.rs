@@ -1,4 +1,4 @@
-//! What never changes about the protocol: names, shapes, timers, orders and properties.
+//! Static metadata for the protocol: names, shapes, timers, orders and properties.
 
 use netsplit_sim::describe::{About, Order};
 use netsplit_sim::history::Function;
@@ -9,7 +9,7 @@ use super::message::{MESSAGES, kind};
 use super::rules::RULES;
 use crate::kit::tables::{properties, roles, timers};
 
-/// Positions in the table of orders.
+/// Indices into the table of orders.
 pub(super) mod order {
     use netsplit_sim::id::OrderName;
 
@@ -18,7 +18,7 @@ pub(super) mod order {
     pub(crate) const LEAVE: OrderName = OrderName(1);
 }
 
-/// Replication by quorums, described.
+/// The description of quorum replication.
 pub(super) static ABOUT: About = About {
     name: "quorum-replication",
     title: "Dynamo",
@@ -57,17 +57,17 @@ roles! {
 }
 
 timers! {
-    // Runs while a server coordinates something; at its end it looks who has not answered.
+    // Runs while a server coordinates an operation. When it fires, the server checks for missing replies.
     PATIENCE: "patience", on_stage: true, reset_by: [];
-    // Runs while a server takes others for down; at its end it asks them.
+    // Runs while a server suspects others of being down. When it fires, the server probes them.
     PROBE: "probe timer", on_stage: false, reset_by: [];
-    // Runs while a server keeps something for others; at its end it tries to hand it over.
+    // Runs while a server holds data for others. When it fires, the server attempts a handoff.
     HANDOFF: "handoff timer", on_stage: true, reset_by: [kind::HANDOFF_ACK];
-    // At its end a server compares Merkle trees with another.
+    // When it fires, a server compares Merkle trees with a peer.
     COMPARE: "comparison timer", on_stage: false, reset_by: [];
-    // Runs until everyone has acknowledged a change of the ring; at its end a server tells it again.
+    // Runs until all servers have acknowledged a ring change. When it fires, the server announces the change again.
     GOSSIP: "ring timer", on_stage: false, reset_by: [kind::GOSSIP_ACK];
-    // Runs from the request on; at its end the client gives up.
+    // Starts with a request. When it fires, the client gives up.
     CLIENT_TIMEOUT: "client timeout", on_stage: true, reset_by: [kind::ANSWER];
 }
 

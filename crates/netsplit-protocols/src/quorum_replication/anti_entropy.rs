@@ -1,5 +1,5 @@
-//! §4.7: two replicas compare Merkle trees of the keys that both are homes of, from the root down, and
-//! exchange what is in the ranges that differ.
+//! §4.7: two replicas compare Merkle trees, from the root down, over the keys for which both are home
+//! replicas, and exchange the contents of the ranges that differ.
 
 use std::rc::Rc;
 
@@ -15,7 +15,8 @@ use super::rules;
 use super::server::{COMPARE_DRAW, Context, Server};
 
 impl Server {
-    /// Begins to compare, somewhere within the first interval, so that not all do so at once.
+    /// Schedules the first comparison at a random point in the first interval, so that servers do not all
+    /// compare at once.
     pub(super) fn begin_comparing(&mut self, ctx: &mut Context<'_>) {
         if ctx.config.anti_entropy {
             let first = ctx.draw(COMPARE_DRAW).below(ctx.config.anti_entropy_interval.0);
@@ -23,7 +24,7 @@ impl Server {
         }
     }
 
-    /// Sends the root of its tree to the next of those it shares keys with.
+    /// Sends the root of the tree to the next server that shares keys with this one.
     pub(super) fn compare_trees(&mut self, ctx: &mut Context<'_>) {
         ctx.set_timer(timer::COMPARE, ctx.config.anti_entropy_interval);
         let members = self.membership().members();
@@ -36,7 +37,7 @@ impl Server {
         ctx.send(other, Message::Tree(Tree { level: 0, nodes: Rc::new(vec![(0, root)]) }));
     }
 
-    /// The tree over what it shares with another.
+    /// The tree over the keys shared with another server.
     pub(super) fn tree(&self, other: NodeId, ctx: &Context<'_>) -> MerkleTree {
         MerkleTree::of(&self.kept(ctx).store, |key| self.shares(key, other, ctx))
     }
@@ -46,7 +47,7 @@ impl Server {
         homes.contains(ctx.me) && homes.contains(other)
     }
 
-    /// Goes on below the nodes that differ; at the leaves, with what is in them.
+    /// Descends into the nodes that differ. At the leaves, exchanges their contents.
     pub(super) fn on_tree(&mut self, from: NodeId, theirs: &Tree, ctx: &mut Context<'_>) {
         let own = self.tree(from, ctx);
         let differs = |(position, hash): &&(u32, u64)| own.node(theirs.level, *position) != *hash;
@@ -73,7 +74,7 @@ impl Server {
         }
     }
 
-    /// What it shares with another in some leaves.
+    /// The objects in these leaves that are shared with another server.
     fn in_leaves(&self, leaves: &[u32], other: NodeId, ctx: &Context<'_>) -> Vec<(u32, Object)> {
         let store = &self.kept(ctx).store;
         let all = leaves.iter().flat_map(|leaf| store.slice(*leaf));
@@ -81,7 +82,7 @@ impl Server {
         shared.map(|(key, object)| (key, object.clone())).collect()
     }
 
-    /// Stores what is new, and gives what the other lacks.
+    /// Stores the new objects and sends those that the peer is missing.
     pub(super) fn on_exchange(&mut self, from: NodeId, theirs: &Exchange, ctx: &mut Context<'_>) {
         let rule = ctx.config.reconciliation;
         let sent = |key: u32| theirs.items.iter().find(|(other, _)| *other == key);

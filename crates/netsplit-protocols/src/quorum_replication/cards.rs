@@ -1,8 +1,8 @@
-//! The cards: rules, model and departures in a few lines each.
+//! The cards: short summaries of the rules, the model and the departures from the paper.
 
 use netsplit_sim::describe::Assumption;
 
-/// The rules in short.
+/// A summary of the rules.
 pub(super) const RULE_CARD: &[(&str, &str)] = &[
     (
         "§4.2",
@@ -37,7 +37,7 @@ pub(super) const RULE_CARD: &[(&str, &str)] = &[
     ),
 ];
 
-/// What is assumed, and what is promised as long as that holds.
+/// The assumptions, and the guarantees that hold under them.
 pub(super) const MODEL_CARD: &[(&str, &str)] = &[
     ("assumes of the network", "Messages may be slow, lost, duplicated or out of order; none are forged."),
     (

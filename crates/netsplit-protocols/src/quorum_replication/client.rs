@@ -1,5 +1,5 @@
-//! A client (§4.1): asks any server to get or put, carries what it has read along to its writes, and gives
-//! up in the end without knowing what became of its request.
+//! A client (§4.1): sends gets and puts to any server, attaches the context of its reads to its writes, and
+//! finally gives up with an unknown outcome if there is no response.
 
 use netsplit_sim::context::ClientContext;
 use netsplit_sim::describe::value_arg;
@@ -17,30 +17,30 @@ use super::object::{self, Object, Reconciliation};
 use super::rules;
 use crate::version_vector::VersionVector;
 
-/// What a client's handlers may use.
+/// The context available to a client's handlers.
 type Context<'a> = ClientContext<'a, QuorumReplication>;
 
 /// The state of a client.
 #[derive(Clone, Debug, Encode, Footprint)]
 pub struct Client {
-    /// The server that it asks unless it is told another.
+    /// The server that receives requests unless an operation names another.
     pub(super) home: NodeId,
-    /// How many operations it has issued.
+    /// Number of operations issued.
     pub(super) serial: u32,
-    /// The operation it waits for.
+    /// The pending operation.
     pub(super) pending: Option<Pending>,
-    /// What it has read or written of each key, the context of its next write (§4.4).
+    /// The versions of each key that the client has read or written: the context of its next write (§4.4).
     pub(super) seen: Vec<(u32, Object)>,
 }
 
-/// An operation without an answer yet.
+/// An operation that has no response yet.
 #[derive(Clone, Copy, Debug, Encode, Footprint)]
 pub struct Pending {
-    /// As its answer names it.
+    /// Identifies the operation in its response.
     pub ticket: Ticket,
-    /// Whom it asked.
+    /// The server that the request was sent to.
     pub asked: NodeId,
-    /// What it asked.
+    /// The requested operation.
     pub operation: Operation,
 }
 
@@ -79,7 +79,7 @@ impl protocol::Client<QuorumReplication> for Client {
         }
     }
 
-    /// A timeout says nothing about a write: it may have taken effect, or may yet.
+    /// After a timeout the outcome of a write is unknown: it may have taken effect, or may still do so.
     fn on_timer(&mut self, _timer: TimerName, ctx: &mut Context<'_>) {
         ctx.note(Note::new(rules::CLIENT_UNKNOWN, [node(ctx.me)]));
         self.pending = None;
@@ -88,7 +88,7 @@ impl protocol::Client<QuorumReplication> for Client {
 }
 
 impl Client {
-    /// What it has seen of a key.
+    /// The version vector of everything that the client has seen of a key.
     fn context(&self, key: u32) -> VersionVector {
         self.last_seen(key).map(Object::context).unwrap_or_default()
     }
@@ -130,7 +130,7 @@ impl Client {
         ctx.complete(outcome);
     }
 
-    /// §4.4: what was read is the context of a later write, with all that was read before.
+    /// §4.4: the result of a read, merged with all earlier ones, is the context of a later write.
     fn remember(&mut self, key: u32, object: Object, ctx: &Context<'_>) {
         if ctx.config.reconciliation == Reconciliation::LastWriterWins {
             return;
@@ -142,7 +142,7 @@ impl Client {
     }
 }
 
-/// A store of reads and writes knows no other function: nothing is sent, so nothing happens.
+/// The store supports only reads and writes. Any other operation fails without sending a request.
 fn refuse(key: u32, ctx: &mut Context<'_>) {
     ctx.note(Note::new(rules::CLIENT_OTHER, [node(ctx.me), u64::from(key)]));
     ctx.complete(Outcome::Fail);

@@ -1,4 +1,4 @@
-//! The parameters: as documents and forms name them, and as servers and clients use them.
+//! The parameters: their names in documents and forms, and the values that servers and clients use.
 
 use netsplit_sim::describe::{BadSetting, ParamKind, Settings};
 use netsplit_sim::id::Topology;
@@ -19,9 +19,9 @@ const fn replicas(default: u64) -> ParamKind {
 }
 
 params! {
-    /// The same for everyone, and constant during a run.
+    /// The configuration, identical for all nodes and constant during a run.
     pub struct Config(settings, _topology) {
-        /// Rules broken on purpose.
+        /// The enabled flaws.
         flaws: Flaws = Flaws::of(settings),
     }
 
@@ -62,7 +62,7 @@ params! {
 }
 
 choices! {
-    /// Who counts towards R and W (§4.6).
+    /// The servers that count towards R and W (§4.6).
     pub enum Quorum {
         Strict = "strict", "Only the N homes of the key.";
         Sloppy = "sloppy",
@@ -71,7 +71,7 @@ choices! {
 }
 
 choices! {
-    /// Whom a write is sent to.
+    /// The servers that a write is sent to.
     pub enum Propagation {
         All = "all", "All N homes, of which W must answer.";
         OnlyW = "only_w",
@@ -80,7 +80,7 @@ choices! {
 }
 
 flaws! {
-    /// Rules broken on purpose, each caught by a property.
+    /// Deliberate rule violations, each detected by a property.
     pub struct Flaws {
         blind_repair:
             "Read repair writes the first answer back without comparing versions, against §5.",
@@ -94,7 +94,7 @@ flaws! {
 }
 
 impl Config {
-    /// The parameters that checked settings stand for, unless they make no sense together.
+    /// Builds the configuration from validated settings. Fails if they are mutually inconsistent.
     pub(super) fn new(settings: &Settings, topology: Topology) -> Result<Self, BadSetting> {
         let mut config = Self::of(settings, topology);
         if config.members > topology.servers {

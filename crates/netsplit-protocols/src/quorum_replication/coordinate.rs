@@ -1,4 +1,4 @@
-//! §4.5, §5: any server coordinates reads and writes: it asks the replicas, counts, and answers.
+//! §4.5, §5: any server can coordinate reads and writes: it contacts the replicas, counts their replies and responds.
 
 use netsplit_sim::describe::value_arg;
 use netsplit_sim::history::Value;
@@ -19,8 +19,9 @@ use crate::quorum::ServerSet;
 use crate::version_vector::{Dot, Siblings, Version};
 
 impl Server {
-    /// §4.5: any server may be asked. It turns to the servers responsible, unless it knows already that
-    /// too few of them would answer: then nothing is stored anywhere, and it can say so.
+    /// §4.5: any server can receive a request. It contacts the responsible replicas unless it already knows
+    /// that too few would reply; in that case nothing is stored anywhere, so it can report a definite
+    /// failure.
     pub(super) fn on_request(&mut self, client: NodeId, request: Request, ctx: &mut Context<'_>) {
         if !self.takes(&request, ctx) {
             return;
@@ -42,8 +43,9 @@ impl Server {
         self.coordinate(client, &request, needed, &targets, ctx);
     }
 
-    /// Whether a request is new: clients number theirs, and have one under way. A write that is done again would
-    /// bring back what others have replaced, so the disk remembers it; a read may be done twice.
+    /// Returns whether a request is new. Clients number their requests and have only one in progress.
+    /// Repeating a write would restore a value that others have replaced, so writes are recorded on disk;
+    /// repeating a read is harmless.
     fn takes(&mut self, request: &Request, ctx: &mut Context<'_>) -> bool {
         let Ticket { process, serial } = request.ticket;
         let last = self.taken.entry(process).or_default();
@@ -94,12 +96,12 @@ impl Server {
         self.wait_for(coordination, ctx);
     }
 
-    /// §4.4: a write gets a name and the past that its client has seen. It goes out with everything
-    /// that this coordinator holds of the key.
+    /// §4.4: a write gets a dot and the causal past that its client has seen. It is sent together with all
+    /// versions of the key that this coordinator holds.
     fn name_write(&mut self, request: &Request, number: i64, ctx: &mut Context<'_>) -> Task {
         let rule = ctx.config.reconciliation;
         let dot = self.next_dot(ctx);
-        // Only a home that stores each of its own writes finds them there.
+        // A coordinator finds its earlier writes in its store only if it is a home replica that stores all of them.
         let home = ctx.config.propagation == Propagation::All && self.is_home(request.key, ctx);
         let own = match rule {
             Reconciliation::LastWriterWins => Object::default(),
@@ -113,7 +115,7 @@ impl Server {
         Task::Write(object, dot)
     }
 
-    /// Turns to one server; to itself without a message.
+    /// Sends the operation to one server, or handles it locally if the target is this server.
     pub(super) fn ask(
         &mut self,
         coordination: &mut Coordination,
@@ -143,8 +145,8 @@ impl Server {
         }
     }
 
-    /// Keeps an operation until enough have answered. One timer watches over all of them; it is left
-    /// to run when none is left, which costs less than to stop it.
+    /// Tracks an operation until enough replicas have replied. One timer covers all operations. It keeps
+    /// running when none remain, which is cheaper than cancelling it.
     fn wait_for(&mut self, mut coordination: Coordination, ctx: &mut Context<'_>) {
         if can_tell(&coordination, ctx) {
             self.tell(&mut coordination, ctx);
@@ -159,7 +161,7 @@ impl Server {
         }
     }
 
-    /// A: a replica has stored.
+    /// Leg A: a replica has stored the write.
     pub(super) fn on_ack(&mut self, from: NodeId, op: OpId, ctx: &mut Context<'_>) {
         let Some(at) = self.find(op) else { return };
         let coordination = &mut self.coordinations[at];
@@ -172,7 +174,7 @@ impl Server {
         self.go_on(at, ctx);
     }
 
-    /// S: a replica tells what it holds.
+    /// Leg S: a replica returns its versions.
     pub(super) fn on_reply(&mut self, from: NodeId, op: OpId, object: Object, ctx: &mut Context<'_>) {
         let Some(at) = self.find(op) else { return };
         count_answer(&mut self.coordinations[at], from, object, ctx);
@@ -180,8 +182,8 @@ impl Server {
         self.go_on(at, ctx);
     }
 
-    /// The coordinator's own replica counts once its disk has the write, or a later one; and nobody is told before
-    /// the disk remembers that the write was taken on.
+    /// The coordinator's own replica counts once its disk has this write or a later one. The client gets no
+    /// response until the request's acceptance is recorded on disk.
     pub(super) fn count_own_disk(&mut self, ctx: &mut Context<'_>) {
         let mut at = 0;
         while at < self.coordinations.len() {
@@ -191,7 +193,7 @@ impl Server {
                 self.note_count(at, rules::ACK, ctx);
             }
             self.go_on(at, ctx);
-            // What is over has made room for the next.
+            // If the operation finished, the next one has moved into its slot.
             at += usize::from(self.coordinations.len() == before);
         }
     }
@@ -208,7 +210,7 @@ impl Server {
         self.coordinations.iter().position(|coordination| coordination.op == op)
     }
 
-    /// Another answer was counted.
+    /// Emits a note for a counted reply.
     fn note_count(&self, at: usize, rule: u16, ctx: &mut Context<'_>) {
         let coordination = &self.coordinations[at];
         if !coordination.told {
@@ -218,7 +220,7 @@ impl Server {
         }
     }
 
-    /// Perhaps enough have answered, perhaps all.
+    /// Responds to the client if enough replicas have replied, and ends the operation if it is complete.
     fn go_on(&mut self, at: usize, ctx: &mut Context<'_>) {
         let coordination = &self.coordinations[at];
         let tells = can_tell(coordination, ctx);
@@ -234,7 +236,7 @@ impl Server {
         }
     }
 
-    /// Whether an operation is over; if so it has done its last.
+    /// Returns whether an operation is complete and, if so, performs its final step: read repair.
     fn ends(&mut self, coordination: &Coordination, ctx: &mut Context<'_>) -> bool {
         let over = coordination.is_over(ctx.config);
         if over {
@@ -243,7 +245,7 @@ impl Server {
         over
     }
 
-    /// The client's answer, as soon as W have acknowledged or R have replied.
+    /// Responds to the client once W replicas have acknowledged or R have replied.
     pub(super) fn tell(&mut self, coordination: &mut Coordination, ctx: &mut Context<'_>) {
         coordination.told = true;
         let key = u64::from(coordination.key);
@@ -267,8 +269,8 @@ impl Server {
     }
 }
 
-/// Whether enough have answered, and the disk remembers the write, so that no copy of its request is taken on
-/// after a crash.
+/// Returns whether enough replicas have replied and the write is recorded on disk, so that no duplicate of
+/// its request is accepted after a crash.
 pub(super) fn can_tell(coordination: &Coordination, ctx: &Context<'_>) -> bool {
     let Ticket { process, serial } = coordination.ticket;
     let remembered = || ctx.durable().store.taken().get(&process).is_some_and(|last| *last >= serial);
@@ -277,7 +279,7 @@ pub(super) fn can_tell(coordination: &Coordination, ctx: &Context<'_>) -> bool {
     coordination.has_enough() && (!needs_disk || remembered())
 }
 
-/// What a replica said about a read.
+/// Counts a replica's reply to a read.
 fn count_answer(coordination: &mut Coordination, from: NodeId, object: Object, ctx: &Context<'_>) {
     if let Task::Read { newest, answers } = &mut coordination.task
         && !coordination.answered.contains(from)
@@ -298,7 +300,7 @@ fn read_note(me: u64, count: u64, key: u64, newest: &Object) -> Note {
     }
 }
 
-/// Of all that a coordinator holds of a key, the version that its client wrote, under this name.
+/// Extracts the client's version from all versions of a key that the coordinator holds, and gives it the dot `name`.
 fn version_alone(object: &Object, dot: Dot, name: Dot) -> Object {
     match object.versions() {
         [_] => object.clone(),
@@ -309,16 +311,16 @@ fn version_alone(object: &Object, dot: Dot, name: Dot) -> Object {
     }
 }
 
-/// §4.4: who knows a name is taken to know all earlier ones of the same server. If one of these stands beside the
-/// write, its client has not read it, and would replace it unseen with its next write: so it is told a name that
-/// says nothing.
+/// §4.4: a context that contains a dot implies all earlier dots of the same server. If one of those is a
+/// sibling of this write, the client has not read it and would overwrite it unseen with its next write. The
+/// client then gets a dot that implies nothing.
 fn as_its_client_may_know_it(object: &Object, dot: Dot) -> Dot {
     let is_unread = |other: &Version<Stored>| other.dot != dot && other.dot.actor == dot.actor;
     let counter = if object.versions().iter().any(is_unread) { 0 } else { dot.counter };
     Dot { counter, ..dot }
 }
 
-/// Nothing was stored, and nothing will be: not even if a copy of the request comes after a crash.
+/// Rejects a request. Nothing was or will be stored, even if a duplicate of the request arrives after a crash.
 fn refuse(client: NodeId, request: &Request, ctx: &mut Context<'_>) {
     let answer = Message::Answer(Answer { ticket: request.ticket, result: Outcome::NotDone });
     match request.action {
@@ -327,7 +329,7 @@ fn refuse(client: NodeId, request: &Request, ctx: &mut Context<'_>) {
     }
 }
 
-/// Tells the client what came of its operation.
+/// Sends the client the outcome of its operation.
 pub(super) fn answer(coordination: &Coordination, result: Outcome, ctx: &mut Context<'_>) {
     let answer = Answer { ticket: coordination.ticket, result };
     ctx.send(coordination.client, Message::Answer(answer));

@@ -1,4 +1,4 @@
-//! One operation that a server coordinates: whom it asked, who answered, what they said.
+//! The state of one coordinated operation: the replicas contacted and their replies.
 
 use netsplit_sim::clock::LocalTime;
 use netsplit_sim::encode::{Encode, Encoder};
@@ -11,51 +11,51 @@ use super::object::Object;
 use crate::quorum::ServerSet;
 use crate::version_vector::Dot;
 
-/// An operation under way (§5: each client request is a state machine of its own).
+/// An operation in progress (§5: each client request is its own state machine).
 #[derive(Clone, Debug, Encode, Footprint)]
 pub struct Coordination {
-    /// Its name among the coordinator's operations.
+    /// Identifies the operation at the coordinator.
     pub op: OpId,
-    /// Who asked.
+    /// The requesting client.
     pub client: NodeId,
-    /// Which of the client's operations.
+    /// Identifies the operation at the client.
     pub ticket: Ticket,
     /// The key.
     pub key: u32,
-    /// R or W: how many have to answer.
+    /// R or W: the number of replies required.
     pub needed: u8,
-    /// What is to be done.
+    /// The read or write to perform.
     pub task: Task,
-    /// Whom it asked, itself included.
+    /// The servers contacted, including the coordinator itself.
     pub asked: ServerSet,
-    /// Who has answered, a part of `asked`.
+    /// The servers that have replied; a subset of `asked`.
     pub answered: ServerSet,
-    /// Who was asked in place of which home that was asked too: both together count once, since what the
-    /// one keeps goes to the other.
+    /// Pairs of a stand-in and the home replica that it replaces, where both were contacted. A pair counts
+    /// once, because the stand-in hands its copy to the home replica.
     pub stand_ins: Vec<(NodeId, NodeId)>,
-    /// Whether the client has its answer; from then on the others are waited for only to repair.
+    /// Whether the client has its response. After that, remaining replies are awaited only for repair.
     pub told: bool,
-    /// Whether those that were silent too long were noticed.
+    /// Whether the replicas that timed out have been handled.
     pub widened: bool,
-    /// When it began, by the coordinator's clock.
+    /// The start time, by the coordinator's clock.
     pub began: LocalTime,
 }
 
-/// What is to be done.
+/// The read or write that a coordinator performs.
 #[derive(Clone, Debug, Footprint)]
 pub enum Task {
-    /// Have this stored, of which the client's version has this name.
+    /// Store this object, in which the client's version has this dot.
     Write(Object, Dot),
-    /// Find out what is stored.
+    /// Read the stored versions.
     Read {
-        /// What is left of all answers so far.
+        /// The reconciled result of all replies so far.
         newest: Object,
-        /// Each answer, kept only where stale replicas are to be repaired.
+        /// The individual replies, retained only if read repair is enabled.
         answers: Vec<(NodeId, Object)>,
     },
 }
 
-/// By hand, because the name stands before the object in digests.
+/// Implemented manually because the dot precedes the object in digests.
 impl Encode for Task {
     fn encode(&self, out: &mut Encoder) {
         match self {
@@ -73,20 +73,20 @@ impl Encode for Task {
 }
 
 impl Coordination {
-    /// How many have answered.
+    /// Number of replies that count towards the quorum.
     pub fn count(&self) -> u8 {
         let both =
             |(id, home): &&(NodeId, NodeId)| self.answered.contains(*id) && self.answered.contains(*home);
         (self.answered.count() as usize - self.stand_ins.iter().filter(both).count()) as u8
     }
 
-    /// Whether the client can be told.
+    /// Returns whether there are enough replies to respond to the client.
     pub(super) fn has_enough(&self) -> bool {
         !self.told && self.count() >= self.needed
     }
 
-    /// Whether nothing is left to wait for: everybody has answered, or the client is told and nobody
-    /// would do anything about those that are missing.
+    /// Returns whether nothing is left to wait for: all replicas have replied, or the client has its response
+    /// and the missing replies would trigger no action.
     pub(super) fn is_over(&self, config: &Config) -> bool {
         let cares = match self.task {
             Task::Write(..) => config.quorum == Quorum::Sloppy,

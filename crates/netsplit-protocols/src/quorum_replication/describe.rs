@@ -1,4 +1,4 @@
-//! How the protocol shows itself: what `Describe` asks for, each answered by a room of its own.
+//! The protocol's `Describe` implementation. It delegates to separate modules.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -50,8 +50,8 @@ impl Describe for QuorumReplication {
         views::message::view(message)
     }
 
-    /// §4.5, §4.6: as many members as R or W ask for must be together. Which keys that concerns depends
-    /// on where their homes are, if the ring has more members than N.
+    /// §4.5, §4.6: a side needs at least R or W members. If the ring has more than N members, the affected
+    /// keys depend on where their home replicas are.
     fn side(config: &Config, _topology: Topology, members: &BTreeSet<NodeId>) -> SideView {
         let owns = |id: &&NodeId| !id.is_client() && id.index() < config.members;
         let here = members.iter().filter(owns).count();
@@ -77,7 +77,7 @@ impl Describe for QuorumReplication {
         SideView { text, able }
     }
 
-    /// The homes as the first member that is up sees them.
+    /// Uses the home replicas according to the first running server.
     fn replicas(world: &World<Self>) -> Replicas {
         let servers = || world.topology().servers().filter_map(|id| Some((id, world.server(id)?)));
         let Some((_, judge)) = servers().next() else { return Replicas::new() };

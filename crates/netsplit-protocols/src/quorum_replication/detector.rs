@@ -1,5 +1,5 @@
-//! §4.8.3: a server takes another for down when it does not answer, and asks it now and then whether it
-//! is back. Each server knows this for itself.
+//! §4.8.3: a server suspects a peer of being down when it does not reply, and probes it periodically. Each
+//! server keeps its own list of suspects.
 
 use netsplit_sim::id::NodeId;
 use netsplit_sim::note::{Note, node};
@@ -15,7 +15,7 @@ use super::server::{Context, Server};
 use crate::quorum::ServerSet;
 
 impl Server {
-    /// Whoever sends something is not down.
+    /// Any message from a server shows that it is up.
     pub(super) fn hear_from(&mut self, from: NodeId, ctx: &mut Context<'_>) {
         if !from.is_client() && self.suspected.contains(from) {
             self.suspected.remove(from);
@@ -37,7 +37,7 @@ impl Server {
         ctx.note(Note::new(rules::SUSPECT, [node(ctx.me), waited.0, node(silent)]));
     }
 
-    /// Whoever was asked and has not answered is taken for down.
+    /// Suspects every server that was contacted and has not replied.
     fn suspect_silent(
         &mut self,
         coordination: &Coordination,
@@ -50,7 +50,7 @@ impl Server {
         silent
     }
 
-    /// Asks everyone it takes for down.
+    /// Probes all suspected servers.
     pub(super) fn probe(&mut self, ctx: &mut Context<'_>) {
         ctx.note(Note::new(rules::PROBE, [node(ctx.me), u64::from(self.suspected.count())]));
         self.suspected.iter().for_each(|id| ctx.send(id, Message::Ping));
@@ -59,8 +59,8 @@ impl Server {
         }
     }
 
-    /// Looks at every operation under way: who was silent too long is taken for down, and what took
-    /// too long is given up.
+    /// Checks every operation in progress: suspects replicas that have timed out, and abandons operations
+    /// that have taken too long.
     pub(super) fn lose_patience(&mut self, ctx: &mut Context<'_>) {
         self.is_patient = false;
         let mut next = None;
@@ -87,8 +87,8 @@ impl Server {
         }
     }
 
-    /// §4.6: those who have not answered are taken for down; a sloppy quorum goes on with the next
-    /// servers of the preference list.
+    /// §4.6: suspects the replicas that have not replied. A sloppy quorum continues with the next servers in
+    /// the preference list.
     fn widen(&mut self, coordination: &mut Coordination, waited: SimDuration, ctx: &mut Context<'_>) {
         coordination.widened = true;
         let silent = self.suspect_silent(coordination, waited, ctx);
@@ -109,8 +109,8 @@ impl Server {
     }
 }
 
-/// Too few have answered in time. A read did nothing, and can fail; a write was sent, and whoever has it
-/// may keep it.
+/// Too few replicas replied in time. A read has no effect and can fail; a write has been sent, and any
+/// replica that received it may keep it.
 fn give_up(coordination: &mut Coordination, ctx: &mut Context<'_>) {
     coordination.told = true;
     coordination.widened = true;

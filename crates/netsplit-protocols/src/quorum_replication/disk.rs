@@ -1,5 +1,5 @@
-//! What a server keeps: objects, hints, and who is a member. On disk, or in memory where the write
-//! buffer of §6.1 is trusted.
+//! A server's stored data: objects, hints and membership. It is on disk, or in memory if the write buffer of
+//! §6.1 is trusted.
 
 use std::collections::BTreeMap;
 use std::rc::Rc;
@@ -14,36 +14,36 @@ use super::message::Ticket;
 use super::object::Object;
 use super::store::Store;
 
-/// Objects kept for homes that were unreachable, by home and key (§4.6).
+/// Objects held for unreachable home replicas, by home replica and key (§4.6).
 pub type Hints = BTreeMap<(NodeId, u32), Object>;
 
-/// Everything that a server keeps.
+/// All data that a server stores.
 #[derive(Clone, Debug, Default, Encode, Footprint)]
 pub struct Kept {
-    /// The objects of keys that it is a home of.
+    /// The objects for which this server is a home replica.
     pub store: Store,
-    /// What it keeps for others until they are back; shared until it changes.
+    /// Objects held for other servers until they are back. Shared between clones until modified.
     pub hints: Rc<Hints>,
-    /// Who owns parts of the ring, as far as it knows; nothing before the first change.
+    /// The known ring membership; unset before the first change.
     pub membership: Membership,
 }
 
-/// One write, applied whole or not at all.
+/// One atomic write.
 #[derive(Clone, Debug, Footprint, Encode)]
 pub enum Write {
-    /// Replaces what is stored under a key.
+    /// Replaces the object stored under a key.
     Put(u32, Object),
-    /// Forgets a key that has moved to others.
+    /// Removes a key that has moved to other servers.
     Remove(u32),
-    /// Replaces what is kept for a home.
+    /// Replaces the hint held for a home replica.
     Hint(NodeId, u32, Object),
-    /// Forgets what was handed over.
+    /// Removes a hint that was handed off.
     Unhint(NodeId, u32),
-    /// Forgets all hints (by a flaw only).
+    /// Discards all hints (only with a flaw).
     DropHints,
-    /// Adopts who is a member.
+    /// Replaces the membership.
     Membership(Membership),
-    /// Remembers that a client's write was taken on: the network may double requests.
+    /// Records that a client's write was accepted, because the network may duplicate requests.
     Take(Ticket),
 }
 
@@ -72,7 +72,7 @@ impl protocol::Disk for Kept {
 }
 
 impl Kept {
-    /// What a reader is told: what is stored, and what is kept for others.
+    /// The objects that a read returns: the stored object and any hints for the key.
     pub fn known(&self, key: u32) -> impl Iterator<Item = &Object> {
         let hints = self.hints.iter().filter(move |((_, hinted), _)| *hinted == key);
         self.store.find(key).into_iter().chain(hints.map(|(_, object)| object))

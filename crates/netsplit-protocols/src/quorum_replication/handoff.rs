@@ -1,5 +1,5 @@
-//! §4.6, §4.9: what a server keeps for others it hands over: hints to homes that are back, and keys that
-//! the ring has moved. It forgets them once they are stored there, and not before.
+//! §4.6, §4.9: a server hands off the data that it holds for others: hints to home replicas that are back,
+//! and keys that have moved on the ring. It discards them only once they are stored at the destination.
 
 use std::collections::BTreeMap;
 use std::rc::Rc;
@@ -15,14 +15,14 @@ use super::replica::acknowledge;
 use super::rules;
 use super::server::{Context, Server};
 
-/// The most keys in one message.
+/// Maximum number of keys in one message.
 const BATCH: usize = 64;
 
-/// Objects by where they go.
+/// Objects grouped by destination.
 type Parcels = BTreeMap<NodeId, Vec<(u32, Object)>>;
 
 impl Server {
-    /// Makes sure that there is a next attempt to hand over, if there is something to hand over.
+    /// Schedules a handoff attempt if there is anything to hand off and none is scheduled.
     pub(super) fn wait_to_hand_over(&mut self, ctx: &mut Context<'_>) {
         let hints = ctx.config.hinted_handoff && !self.kept(ctx).hints.is_empty();
         if !self.hands_over && (hints || !self.moving.is_empty()) {
@@ -31,7 +31,7 @@ impl Server {
         }
     }
 
-    /// Sends every home what is kept for it. Whether it is back shows in its answer.
+    /// Sends each home replica its hints. Its reply shows whether it is back.
     pub(super) fn hand_over(&mut self, ctx: &mut Context<'_>) {
         self.hands_over = false;
         if ctx.config.hinted_handoff {
@@ -45,7 +45,7 @@ impl Server {
         self.wait_to_hand_over(ctx);
     }
 
-    /// Sends the keys that left this server to their new homes.
+    /// Sends the keys that have moved away from this server to their new home replicas.
     pub(super) fn send_moving(&mut self, ctx: &mut Context<'_>) {
         let mut parcels = Parcels::new();
         for (home, key) in self.moving.iter() {
@@ -54,7 +54,7 @@ impl Server {
         send_parcels(parcels, true, ctx);
     }
 
-    /// The home takes what is new to it, and says so.
+    /// The home replica stores any new versions and acknowledges the batch.
     pub(super) fn on_handoff(&mut self, from: NodeId, batch: Batch, ctx: &mut Context<'_>) {
         ctx.note(Note::new(rules::TAKE_OVER, [node(ctx.me), node(from), batch.items.len() as u64]));
         for (key, object) in batch.items.iter() {
@@ -63,7 +63,7 @@ impl Server {
         acknowledge(from, Message::HandoffAck(batch), ctx);
     }
 
-    /// The home has it: what was kept for it can go, unless it has become newer in the meantime.
+    /// The home replica has the objects, so the local copies can be discarded unless they have been updated since.
     pub(super) fn on_handoff_ack(&mut self, from: NodeId, batch: &Batch, ctx: &mut Context<'_>) {
         let mut forgotten = 0;
         for (key, object) in batch.items.iter() {
@@ -96,7 +96,7 @@ impl Server {
         forgets
     }
 
-    /// A key is forgotten once all its new homes have it, if this server is none of them.
+    /// Discards a key once all its new home replicas have it, unless this server is one of them.
     fn forget_moved(&mut self, home: NodeId, key: u32, given: &Object, ctx: &mut Context<'_>) -> bool {
         let rule = ctx.config.reconciliation;
         let current = self.kept(ctx).store.find(key).is_some_and(|held| rule.covers(given, held));

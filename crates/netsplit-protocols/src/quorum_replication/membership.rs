@@ -1,4 +1,4 @@
-//! §4.8.1: who owns parts of the ring, and how the news of a change become everyone's.
+//! §4.8.1: ring membership, and how changes to it spread to all servers.
 
 use std::rc::Rc;
 
@@ -8,17 +8,17 @@ use netsplit_sim::id::NodeId;
 
 use crate::quorum::ServerSet;
 
-/// Who is a member, as far as somebody knows. Each server changes only its own entry, so the later of
-/// two entries is the right one. Cloning shares.
+/// One server's knowledge of the membership. Each server changes only its own entry, so the later of two
+/// entries is correct. Clones share the data.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Footprint)]
 pub struct Membership(Option<Rc<Vec<Entry>>>);
 
-/// What is known of one server.
+/// The known status of one server.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Encode, Footprint)]
 pub struct Entry {
-    /// How often it has joined or left; never decreases.
+    /// Number of times that the server has joined or left. Never decreases.
     pub changes: u32,
-    /// Whether it is a member.
+    /// Whether the server is a member.
     pub member: bool,
 }
 
@@ -39,12 +39,12 @@ impl Membership {
         self.0.as_ref().map_or(&[], |entries| entries)
     }
 
-    /// Whether nothing is known yet.
+    /// Returns whether the membership is still unset.
     pub fn is_unknown(&self) -> bool {
         self.0.is_none()
     }
 
-    /// What is known of a server.
+    /// The entry for a server.
     pub fn of(&self, id: NodeId) -> Entry {
         let entry = self.entries().get(usize::from(id.index()));
         entry.copied().unwrap_or(Entry { changes: 0, member: false })
@@ -56,7 +56,7 @@ impl Membership {
         servers.filter(|(_, entry)| entry.member).map(|(id, _)| id).collect()
     }
 
-    /// The same after a server has joined or left.
+    /// The membership after a server has joined or left.
     #[must_use]
     pub fn with(&self, id: NodeId, member: bool) -> Self {
         let mut entries = self.entries().to_vec();
@@ -66,7 +66,7 @@ impl Membership {
         Self(Some(Rc::new(entries)))
     }
 
-    /// What either knows.
+    /// Merges two memberships, keeping the later entry for each server.
     #[must_use]
     pub fn merge(&self, other: &Self) -> Self {
         let pairs = self.entries().iter().zip(other.entries());

@@ -1,10 +1,10 @@
-//! §4.7: a Merkle tree over the circle: its leaves are slices, each with the hash of what is in it.
+//! §4.7: a Merkle tree over the ring. Each leaf is a slice of the ring, with the hash of its contents.
 
 use netsplit_sim::encode::Digest;
 
 use super::store::{SLICES, Store, digest};
 
-/// How many children a node has.
+/// Number of children per node.
 const FANOUT: u32 = 4;
 /// The level of the leaves; the root is level 0.
 pub(super) const LEAVES: u8 = 3;
@@ -14,7 +14,7 @@ pub(super) const LEAVES: u8 = 3;
 pub(super) struct MerkleTree(Vec<Vec<u64>>);
 
 impl MerkleTree {
-    /// The tree over these keys of a store. Nothing below a node makes its hash zero.
+    /// Builds the tree over the selected keys of a store. A node with no keys below it has the hash zero.
     pub(super) fn of(store: &Store, is_part: impl Fn(u32) -> bool) -> Self {
         let leaf = |slice| {
             let parts = store.slice(slice).filter(|(key, _)| is_part(*key));
@@ -33,7 +33,7 @@ impl MerkleTree {
         self.0.get(usize::from(level)).and_then(|level| level.get(position as usize)).copied().unwrap_or(0)
     }
 
-    /// The hash of everything.
+    /// The root hash.
     pub(super) fn root(&self) -> u64 {
         self.node(0, 0)
     }

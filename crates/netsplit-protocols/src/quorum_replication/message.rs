@@ -1,4 +1,4 @@
-//! What servers and clients send each other. The first four are the legs W, A, R and S of Bailis et al. 2012.
+//! Messages between servers and clients. The first four are the legs W, A, R and S of Bailis et al. 2012.
 
 use std::rc::Rc;
 
@@ -15,85 +15,85 @@ use crate::version_vector::VersionVector;
 /// A message.
 #[derive(Clone, Debug, Footprint, Encode)]
 pub enum Message {
-    /// A coordinator asks a replica to store.
+    /// A coordinator asks a replica to store an object.
     Write(ReplicaWrite),
-    /// A replica has stored.
+    /// A replica has stored the object.
     Ack(OpId),
-    /// A coordinator asks a replica what it holds.
+    /// A coordinator asks a replica for its versions of a key.
     Read(OpId, u32),
-    /// What a replica holds.
+    /// A replica's versions of the key.
     Reply(OpId, Object),
-    /// A client asks any server.
+    /// A client request, which any server can handle.
     Request(Request),
-    /// What came of it.
+    /// The response to a client request.
     Answer(Answer),
     /// A coordinator brings a stale replica up to date (§5).
     Repair(u32, Object),
-    /// Objects for their home: hints, or keys that move (§4.6, §4.9).
+    /// Objects for their home replica: hints, or keys that are moving (§4.6, §4.9).
     Handoff(Batch),
-    /// They are stored there.
+    /// The home replica has stored the objects.
     HandoffAck(Batch),
-    /// Does a suspected server answer (§4.8.3)?
+    /// Probes a suspected server (§4.8.3).
     Ping,
-    /// It does.
+    /// The reply to a probe.
     Pong,
-    /// Who is a member, as far as the sender knows (§4.8.1).
+    /// The membership as known to the sender (§4.8.1).
     Gossip(Membership),
-    /// The receiver knows it too.
+    /// Acknowledges a membership update.
     GossipAck(Membership),
     /// Hashes of one level of the sender's Merkle tree (§4.7).
     Tree(Tree),
-    /// Objects of ranges in which the trees differ (§4.7).
+    /// The objects in the ranges where the trees differ (§4.7).
     Exchange(Exchange),
 }
 
-/// An operation as its coordinator counts them.
+/// Identifies an operation at its coordinator.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Encode, Footprint)]
 pub struct OpId {
-    /// Which life of the coordinator.
+    /// The coordinator's incarnation.
     pub epoch: u16,
-    /// Which of its operations.
+    /// The operation's number at the coordinator.
     pub number: u32,
 }
 
-/// A client's operation, as its answer names it.
+/// Identifies a client's operation in its response.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Encode, Footprint)]
 pub struct Ticket {
     /// The session.
     pub process: ProcessId,
-    /// Which operation of the client.
+    /// The serial number of the client's operation.
     pub serial: u32,
 }
 
-/// W: store this.
+/// Leg W: a request to store an object.
 #[derive(Clone, Debug, Encode, Footprint)]
 pub struct ReplicaWrite {
     /// The coordinator's operation.
     pub op: OpId,
     /// The key.
     pub key: u32,
-    /// All that the coordinator holds of it.
+    /// All versions of the key that the coordinator holds.
     pub object: Object,
-    /// The home for which the receiver stands in.
+    /// The home replica that the receiver stands in for.
     pub hint: Option<NodeId>,
 }
 
 /// get(key) or put(key, context, object) (§4.1).
 #[derive(Clone, Debug, Encode, Footprint)]
 pub struct Request {
-    /// Which operation.
+    /// Identifies the operation.
     pub ticket: Ticket,
     /// The key.
     pub key: u32,
-    /// What to do with it.
+    /// The action to perform on the key.
     pub action: Action,
-    /// How many replicas have to answer; without it the parameter says.
+    /// Number of replicas that must reply; `None` uses the configured value.
     pub replicas: Option<u8>,
-    /// What the client has read of the key.
+    /// The versions of the key that the client has read.
     pub context: VersionVector,
 }
 
-/// What a client asks for.
+/// The action that a client requests.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Encode, Footprint)]
 pub enum Action {
     /// Read.
@@ -102,30 +102,30 @@ pub enum Action {
     Put(i64),
 }
 
-/// What came of a client's operation.
+/// The response to a client's operation.
 #[derive(Clone, Debug, Encode, Footprint)]
 pub struct Answer {
-    /// Which operation.
+    /// Identifies the operation.
     pub ticket: Ticket,
-    /// What came of it.
+    /// The operation's outcome.
     pub result: Outcome,
 }
 
-/// What a coordinator tells its client.
+/// The outcome that a coordinator reports to its client.
 #[derive(Clone, Debug, Encode, Footprint)]
 pub enum Outcome {
-    /// What was read, or the version that was written.
+    /// The versions read, or the version written.
     Done(Object),
     /// Nothing was stored anywhere, and nothing will be.
     NotDone,
-    /// Some replica may have stored it, or may yet.
+    /// Some replica may have stored the write, or may still do so.
     Unknown,
 }
 
-/// Objects on their way to a home.
+/// Objects being sent to a home replica.
 #[derive(Clone, Debug, Encode, Footprint)]
 pub struct Batch {
-    /// Whether they move for good, because the ring has changed.
+    /// Whether the objects are moving permanently because the ring has changed.
     pub moved: bool,
     /// The objects.
     pub items: Rc<Vec<(u32, Object)>>,
@@ -134,20 +134,20 @@ pub struct Batch {
 /// Some nodes of one level of a Merkle tree.
 #[derive(Clone, Debug, Encode, Footprint)]
 pub struct Tree {
-    /// The level: 0 is the root, 3 are the leaves.
+    /// The level: 0 for the root, 3 for the leaves.
     pub level: u8,
-    /// Position in the level, and hash of all keys below.
+    /// Each node's position in the level, and the hash of all keys below it.
     pub nodes: Rc<Vec<(u32, u64)>>,
 }
 
-/// What one side of a comparison holds where the leaves differ.
+/// One side's contents of the leaves that differ in a comparison.
 #[derive(Clone, Debug, Encode, Footprint)]
 pub struct Exchange {
     /// The leaves.
     pub leaves: Rc<Vec<u32>>,
     /// The sender's objects in them.
     pub items: Rc<Vec<(u32, Object)>>,
-    /// Whether the sender wants what the receiver holds there.
+    /// Whether the sender requests the receiver's objects in these leaves.
     pub ask: bool,
 }
 
@@ -169,10 +169,10 @@ messages! { Message;
     EXCHANGE: Message::Exchange(_) => "exchange", "exchange", 'X', Info;
 }
 
-/// Bytes of addresses, lengths and the like in front of every message.
+/// Size in bytes of a message header (addresses, lengths and so on).
 const HEADER: u32 = 40;
 
-/// 24 bytes a version, and 12 for each entry of its vector.
+/// 24 bytes per version, plus 12 for each entry of its vector.
 fn object_size(object: &Object) -> u32 {
     let versions = object.versions().iter();
     versions.map(|version| 24 + 12 * version.past.entries().len() as u32).sum()
@@ -183,7 +183,7 @@ fn items_size(items: &[(u32, Object)]) -> u32 {
 }
 
 impl protocol::Message for Message {
-    /// The header, and what the numbers, versions and vectors take.
+    /// The size of the header plus the numbers, versions and vectors.
     fn wire_size(&self) -> u32 {
         HEADER
             + match self {

@@ -1,15 +1,15 @@
-//! Replication by quorums over a ring (DeCandia and others, *Dynamo: Amazon's Highly Available Key-value
-//! Store*, 2007; Preguiça and others, *Dotted Version Vectors*, 2010; the legs of a write and a read as
-//! Bailis and others name them, *Probabilistically Bounded Staleness*, 2012).
+//! Quorum replication over a ring (DeCandia et al., *Dynamo: Amazon's Highly Available Key-value Store*,
+//! 2007; Preguiça et al., *Dotted Version Vectors*, 2010; the legs of a write and a read are named as in
+//! Bailis et al., *Probabilistically Bounded Staleness*, 2012).
 //!
 //! # Rule card
 //!
-//! | where | rule | file |
+//! | section | rule | file |
 //! |---|---|---|
-//! | §4.2, §4.3 | virtual nodes on a circle; the homes of a key, and who comes next | `ring.rs`, `targets.rs` |
-//! | §4.4 | names, pasts and siblings, or the latest timestamp | `object.rs`, [`crate::version_vector`] |
-//! | §4.5 | any server coordinates: all N are asked, W or R have to answer | `coordinate.rs`, `replica.rs` |
-//! | §4.6 | stand-ins count in sloppy quorums, and hand over | `targets.rs`, `detector.rs`, `handoff.rs` |
+//! | §4.2, §4.3 | virtual nodes on a ring; a key's home replicas and their successors | `ring.rs`, `targets.rs` |
+//! | §4.4 | dots, causal pasts and siblings, or the latest timestamp | `object.rs`, [`crate::version_vector`] |
+//! | §4.5 | any server coordinates: it contacts all N replicas, and W or R must reply | `coordinate.rs`, `replica.rs` |
+//! | §4.6 | stand-ins count in sloppy quorums and hand off their data | `targets.rs`, `detector.rs`, `handoff.rs` |
 //! | §4.7 | replicas compare Merkle trees | `merkle.rs`, `anti_entropy.rs` |
 //! | §4.8, §4.9 | servers join and leave; keys move | `membership.rs`, `ring_change.rs` |
 //! | §5 | read repair | `read_repair.rs` |
@@ -17,16 +17,17 @@
 //!
 //! # What a configuration guarantees
 //!
-//! - Strict, R + W > N: a read that begins after a write was acknowledged sees it, or what replaced it: the
-//!   store is regular. Nothing more: a write under way can be read as new and then as old.
-//! - 2 W > N: of two writes of which one began after the other was acknowledged, some server sees both.
-//! - Sloppy: any W servers that answer keep a write; a read sees it only if it reaches one of them.
-//! - `last_writer_wins` keeps one version however many were acknowledged; siblings lose none.
+//! - Strict, R + W > N: a read that starts after a write was acknowledged sees that write or one that
+//!   replaced it, so the store is regular. It is no stronger: during a write, reads can return the new value
+//!   and then the old one.
+//! - 2 W > N: if one write starts after another was acknowledged, some server sees both.
+//! - Sloppy: a write is stored on any W servers that reply; a read sees it only if it reaches one of them.
+//! - `last_writer_wins` keeps one version, however many were acknowledged; siblings lose none.
 //!
 //! # Where we depart from the paper
 //!
-//! See `cards.rs`, from where the page shows the same: any server names writes; dots and epochs; one
-//! Merkle tree a pair; news of the ring go straight to everyone; keys move at once.
+//! See `cards.rs`, which the page also displays: any server assigns dots to writes; dots and epochs; one
+//! Merkle tree per pair of servers; ring changes are sent directly to all servers; keys move at once.
 
 mod about;
 mod anti_entropy;

@@ -1,4 +1,4 @@
-//! §4.4: what is stored under a key: versions, and how two replicas' versions become one.
+//! §4.4: the versions stored under a key, and how two replicas' versions are reconciled.
 
 use netsplit_sim::clock::LocalTime;
 use netsplit_sim::encode::Encode;
@@ -8,20 +8,20 @@ use netsplit_sim::history::{Outcome, Value};
 use crate::kit::params::choices;
 use crate::version_vector::{Dot, Siblings, Version, VersionVector};
 
-/// A value as it was written.
+/// A written value and its timestamp.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Encode, Footprint)]
 pub struct Stored {
-    /// What the coordinator's clock read, right or wrong.
+    /// The time on the coordinator's clock, which may be wrong.
     pub at: LocalTime,
     /// The value.
     pub number: i64,
 }
 
-/// The versions under a key.
+/// The versions of a key.
 pub type Object = Siblings<Stored>;
 
 choices! {
-    /// How versions that differ become one object.
+    /// How divergent versions are merged into one object.
     pub enum Reconciliation {
         Siblings = "siblings",
             "By version vectors: older versions are dropped, concurrent ones stay side by side until a client reads them and then writes.";
@@ -31,7 +31,7 @@ choices! {
 }
 
 impl Reconciliation {
-    /// What is left of two replicas' versions.
+    /// Merges two replicas' versions.
     pub fn join(self, own: &Object, other: &Object) -> Object {
         match self {
             Self::Siblings => own.merge(other),
@@ -40,7 +40,7 @@ impl Reconciliation {
         }
     }
 
-    /// Whether the other is no news.
+    /// Returns whether `other` contains nothing that is new to `own`.
     pub fn covers(self, own: &Object, other: &Object) -> bool {
         match self {
             Self::Siblings => own.covers(other),
@@ -48,7 +48,7 @@ impl Reconciliation {
         }
     }
 
-    /// What its coordinator holds after a write of somebody who had seen `context`.
+    /// The coordinator's object after a write by a client that had seen `context`.
     pub fn write(self, own: &Object, context: &VersionVector, dot: Dot, stored: Stored) -> Object {
         match self {
             Self::Siblings => own.write(context, dot, stored),
@@ -59,12 +59,12 @@ impl Reconciliation {
     }
 }
 
-/// Where an object stands among those of which the last writer wins; equal times are told apart by name.
+/// An object's rank under last-writer-wins. Equal timestamps are ordered by dot.
 fn rank(object: &Object) -> Option<(LocalTime, Dot)> {
     object.versions().iter().map(|version| (version.value.at, version.dot)).max()
 }
 
-/// The values side by side, in ascending order.
+/// The values of all siblings, in ascending order.
 pub fn numbers(object: &Object) -> Vec<i64> {
     let mut sorted = Vec::new();
     for version in object.versions() {
@@ -74,7 +74,7 @@ pub fn numbers(object: &Object) -> Vec<i64> {
     sorted
 }
 
-/// What a client is told that reads this.
+/// The outcome for a client that reads this object.
 pub fn outcome(object: &Object) -> Outcome {
     match object.versions() {
         [] => Outcome::Ok(Value::Absent),

@@ -1,5 +1,5 @@
-//! What must hold after every event. Only what the event changed is looked at: the server's own trail
-//! says what that is, so that nothing is copied and no store is walked.
+//! The invariants checked after every event. Only the event's changes are checked. The server's trail lists
+//! them, so nothing is copied and no store is scanned.
 
 use std::rc::Rc;
 
@@ -22,23 +22,23 @@ use super::trail::Acknowledged;
 use crate::kit::findings::{Broken, Report};
 use crate::version_vector::Version;
 
-/// Watches a run.
+/// Checks the properties of a run.
 #[derive(Clone, Debug, Footprint)]
 pub struct QuorumProperties {
-    /// Each server as it was after its last event.
+    /// Each server's state after its last event.
     servers: Vec<Seen>,
-    /// Which properties were found broken.
+    /// The properties violated so far.
     broken: Broken,
 }
 
-/// What was seen of a server.
+/// The last observed state of a server.
 #[derive(Clone, Debug, Default)]
 struct Seen {
     incarnation: u32,
-    /// How much of its trail was looked at.
+    /// How much of the server's trail has been checked.
     noted: u64,
     hints: Rc<Hints>,
-    /// The hints that a crash would leave; mostly the same.
+    /// The hints that would survive a crash; usually the same as `hints`.
     durable: Rc<Hints>,
 }
 
@@ -64,7 +64,7 @@ impl Properties<QuorumReplication> for QuorumProperties {
         let fresh = reborn || seen.noted != server.trail.noted;
         (seen.incarnation, seen.noted) = (incarnation, server.trail.noted);
         let (hints, durable) = (&kept(world, server, id).hints, &world.durable(id).hints);
-        // What no disk had yet nobody was told of, so a crash may take it.
+        // Hints that were not yet durable were never acknowledged, so a crash may lose them.
         let before = if reborn { seen.durable.clone() } else { seen.hints.clone() };
         (seen.hints, seen.durable) = (hints.clone(), durable.clone());
         let mut report = self.broken.report(found);
@@ -89,7 +89,7 @@ fn check_trail(world: Worlds<'_>, id: NodeId, server: &Server, report: &mut Repo
     }
 }
 
-/// §4.4: a version goes only for one that follows it.
+/// §4.4: a version is replaced only by one that descends from it.
 fn check_advance(
     rule: Reconciliation,
     id: NodeId,
@@ -106,7 +106,7 @@ fn check_advance(
     report.violated(property::VERSIONS_ADVANCE, note);
 }
 
-/// §4.4: none of the versions side by side follows another.
+/// §4.4: no sibling descends from another.
 fn check_siblings(id: NodeId, key: u32, now: &Object, report: &mut Report<'_>) {
     let versions = now.versions();
     let follows = |one: &Version<Stored>| versions.iter().any(|other| other.follows(one));
@@ -116,7 +116,7 @@ fn check_siblings(id: NodeId, key: u32, now: &Object, report: &mut Report<'_>) {
     }
 }
 
-/// No two values under one name, here and elsewhere.
+/// No two values have the same dot, on this server or any other.
 fn check_names(world: Worlds<'_>, id: NodeId, key: u32, now: &Object, report: &mut Report<'_>) {
     for other in world.topology().servers().filter(|other| *other != id) {
         let Some(server) = world.server(other) else { continue };
@@ -128,8 +128,8 @@ fn check_names(world: Worlds<'_>, id: NodeId, key: u32, now: &Object, report: &m
     }
 }
 
-/// §4.5: what a client is told is written is on as many disks as were counted, stand-ins' included.
-/// Where the ring changes, two of those counted may have passed their copies on to one server.
+/// §4.5: an acknowledged write is on as many disks as were counted, including those of stand-ins. After a
+/// ring change, two of the counted servers may have handed their copies to the same server.
 fn check_stored(world: Worlds<'_>, id: NodeId, acknowledged: &Acknowledged, report: &mut Report<'_>) {
     let rule = world.config().reconciliation;
     let Acknowledged { key, object, by } = acknowledged;
@@ -144,8 +144,9 @@ fn check_stored(world: Worlds<'_>, id: NodeId, acknowledged: &Acknowledged, repo
     }
 }
 
-/// §4.6: a hint goes only when its home has what it holds, or is out of memory for the moment: then
-/// its disk is asked. Where memory is trusted, a home that has crashed may have had it.
+/// §4.6: a hint is discarded only once its home replica has its contents. If the home replica is down, its
+/// disk is checked. If memory is trusted, a home replica that has crashed may have had the contents and lost
+/// them.
 fn check_hints(world: Worlds<'_>, id: NodeId, before: &Hints, now: &Hints, report: &mut Report<'_>) {
     let rule = world.config().reconciliation;
     for ((home, key), hint) in before {

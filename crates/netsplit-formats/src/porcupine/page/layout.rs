@@ -1,4 +1,4 @@
-//! Where the bars of a drawing stand: times keep their order, and are as far apart as the words between them need.
+//! Lays out the bars of a drawing. Times keep their order and are spaced to fit the labels between them.
 
 use std::collections::BTreeMap;
 
@@ -8,16 +8,16 @@ use crate::history::{Band, ExportHistory};
 use crate::porcupine::described;
 use crate::porcupine::partition::is_open;
 
-/// The height of the row of a process.
+/// The height of a process's lane.
 pub(super) const LANE: u32 = 30;
-/// Room for labels above the first row.
+/// Space for labels above the first lane.
 const ABOVE: u32 = 18;
-/// Room for the names of processes.
+/// Space for process names.
 const GUTTER: u32 = 48;
-/// Between two times without words between them.
+/// The distance between two times with no label between them.
 const GAP: u32 = 10;
 
-/// A moment: at one time calls come before returns, since intervals are closed.
+/// A time and whether it is a return. At equal times, calls sort before returns, because intervals are closed.
 type Moment = (Time, bool);
 
 /// The bar of an operation.
@@ -28,9 +28,9 @@ pub(super) struct Bar {
     pub(super) top: u32,
 }
 
-/// Where everything stands.
+/// The positions of all elements.
 pub(super) struct Layout {
-    /// Who asked, one row each.
+    /// The processes, one lane each.
     pub(super) lanes: Vec<Process>,
     bars: BTreeMap<Row, Bar>,
     columns: BTreeMap<Moment, u32>,
@@ -43,7 +43,7 @@ impl Layout {
         let mut lanes: Vec<Process> = rows.iter().map(|row| operations[*row].process).collect();
         lanes.sort_unstable();
         lanes.dedup();
-        // Which operations end at a moment; what is open ends after everything.
+        // The operations that end at each moment. Open operations end after all others.
         let mut moments: BTreeMap<Moment, Vec<Row>> = BTreeMap::new();
         let mut open = Vec::new();
         for row in rows {
@@ -90,7 +90,7 @@ impl Layout {
         self.bars[&row]
     }
 
-    /// From where to where a band reaches: to the nearest moments of operations within it.
+    /// The horizontal extent of a band, snapped to the nearest calls and returns within it.
     pub(super) fn band(&self, band: &Band) -> (u32, u32) {
         let column = |time: Time| self.columns.range((time, false)..).next().map_or(self.end, |(_, at)| *at);
         let from = column(band.from);
@@ -98,7 +98,7 @@ impl Layout {
     }
 }
 
-/// How wide a text may be, with its number and some room.
+/// Upper bound on a label's width, including its number and padding.
 fn width(text: &str) -> u32 {
     text.chars().count() as u32 * 8 + 52
 }

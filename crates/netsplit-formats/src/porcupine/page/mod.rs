@@ -1,6 +1,7 @@
-//! A client history as a page that opens by itself: each key a drawing with the order that explains most of it.
+//! Exports a client history as a self-contained HTML page, with one drawing per key and the order that
+//! explains the most operations.
 //!
-//! Porcupine makes such pages in Go. This one is ours, of the same data, and needs neither scripts nor a network.
+//! Porcupine generates such pages in Go. This page shows the same data and needs neither JavaScript nor a network.
 
 mod layout;
 
@@ -21,11 +22,11 @@ const STYLE: &str = include_str!("page.css");
 const LEGEND: &str = "A bar is an operation, from its call to its answer; a dashed one was never answered and may or \
 may not have happened.";
 
-/// The same where operations have an order, as with all objects that hold one value.
+/// The additional legend for ordered operations, which applies to all objects that hold a single value.
 const LEGEND_OF_ORDER: &str = "The line visits operations in an order that explains their answers, and the number is the \
 place in it. A red bar is in no order together with those before it. Point at a bar to see what the key holds after it.";
 
-/// Writes the page. `title` says whose history it is, `verdict` what came of judging it.
+/// Writes the page. `title` identifies the history, and `verdict` is the result of checking it.
 pub fn write_page(
     told: &ExportHistory<'_>,
     order: &Order,
@@ -53,7 +54,7 @@ pub fn write_page(
     writeln!(out, "<footer>Drawn by Netsplit, of the data that Porcupine's visualisation shows.</footer>")
 }
 
-/// Siblings stand side by side, so that no order of operations explains them.
+/// Siblings coexist, so no order of operations explains them.
 fn is_ordered(told: &ExportHistory<'_>) -> bool {
     told.model != Model::Siblings
 }
@@ -65,7 +66,7 @@ struct Drawing<'a> {
     layout: Layout,
     /// The operations that an order explains, in that order.
     order: Vec<Row>,
-    /// The place of each in it, from 1, and what the key holds then.
+    /// Each operation's position in the order, from 1, and the key's value after it.
     explained: BTreeMap<Row, (usize, String)>,
 }
 
@@ -92,7 +93,7 @@ impl<'a> Drawing<'a> {
         writeln!(out, "</svg></div>")
     }
 
-    /// What was done to the system, behind everything.
+    /// Draws the faults in the background.
     fn bands(&self, out: &mut dyn Write, height: u32) -> io::Result<()> {
         for band in self.told.bands {
             let (from, to) = self.layout.band(band);
@@ -109,7 +110,7 @@ impl<'a> Drawing<'a> {
         writeln!(out, "<text class=\"lane\" x=\"0\" y=\"{}\">{name}</text>", Layout::top(lane) + 17)
     }
 
-    /// The line through the operations that are explained.
+    /// Draws the line through the explained operations.
     fn line(&self, out: &mut dyn Write) -> io::Result<()> {
         let mut at = 0;
         let mut points = String::new();

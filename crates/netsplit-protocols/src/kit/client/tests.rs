@@ -1,4 +1,4 @@
-//! Clients of a protocol with a leader: the first server, for ever.
+//! Tests the client with a protocol whose leader is always the first server.
 
 use netsplit_sim::history::{Operation, Outcome};
 use netsplit_sim::intervention::{CrashKind, Intervention};

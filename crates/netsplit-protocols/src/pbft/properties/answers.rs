@@ -1,4 +1,4 @@
-//! Clients believe only what an honest server has answered (§4.1).
+//! Clients accept only results that an honest server has produced (§4.1).
 
 use std::collections::BTreeMap;
 
@@ -14,12 +14,12 @@ use crate::pbft::rules;
 use crate::pbft::state_machine::Answer;
 use crate::pbft::types::Timestamp;
 
-/// What the first honest server to execute it answered to the last request of each client.
+/// For each client's last request, the result from the first honest server that executed it.
 #[derive(Clone, Debug, Default, Footprint)]
 pub(super) struct Answers(BTreeMap<NodeId, (Timestamp, Answer)>);
 
 impl Answers {
-    /// Looks at what an honest server has executed.
+    /// Records the results that an honest server has produced.
     pub(super) fn learn(&mut self, world: &World<Pbft>, id: NodeId) {
         for (client, answer) in world.server(id).into_iter().flat_map(|server| server.state.answers()) {
             let known = self.0.entry(client).or_insert(answer);
@@ -29,10 +29,10 @@ impl Answers {
         }
     }
 
-    /// Looks at what a client believes.
+    /// Checks the result that a client has accepted.
     pub(super) fn check_client(&self, world: &World<Pbft>, id: NodeId, report: &mut Report<'_>) {
         let Some((timestamp, answer)) = world.client(id).believed else { return };
-        // An answer that was true stays so, though a later request may have been executed by now.
+        // A correct result stays correct, even if a later request has been executed since.
         let is_true =
             self.0.get(&id).is_some_and(|known| known.0 > timestamp || *known == (timestamp, answer));
         if !is_true {

@@ -1,7 +1,8 @@
-//! What must hold after every event, of honest servers and of clients. What liars store and say does not matter.
+//! The invariants checked after every event, for honest servers and clients. The state and messages of liars
+//! are ignored.
 //!
-//! The facts are kept per number as long as an honest server may still deal with it: above the lowest stable checkpoint
-//! that one of them has on its disk.
+//! Facts about a sequence number are retained while an honest server may still process it, that is, while it
+//! is above the lowest durable stable checkpoint of any honest server.
 
 mod answers;
 mod numbers;
@@ -23,16 +24,16 @@ use crate::kit::findings::{Broken, Report};
 use answers::Answers;
 use numbers::Numbers;
 
-/// Watches a run of PBFT.
+/// Checks the properties of a PBFT run.
 #[derive(Clone, Debug, Footprint)]
 pub struct PbftProperties {
-    /// The latest view that was on the disk of each server.
+    /// The latest durable view of each server.
     views: Vec<View>,
-    /// What was prepared and committed under each number.
+    /// The requests prepared and committed for each sequence number.
     numbers: Numbers,
-    /// What honest servers have answered.
+    /// The results that honest servers have produced.
     answers: Answers,
-    /// Which properties were found broken.
+    /// The properties violated so far.
     broken: Broken,
 }
 

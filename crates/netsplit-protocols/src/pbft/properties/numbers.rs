@@ -1,5 +1,5 @@
-//! One request for each number (§4.2, §4.5.1): what honest servers know to be prepared and committed never contradicts
-//! itself, in one view or in several.
+//! One request per sequence number (§4.2, §4.5.1): honest servers never disagree on what is prepared or
+//! committed, within a view or across views.
 
 use std::collections::BTreeMap;
 
@@ -16,7 +16,7 @@ use crate::pbft::proposal::{Certificate, Proposal, Request};
 use crate::pbft::rules;
 use crate::pbft::types::{SequenceNumber, View};
 
-/// What became known to an honest server first.
+/// The first prepared and committed requests seen at any honest server.
 #[derive(Clone, Debug, Default, Footprint)]
 pub(super) struct Numbers {
     prepared: BTreeMap<(SequenceNumber, View), Option<Request>>,
@@ -24,7 +24,7 @@ pub(super) struct Numbers {
 }
 
 impl Numbers {
-    /// Looks at what an honest server has on its disk after an event there.
+    /// Checks an honest server's disk after an event at that server.
     pub(super) fn check(&mut self, world: &World<Pbft>, id: NodeId, report: &mut Report<'_>) {
         for (number, entry) in &world.disk(id).log {
             self.check_prepared(id, entry, report);
@@ -38,7 +38,7 @@ impl Numbers {
         self.forget(world);
     }
 
-    /// §4.2: in one view no two requests are prepared under the same number.
+    /// §4.2: no two requests are prepared with the same sequence number in one view.
     fn check_prepared(&mut self, id: NodeId, entry: &Entry, report: &mut Report<'_>) {
         let Some(Certificate { proposal, .. }) = entry.prepared else { return };
         let Proposal { view, number, request } = proposal;
@@ -48,7 +48,8 @@ impl Numbers {
         }
     }
 
-    /// §4.5.1: all honest servers execute the same request under a number. Says whether this is the first to know which.
+    /// §4.5.1: all honest servers execute the same request for a sequence number. Returns whether this server
+    /// is the first to commit it.
     fn check_committed(&mut self, id: NodeId, entry: &Entry, report: &mut Report<'_>) -> bool {
         let Some(Certificate { proposal, .. }) = entry.committed else { return false };
         let Some((first, known)) = self.committed.get(&proposal.number) else {
@@ -62,7 +63,7 @@ impl Numbers {
         false
     }
 
-    /// §4.5.1: what is committed in one view is what all later views begin with.
+    /// §4.5.1: a request committed in one view carries over to all later views.
     fn check_accepted(&self, id: NodeId, entry: &Entry, report: &mut Report<'_>) {
         let Some(accepted) = entry.accepted else { return };
         let Some((_, committed)) = self.committed.get(&accepted.number) else { return };
@@ -72,7 +73,7 @@ impl Numbers {
         }
     }
 
-    /// Numbers that every honest server has behind it can no longer go wrong.
+    /// Discards the sequence numbers that every honest server has passed, which can no longer cause a violation.
     fn forget(&mut self, world: &World<Pbft>) {
         let Some((oldest, _)) = self.committed.first_key_value() else { return };
         let behind_all =

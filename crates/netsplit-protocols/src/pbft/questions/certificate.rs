@@ -1,4 +1,4 @@
-//! What a server lacks to commit a number (§4.2): who has not agreed, and why not.
+//! Explains why a server cannot commit a sequence number (§4.2): whose votes are missing, and why.
 
 use netsplit_sim::describe::Sentence;
 use netsplit_sim::id::NodeId;
@@ -10,18 +10,18 @@ use crate::pbft::proposal::Proposal;
 use crate::pbft::types::SequenceNumber;
 use crate::quorum::ServerSet;
 
-/// Whether a server has agreed to something under this number, and does not know that it is committed.
+/// Returns whether a server has accepted a proposal for this sequence number but does not know it to be committed.
 pub(super) fn is_open(facts: Facts<'_>, id: NodeId, number: SequenceNumber) -> bool {
     let Entry { accepted, committed, .. } = facts.world.disk(id).entry(number);
     accepted.is_some() && committed.is_none()
 }
 
-/// The first such number.
+/// The first open sequence number.
 pub(super) fn first_open(facts: Facts<'_>, id: NodeId) -> Option<SequenceNumber> {
     facts.world.disk(id).log.keys().copied().find(|number| is_open(facts, id, *number))
 }
 
-/// Who is missing from the next certificate for a number at a server.
+/// Explains which servers are missing from a server's next certificate for a sequence number.
 pub(super) fn missing(facts: Facts<'_>, id: NodeId, number: SequenceNumber) -> Vec<Sentence> {
     let entry = facts.world.disk(id).entry(number);
     let Some(server) = facts.world.server(id) else { return vec![facts.past().outage(id)] };
@@ -71,7 +71,7 @@ fn tally(facts: Facts<'_>, id: NodeId, proposal: &Proposal, heard: ServerSet, is
     told.of("§4.2")
 }
 
-/// Why nothing has come from a server that can be reached.
+/// Explains why no vote has arrived from a reachable server.
 fn silence(facts: Facts<'_>, other: NodeId, proposal: &Proposal, is_prepared: bool) -> Sentence {
     let entry = facts.world.disk(other).entry(proposal.number);
     match entry.accepted {

@@ -1,5 +1,6 @@
-//! What can be asked of PBFT about something that has not happened, and the answers: who is missing from a quorum, why the
-//! primary stays, what became of a request. No server knows as much; the answers are for those who look from outside.
+//! Answers to "why not?" questions about PBFT: which servers are missing from a quorum, why the primary does
+//! not change, and what happened to a request. They take an outside observer's view and use more information
+//! than any server has.
 
 mod certificate;
 mod primary;
@@ -22,10 +23,10 @@ use crate::kit::questions::{about_row, last_row};
 const COMMITTED: u8 = 0;
 /// Why does the primary not change?
 const PRIMARY: u8 = 1;
-/// What became of a client's request?
+/// What happened to a client's request?
 const ANSWERED: u8 = 2;
 
-/// What an answer rests on: the state of all servers, and the run's past.
+/// The input for an answer: the state of all servers and the run's past.
 #[derive(Clone, Copy)]
 struct Facts<'a> {
     world: &'a World<Pbft>,
@@ -46,7 +47,7 @@ impl Facts<'_> {
     }
 }
 
-/// The questions that make sense at the cursor.
+/// The questions that apply at the cursor.
 pub(super) fn questions(world: &World<Pbft>, run: &dyn Run, about: Subject) -> Vec<Question> {
     let facts = Facts { world, run };
     let question = match about {

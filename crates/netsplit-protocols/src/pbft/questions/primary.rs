@@ -10,7 +10,7 @@ use crate::pbft::about::timer;
 use crate::pbft::server::Role;
 use crate::pbft::types::View;
 
-/// Whether an honest server waits for a request or for another view.
+/// Returns whether an honest server is waiting for a request or for another view.
 pub(super) fn is_doubted(facts: Facts<'_>) -> bool {
     let waits = |id: NodeId| {
         let server = facts.world.server(id).filter(|_| !facts.lies(id));
@@ -19,7 +19,7 @@ pub(super) fn is_doubted(facts: Facts<'_>) -> bool {
     facts.servers().any(waits)
 }
 
-/// Who wants another primary, and who is missing for it.
+/// Explains which servers want a new primary and which are still needed.
 pub(super) fn stays(facts: Facts<'_>) -> Vec<Sentence> {
     let disk = |id: NodeId| facts.world.disk(id);
     let view = facts.servers().map(|id| disk(id).new_view.view).max().unwrap_or_default();
@@ -63,7 +63,7 @@ fn tally(facts: Facts<'_>, asking: &[NodeId]) -> Sentence {
     told.then(rule).of("§4.5.2")
 }
 
-/// Enough servers ask: what keeps the next primary.
+/// Explains what blocks the next primary once enough servers have requested its view.
 fn next_primary(facts: Facts<'_>, wanted: View, asking: &[NodeId]) -> Vec<Sentence> {
     let (next, wanted) = (wanted.primary(facts.world.topology().servers), wanted.0);
     let told = sentence!("{next} has to begin view {wanted}.", next, wanted).of("§4.4");
@@ -75,7 +75,7 @@ fn next_primary(facts: Facts<'_>, wanted: View, asking: &[NodeId]) -> Vec<Senten
     std::iter::once(told).chain(why).collect()
 }
 
-/// Whose patience ends first.
+/// Names the server whose view change timer fires first.
 fn first_to_ask(facts: Facts<'_>) -> Option<Sentence> {
     let due = |id: NodeId| {
         let timers = facts.run.timers(id).into_iter();

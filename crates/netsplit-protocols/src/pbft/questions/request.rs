@@ -1,4 +1,4 @@
-//! What became of a client's request (§4.1).
+//! What happened to a client's request (§4.1).
 
 use netsplit_sim::describe::Sentence;
 use netsplit_sim::history::{OpRow, Outcome};
@@ -9,7 +9,7 @@ use super::{Facts, certificate, primary};
 use crate::pbft::proposal::Request;
 use crate::pbft::types::{SequenceNumber, Timestamp};
 
-/// Why a request is unanswered, was refused, or what is known of it.
+/// Explains why a request has no response or was rejected, or what is known about it.
 pub(super) fn became(facts: Facts<'_>, row: u32) -> Vec<Sentence> {
     let Some(asked) = facts.run.history().get(row as usize) else { return Vec::new() };
     let told = match asked.returned_by(facts.run.step()) {
@@ -34,7 +34,7 @@ pub(super) fn became(facts: Facts<'_>, row: u32) -> Vec<Sentence> {
             vec![told.of("§4.1")]
         }
     };
-    // A client numbers its requests in the order in which it makes them.
+    // A client numbers its requests in the order in which it issues them.
     let earlier = facts.run.history()[..=row as usize].iter().filter(|other| other.client == asked.client);
     let timestamp = Timestamp(earlier.count() as u32);
     let request = Request { client: asked.client, timestamp, operation: asked.operation };
@@ -46,7 +46,7 @@ fn waits(facts: Facts<'_>, asked: &OpRow) -> Sentence {
     sentence!("{client} asked at {at} and has waited for {waits}.", client, at, waits).of("§4.1")
 }
 
-/// How many servers have replied.
+/// Describes how many servers have replied.
 fn replies(facts: Facts<'_>, client: NodeId) -> Sentence {
     let replied: Vec<NodeId> = facts.world.client(client).replies.keys().copied().collect();
     let needed = facts.world.config().equal_replies();
@@ -58,7 +58,7 @@ fn replies(facts: Facts<'_>, client: NodeId) -> Sentence {
     told.of("§4.1")
 }
 
-/// How far the request has come at the servers.
+/// Describes the request's progress on the servers.
 fn whereabouts(facts: Facts<'_>, request: &Request) -> Vec<Sentence> {
     let honest = || facts.servers().filter(|id| !facts.lies(*id));
     let server = |id: &NodeId| facts.world.server(*id);
@@ -79,7 +79,7 @@ fn whereabouts(facts: Facts<'_>, request: &Request) -> Vec<Sentence> {
     std::iter::once(told).chain(primary::stays(facts)).collect()
 }
 
-/// The number under which a server that is up has accepted the request.
+/// The sequence number with which a running server has accepted the request.
 fn number_of(facts: Facts<'_>, id: NodeId, request: &Request) -> Option<SequenceNumber> {
     facts.world.server(id)?;
     let is_it = |number: &SequenceNumber| {

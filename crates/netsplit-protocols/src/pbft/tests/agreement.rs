@@ -1,4 +1,4 @@
-//! §4.2: what a request costs, and who agrees to what.
+//! §4.2: the cost of a request, and which servers accept which proposals.
 
 use netsplit_sim::history::{Operation, Value};
 use netsplit_sim::id::Link;
@@ -23,7 +23,7 @@ fn a_request_costs_two_n_times_n_minus_one_messages_between_servers() {
 #[test]
 fn requests_are_executed_in_the_order_of_their_numbers() {
     let mut lab = plan(4).start();
-    // What n4 hears of number 1 comes late; number 2 overtakes it.
+    // n4's messages about number 1 are delayed, so number 2 overtakes it.
     for from in [1, 2, 3] {
         lab.slow(n(from), n(4), ms(30));
     }
@@ -48,7 +48,7 @@ fn commits_of_a_quorum_are_enough_for_a_server_that_missed_the_rest() {
 #[test]
 fn a_server_that_restarts_keeps_its_word() {
     let mut lab = plan(4).liar(n(1), "equivocates").start();
-    // n3 has told the others which request it accepts, and is down when the first answers come.
+    // n3 has announced which request it accepts, and is down when the first replies arrive.
     lab.two_writes().pass(ms(8)).crash(n(3), CrashKind::LoseUnsynced).restart(n(3)).pass(ms(10));
     let refused = "n3 does not accept c2's request as number 1 in view 0: it has accepted another one.";
     assert!(lab.said("refuse-second").contains(&refused.to_owned()));

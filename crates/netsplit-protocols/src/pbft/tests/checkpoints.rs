@@ -1,4 +1,4 @@
-//! §4.3: checkpoints take the place of what led to them, and limit what is under way.
+//! §4.3: checkpoints replace the entries that led to them, and limit the number of requests in progress.
 
 use netsplit_sim::history::Operation;
 use netsplit_sim::intervention::CrashKind;
@@ -27,7 +27,7 @@ fn the_primary_gives_no_number_above_the_high_watermark() {
     let mut plan = plan(4).number("checkpoint_interval", 1);
     plan.setup.clients = vec![idle(None); 3];
     let mut lab = plan.start();
-    // n1 is alone, so that nothing is executed and no checkpoint moves the watermarks.
+    // n1 is isolated, so nothing is executed and no checkpoint advances the watermarks.
     lab.wall(&[n(1)]);
     for client in 0..3 {
         let client = netsplit_sim::id::NodeId::client(client);
@@ -60,11 +60,11 @@ fn a_checkpoint_that_was_lost_on_its_way_becomes_stable_all_the_same() {
     let between_servers = &lab.across(&[n(1)]) | &lab.across(&[n(2)]);
     for number in [1, 2] {
         lab.ask(C1, n(1), Operation::write(0, number)).pass(ms(15));
-        // Each has executed it, and tells nobody.
+        // Each server has executed the request, but cannot reach the others.
         lab.cut(1, between_servers.clone()).pass(ms(5)).heal().pass(ms(5));
     }
     assert!((1..=3).all(|id| lab.disk(n(id)).checkpoint.number().0 == 0));
-    // There is no room for a third number before that.
+    // A third sequence number is not available until a checkpoint is stable.
     lab.write(3).pass(ms(400));
     assert_eq!((lab.last(), lab.executed(n(1))), (super::lab::ok(3), 3));
 }

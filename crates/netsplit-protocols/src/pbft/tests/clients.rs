@@ -1,10 +1,10 @@
-//! §4.1: a client believes what f + 1 servers reply alike.
+//! §4.1: a client accepts a result once f + 1 replies match.
 
 use netsplit_sim::history::{Operation, Outcome, Value};
 
 use super::lab::{C1, Lab, Plan, ms, n, ok, plan};
 
-/// c1 writes and reads. The liar is the first to reply, and says that nothing was changed and that nothing is there.
+/// c1 writes, then reads. The liar replies first, claiming that nothing changed and that the key is absent.
 fn a_liar_replies_first(liar: u16, plan: Plan) -> Lab {
     let mut lab = plan.liar(n(liar), "lies_to_clients").start();
     lab.write(4).ask(C1, n(1), Operation::read(0)).pass(ms(40));

@@ -1,4 +1,4 @@
-//! What PBFT tells of itself: tables that agree with each other, and views that read well.
+//! PBFT's description: its tables are consistent and its views are readable.
 
 use std::collections::BTreeSet;
 
@@ -65,7 +65,7 @@ fn check(view: &NodeView, expected: &Expect) {
     expected.assert_eq(&text);
 }
 
-/// One number is committed, one is prepared, and one is accepted.
+/// One sequence number is committed, one is prepared, and one is accepted.
 fn three_numbers() -> Lab {
     let mut lab = plan(4).start();
     lab.write(4).ask(C1, n(1), Operation::write(1, 5)).pass(ms(9));
@@ -129,7 +129,7 @@ fn what_happens_reads_as_a_story() {
     let mut lab = plan(4).liar(n(1), "equivocates").start();
     lab.two_writes().pass(ms(300));
     let notes = (&lab.run as &dyn Run).past().flat_map(|event| lab.run.notes(event.step));
-    // Enough of one server.
+    // One server's notes are enough.
     let of_n3 = notes.filter(|note| note.args[0] == netsplit_sim::note::node(n(3)));
     let notable = of_n3.filter(|note| ABOUT.rules[usize::from(note.rule)].weight == Weight::Notable);
     let story: Vec<_> = notable.map(|note| ABOUT.sentence(note)).collect();

@@ -1,5 +1,4 @@
-//! Each rule that can be broken on purpose is missed: the property that catches its absence, by name. `clients` tells of
-//! first-reply.
+//! Each flaw violates a named property. The first-reply flaw is tested in `clients`.
 
 use netsplit_sim::history::Operation;
 use netsplit_sim::id::Link;
@@ -7,7 +6,7 @@ use netsplit_sim::intervention::CrashKind;
 
 use super::lab::{C1, Lab, Plan, ms, n, plan};
 
-/// n1 tells n3 one thing, and n2 and n4 another. n3 and the other two cannot compare.
+/// n1 sends one proposal to n3 and another to n2 and n4. n3 cannot communicate with those two.
 fn a_lying_primary(plan: Plan) -> Lab {
     let mut lab = plan.liar(n(1), "equivocates").start();
     let apart = [2, 4].into_iter().flat_map(|id| [Link::new(n(3), n(id)), Link::new(n(id), n(3))]);
@@ -33,7 +32,7 @@ fn backups_that_accept_twice_prepare_two_requests_in_one_view() {
     assert!(story(plan(4).flaw("accept-twice")).contains("one-prepared"));
 }
 
-/// Something is committed; then n1 is down, and the liar has to be asked for the next view.
+/// A request is committed; then n1 crashes, and the view change needs the liar.
 fn a_liar_in_a_view_change(liar: u16, plan: Plan) -> Lab {
     let mut lab = plan.liar(n(liar), "equivocates").start();
     lab.write(1).crash(n(1), CrashKind::KeepWritten);

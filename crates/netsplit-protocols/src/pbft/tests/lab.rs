@@ -1,4 +1,4 @@
-//! The laboratory of `kit`, with what only PBFT has.
+//! PBFT-specific extensions to the test harness in `kit`.
 
 use netsplit_sim::history::Operation;
 use netsplit_sim::id::NodeId;
@@ -23,14 +23,14 @@ pub(in crate::pbft) fn number(number: u64) -> SequenceNumber {
 }
 
 impl Plan {
-    /// With a server that does not follow the protocol.
+    /// Makes one server deviate from the protocol.
     pub(in crate::pbft) fn liar(self, id: NodeId, behaviour: &str) -> Self {
         self.choice_at(id, "behaviour", behaviour)
     }
 }
 
 impl Lab {
-    /// The first client writes, and there is time for an answer.
+    /// Makes the first client write, and allows time for a response.
     pub(in crate::pbft) fn write(&mut self, number: i64) -> &mut Self {
         self.ask(C1, n(1), Operation::write(0, number)).pass(ms(40))
     }
@@ -40,7 +40,7 @@ impl Lab {
         self.ask(C1, n(1), Operation::write(0, 1)).ask(C2, n(1), Operation::write(0, 2))
     }
 
-    /// These servers, which wait for something, have waited long enough.
+    /// Fires the view change timers of these waiting servers.
     pub(in crate::pbft) fn lose_patience(&mut self, servers: &[NodeId]) -> &mut Self {
         for id in servers {
             self.fire(*id, timer::VIEW_CHANGE);
@@ -60,7 +60,7 @@ impl Lab {
         self.server(id).state.last_executed().0
     }
 
-    /// How many messages of this kind were sent.
+    /// Number of messages of this kind sent so far.
     pub(in crate::pbft) fn sent(&self, kind: &str) -> u32 {
         let kinds = self.run.about().messages;
         let place = kinds.iter().position(|known| known.name == kind).expect("a kind of message");

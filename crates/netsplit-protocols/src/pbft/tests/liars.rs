@@ -1,4 +1,4 @@
-//! n ≥ 3f + 1: as many liars as that allows can delay what honest servers do, and one more can break it.
+//! n ≥ 3f + 1: up to f liars can only delay the honest servers, but one more can break the protocol.
 
 use netsplit_seeds::at_least;
 use netsplit_sim::history::{Operation, Value};
@@ -29,7 +29,7 @@ fn a_liar_among_three_has_two_honest_servers_execute_different_requests() {
     assert!(lab.broken().contains("one-request"));
 }
 
-/// Two clients write at once, again and again, while the first servers lie.
+/// Two clients repeatedly write at the same time while the first servers lie.
 fn with_liars(servers: u16, liars: u16, seed: u64) -> Lab {
     let mut plan = plan(servers).seed(seed);
     plan.setup.link.delay = Delay::Uniform { min: ms(1), max: ms(12) };

@@ -1,4 +1,4 @@
-//! Stories of PBFT, by the section of the paper they tell.
+//! Scenario tests for PBFT, organised by section of the paper.
 
 mod agreement;
 mod checkpoints;

@@ -1,4 +1,4 @@
-//! What PBFT answers about itself when something has not happened.
+//! PBFT's answers to "why not?" questions.
 
 use expect_test::{Expect, expect};
 use netsplit_sim::describe::{Ask, Subject};
@@ -8,7 +8,7 @@ use netsplit_sim::run::Run;
 
 use super::lab::{C1, Lab, ms, n, plan};
 
-/// The questions about a subject and their answers, a sentence a line.
+/// Checks the questions about a subject and their answers, one sentence per line.
 fn check(lab: &Lab, about: Subject, expected: &Expect) {
     let mut text = String::new();
     for question in lab.run.questions(about) {

@@ -1,4 +1,4 @@
-//! §4.4, §4.5.2: how a primary that gets nothing done is replaced, and what the next view begins with.
+//! §4.4, §4.5.2: how a primary that makes no progress is replaced, and how the next view starts.
 
 use netsplit_sim::history::Operation;
 use netsplit_sim::id::{Link, NodeId};
@@ -8,7 +8,7 @@ use netsplit_sim::latency::Delay;
 use super::lab::{C1, C2, Lab, ms, n, number, ok, plan};
 use crate::pbft::message::kind;
 
-/// A request is under way, and these servers lose patience with the primary.
+/// Starts a request, then makes these servers time out on the primary.
 fn doubted_by(lab: &mut Lab, servers: &[NodeId]) {
     lab.ask(C1, n(1), Operation::write(1, 9)).pass(ms(7)).lose_patience(servers);
 }
@@ -25,7 +25,7 @@ fn one_server_alone_changes_no_view() {
 #[test]
 fn a_primary_that_serves_other_clients_is_doubted_all_the_same() {
     let mut lab = plan(4).number("client_retry", 5_000_000_000).start();
-    // Only n4 knows what c1 wants, and cannot tell the primary.
+    // Only n4 knows c1's request, and it cannot reach the primary.
     lab.cut(1, [Link::new(n(4), n(1))].into()).ask(C1, n(4), Operation::write(0, 1));
     for number in 2..9 {
         lab.ask(C2, n(1), Operation::write(1, number)).pass(ms(30));
@@ -84,7 +84,7 @@ fn a_primary_without_a_quorum_gives_way_itself() {
     let mut lab = plan(4).start();
     lab.wall(&[n(1)]).ask(C1, n(1), Operation::write(0, 4)).pass(ms(600));
     assert_eq!((lab.last(), lab.are("primary"), lab.are("between views")), (ok(4), vec![n(2)], vec![n(1)]));
-    // n1 hears of the view that has begun when it asks for it again, and of what was done there.
+    // When n1 requests the view again, it learns that the view has started and what was executed in it.
     lab.heal().pass(ms(300));
     assert_eq!((lab.are("backup"), lab.executed(n(1))), (vec![n(1), n(3), n(4)], 1));
 }

@@ -1,4 +1,4 @@
-//! A client as it can be shown.
+//! The view model of a client.
 
 use netsplit_sim::describe::NodeView;
 use netsplit_words::{say, word};
@@ -8,7 +8,7 @@ use crate::pbft::about::role;
 use crate::pbft::client::Client;
 use crate::pbft::config::Config;
 
-/// The whole of a client.
+/// Builds the complete view model of a client.
 pub(in crate::pbft) fn view(config: &Config, client: &Client) -> NodeView {
     let mut fields = vec![
         field("primary", client.primary, word!("Whom it asks first: the primary, as far as it knows.")),

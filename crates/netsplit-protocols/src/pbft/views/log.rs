@@ -1,4 +1,4 @@
-//! What a server knows of each number, as a row of cells.
+//! A server's state for each sequence number, as a row of cells.
 
 use netsplit_sim::describe::{Images, LogCell, LogMark, LogPanel, Window};
 use netsplit_words::say;
@@ -11,7 +11,7 @@ use crate::pbft::proposal::{Certificate, Proposal};
 use crate::pbft::server::Server;
 use crate::pbft::types::SequenceNumber;
 
-/// The numbers after the stable checkpoint, as far as the window shows them.
+/// The sequence numbers after the stable checkpoint that fall within the window.
 pub(super) fn panel(
     server: Option<&Server>,
     Images { live, durable }: Images<'_, Pbft>,
@@ -48,7 +48,7 @@ pub(super) fn panel(
     }
 }
 
-/// What a server holds under a number, and how sure it is of it.
+/// A server's proposal for a sequence number, and the phase that it has reached.
 fn latest(entry: &Entry) -> Option<(Proposal, &'static str)> {
     let proposal = |certificate: Certificate| certificate.proposal;
     let committed = entry.committed.map(|certificate| (proposal(certificate), say!("committed")));

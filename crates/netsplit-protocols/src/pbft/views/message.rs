@@ -1,4 +1,4 @@
-//! A message as it can be shown.
+//! The view model of a message.
 
 use netsplit_sim::describe::{Field, MessageView, shown_value};
 use netsplit_sim::protocol::Message as _;

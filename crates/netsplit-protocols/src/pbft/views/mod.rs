@@ -1,4 +1,4 @@
-//! Servers, clients and messages of PBFT as they can be shown.
+//! View models of PBFT's servers, clients and messages.
 
 pub(super) mod client;
 pub(super) mod log;
@@ -11,7 +11,7 @@ use netsplit_words::say;
 use super::proposal::Request;
 pub(super) use crate::kit::shown::{field, shown_operation};
 
-/// A request with its client: `x = D (c1)`.
+/// Formats a request with its client: `x = D (c1)`.
 fn shown_request(request: Option<&Request>) -> String {
     match request {
         Some(request) => format!("{} ({})", shown_operation(&request.operation), request.client),
@@ -19,7 +19,7 @@ fn shown_request(request: Option<&Request>) -> String {
     }
 }
 
-/// Names in a row, or `nobody`.
+/// A comma-separated list of names, or `nobody`.
 fn shown_nodes(nodes: impl Iterator<Item = NodeId>) -> String {
     let names: Vec<String> = nodes.map(|id| id.to_string()).collect();
     if names.is_empty() { say!("nobody").to_owned() } else { names.join(", ") }

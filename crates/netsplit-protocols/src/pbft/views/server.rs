@@ -1,4 +1,4 @@
-//! A server as it can be shown: its view, how far it is, its log and its store.
+//! The view model of a server: its current view, progress, log and store.
 
 use netsplit_sim::describe::{Images, NodeView, Panel, Window};
 use netsplit_words::{say, word};
@@ -10,7 +10,7 @@ use crate::pbft::about::role;
 use crate::pbft::config::{Behaviour, Config};
 use crate::pbft::server::{Role, Server};
 
-/// The whole of a server.
+/// Builds the complete view model of a server.
 pub(in crate::pbft) fn view(
     config: &Config,
     server: Option<&Server>,
@@ -53,7 +53,7 @@ pub(in crate::pbft) fn view(
     NodeView { role: role(config, server), badge: say!("view {view}", view = live.view), fields, panels }
 }
 
-/// What a server is; one that is down would begin as a backup.
+/// A server's role. A server that is down is shown as a backup, the role it would start in.
 pub(in crate::pbft) fn role(config: &Config, server: Option<&Server>) -> u16 {
     let lies = config.behaviour != Behaviour::Honest;
     match server.map(|server| server.role) {
