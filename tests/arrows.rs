@@ -1,13 +1,13 @@
-//! The arrows between crates, and no other: every manifest against the map in ARCHITECTURE.md.
+//! The permitted dependencies between crates: checks every manifest against the map in ARCHITECTURE.md.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::fs;
 use std::path::Path;
 
-/// What everything that looks at runs may depend on.
+/// Permitted dependencies of every crate that inspects runs.
 const MIDDLE: &[&str] = &["netsplit-sim", "netsplit-checkers", "netsplit-scenarios", "netsplit-words"];
 
-/// What a face may depend on: all but the protocols.
+/// Permitted dependencies of a front end: everything except the protocols.
 const FACE: &[&str] = &[
     "netsplit-sim",
     "netsplit-checkers",
@@ -19,12 +19,12 @@ const FACE: &[&str] = &[
     "netsplit-words",
 ];
 
-/// Any crate may use it in its tests, and only there.
+/// Any crate may use this crate, but only in tests.
 const FOR_TESTS: &str = "netsplit-seeds";
-/// Depends on what all the others use, for the sake of its features.
+/// Depends on everything that the other crates use, in order to unify features.
 const FEATURES: &str = "workspace-features";
 
-/// What each crate may depend on, dev-dependencies included. `None`: on all of them.
+/// Permitted dependencies of each crate, including dev-dependencies. `None` permits all crates.
 const ARROWS: &[(&str, Option<&[&str]>)] = &[
     ("netsplit-words", Some(&[])),
     ("netsplit-derive", Some(&[])),
@@ -51,7 +51,7 @@ const ARROWS: &[(&str, Option<&[&str]>)] = &[
     (FOR_TESTS, Some(&[])),
     ("netsplit-tests", None),
     (FEATURES, None),
-    // It compiles the tables of sentences, and reads them as the test does.
+    // xtask compiles the translation tables, and reads them the same way as the test.
     ("xtask", Some(&["netsplit-words"])),
 ];
 
@@ -127,7 +127,7 @@ fn the_folder_of_a_crate_has_its_name() {
     }
 }
 
-/// What the page shows is decided by its model; how it is drawn is up to components, which only look at it.
+/// The model decides what the page shows; components decide how it is drawn, and only read the model.
 #[test]
 fn the_model_of_the_page_knows_no_component() {
     const BELOW: [&str; 8] =
@@ -154,8 +154,8 @@ fn the_model_of_the_page_knows_no_component() {
     }
 }
 
-/// The page and its pictures know no protocol: no protocol's name occurs in their sources. Only the glossary
-/// may say what a quorum is, since that is a term of the field as well.
+/// The page and its view models are protocol-agnostic: no protocol name occurs in their sources. Only the
+/// glossary may define "quorum", since that is also a general term.
 #[test]
 fn the_page_names_no_protocol() {
     let root = Path::new(env!("CARGO_MANIFEST_DIR")).join("../crates");
@@ -170,7 +170,7 @@ fn the_page_names_no_protocol() {
     }
 }
 
-/// Whether a word, or a part of a name in camel case, begins with this: `RaftLog` does, `Draft` does not.
+/// Returns whether a word, or a segment of a camel-case name, starts with `name`: `RaftLog` matches, `Draft` does not.
 fn names_it(text: &str, name: &str) -> bool {
     let lower = text.to_ascii_lowercase();
     lower.match_indices(name).any(|(at, _)| {

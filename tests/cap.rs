@@ -1,5 +1,5 @@
-//! What CAP says, over up to a thousand random worlds for each claim (Gilbert and Lynch 2002; Abadi 2012): no
-//! false violation on a design that is right, and none missed on those that must show one.
+//! Tests the claims of CAP on up to a thousand random worlds each (Gilbert and Lynch 2002; Abadi 2012): no
+//! false violation for a correct design, and no missed violation for designs that must show one.
 
 use netsplit_checkers::model::Model;
 use netsplit_checkers::search::{Budget, judge};
@@ -16,12 +16,12 @@ const SEEDS: u64 = 1_000;
 const CALM: Weather = Weather { wall: false, rough: false, crash: false };
 const WALL: Weather = Weather { wall: true, ..CALM };
 
-/// How many worlds a claim is tried in.
+/// Returns the number of worlds that each claim is tested on.
 fn worlds() -> usize {
     scaled(SEEDS) as usize
 }
 
-/// What `look` finds in the worlds of all seeds, in order.
+/// Returns the result of `look` for every seed, in order.
 fn all<T: Send>(look: impl Fn(u64) -> T + Sync) -> Vec<T> {
     on_all_cores(1..=scaled(SEEDS), look)
 }
@@ -35,7 +35,7 @@ fn is_linearizable(run: &dyn Run, model: Model) -> bool {
     }
 }
 
-/// In how many of these it is so.
+/// Counts the `true` values.
 fn count(found: &[bool]) -> usize {
     found.iter().filter(|found| **found).count()
 }
@@ -72,7 +72,7 @@ fn a_side_without_a_majority_is_never_answered_ok_and_a_failure_is_never_stored(
         let cut_off: Vec<_> = run.history().iter().filter(within).collect();
         let ok = cut_off.iter().filter(|row| is_ok(row)).count();
         let failed = cut_off.iter().filter(|row| matches!(row.returned, Some((_, Outcome::Fail)))).count();
-        // The property “failed-nowhere-stored” looked at the disks after each such answer.
+        // The property “failed-nowhere-stored” checked the disks after each such response.
         (ok, failed, cut_off.len() - failed, run.violations().len())
     });
     assert_eq!(seen.iter().map(|(ok, ..)| ok).sum::<usize>(), 0);
@@ -96,7 +96,7 @@ fn the_side_with_a_majority_goes_on() {
 #[test]
 fn each_flaw_of_the_consistent_register_is_caught_by_the_history_and_by_a_property() {
     for flaw in ["read-without-write-back", "tag-without-client", "timeout-is-failure"] {
-        // Few histories show the first of them.
+        // Few histories expose the first flaw.
         let caught = on_all_cores(1..=at_least(SEEDS), |seed| {
             let run = walled(seed, WALL).choice("design", "cp").flaw(flaw).tailed().run();
             (!is_linearizable(&*run, Model::Register), !run.violations().is_empty())
@@ -108,7 +108,7 @@ fn each_flaw_of_the_consistent_register_is_caught_by_the_history_and_by_a_proper
     }
 }
 
-/// An available store of one of the four kinds, with what its keys hold.
+/// Returns an available store of one of the four kinds, and the data model of its keys.
 fn ap(seed: u64, weather: Weather) -> (Walled, Model) {
     let store = walled(seed, weather).choice("design", "ap");
     match seed % 4 {
@@ -144,7 +144,7 @@ fn an_available_register_answers_every_request_that_it_received_on_both_sides() 
 
 #[test]
 fn replicas_of_an_available_register_converge_after_the_heal_and_lose_no_increment() {
-    // Five of these seeds, such as 293, found that a client's write dropped siblings that it had not seen.
+    // Five of these seeds, such as 293, caught a client's write dropping siblings that it had not seen.
     let wrong = on_all_cores(1..=at_least(SEEDS), |seed| {
         let weather = Weather { rough: seed.is_multiple_of(3), ..WALL };
         let (store, model) = ap(seed, weather);
@@ -171,7 +171,7 @@ fn an_available_register_shows_a_history_that_is_not_linearizable_with_a_wall_an
     }
 }
 
-/// Latencies of one world without a wall, in order; each message takes 5 to 8 ms.
+/// Returns the sorted latencies of one world without a wall; each message takes 5 to 8 ms.
 fn latencies(seed: u64, design: &str, replicas: Option<u8>) -> Vec<u64> {
     let store = walled(seed, CALM).choice("design", design).steady(5, 8).asking(replicas);
     let mut latencies: Vec<u64> = store.run().history().iter().filter_map(took).collect();
@@ -186,7 +186,7 @@ fn latency_is_local_or_one_round_trip_to_a_quorum_or_two_as_the_design_has_chose
         let local = latencies(seed, "ap", None);
         let one_trip = latencies(seed, "ap", Some(2));
         let two_trips = latencies(seed, "cp", None);
-        // To the server and back; then to others and back, once or twice.
+        // One round trip to the server, then one or two round trips to the others.
         let median = local[local.len() / 2];
         median < 16 * MS + 10 && one_trip[0] >= 20 * MS && two_trips[0] >= 30 * MS
     });

@@ -1,4 +1,5 @@
-//! What the settings say that a protocol promises in a system model, it keeps there; and queues break no promise.
+//! Each protocol provides the guarantees that the settings list for it in a system model, and queues violate
+//! none of them.
 
 use netsplit_scenarios::code;
 use netsplit_scenarios::gallery::gallery;
@@ -21,10 +22,11 @@ use netsplit_tests::claims::{
 };
 
 const SEEDS: u64 = 100;
-/// Of these a run takes those that its model allows.
+/// A run uses those of these faults that its model allows.
 const FAULTS: &[FaultKind] = &[Crash, Pause, Cut, OneWayCut, Loss, Duplication];
 
-/// A random run of whoever makes a promise, with the usual parameters and whatever else its sentence asks for.
+/// Returns a random run of the protocol that makes a promise, with the default parameters plus any that the
+/// promise requires.
 fn trial(maker: &str, seed: u64) -> RunRecord {
     let named = |param, value: &str| vec![(param, ParamValue::Name(value.to_owned()))];
     let (protocol, fixed) = match maker.split_once('/') {
@@ -35,7 +37,7 @@ fn trial(maker: &str, seed: u64) -> RunRecord {
     let faults = if matches!(maker, "snapshot" | "byzantine-generals") { &FAULTS[1..] } else { FAULTS };
     let mut record = Trials { protocol, fixed: &fixed, faults, names_replicas: false }.trial(seed);
     let scenario = &mut record.scenario;
-    // What clients ask for was drawn to fit the kind of object.
+    // The clients' operations were generated to match the object type.
     scenario.params.retain(|name, _| {
         matches!(name.as_str(), "reconcile" | "data_type") || fixed.iter().any(|(kept, _)| kept == name)
     });
@@ -46,7 +48,7 @@ fn trial(maker: &str, seed: u64) -> RunRecord {
     record
 }
 
-/// The same in the weakest model of a promise.
+/// Like `trial`, but in the weakest model in which the promise holds.
 fn in_model(promise: &Promise, maker: &str, seed: u64) -> RunRecord {
     let (timing, delivery, failures) = promise.needs;
     let mut record = trial(maker, seed);
@@ -71,13 +73,13 @@ fn no_property_breaks_in_the_weakest_model_in_which_safety_is_promised() {
 
 #[test]
 fn what_is_promised_to_happen_does_in_the_weakest_model_once_faults_have_ended() {
-    // What gossip promises holds on average, which its own tests compare with the paper.
+    // Gossip's guarantee holds on average; its own tests compare that with the paper.
     for promise in PROMISES.iter().filter(|promise| !promise.is_safety && promise.of != "gossip") {
         for maker in promise.of.split(' ') {
             let long = |seed| {
                 let mut record = in_model(promise, maker, seed);
                 record.scenario.until = END;
-                // Only these send a lost request again by themselves.
+                // Only these protocols retry a lost request on their own.
                 if !matches!(maker, "raft" | "multi-paxos" | "pbft") {
                     let timeout = Some(SimDuration::from_millis(300));
                     for client in record.scenario.setup().topology().clients() {
@@ -94,7 +96,7 @@ fn what_is_promised_to_happen_does_in_the_weakest_model_once_faults_have_ended()
     }
 }
 
-/// Whether a run has come to what its protocol promises.
+/// Returns whether a run has reached the outcome that its protocol promises.
 fn has_happened(maker: &str, run: &dyn Run) -> bool {
     let (up, down): (Vec<_>, Vec<_>) = run.topology().servers().partition(|id| run.status(*id) == Status::Up);
     let is_in_the_end = |id: &NodeId, name: &str| {
@@ -105,7 +107,7 @@ fn has_happened(maker: &str, run: &dyn Run) -> bool {
     let field = |id: NodeId, name: &str| {
         run.node(id).fields.into_iter().find(|field| field.name == name).expect("the text has it").value
     };
-    // Links go on losing messages, so a single request may time out.
+    // Links keep losing messages, so an individual request may time out.
     let all_are_served = || {
         let late = run.history().iter().filter(|row| row.invoked.time >= SETTLED);
         run.topology().clients().all(|id| late.clone().any(|row| row.client == id && is_answered(row)))
@@ -114,7 +116,7 @@ fn has_happened(maker: &str, run: &dyn Run) -> bool {
         "paxos" => up.iter().all(|id| is_in_the_end(id, "knows")),
         "ben-or" => up.len() <= down.len() || up.iter().all(|id| is_in_the_end(id, "done")),
         "two-phase-commit" | "three-phase-commit" => up.iter().all(|id| is_in_the_end(id, "idle")),
-        // No more than ten trips can begin while there are faults, and none before the last has ended.
+        // At most ten trips can start while there are faults, and none starts before the previous one has ended.
         "saga" => field(up[0], "trip").parse().is_ok_and(|trip: u32| trip > 10),
         "heartbeats" => up
             .iter()

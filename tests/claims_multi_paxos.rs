@@ -1,4 +1,5 @@
-//! Multi-Paxos keeps each promise of its model card, whatever its settings and whatever it says that it tolerates.
+//! Multi-Paxos provides every guarantee on its model card, under any settings and any faults that it claims
+//! to tolerate.
 
 use netsplit_scenarios::open::open;
 use netsplit_scenarios::profile::FaultKind;
@@ -9,7 +10,7 @@ use netsplit_tests::claims::{Trials, answered_when_settled, has_time, hold, line
 
 const SEEDS: u64 = 1_000;
 
-/// With majorities, or with other quorums that meet.
+/// Uses majorities or other intersecting quorums.
 fn trial(seed: u64) -> RunRecord {
     let faults: Vec<_> = FaultKind::ALL.into_iter().filter(|kind| *kind != FaultKind::LoseDisk).collect();
     let fixed = [("accept_quorum", ParamValue::Number([0, 0, 1, 2, 3][(seed % 5) as usize]))];
@@ -25,7 +26,7 @@ fn multi_paxos_keeps_what_its_card_promises_with_any_settings() {
     });
 }
 
-/// For what happens in a few runs of 100,000.
+/// Checks specific seeds, for cases that occur in only a few of 100,000 runs.
 fn properties_hold_with(seeds: &[u64]) {
     for seed in seeds {
         let mut run = open(&trial(*seed)).expect("it opens");

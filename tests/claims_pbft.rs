@@ -1,5 +1,5 @@
-//! PBFT keeps each promise of its model card, whatever its settings, whatever it says that it tolerates, and however the
-//! liars among its servers lie. Without any one of its rules it does not.
+//! PBFT provides every guarantee on its model card, under any settings, any faults that it claims to
+//! tolerate, and any behaviour of its Byzantine servers. Without any one of its rules, it does not.
 
 use std::collections::BTreeSet;
 
@@ -27,7 +27,7 @@ fn trial(seed: u64) -> RunRecord {
     let honest = [("behaviour", behaviour("honest"))];
     let trials = Trials { protocol: "pbft", fixed: &honest, faults: &faults, names_replicas: false };
     let mut record = trials.trial(seed);
-    // Up to seven servers, of which two may lie. No fault touches those that are added.
+    // Up to seven servers, two of which may be Byzantine. No fault affects the added servers.
     record.scenario.nodes += draw.below(3) as u16;
     add_liars(&mut record, &mut draw);
     keep_asking(&mut record);
@@ -38,7 +38,7 @@ fn behaviour(name: &str) -> ParamValue {
     ParamValue::Name(name.to_owned())
 }
 
-/// At most f servers that do not follow the protocol, each in its own way.
+/// Adds at most f servers that deviate from the protocol, each in its own way.
 fn add_liars(record: &mut RunRecord, draw: &mut Draw) {
     let nodes = record.scenario.nodes;
     let most = (nodes - 1) / 3;
@@ -50,7 +50,8 @@ fn add_liars(record: &mut RunRecord, draw: &mut Draw) {
     }
 }
 
-/// Nobody notices a silent primary unless somebody asks for something: one client does so until the system has settled.
+/// A silent primary is only detected when a request is pending, so one client keeps sending requests until
+/// the system has settled.
 fn keep_asking(record: &mut RunRecord) {
     let Workload::Script(operations) = &mut record.scenario.clients[0].workload else { return };
     let settled = operations.partition_point(|(at, _)| *at < SETTLED);
@@ -59,7 +60,7 @@ fn keep_asking(record: &mut RunRecord) {
     operations.splice(settled..settled, times.map(|at| (at, Operation::read(0))));
 }
 
-/// The longest that some server, or everybody, has of a duration.
+/// Returns the largest value of a duration parameter, including per-server overrides.
 fn longest(record: &RunRecord, name: &str) -> SimDuration {
     let own = record.scenario.rollouts.iter().map(|rollout| &rollout.params);
     let values = own.chain([&record.scenario.params]).filter_map(|params| params.get(name));
@@ -70,8 +71,8 @@ fn longest(record: &RunRecord, name: &str) -> SimDuration {
     SimDuration(nanos.max().unwrap_or_default())
 }
 
-/// Clients wait for as long as it takes until an honest server is the primary: with two liars, that is the third view, and
-/// the timeout has doubled once by then.
+/// Returns whether clients wait long enough for an honest server to become the primary. With two Byzantine
+/// servers that is the third view, and the timeout has doubled once by then.
 fn clients_are_patient(record: &RunRecord) -> bool {
     let views = SimTime::ZERO
         + longest(record, "client_retry")

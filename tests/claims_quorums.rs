@@ -1,5 +1,5 @@
-//! Dynamo's card, held to its word: random settings, and the faults that it tolerates. Each run is judged by every
-//! sentence that speaks of its settings.
+//! Tests Dynamo's model card under random settings and the faults that it tolerates. Each run is checked
+//! against every claim that applies to its settings.
 
 use std::sync::Arc;
 
@@ -19,9 +19,9 @@ use netsplit_sim::time::SimDuration;
 use netsplit_tests::claims::{Broken, Trials, answered_when_settled, hold, properties_hold, replicas_equal};
 use netsplit_view::history::Account;
 
-/// Forty of these found a lost write, so every tier runs them.
+/// Forty of these seeds found a lost write, so every tier runs them.
 const SEEDS: u64 = 1_000;
-/// Found that a home and its stand-in both counted towards W.
+/// This seed caught a home replica and its stand-in both counting towards W.
 const COUNTED_TWICE: u64 = 37_720;
 
 /// Messages may be slow, lost, duplicated or out of order; servers may crash, pause and restart; clocks may be wrong.
@@ -41,7 +41,7 @@ const TOLERATED: &[FaultKind] = &[
 
 #[test]
 fn every_sentence_of_the_card_holds() {
-    // Often enough that replicas have compared all they share before the end.
+    // Often enough for replicas to compare all their shared data before the end.
     let often = ParamValue::Number(SimDuration::from_millis(300).0);
     let fixed = [("anti_entropy_interval", often)];
     let trials =
@@ -67,7 +67,7 @@ fn card(record: &RunRecord, run: &dyn Run) -> Result<(), Broken> {
     Ok(())
 }
 
-/// What a run was set to; trials name every parameter.
+/// The settings of a run; trials set every parameter explicitly.
 struct Settings<'a>(&'a RunRecord);
 
 impl Settings<'_> {
@@ -86,13 +86,13 @@ impl Settings<'_> {
         self.0.scenario.params[name] == ParamValue::Name(option.to_owned())
     }
 
-    /// Whether every R servers that answer a read have one in common with every W that stored a write.
+    /// Returns whether every read quorum of R servers intersects every write quorum of W servers.
     fn quorums_meet(&self) -> bool {
         let strict = self.names("quorum", "strict") && self.names("propagation", "all");
         strict && self.number("r") + self.number("w") > self.number("n")
     }
 
-    /// Whether nothing that was acknowledged was in memory only when its server crashed.
+    /// Returns whether a crash cannot have lost an acknowledged write that was only in memory.
     fn keeps_what_it_stored(&self) -> bool {
         let crashes = |what: &Intervention| matches!(what, Intervention::Crash(..));
         self.is("sync_writes") || !self.0.script.iter().any(|entry| crashes(&entry.what))
@@ -112,8 +112,9 @@ fn reads_miss_nothing(record: &RunRecord, run: &dyn Run) -> Result<(), Broken> {
     regular(record, run, seen(run), &judge::sessions(run))
 }
 
-/// Each acknowledged write is held by the replicas, or was replaced by somebody who had read it. What was read on the
-/// way may have missed some, so all writes are taken to end now: then only somebody who reads now can miss one.
+/// Each acknowledged write is stored on the replicas, or was replaced by a client that had read it. Reads
+/// during the run may have missed some writes, so all writes are treated as ending now: then only a final
+/// read can miss one.
 fn replicas_lost_nothing(record: &RunRecord, run: &dyn Run) -> Result<(), Broken> {
     let now = Time(run.now().0);
     let clients = judge::sessions(run);
@@ -153,7 +154,7 @@ fn regular(
     }
 }
 
-/// What somebody would be told who read each key now that all replicas are the same.
+/// Returns the results of reading each key now that all replicas have converged.
 fn last_reads(run: &dyn Run, now: Time) -> Vec<Operation> {
     let replicas = run.replicas();
     let held = replicas.iter().filter_map(|(key, servers)| Some((*key, servers.values().next()?)));

@@ -1,4 +1,4 @@
-//! Raft keeps each promise of its model card, whatever its settings and whatever it says that it tolerates.
+//! Raft provides every guarantee on its model card, under any settings and any faults that it claims to tolerate.
 
 use std::collections::BTreeSet;
 
@@ -17,10 +17,10 @@ use netsplit_tests::claims::{
 };
 
 const SEEDS: u64 = 1_000;
-/// Found that a leader took late refusals of an earlier term's heartbeats as confirmation of a read.
+/// This seed caught a leader treating late rejections of an earlier term's heartbeats as confirmation of a read.
 const STALE_READ: u64 = 89_937;
 
-/// What the card says that Raft tolerates; with leases also clocks must not be set.
+/// Returns the faults that Raft tolerates according to its card; with leases, clock jumps are excluded too.
 fn tolerated(read_mode: &str) -> Vec<FaultKind> {
     let always = FaultKind::ALL.into_iter().filter(|kind| *kind != FaultKind::LoseDisk);
     always.filter(|kind| *kind != FaultKind::ClockOffset || read_mode != "lease").collect()
@@ -33,7 +33,7 @@ fn pick<T: Copy>(draw: &mut Draw, options: &[T]) -> T {
 fn trial(seed: u64) -> RunRecord {
     let mut draw = Draw::keyed(seed, Stream::Profile, Purpose::Protocol(203), 0);
     let read_mode = pick(&mut draw, &["log", "read_index", "lease", "lease", "local"]);
-    // Clocks drift by one in a hundred at most.
+    // Clocks drift by at most 1 %.
     let bound = pick(&mut draw, &[10_000, 50_000, 500_000]);
     let fixed = [
         ("read_mode", ParamValue::Name(read_mode.to_owned())),
@@ -52,8 +52,8 @@ fn trial(seed: u64) -> RunRecord {
     record
 }
 
-/// From the calm on, fewer than half of the servers reach nobody else: they are down, paused, or cut off in
-/// both directions or in one.
+/// Once the other faults have ended, isolates fewer than half of the servers: they are down, paused, or cut
+/// off in one or both directions.
 fn set_apart(record: &mut RunRecord, draw: &mut Draw) {
     let (nodes, clients) = (record.scenario.nodes, record.scenario.clients.len() as u16);
     let first = draw.below(u64::from(nodes)) as u16;
@@ -81,7 +81,7 @@ fn set_apart(record: &mut RunRecord, draw: &mut Draw) {
     }
 }
 
-/// No fault of a profile has a wall of this number.
+/// A wall ID that no fault profile uses.
 const LAST_WALL: WallId = WallId(1_000);
 
 /// “Without it read_index and lease reads wait for the first write of the term”, which may never come.
@@ -92,7 +92,7 @@ fn reads_need_a_write(record: &RunRecord) -> bool {
     asks_its_term && values(record, "leader_noop").contains(&ParamValue::Switch(false))
 }
 
-/// CheckQuorum: a leader whose heartbeats no majority answers steps down.
+/// CheckQuorum: a leader steps down if no majority responds to its heartbeats.
 fn no_leader_stays_apart(record: &RunRecord, run: &dyn Run) -> Result<(), Broken> {
     let everywhere = values(record, "check_quorum").iter().all(|on| *on == ParamValue::Switch(true));
     let leaders = (0..record.scenario.nodes).map(NodeId::server).filter(|id| {

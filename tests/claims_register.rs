@@ -1,4 +1,4 @@
-//! The register's card, held to its word: each design under random settings and the faults it tolerates.
+//! Tests the register's model card: each design under random settings and the faults that it tolerates.
 
 use netsplit_checkers::convergence::Replica;
 use netsplit_checkers::lost::{Count, Finals, fates};
@@ -16,7 +16,7 @@ use netsplit_tests::claims::{
     properties_hold, replicas_equal,
 };
 
-/// These have found bugs, so every tier runs them.
+/// These seeds have found bugs, so every tier runs them.
 const SEEDS: u64 = 1_000;
 
 /// Messages may be slow, lost, duplicated or out of order; servers may crash, pause and restart.
@@ -34,7 +34,7 @@ const ANY: &[FaultKind] = &[
     FaultKind::ClockDrift,
 ];
 
-/// What is left where silence has to mean death: nothing that makes a live server silent.
+/// The faults allowed when silence must imply a crash: none that makes a live server silent.
 const NEVER_SILENT: &[FaultKind] =
     &[FaultKind::Crash, FaultKind::LoseUnsynced, FaultKind::Duplication, FaultKind::ClockOffset];
 
@@ -114,7 +114,7 @@ fn ap_loses_no_update_of_a_counter_and_counts_none_twice() {
                     let added = run.history().iter().filter(|row| row.operation.key == key && counts(row));
                     added.map(added_by).sum()
                 };
-                // A request can arrive long after its client has given it up.
+                // A request can arrive long after its client has given up on it.
                 let (least, most) = (sum(&is_answered), sum(&|_| true));
                 let count = held.values().next().and_then(|numbers| numbers.first().copied()).unwrap_or(0);
                 if count < least || count > most {
@@ -154,7 +154,7 @@ fn ap_with_siblings_keeps_every_acknowledged_write_that_nobody_replaced() {
     );
 }
 
-/// What each replica holds, as checkers see it.
+/// Returns the contents of each replica in the checkers' format.
 fn replicas(run: &dyn Run) -> Vec<Replica> {
     use netsplit_checkers::history::{Key, Value};
     let held = run.replicas();
@@ -180,7 +180,7 @@ fn ca_without_failover_is_linearizable_whatever_happens_and_answers_once_all_are
         |record, run| {
             properties_hold(run)?;
             linearizable(record, run)?;
-            // Who missed a write catches up once all have stored another one.
+            // A replica that missed a write catches up once all replicas have stored a later one.
             let writes =
                 |row: &OpRow| row.operation.function == Function::Write && row.invoked.time >= SETTLED;
             if run.history().iter().any(writes) {
@@ -193,7 +193,7 @@ fn ca_without_failover_is_linearizable_whatever_happens_and_answers_once_all_are
 
 #[test]
 fn ca_with_failover_survives_crashes_as_long_as_only_the_dead_are_silent() {
-    // Timeouts that a live server never misses, the same for all.
+    // Timeouts that a live server never exceeds, the same for all servers.
     let fixed = [
         ("design", name("ca")),
         ("failover", ParamValue::Switch(true)),
@@ -216,8 +216,8 @@ fn ca_with_failover_survives_crashes_as_long_as_only_the_dead_are_silent() {
     );
 }
 
-/// Whoever received a request that needs nobody else, and stayed up for a moment, has sent an answer that is
-/// no error.
+/// Every server that received a request it can serve alone, and stayed up briefly afterwards, has sent a
+/// successful response.
 fn every_live_server_answers(record: &RunRecord, run: &dyn Run) -> Result<(), Broken> {
     let alone = |row: &&OpRow| row.operation.replicas.is_none_or(|named| named <= 1);
     let silent = run.history().iter().filter(alone).find(|row| !has_answer(record, run, row));

@@ -1,4 +1,4 @@
-//! The classics that promise something keep it, whatever happens of the kinds that they bear.
+//! The classics provide their guarantees under any faults of the kinds that they tolerate.
 
 use netsplit_scenarios::open::open;
 use netsplit_scenarios::profile::FaultKind::{self, Crash, Cut, Loss, OneWayCut, Pause, Reordering};
@@ -12,7 +12,7 @@ use netsplit_sim::time::SimTime;
 use netsplit_tests::claims::{Broken, Trials, hold, linearizable, properties_hold};
 
 const SEEDS: u64 = 1_000;
-/// Later than the last fault by so much that whatever it has led to has happened.
+/// Late enough after the last fault for all of its consequences to have played out.
 const UNTIL: SimTime = SimTime::from_millis(5_000);
 
 const ANY: &[FaultKind] = &[Crash, Pause, Cut, OneWayCut, Loss, Reordering];
@@ -24,12 +24,12 @@ fn trial(name: &str, faults: &[FaultKind], seed: u64) -> RunRecord {
     record
 }
 
-/// Holds a text to its claims under these faults.
+/// Checks a script's claims under these faults.
 fn bears(name: &str, faults: &[FaultKind], claims: Claims) {
     hold(name, 1..=scaled(SEEDS), |seed| trial(name, faults, seed), claims);
 }
 
-/// The same of one that needs timeouts that are never wrong, and servers that stay down.
+/// Like `bears`, for a script that requires accurate timeouts and servers that stay down.
 fn bears_when_synchronous(name: &str, faults: &[FaultKind], claims: Claims) {
     let model = SystemModel {
         timing: Some(Timing::Synchronous),
@@ -46,14 +46,14 @@ fn bears_when_synchronous(name: &str, faults: &[FaultKind], claims: Claims) {
     hold(name, 1..=scaled(SEEDS), in_model, claims);
 }
 
-/// What a run has to keep.
+/// The claims that a run must satisfy.
 type Claims = fn(&RunRecord, &dyn Run) -> Result<(), Broken>;
 
 fn keeps_properties(_: &RunRecord, run: &dyn Run) -> Result<(), Broken> {
     properties_hold(run)
 }
 
-/// The same, and clients see one object that does one thing after the other.
+/// The properties hold, and the client history is linearizable.
 fn is_one_object(record: &RunRecord, run: &dyn Run) -> Result<(), Broken> {
     properties_hold(run)?;
     linearizable(record, run)
@@ -114,7 +114,7 @@ fn a_broker_is_linearizable_whoever_crashes() {
     bears("broker-log", &[Crash], is_one_object);
 }
 
-/// In this one of 100,000 runs so many messages are lost that a leader is replaced and does not hear of it.
+/// In this run, one of 100,000, so many messages are lost that a leader is replaced without learning of it.
 #[test]
 fn a_replaced_leader_of_a_broker_loses_nothing_but_answers_a_stale_read() {
     let record = trial("broker-log", &[Crash, Loss, Reordering], 21_644);
@@ -133,7 +133,7 @@ fn three_phase_commit_decides_alike_whoever_crashes() {
     bears("three-phase-commit", &[Crash], keeps_properties);
 }
 
-/// Its card asks for timeouts that are never wrong. These two of 100,000 runs show that it takes no wall to make them so.
+/// The card requires accurate timeouts. These two of 100,000 runs show that timeouts can be wrong even without a wall.
 #[test]
 fn three_phase_commit_decides_both_if_messages_take_longer_than_its_timeouts() {
     for seed in [16_418, 72_770] {
@@ -143,7 +143,7 @@ fn three_phase_commit_decides_both_if_messages_take_longer_than_its_timeouts() {
     }
 }
 
-/// That a visitor sees what is cancelled later is what a saga does not rule out.
+/// A saga does not prevent a visitor from seeing a booking that is later cancelled.
 #[test]
 fn a_saga_books_all_or_nothing_in_the_end() {
     let long = |seed| {

@@ -1,5 +1,5 @@
-//! Each goal asks for what its sentence says: `goals.toml` holds right answers of other shapes than the
-//! lesson's own solution, which are accepted, and wrong ones, which are refused.
+//! Each goal checks what its description says. `goals.toml` contains correct answers that differ from the
+//! lesson's own solution, which must be accepted, and wrong answers, which must be rejected.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -13,9 +13,9 @@ use netsplit_sim::time::SimTime;
 use netsplit_tests::words::dictionary;
 use netsplit_words::{Language, Table, within};
 
-/// Answers by what they are called; each is what somebody did.
+/// Answers by name; each is a list of user actions.
 type Answers = BTreeMap<String, Vec<String>>;
-/// The answers to every goal: lesson, goal, `right` or `wrong`.
+/// The answers to every goal, keyed by lesson, goal, and `right` or `wrong`.
 type Known = BTreeMap<String, BTreeMap<String, BTreeMap<String, Answers>>>;
 
 fn known() -> Known {
@@ -26,8 +26,8 @@ fn lesson(name: &str) -> Lesson {
     find(name).and_then(LessonItem::english).unwrap_or_else(|error| panic!("{error}"))
 }
 
-/// The run of a goal's step after this was done to it: `set:r=2`, `1s cut:n1|n2`, or `without 1s`, which takes
-/// away what the lesson itself does at that time.
+/// Returns the run of a goal's step after these actions: `set:r=2`, `1s cut:n1|n2`, or `without 1s`, which
+/// removes the lesson's own intervention at that time.
 fn answer(lesson: &Lesson, step: usize, done: &[String]) -> RunRecord {
     let mut record = lesson.record(step, None).expect("a step opens");
     for word in done {
@@ -106,7 +106,7 @@ fn every_goal_has_a_right_and_a_wrong_answer_here() {
     }
 }
 
-/// Documents name roles in English; whoever reads German meets the same goals.
+/// Documents name roles in English; the same goals must be met when the language is German.
 #[test]
 fn a_goal_is_met_in_every_language() {
     let table = dictionary("de").table(Language::GERMAN).expect("a table without collisions");

@@ -1,7 +1,8 @@
-//! The same run everywhere: every gallery scenario under twenty seeds against one committed file, which
-//! the browser's test reads too. `cargo xtask accept` rewrites it; read the diff, and bump the behaviour.
+//! Cross-platform determinism: checks every gallery scenario under twenty seeds against one committed file,
+//! which the browser test also reads. `cargo xtask accept` rewrites it; review the diff and bump the
+//! behaviour version.
 //!
-//! Another process wrote the file, so hash seeds and addresses, which differ between processes, would show here.
+//! Another process wrote the file, so any dependence on hash seeds or memory addresses would show up here.
 
 use std::path::{Path, PathBuf};
 use std::{env, fs};
@@ -14,7 +15,7 @@ use netsplit_sim::id::Step;
 use netsplit_sim::run::{Progress, Run};
 use netsplit_sim::time::SimTime;
 
-/// How many seeds of each scenario the file has.
+/// Number of seeds per scenario in the file.
 const SEEDS: u64 = 20;
 
 /// A line of the golden file.
@@ -22,11 +23,12 @@ pub struct Golden {
     pub path: &'static str,
     pub record: RunRecord,
     pub digest: String,
-    /// The seed plus the scenario's place in the gallery. Tests choose by it, so that they vary with a single seed too.
+    /// The seed plus the scenario's index in the gallery. Tests base their choices on it, so that they vary
+    /// even with a single seed.
     pub number: u64,
 }
 
-/// The lines of the golden file with the first seeds of each scenario.
+/// Returns the lines of the golden file for the first `seeds` seeds of each scenario.
 pub fn golden_runs(seeds: u64) -> impl Iterator<Item = Golden> {
     let text = fs::read_to_string(golden_file()).expect("the golden file is committed");
     (0..).zip(gallery()).flat_map(move |(place, item)| {
@@ -41,12 +43,12 @@ pub fn golden_runs(seeds: u64) -> impl Iterator<Item = Golden> {
 }
 
 impl Golden {
-    /// The run, not begun.
+    /// Opens the run at its start.
     pub fn open(&self) -> Box<dyn Run> {
         open(&self.record).expect("a gallery scenario opens")
     }
 
-    /// Takes a run to its end, where it must have this digest.
+    /// Advances a run to its end, and asserts that it has this digest.
     pub fn check_end(&self, run: &mut dyn Run) {
         run.seek(run.until()).expect("a gallery scenario runs to its end");
         self.check(run);
@@ -100,7 +102,7 @@ fn steps_slices_and_seeks_end_in_the_golden_digest() {
     }
 }
 
-/// Forth, back, and to the end.
+/// Seeks forward, back, and then to the end.
 fn wander(run: &mut dyn Run, end: SimTime) {
     run.seek(SimTime(end.0 / 3)).expect("it runs");
     let third = run.digest();

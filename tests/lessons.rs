@@ -1,5 +1,5 @@
-//! Every lesson is true: its steps open, its moments exist, its controls can be done, exactly one choice of
-//! each prediction comes true, and each goal is unmet by the untouched run and met by its sample solution.
+//! Every lesson is valid: its steps open, its moments exist, its controls can be applied, exactly one choice
+//! of each prediction holds, and each goal is unmet by the unmodified run and met by its sample solution.
 
 use netsplit_scenarios::expect::{Tally, missing_now};
 use netsplit_scenarios::fragment::parse_fragment;
@@ -17,7 +17,7 @@ use netsplit_sim::id::NodeId;
 use netsplit_sim::run::Run;
 use netsplit_sim::time::SimTime;
 
-/// Every lesson with what is wrong with it.
+/// Returns the problems found in all lessons.
 fn complaints(about: impl Fn(&Lesson, &mut Vec<String>)) -> Vec<String> {
     let mut all_found = Vec::new();
     for item in all() {
@@ -39,7 +39,7 @@ fn nothing(found: Vec<String>) {
     assert!(found.is_empty(), "\n{}\n", found.join("\n"));
 }
 
-/// Nobody in particular, and for lessons with seeds of one's own twenty students.
+/// Returns an anonymous user, plus twenty students if the lesson has personal seeds.
 fn students(lesson: &Lesson) -> Vec<Option<Student>> {
     let some = (0..20).filter(|_| lesson.personal).map(|number| Student::new(&format!("student-{number}")));
     std::iter::once(None).chain(some).collect()
@@ -49,7 +49,7 @@ fn whose(student: &Option<Student>) -> String {
     student.as_ref().map_or_else(String::new, |student| format!(" (for {})", student.id()))
 }
 
-/// The run at a time, with the rules of all events up to there counted.
+/// Returns the run at a given time, and a tally of the rules of all events up to then.
 fn run_to(record: &RunRecord, at: SimTime) -> (Box<dyn Run>, Tally) {
     let mut run = open(record).expect("records of lessons were checked");
     let mut tally = Tally::default();
@@ -175,7 +175,7 @@ fn wrong_goal(lesson: &Lesson, step: usize, goal: &Goal, student: Option<&Studen
     checked.met.is_none().then(|| "its solution does not meet it".to_owned())
 }
 
-/// A lesson without its words.
+/// Returns a lesson's structure without its text.
 fn bones(lesson: &Lesson) -> String {
     let mut lesson = lesson.clone();
     (lesson.title, lesson.summary, lesson.topic) = Default::default();
@@ -228,7 +228,7 @@ fn every_control_can_be_done_and_every_link_resolves() {
     }));
 }
 
-/// All runs of text of a lesson, with the step in which each stands.
+/// Returns all runs of text in a lesson, each with its step.
 fn every_text(lesson: &Lesson) -> Vec<(usize, &[Span])> {
     let mut texts = Vec::new();
     lesson.intro.iter().for_each(|block| texts_of(block, 0, &mut texts));
@@ -277,7 +277,7 @@ fn span_problem(span: &Span, record: &RunRecord, found: &mut Vec<String>) {
     }
 }
 
-/// Why a control could not be done in this run.
+/// Returns the reason why a control cannot be applied to this run, if any.
 fn control_problem(control: &Control, record: &RunRecord) -> Option<String> {
     let mut changed = record.clone();
     let until = record.scenario.until;

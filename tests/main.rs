@@ -1,4 +1,4 @@
-//! The native tests that cross crates, as one program.
+//! The native cross-crate tests, as one binary.
 
 mod addresses;
 mod arrows;

@@ -1,6 +1,5 @@
-//! Somebody else's program, written against the public items of the library crates as they were released: a
-//! protocol of its own, a run, a link, exports, a check. If it no longer compiles, mend the library and leave
-//! this file as it is.
+//! A third-party program written against the released public API of the library crates: a custom protocol, a
+//! run, a link, exports and a check. If it stops compiling, fix the library and leave this file unchanged.
 
 use std::collections::BTreeSet;
 
@@ -38,7 +37,7 @@ use netsplit_sim::workload::{ClientSpec, Workload};
 use netsplit_sim::world::World;
 use netsplit_sim::{encode_fields, footprint_fields};
 
-/// Every server tells the others the highest number that it knows, and takes over a higher one.
+/// Each server sends the others the highest number it knows, and adopts any higher one it receives.
 enum Highest {}
 
 struct Pace {
@@ -301,7 +300,7 @@ fn a_protocol_of_its_own_runs_behind_a_wall_and_goes_on_after_it() {
     assert!(matches!(run.history()[0].returned, Some((_, Outcome::Ok(_)))));
 }
 
-/// The minority leader, told by its number of steps.
+/// Describes an event of the minority leader scenario by its step number.
 fn tell(_: &dyn Run, event: &Event) -> String {
     format!("step {}", event.step.0)
 }

@@ -1,4 +1,4 @@
-//! Figures 7 and 8 of the Raft paper, step by step. Its numbers are in `tables/elections.rs`.
+//! Figures 7 and 8 of the Raft paper, step by step. The paper's measurements are in `tables/elections.rs`.
 
 use std::collections::BTreeSet;
 
@@ -12,7 +12,7 @@ fn n(number: u16) -> NodeId {
 /// The leader of term 8, then a … f.
 const FIGURE_7: [&str; 7] =
     ["1114455666", "111445566", "1114", "11144556666", "111445566677", "1114444", "11122233333"];
-/// Who led the terms 1 … 7: f twice on its own, e term 4, c term 6, d term 7 on its own.
+/// The leaders of terms 1 … 7: f twice on its own, e in term 4, c in term 6, and d in term 7 on its own.
 const FIGURE_7_LEADERS: [u16; 7] = [1, 7, 7, 6, 1, 4, 5];
 
 #[test]
@@ -27,7 +27,7 @@ fn figure_7_the_leader_of_term_8_makes_every_log_its_own_by_one_entry() {
     figure.heartbeat(n(1), &everyone);
     assert_eq!((figure.log(n(4)), figure.log(n(5))), (FIGURE_7[3].to_owned(), FIGURE_7[4].to_owned()));
 
-    // One entry of term 8, and a few rounds for those who are far behind.
+    // One entry of term 8, and a few rounds for the servers that are far behind.
     for _ in 0..12 {
         figure.write(n(1), &everyone);
     }
@@ -36,7 +36,7 @@ fn figure_7_the_leader_of_term_8_makes_every_log_its_own_by_one_entry() {
     assert_eq!(figure.broken(), BTreeSet::new());
 }
 
-/// Figure 8 (c): S1 leads term 4 and has brought its entry of term 2 to S3, a majority.
+/// Figure 8 (c): S1 is the leader of term 4 and has replicated its entry of term 2 to S3, which makes a majority.
 fn figure_8_c(flaws: &[&str]) -> Figure {
     let mut figure = Figure::new(5, flaws);
     figure.reach(&["12", "12", "1", "1", "13"], &[1, 1, 5]);
@@ -47,7 +47,7 @@ fn figure_8_c(flaws: &[&str]) -> Figure {
     figure
 }
 
-/// S5 has slept since term 3: its first try tells it of term 4, its second is for term 5.
+/// S5 has been inactive since term 3: it learns of term 4 on its first attempt, and its second is for term 5.
 fn s5_wins(figure: &mut Figure, among: &BTreeSet<NodeId>) -> bool {
     figure.stand(n(5), among) || figure.stand(n(5), among)
 }

@@ -29,15 +29,15 @@ use netsplit_tests::parallel::on_all_cores;
 use netsplit_tests::ringed::{Ringed, answered, millis, n, ringed};
 
 const SEEDS: u64 = 1_000;
-/// No seed at all.
+/// An empty list of seeds.
 const NONE: [u64; 0] = [];
 
-/// What `look` finds in the worlds of all seeds, in order.
+/// Returns the result of `look` for every seed, in order.
 fn all<T: Send>(look: impl Fn(u64) -> T + Sync) -> Vec<T> {
     on_all_cores(1..=scaled(SEEDS), look)
 }
 
-/// The seeds of which it is so.
+/// Returns the seeds for which `look` is true.
 fn seeds(look: impl Fn(u64) -> bool + Sync) -> Vec<u64> {
     (1..).zip(all(look)).filter(|(_, found)| *found).map(|(seed, _)| seed).collect()
 }
@@ -55,7 +55,7 @@ fn draw_of(seed: u64) -> Draw {
     Draw::keyed(seed, Stream::Node(NodeId::server(0)), Purpose::Protocol(202), 0)
 }
 
-/// How each client's operations ended.
+/// Returns the results of the clients' operations.
 fn answers(run: &dyn Run) -> Vec<Option<Vec<i64>>> {
     run.history().iter().map(answered).collect()
 }
@@ -67,7 +67,7 @@ fn some(number: i64) -> Option<Vec<i64>> {
 #[test]
 fn strict_quorums_that_meet_are_read_as_new_and_then_as_old() {
     let wrong = seeds(|seed| {
-        // n4 coordinates; of its writes only n1 hears at once, and n1 answers n3 late.
+        // n4 coordinates; only n1 receives its writes promptly, and n1 responds to n3 late.
         let late = || millis(250, 300);
         let ring = ringed(seed, 4).number("members", 3).slow(n(4), n(2), late()).slow(n(4), n(3), late());
         let ring = ring.slow(n(1), n(3), late()).number("ring", 24);
@@ -80,8 +80,8 @@ fn strict_quorums_that_meet_are_read_as_new_and_then_as_old() {
     assert_eq!(wrong, NONE);
 }
 
-/// Two clients write one key at once through n1 and n3, with slow links between servers; stopped when both
-/// are acknowledged.
+/// Two clients write one key concurrently through n1 and n3, with slow links between servers. The run stops
+/// when both writes are acknowledged.
 fn two_at_once(seed: u64, w: u64) -> Box<dyn Run> {
     let mut ring = ringed(seed, 3).nrw((3, 3, w));
     for from in [1, 2, 3] {
@@ -128,7 +128,7 @@ fn a_sloppy_read_misses_an_acknowledged_write_and_a_strict_one_does_not_get_that
     assert_eq!(strict, NONE);
 }
 
-/// A key, one client that writes 1, 2, 3, … and three that read, through a wall and a crash.
+/// One key, one client that writes 1, 2, 3, …, and three readers, with a wall and a crash.
 fn one_writer(seed: u64, nrw: (u64, u64, u64)) -> Ringed {
     let mut draw = draw_of(seed);
     let servers = [3, 5][draw.below(2) as usize];
@@ -152,7 +152,7 @@ fn one_writer(seed: u64, nrw: (u64, u64, u64)) -> Ringed {
     ring.crash(any(&mut draw), falls + 100, falls + draw.between(200, 1_500))
 }
 
-/// Whether some read returned less than what was acknowledged before it began. Values grow.
+/// Returns whether any read returned less than a value acknowledged before it started. Written values increase.
 fn is_stale(run: &dyn Run) -> bool {
     let rows = run.history();
     let writes = || rows.iter().filter(|row| row.operation.function == Function::Write);
@@ -203,8 +203,8 @@ fn a_read_of_all_replicas_under_one_clock_is_linearizable_with_many_writers_too(
     assert_eq!(wrong, NONE);
 }
 
-/// Six clients write one key once each, having read nothing, through a wall and a crash; once all is well and
-/// trees were compared, a seventh reads. Returns what was acknowledged, and what was read.
+/// Six clients each write one key once without reading first, with a wall and a crash. After recovery and
+/// tree comparison, a seventh client reads. Returns the acknowledged values and the values read.
 fn blind_writers(seed: u64, quorum: &str, reconciliation: &str) -> (BTreeSet<i64>, Vec<i64>) {
     let mut draw = draw_of(seed);
     let mut ring = ringed(seed, 5).nrw((3, 3, 1 + seed % 3)).choice("quorum", quorum);
@@ -243,8 +243,8 @@ fn by_timestamps_one_of_many_acknowledged_writes_is_left() {
     assert!(lost.len() as u64 > scaled(SEEDS) / 2, "{} worlds", lost.len());
 }
 
-/// How many of the last versions lie behind each read, if every write goes to W homes drawn at random: zero
-/// is the newest. Twelve writes, then a read, for each key.
+/// Returns how many versions behind each read is (zero is the newest) when every write goes to W random home
+/// replicas. Each key gets twelve writes, then a read.
 fn versions_behind(seed: u64, nrw: (u64, u64, u64)) -> Vec<i64> {
     let mut ring = ringed(seed, 4).number("members", 3).nrw(nrw).choice("propagation", "only_w");
     ring = ring.choice("reconciliation", "last_writer_wins").switch("sync_writes", false);

@@ -1,5 +1,5 @@
-//! Links that people have kept: each file in `released/` is named after the commit that made its links and
-//! their digests. A link opens the same run, or a run that says that it may differ.
+//! Compatibility with saved links: each file in `released/` is named after the commit that produced its links
+//! and digests. A link must open the same run, or a run with a notice that it may differ.
 
 use std::fs;
 use std::path::Path;
@@ -11,7 +11,7 @@ use netsplit_sim::id::Step;
 use netsplit_sim::run::{Run, Stopped};
 use serde_json::Value;
 
-/// A link, the digest that it showed, and the exit code of the terminal: 1 if a property was broken.
+/// A link, its digest, and the command line's exit code: 1 if a property was violated.
 struct Kept {
     link: String,
     digest: String,
@@ -31,14 +31,14 @@ fn kept() -> Vec<Kept> {
     text.lines().map(row).collect()
 }
 
-/// How a link opens here: the run at its moment, and whether the page says that it may differ.
+/// Opens a link with this version. Returns the run at the link's moment, and whether the page warns that it may differ.
 fn opened(link: &str) -> Result<(Box<dyn Run>, bool), String> {
     let fragment = parse_fragment(link).map_err(|error| error.to_string())?;
     let opened = load(&fragment).map_err(|error| error.to_string())?;
     let mut run = open(&opened.record).map_err(|error| error.to_string())?;
     let step = Step(opened.position.step.expect("kept links name a step"));
     match run.seek_step(step) {
-        // Its own steps may be fewer.
+        // This version's run may have fewer steps.
         Err(Stopped::NoSuchStep { .. }) if opened.badge.is_some() => {}
         found => found.map_err(|error| error.to_string())?,
     }

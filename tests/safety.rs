@@ -1,4 +1,4 @@
-//! Random fault schedules, ten thousand in the long tier, break no property, and afterwards the system heals.
+//! Random fault schedules, ten thousand in the long tier, violate no property, and the system recovers afterwards.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -11,7 +11,7 @@ use netsplit_tests::swarm::{END, LAST_WRITE, swarm};
 
 const SCHEDULES: u64 = 10_000;
 
-/// What went wrong in one schedule, if anything did.
+/// Runs one schedule, and returns an error if anything went wrong.
 fn play(seed: u64) -> Result<u64, String> {
     let mut swarm = swarm(seed);
     let mut params = BTreeMap::new();
@@ -44,7 +44,7 @@ fn play(seed: u64) -> Result<u64, String> {
     Ok(run.step().0)
 }
 
-/// Whether a server's key-value store holds the write that was made after the calm.
+/// Returns whether a server's key-value store contains the write made after the faults ended.
 fn stores_last_write(run: &dyn Run, id: netsplit_sim::id::NodeId) -> bool {
     let (key, value) = LAST_WRITE;
     let row = [format!("k{key}"), value.to_string()];

@@ -1,5 +1,5 @@
-//! Every gallery scenario, wandered through, forked, edited and put back under any limits of memory, still
-//! ends in its golden digest; and an event of the steady state allocates nothing.
+//! Every gallery scenario still ends with its golden digest after seeking, forking, editing and restoring
+//! under any memory limit; and a steady-state event allocates nothing.
 
 use netsplit_protocols::raft::Raft;
 use netsplit_scenarios::gallery::gallery;
@@ -17,7 +17,7 @@ use crate::golden::golden_runs;
 
 const SEEDS: u64 = 6;
 
-/// Numbers drawn for one run.
+/// Returns the random number source for one run.
 fn draws(seed: u64) -> Draw {
     Draw::keyed(seed, Stream::Node(NodeId::server(0)), Purpose::Choice, 0)
 }

@@ -1,4 +1,4 @@
-//! Every message in the code has a sentence in every language, and no translation is left over.
+//! Every message in the code has a translation in every language, and no translation is unused.
 
 use std::collections::BTreeMap;
 use std::path::PathBuf;
@@ -11,7 +11,7 @@ use netsplit_view::sentence::{EventLine, Filter, event_lines};
 use netsplit_words::source::missing_line;
 use netsplit_words::{Language, Table, within};
 
-/// Everything that can be shown: what stands in the code, and what stands in the gallery's documents.
+/// Returns all displayable text, from the code and from the gallery's documents.
 fn everything() -> BTreeMap<String, PathBuf> {
     let mut everything = messages();
     everything.extend(documents());
@@ -50,7 +50,7 @@ fn no_german_sentence_is_left_over() {
     assert!(left.is_empty(), "{} are shown nowhere:\n{lines}", left.len());
 }
 
-/// The same run, told to two readers: other words and another decimal mark, and nothing else.
+/// Describing the same run in two languages changes only the words and the decimal separator.
 #[test]
 fn a_run_told_in_german_is_the_same_run() {
     let table = dictionary("de").table(Language::GERMAN).expect("a table without collisions");
@@ -64,7 +64,7 @@ fn a_run_told_in_german_is_the_same_run() {
     assert!(pairs.iter().all(|(english, german)| english.time.replace('.', ",") == german.time));
 }
 
-/// The digest of a run at its end, and its notable events in words.
+/// Returns a run's final digest and the descriptions of its notable events.
 fn told_run() -> (String, Vec<EventLine>) {
     let item = gallery::find("raft/minority-leader").expect("it is in the gallery");
     let mut run = open(&item.record().expect("a gallery scenario is valid")).expect("it opens");

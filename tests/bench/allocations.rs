@@ -1,5 +1,5 @@
-//! Counts what the kernel allocates per event once it has got going. A program of its own, since it counts by
-//! another allocator, which would slow the others down.
+//! Counts the kernel's allocations per event in the steady state. This is a separate binary because its
+//! counting allocator would slow down the other benchmarks.
 
 use allocation_counter::measure;
 use netsplit_protocols::raft::{Raft, RaftProperties};

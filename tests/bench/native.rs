@@ -1,4 +1,4 @@
-//! Measures the kernel natively, and prints a row a line: everything, or the parts named as arguments.
+//! Benchmarks the kernel natively and prints one row per line: all parts, or those named as arguments.
 
 use std::env;
 use std::sync::OnceLock;

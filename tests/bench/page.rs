@@ -1,11 +1,11 @@
-//! Measures the kernel inside of a browser: a page calls `measure` part by part.
+//! Benchmarks the kernel in a browser: a page calls `measure` for each part.
 
 #[cfg(target_arch = "wasm32")]
 mod page {
     use netsplit_tests::bench;
     use wasm_bindgen::prelude::wasm_bindgen;
 
-    /// As in the page.
+    /// The same allocator as in the page.
     #[global_allocator]
     static ALLOCATOR: talc::wasm::WasmDynamicTalc = talc::wasm::new_wasm_dynamic_allocator();
 
@@ -15,7 +15,7 @@ mod page {
         fn now() -> f64;
     }
 
-    /// The rows of one part, as JSON; `place` says which build of the module this is.
+    /// Returns the rows of one part as JSON; `place` identifies the build of the module.
     #[wasm_bindgen]
     pub fn measure(part: &str, place: &str) -> String {
         let rows = bench::measure(part, || now());

@@ -1,15 +1,15 @@
-//! Everybody: axe-core over every view in every theme, narrow and zoomed pages, forced colours, targets large
-//! enough for a finger, and a wall drawn by touch.
+//! Accessibility: axe-core on every view in every theme, narrow and zoomed pages, forced colours, touch
+//! target sizes, and drawing a wall by touch.
 
 use serde_json::json;
 
 use crate::harness::{Page, Spot, Story, tell};
 use crate::look::{violations, weak_contrasts};
 
-/// A wall stands, two lead, messages are under way.
+/// A moment with an active wall, two leaders, and messages in flight.
 const MOMENT: &str = "#scenario=raft/minority-leader&step=300";
 
-/// A view: what it is called, the address after the theme, and what is clicked one after another.
+/// A view: its name, the URL suffix after the theme, and the elements to click in order.
 struct View {
     name: &'static str,
     address: &'static str,
@@ -33,7 +33,7 @@ const PANELS: [View; 9] = [
     view("script", MOMENT, &["named('[role=tab]', /^Faults$/)"]),
 ];
 
-/// What lies on top of the page.
+/// Dialogs and other overlays.
 const DIALOGS: [View; 10] = [
     view("regions", "#scenario=raft/three-regions&step=9", &["button(/^Regions & load$/)"]),
     view("clients", MOMENT, &["button(/^Regions & load$/)", "named('dialog button', /^Clients$/)"]),
@@ -47,7 +47,7 @@ const DIALOGS: [View; 10] = [
     view("sharing a picture", MOMENT, &["button(/^Share$/)", "named('dialog [role=tab]', /^Picture$/)"]),
 ];
 
-/// Other ways to meet the page.
+/// Other entry points to the page.
 const WAYS: [View; 6] = [
     view("a lesson", "#lesson=first-cut", &[]),
     view("a text", "#scenario=script/bully-election&t=3000000", &[]),
@@ -77,7 +77,7 @@ async fn at_320_pixels_and_at_twice_the_size_no_view_has_to_be_scrolled_sideways
     tell("access-reflow", async |story| {
         let page = story.fresh().await;
         let mut complaints = Vec::new();
-        // 720 by 450 is what a window of 1440 by 900 shows at 200 %.
+        // A window of 1440 by 900 at 200 % zoom shows 720 by 450.
         for (width, height) in [(320, 640), (720, 450)] {
             page.resize(width, height).await;
             for view in PANELS.iter().take(1).chain(&WAYS) {
@@ -126,7 +126,7 @@ async fn with_forced_colours_nodes_walls_and_the_focus_can_still_be_seen() {
         page.picture("access-forced").await;
         let focus = page.look("getComputedStyle(document.activeElement).outlineStyle").await;
         assert_ne!(focus, "none", "the focus has an outline");
-        // What is drawn has the colour of the system's text, not one that the page chose.
+        // Drawings use the system's text colour, not one chosen by the page.
         let text = page.look("system_colour('CanvasText')").await;
         for part in [".node-body", ".client-body", ".wall-edge"] {
             let drawn =
@@ -157,13 +157,13 @@ async fn on_a_phone_a_finger_drags_the_wall_onto_the_cluster_and_plays() {
     .await;
 }
 
-/// Colours that fade into others are there at once.
+/// Finishes all colour transitions immediately.
 const END_FADES: &str = "document.getAnimations()
     .filter((animation) => animation instanceof CSSTransition)
     .forEach((transition) => transition.finish());";
 
-/// Looks at views in three themes, and fails with all complaints at once. Themes differ in colours alone, so all rules
-/// are tried in the first one.
+/// Checks views in three themes and reports all failures together. Themes differ only in colour, so the full
+/// rule set runs only on the first.
 async fn look_at(story: &Story, views: &[View]) {
     let page = story.fresh().await;
     let mut complaints = Vec::new();

@@ -1,10 +1,10 @@
-//! Bad links: a sentence that names what is wrong, the page alive, the run on it untouched.
+//! Invalid links: a message names the error, the page stays responsive, and its run is unchanged.
 
 use serde_json::{Value, json};
 
 use crate::harness::{Page, link, tell};
 
-/// What is wrong with a link, the link, and the sentence that must name it.
+/// A defect, a link that has it, and the message that must report it.
 struct Bad {
     what: &'static str,
     fragment: String,
@@ -39,7 +39,7 @@ fn bad_links() -> Vec<Bad> {
     ]
 }
 
-/// One letter of the payload is another.
+/// Changes one character of the payload.
 fn corrupted(fragment: &str) -> String {
     let middle = fragment.len() / 2;
     let other = if &fragment[middle..=middle] == "A" { "B" } else { "A" };
@@ -75,7 +75,7 @@ async fn a_page_opened_with_a_bad_link_says_so_and_stays_alive() {
     tell("a-bad-link-at-first", async |story| {
         let page = story.fresh().await;
         for (number, bad) in bad_links().iter().enumerate() {
-            // Another query, since another fragment alone opens nothing anew.
+            // Vary the query, since changing only the fragment does not reload the page.
             page.go(&format!("?n={number}{}", bad.fragment)).await;
             assert_refused(&page, bad).await;
             assert_eq!(page.look("isPlaying()").await, Value::Bool(false), "it is no silent demonstration");
@@ -92,7 +92,7 @@ async fn assert_refused(page: &Page, bad: &Bad) {
     page.until(&what, &notice).await;
 }
 
-/// The page still does what it is told.
+/// Asserts that the page still responds to input.
 async fn assert_alive(page: &Page, step: u64) {
     page.keys(&["Alt+l"]).await;
     page.until_step(step + 1).await;

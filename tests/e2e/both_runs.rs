@@ -1,4 +1,4 @@
-//! Two runs side by side: what is done to one is done to the other, and each has its verdict.
+//! Two runs side by side: an intervention in one is applied to the other, and each has its own verdict.
 
 use serde_json::{Value, json};
 
@@ -126,7 +126,7 @@ async fn two_runs_are_shown_in_both_themes_at_three_sizes_and_no_words_lie_over_
     .await;
 }
 
-/// What is claimed of each run, as those hear it who do not see the page.
+/// The verdicts of each run, as a screen reader announces them.
 const VERDICTS: &str = "all('.pane-verdicts').map((list) => tidy(list.textContent))";
 
 const DIGESTS: &str = "(({ digest, digestB }) => [digest, digestB])(document.querySelector('main').dataset)";
@@ -141,7 +141,7 @@ async fn digests(page: &Page) -> String {
     page.look(DIGESTS).await.to_string()
 }
 
-/// From the lab of the gallery, by clicks: the same with the other design, once everybody was answered.
+/// Opens the gallery's lab and, by clicking, compares it with the other design once every client has had a response.
 async fn cp_beside_ap(page: &Page) -> Page {
     page.go("?speed=0.2#scenario=register/cp-lab&step=0").await;
     page.click("button(/^Compare$/)").await;
@@ -166,7 +166,7 @@ async fn crash_in(page: &Page, pane: &str, id: &str) {
     page.until(&format!("{id} is down"), &format!("/true/.test({})", crashed_of(id))).await;
 }
 
-/// Whether somebody is down in each run.
+/// An expression for whether a node is down in each run.
 fn crashed_of(id: &str) -> String {
     format!(
         "JSON.stringify(people().filter((one) => one.id === '{id}').map((one) => /crashed/.test(one.label)))"
@@ -178,7 +178,7 @@ async fn crashed(page: &Page, id: &str) -> Value {
     serde_json::from_str(found.as_str().expect("a text")).expect("a list")
 }
 
-/// Words of the two heads that lie over others, or outside of their pane.
+/// Returns the labels in the two headers that overlap others or overflow their pane.
 async fn collisions(page: &Page) -> Vec<String> {
     let found = page
         .script(

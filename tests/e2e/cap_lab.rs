@@ -120,9 +120,10 @@ async fn the_history_with_its_witness_is_shown_in_both_themes_at_three_sizes() {
     .await;
 }
 
-/// The lab with a wall round the minority, drawn by hand, and playing; and when the wall went up, in seconds.
+/// Returns the lab, playing, with a hand-drawn wall around the minority, and the time in seconds at which the
+/// wall was added.
 async fn parted(story: &Story, design: &str) -> (Page, f64) {
-    // Paused at its beginning.
+    // Paused at the start.
     let page = story.open(&format!("?speed=0.2#scenario=register/{design}-lab&step=0")).await;
     page.play().await;
     page.until("both clients were answered", &format!("{} && {}", says("c1", "✓"), says("c2", "✓"))).await;
@@ -136,7 +137,7 @@ async fn parted(story: &Story, design: &str) -> (Page, f64) {
     (page, raised)
 }
 
-/// Whether somebody on the stage says what matches.
+/// An expression for whether a node's label on the stage matches the pattern.
 fn says(id: &str, pattern: &str) -> String {
     format!("people().some((one) => one.id === '{id}' && /{pattern}/.test(one.label))")
 }
@@ -148,7 +149,7 @@ async fn open_history(page: &Page) {
     page.until("the history is shown", "document.querySelector('.history-op')").await;
 }
 
-/// All operations, as those hear them who do not see the page.
+/// Returns all operations as a screen reader announces them.
 async fn operations(page: &Page) -> Vec<String> {
     open_history(page).await;
     page.click("named('button', /^Whole$/, document.querySelector('.history'))").await;
@@ -157,13 +158,13 @@ async fn operations(page: &Page) -> Vec<String> {
     told.as_array().expect("a list").iter().map(text).collect()
 }
 
-/// When an operation was asked for, in seconds.
+/// Returns an operation's invocation time, in seconds.
 fn asked_at(told: &str) -> f64 {
     let rest = told.split_once("asked at ").expect("it says when").1;
     rest.split(' ').next().and_then(|number| number.parse().ok()).expect("seconds")
 }
 
-/// What the history says of the chosen claim.
+/// Returns the history panel's verdict on the selected claim.
 async fn verdict(page: &Page) -> String {
     open_history(page).await;
     let says = "tidy(document.querySelector('.history-says')?.textContent)";
@@ -182,7 +183,7 @@ async fn assert_replayed(story: &Story, page: &Page, said: &str) {
     assert_eq!(verdict(&elsewhere).await, said);
 }
 
-/// By pointer, off the stage.
+/// Drags the wall off the stage with the pointer.
 async fn drag_wall_away(page: &Page) {
     let wall = page.spot("grip('wall:1')").await;
     page.drag(wall, Spot { x: wall.x, y: 4.0 }).await;

@@ -1,4 +1,4 @@
-//! A protocol as a page of text: changed by keys, broken by a wall, and carried by its link.
+//! A scripted protocol: edited with the keyboard, broken by a wall, and shared through its link.
 
 use serde_json::Value;
 
@@ -7,7 +7,7 @@ use crate::harness::{Page, Spot, tell};
 
 const EDITOR: &str = "document.querySelector('script-editor')";
 
-/// Puts the cursor before these words, by a click.
+/// Clicks to place the cursor before this text.
 async fn click_before(page: &Page, words: &str) {
     let place = format!(
         "(() => {{
@@ -39,13 +39,13 @@ async fn one_comparison_changed_by_keys_makes_two_leaders_behind_a_wall_and_the_
         };
         page.until("the higher numbers lead", &format!("{} && {}", leads("n2"), leads("n4"))).await;
 
-        // Everyone asks those with a lower number instead.
+        // Each server now contacts the lower-numbered servers instead.
         click_before(&page, "> me").await;
         page.keys(&["Delete", "<"]).await;
         page.until("it runs", "all('.code-mistake').every((said) => !tidy(said.textContent))").await;
         page.until("the lower numbers lead", &format!("{} && {}", leads("n1"), leads("n3"))).await;
 
-        // The verdict leads to the moment at which it was broken.
+        // Clicking the verdict seeks to the moment of the violation.
         page.click(
             "all('button.verdict').find((verdict) => /[Tt]wo leaders broken/.test(verdict.textContent))",
         )
@@ -82,7 +82,7 @@ async fn a_mistake_is_told_in_its_place_and_the_original_is_one_click_away() {
         .await;
         page.until("its place is marked", &wrong).await;
         assert_eq!(page.moment().await, before, "the last text that works goes on");
-        // Tab indents, so that another way out is needed. The first Escape is for suggestions that may be open.
+        // Tab indents, so leaving the editor needs another key. The first Escape closes any open suggestions.
         page.keys(&["Escape", "Escape", "Tab"]).await;
         page.until("the focus has left", &format!("!hasFocus({EDITOR})")).await;
         page.click("button(/^Back to the original$/)").await;
@@ -111,7 +111,7 @@ async fn the_lines_that_an_event_ran_are_lit_and_a_line_leads_to_its_events() {
         page.until("the event is there", "moment().time_ns < 3000000000").await;
         page.until("and ran the line", &format!("{lit}.includes('if this.leader != from')")).await;
 
-        // A changed text can be seen beside the one that it came from.
+        // An edited script can be compared side by side with the original.
         click_before(&page, "BEATS = ").await;
         page.keys(&["End", "ArrowLeft"]).await;
         page.type_text("0").await;

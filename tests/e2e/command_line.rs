@@ -1,8 +1,8 @@
-//! The page and the command line: the same link is the same run.
+//! The same link produces the same run in the page and on the command line.
 
 use crate::harness::{Page, link, tell};
 
-/// What the command line prints for a link.
+/// Returns the digest that the command line prints for a link.
 pub fn digest_in_the_terminal(link: &str) -> String {
     let (mut out, mut err) = (Vec::new(), Vec::new());
     netsplit_cli::run(["netsplit", "run", link, "--digest"], &mut out, &mut err);

@@ -1,24 +1,24 @@
-//! Course material built with the tools of others: in each sample the labs load when they are scrolled to, run, and
-//! follow the theme of their site.
+//! Course material built with third-party tools: in each sample, the labs load when scrolled into view, run,
+//! and follow the site's theme.
 
 use std::env;
 use std::path::PathBuf;
 
 use crate::harness::{Host, Page, tell};
 
-/// The built sample of a tool, on a site of its own.
+/// Serves a tool's built sample on its own site.
 fn sample(tool: &str) -> String {
     let folder =
         env::var_os("NETSPLIT_COURSES").expect("NETSPLIT_COURSES names the folder of the built samples");
     Host::new().with_folder(&PathBuf::from(folder).join(tool)).open("localhost")
 }
 
-/// A lab of the page by its number, from 0.
+/// An expression for the lab with this zero-based index.
 fn lab(number: usize) -> String {
     format!("all('netsplit-lab')[{number}]")
 }
 
-/// Looks at both labs of a chapter, and plays the first one.
+/// Scrolls to both labs of a chapter and plays the first.
 async fn try_labs(page: &Page) {
     page.until("the chapter has two labs", "all('netsplit-lab').length === 2").await;
     for number in 0..2 {
@@ -38,7 +38,7 @@ async fn try_labs(page: &Page) {
     page.leave().await;
 }
 
-/// Waits until the first lab has this theme, and keeps a picture.
+/// Waits until the first lab has this theme, and saves a screenshot.
 async fn has_theme(page: &Page, tool: &str, theme: &str) {
     page.enter(&format!("{}.frame", lab(0))).await;
     page.until(
@@ -74,7 +74,7 @@ async fn labs_in_a_site_of_mkdocs() {
     tell("course-mkdocs", async |story| {
         let page = story.fresh().await;
         page.visit(&sample("mkdocs")).await;
-        // By its link, since the theme then changes the page without leaving it.
+        // Follow the link, since the theme then navigates without a page load.
         page.click("named('article a', /what a wall does/)").await;
         try_labs(&page).await;
         has_theme(&page, "mkdocs", "light").await;
@@ -91,7 +91,7 @@ async fn labs_in_a_document_of_sphinx() {
         page.visit(&format!("{}partitions.html", sample("sphinx"))).await;
         try_labs(&page).await;
         has_theme(&page, "sphinx", "light").await;
-        // From automatic, which is light here, to what it is not.
+        // Switch from automatic, which is light here, to dark.
         page.script("scrollTo({ top: 0, behavior: 'instant' });").await;
         page.click("all('.theme-toggle').find(isShown)").await;
         has_theme(&page, "sphinx", "dark").await;
@@ -112,7 +112,7 @@ async fn labs_in_slides_of_reveal() {
         )
         .await;
         has_theme(&page, "reveal", "dark").await;
-        // With the focus in the lab, whose buttons have no use for arrows.
+        // The focus is in the lab, whose buttons do not use the arrow keys.
         page.enter("document.querySelector('netsplit-lab').frame").await;
         page.click("button(/^Play$/)").await;
         page.keys(&["ArrowRight"]).await;

@@ -1,10 +1,10 @@
-//! A host page with six labs: it hears what happens in them and moves them, and only those in sight run.
+//! A host page with six labs: it receives their events and controls them, and only the visible labs run.
 
 use serde_json::{Value, json};
 
 use crate::harness::{Host, Page, Story, address, dist, tell};
 
-/// Six labs one below another, each with a screen between it and the next, and a script that keeps what they say.
+/// Six labs stacked a screen apart, and a script that records their messages.
 const SCRIPT: &str = "
 const said = [];
 const labFrames = () => [...document.querySelectorAll('iframe')];
@@ -27,14 +27,14 @@ Object.assign(window, { said, labFrames, heard, post, ask });";
 
 const RUN: &str = "#scenario=raft/minority-leader";
 
-/// A host on a site of its own, with these labs; each is a query and a fragment.
+/// Opens a host page on its own site with these labs, each given as a query and a fragment.
 async fn host(story: &Story, labs: &[String]) -> Page {
     let page = story.fresh().await;
     page.visit(&Host::new().with_page("/", course(address(), labs)).open("localhost")).await;
     page
 }
 
-/// The page of a course; labs come from this address.
+/// Returns the HTML of a course page whose labs load from this address.
 fn course(address: &str, labs: &[String]) -> String {
     let frame = |lab: &String| {
         format!("<iframe src='{address}{lab}' width=640 height=400></iframe><p>Words between two labs.</p>")
@@ -53,7 +53,7 @@ impl Page {
         self.until("every lab says that it is ready", &ready).await;
     }
 
-    /// What a lab answers.
+    /// Sends a message to a lab and returns its response.
     async fn ask(&self, lab: usize, message: &Value) -> Value {
         let answer = self.script_later(&format!("ask({lab}, {message}).then(arguments[0]);")).await;
         assert_eq!((&answer["type"], &answer["of"]), (&json!("answer"), &message["type"]), "{answer}");
@@ -81,7 +81,7 @@ fn labs(query: &str) -> Vec<String> {
     vec![format!("?embed=1{query}{RUN}"); 6]
 }
 
-/// All play; time passes only where somebody looks.
+/// All labs are playing, but time only advances in the visible ones.
 async fn only_those_in_sight_run(page: &Page) {
     page.all_are_ready(6).await;
     for lab in 0..6 {
@@ -113,7 +113,7 @@ async fn of_six_labs_only_those_in_sight_run() {
 #[tokio::test]
 async fn labs_out_of_sight_rest_on_the_host_of_the_page_too() {
     tell("six-labs-of-one-site", async |story| {
-        // Browsers hold back frames of other sites by themselves, but none of the same.
+        // Browsers throttle cross-site frames on their own, but not same-site frames.
         let site = Host::new().with_folder(&dist()).with_page("/course.html", course("/", &labs("")));
         let page = story.fresh().await;
         page.visit(&format!("{}course.html", site.open("127.0.0.1"))).await;
@@ -128,7 +128,7 @@ async fn a_host_moves_its_labs_and_is_answered_with_the_same_id() {
         let page = host(story, &labs("")).await;
         page.all_are_ready(6).await;
         let history = page.look("history.length").await;
-        // Out of sight as well: a host may set its labs up before anybody comes.
+        // This also works off screen: a host may set up its labs before they are viewed.
         let answer = page.ask(4, &json!({ "type": "seek", "t": 1_500_000 })).await;
         assert_eq!(answer["state"]["t"], json!(1_500_000), "{answer}");
         let again = page.ask(2, &json!({ "type": "seek", "step": answer["state"]["step"] })).await;
@@ -144,7 +144,7 @@ async fn a_host_moves_its_labs_and_is_answered_with_the_same_id() {
         let bad = page.ask(4, &json!({ "type": "load", "fragment": "#scenario=no/such" })).await;
         assert_eq!(bad["ok"], json!(false));
         assert!(bad["error"].as_str().is_some_and(|error| error.contains("no/such")), "{bad}");
-        // A course that shows slides, and one that keeps scores.
+        // Messages from a slide deck, and from a course that tracks scores.
         page.ask(0, &json!({ "type": "play" })).await;
         page.script("post(0, 'slide:stop');").await;
         assert_eq!(page.ask(0, &json!({ "type": "getState" })).await["playing"], json!(false));
@@ -223,7 +223,7 @@ async fn keys_that_mean_nothing_in_a_lab_reach_its_host() {
         page.script("labFrames()[0].width = 1100; labFrames()[0].height = 760;").await;
         page.enter("labFrames()[0]").await;
         page.click("button(/^Play$/)").await;
-        // The second one presses the button, and what is typed is nobody else's business.
+        // Space presses the button, and keys typed into a field are not forwarded.
         page.keys(&["ArrowRight", "Space"]).await;
         page.script("document.querySelector('.area-side input').focus();").await;
         page.keys(&["7", "ArrowRight"]).await;

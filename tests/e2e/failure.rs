@@ -1,4 +1,4 @@
-//! What the page says when it fails or does not start: the overlay outside of the module, and the run kept in a link.
+//! How the page reports a crash or a failed start: an overlay outside the module, and a link that preserves the run.
 
 use serde_json::json;
 
@@ -35,7 +35,7 @@ async fn a_panic_leaves_an_overlay_whose_link_reopens_the_run_at_the_same_step()
     .await;
 }
 
-/// Has the browser call itself by another version, and lack what that version lacked.
+/// Makes the browser report another version, and removes the features that version lacked.
 async fn becomes(page: &Page, version: &str, lacks: &str) {
     page.dev_tools("Network.setUserAgentOverride", json!({ "userAgent": version })).await;
     page.dev_tools("Page.addScriptToEvaluateOnNewDocument", json!({ "source": lacks })).await;
@@ -76,7 +76,8 @@ async fn a_page_that_is_kept_waiting_says_for_what() {
         ];
         let page = story.fresh().await;
         page.visit(&Host::new().with_page("/", "<p>A host").open("127.0.0.1")).await;
-        // In frames, since the driver waits for the page itself to load; and side by side, since each takes ten seconds.
+        // Use frames, since the driver waits for the top-level page to load. Load them concurrently, since
+        // each takes ten seconds.
         for (file, fragment) in WAITS {
             let site = Host::new().with_folder(&dist()).withholding(file).open("127.0.0.1");
             let frame =

@@ -1,5 +1,5 @@
-//! How soon the page is there, as `cargo xtask figures` tells it: on a desk, and on a phone with a slow line. Each
-//! time in a fresh profile, from a host that compresses; nothing here is judged.
+//! The load times that `cargo xtask figures` reports: on a desktop, and on a phone with a slow connection.
+//! Each uses a fresh profile and a host that compresses; no result is asserted.
 
 use std::time::Duration;
 
@@ -18,8 +18,8 @@ const WAYS_IN: [(&str, &str); 6] = [
     ("lesson", "#lesson=first-cut"),
 ];
 
-/// Begins before the page's own scripts. `seen` has the first frame in which each thing had a size, and when the last
-/// click was made.
+/// Runs before the page's own scripts. `seen` records the first frame in which each element had a size, and
+/// the time of the last click.
 const WATCH: &str = "{
     window.long_tasks = [];
     new PerformanceObserver((list) => window.long_tasks.push(...list.getEntries()
@@ -35,7 +35,7 @@ const WATCH: &str = "{
     };
     look();
   }";
-/// A file weighs in if it had arrived when the run was on the stage.
+/// A file counts towards the size if it had loaded by the time the run appeared on the stage.
 const FIGURES: &str = "(() => {
     const loaded = [performance.getEntriesByType('navigation')[0], ...performance.getEntriesByType('resource')];
     const longest = (tasks) => Math.max(0, ...tasks.map(({ duration }) => duration));
@@ -53,7 +53,7 @@ const FIGURES: &str = "(() => {
     };
   })()";
 
-/// A key of [`FIGURES`], what it is, and its unit.
+/// A key of [`FIGURES`], its description, and its unit.
 type Figure = (&'static str, &'static str, &'static str);
 
 const OF_ALL: [Figure; 2] =

@@ -1,5 +1,5 @@
-//! The page inside pages of other people: the frames that course material puts it into. In each the lab starts and
-//! plays, although the frame may refuse storage, an origin, or everything but itself.
+//! The page embedded in third-party pages, in the kinds of frame that course material uses. The lab starts
+//! and plays in each, even if the frame denies it storage, an origin, or all external resources.
 
 use std::fs;
 
@@ -7,36 +7,36 @@ use serde_json::{Value, json};
 
 use crate::harness::{Host, Page, dist, tell};
 
-/// What a lab opens with here.
+/// The URL suffix that these labs open with.
 const RUN: &str = "embed=1#scenario=raft/minority-leader&step=60";
 
-/// The page on a site of its own.
+/// Serves the page on its own site.
 fn netsplit() -> String {
     Host::new().with_folder(&dist()).open("127.0.0.1")
 }
 
-/// A page of a host with a frame in it.
+/// Returns a host page that contains a frame.
 fn host_page(head: &str, body: &str) -> String {
     format!(
         "<!doctype html><html lang=en><meta charset=utf-8><title>A host</title>{head}<h1>A host</h1>{body}"
     )
 }
 
-/// Goes into the first frame, and waits until the lab there shows its run.
+/// Switches to the first frame and waits until its lab shows the run.
 async fn enter_frame(page: &Page) {
     page.until("the host has a frame", "document.querySelector('iframe')").await;
     page.enter("document.querySelector('iframe')").await;
     page.until_step(60).await;
 }
 
-/// Goes into the frame of the only `<netsplit-lab>`.
+/// Switches to the frame of the only `<netsplit-lab>`.
 async fn enter_lab(page: &Page) {
     page.until("the lab has a frame", "document.querySelector('netsplit-lab')?.frame").await;
     page.enter("document.querySelector('netsplit-lab').frame").await;
     page.until_step(60).await;
 }
 
-/// Plays by a click, and pauses again.
+/// Clicks to play, then pauses again.
 async fn play_by_click(page: &Page) {
     let before = page.moment().await;
     page.play().await;
@@ -44,7 +44,7 @@ async fn play_by_click(page: &Page) {
     page.pause().await;
 }
 
-/// The single file of the page.
+/// Returns the single-file page.
 fn one_file() -> String {
     fs::read_to_string(dist().join("netsplit.html")).expect("the page is there as one file")
 }
@@ -55,7 +55,7 @@ async fn a_lab_needs_no_storage_in_a_frame_of_another_site() {
         let lab = "<netsplit-lab scenario=raft/minority-leader step=60></netsplit-lab>";
         let script = format!("<script src={}embed.js></script>", netsplit());
         let host = Host::new().with_page("/", host_page(&script, lab)).open("localhost");
-        // Chromium 156 gives a frame of another site storage of its own unless all storage is refused.
+        // Chromium 156 gives a cross-site frame its own storage unless all storage is blocked.
         let blocked = json!({ "profile": { "default_content_setting_values": { "cookies": 2 } } });
         let page = story.fresh_with(blocked).await;
         page.resize(900, 900).await;
@@ -74,7 +74,7 @@ async fn a_lab_needs_no_storage_in_a_frame_of_another_site() {
 #[tokio::test]
 async fn a_lab_runs_in_a_sandbox_that_has_no_origin() {
     tell("frame-in-a-sandbox", async |story| {
-        // As GitHub Pages and most hosts of static files do; without it a sandbox gets no module from anywhere.
+        // GitHub Pages and most static hosts send this header; without it, a sandboxed frame cannot load any module.
         let netsplit = Host::new()
             .with_folder(&dist())
             .with_header("Access-Control-Allow-Origin", "*")
@@ -181,7 +181,7 @@ async fn the_single_file_runs_from_a_disk() {
 #[tokio::test]
 async fn a_host_that_forbids_frames_keeps_its_poster_and_a_way_out() {
     tell("frame-forbidden", async |story| {
-        // The browser says on the console that the host's policy was kept.
+        // The browser logs an error to the console when it enforces the host's policy.
         story.fails_on_purpose();
         let lab = "<netsplit-lab scenario=raft/minority-leader><p id=poster>The poster.</p></netsplit-lab>";
         let netsplit = netsplit();
@@ -203,7 +203,7 @@ async fn a_host_that_forbids_frames_keeps_its_poster_and_a_way_out() {
     .await;
 }
 
-/// What happens on looking at something that this frame may not have.
+/// An expression for the result of accessing something that this frame may be denied.
 fn refused(what: &str) -> String {
     format!("(() => {{ try {{ return typeof {what}; }} catch (error) {{ return error.name; }} }})()")
 }

@@ -1,4 +1,4 @@
-//! The gallery, the seed, and the way back.
+//! The gallery, the seed, and back navigation.
 
 use serde_json::Value;
 
@@ -42,7 +42,7 @@ async fn a_word_of_the_field_finds_what_shows_it_and_its_picture_is_of_the_run()
         let found = page.look(titles).await.to_string();
         assert!(found.contains("The minority leader") && found.contains("split brain"), "{found}");
         let minority = "all('dialog .card').find(card => /minority leader/.test(card.textContent))";
-        // Pictures are drawn when they come into view.
+        // Thumbnails are drawn when they come into view.
         page.tab_to("button(/minority leader/)").await;
         page.until(
             "its picture has a wall",
@@ -91,7 +91,7 @@ async fn the_same_seed_gives_the_same_run_another_seed_another_and_reset_the_fir
     .await;
 }
 
-/// The digest forty events from the beginning.
+/// Returns the digest forty events after the start.
 async fn forward(page: &Page) -> String {
     page.keys(&["Alt+l"; 40]).await;
     page.until_step(40).await.digest

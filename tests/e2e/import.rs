@@ -1,5 +1,5 @@
-//! A history of client operations from a file: the page and the terminal say the same of it, and what is no
-//! history is refused with its line.
+//! Importing a client history from a file: the page and the command line give the same verdict, and an
+//! invalid history is rejected with its line number.
 
 use serde_json::json;
 
@@ -14,7 +14,7 @@ const LOG: &str = include_str!("../../crates/netsplit-formats/tests/data/jepsen.
 const MALFORMED: &str = include_str!("../../crates/netsplit-formats/tests/data/malformed/invokes-twice.edn");
 const SIZES: [(u32, u32); 3] = [(1440, 900), (1024, 768), (390, 844)];
 
-/// Where the fixtures lie, for the command line.
+/// The location of the fixtures, for the command line.
 const DATA: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/../crates/netsplit-formats/tests/data/");
 
 #[tokio::test]
@@ -99,7 +99,7 @@ async fn the_history_of_a_file_is_shown_in_both_themes_at_three_sizes() {
     .await;
 }
 
-/// By the button of the history.
+/// Opens a file with the history panel's button.
 async fn choose_file(page: &Page, name: &str, text: &str) {
     if page.look("!document.querySelector('.history')").await == json!(true) {
         page.click("document.querySelector('#tab-history')").await;
@@ -108,7 +108,7 @@ async fn choose_file(page: &Page, name: &str, text: &str) {
     hand_over(page, "document.querySelector('.history-open input')", name, text).await;
 }
 
-/// What a person does in a dialog of the system, which no test can reach.
+/// Simulates choosing a file in the system dialog, which tests cannot access.
 async fn hand_over(page: &Page, input: &str, name: &str, text: &str) {
     page.script(&format!(
         "const data = new DataTransfer();
@@ -136,7 +136,7 @@ async fn drop_file(page: &Page, name: &str, text: &str) {
     .await;
 }
 
-/// What the page says of a file once nothing is left to check.
+/// Returns the page's verdict on a file once checking has finished.
 async fn settled_verdict(page: &Page, name: &str) -> String {
     let of_file = format!("tidy(document.querySelector('.history-file')?.textContent) === '{name}'");
     page.until(&format!("{name} is shown"), &of_file).await;

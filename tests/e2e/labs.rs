@@ -1,11 +1,12 @@
-//! `<netsplit-lab>` in a host page: started near the viewport, paused out of it, steered by promises, in the host's
-//! theme, and a picture where nothing can run. The host is the demonstration page, with its six labs.
+//! `<netsplit-lab>` in a host page: it starts near the viewport, pauses outside it, is controlled through
+//! promises, follows the host's theme, and shows an image where it cannot run. The host is the demo page with
+//! its six labs.
 
 use serde_json::{Value, json};
 
 use crate::harness::{Host, Page, Story, dist, tell};
 
-/// Every lab: who it is, and whether it has begun.
+/// Each lab's ID, and whether it has started.
 const LABS: &str = "all('netsplit-lab').map((lab) => [lab.id, Boolean(lab.frame)])";
 
 async fn demo(story: &Story) -> Page {
@@ -16,7 +17,7 @@ async fn demo(story: &Story) -> Page {
     page
 }
 
-/// Scrolls a lab into view, and waits until it is there.
+/// Scrolls a lab into view, and waits until it has loaded.
 async fn look_at(page: &Page, lab: &str) {
     page.script(&format!(
         "document.getElementById('{lab}').scrollIntoView({{ block: 'center', behavior: 'instant' }});"
@@ -29,7 +30,7 @@ fn is_live(lab: &str) -> String {
     format!("document.getElementById('{lab}').shadowRoot.querySelector('.live')")
 }
 
-/// What a lab answers; a script gives the promise.
+/// Returns a lab's response; `promise` is a script that evaluates to it.
 async fn answer(page: &Page, promise: &str) -> Value {
     page.script_later(&format!(
         "const lab = (id) => document.getElementById(id);
@@ -68,7 +69,7 @@ async fn labs_start_when_they_come_near_and_only_visible_ones_play() {
     .await;
 }
 
-/// Whether a lab does not play; its answer is asked for again and again, and the one before is looked at.
+/// An expression for whether a lab is paused. Each evaluation requests the state and returns the previous response.
 fn rests(lab: &str) -> String {
     format!(
         "(() => {{ const lab = document.getElementById('{lab}');
@@ -77,7 +78,7 @@ fn rests(lab: &str) -> String {
     )
 }
 
-/// Whether a lab is later than it was when it answered.
+/// An expression for whether a lab's time has advanced since the response `before`.
 fn later(lab: &str, before: &Value) -> String {
     let time = &before["state"]["t"];
     format!(
@@ -91,7 +92,7 @@ fn later(lab: &str, before: &Value) -> String {
 async fn a_lab_goes_where_the_host_sends_it_and_says_what_was_wrong() {
     tell("labs-steered", async |story| {
         let page = demo(story).await;
-        // Asking starts a lab that nobody has seen.
+        // A request starts a lab that has not been visible yet.
         let split = answer(&page, "lab('vote').seek(300000)").await;
         assert_eq!(split["state"]["t"], json!(300_000), "{split}");
         let stepped = answer(&page, "lab('vote').step()").await;

@@ -1,14 +1,15 @@
-//! Lessons: a whole one by keys alone, and a goal met by a wall drawn by hand, whose proof the terminal accepts.
+//! Lessons: completing one with the keyboard alone, and meeting a goal with a hand-drawn wall, whose proof
+//! the command line accepts.
 
 use crate::harness::{Page, Spot, tell};
 
-/// Where the step that is shown stands among all.
+/// Waits until the step with this number is shown.
 async fn until_step_is(page: &Page, number: u32) {
     let says = format!("document.querySelector('.lesson-where')?.textContent.includes('step {number} of 3')");
     page.until(&format!("step {number} is shown"), &says).await;
 }
 
-/// The button with these words in the lesson.
+/// An expression for the lesson's button with this label.
 fn button(words: &str) -> String {
     format!(
         "[...document.querySelectorAll('.lesson button')].find((each) => each.textContent.trim() === '{words}')"
@@ -19,7 +20,7 @@ fn goal(name: &str) -> String {
     format!("document.querySelector('[data-goal=\"{name}\"]')")
 }
 
-/// What the command line says of the proof that a met goal carries.
+/// Returns the command line's verdict on the proof of a met goal.
 async fn checked_in_the_terminal(page: &Page, name: &str) -> String {
     let proof = page
         .until("it is proved", &format!("{}.querySelector('[data-proof]')?.dataset.proof", goal(name)))
@@ -77,7 +78,7 @@ async fn a_whole_lesson_needs_no_pointer() {
         page.keys(&["Enter"]).await;
         until_step_is(&page, 3).await;
 
-        // The leader and one follower apart from the others.
+        // Separate the leader and one follower from the others.
         page.wall_by_keys(&["n2", "n3", "n4", "c2"]).await;
         page.keys(&["Alt+k"]).await;
         page.until("two lead at once", &is_met("two-leaders")).await;

@@ -4,7 +4,7 @@ use serde_json::json;
 
 use crate::harness::{link, tell};
 
-/// Whether the name of the first server and the last entry of its log are both on top, each in its middle.
+/// Whether the first server's name and its last log entry are both unobscured at their centres.
 const BOTH_ENDS_SHOW: &str = "(() => {
     const row = document.querySelector('table.log tbody tr');
     const shows = (element) => {

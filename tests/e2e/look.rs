@@ -1,4 +1,4 @@
-//! Two themes, three sizes: everything that matters is in sight, and axe-core finds nothing.
+//! Two themes at three sizes: everything important is visible, and axe-core finds no violations.
 
 use std::fs;
 
@@ -7,7 +7,7 @@ use serde_json::{Value, json};
 use crate::harness::{Page, tell};
 
 const SIZES: [(u32, u32); 3] = [(1440, 900), (1024, 768), (390, 844)];
-/// A wall stands, two lead, messages are under way.
+/// A moment with an active wall, two leaders, and messages in flight.
 const MOMENT: &str = "#scenario=raft/minority-leader&step=300";
 
 #[tokio::test]
@@ -38,7 +38,7 @@ async fn a_phone_held_sideways_has_a_stage_and_scrolls_to_the_rest() {
     .await;
 }
 
-/// Keeps a picture of each size for people to look at, and fails with all complaints at once.
+/// Saves a screenshot at each size for review, and reports all failures together.
 async fn look_at(page: &Page, theme: &str) {
     let mut complaints = Vec::new();
     for (width, height) in SIZES {
@@ -58,7 +58,7 @@ async fn look_at(page: &Page, theme: &str) {
     assert!(complaints.is_empty(), "{complaints:#?}");
 }
 
-/// What of the stage, the play button and the timeline is not in sight, and whether the page scrolls.
+/// Reports which of the stage, the play button and the timeline are not visible, and whether the page scrolls.
 async fn out_of_sight(page: &Page) -> Vec<String> {
     let found = page
         .script(
@@ -81,12 +81,12 @@ async fn out_of_sight(page: &Page) -> Vec<String> {
     texts(&found)
 }
 
-/// What axe-core finds.
+/// Returns the violations that axe-core finds.
 pub async fn violations(page: &Page) -> Vec<String> {
     axe(page, "{}").await
 }
 
-/// Texts that axe-core finds hard to tell from what is behind them.
+/// Returns the text that axe-core finds to have insufficient contrast.
 pub async fn weak_contrasts(page: &Page) -> Vec<String> {
     axe(page, "{ runOnly: ['color-contrast'] }").await
 }

@@ -1,8 +1,8 @@
-//! The page in a browser, as a person meets it: each story is a test, told with a real pointer and real keys.
+//! End-to-end tests of the page in a browser, driven by real pointer and key input.
 //!
-//! `cargo xtask test --only e2e` builds the page and runs them, and `cargo xtask quick --story NAME` some of them. By hand
-//! they need `npm ci`, `NETSPLIT_DIST`, the folder of the built page, and `CHROMEDRIVER` (or `GECKODRIVER` for the few that
-//! run in Firefox).
+//! `cargo xtask test --only e2e` builds the page and runs all of them; `cargo xtask quick --story NAME` runs
+//! a subset. To run them manually, run `npm ci`, set `NETSPLIT_DIST` to the folder of the built page, and set
+//! `CHROMEDRIVER` (or `GECKODRIVER` for the few that run in Firefox).
 
 mod harness;
 

@@ -1,4 +1,4 @@
-//! The metrics: what R and W change while a wall stands, many seeds in slices, and how stale reads can be.
+//! Metrics: the effect of R and W while a wall is active, running many seeds in slices, and how stale reads can be.
 
 use netsplit_checkers::measures::Stale;
 use netsplit_scenarios::fragment::parse_fragment;
@@ -16,12 +16,12 @@ use crate::time_machine::scrub_to;
 const LAB: &str = "#scenario=quorum-replication/lab&t=4800000";
 const SIZES: [(u32, u32); 3] = [(1440, 900), (1024, 768), (390, 844)];
 
-/// What the metrics say, and what a history holds.
+/// Counts taken from the metrics or from a history.
 #[derive(Debug, PartialEq)]
 struct Counts {
-    /// Of each client: answered, asked.
+    /// Per client: completed requests, total requests.
     clients: Vec<(u64, u64)>,
-    /// Stale reads, reads.
+    /// Stale reads, total reads.
     stale: (u64, u64),
 }
 
@@ -49,7 +49,7 @@ async fn moving_r_and_w_while_the_wall_stands_trades_stale_reads_for_answers() {
     .await;
 }
 
-/// What the page says, which is what the history behind its link holds.
+/// Returns the page's counts, which must match the history of its link.
 async fn measured(page: &Page) -> Counts {
     page.until("availability is drawn", "document.querySelector('.metric-availability .metric-side')").await;
     let found = page.link_counts().await;
@@ -58,7 +58,7 @@ async fn measured(page: &Page) -> Counts {
     said
 }
 
-/// The numbers in the words of the page.
+/// Extracts the counts from the page's text.
 async fn said(page: &Page) -> Counts {
     let sides = page.look(SIDES).await;
     let clients = numbers(&sides, r"answered");
@@ -77,7 +77,7 @@ async fn said(page: &Page) -> Counts {
 
 const SIDES: &str = "all('.metric-availability .metric-side .soft').map((note) => tidy(note.textContent))";
 
-/// Answered and asked while the wall stood, of each side.
+/// Returns each side's completed and total requests while the wall was active.
 async fn while_walled(page: &Page) -> Vec<(u64, u64)> {
     let sides = page.look(SIDES).await;
     let sides = sides.as_array().expect("a list").iter().filter_map(Value::as_str);
@@ -86,7 +86,7 @@ async fn while_walled(page: &Page) -> Vec<(u64, u64)> {
     numbers(&Value::Array(later), "while")
 }
 
-/// `39 of 40 answered` as two numbers.
+/// Parses `39 of 40 answered` into two numbers.
 fn numbers(texts: &Value, before: &str) -> Vec<(u64, u64)> {
     let texts = texts.as_array().expect("a list").iter().filter_map(Value::as_str);
     let pair = |text: &str| {
@@ -102,7 +102,7 @@ fn number(text: &str) -> Option<u64> {
 }
 
 impl Page {
-    /// What the history holds at the cursor, computed here from the link that the page shares.
+    /// Computes the history's counts at the cursor from the link that the page shares.
     async fn link_counts(&self) -> Counts {
         let shared = self.copy_link().await;
         let (_, fragment) = shared.split_once('#').expect("a link has a fragment");
@@ -240,7 +240,7 @@ async fn metrics_and_staleness_look_as_they_should_in_the_dark_and_are_accessibl
     tell("metrics-look-dark", async |story| look_at(&story.fresh().await, "dark").await).await;
 }
 
-/// Keeps pictures for people to look at, and fails with all complaints at once.
+/// Saves screenshots for review, and reports all failures together.
 async fn look_at(page: &Page, theme: &str) {
     let mut complaints = Vec::new();
     for (width, height) in SIZES {

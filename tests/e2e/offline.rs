@@ -1,5 +1,5 @@
-//! Without a network, and through updates: the page that was open once opens again, whole, of one version, and
-//! with the run that was on it. And it never asks anybody but its own site.
+//! Offline use and updates: a page that was opened once opens again, complete, from a single version, and
+//! with its run. It never sends requests to other sites.
 
 use std::fs;
 
@@ -9,7 +9,7 @@ use sha2::{Digest, Sha256};
 
 use crate::harness::{Moment, Page, Site, Story, tell};
 
-/// What the worker keeps, by path, once it is the one that answers.
+/// The paths that the worker has cached, once it is active.
 const KEPT: &str = "(async () => {
     const { active } = await navigator.serviceWorker.ready;
     const caches_of_it = (await caches.keys()).filter((name) => name.startsWith('netsplit '));
@@ -20,18 +20,18 @@ const KEPT: &str = "(async () => {
 /// The notice that offers to change to a new version.
 const NOTICE: &str = "button(/^Reload$/)";
 
-/// Opens the page of a site, and waits until its run is there.
+/// Opens a site's page, and waits until its run appears.
 async fn open(page: &Page, site: &Site, suffix: &str) {
     page.follow(&site.url(suffix)).await;
 }
 
-/// The same page once more, from whoever answers now.
+/// Reopens the same page, from whichever source serves it now.
 async fn open_again(page: &Page, site: &Site, suffix: &str) {
     page.visit("about:blank").await;
     open(page, site, suffix).await;
 }
 
-/// Waits until the whole page is kept, and says what that is.
+/// Waits until the whole page is cached, and returns the cached paths.
 async fn kept(page: &Page) -> Vec<String> {
     let kept = page.script_later(&format!("{KEPT}.then(arguments[0]);")).await;
     kept.as_array().into_iter().flatten().filter_map(|path| path.as_str().map(str::to_owned)).collect()
@@ -61,7 +61,7 @@ async fn a_page_that_was_open_once_opens_without_its_site_and_replays_links_alik
         open_again(&page, &site, "index.html?theme=light#scenario=raft/playground").await;
         page.leader().await;
         page.pause().await;
-        // The parts were kept, too.
+        // The lazily loaded parts were cached too.
         page.copy_link().await;
     })
     .await;
@@ -94,7 +94,7 @@ async fn a_new_version_waits_until_it_is_wanted_and_the_run_survives() {
 #[tokio::test]
 async fn a_site_that_is_updated_halfway_is_not_kept() {
     tell("update-halfway", async |story| {
-        // The console is told of the file that is not what the list says.
+        // The console reports the file that does not match the list.
         story.fails_on_purpose();
         let mut site = Site::with_page("update-halfway", "/");
         let page = visited_twice(story, &site).await;
@@ -131,7 +131,7 @@ async fn embeds_are_not_kept_and_a_browser_that_refuses_is_not_missed() {
 #[tokio::test]
 async fn a_whole_session_asks_nobody_but_its_own_site_until_a_file_of_another_is_confirmed() {
     tell("own-site-only", async |story| {
-        // The file of another site is not there.
+        // The file on the other site does not exist.
         story.fails_on_purpose();
         let site = Site::with_page("own-site-only", "/lab/");
         let page = story.fresh().await;
@@ -162,7 +162,7 @@ async fn a_whole_session_asks_nobody_but_its_own_site_until_a_file_of_another_is
     .await;
 }
 
-/// Every address that was asked for and is not below the page's own.
+/// Returns every requested URL that is not under the page's own.
 async fn elsewhere(page: &Page) -> Value {
     page.look(
         "performance.getEntriesByType('resource').map((entry) => entry.name)
@@ -171,7 +171,7 @@ async fn elsewhere(page: &Page) -> Value {
     .await
 }
 
-/// A page that the worker already answers for.
+/// Returns a page that the worker already controls.
 async fn visited_twice(story: &Story, site: &Site) -> Page {
     let page = story.fresh().await;
     open(&page, site, "#scenario=raft/minority-leader&step=0").await;
@@ -181,19 +181,19 @@ async fn visited_twice(story: &Story, site: &Site) -> Page {
     page
 }
 
-/// Of the page that is shown.
+/// Returns the version of the current page.
 async fn version(page: &Page) -> Value {
     page.look("document.querySelector('meta[name=edition]')?.content ?? 'the first'").await
 }
 
-/// Whether an update has come through to every file.
+/// Whether an update has reached every file.
 #[derive(PartialEq)]
 enum Rest {
     IsUpdated,
     IsStillOld,
 }
 
-/// Puts a new version on the site: another index.html, and the worker with its hash.
+/// Deploys a new version to the site: a changed index.html, and a worker with its hash.
 fn update(site: &Site, rest: Rest) {
     let index = fs::read_to_string(site.file("index.html")).expect("the page is there");
     let worker = fs::read_to_string(site.file("offline.js")).expect("the worker is there");

@@ -1,4 +1,4 @@
-//! The bare page: something true moves at once, and nothing is asked of anybody else.
+//! The default page: a real simulation starts moving at once, and no request goes to another site.
 
 use std::io::{Write, stderr};
 
@@ -13,7 +13,7 @@ async fn the_bare_page_shows_a_cluster_at_work_and_then_invites_to_cut_it() {
         page.dev_tools("Page.addScriptToEvaluateOnNewDocument", json!({ "source": FIRST_MOVEMENT })).await;
         page.go("").await;
         let moved = page.until("something moves", "window.firstMovement").await;
-        // Not by a macro, whose words a test that succeeds keeps to itself.
+        // Avoid the print macros, whose output is captured when a test passes.
         let told = writeln!(
             stderr(),
             "from navigation to the first movement: {:.0} ms",

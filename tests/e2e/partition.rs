@@ -1,4 +1,4 @@
-//! A partition of a live cluster: by a drawn wall, by keyboard alone, and by single clicks.
+//! Partitioning a live cluster: by drawing a wall, with the keyboard alone, and with single clicks.
 
 use serde_json::json;
 
@@ -31,7 +31,7 @@ async fn a_drawn_wall_stops_the_minority_and_its_link_replays_everything() {
 
         drag_wall_away(&page).await;
         page.play().await;
-        // Until nobody waits for an answer any more, a write that comes through late makes the logs differ again.
+        // While any request is pending, a late write can make the logs differ again.
         page.until("nobody waits", "!people().some((one) => /pending/.test(one.label))").await;
         page.until("all logs agree", LOGS_AGREE).await;
         page.pause().await;
@@ -85,7 +85,7 @@ async fn a_wall_dragged_out_of_the_invitation_or_the_palette_stands_where_it_is_
         page.until("the invitation is there", "document.querySelector('.invitation')").await;
         let invitation = page.spot("document.querySelector('.invitation')").await;
         let people = page.people().await;
-        // Upright walls: one left of n1, one right of it.
+        // Vertical walls: one to the left of n1, one to the right.
         let [left, right] = [4, 1].map(|other: usize| people[0].at.towards(people[other].at, 0.45));
         page.drag(invitation, left).await;
         page.let_go().await;
@@ -130,14 +130,14 @@ async fn a_wall_is_moved_and_taken_away_by_keys() {
     .await;
 }
 
-/// Lets the cluster elect somebody, and pauses.
+/// Lets the cluster elect a leader, then pauses.
 async fn elect(page: &Page) {
     page.play().await;
     page.leader().await;
     page.pause().await;
 }
 
-/// Who matters in a parted cluster.
+/// The relevant nodes of a partitioned cluster.
 struct Parted {
     old_leader: String,
     old_term: u64,
@@ -160,7 +160,7 @@ impl Parted {
     }
 }
 
-/// By one stroke across the stage.
+/// Draws a wall with one stroke across the stage.
 async fn draw_wall(page: &Page, sides: &Sides) {
     let (from, to) = page.stroke_round(&sides.inside_ids()).await;
     page.drag(from, to).await;
@@ -170,7 +170,7 @@ async fn draw_wall(page: &Page, sides: &Sides) {
     page.until("a wall stands", "walls().length === 1").await;
 }
 
-/// By pointer, off the stage.
+/// Drags the wall off the stage with the pointer.
 async fn drag_wall_away(page: &Page) {
     let wall = page.spot("grip('wall:1')").await;
     let above = Spot { x: wall.x, y: 4.0 };
@@ -179,7 +179,7 @@ async fn drag_wall_away(page: &Page) {
     page.until("no wall stands", "walls().length === 0").await;
 }
 
-/// With the wall tool, one node after the other, without dragging.
+/// Clicks each node with the wall tool, without dragging.
 async fn click_sides(page: &Page, sides: &Sides) {
     page.click("button(/^wall$/)").await;
     for id in sides.inside_ids() {

@@ -1,5 +1,5 @@
-//! The parts of a release: a visit loads what it needs first and the rest meanwhile, and nothing that is done in between
-//! is lost.
+//! The lazily loaded parts of a release: a visit first loads what it needs and then the rest in the
+//! background, and no action taken in between is lost.
 
 use std::time::Duration;
 
@@ -8,12 +8,12 @@ use tokio::time::sleep;
 
 use crate::harness::{COMPLETE, Host, Page, Story, address, dist, hurry, link, tell};
 
-/// Whether the page shows that something waits for a part.
+/// Whether the page indicates that it is waiting for a part.
 const IS_BUSY: &str = "document.body.matches('[aria-busy=true]')";
 const STAGE: &str = "document.querySelector('.stage-svg .node')";
 const TIME: &str = "document.querySelector('main').dataset.timeNs";
 const SHARED: &str = "field(/^Link to this run$/)?.value";
-/// The parts whose own files were asked for before the run was on the stage, as `window.neededFirst`.
+/// Records in `window.neededFirst` the parts whose own files were requested before the run appeared on the stage.
 const NOTE_NEEDED: &str = "{
     const [fetchAnything, asked] = [window.fetch, []];
     window.fetch = (what, ...how) => {
@@ -24,7 +24,7 @@ const NOTE_NEEDED: &str = "{
     window.neededFirst = asked;
   }";
 
-/// A browser on a line so slow that the files that match arrive only after `letThrough()`.
+/// Returns a browser in which the matching files only arrive after `letThrough()`, as on a slow connection.
 async fn slow_for(story: &Story, files: &str) -> Page {
     let script = format!(
         "const fetchAnything = window.fetch;
@@ -84,7 +84,7 @@ async fn until_the_module_is_there_the_bare_page_shows_its_cluster_and_a_link_sh
         for (way, has_picture) in [("", true), ("#scenario=register/cp-lab", false), ("?embed=1", false)] {
             let page = held_up(story, "/_bg.wasm/", way).await;
             assert_eq!(page.look(PICTURE).await, has_picture, "{way}");
-            // The bar leaves the document when the page starts, so its last value is kept.
+            // The bar is removed from the document when the page starts, so record its last value.
             let watch = "const bar = document.querySelector('.shell-progress');
                 new MutationObserver((changes) => { window.counted = [Number(changes.at(-1).oldValue), bar.max]; })
                   .observe(bar, { attributeFilter: ['value'], attributeOldValue: true });
@@ -265,7 +265,7 @@ async fn no_module_is_fetched_or_compiled_synchronously() {
     .await;
 }
 
-/// How long that takes is among the figures.
+/// `cargo xtask figures` measures how long this takes.
 #[tokio::test]
 async fn on_a_slow_phone_a_wall_and_share_in_the_first_second_both_happen() {
     tell("parts-in-a-hurry", async |story| {

@@ -1,5 +1,5 @@
-//! Pictures, films and traces: what is saved in the page is what the command line makes of the same link, and what
-//! is dropped on the page opens it again.
+//! Images, videos and traces: the page exports the same content as the command line does for the same link,
+//! and dropping a file on the page reopens its run.
 
 use std::env;
 use std::fs;
@@ -61,7 +61,7 @@ async fn a_saved_png_has_twice_and_four_times_the_size() {
     .await;
 }
 
-/// Safari writes to the clipboard only while it tells of a click.
+/// Safari only allows clipboard writes while it is dispatching a click.
 const ONLY_WITHIN_A_CLICK: &str = "
     let clicking = false;
     addEventListener('click', () => { clicking = true; setTimeout(() => { clicking = false; }); }, true);
@@ -143,7 +143,7 @@ async fn a_film_is_recorded_and_plays() {
             .await;
         let film = film.as_str().expect("an address").to_owned();
         assert!(film.starts_with("data:video/webm"), "{}", &film[..40]);
-        // The page itself shows no films, and says so in its policy.
+        // The page itself plays no video, and its policy forbids it.
         page.visit(&Host::new().with_page("/", "<title>film</title><video muted></video>").open("localhost"))
             .await;
         let shown = page
@@ -197,7 +197,7 @@ async fn every_trace_is_what_the_command_line_writes_and_is_read_back() {
             let saved = saved_by(&page, &save).await;
             assert!(saved.name.ends_with(ending), "{}", saved.name);
             let written = in_the_terminal(&["export", &link, "--format", format]);
-            // The page's gallery has no expectations, so the first line of a trace, the run itself, is shorter.
+            // The page's gallery omits expectations, so the first line of a trace, which describes the run, is shorter.
             let events = |text: &str| if format == "trace" { rest(text) } else { text.to_owned() };
             same(&events(&saved.text), &events(&written), format);
             let kept = file(&format!("e2e-trace.{ending}"), &saved.text);
@@ -265,19 +265,19 @@ async fn what_is_not_understood_is_refused_by_name_and_the_page_stays() {
     .await;
 }
 
-/// Something that the page saved.
+/// A file that the page saved.
 struct Saved {
     name: String,
     kind: String,
     text: String,
 }
 
-/// A text without its first line.
+/// Returns the text without its first line.
 fn rest(text: &str) -> String {
     text.split_once('\n').map_or_else(String::new, |(_, rest)| rest.to_owned())
 }
 
-/// That two texts are the same, or the first line in which they differ.
+/// Asserts that two texts are equal, reporting the first line that differs.
 fn same(page: &str, terminal: &str, what: &str) {
     let mut lines = page.lines().zip(terminal.lines());
     if let Some((one, other)) = lines.find(|(one, other)| one != other) {
@@ -292,7 +292,7 @@ async fn section(page: &Page, name: &str) {
     page.click(&format!("named('[role=tab]', /^{name}$/)")).await;
 }
 
-/// From now on what is saved is kept here and not by the browser.
+/// Intercepts all later downloads and records them instead.
 async fn record_saves(page: &Page) {
     page.script(
         "window.saved = [];
@@ -352,7 +352,7 @@ async fn drag(page: &Page, event: &str, name: &str, text: &str) {
     .await;
 }
 
-/// Keeps a text where the command line finds it.
+/// Writes text to a temporary file for the command line.
 fn file(name: &str, text: &str) -> PathBuf {
     let path = env::temp_dir().join(format!("netsplit-{}-{name}", std::process::id()));
     fs::write(&path, text).expect("a temporary file can be written");

@@ -1,4 +1,4 @@
-//! When nothing may move, nothing moves.
+//! Nothing is animated when nothing should move.
 
 use serde_json::{Value, json};
 
@@ -16,7 +16,7 @@ async fn while_paused_no_frame_is_asked_for() {
     .await;
 }
 
-/// How many animation frames the page asks for within a second.
+/// Returns the number of animation frames that the page requests in one second.
 async fn frames_in_a_second(page: &Page) -> u64 {
     let asked = page
         .script_later(
@@ -33,7 +33,7 @@ async fn frames_in_a_second(page: &Page) -> u64 {
 #[tokio::test]
 async fn the_canvas_is_painted_only_while_messages_move() {
     tell("canvas-at-rest", async |story| {
-        // Timers and messages take so long that no event falls into the frames that are counted.
+        // Timers and messages are so slow that no event occurs during the counted frames.
         let slow = link::fragment(&json!({
             "schema": 1,
             "clients": [],

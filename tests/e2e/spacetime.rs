@@ -1,9 +1,9 @@
-//! The space-time diagram: what happened by time and participant, and what could have influenced what.
+//! The space-time diagram: events by time and participant, and their causal relationships.
 
 use crate::harness::{Page, Spot, tell};
 use crate::look::violations;
 
-/// A wall went up a while ago, messages died at it, two lead.
+/// A moment some time after a wall was added: it has dropped messages, and there are two leaders.
 const MOMENT: &str = "#scenario=raft/minority-leader&step=250";
 const PLOT: &str = "document.querySelector('.spacetime-plot')";
 const SIZES: [(u32, u32); 3] = [(1440, 900), (1024, 768), (390, 844)];
@@ -18,7 +18,7 @@ async fn the_dark_diagram_shows_a_wall_a_lost_message_and_a_cone() {
     tell("spacetime-dark", async |story| show(&story.fresh().await, "dark").await).await;
 }
 
-/// Opens the diagram at each size, selects an event by keys, and keeps a picture.
+/// Opens the diagram at each size, selects an event with the keyboard, and saves a screenshot.
 async fn show(page: &Page, theme: &str) {
     for (width, height) in SIZES {
         page.resize(width, height).await;
@@ -122,12 +122,12 @@ async fn open(page: &Page) {
     page.until("the diagram is there", PLOT).await;
 }
 
-/// An expression: whether the diagram's name matches.
+/// An expression for whether the diagram's name matches.
 fn named(pattern: &str) -> String {
     format!("{pattern}.test(nameOf({PLOT}))")
 }
 
-/// Goes by keys from the cursor to an earlier event, and selects it.
+/// Moves from the cursor to an earlier event with the keyboard, and selects it.
 async fn select_an_arrival(page: &Page) {
     page.script(&format!("{PLOT}.focus();")).await;
     page.keys(&["ArrowLeft"; 8]).await;
@@ -135,7 +135,7 @@ async fn select_an_arrival(page: &Page) {
     page.keys(&["Enter"]).await;
 }
 
-/// A spot of the lowest lane, so far across.
+/// Returns a spot in the lowest lane, at this fraction of the width.
 async fn inside(page: &Page, across: f64) -> Spot {
     let place = page.look(&format!("(({{ left, right, bottom }}) => ({{ x: left, y: bottom, right }}))({PLOT}.getBoundingClientRect())")).await;
     let corner = Spot::of(&place);

@@ -1,4 +1,4 @@
-//! Regions, clients, load and system models, set up by pointer; and the answer to an engineer's question.
+//! Setting up regions, clients, load and system models with the pointer, and answering an engineer's question.
 
 use crate::harness::{Page, tell};
 

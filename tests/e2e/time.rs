@@ -1,8 +1,8 @@
-//! Going about in time: by steps, and along the timeline.
+//! Navigating in time: by stepping, and along the timeline.
 
 use crate::harness::{Moment, Page, Spot, tell};
 
-/// A moment of the first scenario with messages under way.
+/// A moment in the first scenario with messages in flight.
 const SOMEWHERE: &str = "#scenario=raft/playground&step=120";
 
 #[tokio::test]
@@ -38,7 +38,7 @@ async fn a_moment_is_the_same_after_any_wandering() {
     .await;
 }
 
-/// Home, End and arrows on the timeline; where they lead depends on nothing but the keys.
+/// Presses Home, End and the arrow keys on the timeline; the resulting position depends only on the keys.
 async fn scrub_by_keys(page: &Page) {
     page.tab_to("field(/^Time$/)").await;
     page.keys(&["Home"]).await;
@@ -51,7 +51,7 @@ async fn scrub_by_keys(page: &Page) {
     assert_eq!(ten_steps_right(page).await, there, "the same keys lead to the same moment");
 }
 
-/// Ten times the arrow key, each once the cursor is where the one before led.
+/// Presses the arrow key ten times, waiting for the cursor after each press.
 async fn ten_steps_right(page: &Page) -> Moment {
     let mut here = page.moment().await;
     for _ in 0..10 {
@@ -61,7 +61,7 @@ async fn ten_steps_right(page: &Page) -> Moment {
     here
 }
 
-/// A press on the timeline and a drag along it.
+/// Presses on the timeline and drags along it.
 async fn scrub_by_pointer(page: &Page) {
     let bounds = page.look("(({ left, right, top, bottom }) => ({ left, right, y: (top + bottom) / 2 }))(field(/^Time$/).getBoundingClientRect())").await;
     let read = |name: &str| bounds[name].as_f64().expect("the timeline has a place");
@@ -79,12 +79,12 @@ async fn scrub_by_pointer(page: &Page) {
     assert_eq!(page.moment().await, there, "a press in the same place leads to the same moment");
 }
 
-/// The moment at which the cursor rests once this is true.
+/// Returns the moment at which the cursor stops once the expression is true.
 async fn settled_after(page: &Page, expression: &str) -> Moment {
     page.until("the cursor has moved", expression).await;
     let mut before = page.moment().await;
     loop {
-        // Two frames later nothing is left that was asked for.
+        // After two frames, no request is still pending.
         page.script_later("requestAnimationFrame(() => requestAnimationFrame(() => arguments[0]()));").await;
         let now = page.moment().await;
         if now == before {

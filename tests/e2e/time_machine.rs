@@ -1,4 +1,4 @@
-//! The time machine: other futures are kept, runs are compared, a message is re-timed.
+//! The time machine: keeping branches, comparing runs, and retiming a message.
 
 use serde_json::{Value, json};
 
@@ -61,7 +61,7 @@ async fn a_message_dragged_later_changes_who_wins_and_undo_brings_the_first_run_
         let request = page.spot(REQUEST).await;
         let sender = page.person("n4").await.at;
         let receiver = page.person("n2").await.at;
-        // Behind its sender, so that it arrives later than it would have after it was sent.
+        // Drag the message back past its sender, so that it arrives later than if it had just been sent.
         let behind = receiver.towards(sender, 1.3);
         page.drag(request, behind).await;
         page.until(
@@ -122,7 +122,7 @@ async fn a_line_of_the_script_is_moved_muted_and_brought_back() {
 const PAIR: &str =
     "[document.querySelector('main').dataset.digest, document.querySelector('main').dataset.digestB]";
 
-/// The line of the script that crashes n1.
+/// The fault schedule entry that crashes n1.
 const LINE: &str = "named('.line > button', /n1 crashes/)";
 
 /// Two servers ask for votes at nearly the same time.
@@ -135,13 +135,13 @@ async fn pair(page: &Page) -> Vec<Value> {
     page.look(PAIR).await.as_array().expect("a pair").clone()
 }
 
-/// Goes on until somebody leads, and a little further; says who.
+/// Advances to shortly after a leader is elected, and returns the leader.
 async fn winner(page: &Page) -> String {
     scrub_to(page, 270).await;
     page.leader().await.id
 }
 
-/// Puts the cursor at a time, by a press on the timeline and arrow keys.
+/// Moves the cursor to a time by pressing on the timeline and using the arrow keys.
 pub async fn scrub_to(page: &Page, millis: u32) {
     let track = page
         .look(
@@ -156,7 +156,7 @@ pub async fn scrub_to(page: &Page, millis: u32) {
     page.until("the cursor is there", &format!("Math.abs(moment().time_ns - {near}) < 0.02 * {near}")).await;
 }
 
-/// What a branch led to, without its name.
+/// Returns a branch's outcome without its name.
 fn outcome(told: &str) -> &str {
     told.split_once(": ").map_or("", |(_, outcome)| outcome)
 }

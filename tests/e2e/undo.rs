@@ -1,4 +1,4 @@
-//! Changing the past, and taking the change back.
+//! Changing the past, and undoing the change.
 
 use crate::harness::{link, tell};
 

@@ -1,8 +1,8 @@
-//! Random runs of a protocol, held to what its card promises.
+//! Checks random runs of a protocol against the guarantees on its model card.
 //!
-//! Each seed draws the protocol's settings, a network, clients and faults, and gives a whole document. A test
-//! says which settings are fixed and which faults the card tolerates, and which claims must hold then. A run
-//! that breaks one is written to `target/claims/`, where `netsplit run` opens it.
+//! Each seed generates a complete document: the protocol's settings, a network, clients and faults. A test
+//! specifies which settings are fixed, which faults the card tolerates, and which claims must then hold. A
+//! run that violates a claim is written to `target/claims/`, where `netsplit run` can open it.
 
 use std::collections::BTreeSet;
 use std::fs;
@@ -30,33 +30,33 @@ use netsplit_sim::workload::{ClientSpec, Workload};
 
 use crate::parallel::on_all_cores;
 
-/// Faults begin from here on.
+/// The earliest time at which faults start.
 const FAULTS_FROM: SimTime = SimTime::from_millis(300);
-/// The last fault has ended.
+/// The time by which the last fault has ended.
 pub const CALM: SimTime = SimTime::from_millis(4_000);
-/// By now the system has recovered: what clients ask from here on must be answered.
+/// The time by which the system has recovered: all later requests must get a response.
 pub const SETTLED: SimTime = SimTime::from_millis(14_000);
 /// The end of the run.
 pub const END: SimTime = SimTime::from_millis(20_000);
 
 const CLIENTS: u16 = 3;
-/// Operations of each client before the calm.
+/// Number of operations per client before the faults end.
 const BUSY: u64 = 18;
-/// What the checker may spend on a run.
+/// The checker's budget per run.
 const BUDGET: Budget = Budget(50_000_000);
 
-/// A claim that a run breaks, in a sentence.
+/// A description of the claim that a run violates.
 pub type Broken = String;
 
-/// What a search varies.
+/// The space of runs that a search covers.
 pub struct Trials<'a> {
     /// The protocol's name.
     pub protocol: &'a str,
-    /// Parameters that are not drawn.
+    /// Parameters that are not randomised.
     pub fixed: &'a [(&'a str, ParamValue)],
-    /// What the card tolerates; each seed draws some of these.
+    /// The faults that the card tolerates; each seed picks a subset.
     pub faults: &'a [FaultKind],
-    /// Whether some operations name how many replicas have to answer them.
+    /// Whether some operations specify how many replicas must respond.
     pub names_replicas: bool,
 }
 
@@ -82,7 +82,7 @@ impl Trials<'_> {
         record
     }
 
-    /// Draws settings until they make sense together.
+    /// Draws random settings until the combination is valid.
     fn draw_settings(&self, record: &mut RunRecord, draw: &mut Draw) {
         let about = registry::about(self.protocol).expect("a known protocol");
         let own = draw.chance(250_000);
@@ -99,7 +99,7 @@ impl Trials<'_> {
         panic!("no settings of {} make sense together", self.protocol);
     }
 
-    /// Some servers with parameters of their own.
+    /// Picks some servers to have their own parameters.
     fn rollout(&self, about: &About, servers: u16, draw: &mut Draw) -> Rollout {
         let nodes = (0..servers).map(NodeId::server).filter(|_| draw.chance(500_000)).collect();
         let differs = |param: &&Param| {
@@ -154,8 +154,8 @@ impl Trials<'_> {
     }
 }
 
-/// A value of this parameter: half of the time the default, else any choice, or up to four times as much or
-/// as little.
+/// Draws a value for this parameter: the default half of the time, otherwise any choice, or a number within a
+/// factor of four of the default.
 fn drawn(param: &Param, draw: &mut Draw) -> (String, ParamValue) {
     let mut number = |min: u64, max: u64, default: u64| {
         let factor = draw.between(100, 400);
@@ -167,7 +167,7 @@ fn drawn(param: &Param, draw: &mut Draw) -> (String, ParamValue) {
         ParamKind::Duration { min, max, default } => number(min, max, default),
         ParamKind::Count { min, max, default } => number(min, max, default),
         ParamKind::Switch { .. } => ParamValue::Switch(draw.chance(500_000)),
-        // A text, which is never drawn.
+        // A script, which is never randomised.
         ParamKind::Choice { options: [] } => ParamValue::Name(String::new()),
         ParamKind::Choice { options } => {
             ParamValue::Name(options[draw.below(options.len() as u64) as usize].0.to_owned())
@@ -176,7 +176,7 @@ fn drawn(param: &Param, draw: &mut Draw) -> (String, ParamValue) {
     (param.name.to_owned(), value)
 }
 
-/// An operation that this kind of object has; `fresh` is a number that nobody else writes.
+/// Draws an operation that this object type supports; `fresh` is a number that no other operation writes.
 fn operation(model: Model, fresh: i64, draw: &mut Draw) -> Operation {
     let key = draw.below(2) as u32;
     let earlier = fresh - draw.between(1, 6) as i64;
@@ -190,7 +190,7 @@ fn operation(model: Model, fresh: i64, draw: &mut Draw) -> Operation {
     }
 }
 
-/// Runs these seeds on all cores, and panics with those that break a claim.
+/// Runs these seeds on all cores, and panics with a list of those that violate a claim.
 pub fn hold(
     name: &str,
     seeds: impl IntoIterator<Item = u64>,
@@ -209,14 +209,14 @@ pub fn hold(
     assert!(found.is_empty(), "{name}: {} of {seeds} seeds\n{}", found.len(), first.join("\n"));
 }
 
-/// The run, at its end.
+/// Returns the run at its end.
 fn play(record: &RunRecord) -> Result<Box<dyn Run>, Broken> {
     let mut run = open(record).map_err(|error| error.to_string())?;
     run.seek(END).map_err(|stopped| stopped.to_string())?;
     Ok(run)
 }
 
-/// Writes the document down, and says where.
+/// Writes the document to a file and returns its location.
 fn keep(name: &str, record: &RunRecord) -> String {
     let folder = Path::new(env!("CARGO_MANIFEST_DIR")).join("../target/claims");
     let path = folder.join(format!("{name}-{}.json", record.scenario.seed));
@@ -224,7 +224,7 @@ fn keep(name: &str, record: &RunRecord) -> String {
     kept.map_or_else(|error| error.to_string(), |()| path.display().to_string())
 }
 
-/// What the servers have of a parameter, those with their own included.
+/// Returns the servers' values for a parameter, including per-server overrides.
 pub fn values(record: &RunRecord, name: &str) -> Vec<ParamValue> {
     let own = record.scenario.rollouts.iter().map(|rollout| &rollout.params);
     own.chain([&record.scenario.params]).filter_map(|params| params.get(name).cloned()).collect()
@@ -238,7 +238,7 @@ fn numbers(record: &RunRecord, name: &'static str) -> impl Iterator<Item = u64> 
 }
 
 /// “Messages, disks and heartbeats take much less time than any election timeout, and these timeouts are
-/// spread”; and clients are patient enough to ask every server.
+/// spread”; and clients wait long enough to try every server.
 pub fn has_time(record: &RunRecord) -> bool {
     let longest = |delay: &Delay| match delay {
         Delay::Uniform { max, .. } => max.0,
@@ -254,7 +254,7 @@ pub fn has_time(record: &RunRecord) -> bool {
         && numbers(record, "client_timeout").all(|patience| patience >= ask_all)
 }
 
-/// No property was found broken.
+/// Checks that no property was violated.
 pub fn properties_hold(run: &dyn Run) -> Result<(), Broken> {
     let Some((moment, violation)) = run.violations().first() else { return Ok(()) };
     let about = run.about();
@@ -262,12 +262,12 @@ pub fn properties_hold(run: &dyn Run) -> Result<(), Broken> {
     Err(format!("{property} at {}: {}", moment.time, about.sentence(&violation.note)))
 }
 
-/// What clients saw is explained by one object that does one thing after the other.
+/// Checks that the client history is linearizable.
 pub fn linearizable(record: &RunRecord, run: &dyn Run) -> Result<(), Broken> {
     linearizable_among(record, run, |_| true)
 }
 
-/// The same of some operations, as if nobody had asked for the others.
+/// Checks that a subset of the operations is linearizable, as if the others had never been requested.
 pub fn linearizable_among(
     record: &RunRecord,
     run: &dyn Run,
@@ -285,7 +285,7 @@ pub fn linearizable_among(
     }
 }
 
-/// Whoever asked after the system had settled was answered.
+/// Checks that every request sent after the system had settled got a response.
 pub fn answered_when_settled(run: &dyn Run) -> Result<(), Broken> {
     let asked = run.history().iter().filter(|row| row.invoked.time >= SETTLED);
     let silent = asked.clone().find(|row| !is_answered(row));
@@ -296,7 +296,7 @@ pub fn answered_when_settled(run: &dyn Run) -> Result<(), Broken> {
     }
 }
 
-/// Whether an operation was answered. A compare-and-set that found another value is answered, too.
+/// Returns whether an operation got a response. A compare-and-set that found a different value counts too.
 pub fn is_answered(row: &OpRow) -> bool {
     match &row.returned {
         Some((_, Outcome::Ok(_) | Outcome::Many(_))) => true,
@@ -305,7 +305,7 @@ pub fn is_answered(row: &OpRow) -> bool {
     }
 }
 
-/// All replicas hold the same in the end.
+/// Checks that all replicas are equal at the end.
 pub fn replicas_equal(run: &dyn Run) -> Result<(), Broken> {
     let keys = differing(&run.replicas());
     if keys.is_empty() { Ok(()) } else { Err(format!("replicas differ under the keys {keys:?}")) }

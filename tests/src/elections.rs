@@ -1,5 +1,5 @@
-//! The election experiments of the Raft papers (§9.3 of the extended paper, chapter 9 of the
-//! dissertation), with every parameter open: cluster, timeouts, latency, number alive, logs.
+//! The election experiments of the Raft papers (§9.3 of the extended paper, chapter 9 of the dissertation),
+//! with every parameter configurable: cluster, timeouts, latency, number of live servers, and logs.
 
 use std::collections::BTreeMap;
 
@@ -17,18 +17,18 @@ use netsplit_sim::setup::Setup;
 use netsplit_sim::time::{SimDuration, SimTime};
 use netsplit_sim::workload::{ClientSpec, Workload};
 
-/// A cluster whose leader is about to die.
+/// A cluster whose leader is about to crash.
 #[derive(Clone, Debug)]
 pub struct Cluster {
     /// Number of servers.
     pub servers: u16,
-    /// How many of them are alive once the leader is dead.
+    /// Number of servers that are alive after the leader has crashed.
     pub alive: u16,
-    /// How many of those have logs too short to win.
+    /// Number of live servers whose logs are too short to win.
     pub behind: u16,
-    /// Least and greatest election timeout.
+    /// Minimum and maximum election timeout.
     pub timeout: (SimDuration, SimDuration),
-    /// Latency of a message, one way.
+    /// One-way message latency.
     pub one_way: Delay,
 }
 
@@ -42,7 +42,7 @@ impl Cluster {
         self.servers / 2 + 1
     }
 
-    /// The first servers live on; the last of those have short logs; the rest are dead from the start.
+    /// The first servers survive, and the last of those have short logs. The rest are down from the start.
     fn survivors(&self) -> impl Iterator<Item = NodeId> + Clone {
         (1..=self.alive).map(NodeId::server)
     }
@@ -86,8 +86,8 @@ impl Cluster {
         }
     }
 
-    /// A run in which the leader has just sent the second broadcast of its term to everybody alive,
-    /// and those who should be behind are.
+    /// Returns a run in which the leader has just sent the second broadcast of its term to all live servers,
+    /// and the servers meant to be behind have short logs.
     fn prepared(&self, seed: u64) -> RaftRun {
         let mut run = self.boot(seed);
         for node in run.topology().servers().skip(usize::from(self.alive) + 1) {
@@ -105,8 +105,8 @@ impl Cluster {
         run
     }
 
-    /// Another leader writes an entry that some never get, and then they cannot tell the next leader
-    /// that they miss it. Links are fast meanwhile, so that nobody's patience ends.
+    /// Another leader writes an entry that some servers never receive, and those servers cannot tell the next
+    /// leader that they lack it. Links are fast during this phase, so that no timeout expires.
     fn write_behind_their_backs(&self, run: &mut RaftRun) {
         let writer = NodeId::server(1);
         let fast = LinkModel { delay: Delay::Constant(SimDuration::from_micros(1)), ..LinkModel::default() };
@@ -131,8 +131,8 @@ impl Cluster {
         }
     }
 
-    /// From the leader's death, at a moment spread evenly over a heartbeat interval, to the moment
-    /// when every survivor has heard from a new leader. `None` if that takes longer than `patience`.
+    /// Returns the time from the leader's crash, at a uniformly random point in a heartbeat interval, until
+    /// every survivor has heard from a new leader. Returns `None` if that exceeds `patience`.
     pub fn failover(&self, seed: u64, patience: SimDuration) -> Option<SimDuration> {
         assert!(self.alive >= self.majority(), "without a majority nobody can win");
         let mut run = self.prepared(seed);
@@ -166,8 +166,8 @@ impl Cluster {
         first.1.is_some_and(|leader| leader != LEADER) && self.survivors().all(|id| heard(id) == first)
     }
 
-    /// Whether the first election after the leader's death is split: somebody has to stand again
-    /// before anybody has won. Everybody's timer was started by the same broadcast.
+    /// Returns whether the first election after the leader's crash is a split vote: some server starts
+    /// another election before any has won. All timers were started by the same broadcast.
     pub fn first_election_splits(&self, seed: u64) -> bool {
         let mut run = self.prepared(seed);
         let Delay::Constant(latency) = self.one_way else {
@@ -188,10 +188,10 @@ impl Cluster {
     }
 }
 
-/// Keeps those whose logs are short from being repaired.
+/// The wall that prevents the short logs from being repaired.
 const SILENCE: WallId = WallId(1);
 
-/// Who leads, and dies.
+/// The leader, which will crash.
 const LEADER: NodeId = NodeId::server(0);
 
 fn is_leader(run: &RaftRun, id: NodeId) -> bool {
@@ -213,7 +213,7 @@ fn seek(run: &mut RaftRun, further: SimDuration) {
     run.run_until(target, u32::MAX).expect("an election is no livelock");
 }
 
-/// The links between servers, and those from clients to the one that writes.
+/// Returns the links between servers, and those from clients to the writer.
 fn links_to_hurry(run: &RaftRun, writer: NodeId) -> Vec<Link> {
     let servers: Vec<_> = run.topology().servers().collect();
     let pairs = servers.iter().flat_map(|&from| servers.iter().map(move |&to| Link::new(from, to)));

@@ -1,4 +1,4 @@
-//! Logs as the figures of the Raft paper draw them, reached by steps: elections, requests and cuts.
+//! Builds the logs shown in the Raft paper's figures step by step, using elections, requests and cuts.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -15,7 +15,7 @@ use netsplit_sim::setup::Setup;
 use netsplit_sim::time::{SimDuration, SimTime};
 use netsplit_sim::workload::{ClientSpec, Workload};
 
-/// A cluster that does nothing by itself: timers fall due when they are fired, entries come from
+/// A cluster that does nothing on its own: timers only expire when fired explicitly, entries come from
 /// requests, and only the links that a step needs are open.
 pub struct Figure {
     run: Execution<Raft, RaftProperties>,
@@ -27,11 +27,11 @@ const HEARTBEAT: TimerName = TimerName(1);
 const WALL: WallId = WallId(1);
 const CLIENT: NodeId = NodeId::client(0);
 
-/// Long enough for two round trips and their disks, shorter than anybody's patience.
+/// Long enough for two round trips and their disk writes, but shorter than any timeout.
 const A_WHILE: SimDuration = SimDuration::from_millis(40);
 
 impl Figure {
-    /// That many servers with empty logs; flaws by name.
+    /// Creates a cluster of servers with empty logs and the named flaws.
     pub fn new(servers: u16, flaws: &[&str]) -> Self {
         let params = BTreeMap::from([
             ("election_timeout_min", ParamValue::Number(50_000_000_000)),
@@ -60,8 +60,9 @@ impl Figure {
         Self { run: Execution::new(setup, config, Vec::new()).expect("nothing is scripted"), values: 0 }
     }
 
-    /// Steps to these logs, given as digits: each the term of one entry. `leaders` says who leads each
-    /// term, from term 1 on; it must have voters among all, and everything before its own entries.
+    /// Drives the cluster to these logs, in which each digit is the term of one entry. `leaders` lists the
+    /// leader of each term, starting at term 1; each must be able to win the vote, and must have all entries
+    /// that precede its own.
     pub fn reach(&mut self, logs: &[&str], leaders: &[u16]) {
         for (term, &leader) in (1..).zip(leaders) {
             let leader = NodeId::server(leader - 1);
@@ -75,15 +76,15 @@ impl Figure {
         assert_eq!(self.logs(), logs);
     }
 
-    /// This server wins the next term among everybody, and is cut off at once: a leader that goes on
-    /// talking repairs logs.
+    /// Makes this server win the next term among all servers, then cuts it off immediately, because a
+    /// connected leader would repair logs.
     fn elect(&mut self, candidate: NodeId, term: u64) {
         assert!(self.stand(candidate, &self.everyone()), "{candidate} cannot win term {term}");
         assert_eq!(self.run.world().disk(candidate).current_term, Term(term), "terms follow each other");
     }
 
-    /// This server stands for election among these, and is cut off as soon as it has won. Returns
-    /// whether it does. A leader stands only after it has crashed and come back.
+    /// Makes this server stand for election among these servers, and cuts it off as soon as it wins. Returns
+    /// whether it won. A current leader is crashed and restarted first.
     pub fn stand(&mut self, candidate: NodeId, among: &BTreeSet<NodeId>) -> bool {
         if self.leads(candidate) {
             self.act(Intervention::Crash(candidate, CrashKind::KeepWritten));
@@ -99,7 +100,7 @@ impl Figure {
         self.leads(candidate)
     }
 
-    /// A client writes at the leader, which can talk to these only.
+    /// Sends a client's write to the leader, which can only reach these servers.
     pub fn write(&mut self, leader: NodeId, among: &BTreeSet<NodeId>) {
         self.open_only(leader, among);
         self.values += 1;
@@ -108,7 +109,7 @@ impl Figure {
         self.pass();
     }
 
-    /// The leader sends its heartbeat to these.
+    /// Makes the leader send a heartbeat to these servers.
     pub fn heartbeat(&mut self, leader: NodeId, among: &BTreeSet<NodeId>) {
         self.open_only(leader, among);
         self.act(Intervention::FireTimer(leader, HEARTBEAT));
@@ -132,20 +133,20 @@ impl Figure {
         terms.map(|term| term.0.to_string()).collect()
     }
 
-    /// Up to where a server knows its log to be committed.
+    /// Returns a server's commit index.
     pub fn commit_index(&self, id: NodeId) -> u64 {
         let view = self.run.node(id);
         let field = view.fields.into_iter().find(|field| field.name == "commit_index");
         field.and_then(|field| field.value.parse().ok()).unwrap_or(0)
     }
 
-    /// The names of the properties that were broken.
+    /// Returns the names of the violated properties.
     pub fn broken(&self) -> BTreeSet<&'static str> {
         let broken = self.run.violations().iter();
         broken.map(|(_, violation)| Raft::about().properties[usize::from(violation.property)].name).collect()
     }
 
-    /// Who refused a vote in this term because the candidate's log was behind its own.
+    /// Returns the servers that denied a vote in this term because the candidate's log was behind their own.
     pub fn refused_votes(&self, term: u64) -> BTreeSet<NodeId> {
         let about = Raft::about();
         let steps = (1..=self.run.step().0).map(netsplit_sim::id::Step);
@@ -160,8 +161,8 @@ impl Figure {
         self.run.world().server(id).is_some_and(Server::is_leader)
     }
 
-    /// Cuts every link between servers but those between `centre` and `among`, and the client off all
-    /// but `centre`.
+    /// Cuts all links between servers except those between `centre` and `among`, and cuts the client off from
+    /// all servers except `centre`.
     fn open_only(&mut self, centre: NodeId, among: &BTreeSet<NodeId>) {
         let is_open = |a: NodeId, b: NodeId| a == centre && (among.contains(&b) || b.is_client());
         let everyone: Vec<_> = self.run.topology().everyone().collect();
@@ -186,7 +187,7 @@ fn term_at(log: &str, index: usize) -> u64 {
     u64::from(log.as_bytes()[index - 1] - b'0')
 }
 
-/// The positions of a log that hold entries of this term.
+/// Returns the indexes of a log's entries from this term.
 fn first_to_last_of(term: u64, log: &str) -> impl Iterator<Item = usize> + '_ {
     (1..=log.len()).filter(move |&index| term_at(log, index) == term)
 }

@@ -1,4 +1,4 @@
-//! Helpers shared by the tests that cross crates.
+//! Helpers shared by the cross-crate tests.
 
 #[cfg(feature = "bench")]
 pub mod bench;

@@ -2,7 +2,7 @@
 
 use rayon::iter::{IntoParallelIterator, ParallelIterator};
 
-/// What `trial` returns for each seed, in the order of the seeds.
+/// Returns the result of `trial` for each seed, in seed order.
 pub fn on_all_cores<T: Send>(
     seeds: impl IntoIterator<Item = u64>,
     trial: impl Fn(u64) -> T + Sync,

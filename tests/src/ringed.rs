@@ -1,4 +1,4 @@
-//! Small rings of servers that replicate by quorums, described in a few words.
+//! A concise builder for small rings of servers with quorum replication.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -17,14 +17,14 @@ use netsplit_sim::workload::{ClientSpec, Workload};
 /// A ring before it runs.
 #[derive(Clone, Debug)]
 pub struct Ringed {
-    /// What the world is made of.
+    /// The world's configuration.
     pub setup: Setup,
     params: BTreeMap<String, ParamValue>,
     script: Vec<Scheduled>,
 }
 
-/// So many servers with links of 5 to 15 ms, on a ring on which the homes of x are n1, n2 and n3. Nothing is
-/// repaired unless somebody switches it on.
+/// Creates this many servers with links of 5 to 15 ms, on a ring where the home replicas of x are n1, n2 and
+/// n3. All repair is off by default.
 pub fn ringed(seed: u64, servers: u16) -> Ringed {
     let ring = match servers {
         3 => 24,
@@ -47,66 +47,66 @@ pub fn ringed(seed: u64, servers: u16) -> Ringed {
     ringed.number("ring", ring).number("virtual_nodes", 1).switch("read_repair", false)
 }
 
-/// Evenly between so many milliseconds.
+/// A uniform delay between these bounds, in milliseconds.
 pub fn millis(min: u64, max: u64) -> Delay {
     Delay::Uniform { min: SimDuration::from_millis(min), max: SimDuration::from_millis(max) }
 }
 
-/// The `number`-th server, from one.
+/// The `number`-th server, counting from 1.
 pub fn n(number: u16) -> NodeId {
     NodeId::server(number - 1)
 }
 
 impl Ringed {
-    /// With this parameter.
+    /// Sets a numeric parameter.
     #[must_use]
     pub fn number(mut self, name: &str, value: u64) -> Self {
         self.params.insert(name.to_owned(), ParamValue::Number(value));
         self
     }
 
-    /// With this switched on or off.
+    /// Turns a switch on or off.
     #[must_use]
     pub fn switch(mut self, name: &str, on: bool) -> Self {
         self.params.insert(name.to_owned(), ParamValue::Switch(on));
         self
     }
 
-    /// With this choice made.
+    /// Sets a choice parameter.
     #[must_use]
     pub fn choice(mut self, name: &str, option: &str) -> Self {
         self.params.insert(name.to_owned(), ParamValue::Name(option.to_owned()));
         self
     }
 
-    /// With these N, R and W.
+    /// Sets N, R and W.
     #[must_use]
     pub fn nrw(self, (n, r, w): (u64, u64, u64)) -> Self {
         self.number("n", n).number("r", r).number("w", w)
     }
 
-    /// With one more client that asks this server.
+    /// Adds a client that sends its requests to this server.
     #[must_use]
     pub fn client(mut self, home: NodeId, workload: Workload) -> Self {
         self.setup.clients.push(ClientSpec { home: Some(home), roaming: false, workload });
         self
     }
 
-    /// With one more client that asks this server for these operations, each at its millisecond.
+    /// Adds a client that sends these operations to this server, each at its time in milliseconds.
     #[must_use]
     pub fn asks(self, home: NodeId, operations: &[(u64, Operation)]) -> Self {
         let timed = operations.iter().map(|(at, operation)| (SimTime::from_millis(*at), *operation));
         self.client(home, Workload::Script(timed.collect()))
     }
 
-    /// With a slow link.
+    /// Makes a link slow.
     #[must_use]
     pub fn slow(mut self, from: NodeId, to: NodeId, delay: Delay) -> Self {
         self.setup.links.push((Link::new(from, to), LinkModel { delay, ..LinkModel::default() }));
         self
     }
 
-    /// With a wall around these servers, for some milliseconds. Clients reach everyone.
+    /// Adds a wall around these servers for an interval given in milliseconds. Clients can still reach every server.
     #[must_use]
     pub fn wall(self, side: &BTreeSet<NodeId>, from: u64, to: u64) -> Self {
         let servers = || (0..self.setup.servers).map(NodeId::server);
@@ -116,7 +116,7 @@ impl Ringed {
         self.at(from, Intervention::SetWall(WallId(1), cuts)).at(to, Intervention::RemoveWall(WallId(1)))
     }
 
-    /// With a crash that loses what was not synced, and a restart.
+    /// Adds a crash that loses unsynced data, followed by a restart.
     #[must_use]
     pub fn crash(self, victim: NodeId, from: u64, to: u64) -> Self {
         let crash = Intervention::Crash(victim, CrashKind::LoseUnsynced);
@@ -130,12 +130,12 @@ impl Ringed {
         self
     }
 
-    /// Lets it run to its end.
+    /// Runs the simulation to its end.
     pub fn run(&self) -> Box<dyn Run> {
         self.run_to(self.setup.until)
     }
 
-    /// Lets it run so far.
+    /// Runs the simulation up to this time.
     pub fn run_to(&self, time: SimTime) -> Box<dyn Run> {
         let settings =
             QuorumReplication::about().settings(&self.params, &BTreeSet::new()).expect("known settings");
@@ -147,8 +147,8 @@ impl Ringed {
     }
 }
 
-/// The numbers that an operation was answered with: none if nothing was there; `None` if it was not
-/// answered, or not with ok.
+/// Returns the numbers in an operation's response: empty if the key was absent, and `None` if there was no
+/// successful response.
 pub fn answered(row: &OpRow) -> Option<Vec<i64>> {
     match &row.returned.as_ref()?.1 {
         Outcome::Ok(Value::Absent) => Some(Vec::new()),

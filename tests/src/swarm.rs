@@ -14,17 +14,17 @@ use netsplit_sim::setup::Setup;
 use netsplit_sim::time::{SimDuration, SimTime};
 use netsplit_sim::workload::{ClientSpec, Mix, Workload};
 
-/// Faults happen between these times.
+/// Faults happen between this time and `CALM`.
 const FAULTS_FROM: SimTime = SimTime::from_millis(200);
-/// At this time walls, loss and drift are cleared, and everybody is up.
+/// At this time walls, loss and drift are cleared, and all servers are up.
 pub const CALM: SimTime = SimTime::from_millis(10_000);
-/// Shortly after, this value is written to a key that nobody else writes.
+/// Shortly afterwards, this value is written to a key that no other operation writes.
 pub const LAST_WRITE: (u32, i64) = (9, 999);
 /// The end of the run: twenty election timeouts of 300 ms later.
 pub const END: SimTime = SimTime::from_millis(16_000);
 
-/// The kinds of faults that a swarm may enable: those that Raft tolerates. A lost disk breaks its
-/// promises, and a clock that is set breaks those of leases.
+/// The kinds of fault that a swarm may enable: those that Raft tolerates. A lost disk breaks its guarantees,
+/// and a clock jump breaks those of leases.
 const FAULTS: [FaultKind; 10] = [
     FaultKind::Crash,
     FaultKind::LoseUnsynced,
@@ -40,11 +40,11 @@ const FAULTS: [FaultKind; 10] = [
 
 /// One random schedule.
 pub struct Swarm {
-    /// The world it happens in.
+    /// The world's configuration.
     pub setup: Setup,
-    /// What happens.
+    /// The fault schedule.
     pub script: Vec<Scheduled>,
-    /// More luck, for the protocol's own options.
+    /// A further source of randomness, for the protocol's own options.
     pub options: Draw,
 }
 

@@ -1,4 +1,4 @@
-//! Small stores with clients on both sides of a wall that may fall, at random: what CAP is about.
+//! Small random stores with clients on both sides of an optional wall: the setting of the CAP theorem.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -15,19 +15,19 @@ use netsplit_sim::setup::Setup;
 use netsplit_sim::time::{SimDuration, SimTime};
 use netsplit_sim::workload::{ClientSpec, KeyChoice, Mix, Update, Workload};
 
-/// Clients, half of them at home on either side.
+/// Number of clients; half have their home server on each side.
 const CLIENTS: u16 = 4;
 /// The end of the run: long after the last operation and the heal.
 const END: SimTime = SimTime::from_millis(12_000);
 
-/// What may happen besides delays.
+/// The faults that may occur in addition to delays.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Weather {
-    /// A wall stands for a while.
+    /// A wall is active for a while.
     pub wall: bool,
-    /// Messages get lost and doubled.
+    /// Messages are lost and duplicated.
     pub rough: bool,
-    /// A server crashes with what it had not synced, and comes back.
+    /// A server crashes, loses its unsynced data, and restarts.
     pub crash: bool,
 }
 
@@ -40,7 +40,7 @@ pub struct Walled {
     weather: Weather,
     /// The servers behind the wall: never a majority.
     minority: BTreeSet<NodeId>,
-    /// When the wall falls, and when it goes.
+    /// The times at which the wall is added and removed.
     stands: (SimTime, SimTime),
     victim: NodeId,
 }
@@ -92,28 +92,28 @@ fn link(weather: Weather, draw: &mut Draw) -> LinkModel {
 }
 
 impl Walled {
-    /// With this choice made.
+    /// Sets a choice parameter.
     #[must_use]
     pub fn choice(mut self, name: &str, option: &str) -> Self {
         self.params.insert(name.to_owned(), ParamValue::Name(option.to_owned()));
         self
     }
 
-    /// With this switched on.
+    /// Turns a switch on.
     #[must_use]
     pub fn on(mut self, name: &str) -> Self {
         self.params.insert(name.to_owned(), ParamValue::Switch(true));
         self
     }
 
-    /// With this rule broken.
+    /// Enables a flaw.
     #[must_use]
     pub fn flaw(mut self, name: &str) -> Self {
         self.flaws.insert(name.to_owned());
         self
     }
 
-    /// With updates of this kind.
+    /// Sets the kind of update.
     #[must_use]
     pub fn updates(mut self, kind: Update) -> Self {
         for client in &mut self.setup.clients {
@@ -124,7 +124,7 @@ impl Walled {
         self
     }
 
-    /// With messages that take between so many milliseconds, and disks that take none.
+    /// Sets message delays to this range, in milliseconds, and disk delays to none.
     #[must_use]
     pub fn steady(mut self, min: u64, max: u64) -> Self {
         let (min, max) = (SimDuration::from_millis(min), SimDuration::from_millis(max));
@@ -133,7 +133,7 @@ impl Walled {
         self
     }
 
-    /// With messages of which a few take much longer than most, and everybody at one key.
+    /// Uses heavy-tailed message delays, with all clients on one key.
     #[must_use]
     pub fn tailed(mut self) -> Self {
         self.setup.link.delay = Delay::Pareto { scale: SimDuration::from_millis(1), shape_milli: 900 };
@@ -146,8 +146,8 @@ impl Walled {
         self
     }
 
-    /// With operations that name how many replicas have to answer. They come from scripts, in which the
-    /// clients take turns.
+    /// Uses operations that specify how many replicas must respond. They come from fixed workloads in which
+    /// the clients take turns.
     #[must_use]
     pub fn asking(mut self, replicas: Option<u8>) -> Self {
         for (turn, client) in (0..).zip(&mut self.setup.clients) {
@@ -164,7 +164,7 @@ impl Walled {
         self
     }
 
-    /// Lets it run to its end.
+    /// Runs the simulation to its end.
     pub fn run(&self) -> Box<dyn Run> {
         let settings = Register::about().settings(&self.params, &self.flaws).expect("known settings");
         let mut run = register::boot(self.setup.clone(), &settings, self.script()).expect("a sensible store");
@@ -204,7 +204,7 @@ impl Walled {
         self.setup.topology()
     }
 
-    /// Whether a participant is on the side without a majority; clients are where their home is.
+    /// Returns whether a participant is on the minority side; a client is on its home server's side.
     pub fn is_behind(&self, id: NodeId) -> bool {
         if !id.is_client() {
             return self.minority.contains(&id);
@@ -213,7 +213,7 @@ impl Walled {
         home.is_some_and(|home| self.minority.contains(&home))
     }
 
-    /// Whether an operation began and ended while the wall stood.
+    /// Returns whether an operation started and ended while the wall was active.
     pub fn is_within_wall(&self, row: &OpRow) -> bool {
         let (falls, goes) = self.stands;
         let returned = row.returned.as_ref().map(|(moment, _)| moment.time);
@@ -221,7 +221,7 @@ impl Walled {
     }
 }
 
-/// Whether an operation was answered without an error.
+/// Returns whether an operation got a successful response.
 pub fn is_ok(row: &OpRow) -> bool {
     matches!(row.returned, Some((_, Outcome::Ok(_) | Outcome::Many(_))))
 }

@@ -1,4 +1,4 @@
-//! The messages that stand in the sources, and the translators' files: what `tests/words.rs` compares.
+//! Extracts the messages from the sources and reads the translation files, for `tests/words.rs` to compare.
 
 use std::collections::BTreeMap;
 use std::fs;
@@ -11,13 +11,14 @@ use netsplit_scenarios::open::open;
 use netsplit_scenarios::registry::protocols;
 use netsplit_words::source::Dictionary;
 
-/// The macros whose first text is a message.
+/// The macros whose first string argument is a message.
 const MACROS: [&str; 3] = ["say!", "word!", "sentence!"];
 
-/// The script that must speak before the module is there. It marks its sentences as Rust does, but without a `!`.
+/// The script that must show messages before the module has loaded. It marks them as the Rust code does, but
+/// without the `!`.
 const SCRIPT: &str = "www/boot/boot.js";
 
-/// Every message in the sources, with the file it was found in first.
+/// Returns every message in the sources, with the first file in which it was found.
 pub fn messages() -> BTreeMap<String, PathBuf> {
     let mut found = BTreeMap::new();
     for folder in
@@ -37,7 +38,7 @@ pub fn messages() -> BTreeMap<String, PathBuf> {
     found
 }
 
-/// What the gallery's documents and the protocols' tables say of themselves.
+/// Returns the descriptive text of the gallery's documents and the protocols' tables.
 pub fn documents() -> BTreeMap<String, PathBuf> {
     let items = gallery()
         .iter()
@@ -51,7 +52,7 @@ pub fn documents() -> BTreeMap<String, PathBuf> {
     found
 }
 
-/// What protocols that are a text say in their runs. Names of messages and timers stay as they stand in the text.
+/// Returns the messages that scripted protocols show in their runs. Names of messages and timers are not translated.
 fn sentences_of_texts() -> Vec<String> {
     let items = gallery().iter().filter(|item| is_opened_by(&format!("#scenario={}", item.path)));
     let texts = items.flat_map(|item| {
@@ -62,7 +63,7 @@ fn sentences_of_texts() -> Vec<String> {
     texts.filter(is_sentence).map(str::to_owned).collect()
 }
 
-/// The translators' files of a language, read as the build reads them.
+/// Reads a language's translation files in the same way as the build.
 pub fn dictionary(code: &str) -> Dictionary {
     let mut dictionary = Dictionary::default();
     for path in files(&root().join("lang").join(code), "toml") {
@@ -92,7 +93,7 @@ pub fn files(folder: &Path, extension: &str) -> Vec<PathBuf> {
     found
 }
 
-/// The messages of one source, in order.
+/// Returns the messages in one source file, in order.
 fn messages_of(source: &str) -> Vec<String> {
     let source = source.split("#[cfg(test)]\nmod tests").next().unwrap_or(source);
     let code: String = source.lines().filter(|line| !line.trim_start().starts_with("//")).fold(
@@ -114,14 +115,14 @@ fn messages_of(source: &str) -> Vec<String> {
     found
 }
 
-/// The messages of a script: literals on one line, which need no escape.
+/// Returns the messages in a JavaScript file: single-line literals without escapes.
 fn messages_of_script(script: &str) -> Vec<String> {
     let marks = ["say('", "word('"];
     let calls = marks.iter().flat_map(|mark| script.split(mark).skip(1));
     calls.filter_map(|rest| Some(rest.split_once('\'')?.0.to_owned())).collect()
 }
 
-/// The text of the literal that the source goes on with.
+/// Parses the string literal at the start of `source`.
 fn literal(source: &str) -> Option<String> {
     let mut rest = source.strip_prefix('"')?.chars().peekable();
     let mut text = String::new();
@@ -129,7 +130,7 @@ fn literal(source: &str) -> Option<String> {
         match rest.next()? {
             '"' => return Some(text),
             '\\' => match rest.next()? {
-                // A line that goes on: its indentation is no part of the text.
+                // A line continuation: the next line's indentation is not part of the string.
                 '\n' => while rest.next_if(|next| next.is_whitespace()).is_some() {},
                 'n' => text.push('\n'),
                 'u' => {

@@ -9,7 +9,7 @@ fn ms(millis: u64) -> SimDuration {
     SimDuration::from_millis(millis)
 }
 
-/// §9.3: five servers, one dead leader, two survivors whose logs cannot win; one-way latency 3 ms ± 30 %.
+/// §9.3: five servers, one crashed leader, two survivors whose logs cannot win; one-way latency 3 ms ± 30 %.
 fn five_servers(timeout_millis: (u64, u64)) -> Cluster {
     Cluster {
         servers: 5,
@@ -23,7 +23,7 @@ fn five_servers(timeout_millis: (u64, u64)) -> Cluster {
     }
 }
 
-/// Milliseconds from the leader's death to everybody knowing a new one, sorted.
+/// Returns the sorted times, in milliseconds, from the leader's crash until all servers know a new leader.
 fn failovers(cluster: &Cluster, trials: u64) -> Vec<f64> {
     let times = on_all_cores(0..trials, |seed| cluster.failover(seed, ms(10_000)));
     let mut millis: Vec<f64> =

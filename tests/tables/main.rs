@@ -1,5 +1,5 @@
-//! Statistical tables of papers, reproduced by experiment. Their tolerances are for the numbers of trials given, so they
-//! cannot run with fewer: `cargo xtask test --long` runs them.
+//! Statistical tables from papers, reproduced by experiment. The tolerances assume the given numbers of
+//! trials, so the tests cannot run with fewer; `cargo xtask test --long` runs them.
 
 mod elections;
 mod pbs;

@@ -57,7 +57,7 @@ fn sampled_reads_are_consistent_as_often_as_the_paper_says() {
     }
 }
 
-/// No staleness at all once read and write quorums meet.
+/// Reads are never stale when read and write quorums intersect.
 #[test]
 fn quorums_that_meet_never_miss() {
     for table in &TABLES {
@@ -75,8 +75,8 @@ fn through_the_protocol(setting: &Setting, millis: u64) -> Witnessed {
     trials.witnessed().clone()
 }
 
-/// Probabilities within half a point, latencies at 99.9 % within 8 %, or within 25 % where writes wait for the
-/// heaviest tails.
+/// Asserts that probabilities agree within half a percentage point, and 99.9th percentile latencies within 8
+/// %, or within 25 % where writes wait for the heaviest tails.
 fn agree(setting: &Setting, millis: u64) {
     let (ours, model) = (through_the_protocol(setting, millis), sampled(setting, 1_000_000));
     let what = format!("R = {}, W = {}, t = {millis} ms", setting.read, setting.write);

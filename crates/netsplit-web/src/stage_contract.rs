@@ -1,5 +1,5 @@
-//! What the shell and the stage agree on: one handle to the run and its messages, and painters that
-//! draw straight from the run on every frame.
+//! The interface between the shell and the stage: one handle to the run and its messages, and painters that
+//! draw directly from the run on every frame.
 
 use std::cell::RefCell;
 use std::rc::Rc;
@@ -11,7 +11,7 @@ use crate::model::Model;
 use crate::msg::{Msg, Selection, Tool};
 use crate::parts::CONTROLS;
 
-/// The page's one model, its messages and its painters. Cloning it clones a pointer.
+/// A handle to the page's single model, its message dispatcher and its painters. Cloning it clones a pointer.
 #[derive(Clone)]
 pub struct AppHandle {
     shared: Rc<Shared>,
@@ -31,13 +31,13 @@ struct Slot {
 /// Draws from the model.
 type Paint = dyn Fn(&Model, Redraw);
 
-/// What a frame draws anew. A change anywhere in the document makes the browser lay it out and paint it, so that all
-/// such changes come together, in every seventh frame or so.
+/// The scope of a frame's redraw. Any change to the document makes the browser lay it out and paint it, so
+/// such changes are batched into roughly every seventh frame.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Redraw {
-    /// What glides on a canvas.
+    /// Only the canvas animation.
     Canvas,
-    /// That, and what stands in the document.
+    /// The canvas and the document.
     Everything,
 }
 
@@ -54,29 +54,29 @@ impl PartialEq for AppHandle {
 }
 
 impl AppHandle {
-    /// A handle over this model; `dispatch` carries messages to the one place that updates it.
+    /// Creates a handle to this model; `dispatch` delivers messages to the single place that updates it.
     pub fn new(model: Model, dispatch: Callback<Msg>) -> Self {
         let shared = Shared { model: RefCell::new(model), painters: RefCell::default(), dispatch };
         Self { shared: Rc::new(shared) }
     }
 
-    /// Asks for something. It is done before the next frame, never inside this call.
+    /// Sends a message. It is handled before the next frame, never during this call.
     pub fn send(&self, msg: Msg) {
         self.shared.dispatch.emit(msg);
     }
 
-    /// A callback that asks for this, whatever the event.
+    /// Returns a callback that sends this message for any event.
     pub fn sends<E: 'static>(&self, msg: Msg) -> Callback<E> {
         let app = self.clone();
         Callback::from(move |_| app.send(msg.clone()))
     }
 
-    /// Looks at the model. Do not call [`send`](Self::send) handlers that look again from inside.
+    /// Reads the model. From inside the closure, do not call [`send`](Self::send) handlers that read it again.
     pub fn read<R>(&self, look: impl FnOnce(&Model) -> R) -> R {
         look(&self.shared.model.borrow())
     }
 
-    /// The fragment that opens this moment, once what writes links has arrived.
+    /// Returns the URL fragment that opens this moment, once the part that writes links has loaded.
     pub(crate) fn fragment(&self) -> Result<String, Missing> {
         let write = CONTROLS.get()?.fragment;
         Ok(self.read(|model| write(model, &model.position())))
@@ -96,9 +96,9 @@ impl AppHandle {
         Painter { shared: self.shared.clone(), id }
     }
 
-    /// Lets every painter draw.
+    /// Calls every painter.
     pub(crate) fn paint(&self, redraw: Redraw) {
-        // A painter may go away while the others draw, so the list is not held meanwhile.
+        // A painter may be dropped while the others draw, so the list is not borrowed during the calls.
         let painters: Vec<_> = self.shared.painters.borrow().iter().map(|slot| slot.paint.clone()).collect();
         let model = self.shared.model.borrow();
         for paint in painters {
@@ -113,18 +113,18 @@ impl Drop for Painter {
     }
 }
 
-/// Which of two runs that are compared.
+/// One of the two runs being compared.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum Side {
-    /// The one that was there before, on the left or on top.
+    /// The original run, on the left or on top.
     #[default]
     First,
-    /// The one beside it.
+    /// The run it is compared with.
     Second,
 }
 
 impl Side {
-    /// The side beside this one.
+    /// Returns the other side.
     pub const fn other(self) -> Self {
         match self {
             Self::First => Self::Second,
@@ -133,21 +133,22 @@ impl Side {
     }
 }
 
-/// What every part of the stage is given. A new `revision` says that what the run shows has changed:
-/// read it, build the picture, and give the picture to children that compare it.
+/// Properties passed to every part of the stage. A new `revision` signals that the run's visible state has
+/// changed: read the run, build the view model, and pass it to children, which compare it with the previous
+/// one.
 #[derive(Clone, PartialEq, Properties)]
 pub struct StageProps {
     /// The model and its messages.
     pub app: AppHandle,
-    /// Which run it shows.
+    /// The run to show.
     pub side: Side,
-    /// Grows whenever the run's state at the cursor, or the run itself, is another.
+    /// Increases whenever the run, or its state at the cursor, changes.
     pub revision: u64,
-    /// What is selected.
+    /// The current selection.
     pub selection: Option<Selection>,
-    /// The tool in hand.
+    /// The selected tool.
     pub tool: Tool,
-    /// Whether the run plays. While it does not, messages are focusable.
+    /// Whether the run is playing. While it is paused, messages are focusable.
     pub playing: bool,
     /// Whether motion is reduced: no tweening, messages sit in slots.
     pub still: bool,

@@ -1,5 +1,5 @@
-//! The picture that index.html shows until the page has started: the bare page's cluster at its first moment.
-//! `cargo xtask accept` draws it anew.
+//! The image that index.html shows until the page has started: the default cluster at its first moment.
+//! `cargo xtask accept` regenerates it.
 
 use expect_test::expect_file;
 use netsplit_view::layout::StageSize;
@@ -20,7 +20,7 @@ fn picture(theme: Theme) -> String {
     )
 }
 
-/// The token that has these two values.
+/// Returns the CSS token that has these dark and light values.
 fn token(dark: &str, light: &str) -> &'static str {
     let declared = || TOKENS.lines().filter_map(|line| line.trim().strip_suffix(';')?.split_once(": "));
     let has = |token: &str, value: &str| declared().any(|declaration| declaration == (token, value));
@@ -28,7 +28,7 @@ fn token(dark: &str, light: &str) -> &'static str {
     found.unwrap_or_else(|| panic!("no token is {dark} in the dark theme and {light} in the light one")).0
 }
 
-/// One picture for all themes: where the dark one and the light one differ, it names the page's token.
+/// One image serves all themes: where the dark and light versions differ, it refers to the page's CSS token.
 #[test]
 fn the_still_picture_shows_what_the_bare_page_begins_with() {
     let (dark, light) = (picture(Theme::Dark), picture(Theme::Light));

@@ -1,4 +1,4 @@
-//! The stage without looking: tables and lists that are always in the document.
+//! A text alternative to the stage: tables and lists that are always in the document.
 
 use netsplit_view::describe_state::describe_state;
 use netsplit_view::layout::StageSize;
@@ -11,10 +11,10 @@ use crate::model::Model;
 use crate::session::Session;
 use crate::stage_contract::Side;
 
-/// Events listed at most.
+/// Maximum number of events listed.
 const EVENTS: usize = 20;
 
-/// The stage without looking, or both that are compared.
+/// Renders the text alternative to the stage, or to both stages when comparing.
 pub fn text_view(model: &Model) -> Html {
     if model.versus().is_none() {
         return of_run(model.session(), "text-view-title", say!("The state in words"));

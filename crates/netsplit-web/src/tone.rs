@@ -1,3 +1,3 @@
-//! The class of each colour role; what colour it is stands in `www/tokens.css`.
+//! The CSS class of each colour role; the colours are defined in `www/tokens.css`.
 
 pub use netsplit_view::drawing::tone_class as class;

@@ -1,7 +1,7 @@
-//! Whether a sentence in the code has the arguments it names, found out by the compiler.
+//! Compile-time checks that a message receives exactly the arguments it names.
 
-/// Panics at compile time if a message without arguments has a brace: it would be shown as it stands, but a
-/// translator would take it for an argument.
+/// Panics at compile time if a message without arguments contains a brace: it would be shown literally, but a
+/// translator would mistake it for an argument.
 pub const fn takes_nothing(text: &str) {
     let text = text.as_bytes();
     let mut at = 0;
@@ -20,7 +20,8 @@ pub const fn names_what_it_gets(text: &str, names: &[&str]) {
         if is_quoted_brace(text, at) {
             at += 2;
         } else if text[at] == b'{' {
-            // Text, argument, form of a choice, argument, …: what begins at an even depth is an argument.
+            // Nesting alternates between arguments and the forms of a choice: a brace at an even depth opens
+            // an argument.
             if depth.is_multiple_of(2) {
                 used |= 1 << position(text, at + 1, names);
             }
@@ -42,7 +43,7 @@ const fn is_quoted_brace(text: &[u8], at: usize) -> bool {
         && text[at + 2] == b'\''
 }
 
-/// Which of the names begins here and ends with a comma or a brace.
+/// Returns the index of the name that starts at `at` and is followed by a comma or a brace.
 const fn position(text: &[u8], at: usize, names: &[&str]) -> usize {
     let mut position = 0;
     while position < names.len() {

@@ -1,26 +1,26 @@
-//! What differs between languages besides their sentences: plural rules and the marks of numbers.
+//! Per-language settings other than messages: plural rules and number separators.
 
-/// A language of people.
+/// A natural language.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Language {
-    /// Its code, as `lang` attributes and links have it: `de`.
+    /// The language code, as used in `lang` attributes and links: `de`.
     pub code: &'static str,
-    /// Between whole and part: `.` or `,`.
+    /// The decimal separator: `.` or `,`.
     pub decimal: char,
-    /// Between thousands.
+    /// The thousands separator.
     pub group: char,
     plural: Plural,
 }
 
-/// How a language chooses the form of a noun that goes with a number, after Unicode's CLDR.
+/// How a language selects the plural form for a number, following Unicode's CLDR.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 enum Plural {
-    /// One has a form of its own, everything else another.
+    /// One form for 1, and another for all other numbers.
     OneOrOther,
 }
 
 impl Language {
-    /// What the keys are in.
+    /// The language of the keys.
     pub const ENGLISH: Self = Self { code: "en", decimal: '.', group: ',', plural: Plural::OneOrOther };
     /// The second language.
     pub const GERMAN: Self = Self { code: "de", decimal: ',', group: '.', ..Self::ENGLISH };
@@ -30,7 +30,7 @@ impl Language {
         [Self::ENGLISH, Self::GERMAN].into_iter().find(|language| language.code == code)
     }
 
-    /// The form of a noun that goes with a number, as it is shown.
+    /// Returns the plural form for a formatted number.
     pub fn form(&self, number: &str) -> &'static str {
         match self.plural {
             Plural::OneOrOther if number == "1" => "one",

@@ -1,6 +1,6 @@
-//! Whole sentences in the language of the reader.
+//! Translation of whole messages into the user's language.
 //!
-//! The English sentence stands in the code and is the key of its translations:
+//! The English message is written in the code and serves as the key for its translations:
 //!
 //! ```
 //! use netsplit_words::say;
@@ -11,18 +11,19 @@
 //! assert_eq!((button, &*side, &*found), ("Play", "2 of 5: cannot commit", "1 event"));
 //! ```
 //!
-//! English needs no table. Another language is a [`Table`] of hash and sentence, made at build time from
-//! `lang/<code>/*.toml` by [`source`], fetched when it is asked for and set by [`speak`] before the first
-//! picture. A text of a `const` table is marked by [`word!`] and looked up by [`told`] where it is shown.
+//! English needs no table. Any other language is a [`Table`] that maps hashes to messages. It is generated at
+//! build time from `lang/<code>/*.toml` by [`source`], fetched on demand, and activated by [`speak`] before
+//! the first render. A string in a `const` table is marked with [`word!`] and translated with [`told`] where
+//! it is shown.
 //!
-//! | file | what |
+//! | file | contents |
 //! |---|---|
-//! | `template.rs` | sentences with arguments, plurals and choices |
-//! | `check.rs` | whether a sentence has the arguments it names, at compile time |
-//! | `table.rs` | the sentences of another language |
-//! | `language.rs` | plural rules and marks of numbers, a row a language |
-//! | `pseudo.rs` | languages made of the English keys, for tests |
-//! | `source.rs`, `toml.rs` | from the translators' files to a table |
+//! | `template.rs` | messages with arguments, plurals and choices |
+//! | `check.rs` | compile-time checks of a message's arguments |
+//! | `table.rs` | the translations for one language |
+//! | `language.rs` | plural rules and number separators, one row per language |
+//! | `pseudo.rs` | pseudo-languages derived from the English keys, for tests |
+//! | `source.rs`, `toml.rs` | compiling translation files into a table |
 
 #![warn(missing_docs)]
 
@@ -42,10 +43,10 @@ pub use language::Language;
 pub use pseudo::Pseudo;
 pub use table::{Table, TableError, hash, in_english, language, speak, tongue, within};
 
-/// A message in the language of the reader: the whole sentence in English, then its arguments by name.
+/// Translates a message into the user's language. Takes the whole English message, then its named arguments.
 ///
-/// Without arguments it is a `&'static str`, with arguments a `String`; an argument is anything that is
-/// `Display`, and `n` alone is short for `n = n`. Whether the names match is checked at compile time.
+/// Returns a `&'static str` without arguments and a `String` with them. An argument can be anything that
+/// implements `Display`, and `n` alone is short for `n = n`. The names are checked at compile time.
 #[macro_export]
 macro_rules! say {
     ($text:literal $(,)?) => {{
@@ -58,7 +59,8 @@ macro_rules! say {
     }};
 }
 
-/// A text of a `const` table: itself in English, [`told`] in the language of the reader where it is shown.
+/// Marks a string in a `const` table for translation. Evaluates to the English text; pass it to [`told`]
+/// where it is shown.
 #[macro_export]
 macro_rules! word {
     ($text:literal $(,)?) => {
@@ -77,17 +79,18 @@ macro_rules! argument {
     };
 }
 
-/// A text that a [`word!`] marks, in the language of the reader; in English if that language has none.
+/// Translates a string marked with [`word!`], falling back to English if there is no translation.
 pub fn told(english: &'static str) -> &'static str {
     found(english).unwrap_or(english)
 }
 
-/// A text from a document or a table, in the language of the reader; `None` for English, and if there is none.
+/// Translates a string from a document or a table. Returns `None` if the language is English or there is no
+/// translation.
 pub fn found(english: &str) -> Option<&'static str> {
     table::lookup(english)
 }
 
-/// What [`say!`] does: the sentence in the language of the reader, filled.
+/// Implements [`say!`]: translates the message and substitutes its arguments.
 pub fn filled(english: &'static str, arguments: &[(&str, &dyn Display)]) -> String {
     let mut text = String::new();
     template::fill(told(english), arguments, &mut |piece| text.push_str(piece.text));

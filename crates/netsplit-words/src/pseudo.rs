@@ -1,12 +1,12 @@
-//! Languages made of the English keys, which show where a page breaks: too long, the other way round, a
-//! sentence that is taken for markup, or a text that no table could reach.
+//! Pseudo-languages derived from the English keys. They expose problems in a page: long text, right-to-left
+//! text, messages interpreted as markup, and strings that bypass translation.
 
 /// A pseudo-language.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub struct Pseudo {
-    /// Its code, as `lang=` has it.
+    /// The code used in `lang=`.
     pub code: &'static str,
-    /// Whether it is written from right to left.
+    /// Whether the language is written from right to left.
     pub from_right: bool,
     before: &'static str,
     twice: bool,
@@ -15,7 +15,7 @@ pub struct Pseudo {
 
 const PLAIN: Pseudo = Pseudo { code: "", from_right: false, before: "", twice: false, after: "" };
 
-/// Every pseudo-language. A page that says `<img` as it stands is safe; one that has an image is not.
+/// All pseudo-languages. A page that shows `<img` literally is safe; one that renders an image is not.
 const ALL: [Pseudo; 4] = [
     Pseudo { code: "xx-brackets", before: "⟦", after: "⟧", ..PLAIN },
     Pseudo { code: "xx-long", twice: true, ..PLAIN },
@@ -29,7 +29,7 @@ impl Pseudo {
         ALL.into_iter().find(|pseudo| pseudo.code == code)
     }
 
-    /// What it makes of an English text.
+    /// Transforms an English string.
     pub(crate) fn of(&self, english: &str) -> String {
         let Self { before, after, .. } = self;
         if self.twice {

@@ -1,5 +1,5 @@
-//! From the translators' files, one for each room of the program, to a table: the build and the test that
-//! no sentence is missing read them by this one way.
+//! Compiles the translation files, one per module of the program, into a table. The build and the test for
+//! missing translations both read the files through this module.
 
 use std::collections::btree_map::Entry;
 use std::collections::{BTreeMap, BTreeSet};
@@ -8,13 +8,13 @@ use std::fmt;
 use crate::template::{braced, forms_of, quoted};
 use crate::{Language, hash, toml};
 
-/// The sentences of a language, by their English.
+/// The translations for one language, keyed by the English text.
 #[derive(Debug, Default)]
 pub struct Dictionary {
     pairs: BTreeMap<String, Translation>,
 }
 
-/// A sentence and where it stands.
+/// A translation and its source location.
 #[derive(Debug)]
 struct Translation {
     text: String,
@@ -26,20 +26,20 @@ struct Translation {
 pub struct Place {
     /// The file's name.
     pub file: String,
-    /// From one.
+    /// The line number, starting at 1.
     pub line: usize,
 }
 
-/// What is wrong with the translators' files.
+/// An error in the translation files.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum SourceError {
     /// A line is not `"English" = "translation"`.
     Line(Place),
-    /// A text is translated in another way elsewhere.
+    /// The same message has a different translation elsewhere.
     Twice(Place, Place),
-    /// Arguments, choices or forms are not those of the English.
+    /// The arguments, choices or forms differ from those of the English message.
     Shape(Place, String),
-    /// Two English texts have the same hash, so one must be changed by a letter.
+    /// Two English messages have the same hash, so one must be changed slightly.
     Collision(String, String),
 }
 
@@ -67,7 +67,7 @@ impl fmt::Display for SourceError {
 impl std::error::Error for SourceError {}
 
 impl Dictionary {
-    /// Adds the pairs of a file. The same pair may stand in several files: rooms do not know each other.
+    /// Adds the pairs from a file. The same pair may appear in several files, because modules are independent.
     pub fn add(&mut self, file: &str, text: &str) -> Result<(), SourceError> {
         for (index, line) in text.lines().enumerate() {
             let place = Place { file: file.to_owned(), line: index + 1 };
@@ -94,17 +94,17 @@ impl Dictionary {
         }
     }
 
-    /// Every English text it has, with the place of its translation.
+    /// Returns every English message with the location of its translation.
     pub fn texts(&self) -> impl Iterator<Item = (&str, &Place)> {
         self.pairs.iter().map(|(english, translation)| (english.as_str(), &translation.place))
     }
 
-    /// Whether it translates a text.
+    /// Returns whether a message has a translation.
     pub fn has(&self, english: &str) -> bool {
         self.pairs.contains_key(english)
     }
 
-    /// The table that [`Table::parse`](crate::Table::parse) reads.
+    /// Generates the table that [`Table::parse`](crate::Table::parse) reads.
     pub fn table(&self, language: Language) -> Result<String, SourceError> {
         let mut rows: BTreeMap<u32, (&str, &str)> = BTreeMap::new();
         for (english, translation) in &self.pairs {
@@ -120,12 +120,12 @@ impl Dictionary {
     }
 }
 
-/// A line for a translators' file, to be completed.
+/// Returns a line for a translation file, with the translation left empty.
 pub fn missing_line(english: &str) -> String {
     format!("{} = \"\"", toml::quoted(english))
 }
 
-/// Whether a translation has the arguments, choices and forms of its English.
+/// Checks that a translation has the same arguments, choices and forms as the English message.
 fn same_shape(english: &str, translated: &str) -> Result<(), String> {
     if translated.trim().is_empty() && !english.trim().is_empty() {
         return Err("the translation is empty".to_owned());
@@ -140,7 +140,7 @@ fn same_shape(english: &str, translated: &str) -> Result<(), String> {
     }
 }
 
-/// What a text has between braces: arguments, and the forms of choices.
+/// Collects the items that a message has in braces: arguments, and the forms of choices.
 fn shape(text: &str) -> Result<BTreeSet<String>, String> {
     let mut found = BTreeSet::new();
     collect(text, &mut found)?;

@@ -1,22 +1,22 @@
-//! Sentences with arguments.
+//! Message templates with arguments.
 //!
-//! `{name}` is an argument. `{n, plural, one {# event} other {# events}}` chooses by the plural rule of the
-//! language, `=0 {no event}` by the very number, and `#` is the number. `{kind, select, read {…} other {…}}`
-//! chooses by the text of an argument. The first form that fits is taken; forms may hold arguments. A brace
-//! that is meant is written `'{'` or `'}'`.
+//! `{name}` is an argument. `{n, plural, one {# event} other {# events}}` selects a form by the language's
+//! plural rule, `=0 {no event}` matches an exact number, and `#` stands for the number. `{kind, select, read
+//! {…} other {…}}` selects by the text of an argument. The first matching form is used, and forms may contain
+//! arguments. A literal brace is written `'{'` or `'}'`.
 
 use std::fmt::Display;
 
-/// Some words of a filled sentence.
+/// A fragment of a formatted message.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Piece<'a> {
-    /// The words.
+    /// The fragment's text.
     pub text: &'a str,
-    /// The position among the arguments, if it is one.
+    /// The index of the argument, if the fragment is one.
     pub argument: Option<usize>,
 }
 
-/// Fills a sentence, piece by piece, in the order of the sentence.
+/// Formats a message, passing its fragments to `sink` in order.
 pub fn fill(template: &str, arguments: &[(&str, &dyn Display)], sink: &mut dyn FnMut(Piece<'_>)) {
     Filling { arguments, sink }.text(template, "#");
 }
@@ -27,7 +27,7 @@ struct Filling<'a> {
 }
 
 impl Filling<'_> {
-    /// Plain words, with what `#` stands for in them.
+    /// Formats template text, substituting `number` for `#`.
     fn text(&mut self, mut rest: &str, number: &str) {
         while let Some(at) = rest.find(['{', '#', '\'']) {
             self.words(&rest[..at]);
@@ -53,11 +53,11 @@ impl Filling<'_> {
         }
     }
 
-    /// What stands between braces: a name, or a name, `plural` or `select`, and forms.
+    /// Formats the content of a pair of braces: a name, optionally followed by `plural` or `select` and its forms.
     fn argument(&mut self, inside: &str) {
         let (name, choice) = inside.split_once(',').unwrap_or((inside, ""));
         let Some(position) = self.arguments.iter().position(|(known, _)| *known == name.trim()) else {
-            // Tables are checked when they are built; whoever sees this sees what is missing.
+            // Tables are validated at build time; as a fallback, show the name of the missing argument.
             return self.words(inside);
         };
         let shown = self.arguments[position].1.to_string();
@@ -83,12 +83,12 @@ pub(crate) fn forms_of(mut rest: &str) -> impl Iterator<Item = (&str, &str)> {
     })
 }
 
-/// The brace that a text begins with in quotes.
+/// Returns the quoted brace at the start of `text`, if any.
 pub(crate) fn quoted(text: &str) -> Option<&str> {
     (text.starts_with("'{'") || text.starts_with("'}'")).then(|| &text[1..2])
 }
 
-/// Splits a text that begins with a brace into what it encloses and what follows.
+/// Splits text that starts with a brace into the enclosed part and the remainder.
 pub(crate) fn braced(text: &str) -> (&str, &str) {
     let mut depth = 0;
     let mut at = 0;

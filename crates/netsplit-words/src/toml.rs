@@ -1,7 +1,7 @@
-//! The lines of a translators' file: the part of TOML in which every line is `"English" = "Deutsch"`, a
-//! comment, or empty. It is read here so that this crate needs no other.
+//! Parses translation files: the subset of TOML in which every line is `"English" = "Deutsch"`, a comment, or
+//! empty. Parsing it here keeps this crate free of dependencies.
 
-/// One line: `None` if it is a comment or empty, `Err` if it is no pair of quoted texts.
+/// Parses one line. Returns `None` for a comment or an empty line, and `Err` if it is not a pair of quoted strings.
 pub(crate) fn pair(line: &str) -> Result<Option<(String, String)>, ()> {
     let line = line.trim();
     if line.is_empty() || line.starts_with('#') {
@@ -15,7 +15,7 @@ pub(crate) fn pair(line: &str) -> Result<Option<(String, String)>, ()> {
     Err(())
 }
 
-/// A text in double quotes and what follows it.
+/// Parses a double-quoted string and returns it with the remainder.
 fn text(line: &str) -> Result<(String, &str), ()> {
     let mut rest = line.strip_prefix('"').ok_or(())?.chars();
     let mut text = String::new();
@@ -32,7 +32,7 @@ fn text(line: &str) -> Result<(String, &str), ()> {
     }
 }
 
-/// A text as such a file has it.
+/// Quotes and escapes a string for a translation file.
 pub(crate) fn quoted(text: &str) -> String {
     format!("\"{}\"", text.replace('\\', "\\\\").replace('"', "\\\"").replace('\n', "\\n"))
 }

@@ -1,12 +1,11 @@
-//! `cargo xtask accept`: writes down what a new protocol, a new scenario or a changed behaviour brings.
+//! `cargo xtask accept`: regenerates the expected files after a new protocol, a new scenario or a behaviour change.
 
 use anyhow::Result;
 
 use crate::shell;
 use crate::workspace::Workspace;
 
-/// What is written, the variable that asks for it, and the tests that write it, in an order in which each finds what it
-/// builds on.
+/// Each output, the environment variable that enables it, and the tests that write it, in dependency order.
 const ACCEPTED: [(&str, &str, &str); 4] = [
     ("Frozen defaults of new protocols", "UPDATE_DEFAULTS", "test --test scenarios documents::"),
     ("Scenarios in full", "UPDATE_GALLERY", "test --test scenarios gallery::"),

@@ -1,4 +1,4 @@
-//! The command line, read into one validated value before anything runs.
+//! Parses the command line into one validated value before anything runs.
 
 use anyhow::{Result, bail};
 use lexopt::prelude::{Long, Short, Value, ValueExt};
@@ -30,7 +30,7 @@ Parts of bench: native wasm page, and only if named: hour (plays for a real hour
 
 const DEFAULT_PORT: u16 = 8080;
 
-/// What the person asked for.
+/// The command that the user requested.
 #[derive(Debug, PartialEq)]
 pub(crate) enum Command {
     Help,
@@ -43,9 +43,9 @@ pub(crate) enum Command {
         dev: bool,
     },
     Quick {
-        /// The crates to check; none means those with uncommitted changes.
+        /// The crates to check; empty means those with uncommitted changes.
         crates: Vec<String>,
-        /// A part of the names of the stories to run.
+        /// A substring of the names of the end-to-end tests to run.
         story: Option<String>,
     },
     Test {
@@ -54,7 +54,7 @@ pub(crate) enum Command {
         /// Whether seed loops run in full.
         long: bool,
     },
-    /// Writes what tests compare runs with.
+    /// Regenerates the expected files that tests compare runs with.
     Accept,
     Courses,
     Size,
@@ -63,20 +63,20 @@ pub(crate) enum Command {
         only: Vec<Part>,
     },
     Figures {
-        /// Whether dist/ holds the page already.
+        /// Whether dist/ already contains the page.
         built: bool,
     },
     Pictures {
-        /// Whether dist/ holds the page already.
+        /// Whether dist/ already contains the page.
         built: bool,
     },
     Package {
-        /// Whether dist/ holds the page already.
+        /// Whether dist/ already contains the page.
         built: bool,
     },
     /// Called by Trunk before it reads index.html.
     PreBuildHook,
-    /// Called by Trunk once the page stands in its staging folder.
+    /// Called by Trunk once the page is in its staging folder.
     PostBuildHook,
 }
 
@@ -103,7 +103,7 @@ fn parse(mut parser: lexopt::Parser) -> Result<Command> {
         "accept" => no_more(parser, Command::Accept),
         "courses" => no_more(parser, Command::Courses),
         "size" => no_more(parser, Command::Size),
-        // What runs first was once seen by a command of its own; a release sees it by itself.
+        // An alias: a release build needs no separate profiling step.
         "profile" => no_more(parser, Command::Build { release: true }),
         "hook" => parse_hook(parser),
         "help" => Ok(Command::Help),
@@ -119,7 +119,7 @@ fn no_more(mut parser: lexopt::Parser, command: Command) -> Result<Command> {
     }
 }
 
-/// A command with one option that has no value.
+/// Parses a command that has a single boolean flag.
 fn parse_flag(mut parser: lexopt::Parser, flag: &str, command: fn(bool) -> Command) -> Result<Command> {
     let mut given = false;
     while let Some(argument) = parser.next()? {
@@ -183,7 +183,7 @@ fn parse_bench(mut parser: lexopt::Parser) -> Result<Command> {
     Ok(Command::Bench { only: bench::select(&names)? })
 }
 
-/// The names in the value of an option.
+/// Splits an option's value into a list of names.
 fn list(parser: &mut lexopt::Parser) -> Result<Vec<String>> {
     Ok(parser.value()?.string()?.split([',', '|']).map(str::to_owned).collect())
 }

@@ -8,7 +8,7 @@ use anyhow::{Context, Result};
 use crate::shell;
 use crate::workspace::Workspace;
 
-/// Names on PATH, then the places where macOS and Windows install it.
+/// Names to look up on PATH, then the install locations on macOS and Windows.
 const CHROMIUM: [&str; 8] = [
     "chromium",
     "chromium-browser",
@@ -26,17 +26,17 @@ const FIREFOX: [&str; 4] = [
     r"C:\Program Files\Mozilla Firefox\firefox.exe",
 ];
 
-/// Both are needed; chromedriver itself says so if their major versions differ.
+/// Both are required; chromedriver itself reports a mismatch in major version.
 pub(crate) fn has_chromium_and_driver(workspace: &Workspace) -> bool {
     chromium(workspace).is_some() && chromedriver(workspace).is_ok()
 }
 
-/// Chromium or Chrome.
+/// Finds Chromium or Chrome.
 pub(crate) fn chromium(workspace: &Workspace) -> Option<PathBuf> {
     CHROMIUM.iter().find_map(|name| shell::find(workspace, name))
 }
 
-/// The driver that the environment names, else the one on PATH.
+/// Returns the driver specified in the environment, or else the one on PATH.
 pub(crate) fn chromedriver(workspace: &Workspace) -> Result<PathBuf> {
     env::var_os("CHROMEDRIVER")
         .map(PathBuf::from)

@@ -1,4 +1,4 @@
-//! Cargo-installed tools, kept in target/tools at exactly the versions that were tried.
+//! Cargo-installed tools, stored in target/tools and pinned to the tested versions.
 
 use std::fs;
 
@@ -12,13 +12,13 @@ pub(crate) struct CargoTool {
     package: &'static str,
     binary: &'static str,
     version: String,
-    /// What `cargo install` is told beside the version.
+    /// Extra arguments for `cargo install`.
     options: &'static [&'static str],
-    /// Whether conda-forge has this version under the same name, ready to run.
+    /// Whether conda-forge has a prebuilt package of this version under the same name.
     is_on_conda_forge: bool,
 }
 
-/// A tool works for seconds, and an optimiser for minutes.
+/// Disables optimisation: a tool runs for seconds, but optimising it takes minutes.
 const QUICK_BUILD: [&str; 4] = [
     "profile.release.opt-level=0",
     "profile.release.lto=false",
@@ -26,7 +26,7 @@ const QUICK_BUILD: [&str; 4] = [
     "profile.release.debug=false",
 ];
 
-/// A tool that conda-forge has, and that otherwise builds with its own lock file.
+/// A tool that is available on conda-forge, and is otherwise built with its own lock file.
 fn prebuilt(name: &'static str, version: &str) -> CargoTool {
     CargoTool {
         package: name,
@@ -37,7 +37,7 @@ fn prebuilt(name: &'static str, version: &str) -> CargoTool {
     }
 }
 
-/// Newer ones need a newer Rust than this workspace pins.
+/// Newer versions need a newer Rust than this workspace pins.
 pub(crate) fn trunk() -> CargoTool {
     prebuilt("trunk", "0.21.14")
 }
@@ -50,14 +50,14 @@ pub(crate) fn geckodriver() -> CargoTool {
     prebuilt("geckodriver", "0.37.1")
 }
 
-/// It must read the JSON of the rustdoc that rust-toolchain.toml pins.
+/// This version must support the JSON format of the rustdoc that rust-toolchain.toml pins.
 pub(crate) fn semver_checks() -> CargoTool {
     CargoTool { is_on_conda_forge: false, ..prebuilt("cargo-semver-checks", "0.51.0") }
 }
 
-/// With the program that runs tests inside a browser. The tool and the library must be of one version, so Cargo.lock
-/// decides. Not `--locked`: the tool's lock file names a dependency that the registry no longer has. Without its
-/// defaults, which let it reach drivers of browsers on other machines.
+/// Provides the runner for in-browser tests. The tool's version must match the library's, so it is read from
+/// Cargo.lock. `--locked` is omitted because the tool's lock file lists a dependency that the registry no
+/// longer has. Default features, which add support for browser drivers on other machines, are disabled.
 pub(crate) fn wasm_bindgen(workspace: &Workspace) -> Result<CargoTool> {
     let lock = fs::read_to_string(workspace.path("Cargo.lock"))
         .context("could not read Cargo.lock, which says which wasm-bindgen is needed")?;
@@ -73,7 +73,7 @@ pub(crate) fn wasm_bindgen(workspace: &Workspace) -> Result<CargoTool> {
 }
 
 impl CargoTool {
-    /// One of the right version elsewhere on PATH is as good as our own.
+    /// Also accepts the right version found elsewhere on PATH.
     pub(crate) fn is_installed(&self, workspace: &Workspace) -> Result<bool> {
         let mut question = shell::command(workspace, self.binary)?;
         let answer = shell::probe(question.arg("--version"));
@@ -99,7 +99,8 @@ impl CargoTool {
     }
 }
 
-/// The version of `package` in the text of a Cargo.lock. cargo writes the two lines one after the other.
+/// Returns the version of `package` in the text of a Cargo.lock. Cargo writes the name and version on
+/// consecutive lines.
 fn locked_version<'lock>(lock: &'lock str, package: &str) -> Option<&'lock str> {
     let name = format!("name = \"{package}\"");
     let mut lines = lock.lines().skip_while(|line| *line != name);

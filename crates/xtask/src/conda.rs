@@ -1,4 +1,4 @@
-//! Programs that conda-forge has ready to run, for whoever has micromamba. Everybody else compiles them.
+//! Prebuilt programs from conda-forge, used if micromamba is installed. Otherwise they are compiled from source.
 
 use std::fs;
 use std::path::PathBuf;
@@ -9,16 +9,16 @@ use crate::shell;
 use crate::workspace::Workspace;
 
 const PROGRAM: &str = "micromamba";
-/// Where an environment keeps its programs.
+/// The folders of an environment that contain executables.
 const BIN: &[&str] = if cfg!(windows) { &["bin", "Library/bin"] } else { &["bin"] };
 
-/// The folders with the programs that were installed for this clone.
+/// Returns the folders of the programs installed for this clone.
 pub(crate) fn programs(workspace: &Workspace) -> Vec<PathBuf> {
     let environments = fs::read_dir(root(workspace)).into_iter().flatten().flatten();
     environments.flat_map(|environment| BIN.iter().map(move |bin| environment.path().join(bin))).collect()
 }
 
-/// Installs a package in an environment of its own if that is possible; the caller checks whether it is there.
+/// Tries to install a package in its own environment; the caller checks whether it succeeded.
 pub(crate) fn try_install(workspace: &Workspace, package: &str, version: &str) -> Result<()> {
     if shell::find(workspace, PROGRAM).is_none() {
         return Ok(());

@@ -1,4 +1,4 @@
-//! The samples of course material: each is built as its recipe says, with the page among its files.
+//! The course material samples: each is built according to its recipe, with the page included among its files.
 
 use std::path::PathBuf;
 
@@ -8,13 +8,13 @@ use crate::setup::{self, Need, Report};
 use crate::workspace::Workspace;
 use crate::{files, python, shell};
 
-/// What the four tools are and come from.
+/// The packages that provide the four tools.
 pub(crate) const NEEDS: [Need; 2] = [Need::PythonPackages, Need::NpmPackages];
 
-/// A tool, which is also the name of its folder in courses/.
+/// A tool; its name is also the name of its folder in courses/.
 struct Tool {
     name: &'static str,
-    /// Where the recipe puts the page among the sources.
+    /// The location of the page within the sources, as specified by the recipe.
     page: &'static str,
     build: fn(&Workspace, &Sample) -> Result<()>,
 }
@@ -26,11 +26,11 @@ const TOOLS: [Tool; 4] = [
     Tool { name: "reveal", page: "netsplit", build: reveal },
 ];
 
-/// A sample under way.
+/// A sample that is being built.
 struct Sample {
     /// The sources with the page in place.
     source: PathBuf,
-    /// What visitors get.
+    /// The built site.
     built: PathBuf,
 }
 
@@ -58,7 +58,7 @@ pub(crate) fn build(workspace: &Workspace) -> Result<()> {
     Ok(())
 }
 
-/// Where the samples are, a folder for each tool.
+/// Returns the output folder of the samples, which has one subfolder per tool.
 pub(crate) fn folder(workspace: &Workspace) -> PathBuf {
     workspace.path("target/courses")
 }
@@ -70,7 +70,7 @@ fn mdbook(workspace: &Workspace, sample: &Sample) -> Result<()> {
 
 fn mkdocs(workspace: &Workspace, sample: &Sample) -> Result<()> {
     let mut mkdocs = shell::command(workspace, &python::program(workspace, "mkdocs"))?;
-    // The theme's makers announce another program at each call.
+    // Suppress the announcement of another program that the theme prints on every run.
     mkdocs.env("NO_MKDOCS_2_WARNING", "1");
     mkdocs.args(["build", "--quiet", "--config-file"]).arg(sample.source.join("mkdocs.yml"));
     shell::run(mkdocs.arg("--site-dir").arg(&sample.built))
@@ -78,12 +78,12 @@ fn mkdocs(workspace: &Workspace, sample: &Sample) -> Result<()> {
 
 fn sphinx(workspace: &Workspace, sample: &Sample) -> Result<()> {
     let mut sphinx = shell::command(workspace, &python::program(workspace, "sphinx-build"))?;
-    // What it warns of would be wrong in the recipe.
+    // Any warning would indicate an error in the recipe.
     sphinx.args(["--quiet", "--fail-on-warning"]).arg(&sample.source).arg(&sample.built);
     shell::run(&mut sphinx)
 }
 
-/// Slides are not built; reveal.js lies beside them.
+/// Slides need no build step; reveal.js is copied next to them.
 fn reveal(workspace: &Workspace, sample: &Sample) -> Result<()> {
     files::copy(&sample.source, &sample.built)?;
     files::copy(&workspace.path("node_modules/reveal.js/dist"), &sample.built.join("reveal"))

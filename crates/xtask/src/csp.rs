@@ -1,6 +1,6 @@
-//! The content security policy: a meta element that allows exactly the inline scripts and styles the page has.
+//! The content security policy: a meta element that allows exactly the page's inline scripts and styles.
 //!
-//! Trunk emits the start script inline, and a static host can set no header, so its hash stands in the page.
+//! Trunk emits the start script inline, and a static host cannot set headers, so the script's hash goes in the page.
 
 use anyhow::{Context, Result};
 use data_encoding::BASE64;
@@ -8,25 +8,25 @@ use sha2::{Digest, Sha256};
 
 const META: &str = r#"<meta http-equiv="Content-Security-Policy""#;
 
-/// Begins each value that Trunk's development server fills in.
+/// Prefix of the placeholders that Trunk's development server fills in.
 const PLACEHOLDER: &str = "{{__TRUNK_";
 
-/// The data blocks of a page are no scripts, and no policy judges them.
+/// Type prefix of data blocks, which are not scripts and are not subject to the policy.
 const DATA: &str = "application/";
 
-/// What a page may load, beside what stands in it.
+/// The resources that a page may load in addition to its inline content.
 #[derive(Clone, Copy, PartialEq)]
 pub(crate) enum Place {
-    /// The files of its own site.
+    /// Files from the same site.
     Folder,
-    /// No file at all: there may be none that it could reach.
+    /// No files, since none may be reachable.
     OneFile,
 }
 
 impl Place {
-    /// Every directive but those for scripts and styles. `https:` is for the `#src=` file that a person has
-    /// confirmed, `data:` and `blob:` for exported pictures. A meta element cannot say `frame-ancestors`, and
-    /// embedding is wanted anyway.
+    /// Returns all directives except those for scripts and styles. `https:` is for a `#src=` file that the
+    /// user has confirmed; `data:` and `blob:` are for exported images. A meta element cannot set
+    /// `frame-ancestors`, and embedding is intended anyway.
     fn others(self) -> &'static str {
         match self {
             Self::Folder => {
@@ -45,7 +45,7 @@ impl Place {
     }
 }
 
-/// The page with its policy, placed before everything that the policy judges.
+/// Returns the page with its policy inserted before everything that the policy applies to.
 pub(crate) fn with_policy(html: &str, place: Place) -> Result<String> {
     let html = without_policy(html);
     let charset = html
@@ -66,13 +66,14 @@ fn policy(html: &str, place: Place) -> String {
     )
 }
 
-/// Whether Trunk's development server will fill something into the page at each request.
+/// Returns whether the page has placeholders that Trunk's development server fills in on each request.
 pub(crate) fn is_in_development(html: &str) -> bool {
     html.contains(PLACEHOLDER)
 }
 
-/// What lets exactly these scripts run, or these styles count. `trunk serve` fills placeholders into its reload script at each request,
-/// so no hash can be right there; that page is never published, and the other directives still apply to it.
+/// Returns the sources that allow exactly these scripts or styles. `trunk serve` fills in placeholders in its
+/// reload script on each request, so no hash can match; that page is never published, and the other
+/// directives still apply to it.
 fn allowance(scripts: &[&str]) -> String {
     if scripts.iter().any(|script| is_in_development(script)) {
         return " 'unsafe-inline'".to_owned();
@@ -80,14 +81,14 @@ fn allowance(scripts: &[&str]) -> String {
     scripts.iter().map(|script| format!(" '{}'", hash(script))).collect()
 }
 
-/// The hash source of one inline script. Browsers hash the text after reading line ends as `\n`.
+/// Returns the hash source of one inline script. Browsers normalise line endings to `\n` before hashing.
 fn hash(script: &str) -> String {
     let script = script.replace("\r\n", "\n");
     format!("sha256-{}", BASE64.encode(&Sha256::digest(script)))
 }
 
-/// The text of each element of this name that has no `src` and is no data. Trunk and index.html write tags in lower
-/// case.
+/// Returns the content of each element with this name that has no `src` and is not a data block. Trunk and
+/// index.html write tags in lower case.
 fn inline<'a>(html: &'a str, name: &str) -> Vec<&'a str> {
     let (opening, closing) = (format!("<{name}"), format!("</{name}>"));
     let mut texts = Vec::new();
@@ -112,7 +113,7 @@ fn has_attribute(tag: &str, name: &str) -> bool {
     tag.split_whitespace().any(|word| word.split('=').next() == Some(name))
 }
 
-/// The page as a visitor needs it. None of its scripts contains what looks like a comment.
+/// Strips comments from the page. None of its scripts contains anything that looks like an HTML comment.
 pub(crate) fn without_comments(html: &str) -> String {
     let mut pieces = html.split("<!--");
     let first = pieces.next().unwrap_or_default().to_owned();
@@ -122,7 +123,7 @@ pub(crate) fn without_comments(html: &str) -> String {
     })
 }
 
-/// A page that was already treated is treated anew.
+/// Removes an existing policy so that a page can be processed again.
 fn without_policy(html: &str) -> String {
     let Some((before, rest)) = html.split_once(META) else {
         return html.to_owned();

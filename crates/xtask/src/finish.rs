@@ -1,5 +1,5 @@
-//! What happens to the page once all its files are there: less weight, sentences of other languages, an editor, a security
-//! policy, the same page once more as one file, and what keeps it offline.
+//! Post-processing once all of the page's files exist: size reduction, translation tables, the editor, the
+//! security policy, the single-file page, and offline support.
 
 use std::fs;
 use std::path::Path;
@@ -12,7 +12,7 @@ use crate::program::Program;
 use crate::workspace::Workspace;
 use crate::{editor, npm_tools, offline, one_file, tables};
 
-/// Makes a page of the files in this folder.
+/// Turns the files in this folder into the finished page.
 pub(crate) fn page(workspace: &Workspace, staging: &Path, build: Build) -> Result<()> {
     let page = staging.join("index.html");
     let html = read(&page)?;
@@ -28,7 +28,7 @@ pub(crate) fn page(workspace: &Workspace, staging: &Path, build: Build) -> Resul
     offline::write(workspace, staging, csp::is_in_development(&html))
 }
 
-/// Without the tools of npm the page stays heavier, and no different.
+/// Without the npm tools the page is larger but behaves the same.
 fn lighten(workspace: &Workspace, staging: &Path, program: &Program, build: Build) -> Result<()> {
     if !npm_tools::are_installed(workspace) {
         println!(
@@ -39,7 +39,7 @@ fn lighten(workspace: &Workspace, staging: &Path, program: &Program, build: Buil
     if build == Build::ReleaseInOnePiece {
         npm_tools::wasm_opt(workspace, &program.modules)?;
     } else {
-        // It lies in a folder of its own, whose modules are optimised already.
+        // The script is in its own folder, whose modules are already optimised.
         npm_tools::minify_module(workspace, &program.script, &[])?;
     }
     npm_tools::minify_all(workspace, staging)

@@ -1,4 +1,4 @@
-//! Which files of the page every visit begins with.
+//! Determines which of the page's files belong to the initial download.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::fs;
@@ -8,7 +8,7 @@ use anyhow::{Context, Result};
 
 use crate::bundle::PARTS;
 
-/// In the name of a file that index.html names and that a browser fetches only when it is asked for.
+/// Marks the name of a file that index.html references but the browser only fetches on demand.
 pub(crate) const LATE_MARK: &str = "_late.";
 
 /// Every file of the page: its path below dist/, with forward slashes, and its bytes.
@@ -34,8 +34,9 @@ fn read_folder(dist: &Path, folder: &Path, page: &mut Page) -> Result<()> {
     Ok(())
 }
 
-/// index.html and whatever it, its scripts or its style sheets name, unless the name says that it comes later.
-/// File names carry hashes, so that a name found in a text is a reference and no accident.
+/// Returns index.html and every file referenced by it, its scripts or its style sheets, except those marked
+/// as lazily loaded. File names contain hashes, so a name found in a file is a reference and not a
+/// coincidence.
 pub(crate) fn names(page: &Page) -> BTreeSet<&str> {
     let mut loaded = BTreeSet::new();
     let mut to_read = vec!["index.html"];
@@ -52,7 +53,7 @@ pub(crate) fn names(page: &Page) -> BTreeSet<&str> {
     loaded
 }
 
-/// The files of a part of the module. Some of them it shares with other parts.
+/// Returns the files of a lazily loaded part. Some are shared with other parts.
 pub(crate) fn of_part<'a>(page: &'a Page, part: &str) -> Result<Vec<&'a str>> {
     let listed = page.iter().find_map(|(name, bytes)| Some((name.strip_suffix(PARTS)?, bytes)));
     let (folder, list) =

@@ -1,8 +1,8 @@
-//! Elements in the text of a page that this repository wrote itself: in lower case, with values in double quotes.
+//! String-based editing of this repository's own HTML, which has lower-case tags and double-quoted values.
 
 use anyhow::{Context, Result};
 
-/// Replaces every element that begins and ends so.
+/// Replaces every element that starts with `opening` and ends with `closing`.
 pub(crate) fn replace_each(
     html: &str,
     opening: &str,
@@ -20,7 +20,7 @@ pub(crate) fn replace_each(
     Ok(done)
 }
 
-/// The first such element, what stands before it and what behind.
+/// Finds the first such element, and returns the text before it, the element, and the text after it.
 fn element_in<'a>(html: &'a str, opening: &str, closing: &str) -> Option<(&'a str, &'a str, &'a str)> {
     let start = html.find(opening)?;
     let end = start + html[start..].find(closing)? + closing.len();

@@ -1,7 +1,8 @@
-//! Everything that is automated, as commands: `cargo xtask setup | build | serve | quick | test | accept | courses | package | size | bench |
-//! figures | pictures`.
+//! The project's automation commands: `cargo xtask setup | build | serve | quick | test | accept | courses |
+//! package | size | bench | figures | pictures`.
 //!
-//! A clone needs Rust and nothing else: each command first installs what it lacks, and says what and why.
+//! A clone only needs Rust: each command first installs any missing prerequisites, and reports what it
+//! installs and why.
 
 mod accept;
 mod arguments;

@@ -1,4 +1,4 @@
-//! The few tools that only npm carries, at the versions of package-lock.json.
+//! The few tools that are only available from npm, at the versions in package-lock.json.
 
 use std::fs;
 use std::path::Path;
@@ -11,7 +11,7 @@ use crate::{shell, system};
 
 const LOCK: &str = "package-lock.json";
 
-/// Whether node_modules holds every package of the lock file, at its version.
+/// Returns whether node_modules contains every package in the lock file, at the locked version.
 pub(crate) fn has_packages(workspace: &Workspace) -> Result<bool> {
     let wanted = locked_packages(&lock(workspace)?);
     Ok(wanted.iter().all(|(folder, version)| {
@@ -20,7 +20,7 @@ pub(crate) fn has_packages(workspace: &Workspace) -> Result<bool> {
     }))
 }
 
-/// What npm has fixed the versions of.
+/// Reads npm's lock file.
 pub(crate) fn lock(workspace: &Workspace) -> Result<Value> {
     read_json(&workspace.path(LOCK))
 }
@@ -42,7 +42,7 @@ fn locked_packages(lock: &Value) -> Vec<(String, String)> {
     };
     packages
         .iter()
-        // Optional are those for other systems.
+        // The optional packages are those for other platforms.
         .filter(|(_, entry)| entry["optional"] != true)
         .filter_map(|(folder, entry)| Some((folder.clone(), entry["version"].as_str()?.to_owned())))
         .filter(|(folder, _)| !folder.is_empty())

@@ -1,4 +1,4 @@
-//! The tools that npm has installed: wasm-opt and esbuild for a release, a linter and a type check for scripts.
+//! The tools installed by npm: wasm-opt and esbuild for releases, and a linter and type checker for JavaScript.
 
 use std::fs;
 use std::path::{Path, PathBuf};
@@ -16,20 +16,20 @@ const WASM_OPT: &str = "node_modules/.bin/wasm-opt";
 const ESBUILD: &str = "node_modules/.bin/esbuild";
 const BIOME: &str = "node_modules/.bin/biome";
 const TSC: &str = "node_modules/.bin/tsc";
-/// Those for windows, and those for the worker, which has other globals.
+/// The folders of the window scripts and of the worker's scripts, which have different globals.
 const SCRIPTS: [&str; 2] = ["www", "www/offline"];
-/// The oldest browsers that the page is for, as HOSTING.md has them; syntax that they lack is rewritten.
+/// The oldest supported browsers, as listed in HOSTING.md; syntax that they lack is transpiled.
 const OLDEST: &str = "--target=chrome97,firefox102,safari16";
 const OPTIMISE: [&str; 4] = ["-Oz", "--strip-debug", "--strip-producers", "--strip-target-features"];
-/// How a script that is a module is read and written. wasm-bindgen names the loader of wasm-split once for each part, which does no harm.
+/// esbuild options for an ES module. wasm-bindgen lists the wasm-split loader once per part, which is harmless.
 const MODULE: [&str; 4] = ["--bundle", "--format=esm", OLDEST, "--log-override:duplicate-object-key=silent"];
 
 pub(crate) fn are_installed(workspace: &Workspace) -> bool {
     [WASM_OPT, ESBUILD].iter().all(|tool| shell::find(workspace, tool).is_some())
 }
 
-/// Refuses scripts of the page with likely mistakes, by a linter and by the types in their comments, and an editor that was
-/// made of another source.
+/// Lints the page's scripts, checks the types in their comments, and fails if the bundled editor does not
+/// match its source.
 pub(crate) fn check_scripts(workspace: &Workspace) -> Result<()> {
     shell::run(shell::command(workspace, BIOME)?.args(["lint", "--error-on-warnings"]))?;
     for folder in SCRIPTS {
@@ -44,14 +44,14 @@ pub(crate) fn check_scripts(workspace: &Workspace) -> Result<()> {
     Ok(())
 }
 
-/// Replaces modules by smaller ones that do the same.
+/// Replaces modules with smaller, equivalent ones.
 pub(crate) fn wasm_opt(workspace: &Workspace, modules: &[PathBuf]) -> Result<()> {
     println!("wasm-opt {} on {} modules", OPTIMISE[0], modules.len());
     modules.par_iter().try_for_each(|module| optimise(workspace, module))
 }
 
-/// No `--all-features`: with it Chromium refuses the module ("Invalid import kind 126").
-/// It takes longer than all other steps of a release, so what it made of the same module is kept.
+/// `--all-features` is omitted because Chromium rejects the resulting module ("Invalid import kind 126").
+/// This step takes longer than all others in a release, so its output is cached.
 fn optimise(workspace: &Workspace, module: &Path) -> Result<()> {
     let folder = workspace.cargo_target().join("wasm-opt");
     let kept = folder.join(format!("{}.wasm", made_from(workspace, module)?));
@@ -66,7 +66,7 @@ fn optimise(workspace: &Workspace, module: &Path) -> Result<()> {
     Ok(())
 }
 
-/// Another name for another module, other options or another version of the tools.
+/// Returns a cache key that covers the module, the options and the tool versions.
 fn made_from(workspace: &Workspace, module: &Path) -> Result<String> {
     let mut digest = Sha256::new_with_prefix(OPTIMISE.concat());
     for path in [module, &workspace.path("package-lock.json")] {
@@ -75,8 +75,8 @@ fn made_from(workspace: &Workspace, module: &Path) -> Result<String> {
     Ok(HEXLOWER.encode(&digest.finalize()))
 }
 
-/// Shortens the scripts, style sheets and pages in a folder. The script of wasm-bindgen is a module, of which
-/// what nobody imports goes; the start script must run in browsers that are too old for the rest.
+/// Minifies the scripts and style sheets in a folder. The wasm-bindgen script is a module, so its unused code
+/// is removed; the start script must run in browsers that are too old for the rest.
 pub(crate) fn minify_all(workspace: &Workspace, folder: &Path) -> Result<()> {
     for entry in fs::read_dir(folder).with_context(|| format!("could not list {}", folder.display()))? {
         let path = entry?.path();
@@ -92,15 +92,15 @@ pub(crate) fn minify_all(workspace: &Workspace, folder: &Path) -> Result<()> {
     Ok(())
 }
 
-/// Shortens a script that is a module.
+/// Minifies an ES module.
 pub(crate) fn minify_module(workspace: &Workspace, path: &Path, options: &[&str]) -> Result<()> {
     minify(workspace, path, &[&MODULE, options].concat())
 }
 
-/// Puts all that a script imports into it. Its names stay.
+/// Bundles a script with everything it imports, preserving identifiers.
 pub(crate) fn bundle(workspace: &Workspace, path: &Path, options: &[String]) -> Result<()> {
     let mut command = shell::command(workspace, ESBUILD)?;
-    // Without whitespace there are no comments either, which would tell the paths of the sources.
+    // Removing whitespace also removes comments, which would reveal source paths.
     command
         .args(["--minify-whitespace", "--allow-overwrite", "--log-level=warning"])
         .args(MODULE)

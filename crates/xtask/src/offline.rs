@@ -1,4 +1,4 @@
-//! What keeps the page for when there is no network: the worker with the list of files, each with its hash.
+//! Offline support: the service worker, with the list of the page's files and their hashes.
 
 use std::fs;
 use std::path::Path;
@@ -12,12 +12,12 @@ use crate::first_load::{self, Page};
 use crate::one_file;
 use crate::workspace::Workspace;
 
-/// What the worker is called. Its folder is what it answers for, so it stands beside index.html.
+/// The worker's file name. Its folder determines its scope, so it is placed next to index.html.
 const WORKER: &str = "offline.js";
 const KEEPER: &str = "www/offline/offline.js";
-/// In the worker's place where the next build is only a moment away.
+/// Replaces the worker during development, when the page is rebuilt frequently.
 const GONE: &str = "www/offline/gone.js";
-/// Stand in the text of the worker.
+/// Placeholders in the worker's source.
 const FILES: &str = "FILES_OF_THE_PAGE";
 const VERSION: &str = "VERSION_OF_THE_PAGE";
 const INDEX: &str = "index.html";
@@ -32,7 +32,7 @@ pub(crate) fn write(workspace: &Workspace, staging: &Path, in_development: bool)
     fs::write(&path, worker).with_context(|| format!("could not write {}", path.display()))
 }
 
-/// The worker's text with the list of files, and a version that is another if any file is.
+/// Returns the worker's source with the file list and a version that changes whenever any file does.
 fn filled(text: &str, page: &Page) -> Result<String> {
     for place in [FILES, VERSION] {
         ensure!(text.matches(place).count() == 1, "{KEEPER} does not say {place} once");
@@ -42,8 +42,8 @@ fn filled(text: &str, page: &Page) -> Result<String> {
     Ok(text.replace(VERSION, &version).replace(FILES, &files))
 }
 
-/// The hash of each file, as browsers check it. The page stands under the address of its folder, because some
-/// hosts redirect there. Twice the same page need not be kept.
+/// Returns the hash of each file in the format that browsers verify. The page is listed under its folder's
+/// URL, because some hosts redirect there. The single-file copy of the page is not cached.
 fn list(page: &Page) -> Map<String, Value> {
     let kept = page.iter().filter(|(name, _)| ![WORKER, one_file::NAME].contains(&name.as_str()));
     let hashed = kept.map(|(name, bytes)| {
@@ -68,7 +68,7 @@ mod tests {
         let files =
             [("index.html", "abc"), ("lang/de.json", ""), ("netsplit.html", "x"), ("offline.js", "y")];
         let text = filled(TEXT, &page(&files)).unwrap();
-        // FIPS 180-2's example for `abc`, in the other notation.
+        // The FIPS 180-2 example for `abc`, in Base64.
         assert!(text.contains(r#""./":"sha256-ungWv48Bz+pBQUDeXa4iI7ADYaOWF3qctBD/YfIAFa0=""#), "{text}");
         assert!(text.contains("lang/de.json"), "{text}");
         assert!(!text.contains("netsplit.html") && !text.contains("offline.js"), "{text}");

@@ -1,7 +1,7 @@
-//! `cargo xtask pictures`: the README's picture and tour, taken from the page by a script.
+//! `cargo xtask pictures`: the README's screenshot and tour, captured from the page by a script.
 //!
-//! What is done and shown stands in tests/e2e/tour/. Nothing is drawn by hand, so after a change of the page the same
-//! command brings its pictures up to date.
+//! The actions and views are defined in tests/e2e/tour/. Nothing is drawn by hand, so the same command
+//! updates the images after the page changes.
 
 use anyhow::Result;
 
@@ -10,10 +10,10 @@ use crate::setup::{self, Need, Report};
 use crate::workspace::Workspace;
 use crate::{shell, stories};
 
-/// Where they go, relative to the root.
+/// The output folder, relative to the root.
 const FOLDER: &str = "www/screenshots";
 
-/// Takes them from a release. `built` takes the page that is in dist/ already.
+/// Captures the images from a release. With `built`, uses the page already in dist/.
 pub(crate) fn take(workspace: &Workspace, built: bool) -> Result<()> {
     setup::ensure(workspace, &[Need::Browser, Need::NpmPackages], Report::MissingOnly)?;
     if !built {

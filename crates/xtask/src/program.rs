@@ -1,4 +1,4 @@
-//! The program of a bundled page: its modules, and the script that wasm-bindgen made for them.
+//! The program of a bundled page: its modules, and the script that wasm-bindgen generated for them.
 
 use std::fs;
 use std::path::{Path, PathBuf};
@@ -10,12 +10,12 @@ use crate::first_load;
 /// wasm-bindgen names the script `x.js` and its module `x_bg.wasm`.
 const MAIN_END: &str = "_bg.wasm";
 
-/// As found in a folder, whether Trunk or `cargo xtask build` has filled it.
+/// The program found in a folder produced by either Trunk or `cargo xtask build`.
 pub(crate) struct Program {
-    /// The main one, and those of its parts.
+    /// The main module and the modules of the lazily loaded parts.
     pub(crate) modules: Vec<PathBuf>,
     pub(crate) script: PathBuf,
-    /// The script before a release has shortened the names in it.
+    /// The script's source before a release minifies its identifiers.
     pub(crate) source: String,
 }
 

@@ -1,4 +1,5 @@
-//! The tools that pip carries ready to run, in an environment of this clone, at the versions of courses/requirements.txt.
+//! Prebuilt tools from pip, installed in a virtual environment for this clone at the versions in
+//! courses/requirements.txt.
 
 use std::fs;
 use std::path::PathBuf;
@@ -9,12 +10,12 @@ use crate::workspace::Workspace;
 use crate::{shell, system};
 
 const REQUIREMENTS: &str = "courses/requirements.txt";
-/// Succeeds in a Python that is new enough for the requirements and can make an environment with pip inside.
+/// Succeeds if Python is new enough for the requirements and can create an environment that includes pip.
 const IS_SUITABLE: &str = "import sys, venv, ensurepip; assert sys.version_info >= (3, 11)";
-/// Where an environment keeps its programs.
+/// The folder of an environment that contains executables.
 const BIN: &str = if cfg!(windows) { "Scripts" } else { "bin" };
 
-/// Whether the environment holds what is required. It keeps the list that it was made from.
+/// Returns whether the environment is up to date. It stores a copy of the requirements that it was created from.
 pub(crate) fn has_packages(workspace: &Workspace) -> bool {
     let wanted = fs::read(workspace.path(REQUIREMENTS));
     wanted.is_ok_and(|wanted| fs::read(installed_list(workspace)).is_ok_and(|installed| installed == wanted))
@@ -42,7 +43,7 @@ fn interpreter(workspace: &Workspace) -> Option<&'static str> {
     })
 }
 
-/// Where the environment keeps a program.
+/// Returns the path of a program in the environment.
 pub(crate) fn program(workspace: &Workspace, name: &str) -> String {
     environment(workspace).join(BIN).join(name).to_string_lossy().into_owned()
 }

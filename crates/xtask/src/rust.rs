@@ -1,4 +1,4 @@
-//! Parts of the Rust tool chain that rust-toolchain.toml asks for and a machine may still lack.
+//! Rust toolchain components that rust-toolchain.toml requires but a machine may still lack.
 
 use std::path::Path;
 
@@ -23,7 +23,7 @@ pub(crate) fn has_component(workspace: &Workspace, subcommand: &str) -> Result<b
     Ok(shell::probe(&mut question).is_some())
 }
 
-/// `kind` is "component" or "target", in rustup's words.
+/// `kind` is rustup's subcommand: "component" or "target".
 pub(crate) fn add(workspace: &Workspace, kind: &str, name: &str) -> Result<()> {
     if shell::find(workspace, "rustup").is_none() {
         bail!(

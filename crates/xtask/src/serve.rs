@@ -1,5 +1,5 @@
-//! A small static server for the finished page, as any static host would serve it. Each visitor is answered by a task
-//! of their own, so that nobody waits for one who reads slowly.
+//! A small server for the finished page that behaves like any static host. Each connection has its own task,
+//! so a slow reader does not block the others.
 
 use std::path::Path;
 
@@ -26,12 +26,12 @@ pub(crate) fn release(workspace: &Workspace, port: u16) -> Result<()> {
     })
 }
 
-/// What drives a server: one thread for the network, and others that read files.
+/// Creates a server's runtime: one thread for the network, and others that read files.
 pub(crate) fn runtime() -> Result<Runtime> {
     Builder::new_current_thread().enable_all().build().context("could not start a server")
 }
 
-/// The files of a page. Browsers ask each time whether they are still the same, since the next build may change them.
+/// Serves the files of a page. Browsers revalidate them on every request, since the next build may change them.
 pub(crate) fn files(page: &Path) -> Router {
     let no_cache = HeaderValue::from_static("no-cache");
     Router::new()
@@ -51,7 +51,7 @@ mod tests {
 
     use super::{files, runtime};
 
-    /// A page of its own on a server of its own, which lives as long as the process.
+    /// Serves a separate page on a separate server, which lives as long as the process.
     fn serve(name: &str) -> SocketAddr {
         let page = page(name);
         let (told, address) = std::sync::mpsc::channel();
@@ -74,7 +74,7 @@ mod tests {
         page
     }
 
-    /// Asks for a path, and reads nothing yet.
+    /// Sends a request for a path without reading the response.
     fn ask(server: SocketAddr, path: &str) -> TcpStream {
         let mut visitor = TcpStream::connect(server).unwrap();
         visitor.set_read_timeout(Some(Duration::from_secs(5))).unwrap();

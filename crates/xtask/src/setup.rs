@@ -1,4 +1,4 @@
-//! Set-up: each thing a command can need, whether it is there, and how it gets there.
+//! Setup: the prerequisites of the commands, and how to detect and install each.
 
 use std::panic::resume_unwind;
 use std::thread;
@@ -45,15 +45,15 @@ pub(crate) const EVERYTHING: [Need; 12] = [
     SemverChecks,
 ];
 
-/// Whether things that are already there are mentioned.
+/// Whether to report prerequisites that are already installed.
 #[derive(Clone, Copy, PartialEq)]
 pub(crate) enum Report {
     All,
     MissingOnly,
 }
 
-/// Installs those of `needs` that are missing, and says what and why. What is compiled here keeps the processor busy,
-/// and what comes ready to run the network, so both happen at once.
+/// Installs any missing `needs`, and reports what it installs and why. Compiling is CPU-bound and downloading
+/// is network-bound, so the two run concurrently.
 pub(crate) fn ensure(workspace: &Workspace, needs: &[Need], report: Report) -> Result<()> {
     let mut missing = Vec::new();
     for need in needs {
@@ -87,7 +87,7 @@ fn install_all(workspace: &Workspace, needs: &[Need]) -> Result<()> {
 }
 
 impl Need {
-    /// Its name and its reason, for the person who watches it being installed.
+    /// Returns the name and purpose shown to the user during installation.
     fn what(self) -> &'static str {
         match self {
             Rustfmt => "rustfmt, checks the formatting",
@@ -109,12 +109,12 @@ impl Need {
         }
     }
 
-    /// Whether it may have to be built from source.
+    /// Returns whether this may have to be built from source.
     fn is_compiled(self) -> bool {
         matches!(self, WasmBindgen | WasmPack | Geckodriver | Trunk | SemverChecks)
     }
 
-    /// A second browser is tested where there is one or where it can be had without asking anybody.
+    /// The second browser is only tested if it is installed or can be installed without user interaction.
     fn can_be_spared(self, workspace: &Workspace) -> Result<bool> {
         let is_of_firefox = matches!(self, Firefox | Geckodriver);
         Ok(is_of_firefox && !browsers::has_firefox(workspace) && !system::can_install(workspace)?)

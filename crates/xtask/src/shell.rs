@@ -1,4 +1,4 @@
-//! Running other programs: visibly, quietly for a probe, or while keeping what they print.
+//! Running other programs: with visible output, silently as a probe, or with captured output.
 
 use std::env;
 use std::ffi::OsString;
@@ -12,23 +12,23 @@ use anyhow::{Context, Result, ensure};
 use crate::conda;
 use crate::workspace::Workspace;
 
-/// A program started in the root, with the clone's own tools before everything else on PATH.
+/// Creates a command that runs in the root, with the clone's own tools first on PATH.
 pub(crate) fn command(workspace: &Workspace, program: &str) -> Result<Command> {
-    // Windows finds `npm.cmd` only by its whole name.
+    // Windows only finds `npm.cmd` by its full name.
     let found = find(workspace, program).filter(|_| cfg!(windows));
     let mut command = Command::new(found.unwrap_or_else(|| program.into()));
     command.current_dir(workspace.root()).env("PATH", search_path(workspace)?);
     Ok(command)
 }
 
-/// Cargo, with arguments that contain no spaces.
+/// Creates a Cargo command; the arguments must not contain spaces.
 pub(crate) fn cargo(workspace: &Workspace, words: &str) -> Result<Command> {
     let mut cargo = command(workspace, "cargo")?;
     cargo.args(words.split_whitespace());
     Ok(cargo)
 }
 
-/// Where `program`, a name or a path, is found, with the extension that the system gives to programs.
+/// Resolves `program`, a name or a path, including the system's extension for executables.
 pub(crate) fn find(workspace: &Workspace, program: &str) -> Option<PathBuf> {
     which::which_in(program, search_path(workspace).ok(), workspace.root()).ok()
 }
@@ -40,7 +40,7 @@ fn search_path(workspace: &Workspace) -> Result<OsString> {
     env::join_paths(folders).context("a folder on PATH has a name that cannot stand in PATH")
 }
 
-/// Runs a program that talks to the person, after showing its command line.
+/// Prints a command line, then runs it with its output going to the user.
 pub(crate) fn run(command: &mut Command) -> Result<()> {
     let line = announce(command);
     let status = command.status().with_context(|| format!("could not start `{line}`"))?;
@@ -48,7 +48,7 @@ pub(crate) fn run(command: &mut Command) -> Result<()> {
     Ok(())
 }
 
-/// Runs one of many programs of a kind, and shows what it prints only if it fails.
+/// Runs one of many similar commands, and shows its output only if it fails.
 pub(crate) fn run_quietly(command: &mut Command) -> Result<()> {
     let output = command.output().with_context(|| format!("could not start {command:?}"))?;
     ensure!(output.status.success(), "{command:?} failed: {}", String::from_utf8_lossy(&output.stderr));
@@ -61,17 +61,17 @@ pub(crate) fn run_and_keep_output(command: &mut Command) -> Result<String> {
     pass_on(command.stdout(writer), reader)
 }
 
-/// The same with standard error as well, where nextest reports.
+/// Also captures standard error, where nextest reports its results.
 pub(crate) fn run_and_keep_both_outputs(command: &mut Command) -> Result<String> {
     let (reader, writer) = io::pipe().context("could not make a pipe")?;
     pass_on(command.stderr(writer.try_clone().context("could not make a pipe")?).stdout(writer), reader)
 }
 
-/// Runs a command that writes into a pipe, and prints and returns what comes out of it.
+/// Runs a command that writes to a pipe, and both prints and returns the output.
 fn pass_on(command: &mut Command, reader: PipeReader) -> Result<String> {
     let line = announce(command);
     let mut child = command.spawn().with_context(|| format!("could not start `{line}`"))?;
-    // The command holds the pipe open as long as it names it.
+    // The `Command` keeps the pipe open until its handles are replaced.
     command.stdout(Stdio::null()).stderr(Stdio::null());
     let mut kept = String::new();
     for printed in BufReader::new(reader).split(b'\n') {
@@ -86,7 +86,7 @@ fn pass_on(command: &mut Command, reader: PipeReader) -> Result<String> {
     Ok(kept)
 }
 
-/// A program that runs beside others. What it prints is kept until somebody waits for it; dropping it ends it.
+/// A program that runs in the background. Its output is held until it is waited for; dropping this kills it.
 pub(crate) struct Background {
     child: Child,
     line: String,
@@ -94,7 +94,7 @@ pub(crate) struct Background {
 }
 
 impl Background {
-    /// Starts it; `output` is the file that keeps what it prints.
+    /// Starts the program; `output` is the file that stores its output.
     pub(crate) fn start(command: &mut Command, output: PathBuf) -> Result<Self> {
         let line = announce(command);
         let kept = || format!("could not write {}", output.display());
@@ -109,7 +109,7 @@ impl Background {
         Ok(self.child.try_wait().with_context(|| format!("lost sight of `{}`", self.line))?.is_some())
     }
 
-    /// Waits for its end, and passes on what it has printed.
+    /// Waits for the program to exit, then prints its output.
     pub(crate) fn finish(mut self) -> Result<()> {
         let status = self.child.wait().with_context(|| format!("lost sight of `{}`", self.line))?;
         let printed =
@@ -122,12 +122,12 @@ impl Background {
 
 impl Drop for Background {
     fn drop(&mut self) {
-        // It may have ended by itself.
+        // The process may have exited already.
         let _ended = self.child.kill().and_then(|()| self.child.wait());
     }
 }
 
-/// What a program prints when asked something, or `None` if it is missing or fails.
+/// Returns a command's output, or `None` if the program is missing or fails.
 pub(crate) fn probe(command: &mut Command) -> Option<String> {
     let output = command.stdin(Stdio::null()).output().ok()?;
     let text = String::from_utf8_lossy(&output.stdout);

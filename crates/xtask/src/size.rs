@@ -1,4 +1,4 @@
-//! What the page weighs: each way in against its budget, and file by file.
+//! The page's download size: per entry point against its budget, and per file.
 
 use std::collections::BTreeSet;
 use std::io::Write as _;
@@ -12,9 +12,9 @@ use crate::first_load::{self, Page};
 use crate::one_file;
 use crate::workspace::Workspace;
 
-/// Each way in, the parts that it needs until its run is on the stage, and what all of that may weigh: in bytes as a good
-/// static host sends them, with brotli at its best quality. A budget is a tenth above the weight when it was set, so that
-/// a border that stops working is noticed.
+/// Each entry point, the parts it needs before its run appears on the stage, and the budget for the total: in
+/// bytes as a good static host sends them, with brotli at its best quality. Each budget is a tenth above the
+/// size at the time it was set, so that a broken split boundary is noticed.
 const WAYS_IN: [(&str, &[&str], usize); 5] = [
     ("bare address, Raft link or embed", &[], 542_000),
     ("register link", &["register"], 659_000),
@@ -22,13 +22,13 @@ const WAYS_IN: [(&str, &[&str], usize); 5] = [
     ("lesson on Raft", &["lessons"], 751_000),
     ("link to a script", &["script"], 872_000),
 ];
-/// What other pages load to embed this one, and what it may weigh in bytes with gzip, which every host has.
+/// The script that other pages load to embed this one, and its budget in bytes with gzip, which every host supports.
 const EMBED: &str = "embed.js";
 const EMBED_BUDGET: usize = 4_096;
 const BROTLI_QUALITY: i32 = 11;
 const BROTLI_WINDOW: i32 = 22;
 
-/// Of one file or several; sizes in bytes.
+/// The size of one or more files, in bytes.
 #[derive(Clone, Debug, Default, PartialEq)]
 struct Weight {
     name: String,
@@ -45,7 +45,7 @@ pub(crate) fn print_and_check(workspace: &Workspace) -> Result<()> {
     check(&page, &weights)
 }
 
-/// Weighs only the files that have a budget: compressing the others takes long.
+/// Measures only the files that have a budget, because compressing the others is slow.
 pub(crate) fn check_budgets(workspace: &Workspace) -> Result<()> {
     let page = sent_files(workspace)?;
     let parts: Vec<_> = WAYS_IN.iter().flat_map(|(_, parts, _)| *parts).copied().collect();
@@ -73,7 +73,7 @@ fn check(page: &Page, weights: &[Weight]) -> Result<()> {
     Ok(())
 }
 
-/// The files that every visit begins with, and those of these parts.
+/// Returns the files of the initial download and of these parts.
 fn needed<'a>(page: &'a Page, parts: &[&str]) -> Result<BTreeSet<&'a str>> {
     let mut names = first_load::names(page);
     for part in parts {
@@ -89,7 +89,7 @@ fn sent_files(workspace: &Workspace) -> Result<Page> {
         "there is no page to weigh: `cargo xtask build --release` makes it"
     );
     let mut page = first_load::read_page(&dist)?;
-    // Who opens the page is not sent it once more as one file.
+    // Visitors do not download the single-file page.
     page.remove(one_file::NAME);
     Ok(page)
 }
@@ -118,7 +118,7 @@ fn gzip(bytes: &[u8]) -> Result<usize> {
     Ok(encoder.finish()?.len())
 }
 
-/// The bytes as a good static host sends them.
+/// Compresses bytes as a good static host would.
 pub(crate) fn brotli(mut bytes: &[u8]) -> Result<Vec<u8>> {
     let parameters = brotli::enc::BrotliEncoderParams {
         quality: BROTLI_QUALITY,
@@ -141,7 +141,7 @@ fn total<'a>(name: &str, weights: impl IntoIterator<Item = &'a Weight>) -> Weigh
     sum
 }
 
-/// What parts share is many small files, which stand in one row.
+/// The many small files shared between parts are summed in one row.
 fn table(weights: &[Weight]) -> String {
     let (shared, own): (Vec<_>, Vec<_>) = weights.iter().partition(|weight| weight.name.contains("/chunk_"));
     let sums = [total(&format!("{} files that parts share", shared.len()), shared), total("all", weights)];
@@ -165,7 +165,8 @@ mod tests {
         Weight { name, raw, gzip, brotli }
     }
 
-    /// Checks a page whose index.html, whose part `register` and whose embed.js weigh so much, and all else nothing.
+    /// Checks a page in which index.html, the `register` part and embed.js have these sizes, and all other
+    /// files are empty.
     fn checked(index: usize, register: usize, embed: usize) -> Result<(), String> {
         let parts = WAYS_IN.iter().flat_map(|(_, parts, _)| *parts);
         let list: Map<_, _> = parts.clone().map(|part| ((*part).to_owned(), json!([part]))).collect();

@@ -1,4 +1,4 @@
-//! How the end-to-end tests of tests/e2e/ are started.
+//! Launches the end-to-end tests in tests/e2e/.
 
 use std::path::Path;
 use std::process::Command;
@@ -8,10 +8,10 @@ use anyhow::Result;
 use crate::workspace::Workspace;
 use crate::{browsers, shell};
 
-/// Runs the stories in Chromium on the page in a folder, with further features of the package `netsplit-tests`.
-/// Arguments that are added go to the test program.
+/// Returns a command that runs the end-to-end tests in Chromium on the page in a folder, with extra features
+/// of `netsplit-tests`. Any added arguments go to the test binary.
 pub(crate) fn command(workspace: &Workspace, page: &Path, features: &[&str]) -> Result<Command> {
-    // Without `--package`, so that they share what the native tests have built.
+    // Omit `--package` so that the build artifacts of the native tests are reused.
     let mut test = shell::cargo(workspace, "test --test e2e")?;
     for feature in ["e2e"].iter().chain(features) {
         test.arg(format!("--features=netsplit-tests/{feature}"));

@@ -1,4 +1,5 @@
-//! One style sheet from many small files, because Trunk follows no `@import` and one file loads sooner.
+//! Concatenates many small files into one style sheet, because Trunk does not follow `@import` and one file
+//! loads faster.
 
 use std::fs;
 use std::path::{Path, PathBuf};
@@ -7,13 +8,13 @@ use anyhow::{Context, Result};
 
 use crate::workspace::Workspace;
 
-/// In the order of the cascade; www/components/ follows, sorted by name.
+/// In cascade order; www/components/ follows, sorted by name.
 const FIRST: [&str; 3] = ["www/tokens.css", "www/base.css", "www/boot/boot.css"];
 const COMPONENTS: &str = "www/components";
 const OUTPUT: &str = "target/www/netsplit.css";
 
-/// Writes the style sheet that index.html links, unless it is already right: a new time stamp would wake
-/// whoever watches it.
+/// Writes the style sheet that index.html links to, unless it is up to date: a new timestamp would trigger
+/// file watchers.
 pub(crate) fn write(workspace: &Workspace) -> Result<()> {
     let mut css = String::new();
     append(&mut css, &sources(workspace)?)?;
@@ -39,7 +40,7 @@ fn sources(workspace: &Workspace) -> Result<Vec<PathBuf>> {
     Ok(paths)
 }
 
-/// Sorted, since the order of rules decides between equals and a folder has no order of its own.
+/// The result is sorted, because rule order breaks ties and directory order is unspecified.
 fn style_sheets_in(folder: &Path) -> Result<Vec<PathBuf>> {
     if !folder.is_dir() {
         return Ok(Vec::new());
@@ -55,7 +56,7 @@ fn style_sheets_in(folder: &Path) -> Result<Vec<PathBuf>> {
     Ok(paths)
 }
 
-/// Comments are for the reader of the source; a visitor need not load them. Strings stay as they are.
+/// Strips comments, which visitors do not need to download. Strings are left unchanged.
 fn without_comments(css: &str) -> String {
     let mut kept = String::with_capacity(css.len());
     let mut rest = css;
@@ -72,7 +73,7 @@ fn without_comments(css: &str) -> String {
     kept
 }
 
-/// How much of `text` the comment, string or single slash at its start takes.
+/// Returns the length of the comment, string or single slash at the start of `text`.
 fn token_length(text: &str) -> usize {
     if let Some(comment) = text.strip_prefix("/*") {
         return comment.find("*/").map_or(text.len(), |end| end + 4);
@@ -98,7 +99,7 @@ mod tests {
     use super::{sources, without_comments};
     use crate::workspace::Workspace;
 
-    /// HOSTING.md promises browsers that have neither.
+    /// HOSTING.md promises support for browsers that have neither feature.
     #[test]
     fn mixed_colours_and_dynamic_heights_have_a_fallback() {
         let mut sheets = sources(&Workspace::find().unwrap()).unwrap();

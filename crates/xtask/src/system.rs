@@ -1,5 +1,5 @@
-//! Programs that come from the system's package manager. On Debian as root they are installed; anywhere else the
-//! error names the command that installs them.
+//! Programs from the system's package manager. They are installed automatically when running as root on
+//! Debian; elsewhere the error message gives the install command.
 
 use std::env::consts::OS;
 use std::fs;
@@ -9,7 +9,7 @@ use anyhow::{Result, bail};
 use crate::shell;
 use crate::workspace::Workspace;
 
-/// A program, and what each package manager calls it.
+/// A program, and its name in each package manager.
 pub(crate) struct Package {
     name: &'static str,
     apt: &'static [&'static str],
@@ -34,13 +34,13 @@ pub(crate) const PYTHON: Package = Package {
     winget: &["Python.Python.3.13"],
 };
 
-/// Whether [`Package::install`] works without asking anybody.
+/// Returns whether [`Package::install`] works without user interaction.
 pub(crate) fn can_install(workspace: &Workspace) -> Result<bool> {
     Ok(is_debian() && is_root(workspace)?)
 }
 
 impl Package {
-    /// Installs it, or fails with the command that the person must run.
+    /// Installs the package, or fails with the command that the user must run.
     pub(crate) fn install(&self, workspace: &Workspace) -> Result<()> {
         if !can_install(workspace)? {
             bail!("{}", self.advice(if is_debian() { "debian" } else { OS }));
@@ -63,12 +63,12 @@ impl Package {
 
 fn apt_get(workspace: &Workspace, words: &[&str]) -> Result<()> {
     let mut command = shell::command(workspace, "apt-get")?;
-    // Nobody is there to answer in continuous integration.
+    // Prompts cannot be answered in continuous integration.
     command.env("DEBIAN_FRONTEND", "noninteractive");
     shell::run(command.arg("--quiet").args(words))
 }
 
-/// Ubuntu is left out on purpose: its chromium package is a snap, which has no driver beside it.
+/// Ubuntu is deliberately excluded: its chromium package is a snap, which comes without a driver.
 fn is_debian() -> bool {
     fs::read_to_string("/etc/os-release").is_ok_and(|text| names_debian(&text))
 }

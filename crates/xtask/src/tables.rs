@@ -1,5 +1,5 @@
-//! The sentences of other languages: from the translators' files in lang/ to one table a language in the page,
-//! which a browser fetches when somebody asks for that language.
+//! Compiles the translation files in lang/ into one table per language, which the browser fetches when the
+//! user selects that language.
 
 use std::fs;
 use std::path::{Path, PathBuf};
@@ -17,7 +17,7 @@ use crate::workspace::Workspace;
 /// Languages besides English.
 const LANGUAGES: [Language; 1] = [Language::GERMAN];
 
-/// The table of each language with its code. A malformed file is refused, and with it the build.
+/// Returns each language's code and table. A malformed file fails the build.
 pub(crate) fn texts(workspace: &Workspace) -> Result<Vec<(&'static str, String)>> {
     LANGUAGES.iter().map(|language| Ok((language.code, text(workspace, *language)?))).collect()
 }
@@ -44,8 +44,8 @@ fn translators_files(folder: &Path) -> Result<Vec<PathBuf>> {
     Ok(files)
 }
 
-/// Puts the tables beside the page, as `lang/de-<hash>_late.txt`, and returns the page with their names in it:
-/// `<meta name="words-de" content="lang/de-….txt">`.
+/// Writes the tables next to the page, as `lang/de-<hash>_late.txt`, and returns the page with references to
+/// them: `<meta name="words-de" content="lang/de-….txt">`.
 pub(crate) fn write(workspace: &Workspace, staging: &Path, html: &str) -> Result<String> {
     let folder = staging.join("lang");
     fs::create_dir_all(&folder).with_context(|| format!("could not make {}", folder.display()))?;

@@ -1,5 +1,5 @@
-//! Trunk, which builds the page, and rebuilds and reloads it when its source changes. Trunk.toml says how it bundles,
-//! and calls the two hooks.
+//! Trunk, which builds the page, and rebuilds and reloads it when its source changes. Trunk.toml configures
+//! the bundling and calls the two hooks.
 
 use std::env;
 use std::path::PathBuf;
@@ -26,23 +26,23 @@ pub(crate) fn serve_command(workspace: &Workspace, port: u16) -> Result<Command>
     Ok(trunk)
 }
 
-/// Trunk with the tools that the set-up has installed.
+/// Creates a Trunk command that uses the tools installed by setup.
 pub(crate) fn command(workspace: &Workspace, subcommand: &str) -> Result<Command> {
-    // Offline, Trunk downloads no tools of its own choice; but it then keeps cargo offline as well.
+    // Offline mode stops Trunk from downloading its own tools, but it also keeps Cargo offline.
     shell::run(&mut shell::cargo(workspace, "fetch --quiet")?)?;
     let mut trunk = shell::command(workspace, "trunk")?;
     trunk.args([subcommand, "--offline", "--skip-version-check"]);
-    // Trunk reads this widely set variable as a boolean flag and refuses the usual value "1".
+    // Trunk parses this commonly set variable as a boolean flag and rejects the usual value "1".
     trunk.env_remove("NO_COLOR");
     Ok(trunk)
 }
 
-/// Before Trunk reads index.html.
+/// Runs before Trunk reads index.html.
 pub(crate) fn pre_build(workspace: &Workspace) -> Result<()> {
     stylesheet::write(workspace)
 }
 
-/// Once the page stands in Trunk's staging folder.
+/// Runs once the page is in Trunk's staging folder.
 pub(crate) fn post_build(workspace: &Workspace) -> Result<()> {
     let staging = env::var_os("TRUNK_STAGING_DIR")
         .map(PathBuf::from)

@@ -1,4 +1,4 @@
-//! Where things are: the repository's root and the folders that the commands share.
+//! Paths: the repository's root and the folders that the commands share.
 
 use std::env;
 use std::path::{Path, PathBuf};
@@ -11,7 +11,8 @@ pub(crate) struct Workspace {
 }
 
 impl Workspace {
-    /// The clone whose `cargo xtask` was called: cargo says so at run time, and a moved clone stays right.
+    /// Finds the clone in which `cargo xtask` was invoked. Cargo provides the path at run time, so a moved
+    /// clone still works.
     pub(crate) fn find() -> Result<Self> {
         let manifest_dir = env::var_os("CARGO_MANIFEST_DIR")
             .map_or_else(|| PathBuf::from(env!("CARGO_MANIFEST_DIR")), PathBuf::from);
@@ -31,17 +32,17 @@ impl Workspace {
         self.root.join(relative)
     }
 
-    /// Where the finished page is.
+    /// The folder of the finished page.
     pub(crate) fn dist(&self) -> PathBuf {
         self.path("dist")
     }
 
-    /// Where Cargo builds, which a person may have moved.
+    /// Cargo's target directory, which the user may have overridden.
     pub(crate) fn cargo_target(&self) -> PathBuf {
         env::var_os("CARGO_TARGET_DIR").map_or_else(|| self.path("target"), PathBuf::from)
     }
 
-    /// The `--root` of `cargo install`: tools belong to the clone and never touch the person's own.
+    /// The `--root` of `cargo install`: tools belong to the clone and never affect the user's own installations.
     pub(crate) fn tools(&self) -> PathBuf {
         self.path("target/tools")
     }

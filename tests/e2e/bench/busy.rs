@@ -1,4 +1,4 @@
-//! What share of the time the main thread works: while the page plays, while it rests, and on a page that only draws.
+//! Main thread utilisation: while the page plays, while it is paused, and on a page that only draws.
 
 use std::time::{Duration, Instant};
 

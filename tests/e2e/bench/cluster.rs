@@ -1,14 +1,14 @@
-//! Clusters to be looked at: five nodes, fifty, and fifty with two thousand messages under way.
+//! Benchmark clusters: five nodes, fifty nodes, and fifty nodes with two thousand messages in flight.
 
 use netsplit_scenarios::registry;
 use serde_json::{Value, json};
 
 use crate::harness::link;
 
-/// A run that goes on for longer than anybody looks.
+/// A run length that exceeds any measurement.
 const UNTIL: u64 = 7_200_000_000_000;
 
-/// Five servers, and two clients who ask now and then.
+/// Five servers, and two clients that send occasional requests.
 pub fn five() -> String {
     let client = json!({ "workload": { "closed": {
         "start": 500_000_000, "think": { "constant": 200_000_000 }, "keys": 3, "reads": 300_000, "count": 1_000_000,
@@ -16,7 +16,7 @@ pub fn five() -> String {
     opened(&json!({ "nodes": 5, "clients": [client, client] }), 2)
 }
 
-/// Five servers whom nobody asks.
+/// Five servers without clients.
 pub fn idle() -> String {
     opened(&json!({ "nodes": 5, "clients": [] }), 2)
 }
@@ -26,7 +26,7 @@ pub fn fifty() -> String {
     opened(&json!({ "nodes": 50 }), 2)
 }
 
-/// Fifty servers whose messages take a second, so that two thousand are under way once somebody leads.
+/// Fifty servers whose messages take a second, so that two thousand are in flight once there is a leader.
 pub fn crowded() -> String {
     opened(
         &json!({
@@ -38,11 +38,11 @@ pub fn crowded() -> String {
     )
 }
 
-/// The fragment that opens it after some seconds.
+/// Returns the fragment that opens the document `seconds` into the run.
 fn opened(document: &Value, seconds: u64) -> String {
     let mut document = document.clone();
     document["schema"] = 1.into();
-    // Or a notice that the run may differ takes room from the stage.
+    // Otherwise a notice that the run may differ would take space from the stage.
     document["behaviour"] = registry::behaviour("raft").into();
     document["until"] = UNTIL.into();
     format!("{}&t={}", link::fragment(&document), seconds * 1_000_000)

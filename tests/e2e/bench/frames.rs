@@ -1,4 +1,4 @@
-//! How long the page's scripts take in a frame while it plays, and how many frames it drops.
+//! Script time per frame and the number of dropped frames during playback.
 
 use std::time::Duration;
 
@@ -10,7 +10,7 @@ use tokio::time::sleep;
 use super::{cluster, keep};
 use crate::harness::{Page, tell};
 
-/// Measures every frame from the page's callback to the end of what it led to before the browser paints.
+/// Measures each frame from the page's callback until the resulting work ends, before the browser paints.
 const WATCH: &str = "
   const request = window.requestAnimationFrame.bind(window);
   let began = null;
@@ -29,10 +29,10 @@ const WATCH: &str = "
     return id;
   };";
 
-/// How often, and for how long, after a second in which the page finds its pace.
+/// The number and length of the samples, taken after a one-second warm-up.
 const TIMES: usize = 3;
 const LONG: Duration = Duration::from_secs(5);
-/// A frame at 60 a second.
+/// Duration of a frame at 60 Hz.
 const FRAME_MS: f64 = 1_000.0 / 60.0;
 
 #[tokio::test]
@@ -64,7 +64,7 @@ async fn watch(what: &str, fragment: &str, page: &Page) {
     for speed in [1, 10] {
         let mut seen = Vec::new();
         for _ in 0..TIMES {
-            // Another address, so that the page begins anew.
+            // Navigate away so that the page restarts.
             page.visit("about:blank").await;
             page.go(&format!("?play=1&speed={speed}{fragment}")).await;
             page.until("it plays", "isPlaying()").await;
@@ -88,7 +88,7 @@ fn rows(what: &str, seen: &[Value]) -> Vec<Row> {
     ]
 }
 
-/// Microseconds of script of each frame.
+/// Returns the script time per frame, in microseconds.
 fn script(frames: &Value) -> Histogram<u64> {
     let mut histogram = Histogram::new(3).expect("three digits are a precision");
     for frame in frames.as_array().into_iter().flatten() {
@@ -98,7 +98,7 @@ fn script(frames: &Value) -> Histogram<u64> {
     histogram
 }
 
-/// Of the frames that a screen of 60 Hz would have shown, how many there were not.
+/// Returns how many frames were dropped relative to a 60 Hz display.
 fn dropped(frames: &Value) -> f64 {
     let frames = frames.as_array().map_or(&[][..], Vec::as_slice);
     let at = |frame: Option<&Value>| frame.and_then(|frame| frame["now"].as_f64()).unwrap_or(0.0);

@@ -1,4 +1,4 @@
-//! The kernel's own measurements as a module in the browser, on a page that holds nothing else.
+//! Runs the kernel benchmarks as a module in the browser, on an otherwise empty page.
 
 use std::env;
 

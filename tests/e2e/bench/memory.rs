@@ -1,4 +1,4 @@
-//! What the page holds while it plays an hour, and whether it stands still meanwhile.
+//! The page's memory use and stalls while it plays an hour.
 
 use std::time::Duration;
 
@@ -9,8 +9,8 @@ use tokio::time::sleep;
 use super::{cluster, keep, metric, metrics};
 use crate::harness::{Page, Story, tell, tell_within};
 
-/// Gets hold of the module's memory, which the page keeps to itself. A part that is loaded late shares it.
-/// Notes the tasks that browsers call long, which are those above 50 ms.
+/// Captures the module's memory, which the page does not expose. Lazily loaded parts share this memory. Also
+/// records long tasks, which browsers define as those above 50 ms.
 const WATCH: &str = "
   new PerformanceObserver((tasks) => {
     for (const task of tasks.getEntries()) {
@@ -26,10 +26,10 @@ const WATCH: &str = "
     };
   }";
 
-/// Seconds that the main thread has spent in tasks, and on a core.
+/// Metrics for the main thread's task time and CPU time, in seconds.
 const CLOCKS: [&str; 2] = ["TaskDuration", "ThreadTime"];
 const HOUR: Duration = Duration::from_secs(3_600);
-/// When memory is looked at, by quarters of the hour.
+/// The points at which memory is sampled, every quarter of an hour.
 const QUARTERS: [&str; 5] =
     ["at first", "after 15 minutes", "after 30 minutes", "after 45 minutes", "after an hour"];
 
@@ -41,7 +41,7 @@ async fn an_hour_of_virtual_time() {
     .await;
 }
 
-/// What grows here is not the history of clients, nor the log of their commands.
+/// Any growth here is not caused by the client history or by the log of client commands.
 #[tokio::test]
 async fn an_hour_without_clients() {
     tell("bench-memory-idle", async |story| {
@@ -50,7 +50,7 @@ async fn an_hour_without_clients() {
     .await;
 }
 
-/// A hundred times as many frames: this finds what each of them leaves behind.
+/// Renders a hundred times as many frames, which exposes per-frame leaks.
 #[tokio::test]
 async fn an_hour_of_real_time() {
     tell_within(2 * HOUR, "bench-hour", async |story| {
@@ -66,7 +66,7 @@ async fn play_an_hour(story: &Story, name: &str, fragment: &str, speed: u32) -> 
     page.go(&format!("?play=1&speed={speed}{fragment}")).await;
     let (mut rows, mut long_tasks) = (Vec::new(), Vec::new());
     for (quarter, when) in (0..).zip(QUARTERS) {
-        // To open the page, and to collect its garbage by force, is no part of playing.
+        // Opening the page and forcing garbage collection do not count as playback.
         page.script("window.long_tasks = []; window.watched_since = performance.now();").await;
         let before = metrics(&page, CLOCKS).await;
         while Duration::from_nanos(page.moment().await.time_ns) < HOUR * quarter / 4 {
@@ -76,7 +76,7 @@ async fn play_an_hour(story: &Story, name: &str, fragment: &str, speed: u32) -> 
         let tasks: Vec<f64> = serde_json::from_value(tasks).expect("milliseconds");
         let now = metrics(&page, CLOCKS).await;
         if quarter > 0 {
-            // A long run has more long tasks with every quarter; on a busy machine, tasks wait for a core.
+            // A long run has more long tasks in each successive quarter; on a busy machine, tasks wait for a core.
             let (in_tasks, on_core) = (now[0] - before[0], now[1] - before[1]);
             let when = format!("{name} at ×{speed}, quarter {quarter}");
             rows.extend([
@@ -98,7 +98,7 @@ async fn play_an_hour(story: &Story, name: &str, fragment: &str, speed: u32) -> 
     rows
 }
 
-/// Megabytes of the module's memory and of the script heap, after the garbage is gone.
+/// Returns the size of the module's memory and of the script heap after garbage collection, in megabytes.
 async fn held(page: &Page) -> (f64, f64) {
     page.dev_tools("HeapProfiler.collectGarbage", json!({})).await;
     let module = page.look("window.module_memory.buffer.byteLength").await;

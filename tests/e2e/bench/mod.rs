@@ -1,5 +1,5 @@
-//! What `cargo xtask bench` measures in a browser: the kernel as a module, and the page. Each writes its rows
-//! to the file that xtask names; nothing here is judged.
+//! The browser benchmarks of `cargo xtask bench`: the kernel as a module, and the page. Each writes its rows
+//! to the file that xtask specifies; no result is asserted.
 
 mod busy;
 mod cluster;
@@ -17,7 +17,7 @@ use serde_json::Value;
 
 use crate::harness::Page;
 
-/// Adds rows to the file of this measurement.
+/// Appends rows to the result file.
 pub(crate) fn keep(rows: &[Row], place: &str) {
     for row in rows {
         keep_written(&row.written(place));
@@ -31,13 +31,13 @@ fn keep_written(row: &Value) {
     writeln!(file, "{row}").expect("the file can be written to");
 }
 
-/// Seconds that the page's main thread has worked, the bytes of its script heap, or another of Chromium's metrics.
+/// Returns one of Chromium's metrics, such as the main thread's busy seconds or the script heap size in bytes.
 async fn metric(page: &Page, name: &str) -> f64 {
     let [value] = metrics(page, [name]).await;
     value
 }
 
-/// Several of them, of the same moment.
+/// Returns several metrics sampled at the same moment.
 async fn metrics<const N: usize>(page: &Page, names: [&str; N]) -> [f64; N] {
     let all = page.dev_tools("Performance.getMetrics", serde_json::json!({})).await;
     names.map(|name| {

@@ -1,4 +1,4 @@
-//! From navigation to the first frame in which something moves, each time in a fresh profile.
+//! Measures the time from navigation to the first frame in which something moves, each time in a fresh profile.
 
 use netsplit_tests::bench::Row;
 use serde_json::json;

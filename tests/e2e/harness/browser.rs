@@ -1,4 +1,4 @@
-//! Starting and ending a browser and its driver.
+//! Starting and stopping a browser and its driver.
 
 use std::env;
 use std::future;
@@ -17,28 +17,28 @@ use hyper_util::client::legacy::connect::HttpConnector;
 use serde_json::{Value, json};
 use tokio::runtime::{Builder, Handle};
 
-/// How often a driver or its browser is started before a story gives up: on a machine that is new or busy the first
-/// start may fail, for instance because another driver has just taken the port.
+/// Number of attempts to start a driver or its browser before a test gives up. On a new or busy machine the
+/// first attempt may fail, for instance because another driver has just taken the port.
 const ATTEMPTS: u32 = 5;
-/// Between two attempts.
+/// Delay between attempts.
 const PAUSE: Duration = Duration::from_secs(1);
-/// How long a driver has to say its port.
+/// Timeout for a driver to report its port.
 const STARTS_WITHIN: Duration = Duration::from_secs(30);
 
 /// Replaces the fonts of the machine.
 const FONTS: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/e2e/harness/fonts.conf");
 
-/// The browsers that stories are told in.
+/// The browsers that end-to-end tests run in.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub enum Browser {
-    /// Whose driver `CHROMEDRIVER` names. Most stories need what only it offers.
+    /// Uses the driver in `CHROMEDRIVER`. Most tests need features that only Chromium offers.
     Chromium,
-    /// Whose driver `GECKODRIVER` names.
+    /// Uses the driver in `GECKODRIVER`.
     Firefox,
 }
 
 impl Browser {
-    /// The one whose driver is named, as for tests that wasm-bindgen runs.
+    /// Returns the browser whose driver is set in the environment, as wasm-bindgen's test runner does.
     pub fn chosen() -> Self {
         if env::var_os("GECKODRIVER").is_some() { Self::Firefox } else { Self::Chromium }
     }
@@ -51,16 +51,16 @@ impl Browser {
     }
 }
 
-/// A running browser with a profile and a driver of its own.
+/// A running browser with its own profile and driver.
 pub struct Session {
     client: Client,
     _driver: Driver,
 }
 
 impl Session {
-    /// Starts one with these preferences.
+    /// Starts a browser with these preferences.
     pub async fn start(preferences: Value) -> Self {
-        // A client talks to its driver in a task, which must outlive the runtime of the story that starts it.
+        // A client talks to its driver in a task, which must outlive the runtime of the test that starts it.
         static RUNTIME: LazyLock<Handle> = LazyLock::new(|| {
             let runtime = Builder::new_current_thread().enable_all().build().expect("a runtime starts");
             let handle = runtime.handle().clone();
@@ -75,25 +75,25 @@ impl Session {
         Self { client: client.unwrap_or_else(|panic| resume_unwind(panic.into_panic())), _driver: driver }
     }
 
-    /// What steers it.
+    /// The WebDriver client that controls the browser.
     pub fn client(&self) -> &Client {
         &self.client
     }
 
-    /// Ends it.
+    /// Closes the browser.
     pub async fn close(self) {
-        // One that hangs ends with its driver.
+        // A hung browser exits with its driver.
         let _closed = self.client.close().await;
     }
 }
 
-/// A running driver. Dropping it ends it; ChromeDriver then ends its browser, and Firefox must have been closed.
+/// A running driver, which is stopped on drop. ChromeDriver then stops its browser; Firefox must already be closed.
 struct Driver {
     process: Child,
     port: u16,
 }
 
-/// Has the driver at this port start its browser.
+/// Asks the driver on this port to start its browser.
 async fn connect(port: u16, preferences: Value) -> Client {
     let address = format!("http://127.0.0.1:{port}");
     let mut attempt = 1;
@@ -108,7 +108,8 @@ async fn connect(port: u16, preferences: Value) -> Client {
     }
 }
 
-/// A driver that has said its port. If none does, the story fails with what the last one said instead.
+/// Starts a driver and returns it with its port. If no attempt reports a port, the test fails with the last
+/// attempt's output.
 fn launch(program: &Path) -> (Child, u16) {
     let mut said = String::new();
     for attempt in 0..ATTEMPTS {
@@ -123,21 +124,21 @@ fn launch(program: &Path) -> (Child, u16) {
     panic!("{} was started {ATTEMPTS} times and never said its port, but: {said}", program.display());
 }
 
-/// Starts a driver and waits for its port; the error is what it said instead.
+/// Starts a driver and waits for its port; the error contains the driver's output.
 fn try_launch(program: &Path) -> Result<(Child, u16), String> {
     let (output, input) = io::pipe().expect("a pipe can be made");
     let mut command = Command::new(program);
     command.arg("--port=0").env("FONTCONFIG_FILE", FONTS).stdin(Stdio::null());
     command.stdout(input.try_clone().expect("a pipe has two ends")).stderr(input);
     let started = command.spawn();
-    // Its ends of the pipe go with it, so that what it says has an end.
+    // Dropping the command closes its ends of the pipe, so that the reader can reach end of file.
     drop(command);
     let mut process = started.map_err(|error| error.to_string())?;
     let (tell, told) = mpsc::channel();
-    // All that it prints is read, so that it never waits for a reader.
+    // Drain all output so that the driver never blocks on the pipe.
     thread::spawn(move || {
         let lines = BufReader::new(output).lines().map_while(Result::ok);
-        // Once the port is known nobody listens any more.
+        // The receiver is dropped once the port is known.
         lines.for_each(|line| drop(tell.send(line)));
     });
     let deadline = Instant::now() + STARTS_WITHIN;
@@ -148,7 +149,7 @@ fn try_launch(program: &Path) -> Result<(Child, u16), String> {
         }
         said.push(line);
     }
-    // It may have ended by itself.
+    // The process may have exited already.
     let ended = process.kill().and_then(|()| process.wait());
     Err(format!("{} ({ended:?})", said.join("\n")))
 }
@@ -163,16 +164,16 @@ impl Drop for Driver {
         while asked && matches!(self.process.try_wait(), Ok(None)) && Instant::now() < deadline {
             thread::sleep(Duration::from_millis(10));
         }
-        // It has ended by itself, unless it hangs.
+        // The process has already exited, unless it is hung.
         let _ended = self.process.kill().and_then(|()| self.process.wait());
     }
 }
 
-/// Asks it to end its browsers and then itself; a signal would leave the browsers behind.
+/// Asks the driver to stop its browsers and then exit; a signal would leave the browsers running.
 fn shut_down(port: u16) {
     let Ok(mut stream) = TcpStream::connect(("127.0.0.1", port)) else { return };
     let request = format!("GET /shutdown HTTP/1.1\r\nHost: 127.0.0.1:{port}\r\nConnection: close\r\n\r\n");
-    // Without an answer it is killed.
+    // If the driver does not respond, it is killed.
     if stream.write_all(request.as_bytes()).is_ok() {
         BufReader::new(stream).lines().map_while(Result::ok).for_each(drop);
     }
@@ -194,7 +195,7 @@ fn capabilities(preferences: Value) -> Capabilities {
     capabilities
 }
 
-/// With a clipboard that a page may read without asking, and without processes that are started in advance.
+/// Firefox options: pages may read the clipboard without a prompt, and process prelaunch is disabled.
 fn of_firefox() -> Value {
     let preferences =
         json!({ "dom.events.testing.asyncClipboard": true, "dom.ipc.processPrelaunch.enabled": false });
@@ -215,15 +216,15 @@ fn of_chromium(preferences: Value) -> Value {
         "--disable-component-update",
         "--disable-sync",
         "--disable-quic",
-        // Without pages of its own for the address bar, and without a new process for each page that is opened. These
-        // cost more than most of what a story does.
+        // Disable the address bar's internal pages, and do not start a new process for each opened page.
+        // These cost more than most of a test's own work.
         "--disable-features=WebUIOmniboxPopup,WebUIOmniboxAimPopup,InitialWebUI,WebUIReloadButton,\
          SpareRendererForSitePerProcess,BackForwardCache,RenderDocument",
         "--process-per-site",
         "--kiosk",
         "--disable-extensions",
         "--disable-component-extensions-with-background-pages",
-        // So that a size means the same on every machine.
+        // Make sizes the same on every machine.
         "--hide-scrollbars",
         "--force-device-scale-factor=1",
     ];
@@ -234,10 +235,10 @@ fn of_chromium(preferences: Value) -> Value {
     })
 }
 
-/// What only Chromium offers, beside the standard commands.
+/// Chromium-specific commands beyond standard WebDriver.
 #[derive(Debug)]
 enum Extra {
-    /// The console since the last call.
+    /// Fetches the console messages since the last call.
     Console,
     /// A command of the Chrome DevTools protocol.
     DevTools { command: &'static str, given: Value },
@@ -261,8 +262,8 @@ impl WebDriverCompatibleCommand for Extra {
     }
 }
 
-/// What the console was told since the last call, if it is an error; a refusal by the content security
-/// policy is one. Firefox tells its driver nothing of them.
+/// Returns the console errors since the last call, including content security policy violations. Firefox does
+/// not report them to its driver.
 pub async fn console_errors(client: &Client) -> Vec<String> {
     if Browser::chosen() == Browser::Firefox {
         return Vec::new();
@@ -288,7 +289,7 @@ mod tests {
 
     use super::launch;
 
-    /// A program of this test's own that stands for a driver.
+    /// Creates a fake driver for this test.
     fn driver(name: &str, script: &str) -> PathBuf {
         let path = PathBuf::from(env!("CARGO_TARGET_TMPDIR")).join(name);
         fs::write(&path, format!("#!/bin/sh\n{script}\n")).expect("target/ can be written to");
@@ -301,7 +302,7 @@ mod tests {
         let script = "[ -e \"$0.tried\" ] || { touch \"$0.tried\"; echo 'bind() failed' >&2; exit 1; }
             echo 'ChromeDriver was started successfully on port 4321.'; exec sleep 60";
         let program = driver("driver-at-second-try", script);
-        // What an earlier run has left may not be there.
+        // The file from an earlier run may not exist.
         let _gone = fs::remove_file(program.with_extension("tried"));
         let (mut process, port) = launch(&program);
         process.kill().and_then(|()| process.wait()).expect("it runs");

@@ -1,4 +1,4 @@
-//! What people do on the page, in one move each.
+//! Common user actions on the page, one call each.
 
 use serde_json::{Value, json};
 
@@ -6,19 +6,19 @@ use super::browser::Browser;
 use super::page::Page;
 
 impl Page {
-    /// Plays, by the button.
+    /// Clicks the play button.
     pub async fn play(&self) {
         self.click("button(/^Play$/)").await;
         self.until("the run plays", "isPlaying()").await;
     }
 
-    /// Pauses, by the button.
+    /// Clicks the pause button.
     pub async fn pause(&self) {
         self.click("button(/^Pause$/)").await;
         self.until("the run rests", "!isPlaying()").await;
     }
 
-    /// Lets a story read what was copied, which a browser asks its user for.
+    /// Grants the test permission to read the clipboard, for which a browser would prompt its user.
     pub async fn allow_the_clipboard(&self) {
         if Browser::chosen() == Browser::Firefox {
             return;
@@ -41,21 +41,21 @@ impl Page {
         text(&copied)
     }
 
-    /// Waits until the live region tells a sentence that matches.
+    /// Waits until the live region announces a matching message.
     pub async fn until_it_is_told(&self, pattern: &str) {
         let regions = "all('[role=status], [role=alert]')";
         let expression = format!("{regions}.some((region) => {pattern}.test(tidy(region.textContent)))");
         self.until(&format!("the live region tells {pattern}"), &expression).await;
     }
 
-    /// Crashes a server, by its menu.
+    /// Crashes a server through its menu.
     pub async fn crash_by_menu(&self, id: &str) {
         self.click(&format!("grip('node:{id}')")).await;
         self.click("button(/^Crash$/)").await;
         self.until(&format!("{id} is down"), &format!("/crashed/.test(nameOf(grip('node:{id}')))")).await;
     }
 
-    /// Makes a client ask a server to write, by the client's own menu.
+    /// Sends a write from a client to a server, through the client's menu.
     pub async fn write_by_client_menu(&self, client: &str, server: &str) {
         self.click(&format!("grip('node:{client}')")).await;
         self.click("button(/^Ask for an operation/)").await;
@@ -63,7 +63,7 @@ impl Page {
         self.click("button(/^Ask$/)").await;
     }
 
-    /// Makes a client ask a server to write, by the server's menu.
+    /// Sends a write from a client to a server, through the server's menu.
     pub async fn write_by_node_menu(&self, client: &str, server: &str) {
         self.click(&format!("grip('node:{server}')")).await;
         self.click("button(/^Send a client operation/)").await;
@@ -71,7 +71,7 @@ impl Page {
         self.click("button(/^Ask$/)").await;
     }
 
-    /// Chooses from a list by typing what is wanted.
+    /// Selects an option from a list by typing it.
     async fn choose(&self, list: &str, wanted: &str) {
         let list = format!("field(/^{list}/)");
         self.until("the list is there", &list).await;

@@ -1,4 +1,4 @@
-//! Hands: a real pointer and real keys, as the browser hears them from a person.
+//! Input: real pointer and key events, as the browser receives them from a user.
 
 use std::time::Duration;
 
@@ -13,35 +13,35 @@ use super::page::Page;
 /// A pixel of the page.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Spot {
-    /// From the left.
+    /// Distance from the left edge.
     pub x: f64,
-    /// From the top.
+    /// Distance from the top edge.
     pub y: f64,
 }
 
 impl Spot {
-    /// The spot on the way to another; 0 is here, 1 is there.
+    /// Interpolates between this spot (0) and another (1).
     pub fn towards(self, to: Self, part: f64) -> Self {
         Self { x: self.x + (to.x - self.x) * part, y: self.y + (to.y - self.y) * part }
     }
 
-    /// A spot that a script found.
+    /// Parses a spot returned by a script.
     pub fn of(value: &Value) -> Self {
         let read = |name: &str| value[name].as_f64().expect("a spot has coordinates");
         Self { x: read("x"), y: read("y") }
     }
 }
 
-/// Places at which a pointer that is dragged is heard on its way.
+/// Number of intermediate pointer moves in a drag.
 const DRAG_STEPS: u32 = 12;
 
 impl Page {
-    /// A spot of an element that a pointer would touch, once the element rests.
+    /// Returns a spot at which the pointer would hit an element, once the element has stopped moving.
     pub async fn spot(&self, element: &str) -> Spot {
         Spot::of(&self.at_rest(&format!("spot({element})")).await)
     }
 
-    /// Clicks an element, which an expression of `look.js` finds.
+    /// Clicks the element found by a `look.js` expression.
     pub async fn click(&self, element: &str) {
         let spot = self.spot(element).await;
         self.click_at(spot).await;
@@ -52,19 +52,19 @@ impl Page {
         self.point([self.move_to(spot), press(), release()]).await;
     }
 
-    /// Presses at the first spot and moves on to the last; the button stays down.
+    /// Presses at the first spot and moves to the second; the button stays down.
     pub async fn drag(&self, from: Spot, to: Spot) {
         let on_the_way = (1..=DRAG_STEPS)
             .map(|step| self.move_to(from.towards(to, f64::from(step) / f64::from(DRAG_STEPS))));
         self.point([self.move_to(from), press()].into_iter().chain(on_the_way)).await;
     }
 
-    /// Moves on while the button is down.
+    /// Continues a drag while the button is down.
     pub async fn drag_on(&self, to: Spot) {
         self.point([self.move_to(to)]).await;
     }
 
-    /// Lets the button go.
+    /// Releases the button.
     pub async fn let_go(&self) {
         self.point([release()]).await;
     }
@@ -80,15 +80,15 @@ impl Page {
         self.client().perform_actions(sequence).await.expect("the pointer moves inside the page");
     }
 
-    /// Presses keys one after another; each is a letter, or the name of a key, with its modifiers before it:
-    /// `"Alt+k"`, `"Enter"`, `"."`.
+    /// Presses keys in sequence. Each is a character or a key name, preceded by its modifiers: `"Alt+k"`,
+    /// `"Enter"`, `"."`.
     pub async fn keys(&self, keys: &[&str]) {
         let pressed = keys.iter().flat_map(|chord| strokes(chord));
         let sequence = pressed.fold(KeyActions::new("keys".to_owned()), KeyActions::then);
         self.client().perform_actions(sequence).await.expect("keys can be pressed");
     }
 
-    /// Types a text.
+    /// Types a string.
     pub async fn type_text(&self, text: &str) {
         let letters: Vec<String> = text.chars().map(String::from).collect();
         self.keys(&letters.iter().map(String::as_str).collect::<Vec<_>>()).await;
@@ -110,7 +110,7 @@ impl Page {
 }
 
 fn strokes(chord: &str) -> Vec<KeyAction> {
-    // A plus alone is a key, not what joins two.
+    // A lone plus is a key, not a separator.
     let parts: Vec<&str> = if chord.len() == 1 { vec![chord] } else { chord.split('+').collect() };
     let values: Vec<char> = parts.into_iter().map(key).collect();
     let down = values.iter().map(|&value| KeyAction::Down { value });

@@ -1,7 +1,8 @@
-//! Sites of other people: pages that embed this one, and folders of files, on an origin of their own.
+//! Third-party sites on their own origins: pages that embed this one, and folders of files.
 //!
-//! Each connection has a thread and ends with its answer. Books ask for many small files while a lab reads its module,
-//! and a server that shares few threads among connections that stay open keeps some of them waiting for ever.
+//! Each connection has its own thread and closes after its response. Books request many small files while a
+//! lab downloads its module, and a server that shares a few threads among persistent connections would starve
+//! some of them.
 
 use std::fs;
 use std::io::{self, BufRead, BufReader, Write};
@@ -12,57 +13,57 @@ use std::thread;
 
 use super::server::content_type;
 
-/// What such a site answers with.
+/// The content that such a site serves.
 #[derive(Default)]
 pub struct Host {
     pages: Vec<(&'static str, String)>,
     folder: Option<PathBuf>,
     headers: String,
-    /// The ending of the files whose kind it does not know.
+    /// Suffix of the files whose content type the host does not know.
     unknown: Option<&'static str>,
-    /// The ending of the files that it never sends.
+    /// Suffix of the files that the host never sends.
     withheld: Option<&'static str>,
 }
 
 impl Host {
-    /// Without any page.
+    /// Creates a host with no pages.
     pub fn new() -> Self {
         Self::default()
     }
 
-    /// With a page at a path, `"/"` for instance.
+    /// Adds a page at a path such as `"/"`.
     pub fn with_page(mut self, path: &'static str, html: impl Into<String>) -> Self {
         self.pages.push((path, html.into()));
         self
     }
 
-    /// With the files of a folder.
+    /// Serves the files in a folder.
     pub fn with_folder(mut self, folder: &Path) -> Self {
         assert!(folder.is_dir(), "{} is a folder", folder.display());
         self.folder = Some(folder.to_owned());
         self
     }
 
-    /// With a header in each answer.
+    /// Adds a header to every response.
     pub fn with_header(mut self, name: &str, value: &str) -> Self {
         self.headers += &format!("{name}: {value}\r\n");
         self
     }
 
-    /// With a gap in its list of kinds, as many hosts have: it sends files with this ending as any bytes.
+    /// Serves files with this suffix as generic bytes, like the many hosts whose list of content types is incomplete.
     pub fn without_kind(mut self, ending: &'static str) -> Self {
         self.unknown = Some(ending);
         self
     }
 
-    /// That takes requests for files with this ending, and never answers them.
+    /// Accepts requests for files with this suffix but never responds.
     pub fn withholding(mut self, ending: &'static str) -> Self {
         self.withheld = Some(ending);
         self
     }
 
-    /// Opens it for as long as the process lives; its address ends with a slash. Browsers take `localhost` and
-    /// `127.0.0.1` for two sites, although both are this machine.
+    /// Serves the site for the life of the process and returns its URL, which ends with a slash. Browsers
+    /// treat `localhost` and `127.0.0.1` as different sites, although both are this machine.
     pub fn open(self, name: &str) -> String {
         let listener = TcpListener::bind("127.0.0.1:0").expect("a port of this machine is free");
         let port = listener.local_addr().expect("it listens to an address").port();
@@ -94,7 +95,7 @@ impl Host {
                 ("200 OK", "application/octet-stream", bytes)
             }
             Some((kind, bytes)) => ("200 OK", kind, bytes),
-            // Browsers ask every site for an icon; that there is none is no error.
+            // Browsers request an icon from every site; a missing icon is not an error.
             None if path == "/favicon.ico" => ("204 No Content", "image/x-icon", Vec::new()),
             None => ("404 Not Found", "text/plain", Vec::new()),
         };

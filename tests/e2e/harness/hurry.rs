@@ -1,4 +1,4 @@
-//! Somebody on a phone who opens a link, and draws a wall and taps *Share* as soon as the run appears.
+//! A phone user who opens a link, then draws a wall and taps *Share* as soon as the run appears.
 
 use serde_json::json;
 
@@ -8,8 +8,8 @@ use super::story::Story;
 
 const LINK: &str = "#scenario=raft/playground";
 
-/// Acts once the run is on the stage, a step every tenth of a second. The events are a script's, because a driver waits
-/// for each of its own to be handled, and would take more than the second.
+/// Acts once the run is on the stage, one step every tenth of a second. The events are synthetic, because a
+/// driver waits for each of its events to be handled and would take longer than a second.
 const ACT: &str = "(steps) => {
     const next = () => {
       const [type, { x, y }] = steps.shift();
@@ -21,14 +21,14 @@ const ACT: &str = "(steps) => {
     look();
   }";
 
-/// Where the finger goes.
+/// The positions to touch.
 pub struct Plan {
     stroke: (Spot, Spot),
     share: Spot,
 }
 
 impl Plan {
-    /// Found on a page of the same size.
+    /// Determines the positions on a page of the same size.
     pub async fn rehearsed(story: &Story, site: &str) -> Self {
         let page = story.fresh().await;
         page.resize(390, 844).await;
@@ -38,7 +38,7 @@ impl Plan {
         Self { stroke: page.stroke_round(&["n1", "n2"]).await, share: page.spot("button(/^Share$/)").await }
     }
 
-    /// Ends when the dialog shows a link.
+    /// Performs the plan, and returns when the dialog shows a link.
     pub async fn carry_out(&self, page: &Page, site: &str) {
         let (from, to) = self.stroke;
         let steps = [("pointerdown", from), ("pointermove", to), ("pointerup", to), ("click", self.share)];

@@ -1,9 +1,9 @@
-//! Links as somebody might send them: whole, or made by hand.
+//! Links that users might send: complete or handcrafted.
 
 use data_encoding::BASE64URL_NOPAD;
 use serde_json::{Value, json};
 
-/// Five servers and two clients that ask for nothing by themselves.
+/// Five servers and two clients with no workload.
 pub fn quiet_cluster() -> String {
     let client = json!({ "workload": { "script": [] } });
     fragment(&json!({
@@ -18,12 +18,12 @@ pub fn quiet_cluster() -> String {
     }))
 }
 
-/// The fragment of a document, packed plainly.
+/// Returns the fragment for a document, uncompressed.
 pub fn fragment(document: &Value) -> String {
     format!("#s={}", sealed("j1", &document.to_string()))
 }
 
-/// A payload with a checksum that fits.
+/// Returns a payload with a valid checksum.
 pub fn sealed(head: &str, text: &str) -> String {
     let payload = BASE64URL_NOPAD.encode(text.as_bytes());
     let checksum = crc32fast::hash(payload.as_bytes());

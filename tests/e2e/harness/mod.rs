@@ -1,4 +1,4 @@
-//! What the stories are told with: a server, a browser, a page to look at, and hands to touch it.
+//! The end-to-end test harness: a server, a browser, page queries and user input.
 
 mod browser;
 mod doing;

@@ -1,7 +1,8 @@
-//! When something on the page first moves.
+//! Detects the first movement on the page.
 
-/// Begins before the page's own scripts, so that no movement is missed: `window.firstMovement` is when the messages on the
-/// stage were painted for the second time. The first picture stands at a moment of its own, `window.firstPicture`.
+/// Runs before the page's own scripts so that no movement is missed. `window.firstMovement` is when the
+/// stage's messages were painted for the second time; `window.firstPicture` is the virtual time of the first
+/// frame.
 pub const FIRST_MOVEMENT: &str = "{
     const canvas = CanvasRenderingContext2D.prototype;
     const clear = canvas.clearRect;

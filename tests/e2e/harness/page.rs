@@ -1,4 +1,4 @@
-//! A page in a browser, as a person sees it: what it shows, and waiting until it shows something.
+//! A page in a browser, as a user sees it: querying what it shows, and waiting until it shows something.
 
 use std::cell::{Cell, RefCell};
 use std::collections::BTreeSet;
@@ -17,22 +17,22 @@ use super::hand::Spot;
 use super::server::address;
 use super::story::picture_path;
 
-/// Begins every script.
+/// Prepended to every script.
 const LOOK: &str = include_str!("look.js");
-/// How long a story waits for what it is sure will come.
+/// How long a test waits for an expected condition.
 const PATIENCE: Duration = Duration::from_secs(90);
-/// How WebDriver writes that a value is an element.
+/// The key with which WebDriver marks a value as an element.
 const ELEMENT: &str = "element-6066-11e4-a52e-4f735466cecf";
-/// Waits for two frames. What is hidden draws none, and does not move either.
+/// Waits for two frames. A hidden page renders no frames, but does not move either.
 const TWO_FRAMES: &str = "const [then] = arguments;
   setTimeout(then, 500);
   requestAnimationFrame(() => requestAnimationFrame(then));";
-/// Whether all parts of the page have arrived.
+/// An expression for whether all parts of the page have loaded.
 pub const COMPLETE: &str = "document.querySelector('.app[data-loaded]')";
-/// Between two looks.
+/// The polling interval.
 const POLL: Duration = Duration::from_millis(25);
 
-/// A page in a browser of its own. Cloning it clones the handle.
+/// A page in its own browser. Cloning it clones the handle.
 #[derive(Clone)]
 pub struct Page {
     client: Client,
@@ -40,24 +40,24 @@ pub struct Page {
     origins: Rc<RefCell<BTreeSet<String>>>,
 }
 
-/// Where what is looked at lies in the window: a driver of Chromium takes all spots for spots of the window.
+/// The position of the current frame in the window. ChromeDriver interprets all coordinates relative to the window.
 #[derive(Clone, Copy)]
 struct Frame {
     corner: Spot,
     scale: f64,
 }
 
-/// Nothing but the page itself.
+/// The top-level page.
 const WHOLE: Frame = Frame { corner: Spot { x: 0.0, y: 0.0 }, scale: 1.0 };
 
-/// Where the cursor of the run stands, and what the run is there.
+/// The position of the run's cursor, and the run's state there.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Moment {
-    /// Of the state and everything before.
+    /// The digest of the state and everything before it.
     pub digest: String,
     /// Virtual time.
     pub time_ns: u64,
-    /// Events and interventions so far.
+    /// Number of events and interventions so far.
     pub step: u64,
 }
 
@@ -72,19 +72,19 @@ impl Page {
         &self.client
     }
 
-    /// Opens an address of the page, and waits until its run is there.
+    /// Opens the page with this URL suffix, and waits until its run appears.
     pub async fn go(&self, suffix: &str) {
         self.follow(&format!("{}{suffix}", address())).await;
     }
 
-    /// Opens a whole link to the page, and waits until its run and all parts of the page are there.
+    /// Opens a full link to the page, and waits until its run and all parts of the page have loaded.
     pub async fn follow(&self, link: &str) {
         self.visit(link).await;
         self.until("the page shows a run", "document.querySelector('main[data-time-ns]')").await;
         self.until("all parts are there", COMPLETE).await;
     }
 
-    /// Opens any address, and waits for nothing.
+    /// Opens any URL without waiting for its content.
     pub async fn visit(&self, url: &str) {
         let origin = Url::parse(url).ok().map(|url| url.origin()).filter(Origin::is_tuple);
         self.origins.borrow_mut().extend(origin.as_ref().map(Origin::ascii_serialization));
@@ -96,7 +96,7 @@ impl Page {
         self.origins.borrow().iter().cloned().collect()
     }
 
-    /// Gives the page itself, not the window, this size.
+    /// Resizes the viewport, not the window, to this size.
     pub async fn resize(&self, width: u32, height: u32) {
         if Browser::chosen() == Browser::Firefox {
             return self.resize_window(width, height).await;
@@ -105,7 +105,7 @@ impl Page {
         self.dev_tools("Emulation.setDeviceMetricsOverride", metrics).await;
     }
 
-    /// The window has a border and bars, whose sizes only it knows.
+    /// Accounts for the window's border and toolbars, whose sizes must be queried from the browser.
     async fn resize_window(&self, width: u32, height: u32) {
         let around = self.look("[outerWidth - innerWidth, outerHeight - innerHeight]").await;
         let around =
@@ -119,8 +119,8 @@ impl Page {
         dev_tools(&self.client, command, given).await
     }
 
-    /// Goes into a frame of the page, which an expression finds; what is looked at and touched is then in there.
-    /// The frame must rest until it is left.
+    /// Switches to the frame found by an expression; later queries and input apply to that frame. The frame
+    /// must not move until it is left.
     pub async fn enter(&self, frame: &str) {
         let found = self.look(frame).await;
         let id = found[ELEMENT].as_str().unwrap_or_else(|| panic!("{frame} is {found}, and no element"));
@@ -131,8 +131,8 @@ impl Page {
         self.frame.set(Frame { corner: Spot::of(&lies), scale });
     }
 
-    /// The value of an expression once it no longer changes from one frame to the next. A busy page draws none for a while,
-    /// in which nothing moves that still will.
+    /// Returns the value of an expression once it stops changing between frames. A busy page may render no
+    /// frames for a while, and would look stable during that time.
     pub async fn at_rest(&self, expression: &str) -> Value {
         let mut before = self.until(&format!("there is {expression}"), expression).await;
         loop {
@@ -145,30 +145,30 @@ impl Page {
         }
     }
 
-    /// Comes back from a frame.
+    /// Switches back from a frame.
     pub async fn leave(&self) {
         self.client.enter_parent_frame().await.expect("there is a page around a frame");
         self.frame.set(WHOLE);
     }
 
-    /// Where a spot of what is looked at is in the window.
+    /// Converts a spot in the current frame to window coordinates.
     pub fn in_window(&self, spot: Spot) -> Spot {
         let Frame { corner, scale } = self.frame.get();
         Spot { x: (corner.x + spot.x * scale).round(), y: (corner.y + spot.y * scale).round() }
     }
 
-    /// The value of an expression; `look.js` says what it may use.
+    /// Evaluates an expression, which may use the helpers in `look.js`.
     pub async fn look(&self, expression: &str) -> Value {
         self.script(&format!("return ({expression});")).await
     }
 
-    /// What a script returns.
+    /// Runs a script and returns its result.
     pub async fn script(&self, body: &str) -> Value {
         let ran = self.client.execute(&format!("{LOOK}\n{body}"), Vec::new()).await;
         ran.unwrap_or_else(|error| panic!("{body}: {error}"))
     }
 
-    /// What a script tells its last argument, a callback.
+    /// Runs a script and returns the value it passes to its last argument, a callback.
     pub async fn script_later(&self, body: &str) -> Value {
         let ran = self.client.execute_async(&format!("{LOOK}\n{body}"), Vec::new()).await;
         ran.unwrap_or_else(|error| panic!("{body}: {error}"))
@@ -192,7 +192,7 @@ impl Page {
         }
     }
 
-    /// Where the cursor stands.
+    /// Returns the cursor's position.
     pub async fn moment(&self) -> Moment {
         let shown = self.look("moment()").await;
         Moment {
@@ -202,13 +202,13 @@ impl Page {
         }
     }
 
-    /// Waits until the cursor stands at this step.
+    /// Waits until the cursor is at this step.
     pub async fn until_step(&self, step: u64) -> Moment {
         self.until(&format!("the cursor stands at step {step}"), &format!("moment().step === {step}")).await;
         self.moment().await
     }
 
-    /// Keeps a picture in `target/e2e/`.
+    /// Saves a screenshot in `target/e2e/`.
     pub async fn picture(&self, name: &str) {
         match self.client.screenshot().await {
             Ok(png) => fs::write(picture_path(name), png).expect("target/ can be written to"),

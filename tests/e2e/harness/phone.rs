@@ -1,4 +1,4 @@
-//! A phone: a small page, a slow processor, a slow line, and a finger.
+//! Phone emulation: a small viewport, a slow processor, a slow connection and touch input.
 
 use serde_json::json;
 
@@ -6,8 +6,8 @@ use super::hand::Spot;
 use super::page::Page;
 
 impl Page {
-    /// From now on this is a phone, as the usual auditing tools imagine one: a processor a quarter as fast, 1.6 Mbit/s,
-    /// and 150 ms to the host.
+    /// Emulates a phone as the usual auditing tools do: a processor a quarter as fast, 1.6 Mbit/s, and 150 ms
+    /// of latency to the host.
     pub async fn be_a_phone(&self) {
         self.resize(390, 844).await;
         self.dev_tools("Emulation.setCPUThrottlingRate", json!({ "rate": 4 })).await;
@@ -17,8 +17,8 @@ impl Page {
         self.dev_tools("Network.emulateNetworkConditions", line).await;
     }
 
-    /// A finger goes down, moves, rests and is lifted. Lifted in full swing it would begin a fling, which the browser
-    /// lets the next tap stop, and do nothing else.
+    /// Touches, moves, holds still and releases. Releasing while moving would start a fling, and the browser
+    /// would use the next tap only to stop it.
     pub async fn touch(&self, from: Spot, to: Spot) {
         const STEPS: u32 = 10;
         const RESTS: u32 = 40;

@@ -1,4 +1,4 @@
-//! Browsers that one story leaves to the next: starting one costs as much as most stories do.
+//! Browsers that are reused between tests: starting one takes as long as most tests do.
 
 use std::sync::{Arc, Mutex, Weak};
 
@@ -6,15 +6,15 @@ use serde_json::json;
 
 use super::browser::{Session, console_errors, dev_tools};
 
-/// Instances of Chromium with default settings that no story uses at the moment.
+/// Idle Chromium instances with default settings.
 #[derive(Default)]
 pub struct Pool {
     idle: Mutex<Vec<Session>>,
 }
 
 impl Pool {
-    /// The pool of the stories that are running. A static would never be dropped, so the stories own it, and its
-    /// browsers end with the last of them.
+    /// Returns the pool shared by the running tests. A static would never be dropped, so the tests own the
+    /// pool, and its browsers exit with the last test.
     pub fn shared() -> Arc<Self> {
         static SHARED: Mutex<Weak<Pool>> = Mutex::new(Weak::new());
         let mut shared = SHARED.lock().expect("nobody panics with the lock");
@@ -23,7 +23,7 @@ impl Pool {
         pool
     }
 
-    /// A browser that remembers nothing.
+    /// Returns a browser with no stored state.
     pub async fn take(&self) -> Session {
         let idle = self.idle.lock().expect("nobody panics with the lock").pop();
         match idle {
@@ -32,11 +32,11 @@ impl Pool {
         }
     }
 
-    /// Takes back a browser that has visited these origins.
+    /// Returns a browser that has visited these origins to the pool.
     pub async fn put_back(&self, session: Session, origins: &[String]) {
         let client = session.client();
         client.release_actions().await.expect("keys and buttons can be released");
-        // History, emulation and injected scripts end with their tab.
+        // Closing a tab discards its history, emulation settings and injected scripts.
         let used = client.windows().await.expect("tabs can be listed");
         let empty = client.new_window(true).await.expect("a tab opens").handle;
         for tab in used {
@@ -50,7 +50,7 @@ impl Pool {
         }
         dev_tools(client, "Network.clearBrowserCache", json!({})).await;
         dev_tools(client, "Browser.resetPermissions", json!({})).await;
-        // Reading empties it; the story has checked what it said while the page was open.
+        // Reading the console clears it; the test has already checked the messages logged while the page was open.
         console_errors(client).await;
         self.idle.lock().expect("nobody panics with the lock").push(session);
     }

@@ -1,4 +1,4 @@
-//! A static server for the built page, in a folder of its site, since the page must work from any.
+//! A static server for the built page. It serves the page from a subfolder, since the page must work under any path.
 
 use std::net::TcpListener;
 use std::path::PathBuf;
@@ -12,11 +12,11 @@ use tokio::runtime::Builder;
 use tower_http::services::ServeDir;
 use tower_http::set_header::SetResponseHeaderLayer;
 
-/// Everything outside this folder is not found, so an absolute address in the page shows.
+/// Paths outside this folder are not found, which exposes any absolute URL in the page.
 const FOLDER: &str = "/any/folder/";
 
-/// The address of the page, with a slash at the end; the first call starts the server, which lives as long
-/// as the process. `NETSPLIT_ADDRESS` names another server, such as that of `trunk serve`.
+/// Returns the page's URL, with a trailing slash. The first call starts the server, which lives as long as
+/// the process. `NETSPLIT_ADDRESS` selects another server, such as `trunk serve`.
 pub fn address() -> &'static str {
     static ADDRESS: OnceLock<String> = OnceLock::new();
     ADDRESS.get_or_init(|| env::var("NETSPLIT_ADDRESS").unwrap_or_else(|_| start()))
@@ -25,7 +25,7 @@ pub fn address() -> &'static str {
 fn start() -> String {
     let listener = TcpListener::bind("127.0.0.1:0").expect("a port of this machine is free");
     let address = listener.local_addr().expect("it listens to an address");
-    // Stories have runtimes of their own, which end with them.
+    // Each test has its own runtime, which ends with the test.
     thread::spawn(move || serve(listener));
     format!("http://{address}{FOLDER}")
 }
@@ -35,7 +35,7 @@ fn serve(listener: TcpListener) {
     runtime.block_on(async {
         listener.set_nonblocking(true).expect("a listener can be waited for");
         let listener = tokio::net::TcpListener::from_std(listener).expect("it is no blocking one");
-        // What a browser keeps it also compiles once more to keep that, which makes each opening take half as long again.
+        // A browser compiles cached files a second time for its code cache, which makes each page load 50 % slower.
         let unkept = SetResponseHeaderLayer::overriding(CACHE_CONTROL, HeaderValue::from_static("no-store"));
         let site = Router::new().nest_service(FOLDER, ServeDir::new(dist())).layer(unkept);
         axum::serve(listener, site).await.expect("it serves for ever");
@@ -51,7 +51,7 @@ pub fn dist() -> PathBuf {
     dist
 }
 
-/// What kind of file this is, by its name.
+/// Returns the content type for a file name.
 pub fn content_type(name: &str) -> &'static str {
     match name.rsplit('.').next() {
         Some("html") => "text/html; charset=utf-8",

@@ -1,6 +1,6 @@
-//! A bare static host of a story's own, with a copy of the page: it can be stopped, updated, and asked what it was
-//! asked for. It says what kind a file is and nothing else, as the plainest hosts do; but where `x.br` lies beside
-//! `x`, it sends that to whoever can read it, as good hosts do.
+//! A minimal per-test static host with a copy of the page. It can be stopped and updated, and it records
+//! requests. Like the simplest hosts, it declares a file's content type and nothing else; but like good
+//! hosts, it sends `x.br` instead of `x` if that file exists and the client accepts it.
 
 use std::fs;
 use std::io::{BufRead, BufReader, Write};
@@ -21,17 +21,17 @@ pub struct Site {
     open: Option<Open>,
 }
 
-/// While it answers.
+/// The state of a running site.
 struct Open {
     ends: Arc<AtomicBool>,
     listening: JoinHandle<()>,
 }
 
 impl Site {
-    /// A site of this name that has the page under this path, which begins and ends with a slash.
+    /// Creates a named site that serves the page under this path, which starts and ends with a slash.
     pub fn with_page(name: &str, under: &'static str) -> Self {
         let copy = PathBuf::from(concat!(env!("CARGO_MANIFEST_DIR"), "/../target/e2e/sites")).join(name);
-        // What a story before has left may not be there.
+        // The folder from an earlier test may not exist.
         let _emptied = fs::remove_dir_all(&copy);
         copy_folder(&dist(), &copy);
         let free = TcpListener::bind("127.0.0.1:0").and_then(|listener| listener.local_addr());
@@ -41,22 +41,22 @@ impl Site {
         site
     }
 
-    /// The address of the page, with something behind it.
+    /// Returns the page's URL with a suffix.
     pub fn url(&self, suffix: &str) -> String {
         format!("http://{}{}{suffix}", self.at, self.under)
     }
 
-    /// What every visitor finds from now on.
+    /// Returns the path of a served file; changes to it are visible to all later requests.
     pub fn file(&self, name: &str) -> PathBuf {
         self.copy.join(name)
     }
 
-    /// The paths that were asked for so far.
+    /// Returns the paths requested so far.
     pub fn asked(&self) -> Vec<String> {
         self.asked.lock().expect("no thread of it panics").clone()
     }
 
-    /// Answers again, at the same address.
+    /// Resumes serving at the same address.
     pub fn start(&mut self) {
         let listener = TcpListener::bind(self.at).expect("its port is free again");
         let ends = Arc::new(AtomicBool::new(false));
@@ -73,11 +73,11 @@ impl Site {
         self.open = Some(Open { ends, listening });
     }
 
-    /// Nobody is there any more: connections are refused.
+    /// Stops serving, so that connections are refused.
     pub fn stop(&mut self) {
         let Some(Open { ends, listening }) = self.open.take() else { return };
         ends.store(true, Ordering::SeqCst);
-        // Whoever comes now is the last, and wakes it.
+        // One last connection wakes the listener.
         let _woken = TcpStream::connect(self.at);
         listening.join().expect("it only listens");
     }
@@ -101,7 +101,7 @@ fn copy_folder(from: &Path, to: &Path) {
     }
 }
 
-/// One question and one answer; then the line is closed, so that none outlives the site.
+/// Serves one request, then closes the connection so that none outlives the site.
 fn answer(mut visitor: &TcpStream, copy: &Path, under: &str, asked: &Mutex<Vec<String>>) {
     let mut lines = BufReader::new(visitor).lines().map_while(Result::ok);
     let Some(path) = lines.next().and_then(|line| line.split(' ').nth(1).map(str::to_owned)) else { return };
@@ -117,7 +117,7 @@ fn answer(mut visitor: &TcpStream, copy: &Path, under: &str, asked: &Mutex<Vec<S
     let _sent = visitor.write_all(&reply);
 }
 
-/// The head and the file.
+/// Returns the response headers and body.
 fn reply(file: &Path, reads_brotli: bool) -> Option<Vec<u8>> {
     let name = file.to_string_lossy();
     let packed = fs::read(format!("{name}.br")).ok().filter(|_| reads_brotli);

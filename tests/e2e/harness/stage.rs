@@ -1,4 +1,4 @@
-//! The stage as data: who stands where, and where a hand would draw a wall between some and the others.
+//! The stage as data: the positions of the nodes, and where to draw a wall between two groups of them.
 
 use std::f64::consts::PI;
 
@@ -14,34 +14,34 @@ pub struct Person {
     pub id: String,
     /// `n1, leader, term 2, 3 entries, 1 final`.
     pub label: String,
-    /// Its middle.
+    /// The node's centre.
     pub at: Spot,
 }
 
 impl Person {
-    /// Whether it is a server rather than a client.
+    /// Returns whether the node is a server rather than a client.
     pub fn is_server(&self) -> bool {
         self.id.starts_with('n')
     }
 
-    /// Whether it leads, or believes so.
+    /// Returns whether the node is the leader, or believes it is.
     pub fn leads(&self) -> bool {
         self.says("leader")
     }
 
-    /// Whether its name has this among its parts.
+    /// Returns whether this is one of the parts of the node's label.
     pub fn says(&self, words: &str) -> bool {
         self.label.split(", ").any(|part| part == words)
     }
 
-    /// The number of its badge.
+    /// Returns the term shown on the node's badge.
     pub fn term(&self) -> u64 {
         let mut parts = self.label.split(", ");
         let badge = parts.find_map(|part| part.strip_prefix("term "));
         badge.and_then(|number| number.parse().ok()).unwrap_or(0)
     }
 
-    /// How many entries of its log it knows to be final.
+    /// Returns the number of log entries that the node knows to be final.
     pub fn final_entries(&self) -> u64 {
         let count = self.label.split(", ").find_map(|part| part.strip_suffix(" final"));
         count.and_then(|number| number.parse().ok()).unwrap_or(0)
@@ -49,7 +49,7 @@ impl Person {
 }
 
 impl Page {
-    /// Raises a wall round these in the dialog of groups, without touching the pointer.
+    /// Adds a wall around these nodes through the groups dialog, using only the keyboard.
     pub async fn wall_by_keys(&self, inside: &[&str]) {
         self.tab_to("button(/^groups$/)").await;
         self.keys(&["Enter"]).await;
@@ -64,20 +64,20 @@ impl Page {
         self.until("a wall stands", "walls().length === 1 && !dialog(/^Partition$/)").await;
     }
 
-    /// Everybody on the stage.
+    /// Returns all nodes on the stage.
     pub async fn people(&self) -> Vec<Person> {
         let found = self.look("people()").await;
         found.as_array().expect("the stage has people").iter().map(person).collect()
     }
 
-    /// Who leads the highest term, once somebody does.
+    /// Waits for a leader, and returns the one with the highest term.
     pub async fn leader(&self) -> Person {
         self.until("somebody leads", "people().some((one) => /, leader,/.test(one.label))").await;
         let leaders = self.people().await.into_iter().filter(Person::leads);
         leaders.max_by_key(Person::term).expect("somebody leads")
     }
 
-    /// Waits until somebody other than these leads a term after `term`.
+    /// Waits until a node other than these is the leader of a term after `term`.
     pub async fn leader_after(&self, term: u64, but_not: &[&str]) -> Person {
         let expression = format!(
             "people().some(({{ id, label }}) => !{but_not:?}.includes(id) && /, leader,/.test(label) \
@@ -87,13 +87,14 @@ impl Page {
         self.leader().await
     }
 
-    /// Somebody as they are now.
+    /// Returns the current state of a node.
     pub async fn person(&self, id: &str) -> Person {
         let found = self.people().await.into_iter().find(|person| person.id == id);
         found.unwrap_or_else(|| panic!("{id} is on the stage"))
     }
 
-    /// The sides of a cut that takes the leader, one other server and one client off, with the most room for it.
+    /// Returns the sides of a cut that isolates the leader, one other server and one client, with the widest
+    /// possible gap.
     pub async fn sides_round_leader(&self) -> Sides {
         let people = self.people().await;
         let leader = self.leader().await;
@@ -108,7 +109,7 @@ impl Page {
         best.expect("a straight line can take the leader, a server and a client off").1
     }
 
-    /// Asserts that these links are cut, both ways, and no other.
+    /// Asserts that exactly the links between the sides are cut, in both directions.
     pub async fn assert_cut_between(&self, sides: &Sides) {
         let links =
             self.look("all('[data-grip^=\"link:\"]').map((link) => [link.dataset.grip, nameOf(link)])").await;
@@ -120,12 +121,12 @@ impl Page {
         }
     }
 
-    /// Where a straight stroke begins and ends that has `some` on one side and everybody else on the other.
+    /// Returns the ends of a straight stroke that separates `some` from all other nodes.
     pub async fn stroke_round(&self, some: &[&str]) -> (Spot, Spot) {
         self.stroke_round_in("main", some).await
     }
 
-    /// The same on the stage inside of what a selector finds, since two may stand side by side.
+    /// Like `stroke_round`, for the stage inside the selected element, since two stages may be side by side.
     pub async fn stroke_round_in(&self, place: &str, some: &[&str]) -> (Spot, Spot) {
         let found = self.look(&format!("people(document.querySelector('{place}'))")).await;
         let people: Vec<Person> =
@@ -138,7 +139,7 @@ impl Page {
         (free[0], free[free.len() - 1])
     }
 
-    /// The spots of a line where a stroke may begin or end: on the stage, and on nothing that is dragged itself.
+    /// Returns the spots on a line where a stroke may start or end: on the stage, and not on anything draggable.
     async fn free_spots(&self, place: &str, line: &Gap) -> Vec<Spot> {
         let script = format!(
             "const stage = document.querySelector('{place} .stage-svg');
@@ -159,22 +160,22 @@ impl Page {
     }
 }
 
-/// Who is on which side of a cut.
+/// The nodes on each side of a cut.
 #[derive(Clone, Debug)]
 pub struct Sides {
     /// The leader, another server and a client.
     pub inside: Vec<Person>,
-    /// Everybody else.
+    /// All other nodes.
     pub outside: Vec<Person>,
 }
 
 impl Sides {
-    /// The names of those inside.
+    /// Returns the names of the nodes inside.
     pub fn inside_ids(&self) -> Vec<&str> {
         self.inside.iter().map(|person| person.id.as_str()).collect()
     }
 
-    /// Whether a link, `link:n1:c2`, has its ends on different sides.
+    /// Returns whether a link, such as `link:n1:c2`, has its ends on different sides.
     fn separate(&self, link: &str) -> bool {
         let ends = link.split(':').skip(1);
         let inside = ends.filter(|end| self.inside.iter().any(|person| person.id == *end));
@@ -202,7 +203,7 @@ struct Gap {
     width: f64,
 }
 
-/// How many directions are tried.
+/// Number of directions to try.
 const DIRECTIONS: u32 = 120;
 
 /// The line with the most room on both sides, if any line separates the groups.
@@ -212,7 +213,7 @@ fn widest_gap(inside: &[Spot], outside: &[Spot]) -> Option<Gap> {
     gaps.max_by(|one, other| one.width.total_cmp(&other.width))
 }
 
-/// The gap between the groups for a line across this direction.
+/// Returns the gap between the groups for a line perpendicular to this direction.
 fn gap(inside: &[Spot], outside: &[Spot], turn: f64) -> Option<Gap> {
     let across = Spot { x: turn.cos(), y: turn.sin() };
     let far = |spot: &Spot| spot.x * across.x + spot.y * across.y;
@@ -221,7 +222,7 @@ fn gap(inside: &[Spot], outside: &[Spot], turn: f64) -> Option<Gap> {
     let width = nearest_outside - furthest_inside;
     let along = Spot { x: -across.y, y: across.x };
     let middle = (nearest_outside + furthest_inside) / 2.0;
-    // The point of the line beside the first of those inside, so that it lies on the stage.
+    // Use the point on the line nearest to the first inside node, so that it is on the stage.
     let first = inside.first()?;
     let reach = middle - far(first);
     let through = Spot { x: first.x + across.x * reach, y: first.y + across.y * reach };

@@ -1,4 +1,4 @@
-//! A story is one test: it opens pages, and whatever happens they are closed when it ends.
+//! A `Story` is one end-to-end test: it opens pages, which are always closed when it ends.
 
 use std::cell::{Cell, RefCell};
 use std::fs;
@@ -16,10 +16,10 @@ use super::browser::{Browser, Session, console_errors};
 use super::page::Page;
 use super::pool::Pool;
 
-/// A story that takes longer hangs, however slow the machine is.
+/// A test that takes longer is considered hung, however slow the machine is.
 const LONGEST: Duration = Duration::from_secs(600);
 
-/// One test under way.
+/// A test in progress.
 pub struct Story {
     name: &'static str,
     pool: Arc<Pool>,
@@ -27,20 +27,20 @@ pub struct Story {
     fails_on_purpose: Cell<bool>,
 }
 
-/// A browser of a story.
+/// A browser in use by a test.
 struct InUse {
     page: Page,
     session: Session,
     is_pooled: bool,
 }
 
-/// Tells a story. If it fails, pictures of its pages lie in `target/e2e/<name>.png`; it fails, too, if a
-/// console was told of an error.
+/// Runs an end-to-end test. On failure, screenshots of its pages are saved as `target/e2e/<name>.png`. An
+/// error on a console also fails the test.
 pub async fn tell(name: &'static str, plot: impl AsyncFnOnce(&Story) + 'static) {
     tell_within(LONGEST, name, plot).await;
 }
 
-/// The same, of a story that may take this long.
+/// Like `tell`, with a custom timeout.
 pub async fn tell_within(longest: Duration, name: &'static str, plot: impl AsyncFnOnce(&Story) + 'static) {
     let story = Rc::new(Story {
         name,
@@ -49,7 +49,7 @@ pub async fn tell_within(longest: Duration, name: &'static str, plot: impl Async
         fails_on_purpose: Cell::new(false),
     });
     let told = Rc::clone(&story);
-    // A task of its own, so that a panic comes back here before it ends the test.
+    // Run in a separate task, so that a panic is caught here before it ends the test.
     let telling = async move { spawn_local(async move { timeout(longest, plot(&told)).await }).await };
     let outcome = LocalSet::new().run_until(telling).await;
     let errors = story.console_errors().await;
@@ -67,7 +67,7 @@ pub async fn tell_within(longest: Duration, name: &'static str, plot: impl Async
 }
 
 impl Story {
-    /// Opens an address of the page (`?speed=1#scenario=…`; nothing for the bare page) in a fresh profile.
+    /// Opens the page with a URL suffix (`?speed=1#scenario=…`; empty for the default page) in a fresh profile.
     pub async fn open(&self, address: &str) -> Page {
         let page = self.fresh().await;
         page.go(address).await;
@@ -78,13 +78,13 @@ impl Story {
     pub async fn fresh(&self) -> Page {
         match Browser::chosen() {
             Browser::Chromium => self.add(self.pool.take().await, true).await,
-            // Its driver has no command that makes it forget.
+            // Firefox's driver has no command to clear stored state.
             Browser::Firefox => self.fresh_with(json!({})).await,
         }
     }
 
-    /// A fresh profile in the only browser of this story, which has just started: the others end. A browser that is slowed
-    /// down keeps most of a core busy even with an empty page, which the next one would lack.
+    /// Closes this test's other browsers, and returns a fresh profile in a newly started one. A throttled
+    /// browser keeps most of a core busy even on an empty page, which would slow down the next one.
     pub async fn fresh_alone(&self) -> Page {
         let errors = self.console_errors().await;
         assert!(errors.is_empty(), "the console was told of errors: {errors:#?}");
@@ -92,7 +92,7 @@ impl Story {
         self.fresh_with(json!({})).await
     }
 
-    /// A fresh profile with settings that a person could choose, by the names of Chromium's preferences.
+    /// A fresh profile with settings that a user could choose, given as Chromium preferences.
     pub async fn fresh_with(&self, settings: Value) -> Page {
         self.add(Session::start(settings).await, false).await
     }
@@ -108,7 +108,7 @@ impl Story {
         self.browsers.borrow().iter().map(|browser| browser.page.clone()).collect()
     }
 
-    /// The page is made to fail in this story, so errors on the console are expected.
+    /// Declares that this test makes the page fail, so console errors are expected.
     pub fn fails_on_purpose(&self) {
         self.fails_on_purpose.set(true);
     }
@@ -124,7 +124,7 @@ impl Story {
         errors
     }
 
-    /// A browser in which something went wrong is not used again.
+    /// Browsers from a failed test are not reused.
     async fn close_pages(&self, went_well: bool) {
         for InUse { page, session, is_pooled } in self.browsers.take() {
             if is_pooled && went_well {
@@ -144,7 +144,7 @@ impl Story {
     }
 }
 
-/// Where a picture of this name belongs.
+/// Returns the path for a screenshot with this name.
 pub fn picture_path(name: &str) -> PathBuf {
     let folder = PathBuf::from(concat!(env!("CARGO_MANIFEST_DIR"), "/../target/e2e"));
     fs::create_dir_all(&folder).expect("target/ can be written to");

@@ -1,4 +1,4 @@
-//! A film of the page: pictures taken one after another, each with its time, encoded by a browser.
+//! A video of the page: a sequence of timestamped screenshots, encoded by a browser.
 
 use std::time::{Duration, Instant};
 
@@ -8,7 +8,7 @@ use serde_json::{Value, json};
 use super::webm::{self, Chunk};
 use crate::harness::Page;
 
-/// Draws the pointer, which a browser leaves out of its pictures.
+/// Draws the pointer, which browsers omit from screenshots.
 pub const POINTER: &str = "
   addEventListener('pointermove', ({ clientX, clientY }) => {
     const svg = 'http://www.w3.org/2000/svg';
@@ -28,8 +28,8 @@ pub const POINTER: &str = "
     Object.assign(pointer.style, { left: `${clientX}px`, top: `${clientY}px` });
   }, true);";
 
-/// Encodes on a page: `begin(config)`, `add({ at, key, jpeg })` for each picture, `end()`; the latter two tell what
-/// was finished since.
+/// An in-page encoder: call `begin(config)`, `add({ at, key, jpeg })` for each frame, then `end()`. The last
+/// two return the chunks finished since the previous call.
 const LABORATORY: &str = "
   const done = [];
   const bytesOf = (base64) => Uint8Array.from(atob(base64), (character) => character.charCodeAt(0));
@@ -56,25 +56,25 @@ const LABORATORY: &str = "
       return done.splice(0);
     },
   };";
-/// A picture that stands by itself at least this often, so that a player can begin there.
+/// Maximum interval between key frames, at which a player can start.
 const KEY_EVERY: usize = 40;
 
-/// A film under way.
+/// A recording in progress.
 pub struct Film<'a> {
     page: &'a Page,
     size: (u32, u32),
-    /// What was filmed so far is this long; what happens between two takes is left out.
+    /// The length recorded so far, excluding the time between takes.
     length: Duration,
     pictures: Vec<(Duration, String)>,
 }
 
 impl<'a> Film<'a> {
-    /// Of a page of this size.
+    /// Starts a recording of a page of this size.
     pub fn of(page: &'a Page, size: (u32, u32)) -> Self {
         Self { page, size, length: Duration::ZERO, pictures: Vec::new() }
     }
 
-    /// Films what the page does for so long.
+    /// Records the page for this duration.
     pub async fn roll(&mut self, long: Duration) {
         let began = Instant::now();
         while began.elapsed() < long {
@@ -86,12 +86,12 @@ impl<'a> Film<'a> {
         self.length += began.elapsed();
     }
 
-    /// How long it is by now.
+    /// Returns the length recorded so far.
     pub fn length(&self) -> Duration {
         self.length
     }
 
-    /// As a WebM file; `browser` encodes it, on any page that stands at a trustworthy address.
+    /// Encodes the recording as a WebM file. `browser` does the encoding, on any page in a secure context.
     pub async fn developed(self, browser: &Page) -> Vec<u8> {
         let (width, height) = self.size;
         let config =
@@ -108,7 +108,7 @@ impl<'a> Film<'a> {
     }
 }
 
-/// What the laboratory has finished, after it has done this.
+/// Makes this call to the encoder, and returns the finished chunks.
 async fn finished(browser: &Page, what: &str) -> Vec<Chunk> {
     read(&browser.script_later(&format!("window.laboratory.{what}.then(arguments[0]);")).await)
 }

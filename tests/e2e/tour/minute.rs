@@ -1,4 +1,5 @@
-//! A minute of using the page: a cluster runs, a wall cuts its leader off, time goes back, another lab, a link.
+//! A one-minute tour of the page: a running cluster, a wall that isolates its leader, rewinding, another lab,
+//! and a link.
 
 use std::time::Duration;
 
@@ -13,7 +14,8 @@ const SIZE: (u32, u32) = (1280, 800);
 #[tokio::test]
 async fn a_minute() {
     tell("tour-minute", async |story| {
-        // A document of no page, on which a film may be encoded; browsers ask for an icon of it, and there is none.
+        // The video is encoded on a document that is not a page; the browser requests an icon for it, and
+        // there is none.
         story.fails_on_purpose();
         let site = Site::with_page("tour", "/");
         let page = story.fresh().await;
@@ -43,7 +45,7 @@ async fn partition(page: &Page, film: &mut Film<'_>) {
     let (from, to) = page.stroke_round(&sides.inside_ids()).await;
     slow_stroke(page, film, from, to).await;
     film.roll(Duration::from_secs(12)).await;
-    // The film stands still while this takes longer.
+    // Any further wait is not recorded.
     page.leader_after(old.term(), &sides.inside_ids()).await;
     film.roll(Duration::from_secs(2)).await;
 }
@@ -57,7 +59,7 @@ async fn slow_stroke(page: &Page, film: &mut Film<'_>, from: Spot, to: Spot) {
     page.let_go().await;
 }
 
-/// By dragging the wall off the stage.
+/// Heals the partition by dragging the wall off the stage.
 async fn heal(page: &Page, film: &mut Film<'_>) {
     page.click("named('[role=tab]', /^History/)").await;
     film.roll(Duration::from_secs(4)).await;

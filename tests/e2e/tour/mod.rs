@@ -1,5 +1,5 @@
-//! The README's pictures, as `cargo xtask pictures` takes them: moments of the page, and a minute of using it. They
-//! are what a browser shows, so they say what is true of the page of today.
+//! The README's images, as captured by `cargo xtask pictures`: screenshots of the page and a one-minute tour.
+//! They come from a real browser, so they reflect the current page.
 
 mod film;
 mod minute;
@@ -9,7 +9,7 @@ mod webm;
 use std::path::PathBuf;
 use std::{env, fs};
 
-/// Keeps a picture or a film where xtask wants them.
+/// Saves an image or a video in the folder that xtask specifies.
 fn keep(name: &str, bytes: &[u8]) {
     let folder = PathBuf::from(env::var_os("NETSPLIT_PICTURES").expect("NETSPLIT_PICTURES names a folder"));
     fs::create_dir_all(&folder)

@@ -1,4 +1,4 @@
-//! The picture of the README: a moment of the page.
+//! The README's screenshot of the page.
 
 use super::keep;
 use crate::harness::tell;
@@ -13,7 +13,7 @@ async fn of_the_readme() {
         page.resize(1440, 900).await;
         page.go(MOMENT).await;
         page.until("everybody is on the stage", "people().length > 2").await;
-        // Two pictures that are alike: nothing glides any more.
+        // Two identical screenshots mean that all animation has stopped.
         let mut before = Vec::new();
         loop {
             page.script_later("setTimeout(arguments[0], 300);").await;

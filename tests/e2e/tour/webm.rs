@@ -1,21 +1,21 @@
-//! A WebM file of chunks that are encoded already: the little of Matroska that one track needs.
+//! Writes already encoded chunks as a WebM file, using the small subset of Matroska that one track needs.
 
 use std::time::Duration;
 
-/// One encoded picture.
+/// One encoded frame.
 pub struct Chunk {
-    /// When it is shown.
+    /// The presentation time.
     pub at: Duration,
-    /// Whether it stands by itself.
+    /// Whether this is a key frame.
     pub is_key: bool,
-    /// What the encoder made.
+    /// The encoder's output.
     pub bytes: Vec<u8>,
 }
 
-/// How far a picture may lie behind the beginning of its cluster, in milliseconds: the format has 16 bits for it.
+/// Maximum offset of a frame from the start of its cluster, in milliseconds: the format stores it in 16 bits.
 const REACH: u64 = 32_000;
 
-/// The file; each cluster begins with a picture that stands by itself.
+/// Returns the file's bytes; each cluster starts with a key frame.
 pub fn written((width, height): (u32, u32), length: Duration, chunks: &[Chunk]) -> Vec<u8> {
     let head = element(
         0x1A45_DFA3,
@@ -45,7 +45,7 @@ pub fn written((width, height): (u32, u32), length: Duration, chunks: &[Chunk]) 
         [number(0xD7, 1), number(0x73C5, 1), number(0x83, 1), element(0x86, &[b"V_VP9".to_vec()]), video];
     let tracks = element(0x1654_AE6B, &[element(0xAE, &track)]);
     let clusters = clusters(chunks);
-    // Every number takes eight bytes, so the list is as long whatever it says.
+    // Every number takes eight bytes, so the list's length does not depend on its values.
     let before = info.len() + tracks.len() + cues(&clusters, 0).len();
     let cues = cues(&clusters, before);
     let mut content = vec![info, tracks, cues];
@@ -53,7 +53,7 @@ pub fn written((width, height): (u32, u32), length: Duration, chunks: &[Chunk]) 
     [head, element(0x1853_8067, &content)].concat()
 }
 
-/// Where a player that jumps to a time begins; `before` bytes of the segment stand before the first cluster.
+/// Returns the seek index; `before` is the number of bytes in the segment before the first cluster.
 fn cues(clusters: &[(u64, Vec<u8>)], before: usize) -> Vec<u8> {
     let starts = clusters.iter().scan(before, |at, (_, cluster)| {
         let start = *at;
@@ -67,7 +67,7 @@ fn cues(clusters: &[(u64, Vec<u8>)], before: usize) -> Vec<u8> {
     element(0x1C53_BB6B, &starts.zip(clusters).map(cue).collect::<Vec<_>>())
 }
 
-/// Each with the time at which it begins, in milliseconds.
+/// Returns the clusters, each with its start time in milliseconds.
 fn clusters(chunks: &[Chunk]) -> Vec<(u64, Vec<u8>)> {
     let groups = chunks.chunk_by(|_, next| !next.is_key);
     let cluster = |group: &[Chunk]| {
@@ -96,7 +96,7 @@ fn number(id: u32, value: u64) -> Vec<u8> {
     element(id, &[value.to_be_bytes().to_vec()])
 }
 
-/// Identifier, size in eight bytes, content.
+/// Encodes an element: its identifier, its size in eight bytes, and its content.
 fn element(id: u32, content: &[Vec<u8>]) -> Vec<u8> {
     let content = content.concat();
     let size = (1_u64 << 56) | content.len() as u64;

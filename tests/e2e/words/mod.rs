@@ -1,5 +1,5 @@
-//! Other languages: every text comes from a table and fits its box, none is taken for markup, and no language changes
-//! a run.
+//! Translations: all text comes from a table and fits its box, none is interpreted as markup, and the
+//! language never affects a run.
 
 mod overlaps;
 mod views;
@@ -12,11 +12,11 @@ use serde_json::Value;
 use crate::harness::{Page, Story, tell};
 use views::{MOMENT, VIEWS, View};
 
-/// Ways to look for texts that no table has reached, and for boxes that are too small.
+/// Helpers that find untranslated text and boxes that are too small.
 const LOOK: &str = include_str!("words.js");
 const SIZES: [(u32, u32); 3] = [(1440, 900), (1024, 768), (390, 844)];
 
-/// What a script finds on these views in one language, each once, with the first view that has it.
+/// Runs a script on these views in one language, and returns each finding once, with the first view that has it.
 async fn on_views(
     page: &Page,
     views: impl IntoIterator<Item = &View>,
@@ -37,7 +37,7 @@ async fn on_views(
     found
 }
 
-/// Whether everything that leads to the view was there.
+/// Opens a view, and returns whether all the elements that lead to it were found.
 async fn open(page: &Page, view: &View, language: &str) -> bool {
     page.visit("about:blank").await;
     page.go(&format!("?lang={language}{}", view.address)).await;
@@ -47,7 +47,7 @@ async fn open(page: &Page, view: &View, language: &str) -> bool {
         if page.script(&opened).await != Value::Bool(true) {
             return false;
         }
-        // What it opens is drawn in the next frame.
+        // The opened element is drawn in the next frame.
         page.script_later("requestAnimationFrame(() => requestAnimationFrame(() => arguments[0]()));").await;
     }
     true
@@ -63,7 +63,7 @@ async fn every_text_of_every_view_comes_from_the_table() {
     tell("words-all-told", async |story| {
         let page = story.fresh().await;
         let mut untold = on_views(&page, VIEWS, "xx-brackets", "untoldTexts()").await;
-        // What a protocol's text names is shown as it stands there.
+        // Names from a protocol's script are shown verbatim.
         untold.retain(|_, view| *view != "code");
         assert!(untold.is_empty(), "{} texts are in no table: {untold:#?}", untold.len());
     })

@@ -1,4 +1,4 @@
-//! Nothing lies over anything: no text over another or over somebody on the stage, and none is cut off.
+//! No overlaps: no text covers other text or a node on the stage, and none is clipped.
 
 use netsplit_seeds::is_full;
 
@@ -9,20 +9,20 @@ use super::{open, texts};
 
 const OVERLAPS: &str = include_str!("overlaps.js");
 const SIZES: [(u32, u32); 4] = [(1920, 1080), (1440, 900), (1024, 768), (390, 844)];
-/// Of frames in other pages.
+/// Sizes of frames embedded in other pages.
 const FRAMES: [(u32, u32); 6] = [(960, 600), (720, 480), (640, 400), (480, 320), (400, 300), (320, 180)];
 
-/// The fonts of harness/fonts.conf: the default, which is wide, and one with much higher lines.
+/// The fonts in harness/fonts.conf: the default, which is wide, and one with much taller lines.
 const WIDE: &str = "DejaVu Sans";
 const HIGH: &str = "Noto Sans";
 
-/// Halves, so that two cores share them.
+/// Splits the views in half so that two cores can share the work.
 fn halves() -> (&'static [View], &'static [View]) {
     VIEWS.split_at(VIEWS.len() / 2)
 }
 
 async fn look_alone(name: &'static str, language: &'static str, views: &'static [View]) {
-    // The default tier gives each language one font: German, whose words are longer, the wide one.
+    // The default tier tests one font per language; German, whose words are longer, gets the wide one.
     let fonts: &[&str] = match language {
         _ if is_full() => &[WIDE, HIGH],
         _ if language.starts_with("de") => &[WIDE],
@@ -60,7 +60,7 @@ async fn the_page_has_the_fonts_of_the_stories_and_not_those_of_the_machine() {
             let measure = "Math.round(pen.measureText('N').fontBoundingBoxAscent)";
             page.script(&format!("{pen} pen.font = '100px ' + {family}; return {measure};")).await
         };
-        // As the files of the two fonts state it.
+        // The ascents declared in the two font files.
         assert_eq!(ascent("getComputedStyle(document.body).fontFamily").await, 93, "{WIDE}");
         assert_eq!(ascent(&format!("'{HIGH}'")).await, 107, "{HIGH}");
     })
@@ -78,10 +78,10 @@ async fn no_text_of_an_embedded_page_lies_over_another() {
     .await;
 }
 
-/// Opens each view once and gives it every size and font; fails with all complaints at once.
+/// Opens each view once, checks it at every size and font, and reports all failures together.
 async fn look(page: &Page, language: &str, views: &[View], sizes: &[(u32, u32)], fonts: &[&str]) {
     let mut complaints = Vec::new();
-    // Some are opened by English names, and look the same.
+    // Some views are opened by their English names, and look the same in other languages.
     let is_english = language.starts_with("en");
     let can_open = |view: &&View| is_english || !view.steps.iter().any(|step| step.starts_with("button("));
     for view in views.iter().filter(can_open) {
@@ -92,7 +92,7 @@ async fn look(page: &Page, language: &str, views: &[View], sizes: &[(u32, u32)],
         {
             page.resize(width, height).await;
             page.script(&format!("document.documentElement.style.setProperty('--font', '{font}');")).await;
-            // The stage is drawn anew in the frame after the one in which it learns its size.
+            // The stage is redrawn one frame after it learns its size.
             page.script_later(
                 "const next = (left) => left ? requestAnimationFrame(() => next(left - 1)) : arguments[0](); next(4);",
             )

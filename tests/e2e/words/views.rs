@@ -1,30 +1,30 @@
-//! The views of the page, each by its address and by what is done there.
+//! The views of the page, each defined by a URL and the actions that open it.
 
 /// A view.
 pub struct View {
-    /// For the report.
+    /// The name used in the report.
     pub name: &'static str,
-    /// What follows `?lang=…`.
+    /// The URL suffix after `?lang=…`.
     pub address: &'static str,
     /// Elements to be activated one after the other.
     pub steps: &'static [&'static str],
 }
 
-/// A wall stands, two lead, messages are under way.
+/// A moment with an active wall, two leaders, and messages in flight.
 pub const MOMENT: &str = "#scenario=raft/minority-leader&step=300";
-/// Replicas differ.
+/// A moment at which the replicas differ.
 const STORES: &str = "#scenario=quorum-replication/lab&t=4800000";
 
 const fn view(name: &'static str, address: &'static str, steps: &'static [&'static str]) -> View {
     View { name, address, steps }
 }
 
-/// A panel of the page amid a run.
+/// A panel of the page in the middle of a run.
 const fn panel(name: &'static str, steps: &'static [&'static str]) -> View {
     view(name, MOMENT, steps)
 }
 
-/// Every view: the bare page, each panel, each dialog, menus, forms, an embedded page.
+/// All views: the default page, each panel, each dialog, menus, forms and an embedded page.
 pub const VIEWS: &[View] = &[
     view("bare page", "", &[]),
     view("a lab that nobody has touched", "#scenario=register/cp-lab&step=60", &[]),
@@ -76,7 +76,7 @@ pub const VIEWS: &[View] = &[
     ),
 ];
 
-/// Pages in frames of other pages.
+/// Views embedded in frames of other pages.
 pub const EMBEDS: &[View] = &[
     view("frame", "&embed=1#scenario=raft/minority-leader&step=300", &[]),
     view("frame with a log", "&embed=1&panels=log#scenario=raft/minority-leader&step=300", &[]),

@@ -1,4 +1,4 @@
-//! How long linearizability takes to judge: many clients, one key, and what was never answered.
+//! Benchmarks the linearizability checker with many clients, a single key, and operations that never completed.
 
 use netsplit_checkers::generated::{Making, make, with_a_stale_read};
 use netsplit_checkers::model::Model;
@@ -9,7 +9,7 @@ use super::{Clock, Row};
 
 const TIMES: u64 = 5;
 
-/// Histories of a register, of two kinds of length.
+/// Two kinds of valid register history.
 const VALID: [(&str, Making); 2] = [
     ("2,000 operations of 50 clients on 10 keys", making(Model::Register, 50, 10, 2_000, 0)),
     ("2,000 operations of 10 clients on one key", making(Model::Register, 10, 1, 2_000, 0)),
@@ -32,7 +32,7 @@ pub(super) fn linearizability(clock: Clock) -> Vec<Row> {
     rows
 }
 
-/// The seconds of several histories of one kind.
+/// Measures the seconds needed to check several histories of one kind.
 fn row(name: &str, making: Making, is_stale: bool, clock: Clock) -> Row {
     let took = |seed| {
         let made = make(&Making { seed, ..making });

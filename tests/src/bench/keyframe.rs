@@ -1,4 +1,4 @@
-//! What a keyframe costs: a clone of the world, and the first changes after it, which copy what they touch.
+//! The cost of a keyframe: a clone of the world, plus the copy-on-write cost of the first changes after it.
 
 use std::hint::black_box;
 
@@ -8,13 +8,13 @@ use super::rates::step_world;
 use super::{Clock, Row, workloads};
 
 const CLONES: u32 = 20_000;
-/// As many events as lie between two keyframes.
+/// Number of events between two keyframes.
 const BETWEEN: u64 = 1_024;
-/// Keyframes in a stretch: a browser's clock shows no less than a tenth of a millisecond.
+/// Number of keyframes per sample: a browser's clock has a resolution of a tenth of a millisecond.
 const KEYFRAMES: usize = 20;
 const TIMES: usize = 5;
 
-/// A clone alone, and what a keyframe makes of the events up to the next one.
+/// Measures a clone alone, and a keyframe's overhead on the events up to the next one.
 pub(super) fn measure(clock: Clock) -> Vec<Row> {
     let mut world = workloads::world(&workloads::steady());
     let mut report = StepReport::default();
@@ -34,7 +34,7 @@ pub(super) fn measure(clock: Clock) -> Vec<Row> {
     ]
 }
 
-/// With a keyframe every so often and with none, in turns, so that a busy machine disturbs both alike.
+/// Alternates between rounds with and without keyframes, so that a busy machine affects both equally.
 fn added(clock: Clock) -> f64 {
     const ROUNDS: usize = 15;
     let mut world = workloads::world(&workloads::steady());

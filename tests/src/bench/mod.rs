@@ -1,7 +1,7 @@
-//! What `cargo xtask bench` measures of the kernel: the same code natively and, as a module, in a browser.
+//! The kernel benchmarks of `cargo xtask bench`: the same code runs natively and as a module in a browser.
 //!
-//! A part is measured several times and gives rows; xtask makes medians, ratios and a table of them. No test
-//! asserts a time.
+//! Each part is measured several times and produces rows, from which xtask computes medians, ratios and a
+//! table. No test asserts a time.
 
 mod judging;
 mod keyframe;
@@ -15,13 +15,13 @@ pub mod workloads;
 pub use rates::step_world;
 pub use row::Row;
 
-/// A protocol that is a text.
+/// The name of the scripted protocol's benchmark.
 const TEXT: &str = "Lamport's clock as a text, 5 nodes";
 
-/// Milliseconds of real time since any moment.
+/// Returns milliseconds of real time since an arbitrary origin.
 pub type Clock = fn() -> f64;
 
-/// What can be measured, each in a few seconds: a browser gives a script twenty.
+/// The available benchmarks. Each takes a few seconds, since a browser allows a script twenty.
 pub const PARTS: [&str; 14] = [
     "steady",
     "steady run",
@@ -39,7 +39,7 @@ pub const PARTS: [&str; 14] = [
     "linearizability",
 ];
 
-/// Measures one part; nothing if there is none of this name.
+/// Measures one part; returns no rows for an unknown name.
 pub fn measure(part: &str, clock: Clock) -> Vec<Row> {
     let (steady, elections) = (workloads::steady, workloads::elections);
     match part {

@@ -1,5 +1,5 @@
-//! A protocol that does nothing but talk: every ten milliseconds each server tells three others the highest
-//! number it has heard of, and one more.
+//! A protocol that only exchanges messages: every ten milliseconds, each server sends three others the
+//! highest number it has seen, plus one.
 
 use netsplit_sim::context::{ClientContext, ServerContext};
 use netsplit_sim::encode::{Encode, Encoder};
@@ -17,7 +17,7 @@ use netsplit_sim::world::World;
 /// The protocol.
 pub(super) enum Ping {}
 
-/// The highest number heard of.
+/// The highest number seen.
 #[derive(Clone, Copy)]
 pub(super) struct Number(u64);
 
@@ -115,7 +115,7 @@ impl Client<Ping> for NoClient {
     fn on_timer(&mut self, _: TimerName, _: &mut ClientContext<'_, Ping>) {}
 }
 
-/// So many servers and no client.
+/// Creates a world with this many servers and no clients.
 pub(super) fn world(servers: u16) -> World<Ping> {
     let delay = Delay::Uniform { min: SimDuration::from_millis(5), max: SimDuration::from_millis(15) };
     let setup = Setup {

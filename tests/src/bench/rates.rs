@@ -1,4 +1,4 @@
-//! Events a second: of the world alone, of a run that keeps what happened, and with properties checked.
+//! Events per second: for the world alone, for a run that records events, and with property checks.
 
 use netsplit_protocols::raft::{Raft, RaftProperties};
 use netsplit_protocols::script::Scripted;
@@ -11,35 +11,35 @@ use netsplit_sim::world::World;
 
 use super::{Clock, Row, ping, workloads};
 
-/// Events of one measurement, after as many again as it takes to get going.
+/// Number of events per measurement, after the warm-up events.
 const EVENTS: u64 = 300_000;
 const WARM_UP: u64 = 30_000;
-/// How often each is measured.
+/// Number of samples per benchmark.
 const TIMES: usize = 5;
 
-/// The bare world.
+/// Measures the world alone.
 pub(super) fn world(name: &str, record: &RunRecord, clock: Clock) -> Vec<Row> {
     row(name, "world alone", || world_rate(workloads::world(record), clock))
 }
 
-/// A run that keeps events, notes, marks, history and keyframes.
+/// Measures a run that records events, notes, marks, history and keyframes.
 pub(super) fn run(name: &str, record: &RunRecord, clock: Clock) -> Vec<Row> {
     row(name, "run", || run_rate(&mut workloads::run::<()>(record), EVENTS, clock))
 }
 
-/// The same of a protocol that is a text, which takes longer.
+/// Like `run`, for a scripted protocol, which is slower.
 pub(super) fn text(name: &str, record: &RunRecord, clock: Clock) -> Vec<Row> {
     row(name, "run", || run_rate(&mut workloads::run_of::<Scripted, ()>(record), EVENTS / 10, clock))
 }
 
-/// The same, as the page has it: with properties checked after every event.
+/// Like `run`, with properties checked after every event, as in the page.
 pub(super) fn checked(name: &str, record: &RunRecord, clock: Clock) -> Vec<Row> {
     row(name, "run with properties checked", || {
         run_rate(&mut workloads::run::<RaftProperties>(record), EVENTS, clock)
     })
 }
 
-/// Fifty servers that talk to three others every ten milliseconds.
+/// Fifty servers that each send to three others every ten milliseconds.
 pub(super) fn ping(clock: Clock) -> Vec<Row> {
     row("ping, 50 nodes", "world alone", || world_rate(ping::world(50), clock))
 }
@@ -73,7 +73,7 @@ fn go(run: &mut dyn Run, events: u64) {
     run.run_to_step(to, u32::MAX).expect("a workload is no livelock");
 }
 
-/// Operations that were answered, each of which the five agreed on.
+/// Measures the rate of completed operations, each of which the five servers agreed on.
 pub(super) fn commits(name: &str, record: &RunRecord, clock: Clock) -> Vec<Row> {
     let rates = (0..TIMES).map(|_| commit_rate(record, clock)).collect();
     vec![Row::new(format!("{name}: commits"), "commits/s", rates)]
@@ -98,7 +98,7 @@ fn per_second(count: u64, millis: f64) -> f64 {
     count as f64 * 1_000.0 / millis
 }
 
-/// Runs the bare world of Raft over some events; for counting what it allocates.
+/// Steps a bare Raft world through some events; used to count its allocations.
 pub fn step_world(world: &mut World<Raft>, report: &mut StepReport, events: u64) {
     for _ in 0..events {
         world.step(report).expect("a workload is no livelock");

@@ -1,25 +1,25 @@
-//! One line of the table, not yet condensed.
+//! One row of the result table, before aggregation.
 
 use serde_json::{Value, json};
 
-/// Something measured, once or several times.
+/// A metric that was measured one or more times.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Row {
-    /// What: the same natively and in a browser.
+    /// The metric's name, which is the same natively and in a browser.
     pub what: String,
-    /// Of the values.
+    /// The unit of the values.
     pub unit: &'static str,
-    /// One each time.
+    /// One value per sample.
     pub values: Vec<f64>,
 }
 
 impl Row {
-    /// A row.
+    /// Creates a row.
     pub fn new(what: impl Into<String>, unit: &'static str, values: Vec<f64>) -> Self {
         Self { what: what.into(), unit, values }
     }
 
-    /// As xtask reads it; `place` says where it was measured.
+    /// Serialises the row for xtask; `place` is where it was measured.
     pub fn written(&self, place: &str) -> Value {
         json!({ "what": self.what, "where": place, "unit": self.unit, "values": self.values })
     }

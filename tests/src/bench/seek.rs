@@ -1,4 +1,4 @@
-//! Seeking in a run of one million events, to targets spread evenly.
+//! Seeking to evenly distributed targets in a run of one million events.
 
 use hdrhistogram::Histogram;
 use netsplit_scenarios::open::open;
@@ -10,10 +10,10 @@ use super::{Clock, Row, workloads};
 
 const EVENTS: u64 = 1_000_000;
 const SEEKS: u64 = 1_000;
-/// Slow seeks are fewer: a browser gives a script twenty seconds.
+/// A time limit that reduces the number of slow seeks, since a browser allows a script twenty seconds.
 const LONGEST_MS: f64 = 6_000.0;
 
-/// Percentiles of the exact seek, and of the approach that a frame shows at once.
+/// Measures percentiles of the exact seek, and of the approximate seek that a frame shows immediately.
 pub(super) fn measure(clock: Clock) -> Vec<Row> {
     let mut run = open(&workloads::steady()).expect("a workload opens");
     let begun = clock();
@@ -43,14 +43,14 @@ pub(super) fn measure(clock: Clock) -> Vec<Row> {
     ]
 }
 
-/// Megabytes, as the run itself counts them.
+/// Returns the run's memory use by its own accounting, in megabytes.
 fn kept(run: &dyn Run) -> f64 {
     let memory = run.memory();
     let bytes = memory.keyframe_bytes + memory.log_bytes + memory.row_bytes + memory.state_bytes;
     bytes as f64 / 1e6
 }
 
-/// In microseconds.
+/// Returns the seek latencies, in microseconds.
 fn latencies(run: &mut dyn Run, clock: Clock, go: impl Fn(&mut dyn Run, Step)) -> Histogram<u64> {
     let mut histogram = Histogram::new(3).expect("three digits are a precision");
     let known = run.known().step.0;

@@ -1,4 +1,4 @@
-//! Trials of bounded staleness a second: by the sampler, and through the protocol.
+//! Bounded staleness trials per second: with the sampler, and through the protocol.
 
 use netsplit_explore::pbs::legs::Legs;
 use netsplit_explore::pbs::sampler::Sampler;
@@ -9,22 +9,22 @@ use netsplit_sim::time::SimDuration;
 use super::{Clock, Row};
 
 const SAMPLED: u64 = 1_000_000;
-/// As many as the page makes.
+/// The number of trials that the page runs.
 const TRIALS: u64 = 100_000;
-/// Events of a slice.
+/// Number of events per slice.
 const EVENTS: u32 = 10_000;
 const TIMES: usize = 5;
 const NAMES: [(&str, Fit); 2] = [("SSD", Legs::lnkd_ssd), ("disks", Legs::lnkd_disk)];
 
-/// The legs that were fitted to somebody's measurements.
+/// Returns per-leg latency distributions fitted to third-party measurements.
 type Fit = fn() -> Legs;
 
-/// N = 3, R = W = 1; what is waited for costs nothing.
+/// N = 3, R = W = 1; the quorum sizes do not affect the cost.
 fn setting(legs: Fit) -> Setting {
     Setting::of_three(1, 1, legs())
 }
 
-/// Twelve legs a trial.
+/// Each trial samples twelve legs.
 pub(super) fn sampler(clock: Clock) -> Vec<Row> {
     NAMES
         .into_iter()
@@ -44,7 +44,7 @@ pub(super) fn sampler(clock: Clock) -> Vec<Row> {
         .collect()
 }
 
-/// Worlds of 1,000 keys.
+/// Uses worlds with 1,000 keys.
 pub(super) fn protocol(clock: Clock) -> Vec<Row> {
     let took = |seed| {
         let setting = setting(Legs::lnkd_disk);

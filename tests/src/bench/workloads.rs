@@ -1,4 +1,4 @@
-//! What the simulated systems do while they are measured.
+//! The workloads of the simulated systems in the benchmarks.
 
 use netsplit_protocols::raft::Raft;
 use netsplit_scenarios::run_record::RunRecord;
@@ -8,10 +8,10 @@ use netsplit_sim::property::Properties;
 use netsplit_sim::world::World;
 use serde_json::{Value, json};
 
-/// Longer than anything measured.
+/// A run length that exceeds any measurement.
 const UNTIL: u64 = 7_200_000_000_000;
 
-/// Five servers that agree on what four clients write as fast as they are answered.
+/// Five servers that agree on the writes of four clients, each of which writes again as soon as it has a response.
 pub fn steady() -> RunRecord {
     let client = json!({ "workload": { "closed": {
         "start": 1_000_000_000, "think": { "constant": 1_000 }, "keys": 16, "reads": 0, "count": 1_000_000,
@@ -23,14 +23,14 @@ pub fn steady() -> RunRecord {
     }))
 }
 
-/// The same five with nobody who asks: heartbeats, which are messages of a fixed size.
+/// The same five servers without requests: only heartbeats, which are fixed-size messages.
 pub fn quiet() -> RunRecord {
     record(
         &json!({ "network": { "link": { "delay": { "uniform": { "min": 500_000, "max": 1_500_000 } } } } }),
     )
 }
 
-/// Five servers on a network that loses six of ten messages, so that no leader lasts.
+/// Five servers on a network that loses 60 % of messages, so that no leader lasts.
 pub fn elections() -> RunRecord {
     record(&json!({ "network": { "link": {
         "delay": { "uniform": { "min": 15_000_000, "max": 25_000_000 } }, "loss": 600_000,
@@ -52,17 +52,17 @@ pub fn world(record: &RunRecord) -> World<Raft> {
     World::new(setup, config, &mut Default::default())
 }
 
-/// Lamport's clock on five servers, as a page of text.
+/// Lamport's clock on five servers, as a script.
 pub fn clocks() -> RunRecord {
     record(&json!({ "protocol": "script", "params": { "code": "lamports-clock" } }))
 }
 
-/// A run of a record, watched by `O`.
+/// Creates a run from a record, observed by `O`.
 pub fn run<O: Properties<Raft>>(record: &RunRecord) -> Execution<Raft, O> {
     run_of(record)
 }
 
-/// The same of any protocol.
+/// Like `run`, for any protocol.
 pub fn run_of<P: Describe, O: Properties<P>>(record: &RunRecord) -> Execution<P, O> {
     let setup = record.scenario.setup();
     let settings = settings::<P>(record);

@@ -1,5 +1,5 @@
-//! Something in HTML that floats over the stage at a pixel. Its place is set through the style object,
-//! since the page's policy forbids style attributes.
+//! An HTML element that floats over the stage at a pixel position. The position is set through the style
+//! object, because the page's content security policy forbids style attributes.
 
 use netsplit_view::geometry::Point;
 use web_sys::HtmlElement;
@@ -7,26 +7,25 @@ use yew::prelude::{
     Children, Classes, Html, NodeRef, Properties, component, html, use_effect_with, use_node_ref,
 };
 
-/// Which point of the floating thing lies at the pixel.
+/// How the floating element is positioned relative to the pixel.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Anchor {
-    /// Its upper left corner, moved so that it stays inside the stage.
+    /// The upper left corner is at the pixel, shifted if necessary to stay inside the stage.
     Corner,
-    /// It stands a little beside the pixel, on the side where there is room, so that what it is about
-    /// stays in sight.
+    /// The element is beside the pixel, on the side that has room, so that its subject stays visible.
     Beside,
 }
 
-/// What floats, and where.
+/// The content and position of a floating element.
 #[derive(Clone, PartialEq, Properties)]
 pub struct PlaceProps {
-    /// The pixel.
+    /// The position, in pixels.
     pub at: Point,
-    /// What lies there.
+    /// How the element is anchored at that position.
     pub anchor: Anchor,
     /// Classes of the element.
     pub class: Classes,
-    /// What it holds.
+    /// The element's content.
     pub children: Children,
 }
 
@@ -36,7 +35,7 @@ pub fn Place(props: &PlaceProps) -> Html {
     let element = use_node_ref();
     {
         let element = element.clone();
-        // Its own size may have changed with its children, so that it is placed after every render.
+        // New children can change the element's size, so it is repositioned after every render.
         use_effect_with((props.at, props.anchor, props.children.clone()), move |(at, anchor, _)| {
             put(&element, *at, *anchor);
         });
@@ -48,7 +47,7 @@ pub fn Place(props: &PlaceProps) -> Html {
     }
 }
 
-/// How far beside its pixel a menu stands.
+/// Distance between a menu and its anchor pixel.
 const GAP: f64 = 40.0;
 
 fn put(element: &NodeRef, at: Point, anchor: Anchor) {
@@ -67,7 +66,7 @@ fn put(element: &NodeRef, at: Point, anchor: Anchor) {
     for (name, value, size, room) in [("left", corner.x, width, room.0), ("top", corner.y, height, room.1)] {
         const MARGIN: f64 = 8.0;
         let kept = value.min(room - size - MARGIN).max(MARGIN);
-        // Setting a known property to a length cannot be refused.
+        // Setting a known property to a length cannot fail.
         let _ = style.set_property(name, &(netsplit_view::path_data::num(kept) + "px"));
     }
 }

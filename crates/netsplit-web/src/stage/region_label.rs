@@ -1,4 +1,4 @@
-//! The name of a region on the stage: a button that raises a wall round it, or takes that wall away.
+//! A region's label on the stage: a button that adds a wall around the region, or removes that wall.
 
 use netsplit_sim::conditions::regions::Regions;
 use netsplit_sim::intervention::Intervention;
@@ -11,10 +11,10 @@ use super::controller::StageController;
 use super::place::{Anchor, Place};
 use crate::model::Model;
 
-/// In a region that is narrower than this, in pixels, only its name has room.
+/// A region narrower than this, in pixels, only has room for its name.
 const WIDE: f64 = 200.0;
 
-/// Those of all regions.
+/// Renders the labels of all regions.
 pub fn labels(controller: &StageController) -> Html {
     let Some(regions) = controller.scene.layout.regions() else { return Html::default() };
     (0..regions.0.len()).map(|position| label(controller, regions, position)).collect()

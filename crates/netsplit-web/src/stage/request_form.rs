@@ -1,4 +1,4 @@
-//! An operation that a client is made to ask for.
+//! The form that makes a client send a request.
 
 use netsplit_sim::describe::{About, shown_key};
 use netsplit_sim::history::{Function, Operation, Value};
@@ -11,60 +11,60 @@ use yew::prelude::{Callback, Html, html};
 
 use super::field::choice;
 
-/// What is chosen so far.
+/// The current state of the form.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct RequestEntry {
     asks: Asks,
-    /// A value that was never written.
+    /// A value that has never been written.
     fresh: i64,
     client: NodeId,
     via: Option<NodeId>,
     operation: Operation,
 }
 
-/// What can be asked in a run, and whom.
+/// The requests that are possible in a run, and the nodes that can send and receive them.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Asks {
-    /// Who takes part.
+    /// The servers and clients.
     pub topology: Topology,
-    /// What clients can ask for.
+    /// The operations that clients can request.
     pub functions: &'static [Function],
-    /// Whether they may say how many replicas have to answer.
+    /// Whether clients may specify how many replicas must respond.
     pub replica_choice: bool,
 }
 
 impl Asks {
-    /// In this run.
+    /// Returns the options for this run.
     pub fn of(run: &dyn Run) -> Self {
         let About { functions, replica_choice, .. } = *run.about();
         Self { topology: run.topology(), functions, replica_choice }
     }
 }
 
-/// Keys that can be chosen.
+/// Number of keys to choose from.
 const KEYS: u32 = 3;
 
 impl RequestEntry {
-    /// A write of a fresh value, or what else can be asked: by this client or else the first one, of this
-    /// server if one is meant.
+    /// Starts with a write of a fresh value, or another supported operation. The client defaults to the first
+    /// one; `via` optionally selects the server.
     pub fn new(asks: Asks, fresh: i64, client: Option<NodeId>, via: Option<NodeId>) -> Self {
         let function = asks.functions.iter().find(|function| **function != Function::Read);
         let operation = operation(*function.unwrap_or(&Function::Read), 0, fresh);
         Self { asks, fresh, client: client.unwrap_or(NodeId::client(0)), via, operation }
     }
 
-    /// An operation as it was asked for.
+    /// Fills the form from an existing request.
     pub fn of(asks: Asks, client: NodeId, operation: Operation, via: Option<NodeId>) -> Self {
         let fresh = if let Value::Number(number) = operation.value { number } else { 1 };
         Self { asks, fresh, client, via, operation }
     }
 
-    /// What it does to the system.
+    /// Returns the interventions that the form describes.
     pub fn done(&self) -> Vec<Intervention> {
         vec![Intervention::Request { client: self.client, operation: self.operation, via: self.via }]
     }
 
-    /// A callback that puts the entry with one part changed by the position of a choice.
+    /// Returns a callback that applies the index of the chosen option to one field and emits the updated entry.
     fn change(&self, put: &Callback<Self>, set: fn(&mut Self, u16)) -> Callback<usize> {
         let entry = *self;
         put.reform(move |index: usize| {
@@ -74,13 +74,13 @@ impl RequestEntry {
         })
     }
 
-    /// The same operation of another kind or on another key.
+    /// Returns the current operation with a different function or key.
     fn with(&self, function: Function, key: u32) -> Operation {
         let replicas = self.operation.replicas;
         Operation { replicas, ..operation(function, key, self.fresh) }
     }
 
-    /// Its fields; `put` takes the entry as it is chosen.
+    /// Renders the fields; `put` receives the entry after each change.
     pub fn fields(&self, put: &Callback<Self>) -> Html {
         let names =
             |nodes: &mut dyn Iterator<Item = NodeId>| nodes.map(|id| id.to_string()).collect::<Vec<_>>();
@@ -115,7 +115,7 @@ impl RequestEntry {
         }
     }
 
-    /// How many replicas have to answer.
+    /// Renders the choice of how many replicas must respond.
     fn replicas(&self, put: &Callback<Self>) -> Html {
         let mut counts = vec![say!("as set").to_owned()];
         counts.extend((1..=self.asks.topology.servers).map(|count| count.to_string()));
@@ -127,8 +127,8 @@ impl RequestEntry {
     }
 }
 
-/// An operation of this kind: what it writes is fresh, a counter goes up by one, and a key is changed from
-/// nothing.
+/// Builds an operation of this kind: a write uses the fresh value, a counter changes by one, and a
+/// compare-and-set expects the key to be absent.
 fn operation(function: Function, key: u32, fresh: i64) -> Operation {
     match function {
         Function::Read => Operation::read(key),
@@ -139,7 +139,7 @@ fn operation(function: Function, key: u32, fresh: i64) -> Operation {
     }
 }
 
-/// The least positive number that no operation of the history has written.
+/// Returns one more than the highest value below 1,000 written in the history, or 1 if there is none.
 pub fn fresh_value(written: impl IntoIterator<Item = Value>) -> i64 {
     let highest = written.into_iter().filter_map(|value| match value {
         Value::Number(number @ 1..1_000) => Some(number),
@@ -156,7 +156,7 @@ mod tests {
     fn a_fresh_value_follows_the_letters_written() {
         assert_eq!(fresh_value([]), 1);
         assert_eq!(fresh_value([Value::Number(3), Value::Absent, Value::Number(1)]), 4);
-        // Generated values of other clients lie far above, and letters are easier to follow.
+        // Other clients' generated values are much higher, and letters are easier to follow.
         assert_eq!(fresh_value([Value::Number(2), Value::Number(1_000_001)]), 3);
     }
 

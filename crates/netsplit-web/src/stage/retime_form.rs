@@ -1,4 +1,4 @@
-//! When a message under way arrives, in numbers instead of by dragging.
+//! The form for typing the arrival time of an in-flight message, as an alternative to dragging it.
 
 use netsplit_sim::id::MessageId;
 use netsplit_sim::intervention::Intervention;
@@ -10,28 +10,28 @@ use super::decimal::Decimal;
 use super::field::field;
 use super::link_values::{BadValue, in_range};
 
-/// What is typed about a message's arrival so far.
+/// The current state of the arrival time form.
 #[derive(Clone, Debug, PartialEq)]
 pub struct RetimeEntry {
     /// The message.
     pub message: MessageId,
-    /// When it would arrive.
+    /// The arrival time before the edit.
     before: SimTime,
-    /// In milliseconds.
+    /// The typed arrival time, in milliseconds.
     at: String,
 }
 
-/// No run is longer, in milliseconds.
+/// Maximum length of a run, in milliseconds.
 const LONGEST: i64 = 7_200_000;
 
 impl RetimeEntry {
-    /// A message that would arrive then.
+    /// Creates the form for a message that is due to arrive at `before`.
     pub fn new(message: MessageId, before: SimTime) -> Self {
         let at = Decimal(i64::try_from(before.0).unwrap_or(i64::MAX)).to_string();
         Self { message, before, at }
     }
 
-    /// What it does to the system: nothing if nothing was changed.
+    /// Returns the interventions that the form describes; empty if the time is unchanged.
     pub fn done(&self) -> Result<Vec<Intervention>, BadValue> {
         let at = in_range(word!("the time of arrival"), &self.at, Decimal(0), Decimal::whole(LONGEST))?;
         let at = SimTime(at.0.unsigned_abs());
@@ -39,7 +39,7 @@ impl RetimeEntry {
         Ok(changed.then_some(Intervention::Retime(self.message, at)).into_iter().collect())
     }
 
-    /// Its fields; `put` takes the entry as it is typed.
+    /// Renders the fields; `put` receives the entry after each edit.
     pub fn fields(&self, put: &Callback<Self>) -> Html {
         let entry = self.clone();
         let typed = put.reform(move |at| Self { at, ..entry.clone() });

@@ -1,4 +1,4 @@
-//! The stage as one component: it reads the run, and hands what it read to what draws.
+//! The stage's root component: reads the run and passes the result to the code that draws it.
 
 use std::cell::RefCell;
 use std::collections::BTreeSet;
@@ -72,12 +72,12 @@ pub fn Stage(props: &StageProps) -> Html {
     };
     use_pointer(&controller);
     use_effect_with(props.tool, move |_| hand.dispatch(HandChange::Tool));
-    // To measure the stage lays it out, so nothing is drawn on it before that.
+    // Measuring the stage forces a layout, so nothing is drawn until it has been measured.
     let layers = Layers { controller: &controller, shown: &shown, look: &look, selection: props.selection };
     stage(props, &layers, size.is_some(), canvas)
 }
 
-/// What draws on every frame, once it has a canvas; it is told whenever something else is to be drawn.
+/// Returns the brush, which paints every frame once it has a canvas and is updated whenever the content changes.
 #[hook]
 fn use_brush(
     props: &StageProps,
@@ -151,7 +151,7 @@ fn invitation(props: &StageProps, controller: &StageController, shown: &Shown) -
 
 fn tool_bar(props: &StageProps, controller: &StageController) -> Html {
     let chosen = controller.hand.side_a.len();
-    // Of two stages the one in hand says it, unless something was begun on the other.
+    // With two stages, the active one shows the hint, unless an action was started on the other.
     let begun = chosen > 0 || controller.hand.first.is_some();
     if !begun && props.app.read(Model::in_hand) != props.side {
         return Html::default();

@@ -1,20 +1,20 @@
-//! One Tab stop for many things: arrow keys move the focus to the nearest one in their direction.
+//! Roving focus: many items share one Tab stop, and an arrow key moves the focus to the nearest item in its direction.
 
-/// A direction of an arrow key.
+/// The direction of an arrow key.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Arrow {
-    /// To smaller x.
+    /// Towards smaller x.
     Left,
-    /// To larger x.
+    /// Towards larger x.
     Right,
-    /// To smaller y.
+    /// Towards smaller y.
     Up,
-    /// To larger y.
+    /// Towards larger y.
     Down,
 }
 
 impl Arrow {
-    /// The direction that a key's name tells.
+    /// Returns the direction for a key name.
     pub fn of_key(key: &str) -> Option<Self> {
         match key {
             "ArrowLeft" => Some(Self::Left),
@@ -25,7 +25,7 @@ impl Arrow {
         }
     }
 
-    /// A step of length one.
+    /// Returns the unit vector.
     pub const fn unit(self) -> (f64, f64) {
         match self {
             Self::Left => (-1.0, 0.0),
@@ -36,8 +36,8 @@ impl Arrow {
     }
 }
 
-/// The position in `places` where an arrow leads from `here`: the nearest in a quarter turn round
-/// the direction, or `here` if there is nothing.
+/// Returns the index in `places` that an arrow key moves to from `here`: the nearest item within a
+/// quarter-turn sector around the direction, or `here` if there is none.
 pub fn neighbour(places: &[(f64, f64)], here: usize, arrow: Arrow) -> usize {
     let Some(&(x, y)) = places.get(here) else { return 0 };
     let (ux, uy) = arrow.unit();
@@ -45,7 +45,7 @@ pub fn neighbour(places: &[(f64, f64)], here: usize, arrow: Arrow) -> usize {
     for (index, &(px, py)) in places.iter().enumerate() {
         let (dx, dy) = (px - x, py - y);
         let (along, across) = (dx * ux + dy * uy, (dx * uy - dy * ux).abs());
-        // What lies straight ahead counts as nearer than what lies aside.
+        // An item straight ahead counts as nearer than one off to the side.
         let cost = along + 2.0 * across;
         if along > 1.0 && across <= along * 1.2 && cost < best.0 {
             best = (cost, index);

@@ -1,4 +1,4 @@
-//! Everything the stage shows of the run at its cursor, read at once.
+//! Everything the stage shows of the run at the cursor, read in one pass.
 
 use std::collections::BTreeSet;
 use std::rc::Rc;
@@ -23,34 +23,35 @@ use crate::model::Model;
 use crate::stage_contract::Side;
 use netsplit_view::board::Board;
 
-/// What is shown of the run.
+/// A snapshot of the data that the stage shows.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Shown {
-    /// What the picture was made of.
+    /// The scene that the view model was built from.
     pub scene: Rc<Scene>,
     /// Nodes, clients, links and walls.
     pub picture: Rc<StagePicture>,
     /// The queues of servers whose work takes time.
     pub queues: Vec<Content>,
-    /// What is going on.
+    /// The headline that describes what is happening.
     pub headline: Option<Headline>,
-    /// What is claimed.
+    /// The verdict chips.
     pub chips: Vec<Chip>,
     /// Roles and kinds of messages.
     pub legend: Vec<LegendItem>,
-    /// The messages that can take the focus; none while the run plays.
+    /// The focusable messages; empty while the run plays.
     pub flights: Vec<FlightStop>,
-    /// Whether nothing was done to this run yet.
+    /// Whether the run has no interventions yet.
     pub untouched: bool,
-    /// Whether the cluster was seen at work: a client was answered since the run was opened, if there is one.
+    /// Whether the cluster has been seen working: a client has received a response since the run was opened,
+    /// or there are no clients.
     pub served: bool,
-    /// What is dim.
+    /// The dimmed elements.
     pub dim: Rc<Dim>,
 }
 
 impl Shown {
-    /// Reads the run. `moving` is a node that is being dragged, and where to.
-    /// `motion` is how messages move if they can take the focus. `roles` remembers those already seen.
+    /// Reads the run. `moving` is the node being dragged and its new position. `motion` is how messages move,
+    /// if they are focusable. `roles` accumulates the roles seen so far.
     pub fn read(
         model: &Model,
         side: Side,
@@ -106,8 +107,7 @@ fn served(run: &dyn Run, opened: SimTime) -> bool {
     run.topology().clients == 0 || run.history().iter().any(answered)
 }
 
-/// The legend's entries for what this run has shown so far, so that it explains nothing that is not
-/// there.
+/// Filters the legend to what this run has shown so far, so that it does not explain anything absent.
 fn seen(legend: Vec<LegendItem>, run: &dyn Run, roles: &BTreeSet<&'static str>) -> Vec<LegendItem> {
     let sent = |text: &str| {
         let mut kinds = run.about().messages.iter().zip(run.sent_by_kind());
@@ -120,7 +120,7 @@ fn seen(legend: Vec<LegendItem>, run: &dyn Run, roles: &BTreeSet<&'static str>) 
     legend.into_iter().filter(known).collect()
 }
 
-/// The messages under way with their names, where the canvas draws them.
+/// Returns the in-flight messages with their names, at the positions where the canvas draws them.
 fn flights(run: &dyn Run, scene: &Scene, board: &Board, motion: Motion) -> Vec<FlightStop> {
     let mut dots: Vec<Dot> = Vec::new();
     Flights::new(run, scene).dots(run, scene, run.now(), motion, &mut dots);

@@ -1,11 +1,11 @@
-//! The size of an element, followed as it changes.
+//! Tracks the size of an element as it changes.
 
 use wasm_bindgen::JsCast;
 use wasm_bindgen::closure::Closure;
 use web_sys::{Element, ResizeObserver};
 use yew::prelude::{NodeRef, UseStateHandle, hook, use_effect_with, use_state_eq};
 
-/// The width and height of the element in pixels, once it is known.
+/// Returns the element's width and height in pixels, once they are known.
 #[hook]
 pub fn use_size(node: &NodeRef) -> Option<(f64, f64)> {
     let size = use_state_eq(|| None);
@@ -41,7 +41,7 @@ fn watch(element: Element, size: UseStateHandle<Option<(f64, f64)>>) -> Option<W
     };
     measure();
     let closure: Closure<dyn FnMut()> = Closure::new(measure);
-    // Without it the stage keeps the size it had at first.
+    // Without an observer, the stage keeps its initial size.
     let observer = ResizeObserver::new(closure.as_ref().unchecked_ref()).ok()?;
     observer.observe(&element);
     Some(Watching { observer, _closure: closure })

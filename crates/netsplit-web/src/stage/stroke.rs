@@ -1,47 +1,47 @@
-//! A freehand stroke: which of its points are kept, and whether it closes on itself.
+//! A freehand stroke: point sampling and loop detection.
 
 use netsplit_view::geometry::{Point, intersection};
 
-/// Points nearer to each other than this are one.
+/// Points closer together than this are merged.
 const GRAIN: f64 = 6.0;
-/// A shorter stroke is a twitch.
+/// A stroke shorter than this counts as accidental.
 const SHORTEST: f64 = 48.0;
-/// A loop smaller than this, in square pixels, is a kink and not a lasso.
+/// A loop smaller than this, in square pixels, is a kink rather than a lasso.
 const SMALLEST_LOOP: f64 = 2_400.0;
-/// A stroke is closed if its ends are nearer to each other than this part of its length.
+/// A stroke is closed if the distance between its ends is within this fraction of its length.
 const GAP: f64 = 0.16;
 
-/// A stroke under way.
+/// A stroke in progress.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Stroke {
     points: Vec<Point>,
 }
 
 impl Stroke {
-    /// A stroke that begins here.
+    /// Starts a stroke at this point.
     pub fn from(at: Point) -> Self {
         Self { points: vec![at] }
     }
 
-    /// Goes on to this point.
+    /// Extends the stroke to this point.
     pub fn push(&mut self, at: Point) {
         if self.points.last().is_none_or(|last| last.distance(at) >= GRAIN) {
             self.points.push(at);
         }
     }
 
-    /// The points kept so far.
+    /// The points recorded so far.
     pub fn points(&self) -> &[Point] {
         &self.points
     }
 
-    /// Whether it is more than a twitch.
+    /// Returns whether the stroke is long enough to be deliberate.
     pub fn is_long_enough(&self) -> bool {
         length(&self.points) >= SHORTEST
     }
 }
 
-/// The loop that a stroke makes: between its ends if they meet, or where it crosses itself.
+/// Returns the loop that a stroke forms, either by crossing itself or because its ends meet.
 pub fn closed_loop(points: &[Point]) -> Option<Vec<Point>> {
     let crossing = self_crossing(points);
     let round = crossing.or_else(|| ends_meet(points).then(|| points.to_vec()))?;
@@ -55,7 +55,7 @@ fn ends_meet(points: &[Point]) -> bool {
     }
 }
 
-/// The widest loop between two crossing segments of the stroke.
+/// Returns the largest loop between two crossing segments of the stroke.
 fn self_crossing(points: &[Point]) -> Option<Vec<Point>> {
     let mut widest: Option<Vec<Point>> = None;
     for (i, early) in points.windows(2).enumerate() {

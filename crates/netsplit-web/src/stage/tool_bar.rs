@@ -1,20 +1,20 @@
-//! What the tool in hand expects next, and how to finish or to put it away.
+//! The bar that shows the selected tool's next step, with buttons to finish or to deselect the tool.
 
 use netsplit_words::say;
 use yew::prelude::{Callback, Html, html};
 
-/// What the bar is made of.
+/// Properties of the tool bar.
 #[derive(Clone, Debug, PartialEq)]
 pub struct ToolBarProps {
-    /// What to do next.
+    /// Describes the next step.
     pub hint: String,
-    /// Raises the wall between the sides that were clicked, if some were.
+    /// Adds the wall between the clicked sides; `None` if no node has been clicked.
     pub on_raise: Option<Callback<()>>,
-    /// Puts the tool away.
+    /// Deselects the tool.
     pub on_leave: Callback<()>,
 }
 
-/// The bar.
+/// Renders the bar.
 pub fn tool_bar(props: &ToolBarProps) -> Html {
     let leave = props.on_leave.reform(|_| ());
     html! {

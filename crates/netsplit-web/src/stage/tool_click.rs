@@ -1,4 +1,4 @@
-//! What a click does with the tool in hand, for those who do not drag (WCAG 2.5.7).
+//! Click actions of the selected tool, as an alternative to dragging (WCAG 2.5.7).
 
 use std::collections::BTreeSet;
 
@@ -13,24 +13,24 @@ use netsplit_words::say;
 use super::gesture::{Grip, Pen, Way};
 use crate::msg::{Selection, Tool};
 
-/// What a click asks for.
+/// The action that a click triggers.
 #[derive(Clone, Debug, PartialEq)]
 pub enum ClickAction {
-    /// Selects it and opens its menu.
+    /// Selects the item and opens its menu.
     Menu(Selection),
-    /// Selects nothing.
+    /// Clears the selection.
     Deselect,
-    /// Changes the side of a node for the wall that is being made.
+    /// Moves a node to the other side of the wall being built.
     SwapSide(NodeId),
     /// Remembers the first of two nodes.
     First(NodeId),
-    /// Does this to the system.
+    /// Applies these interventions.
     Do(Vec<Intervention>),
-    /// Asks for an operation: of this client, or through this server.
+    /// Requests an operation from this client, or through this server.
     Request(NodeId),
 }
 
-/// What a stroke draws with this tool.
+/// Returns what a stroke draws with this tool.
 pub const fn pen(tool: Tool) -> Pen {
     match tool {
         Tool::Hand => Pen::OnGround(Way::Both),
@@ -40,7 +40,7 @@ pub const fn pen(tool: Tool) -> Pen {
     }
 }
 
-/// What a click on `grip` does. `first` is the node clicked before, for tools that take two.
+/// Returns the action for a click on `grip`. `first` is the previously clicked node, for tools that take two.
 pub fn action(tool: Tool, grip: Grip, first: Option<NodeId>, wall: WallId, run: &dyn Run) -> ClickAction {
     match grip {
         Grip::Ground | Grip::Palette(_) => ClickAction::Deselect,
@@ -72,7 +72,7 @@ fn on_node(tool: Tool, id: NodeId, first: Option<NodeId>, wall: WallId, run: &dy
     }
 }
 
-/// The tool stops what runs and starts what it stopped.
+/// Stops a running node, or restarts or resumes a stopped one.
 fn stop_or_go(tool: Tool, id: NodeId, status: Status) -> Intervention {
     match (tool, status) {
         (_, Status::Crashed) => Intervention::Restart(id),
@@ -98,7 +98,7 @@ fn cut(wall: WallId, links: &[Link]) -> Intervention {
     Intervention::SetWall(wall, cuts)
 }
 
-/// Changes a link that is as the scenario made it, and resets any other.
+/// Changes a link that still has the scenario's settings; resets any other link.
 fn toggled(link: Link, run: &dyn Run, change: impl Fn(&LinkModel) -> LinkModel) -> Intervention {
     if run.link_is_original(link) {
         Intervention::SetLink(link, change(run.link_model(link)))
@@ -107,12 +107,12 @@ fn toggled(link: Link, run: &dyn Run, change: impl Fn(&LinkModel) -> LinkModel) 
     }
 }
 
-/// How much longer the slow tool makes a link's delay.
+/// Factor by which the slow tool increases a link's delay.
 const SLOWER: u64 = 10;
-/// How much the lose tool makes a link lose, in parts per million.
+/// Loss rate that the lose tool sets on a link, in parts per million.
 const LOSS: u32 = 300_000;
 
-/// Ten times as slow, evenly spread by a fifth so that messages do not march in step.
+/// Makes a link ten times as slow, with uniform jitter of a fifth so that messages do not move in lockstep.
 pub fn slowed(model: &LinkModel) -> LinkModel {
     let middle = model.delay.median().0.max(1).saturating_mul(SLOWER).min(60_000_000_000);
     let spread = middle / 5;
@@ -124,12 +124,12 @@ fn lossy(model: &LinkModel) -> LinkModel {
     LinkModel { loss_ppm: LOSS, ..model.clone() }
 }
 
-/// Whether a message's menu would have something to do: the tools that take messages.
+/// Returns whether the tool can act on messages.
 pub const fn takes_messages(tool: Tool) -> bool {
     matches!(tool, Tool::Hand | Tool::Lose)
 }
 
-/// What an armed tool expects next, in a sentence.
+/// Returns the hint for the selected tool's next step.
 pub fn hint(tool: Tool, first: Option<NodeId>, chosen: usize) -> Option<String> {
     let text = match (tool, first) {
         (Tool::Hand, _) => return None,
@@ -171,7 +171,7 @@ pub fn hint(tool: Tool, first: Option<NodeId>, chosen: usize) -> Option<String> 
     Some(text.to_owned())
 }
 
-/// Whom a message is that the pointer found, if the tool takes messages.
+/// Returns the grip of the message under the pointer if the tool acts on messages, and the ground otherwise.
 pub fn grip_of_message(tool: Tool, found: Option<MessageId>) -> Grip {
     found.filter(|_| takes_messages(tool)).map_or(Grip::Ground, Grip::Message)
 }
@@ -191,7 +191,7 @@ mod tests {
         netsplit_scenarios::open::open(&record).expect("the gallery opens")
     }
 
-    /// What a click does, done to the run.
+    /// Applies a click's action to the run and returns the action.
     fn click(run: &mut dyn Run, tool: Tool, grip: Grip, first: Option<NodeId>) -> ClickAction {
         let action = action(tool, grip, first, WALL, run);
         if let ClickAction::Do(done) = &action {

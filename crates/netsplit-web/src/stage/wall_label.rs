@@ -1,4 +1,4 @@
-//! A wall's label: what it is, and buttons to flip it, to change it, and to take it away.
+//! A wall's label: its description, and buttons to flip, change and remove the wall.
 
 use netsplit_sim::id::WallId;
 use netsplit_view::geometry::Point;
@@ -9,37 +9,37 @@ use super::grip_name::GripName;
 use super::icon::{Icon, glyph};
 use super::place::{Anchor, Place};
 
-/// What is done by a button of the label.
+/// The action of one of the label's buttons.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum LabelAction {
-    /// Cuts the other direction.
+    /// Cuts the opposite direction instead.
     Flip,
     /// Opens the wall's menu.
     More,
-    /// Takes the wall away.
+    /// Removes the wall.
     Remove,
 }
 
-/// What a label is made of.
+/// Properties of a label.
 #[derive(Clone, Debug, PartialEq)]
 pub struct LabelProps {
     /// The wall.
     pub id: WallId,
-    /// What it is; empty if there is no room to say it.
+    /// The wall's description; empty if there is no room for it.
     pub text: String,
-    /// Its name by sides.
+    /// The wall's name, which lists its sides.
     pub name: String,
-    /// Whether it can be flipped.
+    /// Whether the wall can be flipped.
     pub flips: bool,
-    /// Why the wall may not be touched, if it may not.
+    /// The reason why the wall is locked, if it is.
     pub locked: Option<&'static str>,
-    /// Where it stands, in pixels.
+    /// The label's position, in pixels.
     pub at: Point,
-    /// A button was pressed.
+    /// Called when a button is pressed.
     pub on_action: Callback<(WallId, LabelAction)>,
 }
 
-/// The label.
+/// Renders the label.
 pub fn wall_label(props: &LabelProps) -> Html {
     let action = |action| {
         let (id, emit) = (props.id, props.on_action.clone());
@@ -68,7 +68,7 @@ pub fn wall_label(props: &LabelProps) -> Html {
     }
 }
 
-/// About how wide a label is, in pixels.
+/// Returns the approximate width of a label, in pixels.
 pub fn width(text: &str, flips: bool) -> f64 {
     netsplit_view::path_data::text_width(text, 13.0) + if flips { 100.0 } else { 74.0 }
 }

@@ -1,4 +1,4 @@
-//! From what a hand drew, in pixels, to a wall's sketch, in stage coordinates.
+//! Converts the user's drawing, in pixels, to a wall's sketch, in stage coordinates.
 
 use netsplit_scenarios::sketch::Sketch;
 use netsplit_view::geometry::Point;
@@ -7,13 +7,13 @@ use netsplit_view::wall;
 use super::gesture::{Drawn, Edit, Way};
 use netsplit_view::board::Board;
 
-/// A palette wall leans a little, so that it does not run along a row of nodes.
+/// A palette wall is tilted slightly so that it does not run along a row of nodes.
 const LEAN: f64 = 0.16;
-/// Half the length of the piece of a palette wall that is kept; it is drawn on to the edges anyway.
+/// Half the length of the stored segment of a palette wall; it is extended to the edges when drawn.
 const HALF: f64 = 160.0;
 
-/// The sketch that an edit makes; `standing` is the wall's sketch before it, if it has one. A stroke
-/// without length, and a wall that was never drawn, give none.
+/// Returns the sketch that results from an edit; `standing` is the wall's previous sketch, if any. Returns
+/// `None` for a zero-length stroke or a wall that was never drawn.
 pub fn sketch_of(edit: &Edit, board: &Board, standing: Option<&Sketch>) -> Option<Sketch> {
     match edit {
         Edit::New { way, drawn } => drawn_anew(drawn, *way == Way::One, board),
@@ -38,13 +38,13 @@ fn drawn_anew(drawn: &Drawn, one_way: bool, board: &Board) -> Option<Sketch> {
     }
 }
 
-/// The wall with every point put elsewhere.
+/// Returns the sketch with `place` applied to every point.
 fn placed(sketch: &Sketch, place: impl Fn(Point) -> Point) -> Sketch {
     let path = wall::points(sketch).into_iter().map(place);
     Sketch { path: path.map(whole).collect(), ..sketch.clone() }
 }
 
-/// A point in whole thousandths, not absurdly far away.
+/// Rounds a point to whole thousandths and clamps it to a reasonable range.
 fn whole(p: Point) -> (i32, i32) {
     let whole = |v: f64| v.round().clamp(-2_000.0, 3_000.0) as i32;
     (whole(p.x), whole(p.y))
@@ -71,7 +71,7 @@ mod tests {
         let sketch = palette_wall(Point::new(522.0, 300.0));
         assert!(sketch.one_way && !wall::is_closed(&sketch));
         assert!(sketch.path[0].1 < sketch.path[1].1, "{:?}", sketch.path);
-        // Walking down the screen, the left is what lies towards its right edge.
+        // Facing down the screen, the left side is towards the screen's right edge.
         assert_eq!(wall::side_of(&sketch, Point::new(900.0, 500.0)), Side::Left);
         assert_eq!(wall::side_of(&sketch, Point::new(100.0, 500.0)), Side::Right);
     }

@@ -1,4 +1,4 @@
-//! A wall on the stage: hatched, with handles, and with arrows where it lets pass one way.
+//! A wall on the stage: hatched, with handles, and with arrows if it lets messages through in one direction.
 
 use netsplit_sim::id::WallId;
 use netsplit_view::drawing::wall as drawing;
@@ -11,42 +11,42 @@ use crate::drawing::{drawn, part};
 use netsplit_view::path_data as svg;
 use netsplit_view::wall_lines::WallLines;
 
-/// How a wall stands there.
+/// The display state of a wall.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum Stance {
-    /// It stands.
+    /// The normal state.
     #[default]
     Standing,
-    /// It is being put elsewhere, and this is where it was.
+    /// The original position of a wall that is being moved.
     Left,
-    /// It is being drawn or moved, and this is where it would be.
+    /// A preview of a wall that is being drawn or moved.
     Ghost,
-    /// It would go away if let go now.
+    /// The wall would be removed if released now.
     Leaving,
-    /// It is grabbed by the keyboard.
+    /// The wall is grabbed with the keyboard.
     Grabbed,
 }
 
-/// What a wall is drawn from.
+/// Properties of a wall.
 #[derive(Clone, Debug, PartialEq)]
 pub struct WallProps {
-    /// Which; a new one has no number yet.
+    /// Identifies the wall; `None` for a new one.
     pub id: Option<WallId>,
-    /// Its lines.
+    /// The wall's geometry.
     pub lines: WallLines,
-    /// How large the stage is.
+    /// The size of the stage.
     pub size: StageSize,
     /// `n1, n2 | n3, n4, n5`.
     pub name: String,
-    /// How it stands there.
+    /// The display state.
     pub stance: Stance,
-    /// Whether it is selected.
+    /// Whether the wall is selected.
     pub selected: bool,
-    /// Whether Tab leads to it.
+    /// Whether the wall is a Tab stop.
     pub stop: bool,
 }
 
-/// A wall. Its hatch runs across it however it lies.
+/// Renders a wall. The hatching runs across the wall at any orientation.
 pub fn wall(props: &WallProps) -> Html {
     let lines = &props.lines;
     let line = svg::path(&lines.line, lines.closed);

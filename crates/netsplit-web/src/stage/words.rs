@@ -1,4 +1,4 @@
-//! Words round the edge of the stage: what happens, what is claimed, what the signs mean.
+//! Text around the edge of the stage: the headline, the verdicts and the legend.
 
 use netsplit_sim::history::Moment;
 use netsplit_view::fitting::fitting;
@@ -12,14 +12,14 @@ use crate::model::history_view::HistoryViewChange;
 use crate::msg::Msg;
 use crate::tone;
 
-/// The sentence that says what is going on, and the claims; `on_claim` shows what one is about.
+/// Renders the headline and the claims; `on_claim` navigates to a claim's subject.
 pub fn head(headline: Option<&Headline>, chips: &[Chip], on_claim: &Callback<About>) -> Html {
     html! {
         <div class="stage-head">
             <div class="stage-say">
                 if let Some(headline) = headline {
                     <p>{ &headline.text }</p>
-                    // Where a paper states it is a citation in every language.
+                    // A reference to a paper's section is the same in every language.
                     <small translate="no">{ aside(headline) }</small>
                 } else {
                     <p>{ say!("Nothing has happened yet.") }</p>
@@ -32,16 +32,16 @@ pub fn head(headline: Option<&Headline>, chips: &[Chip], on_claim: &Callback<Abo
     }
 }
 
-/// What a claim is about.
+/// The subject of a claim.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum About {
     /// A moment.
     Moment(Moment),
-    /// The client history, and a moment of it.
+    /// The client history, optionally at a specific moment.
     History(Option<Moment>),
 }
 
-/// What shows what a claim is about.
+/// Returns the message that navigates to a claim's subject.
 pub fn claimed(about: About) -> Msg {
     match about {
         About::Moment(moment) => Msg::SeekStep(moment.step),
@@ -56,7 +56,7 @@ fn aside(headline: &Headline) -> String {
     parts.into_iter().filter(|part| !part.is_empty()).collect::<Vec<_>>().join(" · ")
 }
 
-/// One claim, as an item of a list.
+/// Renders one claim as a list item.
 pub fn claim(chip: &Chip, on_claim: &Callback<About>) -> Html {
     let (class, meant) = match chip.mood {
         Mood::Good => ("is-good", say!("holds so far:")),
@@ -87,7 +87,7 @@ pub fn claim(chip: &Chip, on_claim: &Callback<About>) -> Html {
     html! { <li>{ inner }</li> }
 }
 
-/// The legend: roles and kinds of messages, and whether there are cells and timers to explain.
+/// Renders the legend: roles and message kinds, plus cells and timers if there are any to explain.
 pub fn legend(items: &[LegendItem], cells: bool, arcs: bool) -> Html {
     html! {
         <ul class="stage-key" aria-label={say!("Legend")}>

@@ -1,5 +1,5 @@
-//! The branches under the timeline, a row each, on its scale: where each left another, how far it is
-//! known, and what it led to. A click shows it.
+//! The branches under the timeline, one row each, on the timeline's scale: where each forked, how far it has
+//! been simulated, and its outcome. Clicking a branch shows it.
 
 use netsplit_sim::time::SimTime;
 use netsplit_view::timeline::Window;
@@ -12,7 +12,7 @@ use crate::msg::{Msg, Panel};
 use crate::session::{Branch, BranchId, Session};
 use crate::stage_contract::AppHandle;
 
-/// One branch as it is drawn; places are per-mille of the width.
+/// The view model of one branch; positions are in per-mille of the width.
 #[derive(Clone, Debug, PartialEq)]
 struct Row {
     id: BranchId,
@@ -20,20 +20,20 @@ struct Row {
     outcome: String,
     broken: bool,
     shown: bool,
-    /// Where it left another branch, if it did; else where it begins.
+    /// The fork point, or the start of the run if the branch is not a fork.
     from: f64,
-    /// How far it is known.
+    /// How far the branch has been simulated.
     to: f64,
-    /// Whether it left another branch.
+    /// Whether the branch was forked from another.
     forked: bool,
-    /// Where branches of rows further down left one further up.
+    /// Positions of the stems that cross this row, from a parent above to a fork below.
     passing: Vec<f64>,
 }
 
-/// More rows than this would take their room from the stage; the list in the panel Script has them all.
+/// More rows would take space from the stage; the Script panel lists all branches.
 const MOST: usize = 3;
 
-/// The branches; nothing while there is only one.
+/// Renders the branches, or nothing if there is only one.
 pub(super) fn branches(app: &AppHandle, session: &Session, window: Window) -> Html {
     let all = session.branches();
     if all.len() < 2 {
@@ -53,7 +53,7 @@ pub(super) fn branches(app: &AppHandle, session: &Session, window: Window) -> Ht
     }
 }
 
-/// The branches there is room for, in their order: the first ones, and the one that is shown.
+/// Returns the branches that fit, in order: the first few, plus the one being shown.
 fn fitting(all: &[Branch], shown: BranchId) -> Vec<&Branch> {
     let place = all.iter().position(|branch| branch.id == shown).unwrap_or_default();
     let first = if place < MOST { MOST } else { MOST - 1 };
@@ -64,7 +64,7 @@ fn fitting(all: &[Branch], shown: BranchId) -> Vec<&Branch> {
         .collect()
 }
 
-/// Opens the panel that lists them, unless it is open.
+/// Opens the panel that lists all branches, unless it is already open.
 fn list_all(app: &AppHandle) -> Callback<MouseEvent> {
     let app = app.clone();
     Callback::from(move |_| {

@@ -1,15 +1,16 @@
-//! What of the transport moves on every frame, written past the component tree: time, cursor, played part.
+//! The parts of the transport that change on every frame, updated outside the component tree: the time, the
+//! cursor and the played section.
 
 use web_sys::Document;
 
 use crate::decimal::percent;
 use crate::model::Model;
 
-/// Writes the time at the cursor, and puts cursor and played part where they belong.
+/// Writes the time at the cursor, and positions the cursor and the played section.
 pub fn paint(document: &Document, model: &Model) {
     let now = model.session().run().now();
     set_text(document, ".transport .time", &now.to_string());
-    // In steps that nobody sees, so that the timeline is not drawn anew on every frame.
+    // Rounded to imperceptible steps, so that the timeline is not repainted on every frame.
     let x = percent((2.0 * model.scale().x(now).clamp(0.0, 1_000.0)).round() / 2.0);
     set(document, ".track .cursor", "x", &x);
     set(document, ".track-played", "x2", &x);
@@ -27,7 +28,7 @@ fn set(document: &Document, selector: &str, attribute: &str, value: &str) {
     if let Ok(Some(element)) = document.query_selector(selector)
         && element.get_attribute(attribute).as_deref() != Some(value)
     {
-        // An attribute of an element that is there can be set.
+        // Setting an attribute on an existing element cannot fail.
         let _set = element.set_attribute(attribute, value);
     }
 }

@@ -1,4 +1,4 @@
-//! The fault script on the timeline: a flag per entry, which can be dragged to another time.
+//! The fault schedule on the timeline: one flag per entry, which can be dragged to another time.
 
 use netsplit_sim::time::SimTime;
 use netsplit_view::timeline::Window;
@@ -11,24 +11,24 @@ use crate::msg::{Msg, Panel};
 use crate::session::{ScriptEdit, Session};
 use crate::stage_contract::AppHandle;
 
-/// A flag under the hand.
+/// A flag that is being dragged.
 pub(crate) struct Dragged {
     line: usize,
     flag: Element,
-    /// Where it stands, as it was rendered.
+    /// The position at which the flag was rendered.
     x: String,
     may_move: bool,
     pressed_at: i32,
     at: Option<SimTime>,
 }
 
-/// Moving less than this is a click.
+/// A movement smaller than this counts as a click.
 const SLOP: i32 = 4;
 
-/// What a flag is called that a locked script keeps where it is.
+/// CSS class of a flag that cannot move because the fault schedule is locked.
 const FIXED: &str = "fixed";
 
-/// The flags of the branch that is shown; `fixed` says why they cannot be moved, if they cannot.
+/// Renders the flags of the current branch; `fixed` is the reason why they cannot be moved, if any.
 pub(super) fn flags(session: &Session, window: Window, open: Option<usize>, fixed: Option<&str>) -> Html {
     let script =
         session.record().script.iter().enumerate().filter(|(_, entry)| entry.initial_condition().is_none());
@@ -49,7 +49,7 @@ pub(super) fn flags(session: &Session, window: Window, open: Option<usize>, fixe
 }
 
 impl Dragged {
-    /// The flag under a pointer.
+    /// Returns the flag under the pointer.
     pub(super) fn press(event: &PointerEvent) -> Option<Self> {
         let flag = flag(event)?;
         let line = flag.get_attribute("data-line")?.parse().ok()?;
@@ -69,21 +69,21 @@ impl Dragged {
         }
     }
 
-    /// Past the component tree, which is to find everything as it left it.
+    /// Bypasses the component tree, so the element must be restored before the next render.
     fn draw(&self, x: &str, label: Option<&str>) {
-        // An attribute of an element that is there can be set.
+        // Setting an attribute on an existing element cannot fail.
         let _placed = self.flag.set_attribute("x", x);
         if let Ok(Some(text)) = self.flag.query_selector("text") {
             text.set_text_content(label);
         }
     }
 
-    /// Puts the flag back where it was.
+    /// Restores the flag's original position.
     pub(super) fn put_back(&self) {
         self.draw(&self.x, None);
     }
 
-    /// Lets go: the entry moves, or if it was only clicked its line is opened.
+    /// Ends the drag: moves the entry, or opens it for editing if the flag was only clicked.
     pub(super) fn release(self, app: &AppHandle) {
         self.put_back();
         match self.at {

@@ -28,34 +28,34 @@ use crate::stage_contract::AppHandle;
 /// The flag that is being dragged along the timeline.
 pub(crate) type Drag = Rc<RefCell<Option<flags::Dragged>>>;
 
-/// What the transport shows.
+/// Properties of the transport.
 #[derive(Clone, PartialEq, Properties)]
 pub struct TransportProps {
     /// The model and its messages.
     pub app: AppHandle,
-    /// Grows, now and then while it plays, when the run shows something else.
+    /// Increases when the run's visible state changes; only periodically during playback.
     pub revision: u64,
-    /// Whether the run plays.
+    /// Whether the run is playing.
     pub playing: bool,
     /// Virtual time per real time.
     pub speed: Speed,
-    /// Whether quiet stretches pass faster.
+    /// Whether quiet periods are fast-forwarded.
     pub skip_quiet: bool,
     /// Whether the machine cannot keep up.
     pub late: bool,
-    /// Whether the speed's surface is open.
+    /// Whether the speed popover is open.
     pub pace_open: bool,
-    /// The stretch of time that the timeline shows. It is the scale of head, marks, ticks and pointer.
+    /// The time range that the timeline shows. The playhead, marks, ticks and pointer all use this scale.
     pub window: Window,
-    /// Whether somebody has zoomed; else the timeline follows the run.
+    /// Whether the user has zoomed; otherwise the timeline follows the run.
     pub zoomed: bool,
-    /// The line of the fault script that is open to be changed.
+    /// The fault schedule entry that is open for editing.
     pub line: Option<usize>,
-    /// Whether only the controls are shown that everybody needs.
+    /// Whether only the basic controls are shown.
     pub basic: bool,
 }
 
-/// Transport. A component, so that marks and bands are not drawn anew on every frame.
+/// The transport. It is a component so that marks and bands are not redrawn on every frame.
 #[component]
 pub fn Transport(props: &TransportProps) -> Html {
     let dragged = use_mut_ref(|| None);
@@ -86,12 +86,12 @@ pub fn Transport(props: &TransportProps) -> Html {
     }
 }
 
-/// Keeps the place of the timeline until that has arrived.
+/// A placeholder for the timeline until it has loaded.
 fn empty_timeline() -> Html {
     html! { <div class="timeline"><div class="track" /></div> }
 }
 
-/// What everybody needs: play, a step either way, the time, reset.
+/// Renders the basic controls: play, step in either direction, the time and reset.
 fn basic(props: &TransportProps) -> Html {
     let does = |icon, name, keys, msg| icon_key(icon, name, Some(keys), props.app.sends(msg));
     html! {

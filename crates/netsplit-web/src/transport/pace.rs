@@ -1,4 +1,4 @@
-//! Speed on a logarithmic scale, and whether quiet stretches pass faster.
+//! Speed on a logarithmic scale, and the option to fast-forward quiet periods.
 
 use netsplit_scenarios::document::Speed;
 use netsplit_words::say;
@@ -11,12 +11,12 @@ use crate::msg::{Msg, Popover};
 use crate::options::{FASTEST, Lock, SLOWEST};
 use crate::popover::popover;
 
-/// The notches of a factor of ten, in tenths.
+/// The slider's notches within one decade, in tenths.
 const DECADE: [u32; 30] = [
     10, 11, 12, 13, 14, 15, 16, 17, 18, 20, 22, 23, 25, 27, 29, 32, 34, 37, 40, 43, 46, 50, 54, 58, 63, 68,
     74, 79, 86, 93,
 ];
-/// Five factors of ten lie between the slowest and the fastest.
+/// The slowest and fastest speeds are five decades apart.
 const NOTCHES: u32 = 150;
 
 /// Speed on a logarithmic scale.
@@ -98,14 +98,14 @@ fn speed_at(notch: u32) -> Speed {
     Speed(tenths * (SLOWEST.0 / 10)).clamp(SLOWEST, FASTEST)
 }
 
-/// The notch of a speed, or the next slower one.
+/// Returns the notch for a speed, rounding down.
 fn notch_of(speed: Speed) -> u32 {
     (0..=NOTCHES).rev().find(|notch| speed_at(*notch) <= speed).unwrap_or(0)
 }
 
-/// How many seconds one of the run takes.
+/// Formats the number of real seconds that one second of the run takes.
 fn real_seconds(speed: Speed) -> String {
-    // The speed is in millionths, and this in thousandths.
+    // The speed is in millionths, and the result in thousandths.
     decimal::format_decimal(1_000_000_000 / u64::from(speed.0).max(1), 3)
 }
 

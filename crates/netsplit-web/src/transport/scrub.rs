@@ -1,4 +1,4 @@
-//! Pointer and keys on the timeline.
+//! Pointer and keyboard input on the timeline.
 
 use std::cell::RefCell;
 use std::rc::Rc;
@@ -13,10 +13,10 @@ use super::flags::Dragged;
 use crate::msg::Msg;
 use crate::stage_contract::AppHandle;
 
-/// A click this close to a mark, in pixels, means the mark.
+/// A click within this many pixels of a mark snaps to the mark.
 const NEAR: f64 = 7.0;
 
-/// Pointer and keys on the track.
+/// Pointer and keyboard handlers for the track.
 #[derive(Clone)]
 pub(super) struct Scrub {
     pub(super) app: AppHandle,
@@ -65,7 +65,7 @@ impl Scrub {
         })
     }
 
-    /// The drag was interrupted: nothing moves.
+    /// Handles an interrupted drag: nothing moves.
     pub(super) fn cancel(&self) -> Callback<PointerEvent> {
         let dragged = self.dragged.clone();
         Callback::from(move |_| {
@@ -82,7 +82,7 @@ impl Scrub {
         self.picture.window.at(x)
     }
 
-    /// Goes where the pointer is; to a mark, if it was pressed on one.
+    /// Seeks to the pointer's position, or to a mark if the pointer was pressed on one.
     fn go(&self, track: &Element, event: &PointerEvent, pressed: bool) {
         let bounds = track.get_bounding_client_rect();
         let width = bounds.width().max(1.0);
@@ -116,7 +116,7 @@ fn track(event: &UiEvent) -> Option<Element> {
     hit.closest(".track").ok().flatten()
 }
 
-/// What a key asks for. Steps are relative: several keys may come before the cursor has moved.
+/// Returns the message for a key. Seeks are relative, because several keys may arrive before the cursor has moved.
 fn asked(key: &str, finer: bool, window: Window, furthest: SimTime) -> Option<Msg> {
     let length = window.to.since(window.from).0;
     let step = if finer { length / 1_000 } else { length / 100 }.max(1_000);

@@ -75,7 +75,7 @@ fn draw(props: &TransportProps, model: &Model, dragged: Rc<RefCell<Option<Dragge
     }
 }
 
-/// When the chosen line of a protocol's text ran.
+/// Marks the times at which the selected line of the script was executed.
 fn ran(model: &Model, window: Window) -> Html {
     let Some((line, moments)) = model.chosen_line() else { return Html::default() };
     let mut last = f64::NEG_INFINITY;
@@ -93,7 +93,7 @@ fn ran(model: &Model, window: Window) -> Html {
     }
 }
 
-/// Where two runs that are compared part.
+/// Marks the point at which the two compared runs diverge.
 fn parting(versus: Option<&Versus>, window: Window) -> Html {
     let found = versus.and_then(Versus::found).and_then(|found| found.event.as_ref());
     let Some(event) = found.filter(|event| window.from <= event.at && event.at <= window.to) else {

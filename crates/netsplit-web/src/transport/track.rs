@@ -6,7 +6,7 @@ use yew::prelude::{Html, classes, html};
 
 use crate::decimal::percent;
 
-/// The track. Places are per-mille of its width.
+/// Renders the track. Positions are in per-mille of its width.
 pub(super) fn track(picture: &Timeline) -> Html {
     html! {
         <g aria-hidden="true">

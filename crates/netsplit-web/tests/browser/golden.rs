@@ -1,5 +1,5 @@
-//! The same run everywhere: in this browser every gallery scenario has the digests that the native run
-//! committed.
+//! Cross-platform determinism: in this browser, every gallery scenario produces the digests committed from
+//! the native run.
 
 use gloo::timers::future::TimeoutFuture;
 use netsplit_scenarios::gallery::gallery;
@@ -7,7 +7,7 @@ use netsplit_scenarios::open::open;
 use netsplit_seeds::scaled;
 use wasm_bindgen_test::wasm_bindgen_test;
 
-/// How many seeds of each scenario the golden file has.
+/// Number of seeds per scenario in the golden file.
 const SEEDS: u64 = 20;
 const GOLDEN: &str = include_str!("../../../../tests/golden/digests.txt");
 
@@ -25,7 +25,7 @@ async fn every_scenario_has_its_golden_digest_in_the_browser() {
                 assert_eq!(Some(&*format!("{} {seed} {}", item.path, run.digest())), line);
             }
         }
-        // The driver gives up on a page that does not answer it for thirty seconds.
+        // The driver gives up on a page that does not respond for thirty seconds.
         TimeoutFuture::new(0).await;
     }
     assert_eq!(golden.next(), None);

@@ -14,7 +14,7 @@ fn document() -> Document {
     web_sys::window().and_then(|window| window.document()).expect("tests run in a window")
 }
 
-/// A page of its own for each test.
+/// A separate page for each test.
 struct Page {
     root: Element,
     app: Option<AppHandle<App>>,

@@ -1,4 +1,4 @@
-//! What happens on the page when somebody asks why, or why not.
+//! How the page handles "why?" and "why not?" questions.
 
 use netsplit_sim::describe::{Mark, Target};
 use netsplit_sim::id::{NodeId, Step};
@@ -9,7 +9,7 @@ use netsplit_web::model::{Model, cold_start};
 use netsplit_web::msg::{Msg, Panel, Selection};
 use netsplit_web::options::Options;
 
-/// The story of the walled-off leader at rest, two leading.
+/// The minority leader scenario, paused while there are two leaders.
 fn page() -> Model {
     let mut model = cold_start("#scenario=raft/minority-leader", Options::default(), false);
     model.update(Msg::Seek(SimTime::from_millis(1_900)));
@@ -17,7 +17,7 @@ fn page() -> Model {
     model
 }
 
-/// Frames until the cursor rests.
+/// Runs frames until the cursor stops.
 fn settle(model: &mut Model) {
     for _ in 0..100_000 {
         if !model.tick(16.0, &|| 0.0).frames {
@@ -31,7 +31,7 @@ fn run(model: &Model) -> &dyn Run {
     model.session().run()
 }
 
-/// The question with these words about a server.
+/// Returns the question about a server whose label contains this text.
 fn question(model: &Model, id: NodeId, words: &str) -> Offer {
     let offers = offered(run(model), Some(Selection::Node(id)));
     offers.into_iter().find(|offer| offer.label.contains(words)).expect("it can be asked")
@@ -44,7 +44,7 @@ fn last_election(model: &Model) -> Offer {
     Offer { label: String::new(), asked: Asked::Event(step) }
 }
 
-/// The first target of the answer that is of this kind.
+/// Returns the first matching target in the answer.
 fn target(model: &Model, wanted: impl Fn(&Target) -> bool) -> Target {
     let told = model.ui().why.as_ref().expect("something was asked");
     let causes = told.chain.iter().flat_map(|cause| cause.missed.iter().chain([&cause.how]));

@@ -1,4 +1,4 @@
-//! What is done while two runs stand side by side: to both, or only where it was done.
+//! Interventions while two runs are side by side: applied to both, or only to the run in which they were made.
 
 use std::collections::BTreeSet;
 
@@ -29,7 +29,7 @@ fn ask(model: &mut Model, msg: Msg) {
 
 fn open(fragment: &str) -> Model {
     let mut model = cold_start(fragment, Options::default(), false);
-    // The second run catches up, and both are judged.
+    // The second run catches up, and both are checked.
     ask(&mut model, Msg::Compact(false));
     model
 }
@@ -53,7 +53,7 @@ fn cp_beside_ap() -> Model {
     model
 }
 
-/// A wall round n1, n2 and c1.
+/// A wall around n1, n2 and c1.
 fn wall(model: &Model) -> Msg {
     let minority = [NodeId::server(0), NodeId::server(1), NodeId::client(0)];
     let everyone = || model.session().run().topology().everyone();
@@ -69,7 +69,7 @@ fn digests(model: &Model) -> [String; 2] {
     BOTH.map(|side| model.side(side).run().digest().to_string())
 }
 
-/// How many lines each script has.
+/// Returns the number of entries in each fault schedule.
 fn lines(model: &Model) -> [usize; 2] {
     BOTH.map(|side| model.side(side).record().script.len())
 }
@@ -219,7 +219,7 @@ fn the_script_of_both_is_edited_line_by_line() {
     ask(&mut model, Msg::OnlyHere(false));
     ask(&mut model, crash(0));
     assert_eq!(lines(&model), [2, 1]);
-    // The second line here is the first one there.
+    // The second entry in this run is the first entry in the other.
     ask(&mut model, Msg::Edit(ScriptEdit::Mute(1, true)));
     assert_eq!(BOTH.map(|side| model.side(side).run().script().len()), [1, 0]);
     ask(&mut model, Msg::Edit(ScriptEdit::Delete(0)));
@@ -261,7 +261,7 @@ fn a_new_wall_takes_the_place_of_none_in_either_run() {
     let raised = wall(&model);
     ask(&mut model, raised);
     assert_eq!(BOTH.map(|side| model.side(side).run().walls().len()), [1, 2]);
-    // A wall that stands in one only is moved there only.
+    // A wall that exists in only one run is moved only in that run.
     ask(&mut model, Msg::TakeUp(Side::Second));
     ask(&mut model, done(Intervention::SetWall(WallId(1), BTreeSet::new())));
     assert!(notice(&model).ends_with("that wall does not stand."), "{}", notice(&model));

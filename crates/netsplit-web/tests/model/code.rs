@@ -1,4 +1,4 @@
-//! Changing the text of a protocol that is one.
+//! Editing the source code of a scripted protocol.
 
 use netsplit_scenarios::code;
 use netsplit_sim::describe::ParamValue;
@@ -31,7 +31,7 @@ fn another_text_runs_with_the_same_seed_and_faults_up_to_the_same_moment() {
     assert_eq!(model.ui().side, Some(Panel::Code));
     let (before, original) = (model.session().run().now(), text(&model));
     assert_eq!(leader(&model), "4", "n5 has crashed");
-    // The lowest number leads.
+    // The server with the lowest number becomes the leader.
     let changed = original.replace("other > me", "other < me").replace("from < me", "from > me");
     model.update(Msg::Code(changed.clone()));
     assert_eq!((leader(&model), model.session().run().now()), ("1".to_owned(), before));

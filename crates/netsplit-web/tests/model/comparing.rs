@@ -57,12 +57,12 @@ fn times(model: &Model) -> (SimTime, SimTime) {
     (model.side(Side::First).run().now(), model.side(Side::Second).run().now())
 }
 
-/// What is told of where the two part.
+/// Returns the report of where the two runs diverge.
 fn parting(model: &Model) -> &netsplit_view::divergence::Comparison {
     model.versus().and_then(|versus| versus.found()).expect("it was looked for")
 }
 
-/// Two futures that part at a second.
+/// Two branches that diverge at one second.
 fn forked() -> Model {
     let mut model = page_at(2_000);
     seek(&mut model, 1_000);

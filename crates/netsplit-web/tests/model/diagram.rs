@@ -1,4 +1,4 @@
-//! The space-time diagram is presentation: it selects, goes and lights, and changes no run.
+//! The space-time diagram only affects presentation: it selects, seeks and highlights, but never changes a run.
 
 use netsplit_scenarios::gallery::gallery;
 use netsplit_sim::event::EventKind;
@@ -11,7 +11,7 @@ use netsplit_web::model::{Model, cold_start};
 use netsplit_web::msg::{Msg, Origin, Panel, Selection};
 use netsplit_web::options::Options;
 
-/// A page at rest at this time.
+/// A page paused at this time.
 fn page_at(millis: u64) -> Model {
     let mut model = cold_start("", Options::default(), false);
     model.update(Msg::Seek(SimTime::from_millis(millis)));

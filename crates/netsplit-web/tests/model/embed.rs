@@ -1,4 +1,4 @@
-//! What a host page and an embedded page tell each other, without a browser.
+//! Messages between a host page and an embedded page, tested without a browser.
 
 use boon::{Compiler, SchemaIndex, Schemas};
 use netsplit_sim::describe::ParamValue;
@@ -14,14 +14,14 @@ use netsplit_web::msg::{Dialog, Msg, Origin, Panel, Tool};
 use netsplit_web::options::Options;
 use serde_json::{Value, json};
 
-/// The schema that documents the messages, and what passes through it.
+/// The schema that documents the messages, compiled for validating them.
 struct Schema {
     schemas: Schemas,
     index: SchemaIndex,
 }
 
 impl Schema {
-    /// Messages in this direction: `toHost` or `toPage`.
+    /// Loads the schema for one direction: `toHost` or `toPage`.
     fn of(direction: &str) -> Self {
         let text = include_str!("../../../../www/embed/messages.schema.json");
         let document = serde_json::from_str(text).expect("the schema is JSON");

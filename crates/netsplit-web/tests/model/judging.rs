@@ -1,4 +1,4 @@
-//! What the page says of what clients saw, as the cursor moves.
+//! The page's verdicts on the client history as the cursor moves.
 
 use netsplit_checkers::model::Model as Objects;
 use netsplit_checkers::verdict::Consistency;
@@ -47,7 +47,7 @@ fn says(model: &Model) -> String {
     chip(model, Side::First).text
 }
 
-/// A page with the stale read behind the cursor, and the moment of its answer.
+/// Returns a page with the cursor past the stale read, and the time of that read's response.
 fn violated() -> (Model, SimTime) {
     let mut model = page(STALE);
     let until = model.session().run().until();
@@ -191,7 +191,7 @@ fn what_is_no_history_is_told_with_its_line_and_changes_nothing() {
     assert_eq!(model.import().map(|import| import.account.operations().len()), Some(2), "the last one stays");
 }
 
-/// Two clients that ask again and again, for ten minutes.
+/// Two clients that send requests continuously for ten minutes.
 const BUSY: &str = r#"{
     "schema": 1, "nodes": 3, "until": "600s",
     "clients": [
@@ -200,7 +200,8 @@ const BUSY: &str = r#"{
     ]
 }"#;
 
-/// Plays for so many frames at ×1, and gives after each what the stage claims and how long a history was last taken in.
+/// Plays `frames` frames at ×1. Returns, for each frame, the stage's verdict and the length of the most
+/// recently ingested history.
 fn play(model: &mut Model, frames: usize) -> Vec<(Chip, usize)> {
     let frame = |_| {
         model.tick(16.0, &|| 0.0);
@@ -232,7 +233,7 @@ fn a_long_history_that_plays_on_is_not_taken_in_again_and_has_the_verdict_of_the
     assert_eq!(whole.claims(model.session().run())[0], last.0);
 }
 
-/// After a minute a wall cuts off the leader, which answers reads from its own store, with a client who only reads.
+/// After a minute, a wall isolates the leader, which serves reads from its own store, together with a read-only client.
 const STALE_AFTER_A_MINUTE: &str = r#"{
     "schema": 1, "nodes": 5, "seed": "11", "until": "600s", "params": { "read_mode": "local" },
     "clients": [

@@ -1,4 +1,4 @@
-//! Knobs are turned while a wall stands.
+//! Changing parameters while a wall is active.
 
 use netsplit_sim::describe::ParamValue;
 use netsplit_sim::time::SimTime;
@@ -10,7 +10,7 @@ use netsplit_web::options::Options;
 /// A wall cuts one server and its client off from two to five seconds.
 const LAB: &str = "#scenario=quorum-replication/lab";
 
-/// Before the wall goes.
+/// Returns the metrics just before the wall is removed.
 fn walled(model: &mut Model) -> Metrics {
     model.update(Msg::Seek(SimTime::from_millis(4_800)));
     for _ in 0..100_000 {
@@ -22,7 +22,7 @@ fn walled(model: &mut Model) -> Metrics {
     metrics(Measured { name: "", run: model.session().run() }, None)
 }
 
-/// What is told of each side, and of the reads.
+/// Returns the text reported for each side and for the reads.
 fn told(metrics: &Metrics) -> (Vec<String>, String) {
     let sides = metrics.availability.iter().flat_map(|picture| &picture.rows).map(|row| row.note.clone());
     let reads = metrics.staleness.iter().flat_map(|picture| &picture.rows).map(|row| row.told.clone());

@@ -1,4 +1,4 @@
-//! What happens on the page when somebody works through a lesson.
+//! How the page behaves as a user works through a lesson.
 
 use netsplit_scenarios::document::Speed;
 use netsplit_scenarios::fragment::parse_fragment;
@@ -25,7 +25,7 @@ fn page(fragment: &str) -> Model {
     opened(fragment, "", false)
 }
 
-/// Frames until the cursor rests and nothing is looked for any more.
+/// Runs frames until the cursor stops and no search is in progress.
 fn settle(model: &mut Model) {
     for _ in 0..200_000 {
         if !model.tick(16.0, &|| 0.0).frames {
@@ -48,7 +48,7 @@ fn now(model: &Model) -> f64 {
     model.session().run().now().0 as f64 / 1e9
 }
 
-/// The control with these words in the step that is shown.
+/// Returns the control with this label in the current step.
 fn control(model: &Model, words: &str) -> Control {
     fn spans<'a>(blocks: &'a [Block], all: &mut Vec<&'a Span>) {
         for block in blocks {
@@ -188,7 +188,7 @@ fn goals_are_met_while_it_plays_and_their_links_count() {
     assert!(goal_is_met(&model, "two-leaders") && !goal_is_met(&model, "overwritten"));
     let heal = control(&model, "remove the walls");
     ask(&mut model, LessonChange::Do(heal));
-    // However fast: a leap is enough, nothing in between is missed.
+    // Speed does not matter: even a single jump misses nothing in between.
     model.update(Msg::Seek(SimTime::from_millis(9_000)));
     settle(&mut model);
     assert!(goal_is_met(&model, "overwritten"));

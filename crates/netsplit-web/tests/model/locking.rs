@@ -1,4 +1,4 @@
-//! What would be refused is not offered: it is disabled, and says why.
+//! An action that would be rejected is disabled and shows the reason.
 
 use netsplit_sim::describe::ParamValue;
 use netsplit_sim::id::NodeId;
@@ -22,7 +22,7 @@ fn items(model: &Model, server: u16) -> Vec<Item> {
     menu.groups.into_iter().flatten().collect()
 }
 
-/// Why the item of this name cannot be used.
+/// Returns the reason why the named item is disabled.
 fn reason(model: &Model, name: &str) -> Option<String> {
     let item = items(model, 0).into_iter().find(|item| item.label == name);
     item.unwrap_or_else(|| panic!("no item says {name}")).disabled

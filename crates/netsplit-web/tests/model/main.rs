@@ -1,5 +1,5 @@
-//! What messages do to the page's model: everything that somebody can do, without a browser. One program, since linking
-//! takes longer than running.
+//! How messages change the page's model: every user action, tested without a browser. The tests form one
+//! binary because linking takes longer than running them.
 #![cfg(not(target_arch = "wasm32"))]
 
 mod asking;

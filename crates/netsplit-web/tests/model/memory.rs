@@ -1,11 +1,11 @@
-//! What the page keeps of a long run.
+//! The data that the page retains during a long run.
 
 use netsplit_sim::time::SimTime;
 use netsplit_web::model::cold_start;
 use netsplit_web::msg::Msg;
 use netsplit_web::options::Options;
 
-/// Two clients that ask again and again, for an hour.
+/// Two clients that send requests continuously for an hour.
 const BUSY: &str = r#"{
     "schema": 1, "nodes": 3, "until": "3600s",
     "clients": [

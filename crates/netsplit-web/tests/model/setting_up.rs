@@ -1,4 +1,4 @@
-//! Regions, clients and models are set up on the page, and questions about them answered.
+//! Setting up regions, clients and models on the page, and answering questions about them.
 
 use netsplit_scenarios::gallery::gallery;
 use netsplit_scenarios::open::open;
@@ -30,7 +30,7 @@ fn opened(fragment: &str) -> Model {
     cold_start(fragment, Options::default(), true)
 }
 
-/// The bare page in three regions, of which this one was cut off.
+/// The default page spread over three regions, with this region cut off.
 fn outage(region: usize) -> Model {
     let mut model = opened("");
     send(&mut model, Msg::set_up(|record| record.spread_over(PRESETS[0].regions())));
@@ -53,7 +53,7 @@ fn a_link_carries_the_question_and_gives_the_same_answer() {
         &mut model,
         Msg::Choose(Choices { question: question("writes.during.r2.f1.clients"), ..Choices::default() }),
     );
-    // The leader moves from one round trip away to next door.
+    // The leader moves from one round trip away to nearby.
     assert!(
         sentence(&model)
             .starts_with("Writes from Virginia while Frankfurt was cut off: p50 84 ms, was 160 ms"),
@@ -96,7 +96,7 @@ fn all_attempts_are_one_request_that_took_long() {
 
 #[test]
 fn what_waits_at_a_busy_client_counts_from_when_it_was_wanted() {
-    // The k-th is wanted at 9k ms and answered at 9 + 100k ms; the tenth has waited since 90 ms.
+    // Request k is due at 9k ms and completes at 9 + 100k ms; the tenth has been waiting since 90 ms.
     let document = r#"{"protocol": "gossip", "nodes": 1, "until": "1s", "network": {"link": {"delay": {"constant": "50ms"}}},
         "clients": [{"workload": {"open": {"start": 0, "gap": {"constant": "9ms"}, "keys": 1, "reads": 1000000, "count": 11}}}]}"#;
     let mut run = open(&RunRecord::from_json(document).expect("a document")).expect("it opens");

@@ -1,4 +1,4 @@
-//! What happens to the run on the page when a person, the clock or the address bar asks for something.
+//! How the page's run responds to the user, the clock and the address bar.
 
 use std::cell::Cell;
 use std::collections::BTreeSet;
@@ -23,7 +23,7 @@ fn page(fragment: &str) -> Model {
     cold_start(fragment, Options::default(), false)
 }
 
-/// A page at rest at this time.
+/// A page paused at this time.
 fn page_at(millis: u64) -> Model {
     let mut model = page("");
     seek(&mut model, millis);
@@ -35,7 +35,7 @@ fn seek(model: &mut Model, millis: u64) {
     settle(model);
 }
 
-/// Frames until the cursor rests.
+/// Runs frames until the cursor stops.
 fn settle(model: &mut Model) {
     for _ in 0..100_000 {
         if !model.tick(16.0, &|| 0.0).frames {
@@ -72,7 +72,7 @@ fn the_bare_page_plays_and_a_link_to_a_moment_rests_there() {
     assert_eq!(opened.session().run().now(), SimTime(700_000_999));
 }
 
-/// So many operations were answered up to the cursor.
+/// Returns the number of operations that have completed up to the cursor.
 fn answered(model: &Model) -> usize {
     let run = model.session().run();
     run.history().iter().filter(|row| row.returned_by(run.step()).is_some()).count()
@@ -93,8 +93,8 @@ fn the_bare_page_opens_on_a_cluster_at_work() {
     assert!(real < 4_000, "a write goes through after {real} ms");
 }
 
-/// Head, marks, ticks and pointer have one scale, so the timeline is drawn anew when it grows, also while nothing
-/// happens.
+/// The playhead, marks, ticks and pointer share one scale, so the timeline is redrawn when the scale grows,
+/// even while nothing happens.
 #[test]
 fn the_page_is_drawn_anew_when_the_scale_of_its_timeline_grows() {
     let mut quiet = 0;
@@ -175,7 +175,7 @@ fn a_hidden_tab_does_not_make_up_for_lost_time() {
     assert!(now(&model).since(before) <= SimDuration::from_millis(50));
 }
 
-/// The scenario in which nothing happens for longest at first.
+/// Returns the scenario with the longest initial quiet period.
 fn quiet_start() -> String {
     let quiet = gallery().iter().map(fragment_of).filter_map(|fragment| {
         let model = page(&fragment);

@@ -1,4 +1,4 @@
-//! Other futures of the same past, editing what was done, and taking anything back.
+//! Branching, editing past interventions, and undo.
 
 use netsplit_scenarios::gallery::FIRST;
 use netsplit_scenarios::run_record::Entry;
@@ -28,7 +28,7 @@ fn seek(model: &mut Model, millis: u64) {
     ask(model, Msg::Seek(SimTime::from_millis(millis)));
 }
 
-/// Asks for something, and waits until the cursor rests.
+/// Sends a message and waits until the cursor stops.
 fn ask(model: &mut Model, msg: Msg) {
     let mut moving = model.update(msg).frames;
     for _ in 0..100_000 {
@@ -56,7 +56,7 @@ fn step(model: &Model) -> Step {
     model.session().run().step()
 }
 
-/// The digest of the branch that is shown, at a time.
+/// Returns the digest of the current branch at a given time.
 fn digest_at(model: &mut Model, millis: u64) -> String {
     seek(model, millis);
     digest(model)
@@ -322,13 +322,13 @@ fn change_or_undo() -> impl Strategy<Value = Msg> {
     prop_oneof![5 => change(), 1 => Just(Msg::Undo), 1 => Just(Msg::Redo)]
 }
 
-/// What every branch is made of.
+/// Returns the name and record of every branch.
 fn everything(model: &Model) -> Vec<(String, String)> {
     let branches = model.session().branches().iter();
     branches.map(|branch| (branch.name.clone(), branch.record().to_json())).collect()
 }
 
-/// Sends a message for as long as it has something to do.
+/// Sends a message repeatedly until it no longer applies.
 fn repeat(model: &mut Model, message: fn() -> Msg, is_possible: fn(&Session) -> bool) {
     for _ in 0..1_000 {
         if !is_possible(model.session()) {

@@ -1,4 +1,4 @@
-//! `cargo xtask figures`: how soon the page is there, on a desk and on a phone with a slow line.
+//! `cargo xtask figures`: measures the page's load time on a desktop and on a phone with a slow connection.
 
 use std::fs;
 use std::path::{Path, PathBuf};
@@ -12,10 +12,10 @@ use crate::workspace::Workspace;
 use crate::{first_load, one_file, size};
 
 const RESULT: &str = "target/figures.json";
-/// The page as a good host has it: each file once more as it is sent.
+/// The page as a good host stores it, with a precompressed copy of each file.
 const PAGE: &str = "target/figures/page";
 
-/// Measures a release, prints the table and writes the file. `built` takes the page that is in dist/ already.
+/// Measures a release, prints the table and writes the file. With `built`, uses the page already in dist/.
 pub(crate) fn run(workspace: &Workspace, built: bool) -> Result<()> {
     setup::ensure(workspace, &NEEDS, Report::MissingOnly)?;
     if !built {
@@ -28,11 +28,11 @@ pub(crate) fn run(workspace: &Workspace, built: bool) -> Result<()> {
 
 fn compressed(workspace: &Workspace) -> Result<PathBuf> {
     let folder = workspace.path(PAGE);
-    // What another build has left is not on this page.
+    // Remove files left by an earlier build.
     let _emptied = fs::remove_dir_all(&folder);
     for (name, bytes) in first_load::read_page(&workspace.dist())? {
         write(&folder.join(&name), &bytes)?;
-        // Nobody is sent the whole page once more.
+        // Visitors do not download the single-file page.
         if name != one_file::NAME {
             write(&folder.join(format!("{name}.br")), &size::brotli(&bytes)?)?;
         }

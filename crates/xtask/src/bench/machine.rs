@@ -1,4 +1,4 @@
-//! What it was measured on.
+//! Describes the machine that the benchmarks ran on.
 
 use std::fs;
 use std::thread;
@@ -8,7 +8,7 @@ use serde_json::{Value, json};
 use crate::workspace::Workspace;
 use crate::{browsers, shell};
 
-/// Processor, cores, compiler and browser, as far as they can be found out.
+/// Returns the processor, core count, compiler and browser, where they can be determined.
 pub(super) fn describe(workspace: &Workspace) -> Value {
     let cores = thread::available_parallelism().map_or(0, usize::from);
     json!({

@@ -1,7 +1,7 @@
-//! `cargo xtask bench`: measures the kernel and the page, and makes one table and one file of it.
+//! `cargo xtask bench`: benchmarks the kernel and the page, and produces one table and one result file.
 //!
-//! What is measured stands in `tests/src/bench` and `tests/e2e/bench`; here it is built, run and condensed.
-//! Times are told and never asserted: another machine has others.
+//! The benchmarks are in `tests/src/bench` and `tests/e2e/bench`; this module builds and runs them and
+//! summarises the results. Times are reported but never asserted, because they depend on the machine.
 
 pub(crate) mod figures;
 mod machine;
@@ -24,7 +24,7 @@ use crate::workspace::Workspace;
 use crate::{shell, stories};
 use row::Row;
 
-/// A part of the measurement.
+/// A group of benchmarks.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub(crate) enum Part {
     Native,
@@ -34,19 +34,19 @@ pub(crate) enum Part {
 }
 
 const ALL: [Part; 4] = [Part::Native, Part::Wasm, Part::Page, Part::Hour];
-/// Those that take minutes, in the order in which they run.
+/// The default groups, which take minutes, in the order in which they run.
 const USUAL: [Part; 3] = [Part::Native, Part::Wasm, Part::Page];
 
-/// The measurement of [`Part::Hour`].
+/// The benchmark that [`Part::Hour`] runs.
 const HOUR: &str = "bench::memory::an_hour_of_real_time";
 
-/// What a release of the page and a browser to measure it in need.
+/// Prerequisites for building a release of the page and measuring it in a browser.
 const NEEDS: [Need; 3] = [Need::WasmTarget, Need::NpmPackages, Need::Browser];
 
-/// The file with everything measured, relative to the root.
+/// The result file, relative to the root.
 const RESULT: &str = "target/bench.json";
 
-/// The parts with these names; no name means the usual ones.
+/// Returns the named parts, or the default ones if there are no names.
 pub(crate) fn select(names: &[String]) -> Result<Vec<Part>> {
     let parts = names.iter().map(|name| match ALL.into_iter().find(|part| part.name() == name) {
         Some(part) => Ok(part),
@@ -86,7 +86,7 @@ pub(crate) fn run(workspace: &Workspace, parts: &[Part]) -> Result<()> {
     tell(workspace, "cargo xtask bench", RESULT, &rows)
 }
 
-/// Prints the table of what was measured, and writes all of it to a file.
+/// Prints the result table and writes all measurements to a file.
 fn tell(workspace: &Workspace, command: &str, file: &str, rows: &Rows) -> Result<()> {
     let rows = rows.read()?;
     let machine = machine::describe(workspace);
@@ -104,13 +104,13 @@ fn tell(workspace: &Workspace, command: &str, file: &str, rows: &Rows) -> Result
     Ok(())
 }
 
-/// The file that every measurement adds its rows to.
+/// The file that every benchmark appends its rows to.
 struct Rows {
     path: PathBuf,
 }
 
 impl Rows {
-    /// An empty one.
+    /// Creates an empty file.
     fn begin(workspace: &Workspace) -> Result<Self> {
         let folder = workspace.path("target/bench");
         fs::create_dir_all(&folder).context("could not make target/bench")?;
@@ -142,13 +142,13 @@ fn native(workspace: &Workspace, rows: &Rows) -> Result<()> {
     Ok(())
 }
 
-/// These measurements, on the release page.
+/// Runs these benchmarks on the release page.
 fn page(workspace: &Workspace, rows: &Rows, which: &[&str]) -> Result<()> {
     bundle::build(workspace, Build::Release)?;
     in_browser(workspace, rows, &workspace.dist(), which, "page")
 }
 
-/// Runs measurements of the end-to-end tests, one after another, on the pages of a folder.
+/// Runs benchmarks from the end-to-end tests sequentially, on the pages in a folder.
 fn in_browser(workspace: &Workspace, rows: &Rows, pages: &Path, which: &[&str], place: &str) -> Result<()> {
     let mut test = stories::command(workspace, pages, &["bench"])?;
     test.args(which).arg("--test-threads=1");

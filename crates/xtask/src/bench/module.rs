@@ -1,4 +1,5 @@
-//! The kernel as a module in a page that holds nothing else: once at level 3, once as the page ships it.
+//! Benchmarks the kernel as a WebAssembly module in an otherwise empty page: once at optimisation level 3,
+//! and once as shipped.
 
 use std::fs;
 use std::path::PathBuf;
@@ -11,7 +12,7 @@ use crate::rust::WASM_TARGET;
 use crate::workspace::Workspace;
 use crate::{bundle, npm_tools, shell};
 
-/// A profile of Cargo, where its rows are from, and whether the module is made smaller afterwards.
+/// A Cargo profile, the label for its rows, and whether the module is then optimised for size.
 const BUILDS: [(&str, &str, bool); 2] =
     [("release", "wasm, level 3", false), ("wasm", "wasm, as shipped", true)];
 
@@ -37,7 +38,7 @@ pub(super) fn measure(workspace: &Workspace, rows: &Rows) -> Result<()> {
     Ok(())
 }
 
-/// The folder with the page and its module.
+/// Builds the page and its module, and returns their folder.
 fn build(workspace: &Workspace, profile: &str) -> Result<PathBuf> {
     let words = "build --package netsplit-tests --features bench --bin bench-page";
     let mut cargo = shell::command(workspace, "cargo")?;

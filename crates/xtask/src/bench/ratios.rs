@@ -1,17 +1,17 @@
-//! Numbers that mean something only beside others.
+//! Results that are only meaningful relative to other results.
 
 use serde_json::{Value, json};
 
 use super::row::Row;
 
-/// A Raft in Rust without time or disk commits so many entries a second in memory.
+/// Entries per second committed in memory by a Rust implementation of Raft without time or disk.
 const OTHER_RAFT: f64 = 275_000.0;
 
-/// Runs of the two kinds of protocols.
+/// Row names for the two kinds of protocol.
 const TEXT: &str = "Lamport's clock as a text, 5 nodes: run";
 const RAFT: &str = "Raft, 5 nodes, steady: run";
 
-/// How many times as much.
+/// The ratio of a result to a baseline.
 #[derive(Clone, Debug, PartialEq)]
 pub(super) struct Ratio {
     pub(super) what: String,
@@ -25,7 +25,8 @@ impl Ratio {
     }
 }
 
-/// Every rate in a module over the native one, commits over those of another Raft, and a protocol that is a text over Raft.
+/// Computes the ratios: each WebAssembly rate to the native rate, commits to those of another Raft
+/// implementation, and a scripted protocol to Raft.
 pub(super) fn of(rows: &[Row]) -> Vec<Ratio> {
     let rates = rows.iter().filter(|row| row.unit.ends_with("/s"));
     let modules = rates.clone().filter(|row| row.place.starts_with("wasm"));

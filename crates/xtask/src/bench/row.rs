@@ -1,23 +1,23 @@
-//! One thing measured at one place: its values, and their median and spread.
+//! One metric measured in one environment: its samples, median and range.
 
 use anyhow::{Context, Result, ensure};
 use serde_json::{Value, json};
 
 use super::targets;
 
-/// Something measured.
+/// A measured metric.
 #[derive(Clone, Debug, PartialEq)]
 pub(super) struct Row {
     pub(super) what: String,
-    /// Natively, in a module, or in the page.
+    /// The environment: native, a WebAssembly module, or the page.
     pub(super) place: String,
     pub(super) unit: String,
-    /// In order of size; never empty.
+    /// Sorted in ascending order; never empty.
     values: Vec<f64>,
 }
 
 impl Row {
-    /// Reads what a measurement wrote.
+    /// Parses a line written by a benchmark.
     pub(super) fn read(line: &str) -> Result<Self> {
         let row: Value = serde_json::from_str(line).with_context(|| format!("no row: {line}"))?;
         let text = |name: &str| {
@@ -39,7 +39,7 @@ impl Row {
         }
     }
 
-    /// The least and the most; nothing if it was measured once.
+    /// Returns the minimum and maximum, or `None` if there is only one sample.
     pub(super) fn spread(&self) -> Option<(f64, f64)> {
         (self.values.len() > 1).then(|| (self.values[0], self.values[self.values.len() - 1]))
     }

@@ -1,4 +1,4 @@
-//! The table that a person reads.
+//! The human-readable result table.
 
 use std::fmt::Write as _;
 
@@ -43,7 +43,7 @@ fn line(row: &Row, width: usize) -> String {
     format!("{what:width$}  {place:16}  {median:>9}  {spread:>19}  {unit:10}  {target}").trim_end().to_owned()
 }
 
-/// Three digits that mean something: `4.12 M`, `275 k`, `12.3`, `0.004`.
+/// Formats a value with three significant digits: `4.12 M`, `275 k`, `12.3`, `0.004`.
 pub(super) fn shown(value: f64) -> String {
     match value.abs() {
         size if size >= 999_500.0 => format!("{} M", three_digits(value / 1e6)),

@@ -1,4 +1,4 @@
-//! What the project wants of its numbers. The table says what is missed; nothing fails by it.
+//! Performance targets. The table reports missed targets, but they do not cause a failure.
 
 use std::fmt;
 
@@ -14,7 +14,7 @@ pub(super) enum Target {
 
 use Target::{AtLeast, AtMost};
 
-/// A row's name, its place (empty: any), and its bound.
+/// A row's name, its environment (empty matches any), and its bound.
 const TARGETS: [(&str, &str, Target); 44] = [
     ("Raft, 5 nodes, steady: world alone", "native", AtLeast(4e6)),
     ("Raft, 5 nodes, steady: world alone", "wasm, level 3", AtLeast(2e6)),
@@ -25,7 +25,7 @@ const TARGETS: [(&str, &str, Target); 44] = [
     ("Raft, 5 nodes, steady: commits", "native", AtLeast(275_000.0)),
     ("allocations, heartbeats: world alone", "native", AtMost(0.0)),
     ("seek: p99", "", AtMost(50.0)),
-    // The same frame.
+    // Within one frame.
     ("seek: nearest keyframe, p99", "", AtMost(16.0)),
     ("seek: what is kept of it", "", AtMost(96.0)),
     ("bare address: weight until the run is on the stage", PHONE, AtMost(500.0)),
@@ -53,7 +53,7 @@ const TARGETS: [(&str, &str, Target); 44] = [
     ("bounded staleness, disks: sampler", "native", AtLeast(5e6)),
     ("bounded staleness, disks: sampler", "wasm, level 3", AtLeast(4e6)),
     ("bounded staleness, disks: sampler", "wasm, as shipped", AtLeast(4e6)),
-    // A million in six seconds.
+    // A million trials in six seconds.
     ("bounded staleness, disks: 100,000 trials of the protocol", "native", AtMost(0.6)),
     ("bounded staleness, disks: 100,000 trials of the protocol", "", AtMost(1.5)),
     ("linearizability: 2,000 operations of 50 clients on 10 keys", "", AtMost(0.3)),

@@ -1,5 +1,5 @@
-//! index.html: each element with `data-trunk` names a file of the sources, and becomes one that names a file of the
-//! page. Trunk knows more kinds of them; here are those that index.html has.
+//! Processes index.html: each element with `data-trunk` refers to a source file and is rewritten to refer to
+//! the bundled file. Only the kinds of Trunk element that index.html uses are supported.
 
 use std::fs;
 use std::path::Path;
@@ -13,8 +13,8 @@ use crate::{files, html};
 
 const INDEX: &str = "index.html";
 
-/// Writes the page and every file that it names into a folder. `program` is the path of the module's script there, without its
-/// extension.
+/// Writes the page and every file it references to a folder. `program` is the path of the module's script
+/// within that folder, without the extension.
 pub(super) fn write(workspace: &Workspace, program: &str, staging: &Path) -> Result<()> {
     let index =
         fs::read_to_string(workspace.path(INDEX)).with_context(|| format!("could not read {INDEX}"))?;
@@ -26,7 +26,7 @@ pub(super) fn write(workspace: &Workspace, program: &str, staging: &Path) -> Res
     fs::write(staging.join(INDEX), page).with_context(|| format!("could not write {INDEX}"))
 }
 
-/// Where files come from and go to.
+/// The source and destination of the assets.
 struct Assets<'a> {
     workspace: &'a Workspace,
     program: &'a str,
@@ -56,7 +56,7 @@ impl Assets<'_> {
         }
     }
 
-    /// Copies a file under a name that is another if its text is, and returns that name.
+    /// Copies a file to a name that includes its content hash, and returns that name.
     fn copy_hashed(&self, source: &str) -> Result<String> {
         let bytes =
             fs::read(self.workspace.path(source)).with_context(|| format!("could not read {source}"))?;
@@ -72,7 +72,7 @@ fn file_name(path: &str) -> &str {
     path.rsplit('/').next().unwrap_or(path)
 }
 
-/// With the event that Trunk's own script sends, for which www/boot/ waits.
+/// Returns the start script. It dispatches the same event as Trunk's script, which www/boot/ waits for.
 fn start_script(name: &str) -> String {
     format!(
         "<script type=\"module\">\n\
@@ -83,8 +83,9 @@ fn start_script(name: &str) -> String {
     )
 }
 
-/// Lets a browser fetch style, script and module at once. They stand before the first script, which blocks: behind it,
-/// Chromium asked for them only once that had arrived, a round trip later.
+/// Adds preload links so that a browser fetches the style sheet, script and module in parallel. They precede
+/// the first script, which blocks: when placed after it, Chromium requested them only once it had loaded, a
+/// round trip later.
 fn with_preloads(page: &str, name: &str) -> Result<String> {
     let style = page.find("<link rel=\"stylesheet\"").context("index.html has no style sheet")?;
     let style = html::attribute(&page[style..], "href")?;
@@ -105,7 +106,7 @@ mod tests {
     use super::{Assets, with_preloads};
     use crate::workspace::Workspace;
 
-    /// What an element becomes, and the folder with what it names.
+    /// Returns the rewritten element and the folder that contains the files it references.
     fn bundled(name: &str, element: &str) -> (anyhow::Result<String>, PathBuf) {
         let workspace = Workspace::find().unwrap();
         let staging = env::temp_dir().join(format!("netsplit-index-{}-{name}", process::id()));

@@ -1,7 +1,8 @@
-//! The page, bundled into a folder: the module, then the files that index.html names, then what a release does to both.
+//! Bundles the page into a folder: the module, then the files that index.html references, then the release
+//! processing of both.
 //!
-//! index.html is written for Trunk, which also serves it during development. A build reads the same elements itself:
-//! Trunk takes longer to install than everything else together.
+//! index.html is written for Trunk, which also serves it during development. A build interprets the same
+//! elements itself, because Trunk takes longer to install than everything else together.
 
 mod index;
 mod module;
@@ -19,7 +20,8 @@ use crate::{files, finish, npm_tools, stylesheet};
 pub(crate) use module::{Build, bind};
 pub(crate) use split::PARTS;
 
-/// Bundles the page into dist/. A release is what visitors get: `[profile.wasm]`, split and optimised if the tools of npm are there.
+/// Bundles the page into dist/. A release is the build for visitors: it uses `[profile.wasm]`, and is split
+/// and optimised if the npm tools are installed.
 pub(crate) fn build(workspace: &Workspace, build: Build) -> Result<()> {
     build_into(workspace, &workspace.dist(), build)
 }
@@ -31,7 +33,7 @@ pub(crate) fn build_into(workspace: &Workspace, folder: &Path, build: Build) -> 
     let can_split = npm_tools::are_installed(workspace);
     let build = if build == Build::Release && !can_split { Build::ReleaseInOnePiece } else { build };
     let module = module::compile(workspace, build)?;
-    // What is served stays whole until the next page is.
+    // Build in a staging folder so that the served page stays intact until the new one is complete.
     let staging = workspace.path("target/staging");
     files::clear(&staging)?;
     fs::create_dir_all(&staging).context("could not make target/staging")?;

@@ -1,4 +1,4 @@
-//! The module of the page: compiled by Cargo, joined to the browser by wasm-bindgen.
+//! The page's WebAssembly module: compiled by Cargo, with browser bindings from wasm-bindgen.
 
 use std::env;
 use std::fs;
@@ -15,19 +15,19 @@ use crate::workspace::Workspace;
 
 pub(super) const CRATE: &str = "netsplit-web";
 
-/// What the page is built for.
+/// The kind of build.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub(crate) enum Build {
-    /// Quickly, and much heavier.
+    /// Fast to build, but much larger.
     Development,
-    /// For visitors: split, so that they load first what they need first.
+    /// For visitors: split so that the code needed first is loaded first.
     Release,
-    /// The same without the split, for which Trunk has no hook between the linker and wasm-bindgen.
+    /// A release without the split, because Trunk has no hook between the linker and wasm-bindgen.
     ReleaseInOnePiece,
 }
 
 impl Build {
-    /// The profile of Cargo, and the folder that it builds into.
+    /// Returns the Cargo profile and its output folder.
     fn profile(self) -> (&'static str, &'static str) {
         match self {
             Self::Development => ("dev", "debug"),
@@ -36,14 +36,14 @@ impl Build {
     }
 }
 
-/// Compiles the page's module and returns where it is.
+/// Compiles the page's module and returns its path.
 pub(super) fn compile(workspace: &Workspace, build: Build) -> Result<PathBuf> {
     let (profile, folder) = build.profile();
     let mut cargo = shell::command(workspace, "cargo")?;
     cargo.args(["build", "--package", CRATE, "--target", WASM_TARGET, "--profile", profile]);
     if build != Build::Development {
         cargo.env("CARGO_TARGET_WASM32_UNKNOWN_UNKNOWN_RUSTFLAGS", release_flags(workspace));
-        // Rhai's hasher draws its keys while it is compiled.
+        // Rhai's hasher generates random keys at compile time.
         cargo.env("CONST_RANDOM_SEED", "netsplit");
     }
     if build == Build::Release {
@@ -53,8 +53,8 @@ pub(super) fn compile(workspace: &Workspace, build: Build) -> Result<PathBuf> {
     Ok(workspace.cargo_target().join(WASM_TARGET).join(folder).join(format!("{CRATE}.wasm")))
 }
 
-/// wasm-split reads the linker's relocations. Names that tell generic functions apart help whoever looks for what keeps
-/// code in the main module. Panics need not say on whose machine the page was built.
+/// wasm-split reads the linker's relocations. Symbol names that distinguish generic instances help to find
+/// what keeps code in the main module. Paths are remapped so that panics do not reveal the build machine.
 fn release_flags(workspace: &Workspace) -> String {
     let mut flags = "-Csymbol-mangling-version=v0 -Clink-arg=--emit-relocs".to_owned();
     let home = env::var_os("CARGO_HOME").map(PathBuf::from).or_else(|| Some(env::home_dir()?.join(".cargo")));
@@ -70,7 +70,7 @@ fn release_flags(workspace: &Workspace) -> String {
     flags
 }
 
-/// Writes the module as browsers take it, and the script that loads it, into a folder: `name_bg.wasm` and `name.js`.
+/// Writes the browser-ready module and its loader script to a folder: `name_bg.wasm` and `name.js`.
 pub(crate) fn bind(module: &Path, folder: &Path, name: &str, build: Build) -> Result<()> {
     let mut bindgen = Bindgen::new();
     // Parts import the table and the stack pointer from the main module.
@@ -81,7 +81,7 @@ pub(crate) fn bind(module: &Path, folder: &Path, name: &str, build: Build) -> Re
         .with_context(|| format!("wasm-bindgen could not join {} to the browser", module.display()))
 }
 
-/// A name that is another if the module is.
+/// Returns a name that includes the module's content hash.
 pub(super) fn name(module: &Path) -> Result<String> {
     let bytes = fs::read(module).with_context(|| format!("could not read {}", module.display()))?;
     Ok(format!("{CRATE}-{}", &HEXLOWER.encode(&Sha256::digest(bytes))[..16]))

@@ -1,4 +1,4 @@
-//! Splits the module of a release at the borders that `netsplit-web/src/parts.rs` lists, with wasm-split.
+//! Splits the release module with wasm-split at the boundaries listed in `netsplit-web/src/parts.rs`.
 
 use std::collections::BTreeMap;
 use std::fs;
@@ -13,15 +13,16 @@ use super::module::{self, Build};
 use crate::workspace::Workspace;
 use crate::{first_load, npm_tools};
 
-/// Of the script and the main module, as wasm-bindgen names them: `page.js` and `page_bg.wasm`.
+/// File stem of the script and the main module, as wasm-bindgen names them: `page.js` and `page_bg.wasm`.
 const STEM: &str = "page";
 /// Lists the files of each part, for `cargo xtask size`.
 pub(crate) const PARTS: &str = "parts.json";
-/// What the script calls in the place of `fetch`.
+/// The replacement for `fetch` that the script calls.
 const FETCH: &str = "www/boot/fetch_module.js";
 
-/// Writes the script, the main module and the parts into a folder of `staging`, and returns the script's path without
-/// its extension. wasm-split chooses the names of the files, so it is the folder's name that changes with their content.
+/// Writes the script, the main module and the parts to a subfolder of `staging`, and returns the script's
+/// path without the extension. wasm-split chooses the file names, so the content hash goes in the folder's
+/// name.
 pub(super) fn write(workspace: &Workspace, linked: &Path, staging: &Path) -> Result<String> {
     let folder = staging.join("unnamed");
     let main = folder.join("main.wasm");

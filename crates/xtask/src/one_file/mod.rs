@@ -1,7 +1,8 @@
-//! The page as one file, for places without a server: teachers mail it, and open it from a disk.
+//! The page as a single file, for use without a server: teachers can email it and open it from disk.
 //!
-//! Scripts, style sheet and icon stand inline; each module is packed with gzip and written as text. The policy allows these
-//! very scripts and this style sheet, and no address at all but a `#src=` file that a person has confirmed.
+//! Scripts, the style sheet and the icon are inlined; each module is gzipped and encoded as text. The policy
+//! allows exactly these scripts and this style sheet, and no URL except a `#src=` file that the user has
+//! confirmed.
 
 mod page;
 
@@ -20,13 +21,13 @@ use crate::workspace::Workspace;
 use crate::{editor, npm_tools, tables};
 use page::Page;
 
-/// What the file is called, beside index.html.
+/// The name of the file, which is placed next to index.html.
 pub(crate) const NAME: &str = "netsplit.html";
 
-/// Stands behind the script of wasm-bindgen.
+/// Appended to the wasm-bindgen script.
 const STARTER: &str = "www/boot/one.js";
 
-/// Writes the page in `staging`, which is finished but for its policy, once more as one file.
+/// Writes a single-file copy of the page in `staging`, which is finished except for its policy.
 pub(crate) fn write(workspace: &Workspace, staging: &Path, program: &Program) -> Result<()> {
     let mut page = Page::new(text(&staging.join("index.html"))?);
     page.put_scripts_inline(|name| text(&staging.join(name)))?;
@@ -47,7 +48,7 @@ pub(crate) fn write(workspace: &Workspace, staging: &Path, program: &Program) ->
     fs::write(&path, html).with_context(|| format!("could not write {}", path.display()))
 }
 
-/// The script of wasm-bindgen and what starts it, shortened if the tool for it is there.
+/// Returns the wasm-bindgen script followed by its starter, minified if esbuild is installed.
 fn start_script(workspace: &Workspace, script: &str) -> Result<String> {
     let script = format!("{script}\n{}", text(&workspace.path(STARTER))?);
     if !npm_tools::are_installed(workspace) {
@@ -57,7 +58,7 @@ fn start_script(workspace: &Workspace, script: &str) -> Result<String> {
     fs::create_dir_all(&folder).context("could not make target/one-file")?;
     let path: PathBuf = folder.join("start.js");
     fs::write(&path, script).with_context(|| format!("could not write {}", path.display()))?;
-    // The script makes addresses of the names of parts, and the address of this file may be no base for that.
+    // The script builds URLs from the names of parts, and this file's own URL may not be a valid base.
     npm_tools::minify_module(workspace, &path, &["--define:import.meta.url=\"file:///\""])?;
     text(&path)
 }

@@ -1,11 +1,11 @@
-//! The text of index.html on its way to stand alone: each element that names a file is replaced by that file.
+//! Makes index.html self-contained: each element that references a file is replaced with that file's content.
 
 use anyhow::{Result, ensure};
 use data_encoding::BASE64;
 
 use crate::html;
 
-/// A page under way.
+/// A page that is being assembled.
 pub(super) struct Page {
     html: String,
 }
@@ -15,7 +15,7 @@ impl Page {
         Self { html }
     }
 
-    /// Scripts that are files become inline ones, in their places.
+    /// Replaces external scripts with inline ones, in place.
     pub(super) fn put_scripts_inline(&mut self, read: impl Fn(&str) -> Result<String>) -> Result<()> {
         self.replace_each("<script src=", "</script>", |element| {
             let script = read(&file_in(element, "src")?)?;
@@ -32,7 +32,7 @@ impl Page {
         })
     }
 
-    /// The icon in the bar of the browser's tabs; those of an installed page are of no use here.
+    /// Inlines the tab icon; the icons for an installed page are not needed here.
     pub(super) fn put_icon_inline(&mut self, read: impl Fn(&str) -> Result<Vec<u8>>) -> Result<()> {
         self.replace_each("<link rel=\"icon\"", ">", |element| {
             let icon = BASE64.encode(&read(&file_in(element, "href")?)?);
@@ -40,7 +40,7 @@ impl Page {
         })
     }
 
-    /// The start script and whatever hastens or describes the files that it loads.
+    /// Removes the start script and the elements that preload or describe the files it loads.
     pub(super) fn drop_what_is_fetched(&mut self) {
         self.remove_each("<script type=\"module\">", "</script>");
         for what in ["modulepreload", "preload", "manifest", "apple-touch-icon"] {
@@ -49,14 +49,14 @@ impl Page {
         self.remove_each("<meta name=\"editor\"", ">");
     }
 
-    /// Not a script to the browser: its type is none that runs.
+    /// Appends a module as a data block, which the browser does not execute.
     pub(super) fn append_module(&mut self, name: &str, packed: &str) {
         self.append(&format!(
             "<script type=\"application/octet-stream\" data-module=\"{name}\">{packed}</script>"
         ));
     }
 
-    /// The sentences of a language, where www/boot/boot.js looks for them before it asks the site.
+    /// Appends a translation table where www/boot/boot.js looks for it before fetching it from the site.
     pub(super) fn append_words(&mut self, code: &str, table: &str) -> Result<()> {
         refuse_end(table, "</script")?;
         self.append(&format!(
@@ -71,7 +71,7 @@ impl Page {
         Ok(())
     }
 
-    /// The text, if it names no file any more.
+    /// Returns the HTML, or an error if it still references a file.
     pub(super) fn finish(self) -> Result<String> {
         for reference in ["src=\"./", "href=\"./"] {
             ensure!(
@@ -82,7 +82,7 @@ impl Page {
         Ok(self.html)
     }
 
-    /// At the end of the body, so that the shell is painted before.
+    /// Appends to the end of the body, so that the shell is painted first.
     fn append(&mut self, element: &str) {
         let end = self.html.rfind("</body>").unwrap_or(self.html.len());
         self.html.insert_str(end, element);
@@ -109,7 +109,7 @@ fn file_in(element: &str, attribute: &str) -> Result<String> {
     Ok(html::attribute(element, attribute)?.trim_start_matches("./").to_owned())
 }
 
-/// What is put inline must not end the element that it stands in.
+/// Rejects inline content that would close its enclosing element.
 fn refuse_end(text: &str, end: &str) -> Result<()> {
     ensure!(!text.to_ascii_lowercase().contains(end), "a file to be put inline contains `{end}`");
     Ok(())

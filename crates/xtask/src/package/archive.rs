@@ -1,4 +1,4 @@
-//! A folder as a zip whose bytes depend on its files alone: in the order of their names, all of one date.
+//! Reproducible zip archives: the files are sorted by name and share one timestamp.
 
 use std::io::{Cursor, Write as _};
 
@@ -8,12 +8,12 @@ use zip::{CompressionMethod, DateTime, ZipWriter};
 
 use crate::first_load::Page;
 
-/// The highest that the format's usual method knows.
+/// The highest standard Deflate level.
 const LEVEL: i64 = 9;
-/// Everybody may read.
+/// World-readable.
 const PERMISSIONS: u32 = 0o644;
 
-/// All files under one folder, as those who unpack expect it.
+/// Zips all files under one top-level folder, as users expect.
 pub(super) fn zip(page: &Page, folder: &str) -> Result<Vec<u8>> {
     let options = SimpleFileOptions::default()
         .compression_method(CompressionMethod::Deflated)

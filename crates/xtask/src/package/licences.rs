@@ -1,4 +1,4 @@
-//! The list of licences: who wrote what is in the product, under which terms, and the texts that must go with it.
+//! The licence list: the third-party components in the product, their licences, and the texts that must accompany them.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::fmt::Write as _;
@@ -18,17 +18,17 @@ Netsplit is licensed under the MIT License or the Apache License 2.0, at your op
 It contains the work of others, listed here with their terms; the texts follow. It also contains parts of Rust's
 standard library, Copyright The Rust Project Contributors, under MIT OR Apache-2.0.
 ";
-/// Begin the names of files with terms.
+/// Name prefixes of licence files.
 const NAMES: [&str; 5] = ["LICENSE", "LICENCE", "COPYING", "NOTICE", "UNLICENSE"];
-/// The terms that this repository has the text of, for parts that state them and carry none.
+/// Licences whose text is in this repository, for components that declare them but do not include the text.
 const APACHE: (&str, &str) = ("Apache-2.0", "LICENSE-APACHE");
 const MIT: (&str, &str) = ("MIT", "LICENSE-MIT");
-/// Begins the line of that text that says whose work it is about.
+/// Prefix of the line in that text that names the copyright holder.
 const COPYRIGHT: &str = "Copyright";
 const RULE: &str =
     "------------------------------------------------------------------------------------------";
 
-/// Each text of terms, and for whom it stands.
+/// Each licence text, with the components it applies to.
 type Texts = BTreeMap<String, BTreeSet<String>>;
 
 pub(super) fn text(workspace: &Workspace, metadata: &Value) -> Result<String> {
@@ -56,7 +56,7 @@ fn add_texts_of(texts: &mut Texts, workspace: &Workspace, part: &Part) -> Result
     Ok(())
 }
 
-/// The text of the terms that a part states without bringing it.
+/// Returns the standard text of a licence that a component declares but does not include.
 fn usual_text(workspace: &Workspace, part: &Part) -> Result<String> {
     let states = |terms: &str| part.licence.split([' ', '(', ')']).any(|word| word == terms);
     if states(APACHE.0) {
@@ -68,7 +68,7 @@ fn usual_text(workspace: &Workspace, part: &Part) -> Result<String> {
     bail!("{} {} is under {} and carries no text of it", part.name, part.version, part.licence)
 }
 
-/// The same text about somebody else's work.
+/// Returns the licence text with a different copyright holder.
 fn said_of(text: &str, authors: &str) -> String {
     let line = |line: &str| match line.starts_with(COPYRIGHT) {
         true => format!("{COPYRIGHT} (c) {authors}\n"),
@@ -96,7 +96,7 @@ fn read(path: &Path) -> Result<String> {
     Ok(String::from_utf8_lossy(&text).into_owned())
 }
 
-/// The same text stands once, however its lines end.
+/// Deduplicates texts regardless of their line endings.
 fn add(texts: &mut Texts, text: String, whose: &str) {
     let text = text.replace("\r\n", "\n");
     texts.entry(text.trim_matches('\n').to_owned()).or_default().insert(whose.to_owned());

@@ -1,5 +1,6 @@
-//! `cargo xtask package`: what is handed on. The page as a folder in a zip, the page as one file, whose work is in
-//! them, what they were built from, and the checksum of each. The same input gives the same bytes.
+//! `cargo xtask package`: the distribution files. These are the page as a zipped folder, the page as a single
+//! file, the licence list, the build information, and a checksum for each. The same input produces the same
+//! bytes.
 
 mod archive;
 mod licences;
@@ -19,27 +20,27 @@ use crate::setup::{self, Need, Report};
 use crate::workspace::Workspace;
 use crate::{first_load, one_file, shell};
 
-/// Where it all goes, relative to the root.
+/// The output folder, relative to the root.
 const FOLDER: &str = "target/package";
 const CHECKSUMS: &str = "SHA256SUMS";
 const LICENCES: &str = "licences.txt";
 const BUILD: &str = "build.json";
-/// Where the numbers of the semantics stand.
+/// The source file that defines the engine and schema versions.
 const VERSIONS: &str = "crates/netsplit-scenarios/src/versions.rs";
 
-/// By name.
+/// File contents by name.
 type Files = BTreeMap<String, Vec<u8>>;
 
-/// Packs a release. `built` takes the page that is in dist/ already.
+/// Packages a release. With `built`, uses the page already in dist/.
 pub(crate) fn make(workspace: &Workspace, built: bool) -> Result<()> {
     if !built {
-        // With what npm has, since this is the page that is published.
+        // Require the npm tools, since this is the page that gets published.
         setup::ensure(workspace, &[Need::NpmPackages], Report::MissingOnly)?;
         bundle::build(workspace, Build::Release)?;
     }
     let files = packed(workspace, &workspace.dist())?;
     let folder = workspace.path(FOLDER);
-    // What a package before has left under another version is no part of this one.
+    // Remove files left by an earlier package with a different version.
     let _emptied = fs::remove_dir_all(&folder);
     fs::create_dir_all(&folder).with_context(|| format!("could not make {FOLDER}"))?;
     for (name, bytes) in &files {
@@ -66,7 +67,7 @@ fn packed(workspace: &Workspace, dist: &Path) -> Result<Files> {
     Ok(files)
 }
 
-/// What it was built from. Not when: the same sources on another day are the same package.
+/// Returns the build information. It has no timestamp, so the same sources always produce the same package.
 fn build(workspace: &Workspace) -> Result<Value> {
     let versions =
         fs::read_to_string(workspace.path(VERSIONS)).with_context(|| format!("could not read {VERSIONS}"))?;
@@ -81,7 +82,7 @@ fn build(workspace: &Workspace) -> Result<Value> {
     }))
 }
 
-/// The value of a constant in a source text.
+/// Extracts the value of a constant from source code.
 fn number(source: &str, name: &str) -> Result<u64> {
     let value =
         source.split_once(&format!("pub const {name}: u32 = ")).and_then(|(_, rest)| rest.split_once(';'));
@@ -89,7 +90,7 @@ fn number(source: &str, name: &str) -> Result<u64> {
     value.parse().with_context(|| format!("{name} in {VERSIONS} is no number"))
 }
 
-/// As `sha256sum --check` reads it.
+/// Formats the checksums for `sha256sum --check`.
 fn checksums(files: &Files) -> String {
     let line =
         |(name, bytes): (&String, &Vec<u8>)| format!("{}  {name}\n", HEXLOWER.encode(&Sha256::digest(bytes)));

@@ -1,5 +1,5 @@
-//! Whose code is in the product: the crates that the page is compiled from, as cargo resolves them, and what of npm
-//! is not a tool.
+//! The third-party code in the product: the crates that the page is compiled from, as resolved by Cargo, and
+//! the npm packages that are not development tools.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::path::{Path, PathBuf};
@@ -11,23 +11,23 @@ use crate::rust::WASM_TARGET;
 use crate::shell;
 use crate::workspace::Workspace;
 
-/// What the page is compiled from.
+/// The page's root crate.
 const ROOT: &str = "netsplit-web";
 
-/// Somebody's code.
+/// A third-party component.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(super) struct Part {
     pub(super) name: String,
     pub(super) version: String,
-    /// As its author has put it: an SPDX expression.
+    /// The declared licence, as an SPDX expression.
     pub(super) licence: String,
-    /// Who says to have written it; empty if nobody does.
+    /// The declared authors; empty if there are none.
     pub(super) authors: String,
-    /// Where its files are.
+    /// The folder that contains the component's files.
     pub(super) folder: PathBuf,
 }
 
-/// What cargo says of the workspace and its dependencies for the page's target.
+/// Returns Cargo's metadata for the workspace and its dependencies on the page's target.
 pub(super) fn metadata(workspace: &Workspace) -> Result<Value> {
     let mut cargo = shell::command(workspace, "cargo")?;
     cargo.args(["metadata", "--format-version", "1", "--locked", "--filter-platform", WASM_TARGET]);
@@ -36,8 +36,8 @@ pub(super) fn metadata(workspace: &Workspace) -> Result<Value> {
     serde_json::from_str(&said).context("`cargo metadata` did not answer in JSON")
 }
 
-/// Other people's crates in the module. Macros and build scripts run while it is built and leave nothing of
-/// themselves; tests do not reach it.
+/// Returns the third-party crates in the module. Macros and build scripts only run at build time and leave
+/// none of their own code in it; test dependencies are not included either.
 pub(super) fn crates(metadata: &Value) -> Result<BTreeSet<Part>> {
     let packages = by_id(&metadata["packages"]);
     let nodes = by_id(&metadata["resolve"]["nodes"]);
@@ -50,7 +50,7 @@ pub(super) fn crates(metadata: &Value) -> Result<BTreeSet<Part>> {
             to_see.extend(nodes.get(id).into_iter().flat_map(|node| compiled_in(node)));
         }
     }
-    // Ours have no source.
+    // Workspace crates have no `source`.
     let others = seen.into_iter().map(|id| packages[id]).filter(|package| !package["source"].is_null());
     others.map(part).collect()
 }
@@ -66,7 +66,7 @@ fn is_macro(package: &Value) -> bool {
         .any(|kind| kind == "proc-macro")
 }
 
-/// Dependencies of the ordinary kind, which cargo writes as none.
+/// Returns the normal dependencies, whose kind Cargo reports as null.
 fn compiled_in(node: &Value) -> impl Iterator<Item = &str> {
     let ordinary =
         |dep: &&Value| dep["dep_kinds"].as_array().into_iter().flatten().any(|kind| kind["kind"].is_null());
@@ -80,7 +80,7 @@ fn part(package: &Value) -> Result<Part> {
     };
     let manifest = PathBuf::from(text("manifest_path")?);
     let folder = manifest.parent().unwrap_or(Path::new("")).to_owned();
-    // An older way to write it.
+    // A slash is the older notation for OR.
     let licence = text("license")?.replace(" / ", " OR ").replace('/', " OR ");
     let authors: Vec<_> =
         package["authors"].as_array().into_iter().flatten().filter_map(Value::as_str).collect();
@@ -88,7 +88,7 @@ fn part(package: &Value) -> Result<Part> {
     Ok(Part { name: text("name")?, version: text("version")?, licence, authors, folder })
 }
 
-/// Packages of npm that are not for development only; `lock` is package-lock.json.
+/// Returns the npm packages that are not development-only; `lock` is package-lock.json.
 pub(super) fn npm_parts(workspace: &Workspace, lock: &Value) -> BTreeSet<Part> {
     let packages = lock["packages"].as_object().into_iter().flatten();
     let in_product = packages.filter(|(folder, entry)| !folder.is_empty() && entry["dev"] != true);

@@ -1,4 +1,4 @@
-//! The tests that need a browser: those that run inside it, and the stories that drive it.
+//! The tests that need a browser: those that run inside it, and the end-to-end tests that drive it.
 
 use std::path::Path;
 
@@ -8,14 +8,14 @@ use super::Suite;
 use super::counts::{self, Counts};
 use crate::{browsers, courses, shell, stories};
 
-/// The stories that are told in Firefox as well: one for each thing that people do most.
+/// The end-to-end tests that also run in Firefox: one for each of the most common activities.
 const IN_FIREFOX: [&str; 4] = [
     "embed::a_host_moves_its_labs_and_is_answered_with_the_same_id",
     "lesson::a_goal_met_by_a_wall_drawn_by_hand_is_proved_in_the_terminal",
     "partition::a_drawn_wall_stops_the_minority_and_its_link_replays_everything",
     "time::a_moment_is_the_same_after_any_wandering",
 ];
-/// The long tier adds these. Each page of theirs needs a Firefox of its own, which is slow to start.
+/// The long tier adds these. Each of their pages needs its own Firefox, which is slow to start.
 const IN_FIREFOX_IF_LONG: [&str; 6] = [
     "both_runs::one_wall_drawn_by_pointer_parts_cp_and_ap_and_a_link_carries_both_with_their_verdicts",
     "cap_lab::the_same_wall_makes_the_available_design_answer_wrongly_and_healing_takes_nothing_back",
@@ -33,7 +33,7 @@ pub(super) fn end_to_end(suite: Suite<'_>) -> Result<Counts> {
     counts::run(&mut suite.with_seeds(stories::command(suite.workspace, &suite.workspace.dist(), &[])?))
 }
 
-/// The golden digests, then the most important stories.
+/// Checks the golden digests, then runs the most important end-to-end tests.
 pub(super) fn in_firefox(suite: Suite<'_>) -> Result<Option<Counts>> {
     let workspace = suite.workspace;
     let Some(driver) = shell::find(workspace, "geckodriver").filter(|_| browsers::has_firefox(workspace))
@@ -66,16 +66,16 @@ fn wasm_pack(
     filters: &[&str],
 ) -> Result<Counts> {
     let mut test = suite.with_seeds(shell::command(suite.workspace, "wasm-pack")?);
-    // The set-up has installed its tools, so it need not download any.
+    // Setup has already installed its tools, so wasm-pack need not download any.
     test.args(["test", "--headless", "--mode", "no-install", browser, driver_option]).arg(driver);
     test.args(["crates/netsplit-web", "--test", "browser"]);
     // These tests spend their time in runs, not in opening or checking them.
     for package in ["netsplit-checkers", "netsplit-scenarios"] {
         test.arg(format!("--config=profile.dev.package.{package}.opt-level=0"));
     }
-    // Line tables are of no use in a browser, and make the module three times as large.
+    // Line tables are useless in a browser, and triple the module's size.
     test.env("CARGO_PROFILE_DEV_DEBUG", "false");
-    // The test runner takes the first driver that the environment names.
+    // The test runner uses the first driver that it finds in the environment.
     test.env_remove("CHROMEDRIVER").env_remove("GECKODRIVER");
     counts::run(test.arg("--").args(filters))
 }

@@ -1,4 +1,4 @@
-//! Counting tests from what the test programs print.
+//! Counts tests by parsing the output of the test binaries.
 
 use std::ops::AddAssign;
 use std::process::Command;
@@ -7,7 +7,7 @@ use anyhow::{Result, ensure};
 
 use crate::shell;
 
-/// How many tests ended how.
+/// The number of tests with each outcome.
 #[derive(Clone, Copy, Debug, Default, PartialEq)]
 pub(super) struct Counts {
     pub(super) passed: usize,
@@ -21,15 +21,15 @@ impl AddAssign for Counts {
     }
 }
 
-/// Runs tests and counts them. No test at all proves nothing, and usually means a misspelt name.
+/// Runs tests and counts them. Running no tests is an error: it proves nothing and usually means a misspelt name.
 pub(super) fn run(command: &mut Command) -> Result<Counts> {
     let counts = of_output(&shell::run_and_keep_both_outputs(command)?);
     ensure!(counts.passed > 0, "no test ran");
     Ok(counts)
 }
 
-/// Sums the closing lines of `cargo test` and nextest. A failed test has already ended its step, so failures need no
-/// column.
+/// Sums the summary lines of `cargo test` and nextest. A failed test has already aborted its step, so
+/// failures need no column.
 fn of_output(output: &str) -> Counts {
     let mut counts = Counts::default();
     for line in output.lines() {
@@ -43,7 +43,7 @@ fn of_output(output: &str) -> Counts {
     counts
 }
 
-/// The 5 of "5 passed; 0 failed; …" or "5 passed (1 slow), 0 skipped".
+/// Extracts the 5 from "5 passed; 0 failed; …" or "5 passed (1 slow), 0 skipped".
 fn number_before(result: &str, word: &str) -> usize {
     let before = result.split_once(&format!(" {word}")).map(|(before, _)| before);
     before.and_then(|before| before.rsplit(' ').next()?.parse().ok()).unwrap_or_default()

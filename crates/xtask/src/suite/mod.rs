@@ -1,5 +1,5 @@
-//! `cargo xtask test`: set-up, then step by step until the first failure, then a summary. CONTRIBUTING.md describes
-//! the tiers.
+//! `cargo xtask test`: runs setup, then each step until the first failure, then prints a summary.
+//! CONTRIBUTING.md describes the tiers.
 
 mod browser;
 mod counts;
@@ -26,7 +26,7 @@ use steps::Step;
 /// The setting that scales all seed loops (see the crate `netsplit-seeds`), and its value for the full counts.
 const FULL_SEEDS: (&str, &str) = ("NETSPLIT_SEEDS", "1000");
 
-/// What every step is given.
+/// The context passed to every step.
 #[derive(Clone, Copy)]
 struct Suite<'a> {
     workspace: &'a Workspace,
@@ -34,7 +34,7 @@ struct Suite<'a> {
 }
 
 impl Suite<'_> {
-    /// Gives a program that runs tests the seed counts of this tier, unless the person has set others.
+    /// Sets this tier's seed counts on a test command, unless the user has overridden them.
     fn with_seeds(self, mut command: Command) -> Command {
         let (variable, full) = FULL_SEEDS;
         if self.is_long && env::var_os(variable).is_none() {
@@ -48,7 +48,7 @@ impl Suite<'_> {
     }
 }
 
-/// How one step went.
+/// The result of one step.
 struct Outcome {
     step: Step,
     counts: Option<Counts>,
@@ -76,14 +76,14 @@ pub(crate) fn run(workspace: &Workspace, steps: &[Step], is_long: bool) -> Resul
     Ok(())
 }
 
-/// Has this program build the page in the background.
+/// Starts another instance of this program to build the page in the background.
 fn start_page(workspace: &Workspace) -> Result<Background> {
     let program = env::current_exe().context("could not find this program itself")?;
     let mut command = shell::command(workspace, &program.to_string_lossy())?;
     Background::start(command.args(["build", "--release"]), workspace.cargo_target().join("page.log"))
 }
 
-/// Does the work of a step, and says how it went.
+/// Runs a step and reports its result.
 fn timed(step: Step, is_long: bool, work: impl FnOnce() -> Result<Option<Counts>>) -> Result<Outcome> {
     let start = Instant::now();
     let counts = work().with_context(|| {

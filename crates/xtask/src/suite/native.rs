@@ -6,16 +6,16 @@ use super::Suite;
 use super::counts::{self, Counts};
 use crate::shell;
 
-/// The default members of the workspace, then this program. Tested together with them, its libraries would get their
-/// features too, and be built a second time.
+/// Tests the workspace's default members, then this program. If tested together, this program's dependencies
+/// would get their features too and be built a second time.
 pub(super) fn all(suite: Suite<'_>) -> Result<Counts> {
     let mut counts = tests_of(suite, "")?;
     counts += tests_of(suite, "--package xtask")?;
     Ok(counts)
 }
 
-/// The unit and integration tests of the packages that these arguments of Cargo select. nextest keeps all cores busy
-/// across test programs. The long tier does without it, so that plain `cargo test` is known to work.
+/// Runs the unit and integration tests of the packages selected by these Cargo arguments. nextest keeps all
+/// cores busy across test binaries. The long tier does not use it, to verify that plain `cargo test` works.
 pub(super) fn tests_of(suite: Suite<'_>, selection: &str) -> Result<Counts> {
     let has_nextest = shell::probe(&mut shell::cargo(suite.workspace, "nextest --version")?).is_some();
     let runner = if has_nextest && !suite.is_long { "nextest run" } else { "test" };

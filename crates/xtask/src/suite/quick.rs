@@ -1,4 +1,4 @@
-//! `cargo xtask quick`: the checks of the crates that one is working on, and perhaps a story.
+//! `cargo xtask quick`: checks the crates being worked on, and optionally runs an end-to-end test.
 
 use std::collections::BTreeSet;
 use std::fs;
@@ -12,7 +12,7 @@ use crate::setup::{self, Need, Report};
 use crate::workspace::Workspace;
 use crate::{npm_tools, shell, stories};
 
-/// Selected beside other packages, it gives their dependencies the features that they have in the whole workspace.
+/// Selecting this package along with others gives their dependencies the same features as in the whole workspace.
 const FEATURES: &str = "workspace-features";
 const TESTS: &str = "netsplit-tests";
 const XTASK: &str = "xtask";
@@ -50,7 +50,7 @@ pub(crate) fn run(workspace: &Workspace, names: &[String], story: Option<&str>) 
     Ok(())
 }
 
-/// Runs the stories whose names contain `filter`, on a development build.
+/// Runs the end-to-end tests whose names contain `filter`, on a development build.
 fn tell(workspace: &Workspace, filter: &str) -> Result<()> {
     setup::ensure(workspace, &[Need::Browser, Need::NpmPackages], Report::MissingOnly)?;
     let page = workspace.path("target/development");
@@ -60,7 +60,8 @@ fn tell(workspace: &Workspace, filter: &str) -> Result<()> {
     Ok(())
 }
 
-/// The arguments of Cargo that select these packages: the product's together, and this program alone.
+/// Returns the Cargo arguments that select these packages: the product's packages together, and this program
+/// separately.
 fn selections(packages: &BTreeSet<&str>) -> Vec<String> {
     let product = packages.iter().filter(|name| **name != XTASK).map(|name| format!("--package {name} "));
     let product: String = product.collect();
@@ -76,7 +77,7 @@ fn with_hidden_tests(selection: &str) -> String {
     }
 }
 
-/// The packages that can be checked. Each in crates/ has the name of its folder.
+/// Returns the packages that can be checked. Each package in crates/ is named after its folder.
 fn packages(workspace: &Workspace) -> Result<Vec<String>> {
     let mut names = vec![TESTS.to_owned()];
     for entry in fs::read_dir(workspace.path("crates")).context("could not list crates/")? {
@@ -87,7 +88,7 @@ fn packages(workspace: &Workspace) -> Result<Vec<String>> {
     Ok(names)
 }
 
-/// The package that a person means by `view`, `netsplit-view` or `crates/netsplit-view/`.
+/// Resolves `view`, `netsplit-view` or `crates/netsplit-view/` to a package.
 fn named<'known>(name: &str, known: &'known [String]) -> Result<&'known str> {
     let short = |name: &str| name.trim_start_matches("crates/").trim_start_matches("netsplit-").to_owned();
     let found = known.iter().find(|package| short(package) == short(name.trim_end_matches('/')));

@@ -1,4 +1,4 @@
-//! The public items of the library crates, compared with those that were released.
+//! Compares the public API of the library crates with the released version.
 
 use anyhow::{Result, ensure};
 
@@ -7,7 +7,7 @@ use crate::workspace::Workspace;
 
 /// The latest commit that counts as released.
 const RELEASED: &str = "265e6b2";
-/// `netsplit-derive` is not among them: cargo-semver-checks does not read crates of procedural macros.
+/// `netsplit-derive` is excluded because cargo-semver-checks does not support procedural macro crates.
 const LIBRARIES: [&str; 9] =
     ["checkers", "explore", "formats", "protocols", "scenarios", "script", "sim", "view", "words"];
 

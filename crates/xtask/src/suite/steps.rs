@@ -1,4 +1,4 @@
-//! The steps of `cargo xtask test`: what each is called, what it needs and what it runs.
+//! The steps of `cargo xtask test`: the name, prerequisites and action of each.
 
 use anyhow::{Result, ensure};
 
@@ -41,11 +41,11 @@ const DEFAULT: [Step; 10] = [
     Step::Firefox,
 ];
 
-/// What the long tier adds.
+/// The steps that the long tier adds.
 const LONG: [Step; 4] = [Step::Tables, Step::Courses, Step::Trunk, Step::Semver];
 
-/// The steps with these names, in the suite's order; no name means the whole tier. A step that checks the page in
-/// dist/ brings the step that builds it, so that no result is about yesterday's page.
+/// Returns the named steps in suite order, or the whole tier if there are no names. A step that checks the
+/// page in dist/ pulls in the step that builds it, so that a stale page is never tested.
 pub(crate) fn select(names: &[String], is_long: bool) -> Result<Vec<Step>> {
     let all = [&DEFAULT[..], &LONG].concat();
     for name in names {
@@ -64,7 +64,7 @@ pub(crate) fn select(names: &[String], is_long: bool) -> Result<Vec<Step>> {
 }
 
 impl Step {
-    /// The word after `--only`.
+    /// The name used with `--only`.
     pub(crate) fn name(self) -> &'static str {
         match self {
             Step::Format => "format",
@@ -110,7 +110,8 @@ impl Step {
             Step::Clippy => &[Need::Clippy, Need::WasmTarget],
             Step::Native | Step::Doc | Step::Size | Step::Tables => &[],
             Step::Wasm => &[Need::WasmTarget, Need::WasmBindgen, Need::WasmPack, Need::Browser],
-            // With all that makes it lighter, since the page that is tested and weighed is the one that is published.
+            // Include the optimisation tools, since the page that is tested and measured is the one that gets
+            // published.
             Step::Page => &[Need::WasmTarget, Need::NpmPackages],
             Step::EndToEnd => &[Need::NpmPackages, Need::Browser],
             Step::Firefox => &[Need::WasmBindgen, Need::WasmPack, Need::Firefox, Need::Geckodriver],
@@ -126,13 +127,13 @@ impl Step {
         matches!(self, Step::Size | Step::EndToEnd | Step::Firefox | Step::Courses)
     }
 
-    /// Linking and wasm-opt use one core for minutes, so the page is built beside these steps. Not beside the check of
-    /// scripts, which rewrites one of the page's files.
+    /// Linking and wasm-opt occupy one core for minutes, so the page is built concurrently with these steps.
+    /// The script check is excluded because it rewrites one of the page's files.
     pub(super) fn runs_beside_page(self) -> bool {
         matches!(self, Step::Clippy | Step::Native | Step::Doc | Step::Wasm)
     }
 
-    /// The tests that ran, or `None` for a step that checks something else.
+    /// Runs the step and returns its test counts, or `None` for a step that checks something else.
     pub(super) fn run(self, suite: Suite<'_>) -> Result<Option<Counts>> {
         let workspace = suite.workspace;
         match self {

@@ -33,7 +33,7 @@ fn serve(workspace: &Workspace) -> Result<Counts> {
     let address = free.context("could not find a free port")?;
     let mut serve = trunk::serve_command(workspace, address.port())?;
     let mut server = Background::start(serve.arg("--dist").arg(&page), workspace.path("target/trunk.log"))?;
-    // Trunk listens once its first build has ended, whether that has failed or not.
+    // Trunk starts listening once its first build has finished, even if the build failed.
     while TcpStream::connect(address).is_err() {
         if server.has_ended()? {
             server.finish()?;
