@@ -14,7 +14,7 @@ use netsplit_scenarios::links_in_text::first_link;
 use netsplit_scenarios::{code, limits, text};
 
 /// The resolved input.
-pub(crate) enum Found {
+pub(crate) enum ResolvedInput {
     /// A run.
     Run(Box<Opened>),
     /// An unparsed client history and its name.
@@ -36,12 +36,12 @@ fn protocol(text: &str) -> Result<Opened> {
 }
 
 /// Like `open`, but also accepts a history file.
-pub(crate) fn find(what: &str, err: &mut dyn Write) -> Result<Found> {
+pub(crate) fn find(what: &str, err: &mut dyn Write) -> Result<ResolvedInput> {
     let Some((name, text)) = text(what, BYTES)? else {
-        return Ok(Found::Run(Box::new(elsewhere(what.trim(), err)?)));
+        return Ok(ResolvedInput::Run(Box::new(elsewhere(what.trim(), err)?)));
     };
     if code::is_named_so(&name) {
-        return Ok(Found::Run(Box::new(protocol(&text).context(name)?)));
+        return Ok(ResolvedInput::Run(Box::new(protocol(&text).context(name)?)));
     }
     let content = Content::of(&text);
     let has_run = match content {
@@ -50,9 +50,9 @@ pub(crate) fn find(what: &str, err: &mut dyn Write) -> Result<Found> {
         _ => false,
     };
     match content.why_not() {
-        _ if has_run => Ok(Found::Run(Box::new(document(&text, err).context(name)?))),
+        _ if has_run => Ok(ResolvedInput::Run(Box::new(document(&text, err).context(name)?))),
         Some(sentence) => bail!("{name}: {sentence}"),
-        None => Ok(Found::History { name, text }),
+        None => Ok(ResolvedInput::History { name, text }),
     }
 }
 

@@ -16,14 +16,14 @@ const LEAST: f64 = f64::EPSILON / 4.0;
 /// random numbers, it maps a single number through the inverse transform.
 #[derive(Clone)]
 pub struct Curve {
-    parts: Vec<Part>,
+    parts: Vec<MixtureComponent>,
     logarithm: Logarithm,
 }
 
 /// One component of a mixture. The first component whose `below` exceeds the random number is selected. The
 /// number is then rescaled to be uniform in (0, 1) again.
 #[derive(Clone)]
-struct Part {
+struct MixtureComponent {
     below: f64,
     from: f64,
     stretch: f64,
@@ -66,7 +66,7 @@ impl Curve {
             let from = sum / total;
             sum += f64::from(*weight);
             let stretch = total / f64::from(*weight);
-            parts.push(Part { below: sum / total, from, stretch, shape: Shape::new(model) });
+            parts.push(MixtureComponent { below: sum / total, from, stretch, shape: Shape::new(model) });
         }
         Self { parts, logarithm: Logarithm::new() }
     }

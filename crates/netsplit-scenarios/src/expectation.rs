@@ -324,21 +324,21 @@ impl<'de> Visitor<'de> for OutcomeVisitor {
     }
 
     fn visit_map<A: MapAccess<'de>>(self, mut fields: A) -> Result<ExpectedOutcome, A::Error> {
-        match fields.next_entry::<String, Seen>()? {
-            Some((name, Seen(outcome))) if name == "ok" => Ok(outcome),
+        match fields.next_entry::<String, ReadOutcome>()? {
+            Some((name, ReadOutcome(outcome))) if name == "ok" => Ok(outcome),
             _ => Err(A::Error::invalid_type(Unexpected::Map, &self)),
         }
     }
 }
 
 /// The result of a read: no value, one value, or a list of several.
-struct Seen(ExpectedOutcome);
+struct ReadOutcome(ExpectedOutcome);
 
 #[derive(Deserialize)]
 #[serde(transparent)]
 struct Number(#[serde(deserialize_with = "signed::<{ limits::NUMBER as i64 - 1 }, _, _>")] i64);
 
-impl<'de> Deserialize<'de> for Seen {
+impl<'de> Deserialize<'de> for ReadOutcome {
     fn deserialize<D: Deserializer<'de>>(from: D) -> Result<Self, D::Error> {
         from.deserialize_any(SeenVisitor)
     }
@@ -347,30 +347,30 @@ impl<'de> Deserialize<'de> for Seen {
 struct SeenVisitor;
 
 impl<'de> Visitor<'de> for SeenVisitor {
-    type Value = Seen;
+    type Value = ReadOutcome;
 
     fn expecting(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         f.write_str("a whole number, null, or a list of whole numbers")
     }
 
-    fn visit_unit<E: de::Error>(self) -> Result<Seen, E> {
-        Ok(Seen(ExpectedOutcome::OkWith(Value::Absent)))
+    fn visit_unit<E: de::Error>(self) -> Result<ReadOutcome, E> {
+        Ok(ReadOutcome(ExpectedOutcome::OkWith(Value::Absent)))
     }
 
-    fn visit_i64<E: de::Error>(self, number: i64) -> Result<Seen, E> {
+    fn visit_i64<E: de::Error>(self, number: i64) -> Result<ReadOutcome, E> {
         let Number(number) = Number::deserialize(number.into_deserializer())?;
-        Ok(Seen(ExpectedOutcome::OkWith(Value::Number(number))))
+        Ok(ReadOutcome(ExpectedOutcome::OkWith(Value::Number(number))))
     }
 
-    fn visit_u64<E: de::Error>(self, number: u64) -> Result<Seen, E> {
+    fn visit_u64<E: de::Error>(self, number: u64) -> Result<ReadOutcome, E> {
         self.visit_i64(i64::try_from(number).unwrap_or(i64::MAX))
     }
 
-    fn visit_seq<A: SeqAccess<'de>>(self, mut items: A) -> Result<Seen, A::Error> {
+    fn visit_seq<A: SeqAccess<'de>>(self, mut items: A) -> Result<ReadOutcome, A::Error> {
         let mut numbers = Vec::new();
         while let Some(Number(number)) = items.next_element()? {
             numbers.push(number);
         }
-        Ok(Seen(ExpectedOutcome::OkWithMany(numbers)))
+        Ok(ReadOutcome(ExpectedOutcome::OkWithMany(numbers)))
     }
 }

@@ -82,7 +82,7 @@ impl Names {
         self.properties.iter().any(|property| property.expected == Expected::Eventually)
     }
 
-    fn take(&mut self, found: &Found) -> Result<(), Mistake> {
+    fn take(&mut self, found: &NameOccurrence) -> Result<(), Mistake> {
         let Some(name) = &found.name else {
             let what = say!("{function} needs a name in quotation marks here", function = found.function);
             return Err(Mistake::at(found.at, what));
@@ -153,7 +153,7 @@ fn texts(list: &Dynamic) -> Vec<String> {
 }
 
 /// A name and its position in the source code.
-struct Found {
+struct NameOccurrence {
     at: Position,
     /// The function that the name is passed to; `field` or `role` for assignments.
     function: &'static str,
@@ -164,9 +164,9 @@ struct Found {
 }
 
 /// Looks for a name in one AST node. That node is the last in `path`; the others are its ancestors.
-fn find(path: &[ASTNode<'_>]) -> Option<Found> {
+fn find(path: &[ASTNode<'_>]) -> Option<NameOccurrence> {
     let found = |at: &Position, function, name: &str| {
-        Some(Found { at: *at, function, name: Some(name.to_owned()), values: 0 })
+        Some(NameOccurrence { at: *at, function, name: Some(name.to_owned()), values: 0 })
     };
     match path.last()? {
         ASTNode::Stmt(Stmt::FnCall(call, at)) | ASTNode::Expr(Expr::FnCall(call, at)) => find_call(call, *at),
@@ -178,15 +178,15 @@ fn find(path: &[ASTNode<'_>]) -> Option<Found> {
     }
 }
 
-fn find_call(call: &FnCallExpr, at: Position) -> Option<Found> {
+fn find_call(call: &FnCallExpr, at: Position) -> Option<NameOccurrence> {
     let names = [("send", 1), ("after", 1), ("every", 1), ("say", 0)];
     let (function, place) = names.into_iter().find(|(name, _)| *name == call.name)?;
     let values = call.args.len().saturating_sub(place + 1);
     Some(match call.args.get(place) {
         Some(Expr::StringConstant(name, at)) => {
-            Found { at: *at, function, name: Some(name.to_string()), values }
+            NameOccurrence { at: *at, function, name: Some(name.to_string()), values }
         }
-        _ => Found { at, function, name: None, values },
+        _ => NameOccurrence { at, function, name: None, values },
     })
 }
 

@@ -51,7 +51,7 @@ fn nonsense(delay: &Delay) -> Option<String> {
 /// A component of a mixture.
 #[derive(Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
-struct Part<T> {
+struct MixtureComponent<T> {
     #[serde(deserialize_with = "ppm")]
     weight: u32,
     of: T,
@@ -59,18 +59,18 @@ struct Part<T> {
 
 /// The components of a mixture, for `#[serde(with = …)]`.
 pub(crate) mod parts {
-    use super::{Delay, Deserializer, Part, Serializer, limits, list};
+    use super::{Delay, Deserializer, MixtureComponent, Serializer, limits, list};
 
     pub(crate) fn deserialize<'de, D>(from: D) -> Result<Vec<(u32, Delay)>, D::Error>
     where
         D: Deserializer<'de>,
     {
-        let parts: Vec<Part<Delay>> = list::<{ limits::DELAY_PARTS }, _, _>(from)?;
+        let parts: Vec<MixtureComponent<Delay>> = list::<{ limits::DELAY_PARTS }, _, _>(from)?;
         Ok(parts.into_iter().map(|part| (part.weight, part.of)).collect())
     }
 
     pub(crate) fn serialize<S: Serializer>(parts: &[(u32, Delay)], to: S) -> Result<S::Ok, S::Error> {
-        to.collect_seq(parts.iter().map(|(weight, of)| Part { weight: *weight, of }))
+        to.collect_seq(parts.iter().map(|(weight, of)| MixtureComponent { weight: *weight, of }))
     }
 }
 
@@ -177,7 +177,7 @@ impl From<Operation> for WrittenOperation {
 #[derive(Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub(crate) enum WrittenWorkload {
-    Script(#[serde(deserialize_with = "list::<{ limits::OPERATIONS }, _, _>")] Vec<Asked>),
+    Script(#[serde(deserialize_with = "list::<{ limits::OPERATIONS }, _, _>")] Vec<ScheduledOperation>),
     Open(Open),
     Closed(Closed),
     Pairs(Pairs),
@@ -186,7 +186,7 @@ pub(crate) enum WrittenWorkload {
 /// An operation with its scheduled time.
 #[derive(Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
-pub(crate) struct Asked {
+pub(crate) struct ScheduledOperation {
     at: SimTime,
     op: Operation,
 }
@@ -287,7 +287,7 @@ impl From<Workload> for WrittenWorkload {
     fn from(workload: Workload) -> Self {
         match workload {
             Workload::Script(asked) => {
-                Self::Script(asked.into_iter().map(|(at, op)| Asked { at, op }).collect())
+                Self::Script(asked.into_iter().map(|(at, op)| ScheduledOperation { at, op }).collect())
             }
             Workload::Open { start, gap, mix, count } => Self::Open(Open::of(start, gap, mix, count)),
             Workload::Closed { start, think, mix, count } => {

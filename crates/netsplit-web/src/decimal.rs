@@ -33,7 +33,7 @@ pub fn local(text: &str) -> String {
 }
 
 /// Formats a fixed-point number with `digits` decimal places, without trailing zeros: `12.5`. Meant for URLs
-/// and drawings; numbers shown to users are localised ([`told`]).
+/// and drawings; numbers shown to users are localised ([`format_decimal`]).
 pub fn show(value: u64, digits: u32) -> String {
     let unit = 10_u64.pow(digits);
     let mut text = (value / unit).to_string();

@@ -47,7 +47,7 @@ pub struct FrameSchedule {
     /// The current interval between stage updates.
     pause: f64,
     /// Transport, drawer, side panel and text view.
-    parts: [Part; 4],
+    parts: [ScheduledPanel; 4],
     /// When the drawer's frame is due, if it has had its turn and not yet its frame.
     drawer_at: Option<f64>,
     last: Frame,
@@ -58,7 +58,7 @@ pub struct FrameSchedule {
 /// The index of the drawer among the parts.
 const DRAWER: usize = 1;
 
-struct Part {
+struct ScheduledPanel {
     shows: u64,
     /// Minimum interval between two turns of this part, in milliseconds.
     interval: f64,
@@ -69,7 +69,7 @@ struct Part {
 impl Default for FrameSchedule {
     /// The first frame draws the stage.
     fn default() -> Self {
-        let every = |interval| Part { shows: 0, interval, next: 0.0 };
+        let every = |interval| ScheduledPanel { shows: 0, interval, next: 0.0 };
         Self {
             stage: 0,
             stage_at: f64::NEG_INFINITY,

@@ -14,11 +14,11 @@
 //! | client histories and their verdicts | [`mod@history`], [`judging`] |
 //! | latency, availability, staleness, cost | [`metrics`] |
 //! | lessons | [`lesson`] |
-//! | shared widgets and helpers | [`button`], [`copying`], [`icon`], [`tone`], [`popover`], [`decimal`], [`parameter`], [`later`] |
+//! | shared widgets and helpers | [`button`], [`copying`], [`icon`], [`tone`], [`popover`], [`decimal`], [`parameter`], [`delayed_task`] |
 //! | screen reader support | [`text_view`], and the live regions of [`app`] |
 //! | opening files and URLs | [`opening`] |
 //! | how a release is split, and how its parts are lazily loaded | `parts`, `loading` |
-//! | state that survives a panic, and browser services | [`outside`], [`offline`], [`browser`] |
+//! | state that survives a panic, and browser services | [`panic_hook`], [`offline`], [`browser`] |
 //!
 //! No protocol's name occurs here: everything shown comes from `dyn Run` and `sim::describe`.
 

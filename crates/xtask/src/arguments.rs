@@ -3,7 +3,7 @@
 use anyhow::{Result, bail};
 use lexopt::prelude::{Long, Short, Value, ValueExt};
 
-use crate::bench::{self, Part};
+use crate::bench::{self, BenchGroup};
 use crate::suite::steps::{self, Step};
 
 pub(crate) const HELP: &str = "\
@@ -60,7 +60,7 @@ pub(crate) enum Command {
     Size,
     Bench {
         /// The parts to measure; never empty.
-        only: Vec<Part>,
+        only: Vec<BenchGroup>,
     },
     Figures {
         /// Whether dist/ already contains the page.

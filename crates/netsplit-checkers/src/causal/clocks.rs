@@ -101,7 +101,7 @@ impl<'a> Before<'a> {
 
 /// The state of an event in the depth-first traversal.
 #[derive(Clone, Copy, PartialEq, Eq)]
-enum Seen {
+enum VisitState {
     Not,
     Begun,
     Done,
@@ -109,13 +109,13 @@ enum Seen {
 
 /// Sorts the events topologically.
 fn order(before: &Before<'_>, within: &[bool]) -> Result<Vec<EventId>, Circle> {
-    let mut seen = vec![Seen::Not; within.len()];
+    let mut seen = vec![VisitState::Not; within.len()];
     let mut order = Vec::new();
     // The path back from an event. Each entry counts the predecessors visited so far.
     let mut way: Vec<(EventId, usize)> = Vec::new();
     for start in (0..within.len()).filter(|event| within[*event]) {
-        if seen[start] == Seen::Not {
-            seen[start] = Seen::Begun;
+        if seen[start] == VisitState::Not {
+            seen[start] = VisitState::Begun;
             way.push((start, 0));
         }
         while let Some((event, looked)) = way.last_mut() {
@@ -123,14 +123,14 @@ fn order(before: &Before<'_>, within: &[bool]) -> Result<Vec<EventId>, Circle> {
             *looked += 1;
             match next {
                 None => {
-                    seen[event] = Seen::Done;
+                    seen[event] = VisitState::Done;
                     order.push(event);
                     way.pop();
                 }
-                Some(earlier) if !within[earlier] || seen[earlier] == Seen::Done => {}
-                Some(earlier) if seen[earlier] == Seen::Begun => return Err(circle(&way, earlier)),
+                Some(earlier) if !within[earlier] || seen[earlier] == VisitState::Done => {}
+                Some(earlier) if seen[earlier] == VisitState::Begun => return Err(circle(&way, earlier)),
                 Some(earlier) => {
-                    seen[earlier] = Seen::Begun;
+                    seen[earlier] = VisitState::Begun;
                     way.push((earlier, 0));
                 }
             }

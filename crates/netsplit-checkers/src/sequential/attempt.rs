@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 use std::sync::Arc;
 
-use super::dig::{self, Dig};
+use super::depth_first::{self, DepthFirstSearch};
 use super::plan::Plan;
 use crate::causal::{Events, Proof, Saturation};
 use crate::history::{History, Row};
@@ -27,7 +27,7 @@ enum Stage {
         plan: Plan,
         patience: u64,
     },
-    Digging(Dig),
+    Searching(DepthFirstSearch),
     Contradicted(Vec<Row>, Vec<Reason>),
 }
 
@@ -59,7 +59,7 @@ impl Attempt {
                 let saturation = Saturation::new(events.clone(), all, (0..events.all.len()).collect(), true);
                 Stage::Keeping { events, saturation, plan, patience: PATIENCE }
             }
-            _ => Stage::Digging(Dig::new(plan)),
+            _ => Stage::Searching(DepthFirstSearch::new(plan)),
         };
         Self { rows, stage, steps: 0 }
     }
@@ -73,14 +73,14 @@ impl Attempt {
                     self.steps += saturation.cost();
                     self.keep();
                 }
-                Stage::Digging(dig) => {
-                    let before = dig.steps;
-                    let progress = dig.run(until - self.steps);
-                    self.steps += dig.steps - before;
+                Stage::Searching(search) => {
+                    let before = search.steps;
+                    let progress = search.run(until - self.steps);
+                    self.steps += search.steps - before;
                     match progress {
-                        dig::Progress::Underway => {}
-                        dig::Progress::Found(order) => return Progress::Found(self.named(&order)),
-                        dig::Progress::Exhausted => return Progress::Exhausted,
+                        depth_first::Progress::Underway => {}
+                        depth_first::Progress::Found(order) => return Progress::Found(self.named(&order)),
+                        depth_first::Progress::Exhausted => return Progress::Exhausted,
                     }
                 }
                 Stage::Contradicted(..) => return Progress::Exhausted,
@@ -102,7 +102,7 @@ impl Attempt {
             }
             Ok(_) => {
                 plan.keep(events, &saturation.forced);
-                Stage::Digging(Dig::new(plan.clone()))
+                Stage::Searching(DepthFirstSearch::new(plan.clone()))
             }
         };
     }
@@ -114,7 +114,7 @@ impl Attempt {
     /// The order that has explained the most so far.
     pub fn best(&self) -> Vec<Row> {
         match &self.stage {
-            Stage::Digging(dig) => self.named(dig.best()),
+            Stage::Searching(search) => self.named(search.best()),
             _ => Vec::new(),
         }
     }
@@ -129,8 +129,8 @@ impl Attempt {
     /// The dead ends of the best order.
     pub fn dead_ends(&self) -> Vec<Reason> {
         match &self.stage {
-            Stage::Digging(dig) => {
-                dig.dead_ends().iter().map(|reason| reason.renamed(&|row| self.rows[row])).collect()
+            Stage::Searching(search) => {
+                search.dead_ends().iter().map(|reason| reason.renamed(&|row| self.rows[row])).collect()
             }
             _ => Vec::new(),
         }

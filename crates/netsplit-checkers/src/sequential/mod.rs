@@ -15,7 +15,7 @@
 //! An operation of unknown outcome may appear anywhere after the earlier operations of its process, or be omitted.
 
 mod attempt;
-mod dig;
+mod depth_first;
 mod plan;
 mod search;
 

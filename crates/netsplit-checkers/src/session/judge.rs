@@ -3,7 +3,7 @@
 use std::sync::Arc;
 
 use super::follows::Follows;
-use super::rules::Seen;
+use super::rules::SessionRules;
 use super::{Guarantee, Sessions};
 use crate::causal::{Circle, Clocks, Contradiction, EventId, Events, Proof, Untold, answers, missed};
 use crate::history::{History, Row};
@@ -149,7 +149,7 @@ impl Judging {
         if guarantee == Guarantee::WritesFollowReads && self.follows.is_none() {
             self.follows = Some(Follows::new(&self.events, &self.clocks));
         }
-        let seen = Seen { events: &self.events, clocks: &self.clocks };
+        let seen = SessionRules { events: &self.events, clocks: &self.clocks };
         let way = match guarantee {
             Guarantee::ReadYourWrites => seen.unread_own_write(read),
             Guarantee::MonotonicReads => match is_older.then(|| seen.newer_value_read_before(read)).flatten()

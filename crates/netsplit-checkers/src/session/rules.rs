@@ -4,12 +4,12 @@ use super::follows::Follows;
 use crate::causal::{Clocks, Event, EventId, Events, Source};
 
 /// The events and their causal order, against which the rules are evaluated.
-pub(crate) struct Seen<'a> {
+pub(crate) struct SessionRules<'a> {
     pub events: &'a Events,
     pub clocks: &'a Clocks,
 }
 
-impl<'a> Seen<'a> {
+impl<'a> SessionRules<'a> {
     /// The earlier events of the read's session, latest first.
     fn earlier(&self, read: EventId) -> impl Iterator<Item = EventId> + 'a {
         let Event { chain, at, .. } = self.events.all[read];

@@ -33,7 +33,7 @@ pub(super) fn ask(arguments: &AskArguments, out: &mut dyn Write, err: &mut dyn W
     let cells = cells(&answers, &question);
     let found = match &arguments.seeds {
         Some(seeds) => of_seeds(&opened.record, seeds, run.now(), &cells)?,
-        None => Found::of(&*run, &cells),
+        None => RunFigures::of(&*run, &cells),
     };
     let figures = |asked: &Question| {
         cells.iter().position(|cell| cell == asked).map(|at| found.figures[at].clone()).unwrap_or_default()
@@ -102,12 +102,12 @@ fn cells(answers: &Answers, question: &Question) -> Vec<Question> {
 }
 
 /// The combined results of one or more runs.
-struct Found {
+struct RunFigures {
     figures: Vec<Figures>,
     violated: bool,
 }
 
-impl Found {
+impl RunFigures {
     fn of(run: &dyn Run, cells: &[Question]) -> Self {
         let answers = Answers::of(run);
         Self {
@@ -122,13 +122,13 @@ impl Found {
     }
 }
 
-fn of_seeds(record: &RunRecord, seeds: &Seeds, until: SimTime, cells: &[Question]) -> Result<Found> {
+fn of_seeds(record: &RunRecord, seeds: &Seeds, until: SimTime, cells: &[Question]) -> Result<RunFigures> {
     let of_seed = |seed| {
         let mut record = record.clone();
         record.set_seed(seed);
         let mut run = open(&record)?;
         run.seek(until).with_context(|| format!("seed {seed}"))?;
-        Ok(Found::of(&*run, cells))
+        Ok(RunFigures::of(&*run, cells))
     };
     let each = (0..seeds.count()).into_par_iter().filter_map(|n| seeds.nth(n)).map(of_seed);
     each.try_reduce_with(|one, other| Ok(one.merged(&other))).context("the range has no seed")?

@@ -12,7 +12,7 @@ use crate::exit::Exit;
 use crate::judged::{self, Judged};
 use crate::progress::Progress;
 use crate::report;
-use crate::source::{self, Found};
+use crate::source::{self, ResolvedInput};
 use crate::target::Target;
 
 pub(super) fn check(arguments: &CheckArguments, out: &mut dyn Write, err: &mut dyn Write) -> Result<Exit> {
@@ -39,8 +39,8 @@ pub(super) fn check(arguments: &CheckArguments, out: &mut dyn Write, err: &mut d
 
 fn case(arguments: &CheckArguments, err: &mut dyn Write) -> Result<Case> {
     match source::find(&arguments.what, err)? {
-        Found::History { name, text } => Case::of_text(&name, &text, arguments.model),
-        Found::Run(mut opened) => {
+        ResolvedInput::History { name, text } => Case::of_text(&name, &text, arguments.model),
+        ResolvedInput::Run(mut opened) => {
             let run = Target::settle(arguments.seed, arguments.until, &mut opened).run(&opened)?;
             Case::of_run(report::name(&opened), &opened.record.scenario, &*run, arguments.model)
         }

@@ -17,7 +17,7 @@ use crate::case::Case;
 use crate::exit::Exit;
 use crate::judged::Judged;
 use crate::report;
-use crate::source::{self, Found};
+use crate::source::{self, ResolvedInput};
 use crate::target::Target;
 
 pub(super) fn export(arguments: &ExportArguments, out: &mut dyn Write, err: &mut dyn Write) -> Result<Exit> {
@@ -39,12 +39,12 @@ fn create(path: &Path) -> Result<File> {
 fn to(arguments: &ExportArguments, out: &mut dyn Write, err: &mut dyn Write) -> Result<()> {
     let (format, key) = (arguments.format, arguments.key.as_deref());
     match source::find(&arguments.what, err)? {
-        Found::History { name, text } => {
+        ResolvedInput::History { name, text } => {
             let case = Case::of_text(&name, &text, arguments.model)?;
             case.remark(err)?;
             history(format, &case.of_key(key)?, out)
         }
-        Found::Run(mut opened) => {
+        ResolvedInput::Run(mut opened) => {
             let run = Target::settle(arguments.seed, arguments.until, &mut opened).run(&opened)?;
             if format.is_of_clients() {
                 let name = report::name(&opened);

@@ -47,13 +47,13 @@ fn swept(what: &str, arguments: &SweepArguments, out: &mut dyn Write, err: &mut 
 
 /// The results of a sweep other than its rows.
 #[derive(Default)]
-struct Found {
+struct SweepSummary {
     violated: bool,
     unfinished: bool,
     outliers: Outliers,
 }
 
-impl Found {
+impl SweepSummary {
     fn add(&mut self, plan: &Plan, row: &Row) {
         self.violated |= !row.violated.is_empty();
         self.unfinished |= row.ended == Ended::Livelock;
@@ -61,14 +61,14 @@ impl Found {
     }
 }
 
-fn exit(found: &Found) -> Exit {
+fn exit(found: &SweepSummary) -> Exit {
     Exit::of_run(found.violated, !found.unfinished)
 }
 
 /// Writes all rows, in seed order.
-fn rows(plan: &Plan, seeds: &Seeds, form: Form, out: &mut dyn Write) -> Result<Found> {
+fn rows(plan: &Plan, seeds: &Seeds, form: Form, out: &mut dyn Write) -> Result<SweepSummary> {
     let mut progress = Progress::begin();
-    let mut found = Found::default();
+    let mut found = SweepSummary::default();
     out.write_all(form.head(plan).as_bytes())?;
     let (count, at_once) = (seeds.count(), EACH * rayon::current_num_threads() as u64);
     for first in (0..count).step_by(at_once as usize) {

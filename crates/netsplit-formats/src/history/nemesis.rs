@@ -27,7 +27,7 @@ pub(super) struct Nemesis {
 }
 
 /// The effect of an action on its subject.
-enum Part {
+enum FaultEffect {
     Opens(String),
     Closes(String),
     Passes,
@@ -52,17 +52,17 @@ impl Nemesis {
 
     fn begun(&mut self, deed: &str, value: &Datum, time: Time) -> Option<usize> {
         match self.part(deed) {
-            Part::Opens(subject) => {
+            FaultEffect::Opens(subject) => {
                 let band = self.new_band(&subject, value, time, None);
                 self.open.push((subject, band));
                 Some(band)
             }
-            Part::Closes(subject) => {
+            FaultEffect::Closes(subject) => {
                 let (_, band) = self.open.remove(self.opened(&subject, value)?);
                 self.bands[band].to = Some(time);
                 Some(band)
             }
-            Part::Passes => Some(self.new_band(deed, value, time, Some(time))),
+            FaultEffect::Passes => Some(self.new_band(deed, value, time, Some(time))),
         }
     }
 
@@ -88,26 +88,26 @@ impl Nemesis {
         self.bands.len() - 1
     }
 
-    fn part(&self, deed: &str) -> Part {
+    fn part(&self, deed: &str) -> FaultEffect {
         let either = |first: &str, last: &str| {
             let subject = deed.strip_prefix(first).or_else(|| deed.strip_suffix(last));
             subject.map(str::to_owned)
         };
         if let Some(subject) = either("start-", "-start") {
-            return Part::Opens(subject);
+            return FaultEffect::Opens(subject);
         }
         if let Some(subject) = either("stop-", "-stop").or_else(|| either("heal-", "-heal")) {
-            return Part::Closes(subject);
+            return FaultEffect::Closes(subject);
         }
         let is_killed = self.open.iter().any(|(open, _)| open == "kill");
         match deed {
             // `start` either restarts killed processes or starts the nemesis.
-            "start" if is_killed => Part::Closes("kill".to_owned()),
-            "start" => Part::Opens("nemesis".to_owned()),
-            "stop" | "heal" => Part::Closes("nemesis".to_owned()),
-            "kill" | "pause" => Part::Opens(deed.to_owned()),
-            "resume" => Part::Closes("pause".to_owned()),
-            _ => Part::Passes,
+            "start" if is_killed => FaultEffect::Closes("kill".to_owned()),
+            "start" => FaultEffect::Opens("nemesis".to_owned()),
+            "stop" | "heal" => FaultEffect::Closes("nemesis".to_owned()),
+            "kill" | "pause" => FaultEffect::Opens(deed.to_owned()),
+            "resume" => FaultEffect::Closes("pause".to_owned()),
+            _ => FaultEffect::Passes,
         }
     }
 }

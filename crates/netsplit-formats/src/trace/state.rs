@@ -10,13 +10,13 @@ use crate::line::Line;
 const TAIL: u64 = 4;
 
 /// The visible state of all participants after the last event.
-pub(super) struct Shown {
+pub(super) struct VisibleState {
     everybody: Vec<(NodeId, Fields)>,
 }
 
 type Fields = Vec<(&'static str, String)>;
 
-impl Shown {
+impl VisibleState {
     pub(super) fn of(run: &dyn Run) -> Self {
         Self { everybody: run.topology().everyone().map(|id| (id, fields(run, id))).collect() }
     }

@@ -6,7 +6,7 @@ use netsplit_scenarios::run_record::RunRecord;
 use netsplit_sim::run::{Run, Stopped};
 use netsplit_words::in_english;
 
-use super::state::Shown;
+use super::state::VisibleState;
 use super::{event, head};
 use crate::walk::Walk;
 use crate::{ExportError, Tell};
@@ -24,14 +24,14 @@ pub fn write(record: &RunRecord, run: &dyn Run, tell: Tell, out: &mut dyn Write)
 /// Produces the lines for the events up to a cursor.
 pub(super) struct Lines {
     walk: Walk,
-    shown: Shown,
+    shown: VisibleState,
     tell: Tell,
 }
 
 impl Lines {
     pub(super) fn behind(run: &dyn Run, tell: Tell) -> Result<Self, Stopped> {
         let walk = Walk::behind(run)?;
-        let shown = in_english(|| Shown::of(walk.run()));
+        let shown = in_english(|| VisibleState::of(walk.run()));
         Ok(Self { walk, shown, tell })
     }
 

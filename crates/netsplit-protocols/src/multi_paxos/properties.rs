@@ -25,7 +25,7 @@ pub struct PaxosProperties {
     /// Number of acceptances needed to choose a value.
     quorum: u32,
     /// Each server's disk state after its last event.
-    seen: Vec<Seen>,
+    seen: Vec<ObservedServer>,
     /// The proposed value and its acceptors, by entry and ballot. Retained while they could still choose a
     /// different value.
     accepted: BTreeMap<(u64, Ballot), (Command, ServerSet)>,
@@ -34,7 +34,7 @@ pub struct PaxosProperties {
 }
 
 #[derive(Clone, Debug, Default, Footprint)]
-struct Seen {
+struct ObservedServer {
     promised: Ballot,
     /// The ballots of the server's accepted proposals.
     accepted: BTreeMap<u64, Ballot>,
@@ -69,7 +69,7 @@ impl Properties<MultiPaxos> for PaxosProperties {
     fn new(config: &Config, topology: Topology) -> Self {
         Self {
             quorum: config.phase_2_quorum(),
-            seen: vec![Seen::default(); usize::from(topology.servers)],
+            seen: vec![ObservedServer::default(); usize::from(topology.servers)],
             accepted: BTreeMap::new(),
             chosen: Facts::default(),
             broken: Broken::default(),

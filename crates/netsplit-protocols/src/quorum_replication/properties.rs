@@ -26,14 +26,14 @@ use crate::version_vector::Version;
 #[derive(Clone, Debug, Footprint)]
 pub struct QuorumProperties {
     /// Each server's state after its last event.
-    servers: Vec<Seen>,
+    servers: Vec<ObservedServer>,
     /// The properties violated so far.
     broken: Broken,
 }
 
 /// The last observed state of a server.
 #[derive(Clone, Debug, Default)]
-struct Seen {
+struct ObservedServer {
     incarnation: u32,
     /// How much of the server's trail has been checked.
     noted: u64,
@@ -42,7 +42,7 @@ struct Seen {
     durable: Rc<Hints>,
 }
 
-impl Footprint for Seen {
+impl Footprint for ObservedServer {
     fn heap(&self, other: Option<&Self>) -> usize {
         self.hints.heap(other.map(|other| &other.hints))
     }
@@ -52,7 +52,10 @@ type Worlds<'a> = &'a World<QuorumReplication>;
 
 impl Properties<QuorumReplication> for QuorumProperties {
     fn new(_config: &Config, topology: Topology) -> Self {
-        Self { servers: vec![Seen::default(); usize::from(topology.servers)], broken: Broken::default() }
+        Self {
+            servers: vec![ObservedServer::default(); usize::from(topology.servers)],
+            broken: Broken::default(),
+        }
     }
 
     fn after_step(&mut self, world: Worlds<'_>, touched: Option<NodeId>, found: &mut Vec<Violation>) {

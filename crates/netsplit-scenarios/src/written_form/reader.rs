@@ -26,7 +26,7 @@ pub(crate) fn read_part<'de, T: Deserialize<'de>>(
     value: &'de Value,
     beside: Option<&'static [&'static str]>,
 ) -> Result<T, OpenError> {
-    T::deserialize(Part { value, beside }).map_err(|Wrong(error)| given(*error, value))
+    T::deserialize(FlattenedStruct { value, beside }).map_err(|Wrong(error)| given(*error, value))
 }
 
 /// An error being propagated. It is boxed because every deserializer passes it on.
@@ -315,12 +315,12 @@ fn fields<'de>(value: &'de Value, known: &[&str], beside: &[&str]) -> Result<&'d
 }
 
 /// A deserializer for a struct that shares one object with others.
-struct Part<'de> {
+struct FlattenedStruct<'de> {
     value: &'de Value,
     beside: Option<&'static [&'static str]>,
 }
 
-impl<'de> Deserializer<'de> for Part<'de> {
+impl<'de> Deserializer<'de> for FlattenedStruct<'de> {
     type Error = Wrong;
 
     fn deserialize_any<V: Visitor<'de>>(self, visitor: V) -> Result<V::Value, Wrong> {

@@ -128,31 +128,31 @@ fn becomes(what: &str, row: &Sent) -> String {
 fn instead(event: &Event, other: Named<'_>) -> String {
     let EventKind::Deliver { message, .. } = event.kind else { return String::new() };
     let what = match found_later(other.run, message, event.time) {
-        Some(Found::Arrives(at)) => say!("{what} arrives at {at}", what = say!("it"), at),
-        Some(Found::Becomes(fate)) => becomes(say!("it"), &fate),
+        Some(MessageFate::Arrives(at)) => say!("{what} arrives at {at}", what = say!("it"), at),
+        Some(MessageFate::Becomes(fate)) => becomes(say!("it"), &fate),
         None => return String::new(),
     };
     say!("In “{name}” {what}.", name = other.name, what)
 }
 
-enum Found {
+enum MessageFate {
     Arrives(SimTime),
     Becomes(Sent),
 }
 
 /// Searches near a time for a message's arrival, or else for the fate assigned when it was sent or by an intervention.
-fn found_later(run: &dyn Run, id: MessageId, about: SimTime) -> Option<Found> {
+fn found_later(run: &dyn Run, id: MessageId, about: SimTime) -> Option<MessageFate> {
     const ROUND: u64 = 2_000;
     let middle = events_by_time::first_at(run, about).0;
     let last = (middle + ROUND).min(run.known().step.0);
     let arrival = events_by_time::events(run, middle.saturating_sub(ROUND)..=last)
         .find(|event| matches!(event.kind, EventKind::Deliver { message, .. } if message == id));
     if let Some(event) = arrival {
-        return Some(Found::Arrives(event.time));
+        return Some(MessageFate::Arrives(event.time));
     }
     let mut steps = (middle.saturating_sub(ROUND)..=last).rev().map(Step);
     let row = |step: Step| run.changed(step).iter().chain(run.sent(step)).find(|row| row.id == id).copied();
-    steps.find_map(row).filter(|row| row.fate != Fate::Deliver).map(Found::Becomes)
+    steps.find_map(row).filter(|row| row.fate != Fate::Deliver).map(MessageFate::Becomes)
 }
 
 /// Summarizes the comparison in one or two sentences.

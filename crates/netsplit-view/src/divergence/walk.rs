@@ -69,9 +69,9 @@ impl<'a> Walk<'a> {
     }
 
     /// Skips a range that one run evicted, resuming at the same time in both.
-    fn leap(&mut self, here: Option<Seen<'_>>, there: Option<Seen<'_>>) {
+    fn leap(&mut self, here: Option<PeekedEvent<'_>>, there: Option<PeekedEvent<'_>>) {
         self.forgot = true;
-        let after = |seen: Option<Seen<'_>>| seen.filter(|seen| seen.hole).map(|seen| seen.event.time);
+        let after = |seen: Option<PeekedEvent<'_>>| seen.filter(|seen| seen.hole).map(|seen| seen.event.time);
         let time = after(here).max(after(there)).unwrap_or(SimTime::MAX);
         for side in [&mut self.one, &mut self.other] {
             // Some events of that same instant may have been evicted too.
@@ -96,7 +96,7 @@ impl<'a> Walk<'a> {
 
 /// A run's next event, and whether evicted events precede it.
 #[derive(Clone, Copy)]
-struct Seen<'a> {
+struct PeekedEvent<'a> {
     event: &'a Event,
     hole: bool,
 }
@@ -112,13 +112,13 @@ impl<'a> Side<'a> {
     }
 
     /// The next event that is not an intervention.
-    fn peek(&self) -> Option<Seen<'a>> {
+    fn peek(&self) -> Option<PeekedEvent<'a>> {
         let mut hole = false;
         for step in (self.next..=self.known).map(Step) {
             match self.run.event(step) {
                 None => hole = true,
                 Some(Event { kind: EventKind::Intervene { .. }, .. }) => {}
-                Some(event) => return Some(Seen { event, hole }),
+                Some(event) => return Some(PeekedEvent { event, hole }),
             }
         }
         None

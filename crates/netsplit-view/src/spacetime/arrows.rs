@@ -6,7 +6,7 @@ use netsplit_sim::history::Moment;
 use netsplit_sim::id::{MessageId, NodeId, Step};
 use netsplit_sim::time::SimTime;
 
-use super::Shown;
+use super::VisibleRun;
 use super::bands::Walls;
 use super::course::{At, Course, End, Ended};
 use super::lanes::Lanes;
@@ -63,7 +63,7 @@ impl Arrow {
 /// Returns an arrow for every message in flight during the window, and the delivery events of messages whose
 /// arrows end where they started waiting.
 pub(super) fn arrows(
-    shown: Shown<'_>,
+    shown: VisibleRun<'_>,
     scale: &Scale,
     order: &Lanes,
     walls: &Walls<'_>,
@@ -87,7 +87,7 @@ pub(super) fn arrows(
 
 /// The shared inputs for building a diagram's arrows.
 struct Weaver<'a> {
-    shown: Shown<'a>,
+    shown: VisibleRun<'a>,
     scale: &'a Scale,
     order: &'a Lanes,
     messages: Messages<'a>,
@@ -117,7 +117,7 @@ impl Weaver<'_> {
         {
             return None;
         }
-        let Shown { horizon, .. } = self.shown;
+        let VisibleRun { horizon, .. } = self.shown;
         let course = self.messages.course(step, row, horizon.step)?;
         let due = course.arrives();
         if self.is_drawn_or_over(due) {

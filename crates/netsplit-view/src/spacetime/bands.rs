@@ -9,7 +9,7 @@ use netsplit_sim::intervention::Intervention;
 use netsplit_sim::run::Run;
 use netsplit_sim::time::SimTime;
 
-use super::Shown;
+use super::VisibleRun;
 use super::lanes::Lanes;
 use super::scale::Scale;
 use crate::groups;
@@ -40,13 +40,13 @@ pub struct Band {
     pub index: usize,
 }
 
-pub(super) fn bands(shown: Shown<'_>, scale: &Scale, order: &Lanes) -> Vec<Band> {
+pub(super) fn bands(shown: VisibleRun<'_>, scale: &Scale, order: &Lanes) -> Vec<Band> {
     let faults = timeline::faults(shown.run).into_iter();
     faults.filter_map(|fault| band(shown, scale, order, fault)).collect()
 }
 
 /// The band of a fault that overlaps the window; `None` if it affects only a hidden lane.
-fn band(shown: Shown<'_>, scale: &Scale, order: &Lanes, fault: Fault) -> Option<Band> {
+fn band(shown: VisibleRun<'_>, scale: &Scale, order: &Lanes, fault: Fault) -> Option<Band> {
     let Fault { kind, label, began, ended } = fault;
     let window = scale.window;
     if began.0 > window.to.min(shown.horizon.time) || ended.is_some_and(|(to, _)| to < window.from) {
@@ -104,7 +104,7 @@ struct Standing<'a> {
 }
 
 impl<'a> Walls<'a> {
-    pub(super) fn new(shown: Shown<'a>, layout: &'a Layout, script: &'a [Entry]) -> Self {
+    pub(super) fn new(shown: VisibleRun<'a>, layout: &'a Layout, script: &'a [Entry]) -> Self {
         let run = shown.run;
         let step = |index: usize| run.outcome(index).map(|applied| applied.moment.step);
         let walls = timeline::faults(run).into_iter().filter_map(|fault| {

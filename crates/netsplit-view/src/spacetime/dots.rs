@@ -6,7 +6,7 @@ use netsplit_sim::history::Moment;
 use netsplit_sim::id::Step;
 use netsplit_sim::run::Marked;
 
-use super::Shown;
+use super::VisibleRun;
 use super::lanes::Lanes;
 use super::scale::Scale;
 use crate::events_by_time;
@@ -58,7 +58,7 @@ pub struct MarkDot {
     pub count: u32,
 }
 
-pub(super) fn dots(shown: Shown<'_>, scale: &Scale, order: &Lanes, late: &[Step]) -> Vec<Dot> {
+pub(super) fn dots(shown: VisibleRun<'_>, scale: &Scale, order: &Lanes, late: &[Step]) -> Vec<Dot> {
     let events = shown.kept();
     let dot = |event: &Event| {
         let kind = match event.kind {
@@ -78,7 +78,7 @@ pub(super) fn dots(shown: Shown<'_>, scale: &Scale, order: &Lanes, late: &[Step]
 /// Marks on one lane that are closer than this are merged.
 const SPACING: f64 = 8.0;
 
-pub(super) fn marks(shown: Shown<'_>, scale: &Scale, order: &Lanes) -> Vec<MarkDot> {
+pub(super) fn marks(shown: VisibleRun<'_>, scale: &Scale, order: &Lanes) -> Vec<MarkDot> {
     let known = shown.run.known_marks();
     let first = known.partition_point(|marked| marked.moment.step < shown.first);
     let end = known.partition_point(|marked| marked.moment.step < shown.end);

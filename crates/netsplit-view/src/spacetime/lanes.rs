@@ -7,7 +7,7 @@ use netsplit_sim::history::{Moment, OpRow};
 use netsplit_sim::id::{NodeId, Topology};
 use netsplit_words::say;
 
-use super::Shown;
+use super::VisibleRun;
 use super::scale::Scale;
 use crate::format;
 use crate::node_picture::{self, Answer, RolePicture};
@@ -128,11 +128,11 @@ impl Lanes {
     }
 }
 
-pub(super) fn lanes(shown: Shown<'_>, scale: &Scale, order: &Lanes) -> Vec<Lane> {
+pub(super) fn lanes(shown: VisibleRun<'_>, scale: &Scale, order: &Lanes) -> Vec<Lane> {
     order.shown().iter().map(|&id| lane(shown, scale, id)).collect()
 }
 
-fn lane(shown: Shown<'_>, scale: &Scale, id: NodeId) -> Lane {
+fn lane(shown: VisibleRun<'_>, scale: &Scale, id: NodeId) -> Lane {
     let roles = roles(shown, scale, id);
     let operations = if id.is_client() { operations(shown, scale, id) } else { Vec::new() };
     let accessible = accessible(id, &roles, operations.len());
@@ -140,7 +140,7 @@ fn lane(shown: Shown<'_>, scale: &Scale, id: NodeId) -> Lane {
 }
 
 /// The roles that overlap the window.
-fn roles(shown: Shown<'_>, scale: &Scale, id: NodeId) -> Vec<RoleSegment> {
+fn roles(shown: VisibleRun<'_>, scale: &Scale, id: NodeId) -> Vec<RoleSegment> {
     let always = [(Moment::default(), if id.is_client() { shown.run.node(id).role } else { 0 })];
     let changes = if id.is_client() { &always } else { shown.run.roles(id) };
     let changes = &changes[..changes.partition_point(|(moment, _)| moment.step <= shown.horizon.step)];
@@ -166,7 +166,7 @@ fn stroke(tone: Tone) -> Stroke {
 
 /// The operations that overlap the window. A client has one operation in flight at a time, so it is enough to
 /// scan back from the end of the window to the first one that completed before the window.
-fn operations(shown: Shown<'_>, scale: &Scale, id: NodeId) -> Vec<OperationBar> {
+fn operations(shown: VisibleRun<'_>, scale: &Scale, id: NodeId) -> Vec<OperationBar> {
     let history = shown.run.history();
     let begun = history.partition_point(|row| row.invoked.time <= scale.window.to);
     let own = history[..begun].iter().rev().filter(|row| row.client == id);
@@ -178,7 +178,7 @@ fn operations(shown: Shown<'_>, scale: &Scale, id: NodeId) -> Vec<OperationBar> 
     bars
 }
 
-fn bar(shown: Shown<'_>, scale: &Scale, row: &OpRow) -> OperationBar {
+fn bar(shown: VisibleRun<'_>, scale: &Scale, row: &OpRow) -> OperationBar {
     let (label, answer) = node_picture::operation_line(shown.run, row, shown.horizon.step);
     let returned = row.returned_by(shown.horizon.step).map(|(moment, _)| moment);
     OperationBar {

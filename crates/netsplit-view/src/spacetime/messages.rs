@@ -7,7 +7,7 @@ use netsplit_sim::id::{MessageId, Step};
 use netsplit_sim::intervention::Intervention;
 use netsplit_sim::time::SimTime;
 
-use super::Shown;
+use super::VisibleRun;
 use super::bands::Walls;
 use super::course::Course;
 use crate::events_by_time;
@@ -17,7 +17,7 @@ use crate::events_by_time;
 const LOOK_BACK: u64 = 2_000;
 
 pub(super) struct Messages<'a> {
-    shown: Shown<'a>,
+    shown: VisibleRun<'a>,
     walls: &'a Walls<'a>,
     /// The earliest step that is searched for sent messages.
     pub(super) earliest: u64,
@@ -26,7 +26,7 @@ pub(super) struct Messages<'a> {
 }
 
 impl<'a> Messages<'a> {
-    pub(super) fn new(shown: Shown<'a>, walls: &'a Walls<'a>) -> Self {
+    pub(super) fn new(shown: VisibleRun<'a>, walls: &'a Walls<'a>) -> Self {
         let earliest = shown.first.0.saturating_sub(LOOK_BACK);
         Self { shown, walls, earliest, changes: changes(shown, Step(earliest)) }
     }
@@ -92,7 +92,7 @@ impl<'a> Messages<'a> {
     /// The arrival event of a message due at this time, if it arrived by the horizon. Messages due exactly at
     /// the horizon may still be pending.
     pub(super) fn arrival(&self, id: MessageId, due: SimTime) -> Option<&'a Event> {
-        let Shown { run, horizon, .. } = self.shown;
+        let VisibleRun { run, horizon, .. } = self.shown;
         let then = events_by_time::events(run, events_by_time::first_at(run, due).0..=horizon.step.0);
         let delivers =
             |event: &&Event| matches!(event.kind, EventKind::Deliver { message, .. } if message == id);
@@ -101,7 +101,7 @@ impl<'a> Messages<'a> {
 }
 
 /// Changes that interventions in these steps made to messages, sorted by message and time.
-fn changes(shown: Shown<'_>, earliest: Step) -> Vec<(MessageId, Moment, Sent)> {
+fn changes(shown: VisibleRun<'_>, earliest: Step) -> Vec<(MessageId, Moment, Sent)> {
     let mut changes: Vec<(MessageId, Moment, Sent)> = Vec::new();
     let applied = (0..shown.run.script().len()).map_while(|index| shown.run.outcome(index));
     let seen = applied.map(|applied| applied.moment).filter(|moment| moment.step >= earliest);

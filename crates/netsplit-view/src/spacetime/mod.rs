@@ -139,7 +139,7 @@ impl View {
 
 /// The run up to the diagram's horizon, and the steps in the window.
 #[derive(Clone, Copy)]
-pub(crate) struct Shown<'a> {
+pub(crate) struct VisibleRun<'a> {
     pub(crate) run: &'a dyn Run,
     /// The first step of the window.
     pub(crate) first: Step,
@@ -149,7 +149,7 @@ pub(crate) struct Shown<'a> {
     pub(crate) horizon: Moment,
 }
 
-impl<'a> Shown<'a> {
+impl<'a> VisibleRun<'a> {
     fn new(run: &'a dyn Run, view: &View) -> Self {
         let horizon = match view.reach {
             Reach::Cursor => Moment { step: run.step(), time: run.now() },
@@ -183,7 +183,7 @@ impl<'a> Shown<'a> {
 /// Builds the diagram for a window of the run. `layout` and the record's `script` determine where on its link
 /// a message hits a wall.
 pub fn space_time(run: &dyn Run, view: &View, layout: &Layout, script: &[Entry]) -> SpaceTime {
-    let shown = Shown::new(run, view);
+    let shown = VisibleRun::new(run, view);
     let crowded = shown.events() > MOST_EVENTS;
     let spacing = if crowded { Spacing::Even } else { view.spacing };
     let scale = Scale::new(shown, view.window, spacing);
@@ -214,7 +214,7 @@ pub fn space_time(run: &dyn Run, view: &View, layout: &Layout, script: &[Entry])
 }
 
 /// Counts the events in each slice of the window without inspecting them.
-fn density(shown: Shown<'_>, window: Window, scale: &Scale) -> Vec<Density> {
+fn density(shown: VisibleRun<'_>, window: Window, scale: &Scale) -> Vec<Density> {
     const PARTS: u32 = 200;
     let edge = |part: u32| 1_000.0 * f64::from(part) / f64::from(PARTS);
     let step = |x: f64| events_by_time::first_after(shown.run, window.at(x)).min(shown.end);
@@ -228,11 +228,11 @@ fn density(shown: Shown<'_>, window: Window, scale: &Scale) -> Vec<Density> {
 
 /// Where the cursor crosses each lane. With causal spacing the cursor is a cut: on every lane, earlier events
 /// are to its left.
-fn cursor(shown: Shown<'_>, scale: &Scale, order: &Lanes) -> Vec<f64> {
+fn cursor(shown: VisibleRun<'_>, scale: &Scale, order: &Lanes) -> Vec<f64> {
     order.shown().iter().map(|&id| scale.cursor_x(shown, id)).collect()
 }
 
-fn remarks(shown: Shown<'_>, view: &View, crowded: bool) -> Vec<String> {
+fn remarks(shown: VisibleRun<'_>, view: &View, crowded: bool) -> Vec<String> {
     let mut remarks = Vec::new();
     if crowded {
         let count = format::grouped(shown.events());

@@ -5,7 +5,7 @@ use netsplit_sim::history::Moment;
 use netsplit_sim::id::{NodeId, Step, Topology};
 use netsplit_sim::time::{SimDuration, SimTime};
 
-use super::{Shown, Spacing};
+use super::{Spacing, VisibleRun};
 use crate::events_by_time;
 use crate::timeline::{self, Tick, Window};
 
@@ -64,7 +64,7 @@ const QUIET: u64 = 24;
 const NARROW: u64 = 96;
 
 impl Scale {
-    pub(super) fn new(shown: Shown<'_>, window: Window, spacing: Spacing) -> Self {
+    pub(super) fn new(shown: VisibleRun<'_>, window: Window, spacing: Spacing) -> Self {
         let course = match spacing {
             Spacing::Even => Course::Knots(vec![(window.from, 0.0), (window.to, 1_000.0)]),
             Spacing::Quiet => Course::Knots(knots(window, &quiet_stretches(shown, window))),
@@ -112,7 +112,7 @@ impl Scale {
     }
 
     /// Where the cursor crosses a participant's lane.
-    pub(super) fn cursor_x(&self, shown: Shown<'_>, id: NodeId) -> f64 {
+    pub(super) fn cursor_x(&self, shown: VisibleRun<'_>, id: NodeId) -> f64 {
         match &self.course {
             Course::Knots(_) => self.x(shown.run.now()),
             Course::Ranks(ranks) => ranks.cut_x(shown.run.step(), id),
@@ -146,7 +146,7 @@ impl Scale {
 }
 
 /// Long periods in the window without events. The unknown part of the run does not count as quiet.
-fn quiet_stretches(shown: Shown<'_>, window: Window) -> Vec<(SimTime, SimTime)> {
+fn quiet_stretches(shown: VisibleRun<'_>, window: Window) -> Vec<(SimTime, SimTime)> {
     let least = SimDuration(length(window) / QUIET);
     let margin = SimDuration(length(window) / NARROW / 2);
     let mut stretches = Vec::new();
@@ -215,7 +215,7 @@ fn knots_at(knots: &[(SimTime, f64)], x: f64) -> SimTime {
 }
 
 impl Ranks {
-    fn new(shown: Shown<'_>) -> Self {
+    fn new(shown: VisibleRun<'_>) -> Self {
         let topology = shown.run.topology();
         let mut ranks = Self { topology, first: shown.first, rows: Vec::new(), last: 1 };
         let mut latest = vec![0; topology.len()];
@@ -227,7 +227,7 @@ impl Ranks {
         ranks
     }
 
-    fn push(&mut self, shown: Shown<'_>, step: Step, latest: &mut [u32], barrier: &mut u32) {
+    fn push(&mut self, shown: VisibleRun<'_>, step: Step, latest: &mut [u32], barrier: &mut u32) {
         let before = self.rows.last().copied();
         let front = before.map_or(0, |row| row.front);
         let Some(event) = shown.run.event(step) else {

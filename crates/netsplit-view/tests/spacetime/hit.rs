@@ -7,11 +7,11 @@ use netsplit_view::spacetime::hit::{Plot, Target, hit};
 use netsplit_view::spacetime::{SpaceTime, View, words};
 use netsplit_view::timeline::BandKind;
 
-use super::told::{Told, gallery_story, window};
+use super::told::{PlayedScenario, gallery_story, window};
 
 const PLOT: Plot = Plot { left: 44.0, top: 16.0, width: 1_048.0, lane_gap: 24.0 };
 
-fn story() -> (Told, SpaceTime) {
+fn story() -> (PlayedScenario, SpaceTime) {
     let told = gallery_story("raft/minority-leader", 1_100);
     let picture = told.picture(&View::new(window(960, 1_160)));
     (told, picture)

@@ -13,11 +13,11 @@ use netsplit_view::spacetime::course::End;
 use netsplit_view::spacetime::{Reach, SpaceTime, Spacing, View};
 use netsplit_view::timeline::Window;
 
-use super::told::{Told, cut_late, gallery_story, troubled, window};
+use super::told::{PlayedScenario, cut_late, gallery_story, troubled, window};
 
 const SPACINGS: [Spacing; 3] = [Spacing::Even, Spacing::Quiet, Spacing::Causal];
 
-fn stories() -> impl Iterator<Item = (&'static str, Told)> {
+fn stories() -> impl Iterator<Item = (&'static str, PlayedScenario)> {
     let told = gallery().iter().map(|item| (item.path, gallery_story(item.path, 900)));
     told.chain([("troubled", troubled()), ("cut late", cut_late())])
 }

@@ -16,26 +16,26 @@ use netsplit_view::spacetime::{SpaceTime, View, space_time};
 use netsplit_view::timeline::Window;
 
 /// A gallery scenario, played to its end, with the cursor moved back to `cursor`.
-pub struct Told {
+pub struct PlayedScenario {
     pub run: Box<dyn Run>,
     pub layout: Layout,
     pub script: Vec<Entry>,
 }
 
-pub fn gallery_story(path: &str, cursor: u64) -> Told {
+pub fn gallery_story(path: &str, cursor: u64) -> PlayedScenario {
     let record = gallery::find(path).expect("it is in the gallery").record().expect("it is well-formed");
     let mut run = open(&record).expect("it opens");
     run.seek(run.until()).expect("it runs");
     run.seek(SimTime::from_millis(cursor)).expect("it was there");
     let homes: Vec<_> = record.scenario.clients.iter().map(|client| client.home).collect();
-    Told { layout: Layout::new(run.topology(), &homes), run, script: record.script }
+    PlayedScenario { layout: Layout::new(run.topology(), &homes), run, script: record.script }
 }
 
 pub fn window(from: u64, to: u64) -> Window {
     Window { from: SimTime::from_millis(from), to: SimTime::from_millis(to) }
 }
 
-impl Told {
+impl PlayedScenario {
     pub fn picture(&self, view: &View) -> SpaceTime {
         space_time(&*self.run, view, &self.layout, &self.script)
     }
@@ -43,7 +43,7 @@ impl Told {
 
 /// A run with every kind of message ending: the network loses and duplicates some, one is dropped, one
 /// duplicated, one re-timed, a wall holds some, one server is paused for a while and one crashes.
-pub fn troubled() -> Told {
+pub fn troubled() -> PlayedScenario {
     let found = gallery::find("raft/minority-leader").expect("it is in the gallery");
     let mut record = found.record().expect("it is well-formed");
     record.script.clear();
@@ -76,11 +76,11 @@ pub fn troubled() -> Told {
     }
     run.seek(run.until()).expect("it runs");
     let homes: Vec<_> = record.scenario.clients.iter().map(|client| client.home).collect();
-    Told { layout: Layout::new(run.topology(), &homes), run, script: Vec::new() }
+    PlayedScenario { layout: Layout::new(run.topology(), &homes), run, script: Vec::new() }
 }
 
 /// A wall is raised when messages are more than halfway along their links, so that they are already past it.
-pub fn cut_late() -> Told {
+pub fn cut_late() -> PlayedScenario {
     let mut told = gallery_story("raft/minority-leader", 620);
     let everyone: Vec<NodeId> = told.run.topology().servers().skip(1).collect();
     let cuts = everyone.iter().map(|other| Link::new(NodeId::server(0), *other)).collect();
@@ -90,7 +90,7 @@ pub fn cut_late() -> Told {
 }
 
 /// A run of a few thousand events, of which only those near the cursor are retained.
-pub fn forgetful(until: u64, cursor: u64) -> Told {
+pub fn forgetful(until: u64, cursor: u64) -> PlayedScenario {
     let found = gallery::find(gallery::FIRST).expect("it is in the gallery");
     let mut record = found.record().expect("it is well-formed");
     record.scenario.until = SimTime::from_millis(until);
@@ -99,7 +99,7 @@ pub fn forgetful(until: u64, cursor: u64) -> Told {
     run.seek(run.until()).expect("it runs");
     run.seek(SimTime::from_millis(cursor)).expect("it was there");
     assert!(run.memory().events_forgotten > 0, "nothing was forgotten");
-    Told { layout: Layout::new(run.topology(), &[]), run, script: record.script }
+    PlayedScenario { layout: Layout::new(run.topology(), &[]), run, script: record.script }
 }
 
 /// Advances to the first message that is in flight and will arrive, and returns it.

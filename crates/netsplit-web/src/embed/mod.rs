@@ -4,7 +4,7 @@
 //! |---|---|
 //! | messages from and to the host | [`host_request`], [`host_event`], documented by `www/embed/messages.schema.json` |
 //! | executing commands, and the resulting state | [`run_command`](mod@run_command), [`state`](mod@state), [`reported_state`] |
-//! | the host window, visibility in it, returning the focus to it | [`host`], [`observers`], [`leave`](mod@leave) |
+//! | the host window, visibility in it, returning the focus to it | [`host`], [`observers`], [`keyboard_exit`] |
 //! | keys that the host may want | [`keys`] |
 //! | the session that ties these together | [`host_session`] |
 //! | a scenario embedded in the page itself | [`inline`] |

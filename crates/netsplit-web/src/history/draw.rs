@@ -8,7 +8,7 @@ use netsplit_view::timeline::Tick;
 use netsplit_words::say;
 use yew::prelude::{Html, classes, html};
 
-use super::shown::Shown;
+use super::shown::HistoryPanelData;
 use crate::drawing::drawn;
 use netsplit_view::path_data::num;
 
@@ -19,7 +19,7 @@ const AXIS: f64 = 18.0;
 
 /// Draws the operations as a list, lane by lane, above the non-interactive elements. `stop` is the operation
 /// that is the tab stop.
-pub fn drawing(shown: &Shown, width: f64, stop: Option<Row>) -> Html {
+pub fn drawing(shown: &HistoryPanelData, width: f64, stop: Option<Row>) -> Html {
     let picture = &shown.picture;
     html! {
         <svg class="history-svg" width={num(width + GUTTER)} height={num(picture.height)}>
@@ -56,7 +56,7 @@ pub fn axis(ticks: &[Tick], width: f64) -> Html {
 }
 
 /// The operations of a lane.
-fn group(shown: &Shown, number: usize, lane: &Lane, stop: Option<Row>) -> Html {
+fn group(shown: &HistoryPanelData, number: usize, lane: &Lane, stop: Option<Row>) -> Html {
     let own: Vec<&BarPicture> = shown.picture.bars.iter().filter(|bar| bar.lane == number).collect();
     if own.is_empty() {
         return Html::default();
@@ -73,7 +73,7 @@ pub fn element_id(row: Row) -> String {
     ["history-op-", &row.to_string()].concat()
 }
 
-fn operation(shown: &Shown, bar: &BarPicture, stop: Option<Row>) -> Html {
+fn operation(shown: &HistoryPanelData, bar: &BarPicture, stop: Option<Row>) -> Html {
     let row = bar.row;
     let class = classes!(
         "history-op",

@@ -11,7 +11,7 @@ use yew::prelude::{Callback, Event, Html, TargetCast, classes, html};
 use super::bring;
 use super::meaning::meaning;
 use super::root::{focus, whole};
-use super::shown::{Claim, Shown};
+use super::shown::{Claim, HistoryPanelData};
 use crate::button::{Look as Style, button, icon_button};
 use crate::icon::Icon;
 use crate::model::diagram::DiagramChange;
@@ -21,7 +21,7 @@ use crate::msg::Msg;
 use crate::stage_contract::AppHandle;
 
 /// The header. `shown` is `None` if there is no history.
-pub fn head(app: &AppHandle, shown: Option<&Shown>) -> Html {
+pub fn head(app: &AppHandle, shown: Option<&HistoryPanelData>) -> Html {
     html! {
         <div class="history-head">
             if let Some(shown) = shown {
@@ -38,7 +38,7 @@ pub fn head(app: &AppHandle, shown: Option<&Shown>) -> Html {
 }
 
 /// The file name, the model that the file is checked against, and a button to return to the run.
-fn file(app: &AppHandle, shown: &Shown) -> Html {
+fn file(app: &AppHandle, shown: &HistoryPanelData) -> Html {
     let Some(name) = &shown.file else { return Html::default() };
     let models = app.read(|model| model.import().map_or_else(Vec::new, |import| import.models().collect()));
     html! {
@@ -94,7 +94,7 @@ fn claim(app: &AppHandle, claim: Claim) -> Html {
 }
 
 /// The zoom buttons. For a run they also zoom the space-time diagram, which shares the time range.
-fn zoom(app: &AppHandle, shown: Option<&Shown>) -> Html {
+fn zoom(app: &AppHandle, shown: Option<&HistoryPanelData>) -> Html {
     let Some(shown) = shown else { return Html::default() };
     let does = |factor: f64| app.sends(zoomed(app, shown, factor));
     html! {
@@ -107,7 +107,7 @@ fn zoom(app: &AppHandle, shown: Option<&Shown>) -> Html {
 }
 
 /// Zooms around the cursor or, for a file, around the middle of the window.
-pub fn zoomed(app: &AppHandle, shown: &Shown, factor: f64) -> Msg {
+pub fn zoomed(app: &AppHandle, shown: &HistoryPanelData, factor: f64) -> Msg {
     app.read(|model| match model.import().filter(|_| shown.file.is_some()) {
         Some(Import { window: (from, to), .. }) => {
             let middle = netsplit_checkers::history::Time(from.0 + (to.0 - from.0) / 2);
@@ -118,7 +118,7 @@ pub fn zoomed(app: &AppHandle, shown: &Shown, factor: f64) -> Msg {
 }
 
 /// The verdict.
-pub fn verdict(app: &AppHandle, shown: &Shown) -> Html {
+pub fn verdict(app: &AppHandle, shown: &HistoryPanelData) -> Html {
     let Some(chip) = &shown.verdict else { return Html::default() };
     let class = match chip.mood {
         Mood::Good => "is-good",
@@ -141,7 +141,7 @@ pub fn verdict(app: &AppHandle, shown: &Shown) -> Html {
 }
 
 /// The proof of a violation without its first reason, which is part of the verdict.
-pub fn proof(shown: &Shown) -> Html {
+pub fn proof(shown: &HistoryPanelData) -> Html {
     /// Further reasons are only counted.
     const MOST: usize = 3;
     let proof = shown.proof.get(1..).unwrap_or_default();

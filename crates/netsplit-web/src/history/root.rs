@@ -15,7 +15,7 @@ use yew::prelude::{
 };
 
 use super::keyboard_focus::{self, Way};
-use super::shown::Shown;
+use super::shown::HistoryPanelData;
 use super::{draw, head};
 use crate::browser;
 use crate::button::{Look, button};
@@ -52,7 +52,7 @@ pub fn HistoryPanel(props: &HistoryProps) -> Html {
     let pointed = use_state(|| None::<Row>);
     let stop = use_state(|| None::<Row>);
     let app = &props.app;
-    let shown = app.read(|model| Shown::read(model, width));
+    let shown = app.read(|model| HistoryPanelData::read(model, width));
     let shown = shown.filter(|shown| !shown.account.operations().is_empty()).map(Rc::new);
     html! {
         <div class="history">
@@ -87,7 +87,7 @@ pub fn HistoryPanel(props: &HistoryProps) -> Html {
 }
 
 /// A note that some operations are not drawn.
-fn left_out(shown: &Shown) -> Html {
+fn left_out(shown: &HistoryPanelData) -> Html {
     let count = shown.picture.left_out as u64;
     if count == 0 {
         return Html::default();
@@ -127,14 +127,14 @@ fn empty(app: &AppHandle) -> Html {
 }
 
 /// The tab stop: the last focused operation, else the selected one, else the last visible one.
-fn stop_of(shown: &Shown, stop: Option<Row>) -> Option<Row> {
+fn stop_of(shown: &HistoryPanelData, stop: Option<Row>) -> Option<Row> {
     let bars = &shown.picture.bars;
     let in_sight = |row: &Row| bars.iter().any(|bar| bar.row == *row);
     stop.filter(in_sight).or(shown.selected.filter(in_sight)).or(bars.last().map(|bar| bar.row))
 }
 
 /// Describes the hovered or selected operation, or else shows a usage hint.
-fn tip(shown: &Shown, row: Option<Row>) -> Html {
+fn tip(shown: &HistoryPanelData, row: Option<Row>) -> Html {
     let Some(row) = row.filter(|row| *row < shown.account.operations().len()) else {
         return html! { <span class="soft">{ hint(shown) }</span> };
     };
@@ -181,7 +181,7 @@ fn around_words(key: String, around: Around) -> String {
     }
 }
 
-fn hint(shown: &Shown) -> &'static str {
+fn hint(shown: &HistoryPanelData) -> &'static str {
     match shown.file {
         Some(_) => say!("Point at an operation to see what the key held before and after it."),
         None => {
@@ -222,7 +222,7 @@ fn leave<E>(pointed: &UseStateHandle<Option<Row>>) -> Callback<E> {
     Callback::from(move |_| pointed.set(None))
 }
 
-fn on_click(app: &AppHandle, shown: Option<&Rc<Shown>>) -> Callback<MouseEvent> {
+fn on_click(app: &AppHandle, shown: Option<&Rc<HistoryPanelData>>) -> Callback<MouseEvent> {
     let (app, shown) = (app.clone(), shown.cloned());
     Callback::from(move |event: MouseEvent| {
         if let Some((shown, row)) = shown.as_ref().zip(row_of(&event)) {
@@ -232,7 +232,7 @@ fn on_click(app: &AppHandle, shown: Option<&Rc<Shown>>) -> Callback<MouseEvent> 
 }
 
 /// Selects an operation and seeks to it, or deselects it if it is already selected.
-fn choose(app: &AppHandle, shown: &Shown, row: Row) {
+fn choose(app: &AppHandle, shown: &HistoryPanelData, row: Row) {
     match shown.invoked(row) {
         Some(_) if shown.selected == Some(row) => app.send(Msg::Select(None)),
         Some(invoked) => app.send(Msg::History(HistoryViewChange::Operation(invoked))),
@@ -240,7 +240,11 @@ fn choose(app: &AppHandle, shown: &Shown, row: Row) {
     }
 }
 
-fn on_key(app: &AppHandle, shown: Option<&Rc<Shown>>, stop: Option<Row>) -> Callback<KeyboardEvent> {
+fn on_key(
+    app: &AppHandle,
+    shown: Option<&Rc<HistoryPanelData>>,
+    stop: Option<Row>,
+) -> Callback<KeyboardEvent> {
     let (app, shown) = (app.clone(), shown.cloned());
     Callback::from(move |event: KeyboardEvent| {
         if event.ctrl_key() || event.alt_key() || event.meta_key() {
@@ -266,7 +270,7 @@ fn on_key(app: &AppHandle, shown: Option<&Rc<Shown>>, stop: Option<Row>) -> Call
 }
 
 /// The message that zooms out to the whole history.
-pub fn whole(shown: &Shown) -> Msg {
+pub fn whole(shown: &HistoryPanelData) -> Msg {
     match shown.file {
         Some(_) => Msg::History(HistoryViewChange::Look(history_view::Look::Whole)),
         None => Msg::Diagram(DiagramChange::Whole),

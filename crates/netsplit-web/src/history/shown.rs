@@ -19,7 +19,7 @@ use crate::model::diagram::Bounds;
 use crate::model::import::Import;
 
 /// The data that the panel shows.
-pub struct Shown {
+pub struct HistoryPanelData {
     /// The history, with the information needed to describe it.
     pub account: Account,
     /// The view model.
@@ -99,7 +99,7 @@ struct Source<'a> {
     objects: Objects,
 }
 
-impl Shown {
+impl HistoryPanelData {
     /// Reads the model for a drawing of this width; `None` if there is no history.
     pub fn read(model: &Model, width: f64) -> Option<Self> {
         let source = model.import().map(of_file).or_else(|| of_run(model))?;

@@ -7,7 +7,7 @@ use netsplit_sim::id::Step;
 use super::fingerprint::HistoryFingerprint;
 
 /// A cached verdict.
-struct Found {
+struct CachedVerdict {
     what: Consistency,
     print: HistoryFingerprint,
     step: Step,
@@ -17,7 +17,7 @@ struct Found {
 /// Cached verdicts, oldest first.
 #[derive(Default)]
 pub struct Findings {
-    found: Vec<Found>,
+    found: Vec<CachedVerdict>,
 }
 
 /// Maximum number of cached verdicts.
@@ -50,7 +50,7 @@ impl Findings {
 
     /// Stores a verdict on the history after a step.
     pub fn keep(&mut self, what: Consistency, print: HistoryFingerprint, step: Step, verdict: Verdict) {
-        self.found.push(Found { what, print, step, verdict });
+        self.found.push(CachedVerdict { what, print, step, verdict });
         let mut room = MOST_ROWS;
         let newest = self.found.iter().rev().take(MOST);
         let kept = newest.take_while(|found| {

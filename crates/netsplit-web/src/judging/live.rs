@@ -12,18 +12,18 @@ use netsplit_view::history::claims::{self, Standing};
 use netsplit_view::verdict::Chip;
 
 use super::fingerprint::HistoryFingerprint;
+use super::incremental::IncrementalCheck;
 use super::judge::{Here, Judge, Searched};
-use super::sequel::Sequel;
 
 /// The results known for a run's history up to its cursor.
 #[derive(Default)]
 pub struct Live {
     judge: Judge,
-    here: Option<(Seen, Here)>,
+    here: Option<(HistorySummary, Here)>,
     /// The number of frames since the history was last read.
     waited: usize,
     /// The incremental check that extends that history during playback.
-    sequel: Option<Sequel>,
+    incremental: Option<IncrementalCheck>,
     /// Whether an incremental check was already attempted after that history. A retry would give the same result.
     has_tried: bool,
 }
@@ -37,7 +37,7 @@ const PER_FRAME: usize = 400;
 
 /// A summary of the history up to the cursor, used to detect changes.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-struct Seen {
+struct HistorySummary {
     print: HistoryFingerprint,
     asked: usize,
     ended: usize,
@@ -46,7 +46,7 @@ struct Seen {
 impl Live {
     /// Sets the claims to check, the headline claim first.
     pub fn ask(&mut self, asked: Vec<Consistency>) {
-        self.sequel.take_if(|_| asked != self.judge.asked());
+        self.incremental.take_if(|_| asked != self.judge.asked());
         self.judge.ask(asked);
     }
 
@@ -76,7 +76,7 @@ impl Live {
     /// The claims that the stage shows, for the first claim being checked.
     pub fn claims(&self, run: &dyn Run) -> Vec<Chip> {
         let Some(&what) = self.asked().first() else { return Vec::new() };
-        if let Some(counts) = self.sequel.as_ref().and_then(Sequel::counts) {
+        if let Some(counts) = self.incremental.as_ref().and_then(IncrementalCheck::counts) {
             return claims::claims_without_violation(run, what, counts);
         }
         let claims = |account| claims::claims(run, &account, what, self.standing(run, what));
@@ -87,10 +87,11 @@ impl Live {
     /// slightly behind the run.
     pub fn follow(&mut self, run: &dyn Run, plays: bool, goes_on: &dyn Fn() -> bool) -> Searched {
         self.waited += 1;
-        let before = self.sequel.as_ref().map(Sequel::counts);
-        self.sequel = self.sequel.take().filter(|_| plays).and_then(|sequel| sequel.follow(run));
-        if let Some(sequel) = &self.sequel {
-            return Searched { pending: false, found: before != Some(sequel.counts()) };
+        let before = self.incremental.as_ref().map(IncrementalCheck::counts);
+        self.incremental =
+            self.incremental.take().filter(|_| plays).and_then(|incremental| incremental.follow(run));
+        if let Some(incremental) = &self.incremental {
+            return Searched { pending: false, found: before != Some(incremental.counts()) };
         }
         let known = self.here.as_ref().map_or(0, |(seen, _)| seen.asked);
         let moved = (!plays || self.waited > known / PER_FRAME) && self.come(run);
@@ -98,16 +99,16 @@ impl Live {
         let searched = self.judge.search(here, &is_past(run.history(), run.step()), goes_on);
         if plays && !searched.pending && !self.has_tried && here.history.operations().len() >= LONG {
             self.has_tried = true;
-            self.sequel = self.begin_sequel(run, here);
+            self.incremental = self.begin_incremental(run, here);
         }
         Searched { found: moved || searched.found || before.is_some(), ..searched }
     }
 
     /// Requires a single claim: the history panel checks several, and needs the whole history.
-    fn begin_sequel(&self, run: &dyn Run, here: &Here) -> Option<Sequel> {
+    fn begin_incremental(&self, run: &dyn Run, here: &Here) -> Option<IncrementalCheck> {
         let &[what] = self.asked() else { return None };
         let Standing::Known(verdict) = self.standing(run, what) else { return None };
-        Sequel::after(what, here, verdict, run)
+        IncrementalCheck::after(what, here, verdict, run)
     }
 
     /// Reads the history up to the cursor, and returns whether it changed.
@@ -116,7 +117,7 @@ impl Live {
         let (rows, step) = (run.history(), run.step());
         let print = HistoryFingerprint::of(rows, step);
         let ended = rows.iter().filter(|row| row.returned_by(step).is_some()).count();
-        let seen = Seen { print, asked: rows.len(), ended };
+        let seen = HistorySummary { print, asked: rows.len(), ended };
         if self.here.as_ref().is_some_and(|(before, _)| *before == seen) {
             return false;
         }

@@ -6,13 +6,13 @@
 //! | cached verdicts, and when they stay valid | [`found`] |
 //! | checking one claim at a time | [`judge`] |
 //! | following the cursor of a run | [`live`] |
-//! | incremental checks of a long history during playback | [`sequel`] |
+//! | incremental checks of a long history during playback | [`incremental`] |
 
 pub mod fingerprint;
 pub mod found;
+pub mod incremental;
 pub mod judge;
 pub mod live;
-pub mod sequel;
 
 pub use judge::{Here, Judge, Searched};
 pub use live::Live;

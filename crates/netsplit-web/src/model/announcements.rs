@@ -14,12 +14,12 @@ use crate::msg::Selection;
 pub(super) struct Telling {
     told: Step,
     silent_ms: f64,
-    seen: Option<Seen>,
+    seen: Option<NodeSnapshots>,
     told_of_memory: bool,
 }
 
 /// A node's current state and its state before the last change.
-struct Seen {
+struct NodeSnapshots {
     node: NodeId,
     now: NodeView,
     before: Option<NodeView>,
@@ -49,8 +49,10 @@ impl Model {
         let now = self.session.run().node(selected);
         self.telling.seen = Some(match self.telling.seen.take() {
             Some(seen) if seen.node == selected && seen.now == now => seen,
-            Some(seen) if seen.node == selected => Seen { node: selected, now, before: Some(seen.now) },
-            _ => Seen { node: selected, now, before: None },
+            Some(seen) if seen.node == selected => {
+                NodeSnapshots { node: selected, now, before: Some(seen.now) }
+            }
+            _ => NodeSnapshots { node: selected, now, before: None },
         });
     }
 

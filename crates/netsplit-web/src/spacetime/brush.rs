@@ -36,7 +36,7 @@ pub struct Brush {
     colours: Colours,
     em: f64,
     size: Option<(f64, f64)>,
-    shown: Option<Shown>,
+    shown: Option<LastDrawing>,
     /// A view model that has been built but may not be drawn yet.
     ready: Option<(Source, Rc<SpaceTime>)>,
     /// During playback, nothing is redrawn before this time.
@@ -48,7 +48,7 @@ pub struct Brush {
 }
 
 /// The last drawing and its inputs.
-struct Shown {
+struct LastDrawing {
     source: Source,
     light: Light,
     ratio: f64,
@@ -98,7 +98,8 @@ impl Brush {
             self.shown = None;
         }
         let (source, light) = (Source::of(model), Light::of(model));
-        let same = |shown: &Shown| shown.source == source && shown.light == light && shown.ratio == ratio();
+        let same =
+            |shown: &LastDrawing| shown.source == source && shown.light == light && shown.ratio == ratio();
         let due = !model.playback().playing() || frame::clock() >= self.rest_until;
         if !self.shown.as_ref().is_some_and(same) && (due || self.shown.is_none()) {
             let begun = frame::clock();
@@ -116,13 +117,13 @@ impl Brush {
         below.clear(size.0, size.1);
         let ink = Ink { context: &below.context, colours: &self.colours, em: self.em };
         draw(&ink, model, &picture, &place);
-        self.shown = Some(Shown { source, light, ratio: ratio(), picture, place });
+        self.shown = Some(LastDrawing { source, light, ratio: ratio(), picture, place });
     }
 
     /// Draws the cursor and the highlights.
     fn point(&self, model: &Model) {
         let (Some((_, above)), Some(shown)) = (&self.canvases, &self.shown) else { return };
-        let Shown { picture, place, .. } = shown;
+        let LastDrawing { picture, place, .. } = shown;
         above.clear(place.width, place.height);
         let ink = Ink { context: &above.context, colours: &self.colours, em: self.em };
         let now = model.session().run().now();

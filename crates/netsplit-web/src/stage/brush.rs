@@ -18,7 +18,7 @@ use web_sys::{CanvasRenderingContext2d, Element, HtmlCanvasElement, window};
 use super::colours::Colours;
 use super::dim::Dim;
 use super::discs::{Discs, set_font};
-use super::shown::Shown;
+use super::shown::StageSnapshot;
 use crate::stage_contract::Redraw;
 use netsplit_view::board::Board;
 
@@ -78,7 +78,7 @@ impl Brush {
     }
 
     /// Sets the content to draw.
-    pub fn set(&mut self, shown: &Shown, board: Board, motion: Motion) {
+    pub fn set(&mut self, shown: &StageSnapshot, board: Board, motion: Motion) {
         self.flights = None;
         self.drawn_at_ratio = None;
         self.dim = shown.dim.clone();

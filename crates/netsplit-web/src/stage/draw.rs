@@ -15,7 +15,7 @@ use super::grip_name::{GripName, Stop};
 use super::link::Link;
 use super::look::Look;
 use super::node::Node;
-use super::shown::Shown;
+use super::shown::StageSnapshot;
 use super::wall_view::{Stance, WallProps, wall};
 use crate::drawing::{drawn, part};
 use crate::msg::Selection;
@@ -28,7 +28,7 @@ pub struct Layers<'a> {
     /// The geometry and the interaction state.
     pub controller: &'a StageController,
     /// The displayed state of the run.
-    pub shown: &'a Shown,
+    pub shown: &'a StageSnapshot,
     /// The preview of a wall in progress.
     pub look: &'a Look,
     /// The current selection.

@@ -20,7 +20,7 @@ use super::gesture::{Gesture, Preview};
 use super::hand::{Hand, HandChange};
 use super::listen::{self, use_pointer};
 use super::look::look;
-use super::shown::Shown;
+use super::shown::StageSnapshot;
 use super::size::use_size;
 use super::tool_bar::ToolBarProps;
 use super::words::{About, claimed, head, legend};
@@ -52,8 +52,8 @@ pub fn Stage(props: &StageProps) -> Html {
     let shown = use_memo(seen, |(_, _, _, moving, motion, playing)| {
         let focusable = (!playing).then_some(*motion);
         app.read(|model| {
-            let shown = Shown::read(model, side, &board, *moving, focusable, &mut roles.borrow_mut());
-            Shown { dim: Dim::of(model, side), ..shown }
+            let shown = StageSnapshot::read(model, side, &board, *moving, focusable, &mut roles.borrow_mut());
+            StageSnapshot { dim: Dim::of(model, side), ..shown }
         })
     });
     let look = app.read(|model| look(model.side(side).run(), &shown.scene, &hand, &board));
@@ -82,7 +82,7 @@ pub fn Stage(props: &StageProps) -> Html {
 fn use_brush(
     props: &StageProps,
     canvas: Option<NodeRef>,
-    shown: &Rc<Shown>,
+    shown: &Rc<StageSnapshot>,
     board: Board,
     motion: Motion,
 ) -> Rc<RefCell<Brush>> {
@@ -138,7 +138,7 @@ fn stage(props: &StageProps, layers: &Layers<'_>, is_measured: bool, canvas: Nod
     }
 }
 
-fn invitation(props: &StageProps, controller: &StageController, shown: &Shown) -> Html {
+fn invitation(props: &StageProps, controller: &StageController, shown: &StageSnapshot) -> Html {
     let wanted = shown.untouched
         && !controller.hand.invited
         && !props.embedded

@@ -25,7 +25,7 @@ use netsplit_view::board::Board;
 
 /// A snapshot of the data that the stage shows.
 #[derive(Clone, Debug, PartialEq)]
-pub struct Shown {
+pub struct StageSnapshot {
     /// The scene that the view model was built from.
     pub scene: Rc<Scene>,
     /// Nodes, clients, links and walls.
@@ -49,7 +49,7 @@ pub struct Shown {
     pub dim: Rc<Dim>,
 }
 
-impl Shown {
+impl StageSnapshot {
     /// Reads the run. `moving` is the node being dragged and its new position. `motion` is how messages move,
     /// if they are focusable. `roles` accumulates the roles seen so far.
     pub fn read(

@@ -26,18 +26,18 @@ use row::Row;
 
 /// A group of benchmarks.
 #[derive(Clone, Copy, Debug, PartialEq)]
-pub(crate) enum Part {
+pub(crate) enum BenchGroup {
     Native,
     Wasm,
     Page,
     Hour,
 }
 
-const ALL: [Part; 4] = [Part::Native, Part::Wasm, Part::Page, Part::Hour];
+const ALL: [BenchGroup; 4] = [BenchGroup::Native, BenchGroup::Wasm, BenchGroup::Page, BenchGroup::Hour];
 /// The default groups, which take minutes, in the order in which they run.
-const USUAL: [Part; 3] = [Part::Native, Part::Wasm, Part::Page];
+const USUAL: [BenchGroup; 3] = [BenchGroup::Native, BenchGroup::Wasm, BenchGroup::Page];
 
-/// The benchmark that [`Part::Hour`] runs.
+/// The benchmark that [`BenchGroup::Hour`] runs.
 const HOUR: &str = "bench::memory::an_hour_of_real_time";
 
 /// Prerequisites for building a release of the page and measuring it in a browser.
@@ -47,37 +47,39 @@ const NEEDS: [Need; 3] = [Need::WasmTarget, Need::NpmPackages, Need::Browser];
 const RESULT: &str = "target/bench.json";
 
 /// Returns the named parts, or the default ones if there are no names.
-pub(crate) fn select(names: &[String]) -> Result<Vec<Part>> {
+pub(crate) fn select(names: &[String]) -> Result<Vec<BenchGroup>> {
     let parts = names.iter().map(|name| match ALL.into_iter().find(|part| part.name() == name) {
         Some(part) => Ok(part),
-        None => bail!("bench has no part `{name}`; its parts are {}", ALL.map(Part::name).join(", ")),
+        None => bail!("bench has no part `{name}`; its parts are {}", ALL.map(BenchGroup::name).join(", ")),
     });
     let parts = parts.collect::<Result<Vec<_>>>()?;
     Ok(if parts.is_empty() { USUAL.to_vec() } else { parts })
 }
 
-impl Part {
+impl BenchGroup {
     pub(crate) fn name(self) -> &'static str {
         match self {
-            Part::Native => "native",
-            Part::Wasm => "wasm",
-            Part::Page => "page",
-            Part::Hour => "hour",
+            BenchGroup::Native => "native",
+            BenchGroup::Wasm => "wasm",
+            BenchGroup::Page => "page",
+            BenchGroup::Hour => "hour",
         }
     }
 
     fn run(self, workspace: &Workspace, rows: &Rows) -> Result<()> {
         match self {
-            Part::Native => native(workspace, rows),
-            Part::Wasm => module::measure(workspace, rows),
-            Part::Page => page(workspace, rows, &["bench::", "--skip", "bench::kernel", "--skip", HOUR]),
-            Part::Hour => page(workspace, rows, &[HOUR]),
+            BenchGroup::Native => native(workspace, rows),
+            BenchGroup::Wasm => module::measure(workspace, rows),
+            BenchGroup::Page => {
+                page(workspace, rows, &["bench::", "--skip", "bench::kernel", "--skip", HOUR])
+            }
+            BenchGroup::Hour => page(workspace, rows, &[HOUR]),
         }
     }
 }
 
 /// Measures these parts, prints the table and writes the file.
-pub(crate) fn run(workspace: &Workspace, parts: &[Part]) -> Result<()> {
+pub(crate) fn run(workspace: &Workspace, parts: &[BenchGroup]) -> Result<()> {
     setup::ensure(workspace, &NEEDS, Report::MissingOnly)?;
     let rows = Rows::begin(workspace)?;
     for part in parts {
@@ -159,13 +161,13 @@ fn in_browser(workspace: &Workspace, rows: &Rows, pages: &Path, which: &[&str], 
 
 #[cfg(test)]
 mod tests {
-    use super::{Part, select};
+    use super::{BenchGroup, select};
 
     #[test]
     fn no_name_selects_every_part_but_the_hour_and_an_unknown_one_is_refused() {
-        assert_eq!(select(&[]).unwrap(), [Part::Native, Part::Wasm, Part::Page]);
-        assert_eq!(select(&["hour".to_owned()]).unwrap(), [Part::Hour]);
-        assert_eq!(select(&["page".to_owned()]).unwrap(), [Part::Page]);
+        assert_eq!(select(&[]).unwrap(), [BenchGroup::Native, BenchGroup::Wasm, BenchGroup::Page]);
+        assert_eq!(select(&["hour".to_owned()]).unwrap(), [BenchGroup::Hour]);
+        assert_eq!(select(&["page".to_owned()]).unwrap(), [BenchGroup::Page]);
         assert!(select(&["speed".to_owned()]).unwrap_err().to_string().contains("native, wasm, page"));
     }
 }

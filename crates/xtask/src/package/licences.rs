@@ -8,7 +8,7 @@ use std::path::{Path, PathBuf};
 use anyhow::{Context, Result, bail};
 use serde_json::Value;
 
-use super::product::{self, Part};
+use super::product::{self, ThirdPartyComponent};
 use crate::npm;
 use crate::workspace::Workspace;
 
@@ -44,7 +44,7 @@ pub(super) fn text(workspace: &Workspace, metadata: &Value) -> Result<String> {
     Ok(written(&parts, &texts))
 }
 
-fn add_texts_of(texts: &mut Texts, workspace: &Workspace, part: &Part) -> Result<()> {
+fn add_texts_of(texts: &mut Texts, workspace: &Workspace, part: &ThirdPartyComponent) -> Result<()> {
     let whose = format!("{} {}", part.name, part.version);
     let found = files_with_terms(&part.folder)?;
     for path in &found {
@@ -57,7 +57,7 @@ fn add_texts_of(texts: &mut Texts, workspace: &Workspace, part: &Part) -> Result
 }
 
 /// Returns the standard text of a licence that a component declares but does not include.
-fn usual_text(workspace: &Workspace, part: &Part) -> Result<String> {
+fn usual_text(workspace: &Workspace, part: &ThirdPartyComponent) -> Result<String> {
     let states = |terms: &str| part.licence.split([' ', '(', ')']).any(|word| word == terms);
     if states(APACHE.0) {
         return read(&workspace.path(APACHE.1));
@@ -102,7 +102,7 @@ fn add(texts: &mut Texts, text: String, whose: &str) {
     texts.entry(text.trim_matches('\n').to_owned()).or_default().insert(whose.to_owned());
 }
 
-fn written(parts: &BTreeSet<Part>, texts: &Texts) -> String {
+fn written(parts: &BTreeSet<ThirdPartyComponent>, texts: &Texts) -> String {
     let mut all = format!("{HEAD}\n");
     for part in parts {
         // Writing to a String cannot fail, here and below.
@@ -117,7 +117,7 @@ fn written(parts: &BTreeSet<Part>, texts: &Texts) -> String {
 
 #[cfg(test)]
 mod tests {
-    use super::{Part, Texts, said_of, written};
+    use super::{Texts, ThirdPartyComponent, said_of, written};
 
     #[test]
     fn terms_without_a_text_are_those_of_their_author() {
@@ -128,7 +128,7 @@ mod tests {
 
     #[test]
     fn a_text_shared_by_two_stands_once_under_both_names() {
-        let part = |name: &str| Part {
+        let part = |name: &str| ThirdPartyComponent {
             name: name.to_owned(),
             version: "1.0.0".to_owned(),
             licence: "MIT".to_owned(),

@@ -16,7 +16,7 @@ const ROOT: &str = "netsplit-web";
 
 /// A third-party component.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub(super) struct Part {
+pub(super) struct ThirdPartyComponent {
     pub(super) name: String,
     pub(super) version: String,
     /// The declared licence, as an SPDX expression.
@@ -38,7 +38,7 @@ pub(super) fn metadata(workspace: &Workspace) -> Result<Value> {
 
 /// Returns the third-party crates in the module. Macros and build scripts only run at build time and leave
 /// none of their own code in it; test dependencies are not included either.
-pub(super) fn crates(metadata: &Value) -> Result<BTreeSet<Part>> {
+pub(super) fn crates(metadata: &Value) -> Result<BTreeSet<ThirdPartyComponent>> {
     let packages = by_id(&metadata["packages"]);
     let nodes = by_id(&metadata["resolve"]["nodes"]);
     let root = packages.iter().find(|(_, package)| package["name"] == ROOT);
@@ -73,7 +73,7 @@ fn compiled_in(node: &Value) -> impl Iterator<Item = &str> {
     node["deps"].as_array().into_iter().flatten().filter(ordinary).filter_map(|dep| dep["pkg"].as_str())
 }
 
-fn part(package: &Value) -> Result<Part> {
+fn part(package: &Value) -> Result<ThirdPartyComponent> {
     let text = |name: &str| {
         let value = package[name].as_str().map(str::to_owned);
         value.with_context(|| format!("{} states no {name}", package["name"]))
@@ -85,14 +85,14 @@ fn part(package: &Value) -> Result<Part> {
     let authors: Vec<_> =
         package["authors"].as_array().into_iter().flatten().filter_map(Value::as_str).collect();
     let authors = authors.join(", ");
-    Ok(Part { name: text("name")?, version: text("version")?, licence, authors, folder })
+    Ok(ThirdPartyComponent { name: text("name")?, version: text("version")?, licence, authors, folder })
 }
 
 /// Returns the npm packages that are not development-only; `lock` is package-lock.json.
-pub(super) fn npm_parts(workspace: &Workspace, lock: &Value) -> BTreeSet<Part> {
+pub(super) fn npm_parts(workspace: &Workspace, lock: &Value) -> BTreeSet<ThirdPartyComponent> {
     let packages = lock["packages"].as_object().into_iter().flatten();
     let in_product = packages.filter(|(folder, entry)| !folder.is_empty() && entry["dev"] != true);
-    let parts = in_product.map(|(folder, entry)| Part {
+    let parts = in_product.map(|(folder, entry)| ThirdPartyComponent {
         name: folder.trim_start_matches("node_modules/").to_owned(),
         version: entry["version"].as_str().unwrap_or_default().to_owned(),
         licence: entry["license"].as_str().unwrap_or_default().to_owned(),

@@ -53,7 +53,7 @@ pub enum Edit {
 
 /// The parsed form.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Asked {
+pub struct ParsedForm {
     /// The model.
     pub setting: Setting,
     /// The largest t; `None` to continue for as long as the curve rises.
@@ -108,11 +108,11 @@ impl Form {
     }
 
     /// Parses the form, or returns every invalid field.
-    pub fn asked(&self) -> Result<Asked, Vec<Wrong>> {
+    pub fn asked(&self) -> Result<ParsedForm, Vec<Wrong>> {
         match (self.legs(), self.offsets(), self.until()) {
             (Ok(legs), Ok(offsets), Ok(until)) => {
                 let Self { replicas, read, write, .. } = *self;
-                Ok(Asked { setting: Setting { replicas, read, write, legs, offsets }, until })
+                Ok(ParsedForm { setting: Setting { replicas, read, write, legs, offsets }, until })
             }
             (legs, offsets, until) => {
                 let others = [offsets.err(), until.err()].into_iter().flatten();

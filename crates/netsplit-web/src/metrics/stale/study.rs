@@ -7,7 +7,7 @@ use netsplit_explore::pbs::setting::BadSetting;
 use netsplit_sim::time::SimDuration;
 use netsplit_view::metrics::curve::{self, CurvePicture};
 
-use super::form::Asked;
+use super::form::ParsedForm;
 use super::points::Points;
 use crate::frame::Again;
 
@@ -22,20 +22,20 @@ const NEARLY_ALL: u32 = 999_000;
 
 /// The ongoing analysis of one setting.
 pub struct Study {
-    asked: Asked,
+    asked: ParsedForm,
     sampler: Sampler,
     points: Option<Points>,
 }
 
 impl Study {
     /// Starts sampling.
-    pub fn new(asked: Asked) -> Result<Self, BadSetting> {
+    pub fn new(asked: ParsedForm) -> Result<Self, BadSetting> {
         let sampler = Sampler::new(&asked.setting, SEED)?;
         Ok(Self { asked, sampler, points: None })
     }
 
     /// The parameters of the study.
-    pub fn asked(&self) -> &Asked {
+    pub fn asked(&self) -> &ParsedForm {
         &self.asked
     }
 

@@ -9,7 +9,7 @@ use crate::history::{Request, Row};
 use crate::verdict::Reason;
 
 /// A depth-first search in progress.
-pub(super) struct Dig {
+pub(super) struct DepthFirstSearch {
     plan: Plan,
     /// The number of operations applied for each process.
     done: Vec<usize>,
@@ -55,7 +55,7 @@ pub(super) enum Progress {
 /// The memory limit for visited configurations, in words (32 MB).
 const MEMORY: usize = 4 << 20;
 
-impl Dig {
+impl DepthFirstSearch {
     pub fn new(plan: Plan) -> Self {
         let processes = plan.processes.len();
         let (mut finders, mut leavers) = (vec![Vec::new(); plan.keys], vec![Vec::new(); plan.keys]);

@@ -11,14 +11,14 @@ use super::found::lasts;
 use super::judge::Here;
 
 /// The incremental result for the operations that follow a fully checked history.
-pub struct Sequel {
+pub struct IncrementalCheck {
     /// `None` after a violation, which remains valid whatever follows.
     linearizable: Option<Incremental>,
     /// The row and invocation of the latest operation seen. A run without that operation has diverged.
     latest: (usize, Moment),
 }
 
-impl Sequel {
+impl IncrementalCheck {
     /// Continues from this verdict on a prefix of the run; `None` if the verdict says nothing about what follows.
     pub fn after(what: Consistency, here: &Here, verdict: &Verdict, run: &dyn Run) -> Option<Self> {
         let linearizable = match (what, verdict) {
