@@ -42,7 +42,7 @@ enum Phase {
 }
 
 /// A hidden page gets no animation frames, so loading resumes after this timeout.
-const NO_FRAME_MS: u32 = 1_000;
+const NO_FRAME_MS: u32 = 250;
 
 /// Returns a part's table. If the part is missing, returns `None` and starts loading it immediately.
 pub(crate) fn need<T: Sync>(part: &'static Part<T>) -> Option<&'static T> {
