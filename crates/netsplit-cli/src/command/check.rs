@@ -1,4 +1,4 @@
-//! `netsplit check`: what a history proves, and whether it keeps what is claimed of it.
+//! `netsplit check`: checks a history against consistency claims.
 
 use std::io::Write;
 
@@ -12,7 +12,7 @@ use crate::exit::Exit;
 use crate::judged::{self, Judged};
 use crate::progress::Progress;
 use crate::report;
-use crate::source::{self, Found};
+use crate::source::{self, ResolvedInput};
 use crate::target::Target;
 
 pub(super) fn check(arguments: &CheckArguments, out: &mut dyn Write, err: &mut dyn Write) -> Result<Exit> {
@@ -39,15 +39,15 @@ pub(super) fn check(arguments: &CheckArguments, out: &mut dyn Write, err: &mut d
 
 fn case(arguments: &CheckArguments, err: &mut dyn Write) -> Result<Case> {
     match source::find(&arguments.what, err)? {
-        Found::History { name, text } => Case::of_text(&name, &text, arguments.model),
-        Found::Run(mut opened) => {
+        ResolvedInput::History { name, text } => Case::of_text(&name, &text, arguments.model),
+        ResolvedInput::Run(mut opened) => {
             let run = Target::settle(arguments.seed, arguments.until, &mut opened).run(&opened)?;
             Case::of_run(report::name(&opened), &opened.record.scenario, &*run, arguments.model)
         }
     }
 }
 
-/// In slices, so that somebody who waits sees how far it is.
+/// Runs the check in slices so that it can report progress.
 fn judge(case: &Case, claim: Consistency, budget: Budget) -> Verdict {
     const SLICE: u64 = 100_000;
     let mut search = begin_with(claim, case.account.history.clone(), &case.sessions, budget);

@@ -1,40 +1,40 @@
-//! What the nemesis did, as bands over the history.
+//! Converts nemesis actions to bands over the history.
 
 use netsplit_checkers::history::Time;
 
 use super::bad::clipped;
 use crate::edn::{Datum, Form};
 
-/// A stretch of the history in which something was done to the system.
+/// An interval of the history during which a fault was active.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Band {
-    /// What was done.
+    /// Describes the fault.
     pub label: String,
-    /// From when.
+    /// The start time.
     pub from: Time,
-    /// Until when; `None` if it was never undone.
+    /// The end time; `None` if the fault was never reverted.
     pub to: Option<Time>,
 }
 
-/// Collects bands from the rows of the nemesis, of which each deed has one or two.
+/// Builds bands from nemesis rows. Each action has one or two rows.
 #[derive(Debug, Default)]
 pub(super) struct Nemesis {
     bands: Vec<Band>,
-    /// What is not undone yet, with the band.
+    /// Faults that are still active, each with its band.
     open: Vec<(String, usize)>,
-    /// The deed whose second row may come, with its band.
+    /// The action whose second row may follow, with its band.
     under_way: Option<(String, Option<usize>)>,
 }
 
-/// What a deed is to its subject.
-enum Part {
+/// The effect of an action on its subject.
+enum FaultEffect {
     Opens(String),
     Closes(String),
     Passes,
 }
 
 impl Nemesis {
-    /// A row: its deed, its value, and when.
+    /// Processes a row, given its action, value and time.
     pub(super) fn row(&mut self, deed: &str, value: &Datum, time: Time) {
         match self.under_way.take() {
             Some((first, band)) if first == deed => self.ended(band, value, time),
@@ -45,28 +45,28 @@ impl Nemesis {
         }
     }
 
-    /// All of them, in the order in which they began.
+    /// All bands, ordered by start.
     pub(super) fn bands(self) -> Vec<Band> {
         self.bands
     }
 
     fn begun(&mut self, deed: &str, value: &Datum, time: Time) -> Option<usize> {
         match self.part(deed) {
-            Part::Opens(subject) => {
+            FaultEffect::Opens(subject) => {
                 let band = self.new_band(&subject, value, time, None);
                 self.open.push((subject, band));
                 Some(band)
             }
-            Part::Closes(subject) => {
+            FaultEffect::Closes(subject) => {
                 let (_, band) = self.open.remove(self.opened(&subject, value)?);
                 self.bands[band].to = Some(time);
                 Some(band)
             }
-            Part::Passes => Some(self.new_band(deed, value, time, Some(time))),
+            FaultEffect::Passes => Some(self.new_band(deed, value, time, Some(time))),
         }
     }
 
-    /// Which of the open deeds is undone: the one with this very value, else the latest.
+    /// Finds the active fault to end: the one with exactly this value, or else the latest.
     fn opened(&self, subject: &str, value: &Datum) -> Option<usize> {
         let exact = label(subject, value);
         let same =
@@ -74,7 +74,7 @@ impl Nemesis {
         same.or_else(|| self.open.iter().rposition(|(open, _)| open == subject))
     }
 
-    /// The second row of a deed tells what came of it, and when it was over.
+    /// An action's second row gives its result and its end time.
     fn ended(&mut self, band: Option<usize>, value: &Datum, time: Time) {
         let Some(band) = band.map(|band| &mut self.bands[band]) else { return };
         match band.to {
@@ -88,31 +88,31 @@ impl Nemesis {
         self.bands.len() - 1
     }
 
-    fn part(&self, deed: &str) -> Part {
+    fn part(&self, deed: &str) -> FaultEffect {
         let either = |first: &str, last: &str| {
             let subject = deed.strip_prefix(first).or_else(|| deed.strip_suffix(last));
             subject.map(str::to_owned)
         };
         if let Some(subject) = either("start-", "-start") {
-            return Part::Opens(subject);
+            return FaultEffect::Opens(subject);
         }
         if let Some(subject) = either("stop-", "-stop").or_else(|| either("heal-", "-heal")) {
-            return Part::Closes(subject);
+            return FaultEffect::Closes(subject);
         }
         let is_killed = self.open.iter().any(|(open, _)| open == "kill");
         match deed {
-            // Starting processes again, or the nemesis.
-            "start" if is_killed => Part::Closes("kill".to_owned()),
-            "start" => Part::Opens("nemesis".to_owned()),
-            "stop" | "heal" => Part::Closes("nemesis".to_owned()),
-            "kill" | "pause" => Part::Opens(deed.to_owned()),
-            "resume" => Part::Closes("pause".to_owned()),
-            _ => Part::Passes,
+            // `start` either restarts killed processes or starts the nemesis.
+            "start" if is_killed => FaultEffect::Closes("kill".to_owned()),
+            "start" => FaultEffect::Opens("nemesis".to_owned()),
+            "stop" | "heal" => FaultEffect::Closes("nemesis".to_owned()),
+            "kill" | "pause" => FaultEffect::Opens(deed.to_owned()),
+            "resume" => FaultEffect::Closes("pause".to_owned()),
+            _ => FaultEffect::Passes,
         }
     }
 }
 
-/// How many characters of a value a label shows.
+/// Maximum number of characters of a value shown in a label.
 const LABEL: usize = 200;
 
 fn label(subject: &str, value: &Datum) -> String {

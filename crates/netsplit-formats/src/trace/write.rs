@@ -6,12 +6,12 @@ use netsplit_scenarios::run_record::RunRecord;
 use netsplit_sim::run::{Run, Stopped};
 use netsplit_words::in_english;
 
-use super::state::Shown;
+use super::state::VisibleState;
 use super::{event, head};
 use crate::walk::Walk;
 use crate::{ExportError, Tell};
 
-/// Writes what lies behind the cursor of `run`, which `record` opens.
+/// Writes `run` up to its cursor. `record` is the record that opens the run.
 pub fn write(record: &RunRecord, run: &dyn Run, tell: Tell, out: &mut dyn Write) -> Result<(), ExportError> {
     writeln!(out, "{}", head::line(record, run))?;
     let mut lines = Lines::behind(run, tell)?;
@@ -21,22 +21,22 @@ pub fn write(record: &RunRecord, run: &dyn Run, tell: Tell, out: &mut dyn Write)
     Ok(())
 }
 
-/// The lines of the events behind a cursor.
+/// Produces the lines for the events up to a cursor.
 pub(super) struct Lines {
     walk: Walk,
-    shown: Shown,
+    shown: VisibleState,
     tell: Tell,
 }
 
 impl Lines {
     pub(super) fn behind(run: &dyn Run, tell: Tell) -> Result<Self, Stopped> {
         let walk = Walk::behind(run)?;
-        let shown = in_english(|| Shown::of(walk.run()));
+        let shown = in_english(|| VisibleState::of(walk.run()));
         Ok(Self { walk, shown, tell })
     }
 
-    /// The next line, without its end; `None` after the last. In English, whatever the reader speaks: traces
-    /// are compared with those of others.
+    /// The next line, without a line break; `None` after the last. Always in English, because traces from
+    /// different users are compared.
     pub(super) fn advance(&mut self) -> Result<Option<String>, Stopped> {
         in_english(|| self.advance_by_one())
     }

@@ -1,4 +1,4 @@
-//! The head of the history: the claims with how they stand, the verdict on the chosen one, and its proof.
+//! The header of the history panel: the claims and their status, the verdict on the selected claim, and its proof.
 
 use netsplit_checkers::model::Model as Objects;
 use netsplit_checkers::words;
@@ -11,7 +11,7 @@ use yew::prelude::{Callback, Event, Html, TargetCast, classes, html};
 use super::bring;
 use super::meaning::meaning;
 use super::root::{focus, whole};
-use super::shown::{Claim, Shown};
+use super::shown::{Claim, HistoryPanelData};
 use crate::button::{Look as Style, button, icon_button};
 use crate::icon::Icon;
 use crate::model::diagram::DiagramChange;
@@ -20,8 +20,8 @@ use crate::model::import::Import;
 use crate::msg::Msg;
 use crate::stage_contract::AppHandle;
 
-/// The head; `shown` is nothing if there is no history.
-pub fn head(app: &AppHandle, shown: Option<&Shown>) -> Html {
+/// The header. `shown` is `None` if there is no history.
+pub fn head(app: &AppHandle, shown: Option<&HistoryPanelData>) -> Html {
     html! {
         <div class="history-head">
             if let Some(shown) = shown {
@@ -37,8 +37,8 @@ pub fn head(app: &AppHandle, shown: Option<&Shown>) -> Html {
     }
 }
 
-/// Of which file it is, by which model it is judged, and the way back to the run.
-fn file(app: &AppHandle, shown: &Shown) -> Html {
+/// The file name, the model that the file is checked against, and a button to return to the run.
+fn file(app: &AppHandle, shown: &HistoryPanelData) -> Html {
     let Some(name) = &shown.file else { return Html::default() };
     let models = app.read(|model| model.import().map_or_else(Vec::new, |import| import.models().collect()));
     html! {
@@ -93,8 +93,8 @@ fn claim(app: &AppHandle, claim: Claim) -> Html {
     }
 }
 
-/// Closer and farther: of a run as in the space-time diagram, whose stretch of time it shares.
-fn zoom(app: &AppHandle, shown: Option<&Shown>) -> Html {
+/// The zoom buttons. For a run they also zoom the space-time diagram, which shares the time range.
+fn zoom(app: &AppHandle, shown: Option<&HistoryPanelData>) -> Html {
     let Some(shown) = shown else { return Html::default() };
     let does = |factor: f64| app.sends(zoomed(app, shown, factor));
     html! {
@@ -106,8 +106,8 @@ fn zoom(app: &AppHandle, shown: Option<&Shown>) -> Html {
     }
 }
 
-/// About the cursor, or the middle of a file.
-pub fn zoomed(app: &AppHandle, shown: &Shown, factor: f64) -> Msg {
+/// Zooms around the cursor or, for a file, around the middle of the window.
+pub fn zoomed(app: &AppHandle, shown: &HistoryPanelData, factor: f64) -> Msg {
     app.read(|model| match model.import().filter(|_| shown.file.is_some()) {
         Some(Import { window: (from, to), .. }) => {
             let middle = netsplit_checkers::history::Time(from.0 + (to.0 - from.0) / 2);
@@ -118,7 +118,7 @@ pub fn zoomed(app: &AppHandle, shown: &Shown, factor: f64) -> Msg {
 }
 
 /// The verdict.
-pub fn verdict(app: &AppHandle, shown: &Shown) -> Html {
+pub fn verdict(app: &AppHandle, shown: &HistoryPanelData) -> Html {
     let Some(chip) = &shown.verdict else { return Html::default() };
     let class = match chip.mood {
         Mood::Good => "is-good",
@@ -140,9 +140,9 @@ pub fn verdict(app: &AppHandle, shown: &Shown) -> Html {
     }
 }
 
-/// The proof of a violation, without its first reason: that stands in the verdict.
-pub fn proof(shown: &Shown) -> Html {
-    /// More reasons than this are counted only.
+/// The proof of a violation without its first reason, which is part of the verdict.
+pub fn proof(shown: &HistoryPanelData) -> Html {
+    /// Further reasons are only counted.
     const MOST: usize = 3;
     let proof = shown.proof.get(1..).unwrap_or_default();
     let more = proof.len().saturating_sub(MOST);

@@ -1,4 +1,4 @@
-//! What replicas store, key by key, and the ring that says who keeps what.
+//! The replicas' contents by key, and the ring that assigns keys to nodes.
 
 use netsplit_view::ring::{Arc, KeyDot, RingPicture, ring};
 use netsplit_view::store_table::{StoreRow, StoreServer, StoreTable, store_table};
@@ -9,9 +9,10 @@ use super::DetailsProps;
 use crate::msg::{Msg, Selection};
 use crate::tone;
 
-/// How many keys stand side by side.
+/// Number of keys shown side by side.
 const KEYS: usize = 16;
-/// Owners that are told apart by line and shade; more begin anew, and labels tell them apart.
+/// Number of distinct line and shade styles for owners. Further owners reuse them and are distinguished by
+/// their labels.
 const OWNERS: u16 = 6;
 
 /// The store, for protocols that keep no log.
@@ -25,7 +26,7 @@ pub(super) fn store(props: &DetailsProps) -> Html {
         (store_table(run), ring(run, selected))
     });
     if table.servers.is_empty() {
-        return html! { <p class={say!("nothing")}>{ say!("No participant of this protocol keeps a log or a table.") }</p> };
+        return html! { <p class="nothing">{ say!("No participant of this protocol keeps a log or a table.") }</p> };
     }
     html! {
         <div class="store-room">
@@ -53,7 +54,7 @@ fn rows(props: &DetailsProps, table: &StoreTable) -> Html {
                 </tbody>
             </table>
             if shown.is_empty() {
-                <p class={say!("nothing")}>{ say!("Nobody has stored anything yet.") }</p>
+                <p class="nothing">{ say!("Nobody has stored anything yet.") }</p>
             } else if rest > 0 {
                 <p class="soft">{ say!("and {more} more", more = rest) }</p>
             }
@@ -100,7 +101,7 @@ fn cell(versions: Option<&[String]>) -> Html {
     html! { <td>{ for versions.iter().map(|version| html! { <span class="version">{ version }</span> }) }</td> }
 }
 
-/// The ring, with its shares in words beside it.
+/// The ring, with its shares listed beside it.
 fn drawing(ring: &RingPicture) -> Html {
     let shares = ring.shares.iter().map(|(owner, ppm)| {
         let percent = ((ppm + 5_000) / 10_000).to_string();
@@ -122,7 +123,7 @@ fn owner_class(index: u16) -> String {
     ["owner-", &(index % OWNERS).to_string()].concat()
 }
 
-/// A coordinate of the unit square as one of the drawing.
+/// Converts a unit-square coordinate to a drawing coordinate.
 fn place(at: f64) -> String {
     ((500.0 + 400.0 * at).round() as i64).to_string()
 }

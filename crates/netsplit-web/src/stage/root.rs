@@ -1,4 +1,4 @@
-//! The stage as one component: it reads the run, and hands what it read to what draws.
+//! The stage's root component: reads the run and passes the result to the code that draws it.
 
 use std::cell::RefCell;
 use std::collections::BTreeSet;
@@ -20,7 +20,7 @@ use super::gesture::{Gesture, Preview};
 use super::hand::{Hand, HandChange};
 use super::listen::{self, use_pointer};
 use super::look::look;
-use super::shown::Shown;
+use super::shown::StageSnapshot;
 use super::size::use_size;
 use super::tool_bar::ToolBarProps;
 use super::words::{About, claimed, head, legend};
@@ -52,8 +52,8 @@ pub fn Stage(props: &StageProps) -> Html {
     let shown = use_memo(seen, |(_, _, _, moving, motion, playing)| {
         let focusable = (!playing).then_some(*motion);
         app.read(|model| {
-            let shown = Shown::read(model, side, &board, *moving, focusable, &mut roles.borrow_mut());
-            Shown { dim: Dim::of(model, side), ..shown }
+            let shown = StageSnapshot::read(model, side, &board, *moving, focusable, &mut roles.borrow_mut());
+            StageSnapshot { dim: Dim::of(model, side), ..shown }
         })
     });
     let look = app.read(|model| look(model.side(side).run(), &shown.scene, &hand, &board));
@@ -72,17 +72,17 @@ pub fn Stage(props: &StageProps) -> Html {
     };
     use_pointer(&controller);
     use_effect_with(props.tool, move |_| hand.dispatch(HandChange::Tool));
-    // To measure the stage lays it out, so nothing is drawn on it before that.
+    // Measuring the stage forces a layout, so nothing is drawn until it has been measured.
     let layers = Layers { controller: &controller, shown: &shown, look: &look, selection: props.selection };
     stage(props, &layers, size.is_some(), canvas)
 }
 
-/// What draws on every frame, once it has a canvas; it is told whenever something else is to be drawn.
+/// Returns the brush, which paints every frame once it has a canvas and is updated whenever the content changes.
 #[hook]
 fn use_brush(
     props: &StageProps,
     canvas: Option<NodeRef>,
-    shown: &Rc<Shown>,
+    shown: &Rc<StageSnapshot>,
     board: Board,
     motion: Motion,
 ) -> Rc<RefCell<Brush>> {
@@ -138,7 +138,7 @@ fn stage(props: &StageProps, layers: &Layers<'_>, is_measured: bool, canvas: Nod
     }
 }
 
-fn invitation(props: &StageProps, controller: &StageController, shown: &Shown) -> Html {
+fn invitation(props: &StageProps, controller: &StageController, shown: &StageSnapshot) -> Html {
     let wanted = shown.untouched
         && !controller.hand.invited
         && !props.embedded
@@ -151,7 +151,7 @@ fn invitation(props: &StageProps, controller: &StageController, shown: &Shown) -
 
 fn tool_bar(props: &StageProps, controller: &StageController) -> Html {
     let chosen = controller.hand.side_a.len();
-    // Of two stages the one in hand says it, unless something was begun on the other.
+    // With two stages, the active one shows the hint, unless an action was started on the other.
     let begun = chosen > 0 || controller.hand.first.is_some();
     if !begun && props.app.read(Model::in_hand) != props.side {
         return Html::default();

@@ -1,4 +1,4 @@
-//! The list of licences: who wrote what is in the product, under which terms, and the texts that must go with it.
+//! The licence list: the third-party components in the product, their licences, and the texts that must accompany them.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::fmt::Write as _;
@@ -8,7 +8,7 @@ use std::path::{Path, PathBuf};
 use anyhow::{Context, Result, bail};
 use serde_json::Value;
 
-use super::product::{self, Part};
+use super::product::{self, ThirdPartyComponent};
 use crate::npm;
 use crate::workspace::Workspace;
 
@@ -18,17 +18,17 @@ Netsplit is licensed under the MIT License or the Apache License 2.0, at your op
 It contains the work of others, listed here with their terms; the texts follow. It also contains parts of Rust's
 standard library, Copyright The Rust Project Contributors, under MIT OR Apache-2.0.
 ";
-/// Begin the names of files with terms.
+/// Name prefixes of licence files.
 const NAMES: [&str; 5] = ["LICENSE", "LICENCE", "COPYING", "NOTICE", "UNLICENSE"];
-/// The terms that this repository has the text of, for parts that state them and carry none.
+/// Licences whose text is in this repository, for components that declare them but do not include the text.
 const APACHE: (&str, &str) = ("Apache-2.0", "LICENSE-APACHE");
 const MIT: (&str, &str) = ("MIT", "LICENSE-MIT");
-/// Begins the line of that text that says whose work it is about.
+/// Prefix of the line in that text that names the copyright holder.
 const COPYRIGHT: &str = "Copyright";
 const RULE: &str =
     "------------------------------------------------------------------------------------------";
 
-/// Each text of terms, and for whom it stands.
+/// Each licence text, with the components it applies to.
 type Texts = BTreeMap<String, BTreeSet<String>>;
 
 pub(super) fn text(workspace: &Workspace, metadata: &Value) -> Result<String> {
@@ -44,7 +44,7 @@ pub(super) fn text(workspace: &Workspace, metadata: &Value) -> Result<String> {
     Ok(written(&parts, &texts))
 }
 
-fn add_texts_of(texts: &mut Texts, workspace: &Workspace, part: &Part) -> Result<()> {
+fn add_texts_of(texts: &mut Texts, workspace: &Workspace, part: &ThirdPartyComponent) -> Result<()> {
     let whose = format!("{} {}", part.name, part.version);
     let found = files_with_terms(&part.folder)?;
     for path in &found {
@@ -56,8 +56,8 @@ fn add_texts_of(texts: &mut Texts, workspace: &Workspace, part: &Part) -> Result
     Ok(())
 }
 
-/// The text of the terms that a part states without bringing it.
-fn usual_text(workspace: &Workspace, part: &Part) -> Result<String> {
+/// Returns the standard text of a licence that a component declares but does not include.
+fn usual_text(workspace: &Workspace, part: &ThirdPartyComponent) -> Result<String> {
     let states = |terms: &str| part.licence.split([' ', '(', ')']).any(|word| word == terms);
     if states(APACHE.0) {
         return read(&workspace.path(APACHE.1));
@@ -68,7 +68,7 @@ fn usual_text(workspace: &Workspace, part: &Part) -> Result<String> {
     bail!("{} {} is under {} and carries no text of it", part.name, part.version, part.licence)
 }
 
-/// The same text about somebody else's work.
+/// Returns the licence text with a different copyright holder.
 fn said_of(text: &str, authors: &str) -> String {
     let line = |line: &str| match line.starts_with(COPYRIGHT) {
         true => format!("{COPYRIGHT} (c) {authors}\n"),
@@ -96,13 +96,13 @@ fn read(path: &Path) -> Result<String> {
     Ok(String::from_utf8_lossy(&text).into_owned())
 }
 
-/// The same text stands once, however its lines end.
+/// Deduplicates texts regardless of their line endings.
 fn add(texts: &mut Texts, text: String, whose: &str) {
     let text = text.replace("\r\n", "\n");
     texts.entry(text.trim_matches('\n').to_owned()).or_default().insert(whose.to_owned());
 }
 
-fn written(parts: &BTreeSet<Part>, texts: &Texts) -> String {
+fn written(parts: &BTreeSet<ThirdPartyComponent>, texts: &Texts) -> String {
     let mut all = format!("{HEAD}\n");
     for part in parts {
         // Writing to a String cannot fail, here and below.
@@ -117,7 +117,7 @@ fn written(parts: &BTreeSet<Part>, texts: &Texts) -> String {
 
 #[cfg(test)]
 mod tests {
-    use super::{Part, Texts, said_of, written};
+    use super::{Texts, ThirdPartyComponent, said_of, written};
 
     #[test]
     fn terms_without_a_text_are_those_of_their_author() {
@@ -128,7 +128,7 @@ mod tests {
 
     #[test]
     fn a_text_shared_by_two_stands_once_under_both_names() {
-        let part = |name: &str| Part {
+        let part = |name: &str| ThirdPartyComponent {
             name: name.to_owned(),
             version: "1.0.0".to_owned(),
             licence: "MIT".to_owned(),

@@ -1,24 +1,25 @@
-//! Looking ahead: whether the rest can be done at all, if writes got in each other's way no more than they
-//! do now. What fails here fails in every order, and is seen long before the exploration runs into it.
+//! Lookahead: checks whether the remaining operations can complete under the optimistic assumption that
+//! writes interfere no more than they do now. A failure here is a failure in every order, and is found long
+//! before the search would reach it.
 
 use std::collections::BTreeSet;
 
-use super::{Dig, Op};
+use super::{DepthFirstSearch, Op};
 
-/// A run of the rest in which every value, once written, can be read at any time, and only what is held now
-/// must not be replaced before all who need it have found it.
+/// A relaxed execution of the remaining operations. Once written, a value can be read at any time. Only the
+/// current values must not be overwritten until all operations that need them have read them.
 struct Ahead<'a> {
-    dig: &'a Dig,
+    search: &'a DepthFirstSearch,
     done: Vec<usize>,
-    /// For each key, how many must still find what it holds, if nobody can bring it back.
+    /// For each key, the number of operations that must still read its current state, if no operation can restore it.
     waiting: Vec<usize>,
-    /// (key, state) of what has been written, where the plan does not say who reads from whom.
+    /// The (key, state) pairs written so far, used when the plan has no reads-from edges.
     written: BTreeSet<(usize, usize)>,
     steps: u64,
 }
 
-impl Dig {
-    /// Whether some answer can never be explained from here, and how many steps it took to say.
+impl DepthFirstSearch {
+    /// Returns whether some response can never be explained from here, and the number of steps this check took.
     pub(super) fn leads_nowhere(&self) -> (bool, u64) {
         let waiting = |key: usize| {
             let number = |counts: &[usize]| counts.get(self.held[key]).copied().unwrap_or(0);
@@ -27,7 +28,7 @@ impl Dig {
         };
         let waiting = (0..self.plan.keys).map(waiting).collect();
         let mut ahead =
-            Ahead { dig: self, done: self.done.clone(), waiting, written: BTreeSet::new(), steps: 0 };
+            Ahead { search: self, done: self.done.clone(), waiting, written: BTreeSet::new(), steps: 0 };
         while (0..self.done.len()).filter(|process| ahead.go_on(*process)).count() > 0 {}
         let left = |process: usize| ahead.next(process).is_some_and(|op| op.required);
         ((0..self.done.len()).any(left), ahead.steps)
@@ -36,15 +37,15 @@ impl Dig {
 
 impl<'a> Ahead<'a> {
     fn next(&self, process: usize) -> Option<&'a Op> {
-        self.dig.plan.processes[process].get(self.done[process])
+        self.search.plan.processes[process].get(self.done[process])
     }
 
-    /// Lets a process go on as far as it can, and says whether it went at all.
+    /// Advances a process as far as possible. Returns whether it advanced at all.
     fn go_on(&mut self, process: usize) -> bool {
         let before = self.done[process];
         while let Some(op) = self.next(process).filter(|op| self.may(op)) {
             self.waiting[op.key] -= usize::from(self.finds_what_is_held(op) && self.waiting[op.key] > 0);
-            if let (Some(left), false) = (op.left, self.dig.plan.kept) {
+            if let (Some(left), false) = (op.left, self.search.plan.kept) {
                 self.written.insert((op.key, left));
             }
             self.done[process] += 1;
@@ -54,16 +55,16 @@ impl<'a> Ahead<'a> {
     }
 
     fn finds_what_is_held(&self, op: &Op) -> bool {
-        op.required && op.found == Some(self.dig.held[op.key])
+        op.required && op.found == Some(self.search.held[op.key])
     }
 
     fn may(&self, op: &Op) -> bool {
-        let held = self.dig.held[op.key];
+        let held = self.search.held[op.key];
         let replaces = op.left.is_some_and(|left| left != held);
         let others = self.waiting[op.key].saturating_sub(usize::from(self.finds_what_is_held(op)));
         let readable =
-            |found: usize| found == held || self.dig.plan.kept || self.written.contains(&(op.key, found));
-        let overwrites = self.dig.plan.overwrites[op.key];
+            |found: usize| found == held || self.search.plan.kept || self.written.contains(&(op.key, found));
+        let overwrites = self.search.plan.overwrites[op.key];
         (!replaces || others == 0)
             && (!overwrites || op.found.is_none_or(readable))
             && op.needs.iter().all(|(process, count)| self.done[*process] >= *count)
