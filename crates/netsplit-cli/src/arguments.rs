@@ -1,4 +1,4 @@
-//! What can be asked for, read into one checked value before anything runs.
+//! Command-line arguments, parsed and validated before anything runs.
 
 mod ask;
 mod check;
@@ -25,94 +25,94 @@ pub use picture::PictureArguments;
 pub use queues::QueuesArguments;
 pub use sweep::{Instead, SweepArguments};
 
-/// Runs distributed systems, deterministically: the runs of the page, in a terminal.
+/// Simulates distributed systems deterministically: the same runs as the web page, in a terminal.
 #[derive(Debug, Parser)]
 #[command(name = "netsplit", version, after_long_help = HELP)]
 pub struct Arguments {
-    /// What to do.
+    /// The command to run.
     #[command(subcommand)]
     pub command: Command,
 }
 
-/// One of the commands.
+/// The subcommands of `netsplit`.
 #[derive(Debug, Subcommand)]
 pub enum Command {
-    /// Run a link, a file or a scenario of the gallery, and say what came of it
+    /// Run a link, a file or a gallery scenario, and report the result
     #[command(after_long_help = RUN_HELP)]
     Run(RunArguments),
-    /// Run a recorded trace again, and show the first difference
+    /// Replay a recorded trace and show the first difference
     #[command(after_long_help = REPLAY_HELP)]
     Replay {
-        /// A trace that `netsplit run --trace` wrote
+        /// A trace written by `netsplit run --trace`
         trace: PathBuf,
     },
-    /// Judge what clients saw: a history of Jepsen's or another tool's, or of a run
+    /// Check the consistency of a client history from Jepsen, another tool or a run
     #[command(after_long_help = check::HELP)]
     Check(CheckArguments),
-    /// Check whether links meet the goals of lessons
+    /// Check whether links meet lesson goals
     #[command(after_long_help = check_solution::HELP)]
     CheckSolution(SolutionArguments),
-    /// Write a run, or a history, for another tool
+    /// Export a run or a history for another tool
     #[command(after_long_help = export::HELP)]
     Export(ExportArguments),
     /// Draw a moment of a run as a standalone SVG
     #[command(after_long_help = picture::HELP)]
     Picture(PictureArguments),
-    /// Run a scenario under many seeds, on all cores: a row each
+    /// Run a scenario with many seeds on all cores, one row per seed
     #[command(after_long_help = sweep::HELP)]
     Sweep(SweepArguments),
-    /// Say what happens to reads and writes before, during and after a fault, by region or client
+    /// Report what happens to reads and writes before, during and after a fault, by region or client
     #[command(after_long_help = ask::HELP)]
     Ask(AskArguments),
-    /// Measure queues in front of a server, beside what the formulas say
+    /// Measure queueing at a server and compare it with the formulas
     #[command(after_long_help = queues::HELP)]
     Queues(QueuesArguments),
-    /// Measure how soon a read sees a write when not all replicas are waited for
+    /// Measure how soon a read sees a write with partial quorums
     #[command(after_long_help = pbs::HELP)]
     Pbs(PbsArguments),
-    /// Begin a protocol of your own: a commented text to run and change
+    /// Create your own protocol: a commented script to run and edit
     #[command(after_long_help = NEW_HELP)]
     New {
-        /// The file's name; .rhai is added
+        /// The file name; .rhai is appended
         name: String,
     },
-    /// List the scenarios of the gallery
+    /// List the gallery scenarios
     Gallery,
-    /// Print the completions of a shell
+    /// Print shell completions
     #[command(after_long_help = COMPLETIONS_HELP)]
     Completions {
-        /// Which shell
+        /// The shell to print completions for
         shell: Shell,
     },
-    /// Print the manual page, of everything or of one command
+    /// Print the manual page of the program or of one command
     #[command(after_long_help = MAN_HELP)]
     Man {
-        /// One of the commands
+        /// The command to print the manual page for
         command: Option<String>,
     },
 }
 
-/// What to run, how far, and what to write.
+/// Arguments of `netsplit run`.
 #[derive(Args, Debug)]
 pub struct RunArguments {
-    /// A link or its part after the #, a file with a scenario (- for standard input), or a name such as raft/minority-leader
+    /// A link or its part after the #, a scenario file (- for standard input), or a name such as raft/minority-leader
     pub what: String,
-    /// Another seed than the scenario's; the run then goes to its end, wherever the link points
+    /// Override the scenario's seed; the run then continues to its end, ignoring the link's position
     #[arg(long, value_name = "NUMBER")]
     pub seed: Option<u64>,
-    /// Run up to this virtual time, such as 1.5s, 300ms or 2m; later than the scenario's end makes it longer
+    /// Run up to this virtual time, such as 1.5s, 300ms or 2m; a time after the scenario's end extends the run
     #[arg(long, value_name = "TIME", value_parser = duration::parse)]
     pub until: Option<SimTime>,
-    /// Another number of servers than the scenario's
+    /// Override the scenario's number of servers
     #[arg(long, value_name = "NUMBER")]
     pub nodes: Option<u16>,
     /// Run again whenever the file is saved, until you press Ctrl+C
     #[arg(long)]
     pub watch: bool,
-    /// Print the digest and nothing else
+    /// Print only the digest
     #[arg(long)]
     pub digest: bool,
-    /// Write what happened as JSON lines, one event a line
+    /// Write the trace as JSON lines, one event per line
     #[arg(long, value_name = "FILE")]
     pub trace: Option<PathBuf>,
     /// Write a log with vector clocks, for ShiViz

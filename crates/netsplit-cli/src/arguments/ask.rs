@@ -1,4 +1,4 @@
-//! What `netsplit ask` can be asked.
+//! Arguments of `netsplit ask`.
 
 use clap::Args;
 use clap::builder::PossibleValuesParser;
@@ -8,37 +8,37 @@ use netsplit_sim::time::{SimDuration, SimTime};
 
 use crate::duration;
 
-/// Which system, which fault, and which requests.
+/// Selects the system, the fault and the requests to report on.
 #[derive(Args, Debug)]
 pub struct AskArguments {
-    /// A link, a file with a scenario (- for standard input), or a name such as raft/minority-leader
+    /// A link, a scenario file (- for standard input), or a name such as raft/minority-leader
     #[arg(default_value = gallery::FIRST)]
     pub what: String,
-    /// Another number of servers than the scenario's
+    /// Override the scenario's number of servers
     #[arg(long, value_name = "NUMBER", value_parser = clap::value_parser!(u16).range(1..=limits::NODES as i64))]
     pub nodes: Option<u16>,
-    /// Spread servers and clients over so many regions: Frankfurt, Virginia, Oregon, Tokyo, Sydney
+    /// Spread servers and clients over this many regions: Frankfurt, Virginia, Oregon, Tokyo, Sydney
     #[arg(long, value_name = "NUMBER", value_parser = clap::value_parser!(u8).range(1..=netsplit_sim::limits::REGIONS as i64))]
     pub regions: Option<u8>,
-    /// The round trip between any two of these
+    /// The round-trip time between any two of these regions
     #[arg(long, value_name = "TIME", default_value = "80ms", requires = "regions")]
     pub apart: SimDuration,
-    /// Spread them over three regions of a cloud instead
+    /// Spread servers and clients over three regions of a cloud provider instead
     #[arg(long, value_name = "NAME", conflicts_with = "regions", value_parser = PossibleValuesParser::new(region_presets::PRESETS.iter().map(|preset| preset.name)))]
     pub preset: Option<String>,
     /// Cut this region off from 10 s to 20 s, and run up to 30 s
     #[arg(long, value_name = "REGION")]
     pub cut: Option<String>,
-    /// Which requests; writes, unless the link asks about others
+    /// The requests to report on; defaults to the link's choice, or else writes
     #[arg(long, value_name = "KIND", value_parser = ["writes", "reads", "all"])]
     pub of: Option<String>,
-    /// Rows for each client, instead of each region
+    /// Print rows per client instead of per region
     #[arg(long)]
     pub by_client: bool,
-    /// Which fault of the run, counted from 1; the last, unless the link asks about another
+    /// The fault to report on, counted from 1; defaults to the link's choice, or else the last fault
     #[arg(long, value_name = "NUMBER", value_parser = clap::value_parser!(u16).range(1..))]
     pub fault: Option<u16>,
-    /// The requests of all these seeds together: a range whose end is left out
+    /// Combine the requests of all seeds in this range (end excluded)
     #[arg(long, value_name = "RANGE")]
     pub seeds: Option<Seeds>,
     /// Run up to this virtual time, such as 1.5s, 300ms or 2m

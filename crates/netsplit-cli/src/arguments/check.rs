@@ -1,4 +1,4 @@
-//! What `netsplit check` can be asked.
+//! Arguments of `netsplit check`.
 
 use clap::Args;
 use clap::builder::{PossibleValuesParser, TypedValueParser};
@@ -9,24 +9,24 @@ use netsplit_sim::time::SimTime;
 
 use crate::duration;
 
-/// Which history to judge, and what is claimed of it.
+/// Selects the history and the consistency models to check.
 #[derive(Args, Debug)]
 pub struct CheckArguments {
-    /// A file with a history (- for standard input), or what `netsplit run` takes
+    /// A history file (- for standard input), or any input of `netsplit run`
     pub what: String,
-    /// What is stored under a key; guessed by the operations of a file, known of a scenario
+    /// The data type stored under a key; inferred from the operations for a file, known for a scenario
     #[arg(long, value_name = "MODEL", value_parser = model())]
     pub model: Option<Model>,
-    /// What is claimed, several with commas, or all; if it is left out, linearizable, or regular if the model is siblings
+    /// Consistency models to check, comma-separated, or all; defaults to linearizable (regular for --model siblings)
     #[arg(long, value_name = "CLAIMS", value_delimiter = ',', value_parser = claims())]
     pub consistency: Vec<String>,
-    /// After how many steps a search gives up
+    /// The maximum number of steps in a search
     #[arg(long, value_name = "STEPS", default_value_t = Budget::USUAL.0)]
     pub budget: u64,
-    /// Another seed than the scenario's
+    /// Override the scenario's seed
     #[arg(long, value_name = "NUMBER")]
     pub seed: Option<u64>,
-    /// Judge what clients saw up to this virtual time, such as 1.5s
+    /// Check the client history up to this virtual time, such as 1.5s
     #[arg(long, value_name = "TIME", value_parser = duration::parse)]
     pub until: Option<SimTime>,
     /// Print one JSON object for each claim
@@ -35,7 +35,7 @@ pub struct CheckArguments {
 }
 
 impl CheckArguments {
-    /// What is claimed, of objects of this model.
+    /// Returns the consistency models to check for objects of this model.
     pub(crate) fn claims(&self, model: Model) -> Vec<Consistency> {
         let is_asked = |name: &&str| self.consistency.iter().any(|asked| asked == name);
         match &*self.consistency {

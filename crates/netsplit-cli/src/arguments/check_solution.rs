@@ -1,28 +1,29 @@
-//! What `netsplit check-solution` can be asked.
+//! Arguments of `netsplit check-solution`.
 
 use std::path::PathBuf;
 
 use clap::Args;
 
-/// Which links to check, and for what.
+/// Selects the links and the goals to check.
 #[derive(Args, Debug)]
 pub struct SolutionArguments {
     /// Links, or their parts after the #
     #[arg(required_unless_present = "file", value_name = "LINK")]
     pub links: Vec<String>,
-    /// What a class handed in: a table (CSV) as forms, learning platforms and spreadsheets export it, a list of names and links, or a sheet of answers (- for standard input)
+    /// A class's submissions: a CSV table exported from a form, learning platform or spreadsheet, a list of names and
+    /// links, or an answer sheet (- for standard input)
     #[arg(long, value_name = "FILE")]
     pub file: Vec<PathBuf>,
-    /// The lesson, instead of the one that a link names
+    /// Override the lesson that a link names
     #[arg(long, value_name = "NAME")]
     pub lesson: Option<String>,
-    /// One goal, instead of the one that a link names, or of all
+    /// Check only this goal, instead of the one that a link names or all goals
     #[arg(long, value_name = "NAME")]
     pub goal: Option<String>,
-    /// Whose seed the runs must have, whatever a link says of itself
+    /// Require the runs to use this student's seed, regardless of what a link claims
     #[arg(long, value_name = "ID")]
     pub student: Option<String>,
-    /// Print a table with commas, a row for each link and goal
+    /// Print CSV, with one row per link and goal
     #[arg(long)]
     pub csv: bool,
 }

@@ -1,4 +1,4 @@
-//! What `netsplit export` can be asked.
+//! Arguments of `netsplit export`.
 
 use std::path::PathBuf;
 
@@ -9,52 +9,52 @@ use netsplit_sim::time::SimTime;
 use super::check;
 use crate::duration;
 
-/// What to export, and as what.
+/// Selects the input and the export format.
 #[derive(Args, Debug)]
 pub struct ExportArguments {
-    /// What `netsplit run` takes; for edn, porcupine and html also a file with a history
+    /// Any input of `netsplit run`; for edn, porcupine and html also a history file
     pub what: String,
-    /// As what
+    /// The output format
     #[arg(long, value_enum)]
     pub format: Format,
     /// Write to this file instead of standard output
     #[arg(short, long, value_name = "FILE")]
     pub output: Option<PathBuf>,
-    /// What is stored under a key; guessed by the operations of a file, known of a scenario
+    /// The data type stored under a key; inferred from the operations for a file, known for a scenario
     #[arg(long, value_name = "MODEL", value_parser = check::model())]
     pub model: Option<Model>,
-    /// Only the operations on this key, for edn, porcupine and html: Knossos judges one at a time
+    /// Export only the operations on this key (edn, porcupine and html); Knossos checks one key at a time
     #[arg(long, value_name = "KEY")]
     pub key: Option<String>,
-    /// Another seed than the scenario's
+    /// Override the scenario's seed
     #[arg(long, value_name = "NUMBER")]
     pub seed: Option<u64>,
-    /// Only what happened up to this virtual time, such as 1.5s
+    /// Export only up to this virtual time, such as 1.5s
     #[arg(long, value_name = "TIME", value_parser = duration::parse)]
     pub until: Option<SimTime>,
 }
 
 impl Format {
-    /// Whether it holds what clients saw, and no messages.
+    /// Returns whether the format contains the client history rather than messages.
     pub(crate) fn is_of_clients(self) -> bool {
         matches!(self, Self::Edn | Self::Porcupine | Self::Html)
     }
 }
 
-/// What can be written.
+/// The export formats.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, ValueEnum)]
 pub enum Format {
     /// The client history, for Jepsen and Knossos
     Edn,
-    /// The client history with the order that explains it, as the data of Porcupine's visualisation
+    /// The client history and the order that explains it, as data for Porcupine's visualisation
     Porcupine,
     /// A log with vector clocks, for ShiViz
     Shiviz,
     /// A sequence diagram, for Mermaid
     Mermaid,
-    /// What happened, as JSON lines that `netsplit replay` reads
+    /// The trace, as JSON lines for `netsplit replay`
     Trace,
-    /// The client history with its verdict and the order that explains it, as a page that any browser opens
+    /// The client history, its verdict and the order that explains it, as a standalone web page
     Html,
 }
 

@@ -1,39 +1,39 @@
-//! What `netsplit pbs` can be asked.
+//! Arguments of `netsplit pbs`.
 
 use clap::Args;
 use netsplit_explore::pbs::legs::Legs;
 use netsplit_explore::typed;
 use netsplit_sim::time::SimDuration;
 
-/// A replicated store, and how often it is tried.
+/// Describes the replicated store and the number of trials.
 #[derive(Args, Debug)]
 pub struct PbsArguments {
-    /// How long a write, its acknowledgement, a read and its reply take; without it, both tables of the paper
+    /// Delays of a write, its acknowledgement, a read and its reply; if omitted, measure both tables of the paper
     #[arg(long, value_name = "DELAYS", value_parser = typed::legs)]
     pub legs: Option<Legs>,
-    /// On how many replicas a key lives
+    /// The number of replicas of a key
     #[arg(short = 'N', long, value_name = "N", default_value_t = 3, requires = "legs")]
     pub replicas: u8,
-    /// How many replicas have to answer a read
+    /// The number of replicas that must answer a read
     #[arg(short = 'R', long, value_name = "R", default_value_t = 1, requires = "legs")]
     pub read: u8,
-    /// How many replicas have to acknowledge a write
+    /// The number of replicas that must acknowledge a write
     #[arg(short = 'W', long, value_name = "W", default_value_t = 1, requires = "legs")]
     pub write: u8,
-    /// How far the replicas are, one way, one after the other: 0ms,75ms,75ms
+    /// The one-way delay to each replica, in order: 0ms,75ms,75ms
     #[arg(long, value_name = "TIMES", value_delimiter = ',', value_parser = typed::duration, requires = "legs")]
     pub offsets: Vec<SimDuration>,
-    /// How long after a write to read, one or several: 0ms,5ms,10ms
+    /// One or more times between a write and the read: 0ms,5ms,10ms
     #[arg(long, value_name = "TIMES", value_delimiter = ',', value_parser = typed::duration, requires = "legs")]
     pub t: Vec<SimDuration>,
-    /// Through the real protocol, message by message, instead of drawing the legs alone; then each t is an
-    /// experiment of its own
+    /// Simulate the real protocol message by message instead of only sampling the delays; each t is then a separate
+    /// experiment
     #[arg(long)]
     pub protocol: bool,
-    /// How many trials, of each row; rounded up to hundreds
+    /// The number of trials per row, rounded up to a multiple of 100
     #[arg(long, value_name = "NUMBER", default_value_t = 1_000_000, value_parser = clap::value_parser!(u64).range(100..=1_000_000_000))]
     pub trials: u64,
-    /// The seed of every draw
+    /// The seed for all random sampling
     #[arg(long, value_name = "NUMBER", default_value_t = 7)]
     pub seed: u64,
 }

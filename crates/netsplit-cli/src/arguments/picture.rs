@@ -1,4 +1,4 @@
-//! What `netsplit picture` can be asked.
+//! Arguments of `netsplit picture`.
 
 use std::path::PathBuf;
 
@@ -9,36 +9,36 @@ use netsplit_view::picture::{Theme, What};
 
 use crate::duration;
 
-/// What to draw, when, and how.
+/// Selects the picture, the moment and the appearance.
 #[derive(Args, Debug)]
 pub struct PictureArguments {
-    /// What `netsplit run` takes
+    /// Any input of `netsplit run`
     pub what: String,
-    /// Which picture
+    /// The kind of picture
     #[arg(long = "what", value_enum, default_value_t = Kind::Stage)]
     pub kind: Kind,
-    /// The moment, in virtual time, such as 1.5s; without it the link's, or when the scenario's point has shown
+    /// The virtual time to draw, such as 1.5s; defaults to the link's position, or else the scenario's key moment
     #[arg(long, value_name = "TIME", value_parser = duration::parse, conflicts_with = "step")]
     pub at: Option<SimTime>,
-    /// The moment, exactly: after so many events and interventions
+    /// The exact moment to draw: after this many events and interventions
     #[arg(long, value_name = "NUMBER")]
     pub step: Option<u64>,
-    /// Another seed than the scenario's
+    /// Override the scenario's seed
     #[arg(long, value_name = "NUMBER")]
     pub seed: Option<u64>,
-    /// What it is made for
+    /// The colour theme
     #[arg(long, value_enum, default_value_t = Made::Light)]
     pub theme: Made,
     /// Width and height in pixels, without the caption
     #[arg(long, value_name = "WIDTHxHEIGHT", value_parser = size)]
     pub size: Option<StageSize>,
-    /// Leave out the caption, and the link that lets the page open the picture again
+    /// Omit the caption and the link that reopens the picture in the page
     #[arg(long)]
     pub no_caption: bool,
-    /// Small, without caption and words round the edge
+    /// Draw a small picture without the caption and the text around the edge
     #[arg(long, conflicts_with = "size")]
     pub thumbnail: bool,
-    /// The address of the page, for the link in the caption; without it what stands before the # of a link
+    /// The page's URL, for the link in the caption; defaults to the part of the input link before the #
     #[arg(long, value_name = "ADDRESS")]
     pub page: Option<String>,
     /// Write to this file instead of standard output
@@ -46,21 +46,21 @@ pub struct PictureArguments {
     pub out: Option<PathBuf>,
 }
 
-/// What can be drawn.
+/// The kinds of picture.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, ValueEnum)]
 pub enum Kind {
-    /// Nodes, links, walls and the messages under way
+    /// Nodes, links, walls and the messages in flight
     Stage,
-    /// Lanes, messages as arrows, faults while they last
+    /// A space-time diagram: lanes, messages as arrows, and the duration of faults
     Diagram,
-    /// What clients saw, as intervals, with the verdict
+    /// The client history as intervals, with the verdict
     History,
     /// Latency, throughput, availability, staleness, cost
     Metrics,
 }
 
 impl Kind {
-    /// As the picture is called elsewhere.
+    /// Converts the argument to the corresponding `What`.
     pub fn what(self) -> What {
         match self {
             Self::Stage => What::Stage,
@@ -71,7 +71,7 @@ impl Kind {
     }
 }
 
-/// What a picture can be made for.
+/// The colour themes of a picture.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, ValueEnum)]
 pub enum Made {
     /// Light screens
@@ -83,7 +83,7 @@ pub enum Made {
 }
 
 impl Made {
-    /// As the theme is called elsewhere.
+    /// Converts the argument to the corresponding `Theme`.
     pub fn theme(self) -> Theme {
         match self {
             Self::Light => Theme::Light,
@@ -93,7 +93,7 @@ impl Made {
     }
 }
 
-/// Reads a size such as `960x540`.
+/// Parses a size such as `960x540`.
 fn size(text: &str) -> Result<StageSize, String> {
     const ALLOWED: std::ops::RangeInclusive<u16> = 120..=8_000;
     let number = |text: &str| text.parse().ok().filter(|number| ALLOWED.contains(number));

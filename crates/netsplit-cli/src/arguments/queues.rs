@@ -1,18 +1,18 @@
-//! What `netsplit queues` can be asked.
+//! Arguments of `netsplit queues`.
 
 use clap::Args;
 use netsplit_sim::limits;
 
-/// Which queues, and how long each is measured.
+/// Selects the queues and the length of each measurement.
 #[derive(Args, Debug)]
 pub struct QueuesArguments {
     /// Numbers of workers
     #[arg(long, value_name = "NUMBERS", value_delimiter = ',', default_value = "1,2", value_parser = clap::value_parser!(u32).range(1..=limits::WORKERS as i64))]
     pub workers: Vec<u32>,
-    /// Shares of the time that a worker is busy
+    /// Utilisations: the fraction of time that a worker is busy
     #[arg(long, alias = "utilization", value_name = "SHARES", value_delimiter = ',', default_value = "0.5,0.8,0.9", value_parser = share)]
     pub utilisation: Vec<f64>,
-    /// Requests in each of the ten runs of a row
+    /// The number of requests in each of a row's ten runs
     #[arg(long, value_name = "NUMBER", default_value_t = 100_000, value_parser = clap::value_parser!(u32).range(100..=limits::COUNT as i64))]
     pub requests: u32,
 }

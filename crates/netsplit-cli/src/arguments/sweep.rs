@@ -1,4 +1,4 @@
-//! What `netsplit sweep` can be asked.
+//! Arguments of `netsplit sweep`.
 
 use std::path::PathBuf;
 
@@ -6,42 +6,43 @@ use clap::{Args, Subcommand};
 use netsplit_explore::sweep::{Seeds, Shard};
 use netsplit_scenarios::expectation::Claim;
 
-/// Which scenario, which seeds, and where the rows go.
+/// Selects the scenario, the seeds and the output file.
 #[derive(Args, Debug)]
 #[command(args_conflicts_with_subcommands = true, subcommand_negates_reqs = true)]
 pub struct SweepArguments {
-    /// Something else to do than to sweep.
+    /// A subcommand to run instead of a sweep.
     #[command(subcommand)]
     pub instead: Option<Instead>,
-    /// A link, a file with a scenario (- for standard input), or a name such as raft/minority-leader
+    /// A link, a scenario file (- for standard input), or a name such as raft/minority-leader
     #[arg(required = true)]
     pub what: Option<String>,
-    /// Which seeds: a range whose end is left out
+    /// The range of seeds (end excluded)
     #[arg(long, value_name = "RANGE", default_value = "0..1000")]
     pub seeds: Seeds,
-    /// Only every n-th of these seeds: part i of n, counted from 0
+    /// Run only every n-th seed: shard i of n, counted from 0
     #[arg(long, value_name = "I/N", default_value = "0/1")]
     pub shard: Shard,
-    /// Write the rows there, as comma-separated values (.csv) or JSON lines (.jsonl), and say here what stands out
+    /// Write the rows to this file as CSV (.csv) or JSON lines (.jsonl), and print a summary of notable results
     #[arg(long, value_name = "FILE", value_parser = table_file)]
     pub out: Option<PathBuf>,
-    /// By what the clients' histories are judged, a column each; nothing, to be faster: --judge=
+    /// Consistency models to check the client histories against, one column each; --judge= skips the checks, which is
+    /// faster
     #[arg(long, value_name = "MODELS", value_delimiter = ',', default_value = "linearizable", value_parser = claim)]
     pub judge: Vec<Option<Claim>>,
-    /// How many steps each judgement may take before it is unknown
+    /// The maximum number of steps per check, after which the verdict is unknown
     #[arg(long, value_name = "NUMBER", default_value_t = 5_000_000)]
     pub steps: u64,
 }
 
-/// Something else than a sweep.
+/// The subcommands of `netsplit sweep`.
 #[derive(Debug, Subcommand)]
 pub enum Instead {
-    /// Put the shards of a sweep together
+    /// Merge the shards of a sweep
     Merge {
-        /// Files that shards have written, in any order
+        /// The output files of the shards, in any order
         #[arg(required = true)]
         shards: Vec<PathBuf>,
-        /// Write the whole there
+        /// Write the merged rows to this file
         #[arg(long, value_name = "FILE")]
         out: Option<PathBuf>,
     },
@@ -55,7 +56,7 @@ fn table_file(text: &str) -> Result<PathBuf, &'static str> {
     }
 }
 
-/// A consistency model; an empty text is none.
+/// Parses a consistency model; an empty string gives `None`.
 fn claim(text: &str) -> Result<Option<Claim>, String> {
     let found = Claim::names().find(|name| *name == text);
     let known = || Claim::names().collect::<Vec<_>>().join(", ");
