@@ -1,4 +1,4 @@
-# The long tier of tests, once a week and on request. Publishing does not wait for it.
+# Runs the long test tier weekly and on demand. Publishing does not wait for it.
 name: Long tests
 
 on:
@@ -22,8 +22,8 @@ jobs:
           # The public API is compared with that of the released commit.
           fetch-depth: 0
       - name: Test
-        # The container runs as root, but HOME and the clone belong to the runner's user. Firefox refuses to start in
-        # another user's HOME, and git to read another user's repository.
+        # The container runs as root, but HOME and the clone belong to the runner's user. Firefox does not start in
+        # another user's HOME, and git does not read another user's repository.
         run: |
           export HOME=/root
           git config --global --add safe.directory "$GITHUB_WORKSPACE"

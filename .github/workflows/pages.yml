@@ -16,13 +16,13 @@ jobs:
   test:
     runs-on: ubuntu-latest
     timeout-minutes: 90
-    # On Debian the test command installs a browser by itself.
+    # On Debian the test command installs a browser automatically.
     container:
       image: rust:1.95.0-bookworm
       options: --shm-size=1g
     steps:
       - uses: actions/checkout@v7
-      # The container runs as root with the HOME of the runner's user, in which Firefox refuses to start.
+      # The container runs as root, but HOME belongs to the runner's user, and Firefox does not start there.
       - run: HOME=/root .ci/run
       - uses: actions/upload-pages-artifact@v5
         if: github.ref_name == github.event.repository.default_branch
