@@ -22,7 +22,7 @@ pub(crate) fn encode(text: &str) -> String {
 
 fn seal(codec: char, bytes: &[u8]) -> String {
     let payload = Base64UrlUnpadded::encode_string(bytes);
-    let crc = crc32(payload.as_bytes());
+    let crc = crc32fast::hash(payload.as_bytes());
     format!("{codec}{ENVELOPE}.{payload}.{crc:08x}")
 }
 
@@ -45,14 +45,6 @@ pub(crate) fn decode(sealed: &str) -> Result<String, LinkError> {
 pub(crate) fn is_whole(sealed: &str) -> bool {
     let parts = sealed.split_once('.').and_then(|(_, rest)| rest.split_once('.'));
     parts.is_some_and(|(payload, crc)| check_crc(payload, crc).is_ok())
-}
-
-/// CRC-32 as in zip files, computed bit by bit: a table would add 16 kB, and payloads are short.
-fn crc32(bytes: &[u8]) -> u32 {
-    const POLYNOMIAL: u32 = 0xedb8_8320;
-    !bytes.iter().fold(u32::MAX, |crc, byte| {
-        (0..8).fold(crc ^ u32::from(*byte), |crc, _| (crc >> 1) ^ (POLYNOMIAL * (crc & 1)))
-    })
 }
 
 enum Codec {
@@ -80,7 +72,11 @@ fn check_crc(payload: &str, crc: &str) -> Result<(), LinkError> {
     if crc.len() < 8 {
         return Err(LinkError::Truncated);
     }
-    if crc == format!("{:08x}", crc32(payload.as_bytes())) { Ok(()) } else { Err(LinkError::Corrupt) }
+    if crc == format!("{:08x}", crc32fast::hash(payload.as_bytes())) {
+        Ok(())
+    } else {
+        Err(LinkError::Corrupt)
+    }
 }
 
 fn inflate(bytes: &[u8]) -> Result<Vec<u8>, LinkError> {
