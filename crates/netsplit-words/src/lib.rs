@@ -23,7 +23,7 @@
 //! | `table.rs` | the translations for one language |
 //! | `language.rs` | plural rules and number separators, one row per language |
 //! | `pseudo.rs` | pseudo-languages derived from the English keys, for tests |
-//! | `source.rs`, `toml.rs` | compiling translation files into a table |
+//! | `source.rs` | compiling translation files into a table |
 
 #![warn(missing_docs)]
 
@@ -33,7 +33,6 @@ mod pseudo;
 pub mod source;
 mod table;
 pub mod template;
-mod toml;
 
 use std::fmt::Display;
 

@@ -5,8 +5,10 @@ use std::collections::btree_map::Entry;
 use std::collections::{BTreeMap, BTreeSet};
 use std::fmt;
 
+use toml::de::DeTable;
+
 use crate::template::{braced, forms_of, quoted};
-use crate::{Language, hash, toml};
+use crate::{Language, hash};
 
 /// The translations for one language, keyed by the English text.
 #[derive(Debug, Default)]
@@ -33,7 +35,7 @@ pub struct Place {
 /// An error in the translation files.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum SourceError {
-    /// A line is not `"English" = "translation"`.
+    /// A line is not `"English" = "translation"`, or repeats a key of its file.
     Line(Place),
     /// The same message has a different translation elsewhere.
     Twice(Place, Place),
@@ -69,13 +71,18 @@ impl std::error::Error for SourceError {}
 impl Dictionary {
     /// Adds the pairs from a file. The same pair may appear in several files, because modules are independent.
     pub fn add(&mut self, file: &str, text: &str) -> Result<(), SourceError> {
-        for (index, line) in text.lines().enumerate() {
-            let place = Place { file: file.to_owned(), line: index + 1 };
-            match toml::pair(line) {
-                Ok(None) => {}
-                Ok(Some((english, translated))) => self.add_pair(english, translated, place)?,
-                Err(()) => return Err(SourceError::Line(place)),
-            }
+        let place = |offset: usize| Place {
+            file: file.to_owned(),
+            line: 1 + text.bytes().take(offset).filter(|byte| *byte == b'\n').count(),
+        };
+        let pairs = DeTable::parse(text)
+            .map_err(|error| SourceError::Line(place(error.span().map_or(0, |span| span.start))))?;
+        for (english, translated) in pairs.get_ref() {
+            let place = place(english.span().start);
+            let Some(translated) = translated.get_ref().as_str() else {
+                return Err(SourceError::Line(place));
+            };
+            self.add_pair(english.get_ref().to_string(), translated.to_owned(), place)?;
         }
         Ok(())
     }
@@ -122,7 +129,7 @@ impl Dictionary {
 
 /// Returns a line for a translation file, with the translation left empty.
 pub fn missing_line(english: &str) -> String {
-    format!("{} = \"\"", toml::quoted(english))
+    toml::Table::from_iter([(english.to_owned(), "".into())]).to_string().trim_end().to_owned()
 }
 
 /// Checks that a translation has the same arguments, choices and forms as the English message.
@@ -225,12 +232,27 @@ mod tests {
     }
 
     #[test]
-    fn two_translations_of_one_text_are_refused_and_the_same_twice_is_not() {
-        assert!(read("\"a\" = \"b\"\n\"a\" = \"b\"").is_ok());
-        let refused = read("\"a\" = \"b\"\n\"a\" = \"c\"").expect_err("they differ");
-        assert_eq!(
-            refused.to_string(),
-            "view.toml:2 translates a text in another way than view.toml:1 does; one must go"
-        );
+    fn a_message_may_be_in_two_files_only_with_the_same_translation() {
+        let mut dictionary = read(r#""a" = "b""#).expect("one pair");
+        assert_eq!(dictionary.add("same.toml", r#""a" = "b""#), Ok(()));
+        let Err(SourceError::Twice(second, first)) = dictionary.add("other.toml", "\n\"a\" = \"c\"") else {
+            panic!("the translations differ");
+        };
+        assert_eq!([first.to_string(), second.to_string()], ["view.toml:1", "other.toml:2"]);
+    }
+
+    #[test]
+    fn anything_but_a_new_pair_of_strings_is_refused_with_its_line() {
+        for line in [r#""a" = "#, r#""a" "b""#, r#""a" = 1"#, "[section]", r#""first" = "again""#] {
+            let refused = read(&format!("\"first\" = \"erste\"\n{line}\n")).expect_err(line);
+            assert_eq!(refused, SourceError::Line(Place { file: "view.toml".to_owned(), line: 2 }), "{line}");
+        }
+    }
+
+    #[test]
+    fn the_line_for_a_missing_message_can_be_completed() {
+        let english = "say \"no\"\n";
+        let line = missing_line(english).replace(r#"= """#, r#"= "nein""#);
+        assert!(read(&line).expect("one pair").has(english), "{line}");
     }
 }
