@@ -41,7 +41,6 @@ pub mod content;
 pub mod edn;
 pub mod history;
 pub mod jepsen;
-mod line;
 pub mod mermaid;
 pub mod porcupine;
 pub mod shiviz;
@@ -60,4 +59,9 @@ pub enum ExportError {
     /// The run cannot be replayed.
     #[error(transparent)]
     Stopped(#[from] Stopped),
+}
+
+/// Serialises a value of this crate to one line of JSON.
+fn to_json(value: &impl serde::Serialize) -> String {
+    serde_json::to_string(value).expect("every key is a string")
 }

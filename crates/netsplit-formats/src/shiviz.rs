@@ -11,8 +11,9 @@ use netsplit_sim::event::{Arrival, Event, EventKind};
 use netsplit_sim::id::{NodeId, Step};
 use netsplit_sim::run::Run;
 use netsplit_words::in_english;
+use serde::{Serialize, Serializer};
 
-use crate::line::Line;
+use crate::to_json;
 use crate::walk::{Walk, place};
 use crate::{ExportError, Tell};
 
@@ -74,8 +75,16 @@ fn name(host: Option<NodeId>) -> String {
 }
 
 fn written(clock: &Clock) -> String {
-    let entries = clock.iter();
-    entries.fold(Line::new(), |line, (host, known)| line.number(&name(*host), *known)).end()
+    to_json(&NamedClock(clock))
+}
+
+/// A clock as a JSON object, in the order of its hosts rather than of their names.
+struct NamedClock<'a>(&'a Clock);
+
+impl Serialize for NamedClock<'_> {
+    fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
+        serializer.collect_map(self.0.iter().map(|(host, known)| (name(*host), known)))
+    }
 }
 
 /// Describes an event in one line. A delivery includes the message's time in flight.

@@ -1,8 +1,7 @@
 //! Formats rows as CSV with a header line, or as JSON lines.
 
-use std::fmt::Write;
-
 use netsplit_checkers::measures::Quantile;
+use serde::{Serialize, Serializer};
 
 use super::plan::Plan;
 use super::row::Row;
@@ -17,6 +16,8 @@ pub enum Form {
 }
 
 /// A value in the table. Text values are names without commas or quotes.
+#[derive(Serialize)]
+#[serde(untagged)]
 enum Cell {
     Number(u64),
     Text(String),
@@ -27,7 +28,7 @@ impl Form {
     /// The header that precedes the first row.
     pub fn head(self, plan: &Plan) -> String {
         match self {
-            Self::Csv => joined(columns(plan).into_iter()) + "\n",
+            Self::Csv => columns(plan).join(",") + "\n",
             Self::JsonLines => String::new(),
         }
     }
@@ -35,11 +36,10 @@ impl Form {
     /// One row, including its line feed.
     pub fn line(self, plan: &Plan, row: &Row) -> String {
         match self {
-            Self::Csv => joined(cells(plan, row).into_iter().map(Cell::plain)) + "\n",
+            Self::Csv => Vec::from_iter(cells(plan, row).into_iter().map(Cell::plain)).join(",") + "\n",
             Self::JsonLines => {
-                let named = columns(plan).into_iter().zip(cells(plan, row));
-                let fields = named.map(|(name, cell)| format!("\"{name}\":{}", cell.json()));
-                format!("{{{}}}\n", joined(fields))
+                let object = Object(columns(plan).into_iter().zip(cells(plan, row)).collect());
+                serde_json::to_string(&object).expect("every key is a string") + "\n"
             }
         }
     }
@@ -53,22 +53,15 @@ impl Cell {
             Self::Unknown => String::new(),
         }
     }
-
-    fn json(self) -> String {
-        match self {
-            Self::Number(number) => number.to_string(),
-            Self::Text(text) => format!("\"{text}\""),
-            Self::Unknown => "null".to_owned(),
-        }
-    }
 }
 
-fn joined(parts: impl Iterator<Item = String>) -> String {
-    parts.enumerate().fold(String::new(), |mut text, (index, part)| {
-        // Writing to a String cannot fail.
-        let _ = write!(text, "{}{part}", if index == 0 { "" } else { "," });
-        text
-    })
+/// A row as a JSON object, in the order of the columns.
+struct Object(Vec<(String, Cell)>);
+
+impl Serialize for Object {
+    fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
+        serializer.collect_map(self.0.iter().map(|(name, cell)| (name, cell)))
+    }
 }
 
 /// The names of the columns; times are in nanoseconds.

@@ -13,22 +13,30 @@ use std::io::{self, Write};
 
 use netsplit_checkers::history::{Key, Operation, Outcome, Request, Value};
 use netsplit_checkers::verdict::Order;
+use serde::Serialize;
+use serde_json::{Value as Json, json};
 
 use crate::history::{Band, ExportHistory};
-use crate::line::Line;
+use crate::to_json;
 pub use page::write_page;
 use partition::Partition;
 use times::Times;
 
+/// `Partitions` comes first, because that is how such a file is recognised.
+#[derive(Serialize)]
+#[serde(rename_all = "PascalCase")]
+struct Document {
+    partitions: Json,
+    annotations: Json,
+}
+
 /// Writes a history with the order from a linearizability verdict.
 pub fn write(told: &ExportHistory<'_>, order: &Order, out: &mut dyn Write) -> io::Result<()> {
     let times = Times::of(told);
-    let partitions: Vec<String> =
+    let partitions: Json =
         partitions(told, order).values().map(|partition| partition.json(told, &times)).collect();
-    let annotations: Vec<String> = told.bands.iter().map(|band| annotation(band, &times)).collect();
-    let whole =
-        Line::new().json("Partitions", &array(&partitions)).json("Annotations", &array(&annotations)).end();
-    writeln!(out, "{whole}")
+    let annotations: Json = told.bands.iter().map(|band| annotation(band, &times)).collect();
+    writeln!(out, "{}", to_json(&Document { partitions, annotations }))
 }
 
 fn partitions(told: &ExportHistory<'_>, order: &Order) -> BTreeMap<Key, Partition> {
@@ -82,23 +90,19 @@ fn shown(value: &Value) -> String {
 }
 
 /// The annotation for a fault. Each fault gets its own row.
-fn annotation(band: &Band, times: &Times) -> String {
+fn annotation(band: &Band, times: &Times) -> Json {
     let subject = band.label.split(": ").next().unwrap_or_default();
-    Line::new()
-        .number("ClientId", 0)
-        .text("Tag", &band.label)
-        .number("Start", times.rank(band.from))
-        .number("End", band.to.map_or(times.after_all(), |time| times.rank(time)))
-        .text("Description", subject)
-        .text("Details", &escaped(&band.label))
-        .json("Annotation", "true")
-        .text("TextColor", "")
-        .text("BackgroundColor", "")
-        .end()
-}
-
-fn array(items: &[String]) -> String {
-    format!("[{}]", items.join(","))
+    json!({
+        "ClientId": 0,
+        "Tag": band.label,
+        "Start": times.rank(band.from),
+        "End": band.to.map_or(times.after_all(), |time| times.rank(time)),
+        "Description": subject,
+        "Details": escaped(&band.label),
+        "Annotation": true,
+        "TextColor": "",
+        "BackgroundColor": "",
+    })
 }
 
 /// Escapes `text` for HTML.

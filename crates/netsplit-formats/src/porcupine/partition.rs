@@ -4,11 +4,11 @@ use std::collections::BTreeSet;
 
 use netsplit_checkers::history::{Outcome, Row};
 use netsplit_checkers::model::State;
+use serde_json::{Map, Value, json};
 
 use super::times::Times;
-use super::{array, described, escaped};
+use super::{described, escaped};
 use crate::history::ExportHistory;
-use crate::line::Line;
 
 /// The operations on one key.
 #[derive(Debug, Default)]
@@ -20,21 +20,15 @@ pub(super) struct Partition {
 }
 
 impl Partition {
-    pub(super) fn json(&self, told: &ExportHistory<'_>, times: &Times) -> String {
-        let history: Vec<String> = self.rows.iter().map(|row| element(told, times, *row)).collect();
+    pub(super) fn json(&self, told: &ExportHistory<'_>, times: &Times) -> Value {
+        let history: Value = self.rows.iter().map(|row| element(told, times, *row)).collect();
         let steps = self.steps(told);
-        let largest = steps.iter().fold(Line::new(), |line, (index, _)| line.number(&index.to_string(), 0));
-        let step = |(index, state): &(usize, String)| {
-            Line::new().number("Index", *index as u64).text("StateDescription", state).end()
-        };
-        let partial: Vec<String> = steps.iter().map(step).collect();
+        let largest: Map<_, _> = steps.iter().map(|(index, _)| (index.to_string(), json!(0))).collect();
+        let partial: Value =
+            steps.iter().map(|(index, state)| json!({ "Index": index, "StateDescription": state })).collect();
         // An empty order cannot be drawn.
-        let partials = if partial.is_empty() { Vec::new() } else { vec![array(&partial)] };
-        Line::new()
-            .json("History", &array(&history))
-            .json("PartialLinearizations", &array(&partials))
-            .json("Largest", &largest.end())
-            .end()
+        let partials = if steps.is_empty() { json!([]) } else { json!([partial]) };
+        json!({ "History": history, "PartialLinearizations": partials, "Largest": largest })
     }
 
     /// Each operation in the order, with the resulting state. If the order explains all completed operations,
@@ -65,18 +59,18 @@ pub(super) fn is_open(told: &ExportHistory<'_>, row: Row) -> bool {
     matches!(told.history.operations()[row].returned, None | Some((_, Outcome::Info)))
 }
 
-fn element(told: &ExportHistory<'_>, times: &Times, row: Row) -> String {
+fn element(told: &ExportHistory<'_>, times: &Times, row: Row) -> Value {
     let operation = &told.history.operations()[row];
     let end = operation.returned.as_ref().map(|(time, _)| *time);
     // An operation with an unknown outcome may take effect at any later time.
     let closed = end.filter(|_| !is_open(told, row));
-    Line::new()
-        .number("ClientId", u64::from(operation.process.0))
-        .number("Start", times.rank(operation.called))
-        .text("OriginalStart", &operation.called.0.to_string())
-        .number("End", closed.map_or(times.after_all(), |time| times.rank(time)))
-        .text("OriginalEnd", &end.map_or_else(|| "never".to_owned(), |time| time.0.to_string()))
-        .text("Description", &described(operation))
-        .text("Metadata", &escaped(told.names.key(operation.key)))
-        .end()
+    json!({
+        "ClientId": operation.process.0,
+        "Start": times.rank(operation.called),
+        "OriginalStart": operation.called.0.to_string(),
+        "End": closed.map_or(times.after_all(), |time| times.rank(time)),
+        "OriginalEnd": end.map_or_else(|| "never".to_owned(), |time| time.0.to_string()),
+        "Description": described(operation),
+        "Metadata": escaped(told.names.key(operation.key)),
+    })
 }

@@ -4,53 +4,114 @@ use netsplit_sim::event::{Arrival, Event, EventKind, Fate, Loss, Sent};
 use netsplit_sim::history::{Function, Operation, Value};
 use netsplit_sim::id::{NodeId, TimerName};
 use netsplit_sim::run::Run;
+use serde::Serialize;
 
-use crate::Tell;
-use crate::line::{Line, quoted};
+use super::state::FieldChange;
 use crate::walk::place;
+use crate::{Tell, to_json};
 
-/// The line for the event that the run has just reached. `changed` holds the fields that it changed, as JSON.
-pub(super) fn line(run: &dyn Run, event: &Event, changed: &[String], tell: Tell) -> String {
-    let line = Line::new().number("step", event.step.0).number("time", event.time.0);
-    let line = place(run, event)
-        .into_iter()
-        .fold(kind(line, run, event), |line, node| line.text("node", &node.to_string()));
-    let line = event.cause.into_iter().fold(line, |line, cause| line.number("cause", cause.0));
-    let lines = |messages: &[Sent]| messages.iter().map(|sent| sent_line(run, sent)).collect::<Vec<_>>();
-    line.list("sent", &lines(run.sent(event.step)))
-        .list("altered", &lines(run.changed(event.step)))
-        .list("changed", changed)
-        .list("violated", &violated(run, event))
-        .text("sentence", &tell(run, event))
-        .list("sections", &sections(run, event))
-        .end()
+/// Fields are written in this order, so that a reader sees the step first.
+#[derive(Serialize)]
+struct EventLine<'a> {
+    step: u64,
+    time: u64,
+    #[serde(flatten)]
+    kind: Kind,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    node: Option<String>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    cause: Option<u64>,
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    sent: Vec<SentMessage>,
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    altered: Vec<SentMessage>,
+    #[serde(skip_serializing_if = "<[_]>::is_empty")]
+    changed: &'a [FieldChange],
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    violated: Vec<&'static str>,
+    sentence: String,
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    sections: Vec<&'static str>,
 }
 
-fn kind(line: Line, run: &dyn Run, event: &Event) -> Line {
+#[derive(Serialize)]
+#[serde(tag = "kind", rename_all = "lowercase")]
+enum Kind {
+    Deliver {
+        message: String,
+        r#type: &'static str,
+        arrival: &'static str,
+    },
+    Durable,
+    Timer {
+        timer: String,
+        waits: bool,
+    },
+    Request {
+        operation: RequestedOperation,
+        waits: bool,
+    },
+    Intervene {
+        index: u64,
+        #[serde(skip_serializing_if = "Option::is_none")]
+        refused: Option<String>,
+    },
+}
+
+#[derive(Serialize)]
+struct RequestedOperation {
+    f: &'static str,
+    key: u64,
+    /// Present for compare-and-set only; `null` expects an absent value.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    expected: Option<Option<i64>>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    replicas: Option<u64>,
+    value: Option<i64>,
+}
+
+#[derive(Serialize)]
+struct SentMessage {
+    message: String,
+    r#type: &'static str,
+    arrives: u64,
+    fate: &'static str,
+}
+
+/// The line for the event that the run has just reached, given the fields that the event changed.
+pub(super) fn line(run: &dyn Run, event: &Event, changed: &[FieldChange], tell: Tell) -> String {
+    let messages = |messages: &[Sent]| messages.iter().map(|sent| sent_message(run, sent)).collect();
+    to_json(&EventLine {
+        step: event.step.0,
+        time: event.time.0,
+        kind: kind(run, event),
+        node: place(run, event).map(|node| node.to_string()),
+        cause: event.cause.map(|cause| cause.0),
+        sent: messages(run.sent(event.step)),
+        altered: messages(run.changed(event.step)),
+        changed,
+        violated: violated(run, event),
+        sentence: tell(run, event),
+        sections: sections(run, event),
+    })
+}
+
+fn kind(run: &dyn Run, event: &Event) -> Kind {
     match event.kind {
-        EventKind::Deliver { message, kind, arrival } => line
-            .text("kind", "deliver")
-            .text("message", &message.to_string())
-            .text("type", type_name(run, kind))
-            .text("arrival", arrival_name(arrival)),
-        EventKind::Durable { .. } => line.text("kind", "durable"),
-        EventKind::Timer { node, timer, waits } => line
-            .text("kind", "timer")
-            .text("timer", &timer_name(run, node, timer))
-            .json("waits", truth(waits)),
-        EventKind::Request { operation, waits, .. } => line
-            .text("kind", "request")
-            .json("operation", &operation_line(&operation))
-            .json("waits", truth(waits)),
+        EventKind::Deliver { message, kind, arrival } => Kind::Deliver {
+            message: message.to_string(),
+            r#type: type_name(run, kind),
+            arrival: arrival_name(arrival),
+        },
+        EventKind::Durable { .. } => Kind::Durable,
+        EventKind::Timer { node, timer, waits } => Kind::Timer { timer: timer_name(run, node, timer), waits },
+        EventKind::Request { operation, waits, .. } => {
+            Kind::Request { operation: requested(&operation), waits }
+        }
         EventKind::Intervene { index, refused } => {
-            let line = line.text("kind", "intervene").number("index", u64::from(index));
-            refused.into_iter().fold(line, |line, reason| line.text("refused", &reason.to_string()))
+            Kind::Intervene { index: u64::from(index), refused: refused.map(|reason| reason.to_string()) }
         }
     }
-}
-
-fn truth(value: bool) -> &'static str {
-    if value { "true" } else { "false" }
 }
 
 fn type_name(run: &dyn Run, kind: u8) -> &'static str {
@@ -73,40 +134,37 @@ fn timer_name(run: &dyn Run, node: NodeId, timer: TimerName) -> String {
     described.map_or_else(|| format!("timer {}", timer.0), |kind| kind.name.to_owned())
 }
 
-fn operation_line(operation: &Operation) -> String {
-    let name = match operation.function {
+fn requested(operation: &Operation) -> RequestedOperation {
+    let f = match operation.function {
         Function::Read => "read",
         Function::Write => "write",
         Function::Cas => "cas",
         Function::Add => "add",
         Function::Remove => "remove",
     };
-    let line = Line::new().text("f", name).number("key", u64::from(operation.key));
-    let line = match operation.function {
-        Function::Cas => line.json("expected", &value(operation.expected)),
-        _ => line,
-    };
-    let line = match operation.replicas {
-        Some(replicas) => line.number("replicas", u64::from(replicas)),
-        None => line,
-    };
-    line.json("value", &value(operation.value)).end()
-}
-
-fn value(value: Value) -> String {
-    match value {
-        Value::Absent => "null".to_owned(),
-        Value::Number(number) => number.to_string(),
+    RequestedOperation {
+        f,
+        key: u64::from(operation.key),
+        expected: (operation.function == Function::Cas).then(|| number(operation.expected)),
+        replicas: operation.replicas.map(u64::from),
+        value: number(operation.value),
     }
 }
 
-fn sent_line(run: &dyn Run, sent: &Sent) -> String {
-    Line::new()
-        .text("message", &sent.id.to_string())
-        .text("type", type_name(run, sent.kind))
-        .number("arrives", sent.deliver_at.0)
-        .text("fate", fate_name(sent.fate))
-        .end()
+fn number(value: Value) -> Option<i64> {
+    match value {
+        Value::Absent => None,
+        Value::Number(number) => Some(number),
+    }
+}
+
+fn sent_message(run: &dyn Run, sent: &Sent) -> SentMessage {
+    SentMessage {
+        message: sent.id.to_string(),
+        r#type: type_name(run, sent.kind),
+        arrives: sent.deliver_at.0,
+        fate: fate_name(sent.fate),
+    }
 }
 
 fn fate_name(fate: Fate) -> &'static str {
@@ -119,17 +177,16 @@ fn fate_name(fate: Fate) -> &'static str {
     }
 }
 
-fn violated(run: &dyn Run, event: &Event) -> Vec<String> {
+fn violated(run: &dyn Run, event: &Event) -> Vec<&'static str> {
     let here = run.violations().iter().filter(|(moment, _)| moment.step == event.step);
     here.filter_map(|(_, found)| run.about().properties.get(usize::from(found.property)))
-        .map(|property| quoted(property.name))
+        .map(|property| property.name)
         .collect()
 }
 
-fn sections(run: &dyn Run, event: &Event) -> Vec<String> {
+fn sections(run: &dyn Run, event: &Event) -> Vec<&'static str> {
     let rules = run.notes(event.step).iter().filter_map(|note| run.about().rules.get(usize::from(note.rule)));
-    let mut sections: Vec<String> =
-        rules.map(|rule| rule.section).filter(|section| !section.is_empty()).map(quoted).collect();
+    let mut sections: Vec<_> = rules.map(|rule| rule.section).filter(|section| !section.is_empty()).collect();
     sections.dedup();
     sections
 }

@@ -2,24 +2,28 @@
 
 use netsplit_scenarios::run_record::RunRecord;
 use netsplit_sim::run::Run;
+use serde::Serialize;
 use serde_json::Value;
 
 use super::VERSION;
-use crate::line::Line;
+use crate::to_json;
+
+#[derive(Serialize)]
+struct Header {
+    trace: u64,
+    steps: u64,
+    time: u64,
+    digest: String,
+    run: Value,
+}
 
 /// The header line for the run up to the cursor.
 pub(super) fn line(record: &RunRecord, run: &dyn Run) -> String {
-    Line::new()
-        .number("trace", VERSION)
-        .number("steps", run.step().0)
-        .number("time", run.now().0)
-        .text("digest", &run.digest().to_string())
-        .json("run", &in_one_line(&record.to_json()))
-        .end()
-}
-
-/// Compacts a pretty-printed document to one line.
-fn in_one_line(document: &str) -> String {
-    let value: Value = serde_json::from_str(document).expect("a document is JSON");
-    value.to_string()
+    to_json(&Header {
+        trace: VERSION,
+        steps: run.step().0,
+        time: run.now().0,
+        digest: run.digest().to_string(),
+        run: serde_json::from_str(&record.to_json()).expect("a document is JSON"),
+    })
 }

@@ -3,8 +3,7 @@
 use netsplit_sim::describe::{LogCell, LogPanel, NodeView, Panel, Window};
 use netsplit_sim::id::{NodeId, Step};
 use netsplit_sim::run::{Run, Status};
-
-use crate::line::Line;
+use serde::Serialize;
 
 /// Number of log entries that a line shows.
 const TAIL: u64 = 4;
@@ -16,13 +15,22 @@ pub(super) struct VisibleState {
 
 type Fields = Vec<(&'static str, String)>;
 
+/// Fields appear and disappear with role changes and crashes. A missing field is `null`.
+#[derive(Serialize)]
+pub(super) struct FieldChange {
+    node: String,
+    field: &'static str,
+    was: Option<String>,
+    is: Option<String>,
+}
+
 impl VisibleState {
     pub(super) fn of(run: &dyn Run) -> Self {
         Self { everybody: run.topology().everyone().map(|id| (id, fields(run, id))).collect() }
     }
 
-    /// Returns this step's changes as JSON objects and updates the stored state.
-    pub(super) fn follow(&mut self, run: &dyn Run, step: Step) -> Vec<String> {
+    /// Returns this step's changes and updates the stored state.
+    pub(super) fn follow(&mut self, run: &dyn Run, step: Step) -> Vec<FieldChange> {
         let mut changes = Vec::new();
         for (id, was) in self.everybody.iter_mut().filter(|(id, _)| run.changed_at(*id) == step) {
             let is = fields(run, *id);
@@ -33,26 +41,13 @@ impl VisibleState {
     }
 }
 
-/// Fields appear and disappear with role changes and crashes. A missing field is `null`.
-fn changed(id: NodeId, was: &Fields, is: &Fields) -> Vec<String> {
-    let of = |fields: &Fields, name: &str| fields.iter().find(|(known, _)| *known == name).cloned();
-    let gone = was.iter().filter(|(name, _)| of(is, name).is_none());
-    let names = is.iter().chain(gone).map(|(name, _)| *name);
-    let line = |name: &str| {
-        let (before, after) = (of(was, name), of(is, name));
-        (before != after).then(|| {
-            let line = Line::new().text("node", &id.to_string()).text("field", name);
-            value(value(line, "was", before), "is", after).end()
-        })
+fn changed(id: NodeId, was: &Fields, is: &Fields) -> Vec<FieldChange> {
+    let of = |fields: &Fields, name| {
+        fields.iter().find(|(known, _)| *known == name).map(|(_, value)| value.clone())
     };
-    names.filter_map(line).collect()
-}
-
-fn value(line: Line, name: &str, shown: Option<(&str, String)>) -> Line {
-    match shown {
-        Some((_, text)) => line.text(name, &text),
-        None => line.json(name, "null"),
-    }
+    let gone = was.iter().filter(|(name, _)| of(is, *name).is_none());
+    let change = |field| FieldChange { node: id.to_string(), field, was: of(was, field), is: of(is, field) };
+    is.iter().chain(gone).map(|(name, _)| change(*name)).filter(|change| change.was != change.is).collect()
 }
 
 fn fields(run: &dyn Run, id: NodeId) -> Fields {
