@@ -121,7 +121,9 @@ impl VersionVector {
         let (left, right) = (self.entries(), other.entries());
         let own = left.iter().map(|dot| Dot { counter: dot.counter.max(other.counter(dot.actor)), ..*dot });
         let theirs = right.iter().filter(|dot| self.counter(dot.actor) == 0).copied();
-        Self(Some(ordered(own.chain(theirs), |dot| *dot).into()))
+        let mut dots: Vec<Dot> = own.chain(theirs).collect();
+        dots.sort_unstable();
+        Self(Some(dots.into()))
     }
 }
 
@@ -235,23 +237,15 @@ impl<T: Clone> Siblings<T> {
         }
         let own = self.versions().iter().filter(|version| !other.overtakes(version));
         let theirs = other.versions().iter().filter(|version| !self.has_or_follows(version));
-        Self(Some(ordered(own.chain(theirs).cloned(), |version| version.dot).into()))
+        let mut versions: Vec<_> = own.chain(theirs).cloned().collect();
+        versions.sort_unstable_by_key(|version| version.dot);
+        Self(Some(versions.into()))
     }
 
     /// Whether some version in this set follows `version`.
     fn overtakes(&self, version: &Version<T>) -> bool {
         self.versions().iter().any(|own| own.follows(version))
     }
-}
-
-/// Sorts a few items by dot, using insertion sort.
-fn ordered<T>(items: impl Iterator<Item = T>, dot: impl Fn(&T) -> Dot) -> Vec<T> {
-    let mut sorted: Vec<T> = Vec::new();
-    for item in items {
-        let place = sorted.partition_point(|before| dot(before) < dot(&item));
-        sorted.insert(place, item);
-    }
-    sorted
 }
 
 impl Encode for VersionVector {

@@ -67,14 +67,10 @@ pub(crate) fn nearest(name: &str) -> Vec<&'static str> {
 pub(crate) fn nearest_of(name: &str, known: impl Iterator<Item = &'static str>) -> Vec<&'static str> {
     const MOST: usize = 3;
     let name: String = name.chars().take(80).collect();
-    let mut nearest: Vec<(usize, &str)> = Vec::new();
-    for known in known {
-        let far = distance(known, &name);
-        let place = nearest.partition_point(|(other, _)| *other <= far);
-        nearest.insert(place, (far, known));
-        nearest.truncate(MOST);
-    }
-    nearest.into_iter().map(|(_, path)| path).collect()
+    let mut nearest: Vec<&str> = known.collect();
+    nearest.sort_by_cached_key(|known| distance(known, &name));
+    nearest.truncate(MOST);
+    nearest
 }
 
 /// The Levenshtein edit distance.

@@ -145,15 +145,6 @@ pub fn expand(profile: &FaultProfile, ground: &Ground) -> Vec<Entry> {
             wall.0 = wall.0.saturating_add(1);
         }
     }
-    in_order(script)
-}
-
-/// Sorts by time, preserving insertion order within an instant.
-fn in_order(script: Vec<Entry>) -> Vec<Entry> {
-    let mut ordered: Vec<Entry> = Vec::with_capacity(script.len());
-    for entry in script {
-        let after = ordered.partition_point(|other| other.at <= entry.at);
-        ordered.insert(after, entry);
-    }
-    ordered
+    script.sort_by_key(|entry| entry.at);
+    script
 }

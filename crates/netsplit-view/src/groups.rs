@@ -11,7 +11,6 @@ use netsplit_words::say;
 use crate::format::names;
 use crate::geometry::{self, MIDDLE, Point};
 use crate::layout::Layout;
-use crate::order::set_of;
 use crate::wall;
 
 /// The result of assigning nodes to groups.
@@ -32,7 +31,7 @@ pub fn sketch_for_groups(groups: &BTreeMap<NodeId, usize>, layout: &Layout) -> P
         (Some(one), Some(other)) => one != other,
         _ => false,
     };
-    let cuts = set_of(wall::links(topology).filter(apart));
+    let cuts = BTreeSet::from_iter(wall::links(topology).filter(apart));
     let sketch = two_sided(groups, layout).and_then(|(left, kind)| separating(&cuts, &left, &kind, layout));
     Partition { name: words(&cuts, topology), sketch, cuts }
 }
@@ -44,7 +43,7 @@ fn two_sided(groups: &BTreeMap<NodeId, usize>, layout: &Layout) -> Option<(BTree
         return None;
     }
     let everyone = || layout.topology().everyone();
-    let left = set_of(everyone().filter(|id| groups.get(id) == Some(&first)));
+    let left = BTreeSet::from_iter(everyone().filter(|id| groups.get(id) == Some(&first)));
     let doors = everyone().filter(|id| !groups.contains_key(id)).collect();
     Some((left, Sketch { doors, ..drawn(Vec::new(), WallShape::Line) }))
 }
@@ -159,28 +158,28 @@ pub fn words(cuts: &BTreeSet<Link>, topology: Topology) -> String {
 
 /// `n1, n2 | n3, n4, n5` if every link between different parts is cut both ways, and nothing else.
 fn two_way_words(cuts: &BTreeSet<Link>, topology: Topology) -> Option<String> {
-    let touched = set_of(cuts.iter().map(|link| link.from));
+    let touched = BTreeSet::from_iter(cuts.iter().map(|link| link.from));
     let free = |link: Link| !cuts.contains(&link) && wall::exists(link);
     let mut parts = components(touched.iter().copied(), free);
     // Clients have no links to each other, so all clients without a server on their side form one part.
     let (lonely, joined): (Vec<_>, Vec<_>) =
         parts.into_iter().partition(|part| part.iter().all(|id| id.is_client()));
     parts = joined;
-    parts.extend((!lonely.is_empty()).then(|| set_of(lonely.into_iter().flatten())));
+    parts.extend((!lonely.is_empty()).then(|| BTreeSet::from_iter(lonely.into_iter().flatten())));
     let part_of = |id: &NodeId| parts.iter().position(|part| part.contains(id));
     let between = |link: &Link| match (part_of(&link.from), part_of(&link.to)) {
         (Some(one), Some(other)) => one != other,
         _ => false,
     };
-    let whole = set_of(wall::links(topology).filter(between));
+    let whole = BTreeSet::from_iter(wall::links(topology).filter(between));
     let named = parts.iter().map(|part| names(part.iter().copied())).collect::<Vec<_>>();
     (&whole == cuts).then(|| named.join(" | "))
 }
 
 /// `n1, n5 → n2, n3` if every link from the first group to the second is cut, and nothing else.
 fn one_way_words(cuts: &BTreeSet<Link>) -> Option<String> {
-    let from = set_of(cuts.iter().map(|link| link.from));
-    let to = set_of(cuts.iter().map(|link| link.to));
+    let from = BTreeSet::from_iter(cuts.iter().map(|link| link.from));
+    let to = BTreeSet::from_iter(cuts.iter().map(|link| link.to));
     let clients = |set: &BTreeSet<NodeId>| set.iter().filter(|id| id.is_client()).count();
     let all = from.len() * to.len() - clients(&from) * clients(&to);
     let disjoint = !from.iter().any(|id| to.contains(id));

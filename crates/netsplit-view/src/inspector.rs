@@ -14,7 +14,6 @@ use crate::format;
 use crate::history::served;
 use crate::intervention_text;
 use crate::node_picture;
-use crate::order::set_of;
 use crate::scene::Scene;
 use crate::sentence;
 use crate::wall;
@@ -77,7 +76,7 @@ pub struct TablePicture {
 pub fn changed_fields(before: &NodeView, after: &NodeView) -> BTreeSet<&'static str> {
     let same =
         |field: &&Field| !before.fields.iter().any(|old| old.name == field.name && old.value == field.value);
-    set_of(after.fields.iter().filter(same).map(|field| field.name))
+    BTreeSet::from_iter(after.fields.iter().filter(same).map(|field| field.name))
 }
 
 /// The details of the selection at the cursor. `before` is the selected node's view one step earlier, if the

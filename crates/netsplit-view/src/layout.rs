@@ -195,7 +195,6 @@ fn ring(number: u16) -> f64 {
 /// Client placement.
 mod clients {
     use super::{CENTRE, NodeId, Point, Topology};
-    use crate::order;
 
     /// The vertical spacing that a client's name and operation need.
     const STEP: f64 = 190.0;
@@ -219,7 +218,7 @@ mod clients {
         }
         let mut places = wanted.clone();
         for (side, members) in sides.iter_mut().enumerate() {
-            order::sort(members, |&a, &b| wanted[a].y < wanted[b].y);
+            members.sort_by(|&a, &b| wanted[a].y.total_cmp(&wanted[b].y));
             spread(members, side == 1, &wanted, &mut places);
         }
         places

@@ -53,7 +53,6 @@ pub mod menu;
 pub mod metrics;
 pub mod no_effect;
 pub mod node_picture;
-mod order;
 pub mod outcome;
 pub mod outline;
 pub mod path_data;

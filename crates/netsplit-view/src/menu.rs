@@ -16,7 +16,6 @@ use crate::format;
 use crate::groups;
 use crate::inspector::Selection;
 use crate::no_effect::in_vain;
-use crate::order::set_of;
 use crate::scene::Scene;
 use crate::sentence;
 use crate::wall;
@@ -267,7 +266,10 @@ fn link(run: &dyn Run, scene: &Scene, link: Link) -> Menu {
     let cut = |label: String, key, links: &[Link]| {
         let cut_already = links.iter().all(|link| run.is_cut(*link));
         let disabled = cut_already.then(|| say!("it is already cut").to_owned());
-        Item { disabled, ..does(label, key, Intervention::SetWall(id, set_of(links.iter().copied()))) }
+        Item {
+            disabled,
+            ..does(label, key, Intervention::SetWall(id, BTreeSet::from_iter(links.iter().copied())))
+        }
     };
     let reset = |link: Link| {
         does(say!("Restore {link}", link), "", Intervention::ResetLink(link))

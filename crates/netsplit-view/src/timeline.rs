@@ -11,7 +11,6 @@ use netsplit_sim::time::SimTime;
 use netsplit_words::{language, say, told};
 
 use crate::groups;
-use crate::order;
 
 /// The visible time range.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -235,7 +234,7 @@ pub(crate) fn faults(run: &dyn Run) -> Vec<Fault> {
             faults.push(Fault { kind, label, began: (entry.at, index), ended: None });
         }
     }
-    order::sort(&mut faults, |fault, other| (fault.began.0, fault.kind) < (other.began.0, other.kind));
+    faults.sort_by_key(|fault| (fault.began.0, fault.kind));
     faults
 }
 

@@ -10,7 +10,6 @@ use netsplit_sim::time::SimDuration;
 use netsplit_words::say;
 
 use crate::format;
-use crate::order::set_of;
 use crate::wall;
 
 /// One claim.
@@ -250,7 +249,7 @@ fn drift(run: &dyn Run) -> Option<Chip> {
         _ => None,
     });
     let now = run.topology().servers().filter(|&id| run.clock(id).1 != 0);
-    let who = set_of(made.chain(now));
+    let who = BTreeSet::from_iter(made.chain(now));
     (!who.is_empty()).then(|| Chip {
         mood: Mood::Note,
         text: say!("clocks drift ({who})", who = format::names(who)),

@@ -9,7 +9,6 @@ use netsplit_sim::run::Run;
 
 use crate::geometry::{self, Point};
 use crate::layout::{Layout, StageSize};
-use crate::order::set_of;
 use crate::scene::Sketches;
 
 /// A side of a wall.
@@ -147,7 +146,7 @@ pub fn cuts_between(left: &BTreeSet<NodeId>, kind: &Sketch, topology: Topology) 
         .filter(|link| left.contains(&link.from) != left.contains(&link.to))
         .filter(|link| !kind.doors.contains(&link.from) && !kind.doors.contains(&link.to))
         .filter(|link| !kind.one_way || left.contains(&link.from) == from_left);
-    set_of(cut)
+    BTreeSet::from_iter(cut)
 }
 
 /// The fraction of the way from `a` to `b` at which the segment first crosses the wall.

@@ -10,7 +10,6 @@ use netsplit_words::say;
 
 use crate::geometry::{self, Point};
 use crate::groups;
-use crate::order::set_of;
 use crate::placing;
 use crate::scene::Scene;
 use crate::wall::{self, Handle, HandleKind, Side};
@@ -182,5 +181,5 @@ fn sides_under(
 
 /// What these servers can do on their own. Crashed servers do not count.
 pub(crate) fn side_view(run: &dyn Run, part: &BTreeSet<NodeId>) -> SideView {
-    run.side(&set_of(part.iter().copied().filter(|&id| run.status(id) != Status::Crashed)))
+    run.side(&BTreeSet::from_iter(part.iter().copied().filter(|&id| run.status(id) != Status::Crashed)))
 }

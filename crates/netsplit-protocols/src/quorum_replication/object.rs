@@ -66,12 +66,9 @@ fn rank(object: &Object) -> Option<(LocalTime, Dot)> {
 
 /// The values of all siblings, in ascending order.
 pub fn numbers(object: &Object) -> Vec<i64> {
-    let mut sorted = Vec::new();
-    for version in object.versions() {
-        let place = sorted.partition_point(|other| *other < version.value.number);
-        sorted.insert(place, version.value.number);
-    }
-    sorted
+    let mut numbers: Vec<i64> = object.versions().iter().map(|version| version.value.number).collect();
+    numbers.sort_unstable();
+    numbers
 }
 
 /// The outcome for a client that reads this object.

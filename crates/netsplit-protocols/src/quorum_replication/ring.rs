@@ -56,14 +56,10 @@ pub struct Ring {
 impl Ring {
     /// Builds the ring of `members`, each with `virtual_nodes` virtual nodes.
     pub fn new(ring: u64, members: ServerSet, virtual_nodes: u64) -> Self {
-        let mut tokens: Vec<Token> = Vec::new();
-        for owner in members.iter() {
-            for number in 0..virtual_nodes {
-                let token = Token { at: Position::of_token(ring, owner, number), owner };
-                let place = tokens.partition_point(|other| *other < token);
-                tokens.insert(place, token);
-            }
-        }
+        let token = |owner, number| Token { at: Position::of_token(ring, owner, number), owner };
+        let tokens_of = |owner| (0..virtual_nodes).map(move |number| token(owner, number));
+        let mut tokens: Vec<Token> = members.iter().flat_map(tokens_of).collect();
+        tokens.sort_unstable();
         Self { tokens }
     }
 

@@ -10,14 +10,10 @@ use crate::time::SimTime;
 use super::Execution;
 use super::keyframes::State;
 
-/// Sorts stably by (time, rank). Fault schedules are almost always sorted already.
-pub(super) fn in_order(script: Vec<Scheduled>) -> Vec<Scheduled> {
-    let mut ordered: Vec<Scheduled> = Vec::with_capacity(script.len());
-    for line in script {
-        let after = ordered.partition_point(|other| (other.at, other.rank) <= (line.at, line.rank));
-        ordered.insert(after, line);
-    }
-    ordered
+/// Sorts stably by (time, rank).
+pub(super) fn in_order(mut script: Vec<Scheduled>) -> Vec<Scheduled> {
+    script.sort_by_key(|entry| (entry.at, entry.rank));
+    script
 }
 
 /// The leading entries of a sorted fault schedule that set initial conditions. The boot depends on them.

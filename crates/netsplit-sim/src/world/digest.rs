@@ -1,7 +1,5 @@
 //! The digest of a world, covering every step so far and all state that can still affect the run.
 
-use std::collections::BinaryHeap;
-
 use crate::encode::{Digest, Encode, Encoder};
 use crate::protocol::Protocol;
 
@@ -31,7 +29,7 @@ impl<P: Protocol> World<P> {
     /// Encodes flights and requests in id order; timers, syncs and jobs are encoded with their node.
     fn encode_queue(&self, out: &mut Encoder) {
         let mut flights: Vec<&Flight<P::Message>> = Vec::new();
-        let mut requests = BinaryHeap::new();
+        let mut requests = Vec::new();
         for (_, pending) in self.queue.iter() {
             match pending {
                 Pending::Flight(flight) => flights.push(flight),
@@ -44,8 +42,9 @@ impl<P: Protocol> World<P> {
             flight.encode(out);
         }
         (requests.len() as u64).encode(out);
-        for line in requests.into_sorted_vec() {
-            line.encode(out);
+        requests.sort_unstable();
+        for request in requests {
+            request.encode(out);
         }
     }
 }

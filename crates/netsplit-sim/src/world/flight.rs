@@ -1,7 +1,5 @@
 //! Messages in flight.
 
-use std::collections::BinaryHeap;
-
 use crate::encode::{Encode, Encoder};
 use crate::event::{Fate, Sent};
 use crate::id::{MessageId, Step};
@@ -74,10 +72,10 @@ impl<M: Message> Flight<M> {
     }
 }
 
-/// Sorts flights by id. Uses a heap because the standard sorts compile to ten kilobytes of WebAssembly per sorted type.
-pub(super) fn by_identity<M>(flights: Vec<&Flight<M>>) -> impl Iterator<Item = &Flight<M>> {
-    let keys: BinaryHeap<(MessageId, usize)> = flights.iter().map(|flight| flight.id).zip(0..).collect();
-    keys.into_sorted_vec().into_iter().map(move |(_, position)| flights[position])
+/// Sorts flights by id. With cached keys, all protocols share one compiled copy of the sort.
+pub(super) fn by_identity<M>(mut flights: Vec<&Flight<M>>) -> impl Iterator<Item = &Flight<M>> {
+    flights.sort_by_cached_key(|flight| flight.id);
+    flights.into_iter()
 }
 
 impl<M: Encode> Encode for Flight<M> {

@@ -1,11 +1,11 @@
 //! Requests from the caller's point of view: all attempts count as one request.
 
+use std::collections::BTreeSet;
+
 use netsplit_sim::history::{Function, OpRow, Outcome};
 use netsplit_sim::id::NodeId;
 use netsplit_sim::run::Run;
 use netsplit_sim::time::{SimDuration, SimTime};
-
-use crate::order::set_of;
 
 #[derive(Clone, Copy, Debug)]
 pub(super) struct Request {
@@ -28,7 +28,7 @@ pub(super) enum State {
 
 /// All requests made up to the cursor.
 pub(super) fn requests(run: &dyn Run) -> Vec<Request> {
-    let retried = set_of(run.deferred().iter().filter_map(|late| late.retry_of));
+    let retried = BTreeSet::from_iter(run.deferred().iter().filter_map(|late| late.retry_of));
     let last_attempts = run.history().iter().filter(|row| !retried.contains(&row.invoked.step));
     let mut requests: Vec<Request> = last_attempts.map(|row| request(run, row)).collect();
     for client in run.topology().clients() {

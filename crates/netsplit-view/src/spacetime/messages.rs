@@ -106,10 +106,8 @@ fn changes(shown: VisibleRun<'_>, earliest: Step) -> Vec<(MessageId, Moment, Sen
     let applied = (0..shown.run.script().len()).map_while(|index| shown.run.outcome(index));
     let seen = applied.map(|applied| applied.moment).filter(|moment| moment.step >= earliest);
     for moment in seen.take_while(|moment| moment.step <= shown.horizon.step) {
-        for row in shown.run.changed(moment.step) {
-            let place = changes.partition_point(|(id, at, _)| (*id, *at) <= (row.id, moment));
-            changes.insert(place, (row.id, moment, *row));
-        }
+        changes.extend(shown.run.changed(moment.step).iter().map(|row| (row.id, moment, *row)));
     }
+    changes.sort_by_key(|(id, moment, _)| (*id, *moment));
     changes
 }
