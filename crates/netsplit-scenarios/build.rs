@@ -102,8 +102,7 @@ fn is_lesson(file: &Path) -> bool {
 fn read_lesson(file: &Path) -> Value {
     let text = fs::read_to_string(file).unwrap_or_else(|error| panic!("{}: {error}", file.display()));
     let name = file.file_stem().and_then(|stem| stem.to_str()).expect("a lesson's file has a plain name");
-    let mut lesson =
-        markdown::read(name, &text).unwrap_or_else(|mistake| panic!("lessons/{name}.md:{mistake}"));
+    let mut lesson = markdown::read(name, &text).unwrap_or_else(|error| panic!("lessons/{name}.md:{error}"));
     if for_the_page() {
         markdown::hide_solutions(&mut lesson);
     }

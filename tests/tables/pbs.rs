@@ -5,12 +5,12 @@ use std::thread;
 use netsplit_explore::pbs::legs::Legs;
 use netsplit_explore::pbs::paper::{Compared, Row, TABLES, Table};
 use netsplit_explore::pbs::sampler::Sampler;
-use netsplit_explore::pbs::seen::Seen;
+use netsplit_explore::pbs::seen::TrialResults;
 use netsplit_explore::pbs::setting::Setting;
 use netsplit_explore::pbs::trials::{Trials, Witnessed};
 use netsplit_sim::time::SimDuration;
 
-fn sampled(setting: &Setting, trials: u64) -> Seen {
+fn sampled(setting: &Setting, trials: u64) -> TrialResults {
     let mut sampler = Sampler::new(setting, 1).expect("the paper's settings mean something");
     sampler.run(trials);
     sampler.seen().clone()

@@ -102,13 +102,13 @@ fn shown(value: Option<&Value>) -> Vec<Value> {
 /// The fate of each acknowledged write and compare-and-set, in row order. `order`, if known, is the store's
 /// last-writer-wins order, which determines the write that should win a tie.
 pub fn fates(history: &History, finals: &Finals, order: Option<&Order>) -> Vec<(Row, Fate)> {
-    let judged = Judged::new(history, finals, order);
+    let judged = LossAnalysis::new(history, finals, order);
     let operations = history.operations().iter().enumerate();
     let acknowledged = operations.filter(|(_, operation)| happened(operation) && left(operation).is_some());
     acknowledged.filter_map(|(row, operation)| Some((row, judged.fate(row, operation)?))).collect()
 }
 
-struct Judged<'a> {
+struct LossAnalysis<'a> {
     history: &'a History,
     finals: &'a Finals,
     /// The position of each row in the store's order.
@@ -138,7 +138,7 @@ impl Causes {
     }
 }
 
-impl<'a> Judged<'a> {
+impl<'a> LossAnalysis<'a> {
     fn new(history: &'a History, finals: &'a Finals, order: Option<&Order>) -> Self {
         let causes = Causes::of(history);
         let mut writes = BTreeMap::<Key, Vec<Row>>::new();

@@ -23,7 +23,7 @@ pub use export::{ExportArguments, Format};
 pub use pbs::PbsArguments;
 pub use picture::PictureArguments;
 pub use queues::QueuesArguments;
-pub use sweep::{Instead, SweepArguments};
+pub use sweep::{SweepArguments, SweepCommand};
 
 /// Simulates distributed systems deterministically: the same runs as the web page, in a terminal.
 #[derive(Debug, Parser)]

@@ -23,13 +23,13 @@ pub(crate) fn head(case: &Case, out: &mut dyn Write) -> io::Result<()> {
 }
 
 /// A claim and its verdict, ready for printing.
-pub(crate) struct Judged<'a> {
+pub(crate) struct CheckedClaim<'a> {
     pub(crate) case: &'a Case,
     pub(crate) claim: Consistency,
     pub(crate) verdict: &'a Verdict,
 }
 
-impl Judged<'_> {
+impl CheckedClaim<'_> {
     /// Writes the verdict as a sentence, followed by its proof.
     pub(crate) fn write_to(&self, out: &mut dyn Write) -> io::Result<()> {
         writeln!(out, "{}", self.signed())?;

@@ -1,11 +1,11 @@
 //! Grades a student's submission.
 
 use netsplit_scenarios::fragment::{Fragment, parse_fragment};
-use netsplit_scenarios::lesson::solution::{Asked, Checked, Report, SolutionError, check};
+use netsplit_scenarios::lesson::solution::{CheckRequest, Checked, Report, SolutionError, check};
 use netsplit_scenarios::lesson::student::Student;
 
 use crate::arguments::SolutionArguments;
-use crate::handed_in::HandedIn;
+use crate::handed_in::Submission;
 
 /// One student's mark for one goal.
 #[derive(Clone, Debug)]
@@ -41,7 +41,7 @@ impl Mark {
 }
 
 /// Checks all links of a student. For each goal the best one counts.
-pub(crate) fn of(arguments: &SolutionArguments, student: &HandedIn) -> Vec<Mark> {
+pub(crate) fn of(arguments: &SolutionArguments, student: &Submission) -> Vec<Mark> {
     let all = student.links.iter().flat_map(|link| tried(arguments, student, link));
     let (checked, broken): (Vec<Mark>, Vec<Mark>) = all.partition(|mark| mark.result.is_ok());
     // A link without a goal is checked against all goals. If other links name goals, only the goals that it
@@ -65,7 +65,7 @@ pub(crate) fn of(arguments: &SolutionArguments, student: &HandedIn) -> Vec<Mark>
 }
 
 /// Checks one link against each goal that it applies to.
-fn tried(arguments: &SolutionArguments, student: &HandedIn, link: &str) -> Vec<Mark> {
+fn tried(arguments: &SolutionArguments, student: &Submission, link: &str) -> Vec<Mark> {
     let fragment = link.split_once('#').map_or(link, |(_, fragment)| fragment);
     let fragment = parse_fragment(fragment);
     let is_named =
@@ -79,10 +79,10 @@ fn tried(arguments: &SolutionArguments, student: &HandedIn, link: &str) -> Vec<M
 
 fn checked(
     arguments: &SolutionArguments,
-    student: &HandedIn,
+    student: &Submission,
     fragment: &Fragment,
 ) -> Result<Report, SolutionError> {
-    let asked = Asked {
+    let asked = CheckRequest {
         lesson: arguments.lesson.clone(),
         goal: arguments.goal.clone(),
         student: arguments.student.as_deref().or_else(|| whose(student, fragment)).and_then(Student::new),
@@ -92,7 +92,7 @@ fn checked(
 
 /// The student whose seed the run must use: the ID in the link if the file lists it for this student, and
 /// otherwise the student's name. This prevents submitting another student's run.
-fn whose<'a>(student: &'a HandedIn, fragment: &'a Fragment) -> Option<&'a str> {
+fn whose<'a>(student: &'a Submission, fragment: &'a Fragment) -> Option<&'a str> {
     let said = fragment.student.as_deref().unwrap_or_default();
     let is_theirs = |id: &String| {
         let user = id.split('@').next().unwrap_or_default();

@@ -3,7 +3,7 @@
 use std::io::{self, Write};
 
 use netsplit_explore::pbs::paper::{Compared, Probability, Row, Table, Tolerance};
-use netsplit_explore::pbs::seen::Seen;
+use netsplit_explore::pbs::seen::TrialResults;
 use netsplit_explore::pbs::setting::Setting;
 use netsplit_explore::pbs::trials::Witnessed;
 use netsplit_explore::tally::Tally;
@@ -12,8 +12,8 @@ use netsplit_sim::time::SimDuration;
 use netsplit_view::format;
 
 /// Prints one of the paper's tables with the sampled values. Returns whether all are within tolerance.
-pub(crate) fn table(table: &Table, seen: &[Seen], out: &mut dyn Write) -> io::Result<bool> {
-    head(table, seen.first().map_or(0, Seen::trials), true, out)?;
+pub(crate) fn table(table: &Table, seen: &[TrialResults], out: &mut dyn Write) -> io::Result<bool> {
+    head(table, seen.first().map_or(0, TrialResults::trials), true, out)?;
     let mut fits = true;
     for (row, seen) in table.rows.iter().zip(seen) {
         let [read, write, t] = row.compare(seen);
@@ -68,7 +68,7 @@ fn latency(compared: &Compared) -> String {
     format!("{text:27}")
 }
 
-fn visible(row: &Row, t: &Compared, seen: &Seen) -> String {
+fn visible(row: &Row, t: &Compared, seen: &TrialResults) -> String {
     let estimate = seen.t_visible(999_000);
     let interval = format!("{:.2} – {:.2}", millis(estimate.low), millis(estimate.high));
     let converged = row.converged_t.map_or_else(String::new, |micros| (micros as f64 / 1e3).to_string());
@@ -117,7 +117,7 @@ the .1 % of the column."
 pub(crate) fn store(
     setting: &Setting,
     t: &[SimDuration],
-    seen: &Seen,
+    seen: &TrialResults,
     out: &mut dyn Write,
 ) -> io::Result<()> {
     asked(setting, seen.trials(), out)?;

@@ -1,6 +1,6 @@
 //! Code that a release build of the page loads on demand. Internal to the workspace, with no stable interface.
 //!
-//! A [`Part`] is a table of function pointers. With the `split` feature, wasm-split moves all code that is
+//! A [`LazyPart`] is a table of function pointers. With the `split` feature, wasm-split moves all code that is
 //! reachable only through that table into separate files. Its split points are `async`; the table lets
 //! synchronous code call across one once the part is loaded. Without the feature, as in tests and on the
 //! command line, every part is always available.
@@ -14,7 +14,7 @@ use std::sync::OnceLock;
 pub use wasm_split_helpers as helpers;
 
 /// A table of functions that may not be loaded yet. Created by [`lazy!`] or [`eager!`].
-pub struct Part<T: 'static> {
+pub struct LazyPart<T: 'static> {
     name: &'static str,
     place: Place<T>,
 }
@@ -38,7 +38,7 @@ impl From<helpers::SplitLoaderError> for LoadFailed {
     }
 }
 
-impl<T: Sync> Part<T> {
+impl<T: Sync> LazyPart<T> {
     /// Used by [`eager!`].
     pub const fn in_main(name: &'static str, table: &'static T) -> Self {
         Self { name, place: Place::Main(table) }
@@ -70,7 +70,7 @@ pub trait AnyPart: Sync {
     fn load(&'static self) -> Loading<()>;
 }
 
-impl<T: Sync> AnyPart for Part<T> {
+impl<T: Sync> AnyPart for LazyPart<T> {
     fn name(&self) -> &'static str {
         self.name
     }
@@ -106,16 +106,16 @@ impl fmt::Debug for Missing {
     }
 }
 
-/// A [`Part`] that stays in the main module: `eager!(name: Table = value)`.
+/// A [`LazyPart`] that stays in the main module: `eager!(name: Table = value)`.
 #[macro_export]
 macro_rules! eager {
     ($name:ident: $table:ty = $value:expr) => {{
         static TABLE: $table = $value;
-        $crate::Part::in_main(stringify!($name), &TABLE)
+        $crate::LazyPart::in_main(stringify!($name), &TABLE)
     }};
 }
 
-/// A [`Part`] in separate files: `lazy!(name: Table = value)`. Part names must be unique.
+/// A [`LazyPart`] in separate files: `lazy!(name: Table = value)`. Part names must be unique.
 #[cfg(feature = "split")]
 #[macro_export]
 macro_rules! lazy {
@@ -125,7 +125,7 @@ macro_rules! lazy {
             static TABLE: $table = $value;
             Ok(&TABLE)
         }
-        $crate::Part::split(stringify!($name), || Box::pin($name()))
+        $crate::LazyPart::split(stringify!($name), || Box::pin($name()))
     }};
 }
 
@@ -137,7 +137,7 @@ mod tests {
     use std::sync::atomic::{AtomicBool, Ordering};
     use std::task::{Context, Poll, Waker};
 
-    use super::{AnyPart, LoadFailed, Missing, Part};
+    use super::{AnyPart, LazyPart, LoadFailed, Missing};
 
     fn load(part: &'static dyn AnyPart) -> Poll<Result<(), LoadFailed>> {
         part.load().as_mut().poll(&mut Context::from_waker(Waker::noop()))
@@ -146,7 +146,7 @@ mod tests {
     #[test]
     fn a_part_is_missing_until_an_attempt_to_load_it_succeeds() {
         static IS_ONLINE: AtomicBool = AtomicBool::new(false);
-        static PART: Part<u8> = Part::split("seven", || {
+        static PART: LazyPart<u8> = LazyPart::split("seven", || {
             Box::pin(async { IS_ONLINE.load(Ordering::Relaxed).then_some(&7).ok_or(LoadFailed) })
         });
         assert_eq!(PART.get(), Err(Missing(&PART)));
@@ -159,7 +159,7 @@ mod tests {
 
     #[test]
     fn a_part_of_the_main_module_is_there_without_loading() {
-        static PART: Part<u8> = eager!(seven: u8 = 7);
+        static PART: LazyPart<u8> = eager!(seven: u8 = 7);
         assert_eq!(PART.get(), Ok(&7));
     }
 }

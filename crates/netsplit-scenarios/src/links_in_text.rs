@@ -17,7 +17,7 @@ mod wrapped;
 
 /// A part of a text.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum Part {
+pub enum TextSegment {
     /// A link to a run, in its original form. The part before the `#` may be missing.
     Link(String),
     /// The text between links.
@@ -28,8 +28,8 @@ pub enum Part {
 pub fn first_link(text: &str) -> Option<String> {
     of_element(text).or_else(|| {
         parts(text).into_iter().find_map(|part| match part {
-            Part::Link(link) => Some(link),
-            Part::Words(_) => None,
+            TextSegment::Link(link) => Some(link),
+            TextSegment::Words(_) => None,
         })
     })
 }
@@ -43,10 +43,10 @@ fn of_element(text: &str) -> Option<String> {
 }
 
 /// Splits text into links and the text between them.
-pub fn parts(text: &str) -> Vec<Part> {
+pub fn parts(text: &str) -> Vec<TextSegment> {
     let text = text::clean(text);
     if let Some(link) = only_link(text.trim()) {
-        return vec![Part::Link(link)];
+        return vec![TextSegment::Link(link)];
     }
     let text = from_quoted_printable(&text);
     let text = without_entities(&text);
@@ -62,7 +62,7 @@ pub fn parts(text: &str) -> Vec<Part> {
         };
         words.push_str(before);
         if !words.is_empty() {
-            parts.push(Part::Words(std::mem::take(&mut words)));
+            parts.push(TextSegment::Words(std::mem::take(&mut words)));
         }
         let link = match wrapped::rest_of(word, after) {
             Some((whole, after)) => {
@@ -71,10 +71,10 @@ pub fn parts(text: &str) -> Vec<Part> {
             }
             None => link,
         };
-        parts.push(Part::Link(mended(&link).trim_end_matches(ends_sentence).to_owned()));
+        parts.push(TextSegment::Link(mended(&link).trim_end_matches(ends_sentence).to_owned()));
     }
     if !words.is_empty() {
-        parts.push(Part::Words(words));
+        parts.push(TextSegment::Words(words));
     }
     parts
 }
@@ -137,3 +137,6 @@ fn from_quoted_printable(text: &str) -> Cow<'_, str> {
         ["#scenario=3D", "#s=3D", "#lesson=3D", "#src=3D"].iter().any(|item| whole.contains(item));
     if is_source { Cow::Owned(whole.replace("=3D", "=")) } else { Cow::Borrowed(text) }
 }
+
+/// The old name of [`TextSegment`]. A re-export, because a type alias cannot be used to import variants.
+pub use TextSegment as Part;

@@ -128,7 +128,7 @@ const PLAIN: &str = "a document has no keys but texts";
 
 /// The fields that a run adds to its scenario. They share one JSON object with the scenario's fields.
 #[derive(Deserialize)]
-struct Beside {
+struct RunFields {
     #[serde(rename = "schema", deserialize_with = "whole::<1, { SCHEMA as u64 }, _, _>")]
     _schema: u32,
     #[serde(deserialize_with = "list::<{ limits::INTERVENTIONS }, _, _>")]
@@ -139,7 +139,7 @@ struct Beside {
 
 fn read_record(document: &Value) -> Result<RunRecord, OpenError> {
     let scenario = read_part(document, Some(&["schema", "script", "expect"])).map_err(of_a_scenario)?;
-    let Beside { script, expect, .. } = read_part(document, None)?;
+    let RunFields { script, expect, .. } = read_part(document, None)?;
     Ok(RunRecord { scenario, script, expect })
 }
 

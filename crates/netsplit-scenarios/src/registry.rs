@@ -3,7 +3,7 @@
 use std::borrow::Cow;
 
 use netsplit_checkers::model::Model;
-use netsplit_parts::{AnyPart, Part};
+use netsplit_parts::{AnyPart, LazyPart};
 use netsplit_protocols::{gossip, multi_paxos, pbft, quorum_replication, raft, register, script};
 use netsplit_sim::describe::{About, BadSetting, Describe, Settings};
 use netsplit_sim::execution::Refused;
@@ -21,7 +21,7 @@ macro_rules! protocols {
     ($($loading:ident $module:ident::$protocol:ident, $name:expr, $behaviour:expr, $model:expr $(, $texts:expr)?;)*) => {
         /// The protocols, in the order in which the page offers them.
         static PROTOCOLS: &[Line] = &[$({
-            static CODE: Part<Registered> = netsplit_parts::$loading!(
+            static CODE: LazyPart<Registered> = netsplit_parts::$loading!(
                 $module: Registered = Registered::of::<$module::$protocol>($module::boot, $model) $(.with_texts($texts))?
             );
             Line { name: $name, behaviour: $behaviour, code: &CODE }
@@ -56,7 +56,7 @@ struct Line {
     name: &'static str,
     /// Incremented when a change alters the digest of any of the protocol's runs.
     behaviour: u32,
-    code: &'static Part<Registered>,
+    code: &'static LazyPart<Registered>,
 }
 
 /// A protocol with everything that is needed to run it.

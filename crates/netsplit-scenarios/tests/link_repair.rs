@@ -4,7 +4,7 @@ use netsplit_scenarios::fragment::{Fragment, parse_fragment};
 use netsplit_scenarios::gallery;
 use netsplit_scenarios::lesson::content::LessonPlace;
 use netsplit_scenarios::link::{Position, share};
-use netsplit_scenarios::links_in_text::{Part, first_link, parts};
+use netsplit_scenarios::links_in_text::{TextSegment, first_link, parts};
 
 const PAGE: &str = "https://course.example/netsplit/?theme=dark";
 
@@ -151,13 +151,13 @@ fn what_stands_on_the_next_line_is_no_part_of_a_whole_link() {
     let text = format!("ada {named}\nbob {solution}\ncarl\n\n{named}\nand so on");
     let found = parts(&text);
     let expected = [
-        Part::Words("ada ".to_owned()),
-        Part::Link(named.clone()),
-        Part::Words("\nbob ".to_owned()),
-        Part::Link(solution),
-        Part::Words("\ncarl\n\n".to_owned()),
-        Part::Link(named),
-        Part::Words("\nand so on".to_owned()),
+        TextSegment::Words("ada ".to_owned()),
+        TextSegment::Link(named.clone()),
+        TextSegment::Words("\nbob ".to_owned()),
+        TextSegment::Link(solution),
+        TextSegment::Words("\ncarl\n\n".to_owned()),
+        TextSegment::Link(named),
+        TextSegment::Words("\nand so on".to_owned()),
     ];
     assert_eq!(found, expected);
 }
@@ -167,8 +167,13 @@ fn several_links_in_a_row_are_several() {
     let [named, solution] = links();
     for between in [",", ";", ", ", " and ", "\n"] {
         let links = parts(&[&*named, between, &solution].concat());
-        let links: Vec<Part> = links.into_iter().filter(|part| matches!(part, Part::Link(_))).collect();
-        assert_eq!(links, [Part::Link(named.clone()), Part::Link(solution.clone())], "{between:?}");
+        let links: Vec<TextSegment> =
+            links.into_iter().filter(|part| matches!(part, TextSegment::Link(_))).collect();
+        assert_eq!(
+            links,
+            [TextSegment::Link(named.clone()), TextSegment::Link(solution.clone())],
+            "{between:?}"
+        );
     }
 }
 

@@ -27,7 +27,7 @@ pub(crate) struct Running {
 }
 
 type Shared = Rc<RefCell<Running>>;
-type Done<T = ()> = Result<T, Box<EvalAltResult>>;
+type RhaiResult<T = ()> = Result<T, Box<EvalAltResult>>;
 
 /// Maximum number of effects per handler call.
 const EFFECTS: usize = 500;
@@ -57,11 +57,11 @@ pub fn index_of(number: INT) -> Option<u16> {
 }
 
 impl Running {
-    fn turn(&mut self) -> Done<&mut Turn> {
+    fn turn(&mut self) -> RhaiResult<&mut Turn> {
         self.turn.as_mut().ok_or_else(|| say!("this can only be used in a handler").into())
     }
 
-    fn server(&mut self, number: INT) -> Done<NodeId> {
+    fn server(&mut self, number: INT) -> RhaiResult<NodeId> {
         let servers = self.turn()?.servers;
         let index = index_of(number).filter(|index| *index < servers);
         index
@@ -69,7 +69,7 @@ impl Running {
             .ok_or_else(|| say!("there is no server {number}; there are {servers}", number, servers).into())
     }
 
-    fn want(&mut self, effect: Effect) -> Done {
+    fn want(&mut self, effect: Effect) -> RhaiResult {
         self.turn()?;
         if self.effects.len() == EFFECTS {
             return Err(say!("one handler can do at most {most} things", most = EFFECTS).into());
@@ -78,7 +78,7 @@ impl Running {
         Ok(())
     }
 
-    fn send(&mut self, to: &[INT], name: &str, body: Dynamic) -> Done {
+    fn send(&mut self, to: &[INT], name: &str, body: Dynamic) -> RhaiResult {
         if self.turn()?.under_way > UNDER_WAY {
             return Err(say!(
                 "more than {most} messages are under way; perhaps each leads to several others",
@@ -96,12 +96,12 @@ impl Running {
     }
 }
 
-fn position(names: &[String], name: &str) -> Done<u8> {
+fn position(names: &[String], name: &str) -> RhaiResult<u8> {
     let place = names.iter().position(|known| known == name).and_then(|place| u8::try_from(place).ok());
     place.ok_or_else(|| say!("nothing is called “{name}”", name).into())
 }
 
-fn numbers(list: &Array) -> Done<Vec<INT>> {
+fn numbers(list: &Array) -> RhaiResult<Vec<INT>> {
     let number =
         |item: &Dynamic| item.as_int().map_err(|kind| say!("a server is a number, not {kind}", kind).into());
     list.iter().map(number).collect()
@@ -111,19 +111,19 @@ fn numbers(list: &Array) -> Done<Vec<INT>> {
 fn sending(engine: &mut Engine, running: &Shared) {
     let hand = || Rc::clone(running);
     let shared = hand();
-    engine.register_fn("send", move |to: INT, name: ImmutableString, body: Dynamic| -> Done {
+    engine.register_fn("send", move |to: INT, name: ImmutableString, body: Dynamic| -> RhaiResult {
         shared.borrow_mut().send(&[to], &name, body)
     });
     let shared = hand();
-    engine.register_fn("send", move |to: INT, name: ImmutableString| -> Done {
+    engine.register_fn("send", move |to: INT, name: ImmutableString| -> RhaiResult {
         shared.borrow_mut().send(&[to], &name, Dynamic::UNIT)
     });
     let shared = hand();
-    engine.register_fn("send", move |to: Array, name: ImmutableString, body: Dynamic| -> Done {
+    engine.register_fn("send", move |to: Array, name: ImmutableString, body: Dynamic| -> RhaiResult {
         shared.borrow_mut().send(&numbers(&to)?, &name, body)
     });
     let shared = hand();
-    engine.register_fn("send", move |to: Array, name: ImmutableString| -> Done {
+    engine.register_fn("send", move |to: Array, name: ImmutableString| -> RhaiResult {
         shared.borrow_mut().send(&numbers(&to)?, &name, Dynamic::UNIT)
     });
 }
@@ -132,7 +132,7 @@ fn sending(engine: &mut Engine, running: &Shared) {
 fn timers(engine: &mut Engine, running: &Shared) {
     for (function, again) in [("after", false), ("every", true)] {
         let shared = Rc::clone(running);
-        engine.register_fn(function, move |millis: INT, name: ImmutableString| -> Done {
+        engine.register_fn(function, move |millis: INT, name: ImmutableString| -> RhaiResult {
             let mut running = shared.borrow_mut();
             let timer = position(&running.names.timers, &name)?;
             if !(1..=LONGEST).contains(&millis) {
@@ -144,7 +144,7 @@ fn timers(engine: &mut Engine, running: &Shared) {
         });
     }
     let shared = Rc::clone(running);
-    engine.register_fn("stop", move |name: ImmutableString| -> Done {
+    engine.register_fn("stop", move |name: ImmutableString| -> RhaiResult {
         let mut running = shared.borrow_mut();
         let timer = position(&running.names.timers, &name)?;
         running.want(Effect::Stop { timer })
@@ -154,7 +154,7 @@ fn timers(engine: &mut Engine, running: &Shared) {
 /// `random(1, 6)` and `any(list)`.
 fn chance(engine: &mut Engine, running: &Shared) {
     let shared = Rc::clone(running);
-    engine.register_fn("random", move |low: INT, high: INT| -> Done<INT> {
+    engine.register_fn("random", move |low: INT, high: INT| -> RhaiResult<INT> {
         let mut running = shared.borrow_mut();
         let Some(span) = high.checked_sub(low).filter(|span| *span >= 0) else {
             return Err(say!("{high} is not above {low}", high, low).into());
@@ -163,7 +163,7 @@ fn chance(engine: &mut Engine, running: &Shared) {
         Ok(low + running.turn()?.draw.below(span as u64 + 1) as INT)
     });
     let shared = Rc::clone(running);
-    engine.register_fn("any", move |list: Array| -> Done<Dynamic> {
+    engine.register_fn("any", move |list: Array| -> RhaiResult<Dynamic> {
         if list.is_empty() {
             return Ok(Dynamic::UNIT);
         }
@@ -176,7 +176,7 @@ fn chance(engine: &mut Engine, running: &Shared) {
 
 /// `say("{node} leads in term {n}.", me, this.term)`.
 fn saying(engine: &mut Engine, running: &Shared) {
-    let say_that = |running: &Shared, text: &str, values: &[INT]| -> Done {
+    let say_that = |running: &Shared, text: &str, values: &[INT]| -> RhaiResult {
         let mut running = running.borrow_mut();
         let place = running.names.sentences.iter().position(|known| known == text);
         let sentence = place.and_then(|place| u16::try_from(place).ok()).unwrap_or(0);
@@ -202,7 +202,7 @@ fn saying(engine: &mut Engine, running: &Shared) {
 
 /// `reply(request, value)`, `refuse(request)`, `redirect(request, server)`.
 fn answering(engine: &mut Engine, running: &Shared) {
-    let answer = |running: &mut Running, request: &Map, answer: Reply| -> Done {
+    let answer = |running: &mut Running, request: &Map, answer: Reply| -> RhaiResult {
         let clients = running.turn()?.clients;
         let number = |name: &str| request.get(name).and_then(|number| number.as_int().ok());
         let client = number("client").and_then(index_of).filter(|index| *index < clients).map(NodeId::client);
@@ -213,7 +213,7 @@ fn answering(engine: &mut Engine, running: &Shared) {
         running.want(Effect::Reply { client, number, answer })
     };
     let shared = Rc::clone(running);
-    engine.register_fn("reply", move |request: Map, value: Dynamic| -> Done {
+    engine.register_fn("reply", move |request: Map, value: Dynamic| -> RhaiResult {
         let value = match value.as_int() {
             Ok(number) => Value::Number(number),
             Err(_) if value.is_unit() => Value::Absent,
@@ -222,11 +222,11 @@ fn answering(engine: &mut Engine, running: &Shared) {
         answer(&mut shared.borrow_mut(), &request, Reply::Done(value))
     });
     let shared = Rc::clone(running);
-    engine.register_fn("refuse", move |request: Map| -> Done {
+    engine.register_fn("refuse", move |request: Map| -> RhaiResult {
         answer(&mut shared.borrow_mut(), &request, Reply::Refused)
     });
     let shared = Rc::clone(running);
-    engine.register_fn("redirect", move |request: Map, server: INT| -> Done {
+    engine.register_fn("redirect", move |request: Map, server: INT| -> RhaiResult {
         let mut running = shared.borrow_mut();
         let server = running.server(server)?;
         answer(&mut running, &request, Reply::Ask(server))

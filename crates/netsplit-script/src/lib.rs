@@ -46,7 +46,11 @@ pub mod text;
 pub mod turn;
 
 pub use data::Data;
-pub use mistake::Mistake;
+pub use mistake::ScriptError;
 pub use names::Names;
 pub use script::Script;
 pub use turn::{Effect, Turn};
+
+/// The old name of [`ScriptError`].
+#[deprecated(note = "renamed to `ScriptError`")]
+pub type Mistake = ScriptError;

@@ -7,7 +7,7 @@ use rhai::{EvalAltResult, ParseError, Position};
 
 /// A compile-time or run-time error in a script.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Mistake {
+pub struct ScriptError {
     /// The 1-based line; zero if unknown.
     pub line: u16,
     /// The 1-based column; zero if unknown.
@@ -16,7 +16,7 @@ pub struct Mistake {
     pub what: String,
 }
 
-impl Mistake {
+impl ScriptError {
     /// An error at this position.
     pub(crate) fn at(position: Position, what: String) -> Self {
         let number = |found: Option<usize>| found.and_then(|found| u16::try_from(found).ok()).unwrap_or(0);
@@ -32,9 +32,9 @@ pub fn place_in(told: &str) -> Option<(usize, usize)> {
     numbers.next().zip(numbers.next())
 }
 
-impl std::error::Error for Mistake {}
+impl std::error::Error for ScriptError {}
 
-impl fmt::Display for Mistake {
+impl fmt::Display for ScriptError {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         let (line, column, what) = (self.line, self.column, &self.what);
         if self.line == 0 {
@@ -44,7 +44,7 @@ impl fmt::Display for Mistake {
     }
 }
 
-impl Mistake {
+impl ScriptError {
     /// Converts a parse error in this source code.
     pub(crate) fn in_reading(text: &str, error: &ParseError) -> Self {
         let position = error.position();
@@ -62,7 +62,7 @@ impl Mistake {
 }
 
 /// Converts a run-time error. The innermost call has the position.
-impl From<Box<EvalAltResult>> for Mistake {
+impl From<Box<EvalAltResult>> for ScriptError {
     fn from(error: Box<EvalAltResult>) -> Self {
         use EvalAltResult as Error;
         let mut error = *error;
@@ -116,3 +116,7 @@ fn plain(message: &str) -> String {
     let mut letters = message.trim_end_matches('.').chars();
     letters.next().map_or_else(String::new, |first| first.to_lowercase().chain(letters).collect())
 }
+
+/// The old name of [`ScriptError`].
+#[deprecated(note = "renamed to `ScriptError`")]
+pub type Mistake = ScriptError;

@@ -8,7 +8,7 @@ use netsplit_sim::history::Function;
 use netsplit_words::say;
 use rhai::{AST, ASTNode, Dynamic, Expr, FnCallExpr, Position, ScriptFnMetadata, Stmt};
 
-use crate::mistake::Mistake;
+use crate::mistake::ScriptError;
 use crate::property::{Expected, Property};
 use crate::text::{comment, line_of, quoted, title_of};
 
@@ -54,7 +54,11 @@ pub struct Names {
 
 impl Names {
     /// Extracts the names from a script and its constants.
-    pub(crate) fn of(text: &str, ast: &AST, constants: &BTreeMap<String, Dynamic>) -> Result<Self, Mistake> {
+    pub(crate) fn of(
+        text: &str,
+        ast: &AST,
+        constants: &BTreeMap<String, Dynamic>,
+    ) -> Result<Self, ScriptError> {
         let (summary, on_disk) = (comment(text.lines()), constants.get(ON_DISK).map_or_else(Vec::new, texts));
         let (model, functions) = model(text, constants.get(MODEL))?;
         let mut names = Self { title: title_of(text), summary, on_disk, model, functions, ..Self::default() };
@@ -68,7 +72,7 @@ impl Names {
         found.iter().try_for_each(|found| names.take(found))?;
         if let Some(name) = names.on_disk.iter().find(|name| !names.fields.contains(*name)) {
             let what = say!("{list} names {name}, but nothing sets this.{name}", list = ON_DISK, name);
-            return Err(Mistake::at(Position::NONE, what));
+            return Err(ScriptError::at(Position::NONE, what));
         }
         let functions: Vec<ScriptFnMetadata<'_>> = ast.iter_functions().collect();
         names.check_handlers(text, &functions)?;
@@ -82,10 +86,10 @@ impl Names {
         self.properties.iter().any(|property| property.expected == Expected::Eventually)
     }
 
-    fn take(&mut self, found: &NameOccurrence) -> Result<(), Mistake> {
+    fn take(&mut self, found: &NameOccurrence) -> Result<(), ScriptError> {
         let Some(name) = &found.name else {
             let what = say!("{function} needs a name in quotation marks here", function = found.function);
-            return Err(Mistake::at(found.at, what));
+            return Err(ScriptError::at(found.at, what));
         };
         let list = match found.function {
             "send" => &mut self.messages,
@@ -96,7 +100,7 @@ impl Names {
         };
         if !list.contains(name) {
             if list.len() == MOST {
-                return Err(Mistake::at(found.at, say!("there are more than {most} names", most = MOST)));
+                return Err(ScriptError::at(found.at, say!("there are more than {most} names", most = MOST)));
             }
             list.push(name.clone());
         }
@@ -104,7 +108,7 @@ impl Names {
     }
 
     /// Checks that every message and timer has a handler.
-    fn check_handlers(&mut self, text: &str, functions: &[ScriptFnMetadata<'_>]) -> Result<(), Mistake> {
+    fn check_handlers(&mut self, text: &str, functions: &[ScriptFnMetadata<'_>]) -> Result<(), ScriptError> {
         let arity =
             |name: &str| functions.iter().find(|function| function.name == name).map(|f| f.params.len());
         let need = |name: &str, takes: &str, count: usize| {
@@ -118,7 +122,7 @@ impl Names {
                 takes,
                 braces = "{ … }"
             );
-            Err(Mistake::at(quoted(text, name), what))
+            Err(ScriptError::at(quoted(text, name), what))
         };
         self.messages.iter().try_for_each(|name| need(name, "from, m", 2))?;
         self.timers.iter().try_for_each(|name| need(name, "", 0))?;
@@ -130,11 +134,11 @@ impl Names {
 }
 
 /// The model offered to clients, with its operations.
-fn model(text: &str, named: Option<&Dynamic>) -> Result<(&'static str, &'static [Function]), Mistake> {
+fn model(text: &str, named: Option<&Dynamic>) -> Result<(&'static str, &'static [Function]), ScriptError> {
     let Some(name) = named.map(ToString::to_string) else { return Ok(MODELS[0]) };
     MODELS.into_iter().find(|(known, _)| *known == name).ok_or_else(|| {
         let known = MODELS.map(|(name, _)| name).join(", ");
-        Mistake::at(
+        ScriptError::at(
             quoted(text, &name),
             say!("{constant} can be {known}, but not {name}", constant = MODEL, known, name),
         )
@@ -216,13 +220,16 @@ fn is_role(path: &[ASTNode<'_>]) -> bool {
 /// The placeholders that a sentence can use.
 const PLACEHOLDERS: [&str; 4] = ["node", "n", "key", "value"];
 
-fn check_sentence(sentence: &str, values: usize, at: Position) -> Result<(), Mistake> {
+fn check_sentence(sentence: &str, values: usize, at: Position) -> Result<(), ScriptError> {
     let named: Vec<&str> =
         sentence.split('{').skip(1).map(|rest| rest.split('}').next().unwrap_or("")).collect();
     if let Some(name) = named.iter().find(|name| !PLACEHOLDERS.contains(name)) {
         let allowed = PLACEHOLDERS.map(|name| ["{", name, "}"].concat()).join(", ");
         let name = ["{", name, "}"].concat();
-        return Err(Mistake::at(at, say!("a sentence can name {allowed}, but not {name}", allowed, name)));
+        return Err(ScriptError::at(
+            at,
+            say!("a sentence can name {allowed}, but not {name}", allowed, name),
+        ));
     }
     if named.len() != values || values > 4 {
         let (named, most) = (named.len(), 4);
@@ -232,7 +239,7 @@ fn check_sentence(sentence: &str, values: usize, at: Position) -> Result<(), Mis
             values,
             most
         );
-        return Err(Mistake::at(at, what));
+        return Err(ScriptError::at(at, what));
     }
     Ok(())
 }

@@ -16,7 +16,7 @@ use crate::data::Data;
 use crate::equality;
 use crate::functions::{self, Running, number_of};
 use crate::lines;
-use crate::mistake::Mistake;
+use crate::mistake::ScriptError;
 use crate::names::Names;
 use crate::property::Expected;
 use crate::text::line_of;
@@ -48,14 +48,14 @@ pub struct Done {
 
 impl Script {
     /// Compiles a script, or returns the error in it.
-    pub fn new(text: &str) -> Result<Self, Mistake> {
+    pub fn new(text: &str) -> Result<Self, ScriptError> {
         if text.chars().count() > limits::CODE {
             let what = say!("a script has at most {most} characters", most = limits::CODE);
-            return Err(Mistake::at(Position::NONE, what));
+            return Err(ScriptError::at(Position::NONE, what));
         }
         let running = Rc::new(RefCell::new(Running::default()));
         let engine = language(&running);
-        let ast = engine.compile(text).map_err(|error| Mistake::in_reading(text, &error))?;
+        let ast = engine.compile(text).map_err(|error| ScriptError::in_reading(text, &error))?;
         let mut scope = Scope::new();
         engine.run_ast_with_scope(&mut scope, &ast)?;
         let constants: BTreeMap<String, Dynamic> =
@@ -77,7 +77,7 @@ impl Script {
     }
 
     /// Handles the start of a server.
-    pub fn start(&self, state: &mut Data, turn: Turn) -> Result<Done, Mistake> {
+    pub fn start(&self, state: &mut Data, turn: Turn) -> Result<Done, ScriptError> {
         if self.ast.iter_functions().any(|function| function.name == "start") {
             self.handle("start", (), state, turn)
         } else {
@@ -91,19 +91,19 @@ impl Script {
         (from, message, body): (NodeId, u8, &Data),
         state: &mut Data,
         turn: Turn,
-    ) -> Result<Done, Mistake> {
+    ) -> Result<Done, ScriptError> {
         let name = &self.names.messages[usize::from(message)];
         self.handle(&["on_", name].concat(), (number_of(from), body.value().clone()), state, turn)
     }
 
     /// Handles an expired timer.
-    pub fn on_timer(&self, timer: u8, state: &mut Data, turn: Turn) -> Result<Done, Mistake> {
+    pub fn on_timer(&self, timer: u8, state: &mut Data, turn: Turn) -> Result<Done, ScriptError> {
         let name = &self.names.timers[usize::from(timer)];
         self.handle(&["on_", name].concat(), (), state, turn)
     }
 
     /// Handles a client request.
-    pub fn on_request(&self, request: Request, state: &mut Data, turn: Turn) -> Result<Done, Mistake> {
+    pub fn on_request(&self, request: Request, state: &mut Data, turn: Turn) -> Result<Done, ScriptError> {
         if self.names.functions.is_empty() {
             return Ok(Done::default());
         }
@@ -112,14 +112,14 @@ impl Script {
 
     /// Whether a property currently holds. `nodes` lists the states of all running servers, each with its
     /// number as `id`.
-    pub fn holds(&self, property: usize, nodes: Data) -> Result<bool, Mistake> {
+    pub fn holds(&self, property: usize, nodes: Data) -> Result<bool, ScriptError> {
         let property = &self.names.properties[property];
         self.running.borrow_mut().turn = None;
         let mut nothing = Dynamic::UNIT;
         let found = self.call(&self.engine, &property.function, (nodes.into_value(),), &mut nothing)?;
         found.as_bool().map(|found| found != (property.expected == Expected::Never)).map_err(|kind| {
             let name = &property.function;
-            Mistake::at(Position::NONE, say!("{name} must say true or false, not {kind}", name, kind))
+            ScriptError::at(Position::NONE, say!("{name} must say true or false, not {kind}", name, kind))
         })
     }
 
@@ -129,7 +129,7 @@ impl Script {
         arguments: impl FuncArgs,
         state: &mut Data,
         turn: Turn,
-    ) -> Result<Done, Mistake> {
+    ) -> Result<Done, ScriptError> {
         self.running.borrow_mut().turn = Some(turn);
         let mut this = std::mem::take(state).into_value();
         let engine = if lines::are_noted() {
@@ -145,7 +145,7 @@ impl Script {
         // Store the state even after an error, so that it can be inspected.
         let kept = Data::new(this).map(|kept| *state = kept);
         let _what_it_returns = ended?;
-        kept.map_err(|what| self.in_function(function, Mistake::at(Position::NONE, what)))?;
+        kept.map_err(|what| self.in_function(function, ScriptError::at(Position::NONE, what)))?;
         Ok(done)
     }
 
@@ -155,17 +155,17 @@ impl Script {
         function: &str,
         arguments: impl FuncArgs,
         this: &mut Dynamic,
-    ) -> Result<Dynamic, Mistake> {
+    ) -> Result<Dynamic, ScriptError> {
         let options = CallFnOptions::new().eval_ast(false).bind_this_ptr(this);
         let ended = engine.call_fn_with_options(options, &mut Scope::new(), &self.ast, function, arguments);
         ended.map_err(|error| self.in_function(function, error.into()))
     }
 
     /// Attributes an error without a position to the function that was running.
-    fn in_function(&self, function: &str, mistake: Mistake) -> Mistake {
+    fn in_function(&self, function: &str, mistake: ScriptError) -> ScriptError {
         let line =
             if mistake.line == 0 { line_of(&self.text, function) + 1 } else { usize::from(mistake.line) };
-        Mistake { line: u16::try_from(line).unwrap_or(0), column: mistake.column.max(1), ..mistake }
+        ScriptError { line: u16::try_from(line).unwrap_or(0), column: mistake.column.max(1), ..mistake }
     }
 }
 

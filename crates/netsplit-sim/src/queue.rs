@@ -82,7 +82,7 @@ impl Entry {
 
 /// A payload and the position of its key in the heap.
 #[derive(Clone, Debug)]
-struct Held<T> {
+struct HeapSlot<T> {
     payload: Option<T>,
     at: u32,
 }
@@ -91,7 +91,7 @@ struct Held<T> {
 #[derive(Clone, Debug)]
 pub(crate) struct Queue<T> {
     heap: Vec<Entry>,
-    slab: Vec<Held<T>>,
+    slab: Vec<HeapSlot<T>>,
     free: Vec<Slot>,
 }
 
@@ -108,7 +108,7 @@ impl<T> Queue<T> {
     /// Adds an event.
     pub(crate) fn push(&mut self, key: Key, payload: T) -> Slot {
         let at = self.heap.len();
-        let held = Held { payload: Some(payload), at: at as u32 };
+        let held = HeapSlot { payload: Some(payload), at: at as u32 };
         let slot = match self.free.pop() {
             Some(slot) => {
                 self.slab[slot.0 as usize] = held;
@@ -228,7 +228,7 @@ impl<T: Footprint> Footprint for Queue<T> {
     fn heap(&self, _: Option<&Self>) -> usize {
         let keys = self.heap.capacity() * size_of::<Entry>() + self.free.capacity() * size_of::<Slot>();
         let payloads: usize = self.iter().map(|(_, payload)| payload.heap(None)).sum();
-        keys + self.slab.capacity() * size_of::<Held<T>>() + payloads
+        keys + self.slab.capacity() * size_of::<HeapSlot<T>>() + payloads
     }
 }
 

@@ -62,14 +62,14 @@ pub enum Motion {
 /// whenever an intervention changes the step, or the layout or a sketch changes.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Flights {
-    deaths: BTreeMap<Link, Death>,
+    deaths: BTreeMap<Link, LossPoint>,
     dropped: BTreeMap<MessageId, SimTime>,
     views: Vec<FlightView>,
 }
 
 /// Where and since when messages are lost on a link.
 #[derive(Clone, Debug, Default, PartialEq)]
-struct Death {
+struct LossPoint {
     /// The wall's position along the link.
     at: f64,
     /// The start of the link's current or most recent cut.
@@ -129,7 +129,7 @@ impl Flights {
             let link = first.id.link;
             let length = self.views[start..].iter().take_while(|flight| flight.id.link == link).count();
             let crowd = &self.views[start..start + length];
-            let way = Way::new(scene, sizes, link);
+            let way = FlightPath::new(scene, sizes, link);
             if length > limit {
                 dots.push(self.crowded(run, &way, crowd, now));
             } else {
@@ -142,7 +142,7 @@ impl Flights {
         }
     }
 
-    fn dot(&self, run: &dyn Run, way: &Way, flight: &FlightView, now: SimTime, motion: Motion) -> Dot {
+    fn dot(&self, run: &dyn Run, way: &FlightPath, flight: &FlightView, now: SimTime, motion: Motion) -> Dot {
         let gliding = way.along(flight.progress(now));
         let along = match motion {
             Motion::Glide => gliding,
@@ -165,7 +165,7 @@ impl Flights {
     }
 
     /// The position on the whole link at which a message is lost; `None` if it is not lost.
-    fn end(&self, way: &Way, flight: &FlightView) -> Option<f64> {
+    fn end(&self, way: &FlightPath, flight: &FlightView) -> Option<f64> {
         Some(match flight.fate {
             Fate::Deliver | Fate::Held => return None,
             Fate::Lost(Loss::Random) => 0.5,
@@ -178,7 +178,7 @@ impl Flights {
     }
 
     /// A cut message is lost at the wall, or where it was when the wall went up if it had already passed.
-    fn cut_end(&self, way: &Way, flight: &FlightView) -> f64 {
+    fn cut_end(&self, way: &FlightPath, flight: &FlightView) -> f64 {
         let death = self.deaths.get(&flight.id.link);
         let Some(death) = death else { return 0.5 };
         if flight.sent_at >= death.since {
@@ -188,7 +188,7 @@ impl Flights {
     }
 
     /// One dot with a count for all messages on a crowded link.
-    fn crowded(&self, run: &dyn Run, way: &Way, crowd: &[FlightView], now: SimTime) -> Dot {
+    fn crowded(&self, run: &dyn Run, way: &FlightPath, crowd: &[FlightView], now: SimTime) -> Dot {
         let lead = crowd.iter().max_by(|a, b| a.progress(now).total_cmp(&b.progress(now)));
         let lead = lead.unwrap_or(&crowd[0]);
         Dot { count: crowd.len() as u32, ..blank(run, lead.id, lead.kind, way, CROWD_PLACE) }
@@ -196,7 +196,7 @@ impl Flights {
 }
 
 /// Lost messages are retained only until they would have arrived, so they must fade out by then.
-fn fade(way: &Way, end: f64, along: f64) -> f64 {
+fn fade(way: &FlightPath, end: f64, along: f64) -> f64 {
     let fading = FADING.min(way.along(1.0) - end).max(0.01);
     (1.0 - (along - end) / fading).clamp(0.0, 1.0)
 }
@@ -215,14 +215,14 @@ const UNDER_WAY: f64 = 0.5;
 const DELIVERED: f64 = 0.75;
 
 /// The path of messages on one link, from node edge to node edge.
-pub(crate) struct Way {
+pub(crate) struct FlightPath {
     from: Point,
     to: Point,
     heading: f64,
     rims: (f64, f64),
 }
 
-impl Way {
+impl FlightPath {
     pub(crate) fn new(scene: &Scene, sizes: Sizes, link: Link) -> Self {
         let (from, to) = (scene.layout.at(link.from), scene.layout.at(link.to));
         let arm = scene.size.to_px(to) - scene.size.to_px(from);
@@ -255,7 +255,7 @@ impl Way {
     }
 }
 
-fn blank(run: &dyn Run, id: MessageId, kind: u8, way: &Way, along: f64) -> Dot {
+fn blank(run: &dyn Run, id: MessageId, kind: u8, way: &FlightPath, along: f64) -> Dot {
     let kind = run.about().messages.get(usize::from(kind));
     Dot {
         id,
@@ -272,7 +272,7 @@ fn blank(run: &dyn Run, id: MessageId, kind: u8, way: &Way, along: f64) -> Dot {
 /// The message that the last event delivered, for the third slot.
 fn delivered(run: &dyn Run, scene: &Scene, sizes: Sizes) -> Option<Dot> {
     let EventKind::Deliver { message, kind, arrival } = run.event(run.step())?.kind else { return None };
-    let way = Way::new(scene, sizes, message.link);
+    let way = FlightPath::new(scene, sizes, message.link);
     let dot = blank(run, message, kind, &way, DELIVERED);
     Some(if matches!(arrival, Arrival::NobodyThere | Arrival::QueueFull) {
         Dot { look: DotLook::Dying, fade: 0.5, ..dot }

@@ -6,7 +6,7 @@ use netsplit_sim::run::{FlightView, Run};
 use netsplit_sim::time::{SimDuration, SimTime};
 use netsplit_words::say;
 
-use crate::flights::Way;
+use crate::flights::FlightPath;
 use crate::format;
 use crate::geometry::Point;
 use crate::scene::Scene;
@@ -33,7 +33,7 @@ const LEAST_WAY: f64 = 0.05;
 /// in flight or is already lost.
 pub fn retiming(run: &dyn Run, scene: &Scene, id: MessageId, to: Point) -> Option<Retiming> {
     let flight = under_way(run, id)?;
-    let way = Way::new(scene, scene.layout.sizes(scene.size), id.link);
+    let way = FlightPath::new(scene, scene.layout.sizes(scene.size), id.link);
     let wanted = way.progress(way.nearest(scene, to)).clamp(FARTHEST, 1.0);
     let (now, left) = (run.now(), flight.deliver_at.since(run.now()));
     let ahead = (1.0 - flight.progress(now)).max(LEAST_WAY);

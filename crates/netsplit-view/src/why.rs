@@ -17,7 +17,7 @@ use netsplit_words::say;
 use crate::format;
 use crate::sentence;
 
-pub use asked::{Asked, Offer, Told, offered, told};
+pub use asked::{Offer, WhyAnswer, WhySubject, offered, told};
 
 /// The explanation of an event.
 #[derive(Clone, Debug, PartialEq)]
@@ -176,3 +176,10 @@ fn shortened(mut chain: Vec<Cause>) -> Vec<Cause> {
     }
     chain
 }
+
+/// The old name of [`WhySubject`]. A re-export, because a type alias cannot be used to import variants.
+pub use WhySubject as Asked;
+
+/// The old name of [`WhyAnswer`].
+#[deprecated(note = "renamed to `WhyAnswer`")]
+pub type Told = WhyAnswer;

@@ -6,7 +6,7 @@ use crate::icon::Icon;
 
 /// The style of a text button.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Look {
+pub enum ButtonStyle {
     /// Text only, until hovered.
     Quiet,
     /// With a border.
@@ -15,7 +15,7 @@ pub enum Look {
     Primary,
 }
 
-impl Look {
+impl ButtonStyle {
     /// The CSS class.
     pub const fn class(self) -> &'static str {
         match self {
@@ -27,7 +27,7 @@ impl Look {
 }
 
 /// A button with a text label.
-pub fn button(look: Look, words: &'static str, onclick: Callback<MouseEvent>) -> Html {
+pub fn button(look: ButtonStyle, words: &'static str, onclick: Callback<MouseEvent>) -> Html {
     html! { <button type="button" class={look.class()} {onclick}>{ words }</button> }
 }
 

@@ -3,7 +3,7 @@
 use netsplit_words::say;
 use yew::prelude::{Html, MouseEvent, html};
 
-use crate::button::{Look, button, icon_button, icon_key};
+use crate::button::{ButtonStyle, button, icon_button, icon_key};
 use crate::icon::Icon;
 use crate::language;
 use crate::loading;
@@ -63,7 +63,7 @@ pub fn header(app: &AppHandle, model: &Model) -> Html {
                 }
                 { icon_button(Icon::Help, say!("Help"), app.sends(Msg::OpenDialog(Dialog::Help))) }
                 <span class="widest">
-                    { button(Look::Quiet, say!("Regions & load"), app.sends(Msg::OpenDialog(Dialog::System(SystemPart::Regions)))) }
+                    { button(ButtonStyle::Quiet, say!("Regions & load"), app.sends(Msg::OpenDialog(Dialog::System(SystemPart::Regions)))) }
                 </span>
                 <button
                     type="button"
@@ -77,7 +77,7 @@ pub fn header(app: &AppHandle, model: &Model) -> Html {
             { compare(app, model) }
             { icon_button(Icon::Theme, theme, app.sends(Msg::Theme(ui.theme.next()))) }
             <span class="wide">{ language_switch(app, "button") }</span>
-            { button(Look::Primary, say!("Share"), app.sends(Msg::OpenDialog(Dialog::Share))) }
+            { button(ButtonStyle::Primary, say!("Share"), app.sends(Msg::OpenDialog(Dialog::Share))) }
         </header>
     }
 }

@@ -4,7 +4,7 @@
 use std::cell::RefCell;
 
 use gloo::timers::callback::Timeout;
-use netsplit_parts::{AnyPart, LoadFailed, Missing, Part};
+use netsplit_parts::{AnyPart, LazyPart, LoadFailed, Missing};
 use wasm_bindgen_futures::spawn_local;
 use yew::Callback;
 
@@ -45,7 +45,7 @@ enum Phase {
 const NO_FRAME_MS: u32 = 250;
 
 /// Returns a part's table. If the part is missing, returns `None` and starts loading it immediately.
-pub(crate) fn need<T: Sync>(part: &'static Part<T>) -> Option<&'static T> {
+pub(crate) fn need<T: Sync>(part: &'static LazyPart<T>) -> Option<&'static T> {
     part.get().map_err(request).ok()
 }
 

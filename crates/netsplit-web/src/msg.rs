@@ -19,7 +19,7 @@ use netsplit_view::why::Offer;
 use crate::model::diagram::DiagramChange;
 use crate::model::history_view::HistoryViewChange;
 use crate::model::teaching::change::LessonChange;
-use crate::model::{Prediction, With};
+use crate::model::{CompareWith, Prediction};
 use crate::options::Theme;
 use crate::session::{BranchId, ScriptEdit, Sketch};
 use crate::stage_contract::Side;
@@ -81,7 +81,7 @@ pub enum Msg {
     /// Deletes a branch, unless it is the only one.
     DeleteBranch(BranchId),
     /// Shows a second run beside the first, on the same clock.
-    Compare(With),
+    Compare(CompareWith),
     /// Shows the first run alone again.
     EndComparison,
     /// Activates one of two compared runs: the panels and the timeline show it, and changes apply to it first.

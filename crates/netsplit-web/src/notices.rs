@@ -4,7 +4,7 @@ use netsplit_scenarios::gallery;
 use netsplit_words::say;
 use yew::prelude::{Callback, Html, MouseEvent, classes, html};
 
-use crate::button::{Look, button, icon_button};
+use crate::button::{ButtonStyle, button, icon_button};
 use crate::icon::Icon;
 use crate::loading;
 use crate::model::{Model, Notice, NoticeTone, Offer};
@@ -40,7 +40,7 @@ fn not_loaded(app: &AppHandle) -> Option<Html> {
         <div class="notice bad" role="alert">
             <p class="what">{ text }</p>
             <div class="remedies">
-                { button(Look::Framed, say!("Try again"), Callback::from(|_| loading::retry())) }
+                { button(ButtonStyle::Framed, say!("Try again"), Callback::from(|_| loading::retry())) }
                 if keeps_the_run { { offered(app, Offer::Renew) } }
             </div>
         </div>
@@ -75,7 +75,7 @@ fn offered(app: &AppHandle, offer: Offer) -> Html {
             (say!("First lesson"), app.sends(Msg::Open("#lesson=first-cut".to_owned(), Origin::Inside)))
         }
     };
-    button(Look::Framed, words, onclick)
+    button(ButtonStyle::Framed, words, onclick)
 }
 
 fn renews(app: &AppHandle) -> Callback<MouseEvent> {

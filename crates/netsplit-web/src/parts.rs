@@ -6,7 +6,7 @@
 //! module pulls it back in; `cargo xtask size` detects this. Prefer a new entry to a new part: code shared by
 //! several parts gets a file for each combination of them.
 
-use netsplit_parts::{AnyPart, Missing, Part, lazy};
+use netsplit_parts::{AnyPart, LazyPart, Missing, lazy};
 use netsplit_scenarios::fragment::Fragment;
 use netsplit_scenarios::lesson::content::LessonPlace;
 use netsplit_scenarios::link::Position;
@@ -18,11 +18,11 @@ use yew::Html;
 use yew::html::Scope;
 
 use crate::app::App;
-use crate::judging::Live;
+use crate::judging::LiveResults;
 use crate::model::history_view::HistoryViewChange;
 use crate::model::teaching::change::LessonChange;
 use crate::model::teaching::goal_progress::Goals;
-use crate::model::{Effects, Model, With};
+use crate::model::{CompareWith, Effects, Model};
 use crate::msg::{Dialog, Msg, Origin};
 use crate::panel::DetailsProps;
 use crate::stage::controller::StageController;
@@ -43,7 +43,7 @@ macro_rules! parts {
             pub(crate) struct $table { $(pub(crate) $border: $type,)* }
 
             $(#[$doc])*
-            pub(crate) static $part: Part<$table> = lazy!($file: $table = $table { $($border: $code,)* });
+            pub(crate) static $part: LazyPart<$table> = lazy!($file: $table = $table { $($border: $code,)* });
         )*
 
         /// All parts, in the order in which they are preloaded when none is needed immediately.
@@ -75,7 +75,7 @@ parts! {
     /// Verdicts on client histories, and on the goals and predictions of a lesson.
     CHECKERS: Checkers in checkers {
         search: fn(&mut Model, bool, GoesOn<'_>) -> bool = Model::search,
-        claims: fn(&Live, &dyn Run) -> Vec<Chip> = Live::claims,
+        claims: fn(&LiveResults, &dyn Run) -> Vec<Chip> = LiveResults::claims,
         learn: fn(&mut Model, GoesOn<'_>) -> bool = Model::learn,
         missing: fn(&Goals, usize) -> Vec<String> = Goals::missing,
     }
@@ -83,7 +83,7 @@ parts! {
     /// All dialogs except the gallery, and the actions that they start.
     DIALOGS: Dialogs in dialogs {
         content: fn(&AppHandle, &Dialog) -> Option<Html> = dialog::content,
-        compare: fn(&mut Model, With) -> Result<Effects, Missing> = Model::compare,
+        compare: fn(&mut Model, CompareWith) -> Result<Effects, Missing> = Model::compare,
         find_parting: fn(&mut Model) = Model::find_parting,
     }
 

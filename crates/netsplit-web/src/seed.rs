@@ -6,7 +6,7 @@ use web_sys::{Element, HtmlInputElement};
 use yew::prelude::{Callback, Html, MouseEvent, SubmitEvent, html};
 
 use crate::browser;
-use crate::button::Look;
+use crate::button::ButtonStyle;
 use crate::copying::{Clip, CopyButton};
 use crate::loading::need;
 use crate::model::Model;
@@ -43,7 +43,7 @@ pub(crate) fn choices(app: &AppHandle, model: &Model) -> Html {
     let (seed, locked) = (model.session().scenario().seed, model.closed(Lock::Seed));
     let copy = html! {
         <CopyButton
-            look={Look::Quiet}
+            look={ButtonStyle::Quiet}
             words={say!("Copy the seed")}
             what={Callback::from(move |()| Some(Clip::Text(seed.to_string())))}
             done={say!("The seed was copied.")}

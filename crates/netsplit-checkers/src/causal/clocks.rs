@@ -6,17 +6,17 @@ use super::events::{EventId, Events};
 
 /// An ordering edge between two events that follows from neither session order nor reads-from.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) struct Forced {
+pub(crate) struct ForcedEdge {
     pub first: EventId,
     pub then: EventId,
     /// The read that forces the edge.
     pub read: EventId,
-    pub how: How,
+    pub how: EdgeCause,
 }
 
 /// How a read forces an edge.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum How {
+pub(crate) enum EdgeCause {
     /// `first` preceded the read, which returned the value that `then` wrote.
     Hidden,
     /// `first` is the read itself, and `then` overwrote the value that it returned.
@@ -31,13 +31,13 @@ pub(crate) struct Clocks {
 
 /// A cycle: each event precedes the next, and the last precedes the first.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(crate) struct Circle(pub Vec<EventId>);
+pub(crate) struct Cycle(pub Vec<EventId>);
 
 impl Clocks {
     /// Computes the clocks of the events selected by `within` from session order, reads-from and the forced
     /// edges among them. Fails with a cycle if there is one.
-    pub fn new(events: &Arc<Events>, within: &[bool], forced: &[Forced]) -> Result<Self, Circle> {
-        let before = Before::new(events, forced);
+    pub fn new(events: &Arc<Events>, within: &[bool], forced: &[ForcedEdge]) -> Result<Self, Cycle> {
+        let before = Predecessors::new(events, forced);
         let order = order(&before, within)?;
         let width = events.chains.len();
         let mut counts = vec![0_u32; width * events.all.len()];
@@ -82,13 +82,13 @@ impl Clocks {
 }
 
 /// The immediate predecessors of each event.
-struct Before<'a> {
+struct Predecessors<'a> {
     events: &'a Events,
     forced: Vec<Vec<EventId>>,
 }
 
-impl<'a> Before<'a> {
-    fn new(events: &'a Events, edges: &[Forced]) -> Self {
+impl<'a> Predecessors<'a> {
+    fn new(events: &'a Events, edges: &[ForcedEdge]) -> Self {
         let mut forced = vec![Vec::new(); events.all.len()];
         edges.iter().for_each(|edge| forced[edge.then].push(edge.first));
         Self { events, forced }
@@ -108,7 +108,7 @@ enum VisitState {
 }
 
 /// Sorts the events topologically.
-fn order(before: &Before<'_>, within: &[bool]) -> Result<Vec<EventId>, Circle> {
+fn order(before: &Predecessors<'_>, within: &[bool]) -> Result<Vec<EventId>, Cycle> {
     let mut seen = vec![VisitState::Not; within.len()];
     let mut order = Vec::new();
     // The path back from an event. Each entry counts the predecessors visited so far.
@@ -140,7 +140,7 @@ fn order(before: &Before<'_>, within: &[bool]) -> Result<Vec<EventId>, Circle> {
 }
 
 /// Extracts the cycle when the traversal reaches an event that is already on its path.
-fn circle(way: &[(EventId, usize)], passed: EventId) -> Circle {
+fn circle(way: &[(EventId, usize)], passed: EventId) -> Cycle {
     let start = way.iter().position(|(event, _)| *event == passed).unwrap_or(0);
-    Circle(way[start..].iter().rev().map(|(event, _)| *event).collect())
+    Cycle(way[start..].iter().rev().map(|(event, _)| *event).collect())
 }

@@ -53,14 +53,14 @@ pub(crate) struct Events {
 
 /// Why a history cannot be converted to events.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum Untold {
+pub(crate) enum UnsupportedHistory {
     /// The operation is not a read, write or compare-and-set.
     NoRegister(Row),
     /// The operation read a value that was written more than once.
     Ambiguous(Row),
 }
 
-impl Untold {
+impl UnsupportedHistory {
     /// The reason to report when this error stops a search.
     pub fn stopped(self) -> Stopped {
         match self {
@@ -140,7 +140,7 @@ impl<'a> Reads<'a> {
 
     /// The origin of the value that a row read. If a compare-and-set of unknown outcome took effect, it read
     /// its expected value.
-    fn of(&self, row: Row) -> Result<Read, Untold> {
+    fn of(&self, row: Row) -> Result<Read, UnsupportedHistory> {
         let operation = &self.history.operations()[row];
         let (Some(value), true) = (found(operation), self.known[row] || !happened(operation)) else {
             return Ok(Read::Unread);
@@ -160,19 +160,19 @@ impl<'a> Reads<'a> {
             value => Ok(match (self.writer(row, value)?, value) {
                 (None, Value::Absent) => Read::Initial,
                 (None, _) => Read::Nobody,
-                (Some(_), Value::Absent) => return Err(Untold::Ambiguous(row)),
+                (Some(_), Value::Absent) => return Err(UnsupportedHistory::Ambiguous(row)),
                 (Some(writer), _) => Read::Writes(vec![writer]),
             }),
         }
     }
 
     /// Finds the write of a value that a row read. An operation never reads from itself.
-    fn writer(&self, row: Row, value: &Value) -> Result<Option<Row>, Untold> {
+    fn writer(&self, row: Row, value: &Value) -> Result<Option<Row>, UnsupportedHistory> {
         let key = self.history.operations()[row].key;
         let mut writers =
             self.writers.get(&(key, value)).into_iter().flatten().filter(|other| **other != row);
         match (writers.next(), writers.next()) {
-            (_, Some(_)) => Err(Untold::Ambiguous(row)),
+            (_, Some(_)) => Err(UnsupportedHistory::Ambiguous(row)),
             (writer, None) => Ok(writer.copied()),
         }
     }
@@ -180,12 +180,12 @@ impl<'a> Reads<'a> {
 
 impl Events {
     /// Builds the events of a history, using only the responses in `known`.
-    pub fn new(history: &History, sessions: &Sessions, known: &[Row]) -> Result<Self, Untold> {
+    pub fn new(history: &History, sessions: &Sessions, known: &[Row]) -> Result<Self, UnsupportedHistory> {
         let operations = history.operations();
         let is_register =
             |request: &Request| matches!(request, Request::Read | Request::Write(_) | Request::Cas { .. });
         if let Some(row) = operations.iter().position(|operation| !is_register(&operation.request)) {
-            return Err(Untold::NoRegister(row));
+            return Err(UnsupportedHistory::NoRegister(row));
         }
         let reads = Reads::new(history, known);
         let included = included(history, &reads)?;
@@ -237,7 +237,11 @@ impl Events {
         }
     }
 
-    fn add_sources(&mut self, reads: &Reads<'_>, event_of: &[Option<EventId>]) -> Result<(), Untold> {
+    fn add_sources(
+        &mut self,
+        reads: &Reads<'_>,
+        event_of: &[Option<EventId>],
+    ) -> Result<(), UnsupportedHistory> {
         for event in &mut self.all {
             event.source = match reads.of(event.row)? {
                 Read::Unread => Source::Unread,
@@ -292,7 +296,7 @@ impl Events {
 }
 
 /// Flags the operations known to have taken effect: answered ones and, transitively, the writes that they read from.
-fn included(history: &History, reads: &Reads<'_>) -> Result<Vec<bool>, Untold> {
+fn included(history: &History, reads: &Reads<'_>) -> Result<Vec<bool>, UnsupportedHistory> {
     let operations = history.operations();
     let tells = |row: &Row| {
         let operation = &operations[*row];

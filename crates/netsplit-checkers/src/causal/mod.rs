@@ -20,8 +20,10 @@ mod proof;
 mod saturate;
 mod search;
 
-pub(crate) use clocks::{Circle, Clocks, Forced};
-pub(crate) use events::{Event, EventId, Events, Source, Untold, answers, happened, left, rank_after};
+pub(crate) use clocks::{Clocks, Cycle, ForcedEdge};
+pub(crate) use events::{
+    Event, EventId, Events, Source, UnsupportedHistory, answers, happened, left, rank_after,
+};
 pub(crate) use narrowing::Narrowing;
 pub(crate) use proof::Proof;
 pub(crate) use saturate::{Contradiction, Saturation, missed};

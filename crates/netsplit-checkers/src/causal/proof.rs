@@ -2,7 +2,7 @@
 
 use std::collections::{BTreeMap, BTreeSet, VecDeque};
 
-use super::clocks::{Circle, Forced, How};
+use super::clocks::{Cycle, EdgeCause, ForcedEdge};
 use super::events::{EventId, Events, Source};
 use super::saturate::Contradiction;
 use crate::history::Row;
@@ -27,7 +27,7 @@ struct Step {
 /// Operations that contradict one another, with the reasons.
 pub(crate) struct Proof<'a> {
     events: &'a Events,
-    forced: &'a [Forced],
+    forced: &'a [ForcedEdge],
     forced_before: BTreeMap<EventId, Vec<usize>>,
     told: BTreeSet<(EventId, EventId)>,
     named: BTreeSet<EventId>,
@@ -39,7 +39,7 @@ impl<'a> Proof<'a> {
     /// The `stuck` row is included even if it only confirms that another operation took effect.
     pub fn of(
         events: &'a Events,
-        forced: &'a [Forced],
+        forced: &'a [ForcedEdge],
         contradiction: &Contradiction,
         stuck: Option<Row>,
     ) -> (Vec<Row>, Vec<Reason>) {
@@ -88,13 +88,13 @@ impl<'a> Proof<'a> {
                 let newer = self.path(*missed, *read, all);
                 self.missed(*read, *missed, &newer, all);
             }
-            Contradiction::Circle(circle) => self.circle(circle),
+            Contradiction::Cycle(circle) => self.circle(circle),
         }
     }
 
     /// Explains a cycle. One that contains a forced edge is clearer when reported as a write that the forcing
     /// read missed.
-    fn circle(&mut self, Circle(events): &Circle) {
+    fn circle(&mut self, Cycle(events): &Cycle) {
         let nexts = events.iter().cycle().skip(1);
         let steps: Vec<Step> =
             events.iter().zip(nexts).map(|(first, then)| self.step(*first, *then)).collect();
@@ -108,16 +108,16 @@ impl<'a> Proof<'a> {
             let around: Vec<Step> = [&steps[start..], &steps[..start]].concat();
             return self.tell(&around);
         };
-        let Forced { first, then, read, how } = self.forced[number];
+        let ForcedEdge { first, then, read, how } = self.forced[number];
         let around = self.path(then, first, self.forced.len());
         match how {
-            How::Hidden => {
+            EdgeCause::Hidden => {
                 let newer = self.path(first, read, number);
                 self.said_missed(read, first, &newer);
                 self.tell(&around);
                 self.tell_path(&newer);
             }
-            How::Replaced => self.missed(read, then, &around, number),
+            EdgeCause::Replaced => self.missed(read, then, &around, number),
         }
     }
 
@@ -169,14 +169,14 @@ impl<'a> Proof<'a> {
     }
 
     fn forced(&mut self, number: usize) {
-        let Forced { first, then, read, how } = self.forced[number];
+        let ForcedEdge { first, then, read, how } = self.forced[number];
         self.name(read);
         match how {
-            How::Hidden => {
+            EdgeCause::Hidden => {
                 let path = self.path(first, read, number);
                 self.tell_path(&path);
             }
-            How::Replaced => {
+            EdgeCause::Replaced => {
                 if let Source::Writes(sources) = &self.events.all[read].source {
                     for source in sources {
                         let path = self.path(*source, then, number);
@@ -206,8 +206,8 @@ impl<'a> Proof<'a> {
             Link::Session => Why::SameProcess,
             Link::Read => Why::ReadFrom,
             Link::Forced(number) => match self.forced[number].how {
-                How::Hidden => Why::Hidden { read: self.row(self.forced[number].read) },
-                How::Replaced => Why::ReplacedBy,
+                EdgeCause::Hidden => Why::Hidden { read: self.row(self.forced[number].read) },
+                EdgeCause::Replaced => Why::ReplacedBy,
             },
         }
     }

@@ -3,7 +3,7 @@
 use std::ops::Range;
 use std::sync::Arc;
 
-use super::clocks::{Circle, Clocks, Forced, How};
+use super::clocks::{Clocks, Cycle, EdgeCause, ForcedEdge};
 use super::events::{EventId, Events, Source};
 
 /// Why no order explains an observer's reads.
@@ -14,12 +14,12 @@ pub(crate) enum Contradiction {
     /// This read returned a value older than a write that preceded it.
     Missed { read: EventId, missed: EventId },
     /// The order contains a cycle.
-    Circle(Circle),
+    Cycle(Cycle),
 }
 
-impl From<Circle> for Contradiction {
-    fn from(circle: Circle) -> Self {
-        Self::Circle(circle)
+impl From<Cycle> for Contradiction {
+    fn from(circle: Cycle) -> Self {
+        Self::Cycle(circle)
     }
 }
 
@@ -32,7 +32,7 @@ pub(crate) struct Saturation {
     reads: Vec<EventId>,
     /// Whether to look for one total order, in which a read precedes the write that overwrites its value.
     total: bool,
-    pub forced: Vec<Forced>,
+    pub forced: Vec<ForcedEdge>,
     /// The clocks of this round, once computed.
     clocks: Option<Clocks>,
     /// The number of reads processed in this round.
@@ -106,7 +106,7 @@ fn hidden(
     events: &Events,
     clocks: &Clocks,
     read: EventId,
-    forced: &mut Vec<Forced>,
+    forced: &mut Vec<ForcedEdge>,
 ) -> Result<(), Contradiction> {
     if let Some(contradiction) = missed(events, clocks, read) {
         return Err(contradiction);
@@ -116,7 +116,7 @@ fn hidden(
     let [source] = sources[..] else { return Ok(()) };
     for write in clocks.last_writes(read) {
         if write != source && !clocks.precedes(write, source) {
-            forced.push(Forced { first: write, then: source, read, how: How::Hidden });
+            forced.push(ForcedEdge { first: write, then: source, read, how: EdgeCause::Hidden });
         }
     }
     Ok(())
@@ -137,7 +137,7 @@ pub(crate) fn missed(events: &Events, clocks: &Clocks, read: EventId) -> Option<
 }
 
 /// In a total order, a read precedes the first write that overwrites the value it returned.
-fn replaced(events: &Events, clocks: &Clocks, read: EventId, forced: &mut Vec<Forced>) {
+fn replaced(events: &Events, clocks: &Clocks, read: EventId, forced: &mut Vec<ForcedEdge>) {
     let replaces = |write: EventId| match &events.all[read].source {
         Source::Initial => true,
         Source::Writes(sources) => sources.iter().all(|source| clocks.precedes(*source, write)),
@@ -148,7 +148,7 @@ fn replaced(events: &Events, clocks: &Clocks, read: EventId, forced: &mut Vec<Fo
         let first = writes.partition_point(|write| !replaces(*write));
         let first = writes[first..].iter().copied().find(|write| *write != read);
         if let Some(write) = first.filter(|write| !clocks.precedes(read, *write)) {
-            forced.push(Forced { first: read, then: write, read, how: How::Replaced });
+            forced.push(ForcedEdge { first: read, then: write, read, how: EdgeCause::Replaced });
         }
     }
 }

@@ -2,7 +2,7 @@
 
 use std::sync::Arc;
 
-use super::clocks::{Clocks, Forced};
+use super::clocks::{Clocks, ForcedEdge};
 use super::events::{Events, Source, answers, rank_after};
 use super::narrowing::Narrowing;
 use super::proof::Proof;
@@ -40,7 +40,7 @@ enum Stage {
 /// A contradiction, with the events and edges that it refers to.
 struct Failure {
     events: Arc<Events>,
-    forced: Vec<Forced>,
+    forced: Vec<ForcedEdge>,
     contradiction: Contradiction,
 }
 
@@ -239,7 +239,7 @@ impl Check {
         None
     }
 
-    fn failure(&self, forced: Vec<Forced>, contradiction: Contradiction) -> Failure {
+    fn failure(&self, forced: Vec<ForcedEdge>, contradiction: Contradiction) -> Failure {
         Failure { events: self.events.clone(), forced, contradiction }
     }
 }

@@ -6,7 +6,7 @@ use std::collections::BTreeSet;
 use super::timeline::OpId;
 
 /// Tries to drop units of operations, each unit as a whole.
-pub(crate) struct Dropping {
+pub(crate) struct Minimiser {
     /// The units that may still be dropped.
     units: Vec<Vec<OpId>>,
     /// The number of units tried at once.
@@ -17,7 +17,7 @@ pub(crate) struct Dropping {
     pub gone: BTreeSet<OpId>,
 }
 
-impl Dropping {
+impl Minimiser {
     /// Starts with these units, which are tried in order.
     pub fn new(units: Vec<Vec<OpId>>) -> Self {
         Self { chunk: units.len(), units, at: 0, gone: BTreeSet::new() }

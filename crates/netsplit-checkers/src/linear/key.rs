@@ -13,10 +13,10 @@ use crate::model::Model;
 pub(super) struct KeySearch {
     /// The key's operations.
     pub timeline: Arc<Timeline>,
-    way: Way,
+    way: KeyStrategy,
 }
 
-enum Way {
+enum KeyStrategy {
     Zones {
         order: Vec<Row>,
         stuck: Stage,
@@ -33,7 +33,7 @@ impl KeySearch {
     /// Creates the check.
     pub fn new(model: Model, timeline: Arc<Timeline>) -> Self {
         let way = if zones::apply(model, &timeline) {
-            Way::Zones { order: Vec::new(), stuck: 0, steps: 0 }
+            KeyStrategy::Zones { order: Vec::new(), stuck: 0, steps: 0 }
         } else {
             let doomed = unheard_of(model, &timeline);
             let part = match doomed {
@@ -41,7 +41,7 @@ impl KeySearch {
                 Some(0) => Arc::default(),
                 Some(stage) => Arc::new(timeline.up_to(stage - 1, |_| true)),
             };
-            Way::Search { search: Box::new(WingGong::new(model, part)), doomed: doomed.is_some() }
+            KeyStrategy::Search { search: Box::new(WingGong::new(model, part)), doomed: doomed.is_some() }
         };
         Self { timeline, way }
     }
@@ -50,11 +50,11 @@ impl KeySearch {
     pub fn run(&mut self, steps: u64) -> Progress {
         let timeline = &self.timeline;
         match &mut self.way {
-            Way::Search { search, doomed } => match search.run(steps) {
+            KeyStrategy::Search { search, doomed } => match search.run(steps) {
                 Progress::Found if *doomed => Progress::Exhausted,
                 progress => progress,
             },
-            Way::Zones { order, stuck, steps } => {
+            KeyStrategy::Zones { order, stuck, steps } => {
                 *steps = timeline.ops.len() as u64;
                 let found = zones::order(timeline);
                 if let Some(ids) = &found {
@@ -71,24 +71,24 @@ impl KeySearch {
     /// Steps taken.
     pub fn steps(&self) -> u64 {
         match &self.way {
-            Way::Zones { steps, .. } => *steps,
-            Way::Search { search, .. } => search.steps,
+            KeyStrategy::Zones { steps, .. } => *steps,
+            KeyStrategy::Search { search, .. } => search.steps,
         }
     }
 
     /// The first response that no order explains, once the search is exhausted.
     pub fn stuck(&self) -> Stage {
         match &self.way {
-            Way::Search { search, .. } => search.stage(),
-            Way::Zones { stuck, .. } => *stuck,
+            KeyStrategy::Search { search, .. } => search.stage(),
+            KeyStrategy::Zones { stuck, .. } => *stuck,
         }
     }
 
     /// The order found, or the one that explains the most responses.
     pub fn order(&self) -> Vec<Row> {
         match &self.way {
-            Way::Search { search, .. } => search.order(),
-            Way::Zones { order, .. } => order.clone(),
+            KeyStrategy::Search { search, .. } => search.order(),
+            KeyStrategy::Zones { order, .. } => order.clone(),
         }
     }
 }

@@ -7,7 +7,7 @@
 
 use std::sync::Arc;
 
-use super::dropping::Dropping;
+use super::dropping::Minimiser;
 use super::key::KeySearch;
 use super::reasons;
 use super::timeline::{OpId, Stage, Timeline};
@@ -45,9 +45,9 @@ enum Phase {
     /// Truncating at a response, with later responses treated as unknown.
     Cut,
     /// Dropping values.
-    Values(Dropping),
+    Values(Minimiser),
     /// Dropping reads.
-    Reads(Dropping),
+    Reads(Minimiser),
     Done,
 }
 
@@ -125,7 +125,7 @@ impl Proof {
         let mut units =
             if zones::apply(self.model, &self.left) { zones::clusters(&self.left) } else { Vec::new() };
         units.retain(|unit| !unit.contains(&stuck));
-        self.phase = Phase::Values(Dropping::new(units));
+        self.phase = Phase::Values(Minimiser::new(units));
         self.next();
     }
 
@@ -135,7 +135,7 @@ impl Proof {
             (op.request == Request::Read && id != stuck).then(|| vec![id])
         };
         self.phase =
-            Phase::Reads(Dropping::new(self.left.ops.iter().enumerate().filter_map(reads).collect()));
+            Phase::Reads(Minimiser::new(self.left.ops.iter().enumerate().filter_map(reads).collect()));
         self.next();
     }
 

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use super::witness::Proving;
+use super::witness::ProofBuilder;
 use super::writes::{OfKey, Write, WriteId, WriteSet, Writes, precedes, returned, side_by_side};
 use crate::causal::happened;
 use crate::history::{History, Key, Request, Row, Time, Value};
@@ -11,7 +11,7 @@ use crate::session::Sessions;
 use crate::verdict::{Order, Verdict};
 
 /// Checks the reads in call order.
-pub(super) struct Judging {
+pub(super) struct ReadCheck {
     model: Model,
     sessions: Sessions,
     writes: Writes,
@@ -44,7 +44,7 @@ pub(super) enum Fault {
     Replaced { old: WriteId, by: WriteId },
 }
 
-impl Judging {
+impl ReadCheck {
     pub fn new(model: Model, history: &History, sessions: Sessions, writes: Writes) -> Self {
         let operations = history.operations();
         let is_read = |row: &Row| operations[*row].request == Request::Read && happened(&operations[*row]);
@@ -74,7 +74,7 @@ impl Judging {
     pub fn verdict(&self, history: &History) -> Verdict {
         let Some((_, read, fault)) = self.found else { return Verdict::Ok(Order::default()) };
         let of_key = &self.writes.0[&history.operations()[read].key];
-        Verdict::Violation(Proving { history, sessions: &self.sessions, of_key }.witness(read, fault))
+        Verdict::Violation(ProofBuilder { history, sessions: &self.sessions, of_key }.witness(read, fault))
     }
 
     /// The fault in a read's response, if any, with the time of the response.

@@ -27,8 +27,8 @@ use crate::model::Model;
 use crate::search::{Budget, Search};
 use crate::session::Sessions;
 use crate::verdict::{Order, Spent, Stopped, Verdict};
-use judge::Judging;
-use replaced::Replacing;
+use judge::ReadCheck;
+use replaced::OverwriteScan;
 use writes::Writes;
 
 /// Checks whether a history is regular. An ok verdict carries no order, because reads need not agree on one.
@@ -42,8 +42,8 @@ pub struct Regularity {
 
 enum Stage {
     /// Determining which write replaced which.
-    Replacing(Replacing),
-    Judging(Judging),
+    Replacing(OverwriteScan),
+    Judging(ReadCheck),
     Done(Verdict),
 }
 
@@ -54,9 +54,9 @@ impl Regularity {
         let stage = match strange(&history) {
             Some(row) => Stage::Done(unknown(0, Stopped::NoRegister { row })),
             None if model == Model::Siblings => {
-                Stage::Replacing(Replacing::new(&history, sessions.clone(), writes))
+                Stage::Replacing(OverwriteScan::new(&history, sessions.clone(), writes))
             }
-            None => Stage::Judging(Judging::new(model, &history, sessions.clone(), writes)),
+            None => Stage::Judging(ReadCheck::new(model, &history, sessions.clone(), writes)),
         };
         Self { model, history, budget, steps: 0, stage }
     }
@@ -72,7 +72,7 @@ impl Regularity {
                     return;
                 }
                 let (sessions, writes) = replacing.end();
-                Stage::Judging(Judging::new(self.model, &self.history, sessions, writes))
+                Stage::Judging(ReadCheck::new(self.model, &self.history, sessions, writes))
             }
             Stage::Judging(judging) => {
                 self.steps += judging.cost();

@@ -7,7 +7,7 @@ use crate::history::{History, Key, Operation, Outcome, Request, Row, Time};
 use crate::session::{Session, Sessions};
 
 /// Processes all operations in call order.
-pub(super) struct Replacing {
+pub(super) struct OverwriteScan {
     writes: Writes,
     sessions: Sessions,
     /// The remaining rows, in reverse call order.
@@ -31,7 +31,7 @@ struct Memory {
     last: Option<Row>,
 }
 
-impl Replacing {
+impl OverwriteScan {
     pub fn new(history: &History, sessions: Sessions, writes: Writes) -> Self {
         let mut rows: Vec<Row> = (0..history.operations().len()).collect();
         rows.sort_by_key(|row| std::cmp::Reverse((history.operations()[*row].called, *row)));

@@ -7,13 +7,13 @@ use crate::session::Sessions;
 use crate::verdict::{Order, Reason, Why, Witness};
 
 /// The inputs for building a proof.
-pub(super) struct Proving<'a> {
+pub(super) struct ProofBuilder<'a> {
     pub history: &'a History,
     pub sessions: &'a Sessions,
     pub of_key: &'a OfKey,
 }
 
-impl Proving<'_> {
+impl ProofBuilder<'_> {
     pub fn witness(&self, read: Row, fault: Fault) -> Witness {
         let (mut rows, reason) = match fault {
             Fault::NobodyWrote => (Vec::new(), Reason::NobodyWrote { read }),

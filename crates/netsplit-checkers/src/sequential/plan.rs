@@ -2,7 +2,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use crate::causal::{Events, Forced, Source};
+use crate::causal::{Events, ForcedEdge, Source};
 use crate::history::{History, Key, Operation, Outcome, Request, Row, Value};
 use crate::model::{Model, State};
 
@@ -117,7 +117,7 @@ impl Plan {
     }
 
     /// Adds the constraints that every order must satisfy.
-    pub fn keep(&mut self, events: &Events, forced: &[Forced]) {
+    pub fn keep(&mut self, events: &Events, forced: &[ForcedEdge]) {
         self.kept = true;
         let mut places = BTreeMap::new();
         for (process, ops) in self.processes.iter().enumerate() {

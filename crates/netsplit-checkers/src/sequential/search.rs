@@ -6,7 +6,7 @@ use std::sync::Arc;
 use super::attempt::{Attempt, Progress};
 use crate::causal::{Events, Narrowing, happened, rank_after};
 use crate::history::{History, Request, Row, Value};
-use crate::linear::dropping::Dropping;
+use crate::linear::dropping::Minimiser;
 use crate::model::Model;
 use crate::search::{Budget, Search};
 use crate::session::Sessions;
@@ -45,7 +45,7 @@ struct Shrinking {
     violated: usize,
     best: Vec<Row>,
     failed: Attempt,
-    dropping: Dropping,
+    dropping: Minimiser,
 }
 
 impl SequentialSearch {
@@ -157,7 +157,7 @@ impl SequentialSearch {
             units.retain(|unit| unit.iter().all(|row| rows.contains(row)));
             gone = (0..self.history.operations().len()).filter(|row| !rows.contains(row)).collect();
         }
-        let mut dropping = Dropping::new(units);
+        let mut dropping = Minimiser::new(units);
         dropping.gone = gone;
         self.drop_next(Shrinking { violated, best, failed, dropping });
     }

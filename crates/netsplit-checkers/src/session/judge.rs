@@ -5,7 +5,9 @@ use std::sync::Arc;
 use super::follows::Follows;
 use super::rules::SessionRules;
 use super::{Guarantee, Sessions};
-use crate::causal::{Circle, Clocks, Contradiction, EventId, Events, Proof, Untold, answers, missed};
+use crate::causal::{
+    Clocks, Contradiction, Cycle, EventId, Events, Proof, UnsupportedHistory, answers, missed,
+};
 use crate::history::{History, Row};
 use crate::search::{Budget, Search};
 use crate::verdict::{Order, Reason, Spent, Stopped, Verdict, Why, Witness};
@@ -23,11 +25,11 @@ pub struct SessionSearch {
 
 enum Stage {
     Beginning,
-    Judging(Judging),
+    Judging(SessionCheck),
     Done(Verdict),
 }
 
-struct Judging {
+struct SessionCheck {
     events: Arc<Events>,
     clocks: Clocks,
     /// The writes-follow-reads relation, computed on demand.
@@ -57,17 +59,17 @@ impl SessionSearch {
     }
 
     /// The causal order implied by these responses.
-    fn clocks(&self, known: &[Row]) -> Result<(Arc<Events>, Result<Clocks, Circle>), Untold> {
+    fn clocks(&self, known: &[Row]) -> Result<(Arc<Events>, Result<Clocks, Cycle>), UnsupportedHistory> {
         let events = Arc::new(Events::new(&self.history, &self.sessions, known)?);
         let clocks = Clocks::new(&events, &vec![true; events.all.len()], &[]);
         Ok((events, clocks))
     }
 
-    fn judging(&self, events: &Arc<Events>, clocks: Clocks, answers: &[Row], end: Verdict) -> Judging {
+    fn judging(&self, events: &Arc<Events>, clocks: Clocks, answers: &[Row], end: Verdict) -> SessionCheck {
         let mut event_of = vec![None; self.history.operations().len()];
         events.all.iter().enumerate().for_each(|(id, event)| event_of[event.row] = Some(id));
         let reads = answers.iter().rev().filter_map(|row| event_of[*row]).collect();
-        Judging { events: events.clone(), clocks, follows: None, reads, end }
+        SessionCheck { events: events.clone(), clocks, follows: None, reads, end }
     }
 
     /// Handles a causal cycle, in which writes were read before they were made. A run cannot produce one, but
@@ -89,7 +91,7 @@ impl SessionSearch {
     fn circle(&self, answers: &[Row], stuck: Row) -> Verdict {
         match self.clocks(answers) {
             Ok((events, Err(circle))) if self.guarantee == Guarantee::WritesFollowReads => {
-                let contradiction = Contradiction::Circle(circle);
+                let contradiction = Contradiction::Cycle(circle);
                 let (rows, reasons) = Proof::of(&events, &[], &contradiction, Some(stuck));
                 Verdict::Violation(Witness { rows, stuck, reasons, best: Order::default() })
             }
@@ -139,7 +141,7 @@ impl Search for SessionSearch {
     }
 }
 
-impl Judging {
+impl SessionCheck {
     fn broken_by(&mut self, guarantee: Guarantee, read: EventId) -> Option<Witness> {
         // A read that is not older than its causal past can violate only monotonic reads.
         let is_older = missed(&self.events, &self.clocks, read).is_some();

@@ -27,8 +27,8 @@ pub struct PictureArguments {
     #[arg(long, value_name = "NUMBER")]
     pub seed: Option<u64>,
     /// The colour theme
-    #[arg(long, value_enum, default_value_t = Made::Light)]
-    pub theme: Made,
+    #[arg(long, value_enum, default_value_t = PictureTheme::Light)]
+    pub theme: PictureTheme,
     /// Width and height in pixels, without the caption
     #[arg(long, value_name = "WIDTHxHEIGHT", value_parser = size)]
     pub size: Option<StageSize>,
@@ -73,7 +73,7 @@ impl Kind {
 
 /// The colour themes of a picture.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, ValueEnum)]
-pub enum Made {
+pub enum PictureTheme {
     /// Light screens
     Light,
     /// Dark screens
@@ -82,7 +82,7 @@ pub enum Made {
     Print,
 }
 
-impl Made {
+impl PictureTheme {
     /// Converts the argument to the corresponding `Theme`.
     pub fn theme(self) -> Theme {
         match self {

@@ -12,7 +12,7 @@ use netsplit_scenarios::expectation::Claim;
 pub struct SweepArguments {
     /// A subcommand to run instead of a sweep.
     #[command(subcommand)]
-    pub instead: Option<Instead>,
+    pub instead: Option<SweepCommand>,
     /// A link, a scenario file (- for standard input), or a name such as raft/minority-leader
     #[arg(required = true)]
     pub what: Option<String>,
@@ -36,7 +36,7 @@ pub struct SweepArguments {
 
 /// The subcommands of `netsplit sweep`.
 #[derive(Debug, Subcommand)]
-pub enum Instead {
+pub enum SweepCommand {
     /// Merge the shards of a sweep
     Merge {
         /// The output files of the shards, in any order

@@ -9,7 +9,7 @@ use netsplit_checkers::verdict::{Consistency, Verdict};
 use crate::arguments::CheckArguments;
 use crate::case::Case;
 use crate::exit::Exit;
-use crate::judged::{self, Judged};
+use crate::judged::{self, CheckedClaim};
 use crate::progress::Progress;
 use crate::report;
 use crate::source::{self, ResolvedInput};
@@ -24,7 +24,7 @@ pub(super) fn check(arguments: &CheckArguments, out: &mut dyn Write, err: &mut d
     let mut exit = Exit::Fine;
     for claim in arguments.claims(case.model) {
         let verdict = judge(&case, claim, Budget(arguments.budget));
-        let judged = Judged { case: &case, claim, verdict: &verdict };
+        let judged = CheckedClaim { case: &case, claim, verdict: &verdict };
         match arguments.json {
             true => writeln!(out, "{}", judged.json())?,
             false => judged.write_to(out)?,

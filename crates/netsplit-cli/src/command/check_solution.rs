@@ -12,7 +12,7 @@ use netsplit_words::say;
 
 use crate::arguments::SolutionArguments;
 use crate::exit::Exit;
-use crate::handed_in::{self, HandedIn, Predicted};
+use crate::handed_in::{self, Predicted, Submission};
 use crate::marks::{self, Mark};
 use crate::{row, source};
 
@@ -30,7 +30,7 @@ pub(super) fn check_solution(
     let mut exit = Exit::Fine;
     for link in &arguments.links {
         let links = vec![first_link(link).unwrap_or_else(|| link.clone())];
-        let typed = HandedIn { links, ..HandedIn::default() };
+        let typed = Submission { links, ..Submission::default() };
         let marks = marks::of(arguments, &typed);
         // An invalid link on the command line is a usage error; in a file it is only one row of many.
         if !arguments.csv
@@ -67,7 +67,7 @@ fn file_of_answers(
 }
 
 /// Writes warnings about meaningless parts of links to `err`, separate from the marks that scripts parse.
-fn remark(student: &HandedIn, err: &mut dyn Write) -> io::Result<()> {
+fn remark(student: &Submission, err: &mut dyn Write) -> io::Result<()> {
     let fragments = student.links.iter().filter_map(|link| parse_fragment(link.split_once('#')?.1).ok());
     let whose = if student.name.is_empty() { String::new() } else { format!("{}: ", student.name) };
     for remark in fragments.flat_map(|fragment| fragment.remarks()) {
@@ -79,7 +79,7 @@ fn remark(student: &HandedIn, err: &mut dyn Write) -> io::Result<()> {
 /// Prints a student's marks. The exit status indicates whether all requested goals are met.
 fn tell(
     arguments: &SolutionArguments,
-    student: &HandedIn,
+    student: &Submission,
     marks: &[Mark],
     out: &mut dyn Write,
 ) -> io::Result<Exit> {

@@ -15,7 +15,7 @@ use netsplit_sim::run::Run;
 use crate::arguments::{ExportArguments, Format};
 use crate::case::Case;
 use crate::exit::Exit;
-use crate::judged::Judged;
+use crate::judged::CheckedClaim;
 use crate::report;
 use crate::source::{self, ResolvedInput};
 use crate::target::Target;
@@ -67,7 +67,7 @@ fn history(format: Format, case: &Case, out: &mut dyn Write) -> Result<()> {
         Format::Html => {
             let claim = Consistency::headline(case.model);
             let verdict = judge(claim);
-            let sentence = Judged { case, claim, verdict: &verdict }.signed();
+            let sentence = CheckedClaim { case, claim, verdict: &verdict }.signed();
             porcupine::write_page(&told, verdict.order(), &case.title, &sentence, out)?;
         }
         Format::Shiviz | Format::Mermaid | Format::Trace => {

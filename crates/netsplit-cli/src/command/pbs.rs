@@ -5,7 +5,7 @@ use std::io::Write;
 use anyhow::Result;
 use netsplit_explore::pbs::paper::{TABLES, Table};
 use netsplit_explore::pbs::sampler::Sampler;
-use netsplit_explore::pbs::seen::Seen;
+use netsplit_explore::pbs::seen::TrialResults;
 use netsplit_explore::pbs::setting::{BadSetting, Setting};
 use netsplit_explore::pbs::trials::{NoTrials, Trials, WORLD, Witnessed};
 use netsplit_sim::time::SimDuration;
@@ -96,18 +96,18 @@ fn protocol_table(
 }
 
 /// Runs all trials in parallel. The result does not depend on the number of cores.
-fn sampled(setting: &Setting, arguments: &PbsArguments) -> Result<Seen, BadSetting> {
+fn sampled(setting: &Setting, arguments: &PbsArguments) -> Result<TrialResults, BadSetting> {
     let parts = arguments.trials.div_ceil(PART);
     let part = |number: u64| {
         let mut sampler = Sampler::beginning_at(setting, arguments.seed, number * PART / 100)?;
         sampler.run(PART.min(arguments.trials - number * PART));
         Ok(sampler.seen().clone())
     };
-    let merged = |mut all: Seen, part: Seen| {
+    let merged = |mut all: TrialResults, part: TrialResults| {
         all.merge(&part);
         Ok(all)
     };
-    (0..parts).into_par_iter().map(part).try_reduce(Seen::default, merged)
+    (0..parts).into_par_iter().map(part).try_reduce(TrialResults::default, merged)
 }
 
 /// Like `sampled`, but runs the trials through the protocol.

@@ -10,7 +10,7 @@ use netsplit_explore::sweep::{self, Ended, Form, Outliers, Plan, Row, Seeds, Und
 use netsplit_scenarios::error::OpenError;
 use rayon::prelude::{IntoParallelIterator, ParallelIterator};
 
-use crate::arguments::{Instead, SweepArguments};
+use crate::arguments::{SweepArguments, SweepCommand};
 use crate::exit::Exit;
 use crate::outliers;
 use crate::progress::Progress;
@@ -21,7 +21,7 @@ const EACH: u64 = 32;
 
 pub(super) fn run(arguments: &SweepArguments, out: &mut dyn Write, err: &mut dyn Write) -> Result<Exit> {
     match (&arguments.instead, &arguments.what) {
-        (Some(Instead::Merge { shards, out: file }), _) => merge(shards, file.as_deref(), out),
+        (Some(SweepCommand::Merge { shards, out: file }), _) => merge(shards, file.as_deref(), out),
         (None, Some(what)) => swept(what, arguments, out, err),
         (None, None) => unreachable!("a scenario is required where nothing else is to be done"),
     }

@@ -2,9 +2,9 @@
 
 use std::collections::BTreeSet;
 
-use netsplit_scenarios::links_in_text::{Part, parts};
+use netsplit_scenarios::links_in_text::{TextSegment, parts};
 
-use super::HandedIn;
+use super::Submission;
 
 /// The information that a column gives about a student.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -86,7 +86,7 @@ fn role(header: &str) -> (Role, bool) {
 }
 
 /// Reads a submission from each row; `None` if the input is a list with commas rather than a table.
-pub(super) fn read(table: Vec<Vec<String>>) -> Option<Vec<HandedIn>> {
+pub(super) fn read(table: Vec<Vec<String>>) -> Option<Vec<Submission>> {
     let rows: Vec<Row> = table.into_iter().map(Row::new).collect();
     let is_header = |row: &Row| row.cells.iter().filter(|cell| role(cell).1).count() > row.cells.len() / 3;
     let header = rows.iter().take_while(|row| row.links.is_empty()).position(is_header);
@@ -114,8 +114,8 @@ impl Row {
         let mut links = Vec::new();
         for (column, cell) in cells.iter().enumerate() {
             links.extend(parts(cell).into_iter().filter_map(|part| match part {
-                Part::Link(link) => Some((column, link)),
-                Part::Words(_) => None,
+                TextSegment::Link(link) => Some((column, link)),
+                TextSegment::Words(_) => None,
             }));
         }
         Self { cells, links }
@@ -133,7 +133,7 @@ struct Columns {
 }
 
 impl Columns {
-    fn handed_in(&self, row: &Row) -> Option<HandedIn> {
+    fn handed_in(&self, row: &Row) -> Option<Submission> {
         let ids: Vec<String> =
             [Mail, Account, Number, Id].iter().flat_map(|role| self.all(row, *role)).collect();
         let name = self.name(row).or(ids.first().cloned()).unwrap_or_default();
@@ -141,13 +141,13 @@ impl Columns {
             return None;
         }
         let key = [Mail, Account, Number].iter().find_map(|role| self.all(row, *role).next());
-        let mut found = HandedIn { name, key: key.unwrap_or_default(), ids, ..HandedIn::default() };
+        let mut found = Submission { name, key: key.unwrap_or_default(), ids, ..Submission::default() };
         row.links.iter().for_each(|(_, link)| found.add_link(link.clone()));
         if found.links.is_empty() {
             let answers = self.of_answers.iter().filter_map(|column| row.cells.get(*column));
             found.words = answers.map(|answer| plain(answer)).collect::<Vec<_>>().join(" ").trim().to_owned();
         }
-        (found != HandedIn::default()).then_some(found)
+        (found != Submission::default()).then_some(found)
     }
 
     /// The cells with this role, except empty and anonymous ones.
@@ -178,7 +178,8 @@ fn guessed(rows: &[Row]) -> Option<Vec<Role>> {
     let linked: Vec<&Row> = rows.iter().filter(|row| !row.links.is_empty()).collect();
     let is_after_words = |row: &&&Row| {
         let cell = &row.cells[row.links[0].0];
-        !cell.contains('<') && matches!(parts(cell).first(), Some(Part::Words(words)) if words.len() > 2)
+        !cell.contains('<')
+            && matches!(parts(cell).first(), Some(TextSegment::Words(words)) if words.len() > 2)
     };
     if linked.iter().filter(is_after_words).count() * 2 > linked.len() {
         return None;

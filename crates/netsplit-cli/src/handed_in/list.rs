@@ -1,8 +1,8 @@
 //! Parses a list in which each line has a student, a link, or both in either order.
 
-use netsplit_scenarios::links_in_text::{Part, parts};
+use netsplit_scenarios::links_in_text::{TextSegment, parts};
 
-use super::HandedIn;
+use super::Submission;
 
 /// One line of the list.
 #[derive(Default)]
@@ -12,8 +12,8 @@ struct Line {
     after: String,
 }
 
-pub(super) fn read(text: &str) -> Vec<HandedIn> {
-    let rows: Vec<HandedIn> = lines(text)
+pub(super) fn read(text: &str) -> Vec<Submission> {
+    let rows: Vec<Submission> = lines(text)
         .into_iter()
         .map(row)
         .filter(|row| !row.name.is_empty() || !row.links.is_empty())
@@ -27,8 +27,8 @@ fn lines(text: &str) -> Vec<Line> {
     let mut line = Line::default();
     for part in parts(text) {
         match part {
-            Part::Link(link) => line.links.push(link),
-            Part::Words(words) => {
+            TextSegment::Link(link) => line.links.push(link),
+            TextSegment::Words(words) => {
                 for (number, words) in words.split('\n').enumerate() {
                     if number > 0 {
                         lines.push(std::mem::take(&mut line));
@@ -42,8 +42,8 @@ fn lines(text: &str) -> Vec<Line> {
     lines
 }
 
-fn row(line: Line) -> HandedIn {
-    let mut row = HandedIn::default();
+fn row(line: Line) -> Submission {
+    let mut row = Submission::default();
     line.links.into_iter().for_each(|link| row.add_link(link));
     let said = [bare(&line.before), bare(&line.after)].into_iter().find(|words| !words.is_empty());
     let said = said.unwrap_or_default();
@@ -67,8 +67,8 @@ fn bare(words: &str) -> &str {
 }
 
 /// If names and links are on separate lines, assigns each link to the name above it.
-fn paired(rows: Vec<HandedIn>) -> Vec<HandedIn> {
-    let mut students: Vec<HandedIn> = Vec::new();
+fn paired(rows: Vec<Submission>) -> Vec<Submission> {
+    let mut students: Vec<Submission> = Vec::new();
     for row in rows {
         match students.last_mut().filter(|student| row.name.is_empty() && !student.name.is_empty()) {
             Some(student) => row.links.into_iter().for_each(|link| student.add_link(link)),

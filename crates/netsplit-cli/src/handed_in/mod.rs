@@ -12,7 +12,7 @@ use netsplit_scenarios::fragment::parse_fragment;
 
 /// One student's submission.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub(crate) struct HandedIn {
+pub(crate) struct Submission {
     /// The name given in the file; empty if there is none.
     pub(crate) name: String,
     /// Distinguishes students with the same name: an email address or a number; empty if there is none.
@@ -38,7 +38,7 @@ pub(crate) struct Predicted {
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub(crate) struct Paper {
     /// One entry per student.
-    pub(crate) students: Vec<HandedIn>,
+    pub(crate) students: Vec<Submission>,
     pub(crate) predictions: Vec<Predicted>,
     /// The lesson, if the file is an answer sheet.
     pub(crate) lesson: String,
@@ -53,7 +53,7 @@ pub(crate) fn read(text: &str) -> Paper {
     Paper { students: together(rows), ..Paper::default() }
 }
 
-impl HandedIn {
+impl Submission {
     fn add_link(&mut self, link: String) {
         // Markup often contains a link twice, the second time shortened for display.
         let is_known = |known: &String| known.starts_with(link.trim_end_matches(['…', '.']));
@@ -81,10 +81,10 @@ impl HandedIn {
 }
 
 /// Merges the rows of each student, and disambiguates students with the same name.
-fn together(rows: Vec<HandedIn>) -> Vec<HandedIn> {
-    let mut students: Vec<HandedIn> = Vec::new();
+fn together(rows: Vec<Submission>) -> Vec<Submission> {
+    let mut students: Vec<Submission> = Vec::new();
     let mut places: BTreeMap<String, usize> = BTreeMap::new();
-    for row in rows.into_iter().map(HandedIn::named) {
+    for row in rows.into_iter().map(Submission::named) {
         let key = if row.key.is_empty() { &row.name } else { &row.key }.to_lowercase();
         let next = students.len();
         let place = if key.is_empty() { next } else { *places.entry(key).or_insert(next) };

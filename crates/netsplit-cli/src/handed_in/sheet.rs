@@ -1,9 +1,9 @@
 //! Parses an answer sheet written by the page.
 
 use netsplit_scenarios::fragment::{Fragment, parse_fragment};
-use netsplit_scenarios::links_in_text::{Part, parts};
+use netsplit_scenarios::links_in_text::{TextSegment, parts};
 
-use super::{HandedIn, Paper, Predicted};
+use super::{Paper, Predicted, Submission};
 
 /// Whether the text is an answer sheet, which starts with a heading.
 pub(super) fn is_one(text: &str) -> bool {
@@ -23,12 +23,12 @@ pub(super) fn read(text: &str) -> Paper {
     // A lesson may have only predictions.
     let has_goals = !proofs.is_empty() || predictions.is_empty();
     let name = student.unwrap_or_default();
-    let student = has_goals.then(|| HandedIn { name, links: proofs, ..HandedIn::default() });
+    let student = has_goals.then(|| Submission { name, links: proofs, ..Submission::default() });
     Paper { lesson, students: student.into_iter().collect(), predictions }
 }
 
-fn linked(part: Part) -> Option<(String, Fragment)> {
-    let Part::Link(link) = part else { return None };
+fn linked(part: TextSegment) -> Option<(String, Fragment)> {
+    let TextSegment::Link(link) = part else { return None };
     let fragment = parse_fragment(link.split_once('#')?.1).ok()?;
     Some((link, fragment))
 }

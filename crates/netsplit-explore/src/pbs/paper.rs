@@ -3,7 +3,7 @@
 use netsplit_sim::time::SimDuration;
 
 use super::legs::Legs;
-use super::seen::Seen;
+use super::seen::TrialResults;
 use super::setting::Setting;
 use crate::tally::Tally;
 
@@ -133,7 +133,7 @@ impl Row {
     }
 
     /// Compares the sampled read latency, write latency and t with the paper, in milliseconds.
-    pub fn compare(&self, seen: &Seen) -> [Compared; 3] {
+    pub fn compare(&self, seen: &TrialResults) -> [Compared; 3] {
         let [reads, writes] = self.compare_latencies(&seen.reads, &seen.writes);
         [reads, writes, self.compare_t(seen)]
     }
@@ -155,7 +155,7 @@ impl Row {
 
     /// Compares t, in milliseconds. A t of zero is not compared: the paper's "no staleness" for R = 2, W = 1
     /// on solid-state disks is really .06 % staleness at t = 0.
-    fn compare_t(&self, seen: &Seen) -> Compared {
+    fn compare_t(&self, seen: &TrialResults) -> Compared {
         let tolerance = (seen.trials() >= MILLION && self.converged_t.is_some()).then_some(0.04);
         compared(seen.t_visible(999_000).value, self.converged_t.unwrap_or(0), tolerance)
     }

@@ -5,7 +5,7 @@ use netsplit_sim::id::NodeId;
 use netsplit_sim::random::{Draw, Purpose, Stream};
 
 use super::order::Order;
-use super::seen::Seen;
+use super::seen::TrialResults;
 use super::setting::{BadSetting, REPLICAS, Setting};
 use crate::curve::Curve;
 
@@ -22,7 +22,7 @@ pub struct Sampler {
     curves: [Curve; 4],
     offsets: Vec<f64>,
     drawn: [Vec<f64>; 4],
-    seen: Seen,
+    seen: TrialResults,
 }
 
 impl Sampler {
@@ -43,7 +43,7 @@ impl Sampler {
             curves: [&legs.w, &legs.a, &legs.r, &legs.s].map(Curve::new),
             offsets: (0..setting.replicas).map(|replica| setting.offset(replica).0 as f64).collect(),
             drawn: core::array::from_fn(|_| vec![0.0; length]),
-            seen: Seen::default(),
+            seen: TrialResults::default(),
         })
     }
 
@@ -57,7 +57,7 @@ impl Sampler {
     }
 
     /// The results so far.
-    pub fn seen(&self) -> &Seen {
+    pub fn seen(&self) -> &TrialResults {
         &self.seen
     }
 

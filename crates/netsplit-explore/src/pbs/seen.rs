@@ -17,7 +17,7 @@ pub struct Trial {
 
 /// The accumulated results of trials. Partial results merge exactly, in any order.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct Seen {
+pub struct TrialResults {
     /// Latencies of reads.
     pub reads: Tally,
     /// Latencies of writes.
@@ -37,7 +37,7 @@ pub struct Estimate {
     pub high: SimDuration,
 }
 
-impl Seen {
+impl TrialResults {
     /// Counts a trial.
     #[inline(always)]
     pub fn add(&mut self, trial: Trial) {
@@ -78,9 +78,13 @@ impl Seen {
     }
 }
 
+/// The old name of [`TrialResults`].
+#[deprecated(note = "renamed to `TrialResults`")]
+pub type Seen = TrialResults;
+
 #[cfg(test)]
 mod tests {
-    use super::{Seen, SimDuration, Trial};
+    use super::{SimDuration, Trial, TrialResults};
     use crate::pbs::legs::Legs;
     use crate::pbs::sampler::Sampler;
     use crate::pbs::setting::Setting;
@@ -123,7 +127,7 @@ mod tests {
 
     #[test]
     fn a_read_that_begins_late_enough_sees_the_write() {
-        let mut seen = Seen::default();
+        let mut seen = TrialResults::default();
         seen.add(Trial { write: 5e6, read: 1e6, fresh_after: -3e6 });
         seen.add(Trial { write: 5e6, read: 1e6, fresh_after: 4e6 });
         let at = |millis| seen.consistent(SimDuration::from_millis(millis));

@@ -24,11 +24,11 @@ pub struct Underway {
 
 enum Stage {
     Running(Box<dyn Run>),
-    Judging(Box<Judging>),
+    Judging(Box<PendingCheck>),
 }
 
 /// A finished run whose history is being checked. If the history was not retained, all verdicts are unknown.
-struct Judging {
+struct PendingCheck {
     row: Row,
     history: Option<Arc<History>>,
     search: Option<Box<dyn Search>>,
@@ -58,7 +58,7 @@ impl Underway {
                 let ended = go_on_running(&mut **run, effort)?;
                 let (row, history) = Row::of(&**run, self.seed, ended);
                 let history = history.map(Arc::new);
-                self.stage = Stage::Judging(Box::new(Judging { row, history, search: None }));
+                self.stage = Stage::Judging(Box::new(PendingCheck { row, history, search: None }));
                 None
             }
             Stage::Judging(judging) => judging.go_on(&mut self.left, self.budget, effort),
@@ -75,7 +75,7 @@ fn go_on_running(run: &mut dyn Run, events: u32) -> Option<Ended> {
     }
 }
 
-impl Judging {
+impl PendingCheck {
     fn go_on(&mut self, left: &mut Vec<Consistency>, budget: Budget, steps: u32) -> Option<Row> {
         if let Some(search) = &mut self.search {
             let verdict = search.run(u64::from(steps))?;

@@ -6,10 +6,10 @@ use crate::edn::{Datum, Form, Place};
 
 /// A row of a history whose value has not been interpreted yet.
 #[derive(Clone, Debug)]
-pub(super) struct Half {
+pub(super) struct RawRow {
     pub(super) line: u32,
     pub(super) kind: Kind,
-    pub(super) who: Who,
+    pub(super) who: RowOrigin,
     pub(super) key: Option<Datum>,
     pub(super) value: Datum,
     /// Whether a read explicitly found no value; nil alone is ambiguous.
@@ -28,7 +28,7 @@ pub(super) enum Kind {
 
 /// The row's process and function.
 #[derive(Clone, Debug)]
-pub(super) enum Who {
+pub(super) enum RowOrigin {
     Client { process: i64, function: Function },
     Nemesis { deed: String },
 }
@@ -45,7 +45,7 @@ pub(super) struct Fields {
     pub(super) time: Option<Datum>,
 }
 
-impl Half {
+impl RawRow {
     /// Parses a row written as a map, ignoring any tag.
     pub(super) fn of_map(row: &Datum) -> Result<Self, BadHistory> {
         let line = row.at.line;
@@ -69,7 +69,7 @@ impl Half {
         Ok(Self {
             line: at.line,
             kind,
-            who: Who::of(&process, &function)?,
+            who: RowOrigin::of(&process, &function)?,
             key: fields.key.filter(|key| key.form != Form::Nil),
             value: fields.value.unwrap_or(Datum { at, form: Form::Nil }),
             absent: fields.absent.is_some_and(|absent| absent.form == Form::Boolean(true)),
@@ -106,7 +106,7 @@ impl Kind {
     }
 }
 
-impl Who {
+impl RowOrigin {
     fn of(process: &Datum, function: &Datum) -> Result<Self, Reason> {
         let name = process.name().unwrap_or_default();
         if name.starts_with("nemesis") {

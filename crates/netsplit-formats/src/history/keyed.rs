@@ -2,7 +2,7 @@
 
 use super::bad::{Reason, shown};
 use super::function::Function;
-use super::half::{Half, Kind, Who};
+use super::half::{Kind, RawRow, RowOrigin};
 use crate::edn::{Datum, Form};
 
 /// How a history names keys.
@@ -19,7 +19,7 @@ pub(super) enum Keying {
 impl Keying {
     /// Detects how these rows name keys. A two-element vector is a key and a value only if every invocation
     /// has one, because reads in unkeyed histories are invoked with nil.
-    pub(super) fn of(halves: &[Half]) -> Self {
+    pub(super) fn of(halves: &[RawRow]) -> Self {
         let mut invocations = halves.iter().filter_map(invocation).peekable();
         if halves.iter().any(|half| half.key.is_some()) {
             return Self::Field;
@@ -31,7 +31,7 @@ impl Keying {
     }
 
     /// The key and the value of an invocation.
-    pub(super) fn invoked(self, half: &Half) -> Result<(Option<&Datum>, &Datum), Reason> {
+    pub(super) fn invoked(self, half: &RawRow) -> Result<(Option<&Datum>, &Datum), Reason> {
         match self {
             Self::One => Ok((None, &half.value)),
             Self::Field => Ok((Some(half.key.as_ref().ok_or(Reason::Lacks(":key"))?), &half.value)),
@@ -43,7 +43,7 @@ impl Keying {
     }
 
     /// The key and the value of a completion. If the key is omitted, the invocation's key applies.
-    pub(super) fn completed(self, half: &Half) -> (Option<&Datum>, &Datum) {
+    pub(super) fn completed(self, half: &RawRow) -> (Option<&Datum>, &Datum) {
         match self {
             Self::One => (None, &half.value),
             Self::Field => (half.key.as_ref(), &half.value),
@@ -52,9 +52,9 @@ impl Keying {
     }
 }
 
-fn invocation(half: &Half) -> Option<(Function, &Datum)> {
+fn invocation(half: &RawRow) -> Option<(Function, &Datum)> {
     match half.who {
-        Who::Client { function, .. } if half.kind == Kind::Invoke => Some((function, &half.value)),
+        RowOrigin::Client { function, .. } if half.kind == Kind::Invoke => Some((function, &half.value)),
         _ => None,
     }
 }

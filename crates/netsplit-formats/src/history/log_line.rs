@@ -1,7 +1,7 @@
 //! Parses rows that Jepsen logs among other output: `INFO  jepsen.util - 0 :invoke :write 3`.
 
 use super::bad::BadHistory;
-use super::half::{Fields, Half};
+use super::half::{Fields, RawRow};
 use crate::edn::Place;
 use crate::edn::reader::Elements;
 
@@ -10,7 +10,7 @@ const TYPES: [&str; 4] = [":invoke", ":ok", ":fail", ":info"];
 const HEADER: usize = 32;
 
 /// Parses the row in a line; `None` if there is none.
-pub(super) fn row(text: &str, line: u32) -> Result<Option<Half>, BadHistory> {
+pub(super) fn row(text: &str, line: u32) -> Result<Option<RawRow>, BadHistory> {
     let Some(start) = start(text) else { return Ok(None) };
     let column = text[..start].chars().count() as u32 + 1;
     let at = Place { line, column };
@@ -22,7 +22,7 @@ pub(super) fn row(text: &str, line: u32) -> Result<Option<Half>, BadHistory> {
         value: parts.advance()?,
         ..Fields::default()
     };
-    Half::of(fields, at).map(Some).map_err(|reason| BadHistory { line, reason })
+    RawRow::of(fields, at).map(Some).map_err(|reason| BadHistory { line, reason })
 }
 
 /// Returns whether a line contains a row.

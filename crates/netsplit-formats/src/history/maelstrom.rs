@@ -8,7 +8,7 @@ use std::collections::BTreeMap;
 use serde_json::Value as Json;
 
 use super::bad::{BadHistory, Reason};
-use super::half::{Fields, Half};
+use super::half::{Fields, RawRow};
 use super::json::{Objects, datum};
 use crate::edn::{Datum, Form, Place};
 
@@ -43,7 +43,7 @@ struct Waiting {
 
 impl Clients {
     /// Converts a message to rows; empty if neither its sender nor its receiver is a client.
-    pub(super) fn rows(&mut self, message: &Json, at: Place) -> Result<Vec<Half>, BadHistory> {
+    pub(super) fn rows(&mut self, message: &Json, at: Place) -> Result<Vec<RawRow>, BadHistory> {
         let bad = |reason| BadHistory { line: at.line, reason };
         let end = |name: &'static str| message[name].as_str().ok_or_else(|| bad(Reason::Lacks(name)));
         let (from, to, body) = (end("src")?, end("dest")?, &message["body"]);
@@ -55,7 +55,7 @@ impl Clients {
         rows.map_err(bad)
     }
 
-    fn asks(&mut self, client: &str, body: &Json, at: Place) -> Result<Vec<Half>, Reason> {
+    fn asks(&mut self, client: &str, body: &Json, at: Place) -> Result<Vec<RawRow>, Reason> {
         let kind = body["type"].as_str().ok_or(Reason::Lacks("type"))?;
         if SET_UP.contains(&kind) {
             return Ok(Vec::new());
@@ -75,7 +75,7 @@ impl Clients {
         Ok(rows)
     }
 
-    fn hears(&mut self, client: &str, body: &Json, at: Place) -> Result<Vec<Half>, Reason> {
+    fn hears(&mut self, client: &str, body: &Json, at: Place) -> Result<Vec<RawRow>, Reason> {
         let answers = body["in_reply_to"].as_i64();
         let waiting = self.waiting.get_mut(client);
         let Some(asked) = waiting.and_then(|it| it.asked.take_if(|asked| Some(asked.0) == answers)) else {
@@ -97,7 +97,7 @@ impl Clients {
         (_, asked, key): (i64, String, Option<Datum>),
         value: Form,
         at: Place,
-    ) -> Result<Half, Reason> {
+    ) -> Result<RawRow, Reason> {
         let process = self.process(client);
         if kind == "info" {
             self.waiting.remove(client);
@@ -124,7 +124,7 @@ fn half(
     key: Option<Datum>,
     value: Form,
     at: Place,
-) -> Result<Half, Reason> {
+) -> Result<RawRow, Reason> {
     let plain = |form| Some(Datum { at, form });
     let fields = Fields {
         process: plain(Form::Integer(process)),
@@ -134,7 +134,7 @@ fn half(
         value: plain(value),
         ..Fields::default()
     };
-    Half::of(fields, at)
+    RawRow::of(fields, at)
 }
 
 /// The argument or result, under whichever field name the workload uses.

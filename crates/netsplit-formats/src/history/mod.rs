@@ -54,7 +54,7 @@ use crate::edn::reader::Elements;
 use bad::{BYTES, BadHistory, DEEDS, ROWS, Reason};
 pub use export_history::ExportHistory;
 use form::Form;
-use half::{Half, Who};
+use half::{RawRow, RowOrigin};
 use json::Objects;
 use keyed::Keying;
 use maelstrom::Clients;
@@ -117,7 +117,7 @@ pub struct Lines {
 /// A history, with statistics from parsing it.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 #[non_exhaustive]
-pub struct Found {
+pub struct ParsedHistory {
     /// The history.
     pub imported: Imported,
     /// Number of lines that are not part of the history, such as other log output.
@@ -129,7 +129,7 @@ pub struct Found {
 
 /// Finds the history in the input: EDN maps in a vector or one after another, the same in JSON, operations
 /// among the lines of a log, or Maelstrom messages. Rejects input without any client operation.
-pub fn find(text: &str) -> Result<Found, BadHistory> {
+pub fn find(text: &str) -> Result<ParsedHistory, BadHistory> {
     let found = parsed(text)?;
     let is_blank = || text.trim_start_matches('\u{feff}').trim().is_empty();
     let reason = match (found.imported.history.operations(), found.imported.model) {
@@ -143,7 +143,7 @@ pub fn find(text: &str) -> Result<Found, BadHistory> {
 
 /// Like `find`, but input without rows yields the empty history.
 pub fn read(text: &str) -> Result<Imported, BadHistory> {
-    let Found { imported, other_lines: lines, .. } = parsed(text)?;
+    let ParsedHistory { imported, other_lines: lines, .. } = parsed(text)?;
     let is_other = lines > 0 && imported.history.operations().is_empty() && imported.bands.is_empty();
     match is_other {
         true => Err(BadHistory { line: 1, reason: Reason::NoOperation { lines } }),
@@ -151,7 +151,7 @@ pub fn read(text: &str) -> Result<Imported, BadHistory> {
     }
 }
 
-fn parsed(text: &str) -> Result<Found, BadHistory> {
+fn parsed(text: &str) -> Result<ParsedHistory, BadHistory> {
     if text.len() > BYTES {
         return Err(BadHistory { line: 1, reason: Reason::TooLarge });
     }
@@ -162,20 +162,20 @@ fn parsed(text: &str) -> Result<Found, BadHistory> {
         Form::Objects => of_objects(text)?,
         Form::Lines => of_lines(text)?,
     };
-    Ok(Found { other_lines, ..joined(&halves)? })
+    Ok(ParsedHistory { other_lines, ..joined(&halves)? })
 }
 
-fn of_maps(text: &str) -> Result<Vec<Half>, BadHistory> {
+fn of_maps(text: &str) -> Result<Vec<RawRow>, BadHistory> {
     let mut elements = Elements::of(text);
     let mut halves = Vec::new();
     while let Some(row) = elements.advance()? {
-        keep(&mut halves, Half::of_map(&row)?)?;
+        keep(&mut halves, RawRow::of_map(&row)?)?;
     }
     Ok(halves)
 }
 
 /// Returns the rows in a log and the number of other lines.
-fn of_lines(text: &str) -> Result<(Vec<Half>, usize), BadHistory> {
+fn of_lines(text: &str) -> Result<(Vec<RawRow>, usize), BadHistory> {
     let (mut halves, mut others) = (Vec::new(), 0);
     for (line, text) in (1..).zip(text.lines()) {
         match log_line::row(text, line)? {
@@ -187,19 +187,19 @@ fn of_lines(text: &str) -> Result<(Vec<Half>, usize), BadHistory> {
 }
 
 /// Returns the rows from JSON rows or messages, and the number of other lines.
-fn of_objects(text: &str) -> Result<(Vec<Half>, usize), BadHistory> {
+fn of_objects(text: &str) -> Result<(Vec<RawRow>, usize), BadHistory> {
     let (mut objects, mut clients, mut halves) = (Objects::of(text), Clients::default(), Vec::new());
     while let Some((at, object)) = objects.advance()? {
         if maelstrom::is_message(&object) {
             clients.rows(&object, at)?.into_iter().try_for_each(|half| keep(&mut halves, half))?;
         } else {
-            keep(&mut halves, Half::of_map(&json::datum(&object, at))?)?;
+            keep(&mut halves, RawRow::of_map(&json::datum(&object, at))?)?;
         }
     }
     Ok((halves, objects.other_lines))
 }
 
-fn keep(halves: &mut Vec<Half>, half: Half) -> Result<(), BadHistory> {
+fn keep(halves: &mut Vec<RawRow>, half: RawRow) -> Result<(), BadHistory> {
     if halves.len() >= ROWS {
         return Err(BadHistory { line: half.line, reason: Reason::TooLong });
     }
@@ -207,7 +207,7 @@ fn keep(halves: &mut Vec<Half>, half: Half) -> Result<(), BadHistory> {
     Ok(())
 }
 
-fn joined(halves: &[Half]) -> Result<Found, BadHistory> {
+fn joined(halves: &[RawRow]) -> Result<ParsedHistory, BadHistory> {
     let clock = Clock::of(halves);
     let mut pairing = Pairing::new(Keying::of(halves));
     let mut nemesis = Nemesis::default();
@@ -215,11 +215,11 @@ fn joined(halves: &[Half]) -> Result<Found, BadHistory> {
     for (index, half) in halves.iter().enumerate() {
         let time = clock.time(index, half);
         match &half.who {
-            Who::Client { process, function } => pairing.row(half, *process, *function, time)?,
-            Who::Nemesis { .. } if deeds == DEEDS => {
+            RowOrigin::Client { process, function } => pairing.row(half, *process, *function, time)?,
+            RowOrigin::Nemesis { .. } if deeds == DEEDS => {
                 return Err(BadHistory { line: half.line, reason: Reason::TooManyDeeds });
             }
-            Who::Nemesis { deed } => {
+            RowOrigin::Nemesis { deed } => {
                 deeds += 1;
                 nemesis.row(deed, &half.value, time);
             }
@@ -230,11 +230,11 @@ fn joined(halves: &[Half]) -> Result<Found, BadHistory> {
     let history =
         History::new(operations).expect("times never go back, and the pairing lets nothing overlap");
     let imported = Imported { history, names, clock, bands: nemesis.bands(), lines, model };
-    Ok(Found { imported, completed_otherwise, other_lines: 0 })
+    Ok(ParsedHistory { imported, completed_otherwise, other_lines: 0 })
 }
 
 impl Clock {
-    fn of(halves: &[Half]) -> Self {
+    fn of(halves: &[RawRow]) -> Self {
         if halves.iter().all(|half| half.time.is_some()) && halves.is_sorted_by_key(|half| half.time) {
             return Self::Nanoseconds;
         }
@@ -244,7 +244,7 @@ impl Clock {
         }
     }
 
-    fn time(self, index: usize, half: &Half) -> Time {
+    fn time(self, index: usize, half: &RawRow) -> Time {
         Time(match self {
             Self::Nanoseconds => half.time.unwrap_or_default(),
             Self::Lines => u64::from(half.line),
@@ -252,3 +252,7 @@ impl Clock {
         })
     }
 }
+
+/// The old name of [`ParsedHistory`].
+#[deprecated(note = "renamed to `ParsedHistory`")]
+pub type Found = ParsedHistory;

@@ -6,7 +6,7 @@ use netsplit_checkers::history::{Key, Operation, Outcome, Process, Request, Row,
 
 use super::bad::{BadHistory, Reason, shown};
 use super::function::Function;
-use super::half::{Half, Kind};
+use super::half::{Kind, RawRow};
 use super::keyed::Keying;
 use super::{Lines, Names};
 use crate::edn::{Datum, Form};
@@ -16,7 +16,7 @@ use crate::edn::{Datum, Form};
 pub(super) struct Pairing<'a> {
     keying: Keying,
     keys: BTreeMap<String, Key>,
-    processes: BTreeMap<i64, Known<'a>>,
+    processes: BTreeMap<i64, ProcessState<'a>>,
     /// The functions used, without duplicates.
     pub(super) functions: Vec<Function>,
     pub(super) operations: Vec<Operation>,
@@ -28,10 +28,10 @@ pub(super) struct Pairing<'a> {
 
 /// A process and the operation it invoked last.
 #[derive(Debug)]
-struct Known<'a> {
+struct ProcessState<'a> {
     process: Process,
     row: Row,
-    invoked: &'a Half,
+    invoked: &'a RawRow,
     function: Function,
 }
 
@@ -52,7 +52,7 @@ impl<'a> Pairing<'a> {
     /// Processes a client row.
     pub(super) fn row(
         &mut self,
-        half: &'a Half,
+        half: &'a RawRow,
         process: i64,
         function: Function,
         time: Time,
@@ -64,7 +64,13 @@ impl<'a> Pairing<'a> {
         done.map_err(|reason| BadHistory { line: half.line, reason })
     }
 
-    fn invoke(&mut self, half: &'a Half, number: i64, function: Function, time: Time) -> Result<(), Reason> {
+    fn invoke(
+        &mut self,
+        half: &'a RawRow,
+        number: i64,
+        function: Function,
+        time: Time,
+    ) -> Result<(), Reason> {
         let process = self.free(number)?;
         let (key, value) = self.keying.invoked(half)?;
         let request = function.request(value)?;
@@ -75,7 +81,7 @@ impl<'a> Pairing<'a> {
         let row = self.operations.len();
         self.operations.push(Operation { process, key, request, called: time, returned: None });
         self.lines.push(Lines { called: half.line, returned: None });
-        self.processes.insert(number, Known { process, row, invoked: half, function });
+        self.processes.insert(number, ProcessState { process, row, invoked: half, function });
         Ok(())
     }
 
@@ -92,7 +98,7 @@ impl<'a> Pairing<'a> {
         }
     }
 
-    fn complete(&mut self, half: &Half, number: i64, function: Function, time: Time) -> Result<(), Reason> {
+    fn complete(&mut self, half: &RawRow, number: i64, function: Function, time: Time) -> Result<(), Reason> {
         let Some(known) = self.processes.get(&number) else {
             return if half.kind == Kind::Info { Ok(()) } else { Err(Reason::NotInvoked(number)) };
         };
@@ -139,9 +145,9 @@ impl<'a> Pairing<'a> {
     }
 }
 
-impl Known<'_> {
+impl ProcessState<'_> {
     /// Returns the executed request, if the completion states one, and the returned value.
-    fn completed(&self, keying: Keying, half: &Half) -> Result<(Option<Request>, Option<Value>), Reason> {
+    fn completed(&self, keying: Keying, half: &RawRow) -> Result<(Option<Request>, Option<Value>), Reason> {
         let (invoked_key, _) = keying.invoked(self.invoked)?;
         let (key, mut value) = keying.completed(half);
         if let (Some(key), Some(invoked)) = (key, invoked_key)
@@ -163,6 +169,6 @@ impl Known<'_> {
     }
 }
 
-fn other(what: &'static str, found: &str, half: &Half, invoked: &str) -> Reason {
+fn other(what: &'static str, found: &str, half: &RawRow, invoked: &str) -> Reason {
     Reason::OtherHalf { what, found: found.to_owned(), line: half.line, invoked: invoked.to_owned() }
 }

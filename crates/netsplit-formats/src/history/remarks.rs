@@ -2,9 +2,9 @@
 
 use netsplit_words::say;
 
-use super::Found;
+use super::ParsedHistory;
 
-impl Found {
+impl ParsedHistory {
     /// The remarks as complete sentences; empty if there are none.
     pub fn remarks(&self) -> Vec<String> {
         let (lines, operations) = (self.other_lines, self.completed_otherwise);

@@ -15,7 +15,7 @@ use netsplit_checkers::model::Model;
 use crate::edn::quoted;
 use crate::history::ExportHistory;
 use nothing::Nothing;
-use order::{Moment, What};
+use order::{EventKind, Moment};
 
 /// The header comment of an exported file.
 const ABOUT: &str = "\
@@ -50,7 +50,7 @@ fn first_key(told: &ExportHistory<'_>) -> u32 {
 
 /// An operation's call or its return.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-enum Half {
+enum CallOrReturn {
     Call,
     Return,
 }
@@ -66,20 +66,20 @@ struct Writer<'a> {
 impl Writer<'_> {
     fn rows(&self, moment: &Moment) -> impl Iterator<Item = String> {
         let (row, count) = match moment.what {
-            What::Call(row) => (self.half(row, Half::Call), 1),
-            What::Return(row) => (self.half(row, Half::Return), 1),
+            EventKind::Call(row) => (self.half(row, CallOrReturn::Call), 1),
+            EventKind::Return(row) => (self.half(row, CallOrReturn::Return), 1),
             // Jepsen's nemesis logs one row when an action starts and one when it completes.
-            What::Begins(band) => (nemesis("start", &self.told.bands[band].label), 2),
-            What::Ends(band) => (nemesis("stop", &self.told.bands[band].label), 2),
+            EventKind::Begins(band) => (nemesis("start", &self.told.bands[band].label), 2),
+            EventKind::Ends(band) => (nemesis("stop", &self.told.bands[band].label), 2),
         };
         iter::repeat_n(row, count)
     }
 
-    fn half(&self, row: Row, half: Half) -> String {
+    fn half(&self, row: Row, half: CallOrReturn) -> String {
         let ExportHistory { history, names, model, .. } = self.told;
         let operation = &history.operations()[row];
         let outcome =
-            operation.returned.as_ref().map(|(_, outcome)| outcome).filter(|_| half == Half::Return);
+            operation.returned.as_ref().map(|(_, outcome)| outcome).filter(|_| half == CallOrReturn::Return);
         let kind = match outcome {
             None => "invoke",
             Some(Outcome::Ok(_)) => "ok",

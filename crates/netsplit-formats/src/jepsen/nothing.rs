@@ -9,7 +9,7 @@ use std::collections::BTreeSet;
 use netsplit_checkers::history::{Key, Operation, Outcome, Request, Row, Value};
 use netsplit_checkers::model::Model;
 
-use super::order::{Moment, What};
+use super::order::{EventKind, Moment};
 use crate::history::ExportHistory;
 
 /// The operations that started after their key had a value.
@@ -26,10 +26,10 @@ impl Nothing {
         let (mut filled, mut late) = (BTreeSet::new(), BTreeSet::new());
         for moment in moments {
             match moment.what {
-                What::Call(row) if filled.contains(&operations[row].key) => {
+                EventKind::Call(row) if filled.contains(&operations[row].key) => {
                     late.insert(row);
                 }
-                What::Return(row) if shows_something(&operations[row]) => {
+                EventKind::Return(row) if shows_something(&operations[row]) => {
                     filled.extend([operations[row].key].into_iter().filter(|key| !emptied.contains(key)));
                 }
                 _ => {}

@@ -14,12 +14,12 @@ pub(super) struct Moment {
     /// is concurrent with it: calls come first and returns last, except where a process ends one operation
     /// and starts the next.
     level: u32,
-    pub(super) what: What,
+    pub(super) what: EventKind,
 }
 
 /// The kind of event.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub(super) enum What {
+pub(super) enum EventKind {
     Begins(usize),
     Call(Row),
     Return(Row),
@@ -38,9 +38,9 @@ pub(super) fn moments(told: &ExportHistory<'_>) -> Vec<Moment> {
     let mut latest: BTreeMap<Process, (usize, u32)> = BTreeMap::new();
     let mut moments: Vec<Moment> = Vec::new();
     for (row, operation) in told.history.operations().iter().enumerate() {
-        let returned = operation.returned.as_ref().map(|(time, _)| (*time, What::Return(row)));
-        for (time, what) in [(operation.called, What::Call(row))].into_iter().chain(returned) {
-            let is_return = matches!(what, What::Return(_));
+        let returned = operation.returned.as_ref().map(|(time, _)| (*time, EventKind::Return(row)));
+        for (time, what) in [(operation.called, EventKind::Call(row))].into_iter().chain(returned) {
+            let is_return = matches!(what, EventKind::Return(_));
             let step = match latest.get(&operation.process) {
                 Some(&(before, step)) if moments[before].time == time => {
                     moments[before].level = step;
@@ -53,8 +53,8 @@ pub(super) fn moments(told: &ExportHistory<'_>) -> Vec<Moment> {
         }
     }
     for (index, band) in told.bands.iter().enumerate() {
-        moments.push(Moment { time: band.from, level: 0, what: What::Begins(index) });
-        moments.extend(band.to.map(|time| Moment { time, level: u32::MAX, what: What::Ends(index) }));
+        moments.push(Moment { time: band.from, level: 0, what: EventKind::Begins(index) });
+        moments.extend(band.to.map(|time| Moment { time, level: u32::MAX, what: EventKind::Ends(index) }));
     }
     moments.sort_unstable();
     moments

@@ -3,22 +3,22 @@
 use netsplit_checkers::history::{Operation, Outcome, Request, Value};
 use netsplit_checkers::search::{Budget, judge};
 use netsplit_checkers::verdict::Consistency;
-use netsplit_formats::history::{Clock, Found, find};
+use netsplit_formats::history::{Clock, ParsedHistory, find};
 
-fn found(text: &str) -> Found {
+fn found(text: &str) -> ParsedHistory {
     find(text).unwrap_or_else(|bad| panic!("{bad} in\n{text}"))
 }
 
-fn verdict(found: &Found) -> &'static str {
+fn verdict(found: &ParsedHistory) -> &'static str {
     let model = found.imported.model.expect("a model has all of its operations");
     judge(Consistency::Linearizable(model), &found.imported.history, Budget::USUAL).name()
 }
 
-fn requests(found: &Found) -> Vec<Request> {
+fn requests(found: &ParsedHistory) -> Vec<Request> {
     found.imported.history.operations().iter().map(|operation| operation.request.clone()).collect()
 }
 
-fn endings(found: &Found) -> Vec<Option<Outcome>> {
+fn endings(found: &ParsedHistory) -> Vec<Option<Outcome>> {
     let ending = |it: &Operation| it.returned.as_ref().map(|(_, outcome)| outcome.clone());
     found.imported.history.operations().iter().map(ending).collect()
 }

@@ -47,7 +47,7 @@ pub struct Client {
 
 /// A protocol that uses this client.
 pub(crate) trait HasClients: Protocol<Client = Client> {
-    /// The rules that [`rules_with_clients`] adds, in the order of [`Said`].
+    /// The rules that [`rules_with_clients`] adds, in the order of [`ClientNote`].
     const RULES: [u16; 9];
     /// The timer that starts with a request. When it fires, the client gives up.
     const TIMEOUT: TimerName;
@@ -134,7 +134,7 @@ pub(crate) use clients;
 
 /// The client events that produce notes.
 #[derive(Clone, Copy)]
-enum Said {
+enum ClientNote {
     Read,
     Write,
     Cas,
@@ -146,7 +146,11 @@ enum Said {
     Unknown,
 }
 
-fn say_that<P: HasClients, const N: usize>(said: Said, values: [u64; N], ctx: &mut ClientContext<'_, P>) {
+fn say_that<P: HasClients, const N: usize>(
+    said: ClientNote,
+    values: [u64; N],
+    ctx: &mut ClientContext<'_, P>,
+) {
     ctx.note(Note::new(P::RULES[said as usize], values));
 }
 
@@ -164,9 +168,9 @@ impl<P: HasClients> protocol::Client<P> for Client {
         let asked = via.unwrap_or(self.server);
         self.pending = Some((asked, operation));
         let (said, value) = match operation.function {
-            Function::Read => (Said::Read, Value::Absent),
-            Function::Cas => (Said::Cas, operation.expected),
-            Function::Write | Function::Add | Function::Remove => (Said::Write, operation.value),
+            Function::Read => (ClientNote::Read, Value::Absent),
+            Function::Cas => (ClientNote::Cas, operation.expected),
+            Function::Write | Function::Add | Function::Remove => (ClientNote::Write, operation.value),
         };
         say_that(said, [node(ctx.me), node(asked), operation.key.into(), value_arg(value)], ctx);
         ctx.set_timer(P::TIMEOUT, P::patience(ctx.config));
@@ -181,12 +185,12 @@ impl<P: HasClients> protocol::Client<P> for Client {
         let Some((_, operation)) = self.pending else { return };
         let told = [node(ctx.me), node(from), operation.key.into()];
         let (said, value, outcome) = match answer {
-            Answer::Ask(server) => return self.turn_to(server, Said::Follow, ctx),
-            Answer::Refused => (Said::Refused, Value::Absent, Outcome::Fail),
+            Answer::Ask(server) => return self.turn_to(server, ClientNote::Follow, ctx),
+            Answer::Refused => (ClientNote::Refused, Value::Absent, Outcome::Fail),
             Answer::Done(value) if operation.function == Function::Read => {
-                (Said::ReadDone, value, Outcome::Ok(value))
+                (ClientNote::ReadDone, value, Outcome::Ok(value))
             }
-            Answer::Done(value) => (Said::WriteDone, value, Outcome::Ok(value)),
+            Answer::Done(value) => (ClientNote::WriteDone, value, Outcome::Ok(value)),
         };
         say_that(said, [told[0], told[1], told[2], value_arg(value)], ctx);
         self.finish(outcome, ctx);
@@ -195,17 +199,17 @@ impl<P: HasClients> protocol::Client<P> for Client {
     /// After a timeout the outcome is unknown: the operation may have taken effect, or may still do so.
     fn on_timer(&mut self, timer: TimerName, ctx: &mut ClientContext<'_, P>) {
         if timer == P::TIMEOUT {
-            say_that(Said::Unknown, [node(ctx.me)], ctx);
+            say_that(ClientNote::Unknown, [node(ctx.me)], ctx);
             self.finish(Outcome::Info, ctx);
         } else if let Some((silent, _)) = self.pending {
             let next = NodeId::server((silent.index() + 1) % ctx.topology.servers);
-            self.turn_to(next, Said::Retry, ctx);
+            self.turn_to(next, ClientNote::Retry, ctx);
         }
     }
 }
 
 impl Client {
-    fn turn_to<P: HasClients>(&mut self, server: NodeId, why: Said, ctx: &mut ClientContext<'_, P>) {
+    fn turn_to<P: HasClients>(&mut self, server: NodeId, why: ClientNote, ctx: &mut ClientContext<'_, P>) {
         let Some((asked, _)) = &mut self.pending else { return };
         say_that(why, [node(ctx.me), node(*asked), node(server)], ctx);
         (*asked, self.server) = (server, server);

@@ -29,7 +29,7 @@ pub struct PaxosProperties {
     /// The proposed value and its acceptors, by entry and ballot. Retained while they could still choose a
     /// different value.
     accepted: BTreeMap<(u64, Ballot), (Command, ServerSet)>,
-    chosen: Facts,
+    chosen: ChosenValues,
     broken: Broken,
 }
 
@@ -46,13 +46,13 @@ struct ObservedServer {
 
 /// The chosen values, by entry.
 #[derive(Clone, Debug, Default, Footprint)]
-struct Facts {
+struct ChosenValues {
     /// The contiguous prefix of chosen values.
     first: CowVec<Command>,
     later: BTreeMap<u64, Command>,
 }
 
-impl Facts {
+impl ChosenValues {
     fn get(&self, index: u64) -> Option<&Command> {
         self.first.get(index as usize - 1).or_else(|| self.later.get(&index))
     }
@@ -71,7 +71,7 @@ impl Properties<MultiPaxos> for PaxosProperties {
             quorum: config.phase_2_quorum(),
             seen: vec![ObservedServer::default(); usize::from(topology.servers)],
             accepted: BTreeMap::new(),
-            chosen: Facts::default(),
+            chosen: ChosenValues::default(),
             broken: Broken::default(),
         }
     }

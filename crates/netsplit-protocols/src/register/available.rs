@@ -13,7 +13,7 @@ use netsplit_sim::time::SimDuration;
 use super::about::timer;
 use super::design::Rules;
 use super::disk::Write;
-use super::message::{Answer, Exchange, Message, Request, Seen};
+use super::message::{Answer, Exchange, Message, Request, VersionInfo};
 use super::rules;
 use super::server::{Context, Server, answer_of, seen_in};
 use super::state::{Stamped, State};
@@ -138,17 +138,19 @@ impl Server {
 }
 
 /// The replica's state after an update, and the versions that the client has then seen.
-fn updated(own: &State, request: &Request, ctx: &Context<'_>) -> (State, Seen) {
+fn updated(own: &State, request: &Request, ctx: &Context<'_>) -> (State, VersionInfo) {
     let Operation { function, value, .. } = request.operation;
     let number = number_in(value);
     match own {
-        State::Stamped(_) => (own.join(&State::Stamped(stamped(own, value, ctx))), Seen::Nothing),
+        State::Stamped(_) => (own.join(&State::Stamped(stamped(own, value, ctx))), VersionInfo::Nothing),
         State::Siblings(siblings) => written(siblings, number, request, ctx.me),
-        State::Counter(counter) => (State::Counter(Rc::new(counter.add(ctx.me, number))), Seen::Nothing),
-        State::Set(set) if function == Function::Remove => {
-            (State::Set(Rc::new(set.remove(number))), Seen::Nothing)
+        State::Counter(counter) => {
+            (State::Counter(Rc::new(counter.add(ctx.me, number))), VersionInfo::Nothing)
         }
-        State::Set(set) => (State::Set(Rc::new(set.add(ctx.me, number))), Seen::Nothing),
+        State::Set(set) if function == Function::Remove => {
+            (State::Set(Rc::new(set.remove(number))), VersionInfo::Nothing)
+        }
+        State::Set(set) => (State::Set(Rc::new(set.add(ctx.me, number))), VersionInfo::Nothing),
         State::Tagged(_) | State::Numbered(_) => unreachable!("available replicas keep no such state"),
     }
 }
@@ -179,11 +181,15 @@ fn stamped(own: &State, value: Value, ctx: &Context<'_>) -> Stamped {
 /// A write replaces the versions that its client has seen and becomes a sibling of all others. The client's
 /// context includes its own write only if that has no siblings: a vector that covers the write would claim
 /// that the client had seen them too.
-fn written(siblings: &Siblings<i64>, number: i64, request: &Request, me: NodeId) -> (State, Seen) {
+fn written(siblings: &Siblings<i64>, number: i64, request: &Request, me: NodeId) -> (State, VersionInfo) {
     let actor = Dot::new(me, 0).actor;
     let latest = siblings.context().counter(actor).max(request.context.counter(actor));
     let written = siblings.write(&request.context, Dot::new(me, latest + 1), number);
-    let seen = if written.versions().len() == 1 { Seen::Context(written.context()) } else { Seen::Nothing };
+    let seen = if written.versions().len() == 1 {
+        VersionInfo::Context(written.context())
+    } else {
+        VersionInfo::Nothing
+    };
     (State::Siblings(written), seen)
 }
 

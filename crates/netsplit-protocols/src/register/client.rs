@@ -14,7 +14,7 @@ use netsplit_sim::protocol;
 
 use super::Register;
 use super::about::timer;
-use super::message::{Answer, ClientReply, Message, Refusal, Request, Seen};
+use super::message::{Answer, ClientReply, Message, Refusal, Request, VersionInfo};
 use super::rules;
 use super::state::Kind;
 use super::types::{OpId, Serial, Tag};
@@ -36,7 +36,7 @@ pub struct Client {
     pub(super) contexts: BTreeMap<u32, VersionVector>,
     /// The last response, for the property checks. It does not affect behavior and is not part of any digest.
     #[encode(skip)]
-    pub(super) told: Option<Told>,
+    pub(super) told: Option<LastResponse>,
 }
 
 /// An operation that has no response yet.
@@ -50,7 +50,7 @@ pub struct Pending {
 
 /// The last response that a client received.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Footprint)]
-pub struct Told {
+pub struct LastResponse {
     /// Identifies the operation.
     pub id: OpId,
     /// The requested operation.
@@ -101,14 +101,14 @@ impl Client {
         let counts = ctx.config.kind == Kind::Counter;
         ctx.note(answer_note([ctx.me, from], &operation, &reply.answer, counts));
         let tag = match (&reply.seen, &reply.answer) {
-            (Seen::Tag(tag), _) => Some(*tag),
+            (VersionInfo::Tag(tag), _) => Some(*tag),
             (_, Answer::Refused(_)) => None,
             _ => Some(Tag::default()),
         };
         if reply.answer != Answer::Unknown {
-            self.told = Some(Told { id: reply.id, operation, tag });
+            self.told = Some(LastResponse { id: reply.id, operation, tag });
         }
-        if let Seen::Context(context) = reply.seen {
+        if let VersionInfo::Context(context) = reply.seen {
             let known = self.contexts.entry(operation.key).or_default();
             *known = known.merge(&context);
         }

@@ -10,7 +10,7 @@ use netsplit_sim::note::{Note, node};
 
 use super::about::timer;
 use super::config::Design;
-use super::message::{Answer, Message, Refusal, Request, Seen};
+use super::message::{Answer, Message, Refusal, Request, VersionInfo};
 use super::rules;
 use super::server::{Context, Server, answer_of, seen_in};
 use super::state::{State, Tagged};
@@ -32,7 +32,7 @@ pub struct Coordination {
     pub phase: Phase,
     /// For an update that is already accepted, the version information for its client. Other operations
     /// determine it when they finish.
-    pub seen: Option<Seen>,
+    pub seen: Option<VersionInfo>,
 }
 
 /// The two round trips.
@@ -108,7 +108,7 @@ impl Server {
         &mut self,
         request: &Request,
         state: State,
-        seen: Seen,
+        seen: VersionInfo,
         ctx: &mut Context<'_>,
     ) {
         let Request { id, operation, .. } = *request;
@@ -324,7 +324,7 @@ impl Server {
         let (count, needs) = (coordination.answered().count(), coordination.needs);
         let client = node(coordination.id.client);
         ctx.note(Note::new(rule, [node(ctx.me), count.into(), needs.into(), client]));
-        Self::reply(coordination.id, answer, Seen::Nothing, ctx);
+        Self::reply(coordination.id, answer, VersionInfo::Nothing, ctx);
     }
 
     fn end(&mut self, position: usize, ctx: &mut Context<'_>) -> Coordination {

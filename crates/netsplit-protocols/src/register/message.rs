@@ -90,7 +90,7 @@ pub struct ClientReply {
     /// The outcome of the operation.
     pub answer: Answer,
     /// The versions that the client has now seen.
-    pub seen: Seen,
+    pub seen: VersionInfo,
 }
 
 /// The outcome reported to a client.
@@ -121,7 +121,7 @@ pub enum Refusal {
 
 /// The version information in a response.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Encode, Footprint)]
-pub enum Seen {
+pub enum VersionInfo {
     /// No version information.
     #[default]
     Nothing,
@@ -182,7 +182,7 @@ impl protocol::Message for Message {
     }
 }
 
-impl Seen {
+impl VersionInfo {
     /// The number of version vector entries sent in the response.
     fn entries(&self) -> u32 {
         match self {

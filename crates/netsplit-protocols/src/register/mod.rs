@@ -71,11 +71,11 @@ use netsplit_sim::protocol::Protocol;
 
 use crate::kit::boots::boots;
 
-pub use client::{Client, Pending, Told};
+pub use client::{Client, LastResponse, Pending};
 pub use config::{Config, Design, Flaws};
 pub use coordination::{Coordination, Phase};
 pub use disk::{Disk, Write};
-pub use message::{Answer, ClientReply, Exchange, Message, Refusal, Request, Seen, Store, Transfer};
+pub use message::{Answer, ClientReply, Exchange, Message, Refusal, Request, Store, Transfer, VersionInfo};
 pub use primary_backup::{Job, Primary, ReplicaRole, Running};
 pub use properties::RegisterProperties;
 pub use server::Server;
@@ -99,3 +99,10 @@ impl Protocol for Register {
 }
 
 boots!(Register, watched by RegisterProperties);
+
+/// The old name of [`LastResponse`].
+#[deprecated(note = "renamed to `LastResponse`")]
+pub type Told = LastResponse;
+
+/// The old name of [`VersionInfo`]. A re-export, because a type alias cannot be used to import variants.
+pub use VersionInfo as Seen;

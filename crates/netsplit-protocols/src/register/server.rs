@@ -14,7 +14,7 @@ use super::Register;
 use super::about::timer;
 use super::coordination::Coordination;
 use super::disk::Write;
-use super::message::{Answer, ClientReply, Message, Refusal, Request, Seen};
+use super::message::{Answer, ClientReply, Message, Refusal, Request, VersionInfo};
 use super::primary_backup::ReplicaRole;
 use super::rules;
 use super::state::{Reading, State};
@@ -113,11 +113,11 @@ impl Server {
         };
         let client = request.id.client;
         ctx.note(Note::new(rule, [node(ctx.me), node(client), u64::from(request.operation.key)]));
-        Self::reply(request.id, Answer::Refused(Refusal::NotSupported), Seen::Nothing, ctx);
+        Self::reply(request.id, Answer::Refused(Refusal::NotSupported), VersionInfo::Nothing, ctx);
     }
 
     /// Responds once all earlier writes are durable: a crash must not undo anything that was reported to a client.
-    pub(super) fn reply(id: OpId, answer: Answer, seen: Seen, ctx: &mut Context<'_>) {
+    pub(super) fn reply(id: OpId, answer: Answer, seen: VersionInfo, ctx: &mut Context<'_>) {
         ctx.send_after_sync(id.client, Message::ClientReply(ClientReply { id, answer, seen }));
     }
 
@@ -139,10 +139,10 @@ pub(super) fn answer_of(state: &State) -> Answer {
 }
 
 /// The versions that a reader of this state has seen.
-pub(super) fn seen_in(state: &State) -> Seen {
+pub(super) fn seen_in(state: &State) -> VersionInfo {
     match state {
-        State::Tagged(tagged) => Seen::Tag(tagged.tag),
-        State::Siblings(siblings) => Seen::Context(siblings.context()),
-        State::Stamped(_) | State::Counter(_) | State::Set(_) | State::Numbered(_) => Seen::Nothing,
+        State::Tagged(tagged) => VersionInfo::Tag(tagged.tag),
+        State::Siblings(siblings) => VersionInfo::Context(siblings.context()),
+        State::Stamped(_) | State::Counter(_) | State::Set(_) | State::Numbered(_) => VersionInfo::Nothing,
     }
 }

@@ -4,7 +4,7 @@
 use std::cell::RefCell;
 use std::rc::Rc;
 
-use netsplit_script::{Mistake, Names, Script};
+use netsplit_script::{Names, Script, ScriptError};
 use netsplit_words::say;
 
 use super::about::{self, Description};
@@ -30,7 +30,7 @@ pub(super) fn understand(text: &str) -> Result<(Rc<Script>, &'static Description
         if let Some(found) = known.scripts.iter().find(|(script, _)| script.text() == text) {
             return Ok(found.clone());
         }
-        let script = Script::new(text).map_err(|mistake: Mistake| mistake.to_string())?;
+        let script = Script::new(text).map_err(|mistake: ScriptError| mistake.to_string())?;
         let about = known.describe(script.names())?;
         let found = (Rc::new(script), about);
         known.scripts.insert(0, found.clone());

@@ -5,7 +5,7 @@ use std::rc::Rc;
 use netsplit_script::functions::index_of;
 use netsplit_script::script::Done;
 use netsplit_script::turn::{Reply, Request};
-use netsplit_script::{Data, Effect, Mistake, Script, Turn};
+use netsplit_script::{Data, Effect, Script, ScriptError, Turn};
 use netsplit_sim::describe::value_arg;
 use netsplit_sim::history::Value;
 use netsplit_sim::note::int;
@@ -90,7 +90,7 @@ impl Machine {
     fn run(
         &mut self,
         ctx: &mut Context<'_>,
-        handler: impl FnOnce(&Script, &mut Data, Turn) -> Result<Done, Mistake>,
+        handler: impl FnOnce(&Script, &mut Data, Turn) -> Result<Done, ScriptError>,
     ) {
         if self.stopped.is_some() {
             return;

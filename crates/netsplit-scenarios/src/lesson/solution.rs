@@ -79,7 +79,7 @@ impl From<OpenError> for SolutionError {
 
 /// What to check. Unset fields are taken from the link.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct Asked {
+pub struct CheckRequest {
     /// The lesson.
     pub lesson: Option<String>,
     /// A single goal; all of the lesson's goals if `None`.
@@ -90,7 +90,7 @@ pub struct Asked {
 
 /// Checks a link. If no goal is given, all of the lesson's goals are checked, and only those for which the
 /// run is eligible count.
-pub fn check(fragment: &Fragment, asked: &Asked) -> Result<Report, SolutionError> {
+pub fn check(fragment: &Fragment, asked: &CheckRequest) -> Result<Report, SolutionError> {
     let place = fragment.lesson.as_ref().map(|place| place.name.clone());
     let name = asked.lesson.clone().or(place).ok_or(SolutionError::NoLesson)?;
     let lesson = find(&name)?.lesson()?;
@@ -162,3 +162,7 @@ pub fn judge(
     let digest = run.digest();
     Ok(Report { lesson: lesson.name.clone(), student, digest, interventions, goals: checked })
 }
+
+/// The old name of [`CheckRequest`].
+#[deprecated(note = "renamed to `CheckRequest`")]
+pub type Asked = CheckRequest;

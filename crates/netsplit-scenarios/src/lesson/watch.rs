@@ -14,7 +14,7 @@ use crate::expectation::Expectation;
 
 /// A goal being watched.
 #[derive(Clone, Debug)]
-struct Wanted {
+struct WatchedGoal {
     expect: Expectation,
     at: Option<SimTime>,
     met: Option<Moment>,
@@ -39,7 +39,7 @@ pub struct Watch {
     run: Box<dyn Run>,
     scenario: Scenario,
     tally: Tally,
-    wanted: Vec<Wanted>,
+    wanted: Vec<WatchedGoal>,
 }
 
 impl Watch {
@@ -50,7 +50,7 @@ impl Watch {
         goals: impl Iterator<Item = (&'a Expectation, Option<SimTime>)>,
     ) -> Result<Self, Stopped> {
         run.seek_step(Step(0))?;
-        let wanted = |(expect, at): (&Expectation, _)| Wanted {
+        let wanted = |(expect, at): (&Expectation, _)| WatchedGoal {
             expect: expect.clone(),
             at,
             met: None,

@@ -17,7 +17,7 @@ use crate::error::{OpenError, clip};
 
 /// Deserializes a value from a document.
 pub(crate) fn read<'de, T: Deserialize<'de>>(value: &'de Value) -> Result<T, OpenError> {
-    T::deserialize(At(Some(value))).map_err(|Wrong(error)| given(*error, value))
+    T::deserialize(ValueReader(Some(value))).map_err(|ReadError(error)| given(*error, value))
 }
 
 /// Deserializes a struct that shares one JSON object with other structs. `beside` lists the other structs'
@@ -26,14 +26,14 @@ pub(crate) fn read_part<'de, T: Deserialize<'de>>(
     value: &'de Value,
     beside: Option<&'static [&'static str]>,
 ) -> Result<T, OpenError> {
-    T::deserialize(FlattenedStruct { value, beside }).map_err(|Wrong(error)| given(*error, value))
+    T::deserialize(FlattenedStruct { value, beside }).map_err(|ReadError(error)| given(*error, value))
 }
 
 /// An error being propagated. It is boxed because every deserializer passes it on.
 #[derive(Debug)]
-pub(crate) struct Wrong(Box<OpenError>);
+pub(crate) struct ReadError(Box<OpenError>);
 
-impl Wrong {
+impl ReadError {
     fn new(error: OpenError) -> Self {
         Self(Box::new(error))
     }
@@ -86,15 +86,15 @@ fn shown(value: &Value) -> String {
     }
 }
 
-impl fmt::Display for Wrong {
+impl fmt::Display for ReadError {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         self.0.fmt(f)
     }
 }
 
-impl std::error::Error for Wrong {}
+impl std::error::Error for ReadError {}
 
-impl de::Error for Wrong {
+impl de::Error for ReadError {
     fn custom<T: fmt::Display>(problem: T) -> Self {
         Self::new(OpenError::Impossible { place: String::new(), problem: problem.to_string() })
     }
@@ -118,27 +118,27 @@ impl de::Error for Wrong {
 }
 
 /// An enum must be an object with a single field, whose name selects the variant.
-fn no_choice(known: &[&str]) -> Wrong {
-    Wrong::expected(format!("an object with one field, one of {}", known.join(", ")))
+fn no_choice(known: &[&str]) -> ReadError {
+    ReadError::expected(format!("an object with one field, one of {}", known.join(", ")))
 }
 
 /// A deserializer for one value, which may be missing.
 #[derive(Clone, Copy)]
-struct At<'de>(Option<&'de Value>);
+struct ValueReader<'de>(Option<&'de Value>);
 
-impl<'de> At<'de> {
-    fn value(self) -> Result<&'de Value, Wrong> {
-        self.0.ok_or_else(|| Wrong::new(OpenError::Missing(String::new())))
+impl<'de> ValueReader<'de> {
+    fn value(self) -> Result<&'de Value, ReadError> {
+        self.0.ok_or_else(|| ReadError::new(OpenError::Missing(String::new())))
     }
 
     /// Adds this value, and `step`, its position within its parent, to an error.
     #[cold]
-    fn wrong(self, step: &str, wrong: Wrong) -> Wrong {
+    fn wrong(self, step: &str, wrong: ReadError) -> ReadError {
         wrong.within(step, self.0.unwrap_or(&Value::Null))
     }
 }
 
-fn number<'de, V: Visitor<'de>>(number: &serde_json::Number, visitor: V) -> Result<V::Value, Wrong> {
+fn number<'de, V: Visitor<'de>>(number: &serde_json::Number, visitor: V) -> Result<V::Value, ReadError> {
     match (number.as_u64(), number.as_i64()) {
         (Some(number), _) => visitor.visit_u64(number),
         (None, Some(number)) => visitor.visit_i64(number),
@@ -147,24 +147,24 @@ fn number<'de, V: Visitor<'de>>(number: &serde_json::Number, visitor: V) -> Resu
 }
 
 /// Deserializes a list, requiring the visitor to consume all items.
-fn items<'de, V: Visitor<'de>>(items: &'de [Value], visitor: V) -> Result<V::Value, Wrong> {
+fn items<'de, V: Visitor<'de>>(items: &'de [Value], visitor: V) -> Result<V::Value, ReadError> {
     let mut rest = Items { items: items.iter(), next: 0 };
     let read = visitor.visit_seq(&mut rest)?;
     match rest.items.len() {
         0 => Ok(read),
-        _ => Err(Wrong::expected(format!("a list of {}", rest.next))),
+        _ => Err(ReadError::expected(format!("a list of {}", rest.next))),
     }
 }
 
-fn not_this<'de, V: Visitor<'de>>(visitor: &V) -> Wrong {
+fn not_this<'de, V: Visitor<'de>>(visitor: &V) -> ReadError {
     de::Error::invalid_type(Unexpected::Other(""), visitor)
 }
 
-impl<'de> Deserializer<'de> for At<'de> {
-    type Error = Wrong;
+impl<'de> Deserializer<'de> for ValueReader<'de> {
+    type Error = ReadError;
 
     /// Used for values that can have several types.
-    fn deserialize_any<V: Visitor<'de>>(self, visitor: V) -> Result<V::Value, Wrong> {
+    fn deserialize_any<V: Visitor<'de>>(self, visitor: V) -> Result<V::Value, ReadError> {
         match self.value()? {
             Value::Null => visitor.visit_unit(),
             Value::Bool(on) => visitor.visit_bool(*on),
@@ -175,51 +175,51 @@ impl<'de> Deserializer<'de> for At<'de> {
         }
     }
 
-    fn deserialize_u64<V: Visitor<'de>>(self, visitor: V) -> Result<V::Value, Wrong> {
+    fn deserialize_u64<V: Visitor<'de>>(self, visitor: V) -> Result<V::Value, ReadError> {
         match self.value()? {
             Value::Number(given) => number(given, visitor),
             _ => Err(not_this(&visitor)),
         }
     }
 
-    fn deserialize_i64<V: Visitor<'de>>(self, visitor: V) -> Result<V::Value, Wrong> {
+    fn deserialize_i64<V: Visitor<'de>>(self, visitor: V) -> Result<V::Value, ReadError> {
         self.deserialize_u64(visitor)
     }
 
-    fn deserialize_bool<V: Visitor<'de>>(self, visitor: V) -> Result<V::Value, Wrong> {
+    fn deserialize_bool<V: Visitor<'de>>(self, visitor: V) -> Result<V::Value, ReadError> {
         match self.value()? {
             Value::Bool(on) => visitor.visit_bool(*on),
             _ => Err(not_this(&visitor)),
         }
     }
 
-    fn deserialize_str<V: Visitor<'de>>(self, visitor: V) -> Result<V::Value, Wrong> {
+    fn deserialize_str<V: Visitor<'de>>(self, visitor: V) -> Result<V::Value, ReadError> {
         match self.value()? {
             Value::String(text) => visitor.visit_borrowed_str(text),
             _ => Err(not_this(&visitor)),
         }
     }
 
-    fn deserialize_string<V: Visitor<'de>>(self, visitor: V) -> Result<V::Value, Wrong> {
+    fn deserialize_string<V: Visitor<'de>>(self, visitor: V) -> Result<V::Value, ReadError> {
         self.deserialize_str(visitor)
     }
 
     /// A missing value is treated as null.
-    fn deserialize_option<V: Visitor<'de>>(self, visitor: V) -> Result<V::Value, Wrong> {
+    fn deserialize_option<V: Visitor<'de>>(self, visitor: V) -> Result<V::Value, ReadError> {
         match self.0 {
             None | Some(Value::Null) => visitor.visit_none(),
             Some(_) => visitor.visit_some(self),
         }
     }
 
-    fn deserialize_seq<V: Visitor<'de>>(self, visitor: V) -> Result<V::Value, Wrong> {
+    fn deserialize_seq<V: Visitor<'de>>(self, visitor: V) -> Result<V::Value, ReadError> {
         match self.value()? {
             Value::Array(list) => items(list, visitor),
             _ => Err(not_this(&visitor)),
         }
     }
 
-    fn deserialize_tuple<V: Visitor<'de>>(self, _: usize, visitor: V) -> Result<V::Value, Wrong> {
+    fn deserialize_tuple<V: Visitor<'de>>(self, _: usize, visitor: V) -> Result<V::Value, ReadError> {
         self.deserialize_seq(visitor)
     }
 
@@ -228,14 +228,14 @@ impl<'de> Deserializer<'de> for At<'de> {
         _: &'static str,
         _: usize,
         visitor: V,
-    ) -> Result<V::Value, Wrong> {
+    ) -> Result<V::Value, ReadError> {
         self.deserialize_seq(visitor)
     }
 
-    fn deserialize_map<V: Visitor<'de>>(self, visitor: V) -> Result<V::Value, Wrong> {
+    fn deserialize_map<V: Visitor<'de>>(self, visitor: V) -> Result<V::Value, ReadError> {
         match self.value()? {
             Value::Object(object) => visitor.visit_map(Entries { fields: object.iter(), next: None }),
-            _ => Err(Wrong::expected("an object".to_owned())),
+            _ => Err(ReadError::expected("an object".to_owned())),
         }
     }
 
@@ -246,7 +246,7 @@ impl<'de> Deserializer<'de> for At<'de> {
         _: &'static str,
         known: &'static [&'static str],
         visitor: V,
-    ) -> Result<V::Value, Wrong> {
+    ) -> Result<V::Value, ReadError> {
         visitor.visit_seq(Fields { of: fields(self.value()?, known, &[])?, names: known.iter() })
     }
 
@@ -256,12 +256,12 @@ impl<'de> Deserializer<'de> for At<'de> {
         _: &'static str,
         known: &'static [&'static str],
         visitor: V,
-    ) -> Result<V::Value, Wrong> {
+    ) -> Result<V::Value, ReadError> {
         match self.value()? {
             Value::String(_) => visitor.visit_enum(Choice { name: "text", of: self }),
             Value::Object(fields) if fields.len() == 1 => {
                 let (name, value) = fields.iter().next().expect("it has one field");
-                visitor.visit_enum(Choice { name, of: At(Some(value)) })
+                visitor.visit_enum(Choice { name, of: ValueReader(Some(value)) })
             }
             _ => Err(no_choice(known)),
         }
@@ -271,7 +271,7 @@ impl<'de> Deserializer<'de> for At<'de> {
         self,
         _: &'static str,
         visitor: V,
-    ) -> Result<V::Value, Wrong> {
+    ) -> Result<V::Value, ReadError> {
         visitor.visit_newtype_struct(self)
     }
 
@@ -287,26 +287,26 @@ struct Items<'de> {
 }
 
 impl<'de> SeqAccess<'de> for &mut Items<'de> {
-    type Error = Wrong;
+    type Error = ReadError;
 
-    fn next_element_seed<T: DeserializeSeed<'de>>(&mut self, seed: T) -> Result<Option<T::Value>, Wrong> {
+    fn next_element_seed<T: DeserializeSeed<'de>>(&mut self, seed: T) -> Result<Option<T::Value>, ReadError> {
         let Some(value) = self.items.next() else { return Ok(None) };
-        let (index, at) = (self.next, At(Some(value)));
+        let (index, at) = (self.next, ValueReader(Some(value)));
         self.next += 1;
         seed.deserialize(at).map(Some).map_err(|wrong| at.wrong(&format!("[{index}]"), wrong))
     }
 }
 
 /// Returns the value as an object, rejecting unknown fields.
-fn fields<'de>(value: &'de Value, known: &[&str], beside: &[&str]) -> Result<&'de Object, Wrong> {
+fn fields<'de>(value: &'de Value, known: &[&str], beside: &[&str]) -> Result<&'de Object, ReadError> {
     let names = || [known, beside].concat().join(", ");
     let Value::Object(object) = value else {
-        return Err(Wrong::expected(format!("an object with {}", names())));
+        return Err(ReadError::expected(format!("an object with {}", names())));
     };
     let is_known = |name: &str| known.contains(&name) || beside.contains(&name);
     match object.keys().find(|name| !is_known(name)) {
         None => Ok(object),
-        Some(name) => Err(Wrong::new(OpenError::UnknownField {
+        Some(name) => Err(ReadError::new(OpenError::UnknownField {
             place: String::new(),
             name: clip(name),
             known: names(),
@@ -321,9 +321,9 @@ struct FlattenedStruct<'de> {
 }
 
 impl<'de> Deserializer<'de> for FlattenedStruct<'de> {
-    type Error = Wrong;
+    type Error = ReadError;
 
-    fn deserialize_any<V: Visitor<'de>>(self, visitor: V) -> Result<V::Value, Wrong> {
+    fn deserialize_any<V: Visitor<'de>>(self, visitor: V) -> Result<V::Value, ReadError> {
         Err(not_this(&visitor))
     }
 
@@ -332,7 +332,7 @@ impl<'de> Deserializer<'de> for FlattenedStruct<'de> {
         _: &'static str,
         known: &'static [&'static str],
         visitor: V,
-    ) -> Result<V::Value, Wrong> {
+    ) -> Result<V::Value, ReadError> {
         let of = match (self.beside, self.value) {
             (None, Value::Object(object)) => object,
             (beside, value) => fields(value, known, beside.unwrap_or_default())?,
@@ -357,15 +357,15 @@ struct Fields<'de> {
 impl<'de> Fields<'de> {
     /// Not inlined, since every field of every struct is read through it.
     #[inline(never)]
-    fn next(&mut self) -> Option<(&'static str, At<'de>)> {
-        self.names.next().map(|name| (*name, At(self.of.get(*name))))
+    fn next(&mut self) -> Option<(&'static str, ValueReader<'de>)> {
+        self.names.next().map(|name| (*name, ValueReader(self.of.get(*name))))
     }
 }
 
 impl<'de> SeqAccess<'de> for Fields<'de> {
-    type Error = Wrong;
+    type Error = ReadError;
 
-    fn next_element_seed<T: DeserializeSeed<'de>>(&mut self, seed: T) -> Result<Option<T::Value>, Wrong> {
+    fn next_element_seed<T: DeserializeSeed<'de>>(&mut self, seed: T) -> Result<Option<T::Value>, ReadError> {
         let Some((name, at)) = self.next() else { return Ok(None) };
         seed.deserialize(at).map(Some).map_err(|wrong| at.wrong(name, wrong))
     }
@@ -378,16 +378,16 @@ struct Entries<'de> {
 }
 
 impl<'de> MapAccess<'de> for Entries<'de> {
-    type Error = Wrong;
+    type Error = ReadError;
 
-    fn next_key_seed<K: DeserializeSeed<'de>>(&mut self, seed: K) -> Result<Option<K::Value>, Wrong> {
+    fn next_key_seed<K: DeserializeSeed<'de>>(&mut self, seed: K) -> Result<Option<K::Value>, ReadError> {
         self.next = self.fields.next().map(|(name, value)| (name.as_str(), value));
         self.next.map(|(name, _)| seed.deserialize(name.into_deserializer())).transpose()
     }
 
-    fn next_value_seed<T: DeserializeSeed<'de>>(&mut self, seed: T) -> Result<T::Value, Wrong> {
+    fn next_value_seed<T: DeserializeSeed<'de>>(&mut self, seed: T) -> Result<T::Value, ReadError> {
         let (name, value) = self.next.take().expect("a value is read after its name");
-        let at = At(Some(value));
+        let at = ValueReader(Some(value));
         seed.deserialize(at).map_err(|wrong| at.wrong(name, wrong))
     }
 }
@@ -395,30 +395,30 @@ impl<'de> MapAccess<'de> for Entries<'de> {
 /// An enum variant, selected by name.
 struct Choice<'de> {
     name: &'de str,
-    of: At<'de>,
+    of: ValueReader<'de>,
 }
 
 impl<'de> EnumAccess<'de> for Choice<'de> {
-    type Error = Wrong;
+    type Error = ReadError;
     type Variant = Self;
 
-    fn variant_seed<V: DeserializeSeed<'de>>(self, seed: V) -> Result<(V::Value, Self), Wrong> {
+    fn variant_seed<V: DeserializeSeed<'de>>(self, seed: V) -> Result<(V::Value, Self), ReadError> {
         Ok((seed.deserialize(self.name.into_deserializer())?, self))
     }
 }
 
 impl<'de> VariantAccess<'de> for Choice<'de> {
-    type Error = Wrong;
+    type Error = ReadError;
 
-    fn unit_variant(self) -> Result<(), Wrong> {
+    fn unit_variant(self) -> Result<(), ReadError> {
         Ok(())
     }
 
-    fn newtype_variant_seed<T: DeserializeSeed<'de>>(self, seed: T) -> Result<T::Value, Wrong> {
+    fn newtype_variant_seed<T: DeserializeSeed<'de>>(self, seed: T) -> Result<T::Value, ReadError> {
         seed.deserialize(self.of).map_err(|wrong| self.of.wrong(self.name, wrong))
     }
 
-    fn tuple_variant<V: Visitor<'de>>(self, _: usize, visitor: V) -> Result<V::Value, Wrong> {
+    fn tuple_variant<V: Visitor<'de>>(self, _: usize, visitor: V) -> Result<V::Value, ReadError> {
         self.of.deserialize_seq(visitor).map_err(|wrong| self.of.wrong(self.name, wrong))
     }
 
@@ -426,7 +426,7 @@ impl<'de> VariantAccess<'de> for Choice<'de> {
         self,
         known: &'static [&'static str],
         visitor: V,
-    ) -> Result<V::Value, Wrong> {
+    ) -> Result<V::Value, ReadError> {
         let read = self.of.deserialize_struct("", known, visitor);
         read.map_err(|wrong| self.of.wrong(self.name, wrong))
     }

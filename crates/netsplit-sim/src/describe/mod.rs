@@ -24,7 +24,7 @@ use crate::world::World;
 
 #[doc(hidden)]
 pub use netsplit_words::{argument, names_what_it_gets, takes_nothing};
-pub use question::{Answer, Ask, Part, Question, Sentence, Subject, Target};
+pub use question::{Answer, Ask, Phrase, Question, Sentence, Subject, Target};
 pub use sentence::Named;
 pub use settings::{BadSetting, ParamValue, Settings};
 pub use shown::{
@@ -410,3 +410,7 @@ impl<P: Protocol> Clone for Images<'_, P> {
 }
 
 impl<P: Protocol> Copy for Images<'_, P> {}
+
+/// The old name of [`Phrase`].
+#[deprecated(note = "renamed to `Phrase`")]
+pub type Part = Phrase;

@@ -47,14 +47,14 @@ pub struct Answer {
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Sentence {
     /// Its phrases, in order.
-    pub parts: Vec<Part>,
+    pub parts: Vec<Phrase>,
     /// The section of the paper that states the underlying rule; empty if there is none.
     pub section: &'static str,
 }
 
 /// A phrase of a sentence.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Part {
+pub struct Phrase {
     /// The text of the phrase.
     pub text: String,
     /// The thing that the phrase names, if it can be shown.
@@ -107,7 +107,7 @@ impl Sentence {
     }
 
     fn part(mut self, words: impl Display, target: Option<Target>) -> Self {
-        self.parts.push(Part { text: words.to_string(), target });
+        self.parts.push(Phrase { text: words.to_string(), target });
         self
     }
 }

@@ -4,7 +4,7 @@ use std::fmt::Display;
 
 use netsplit_words::{template, told};
 
-use super::{Part, Sentence, Target};
+use super::{Phrase, Sentence, Target};
 use crate::history::Moment;
 use crate::id::NodeId;
 
@@ -28,28 +28,28 @@ macro_rules! sentence {
 /// A value that can be an argument of a sentence.
 pub trait Named {
     /// The value's phrases, with their targets.
-    fn parts(&self) -> Vec<Part>;
+    fn parts(&self) -> Vec<Phrase>;
 }
 
-fn part(text: String, target: Option<Target>) -> Vec<Part> {
-    vec![Part { text, target }]
+fn part(text: String, target: Option<Target>) -> Vec<Phrase> {
+    vec![Phrase { text, target }]
 }
 
 impl Named for NodeId {
-    fn parts(&self) -> Vec<Part> {
+    fn parts(&self) -> Vec<Phrase> {
         part(self.to_string(), Some(Target::Node(*self)))
     }
 }
 
 impl Named for Moment {
-    fn parts(&self) -> Vec<Part> {
+    fn parts(&self) -> Vec<Phrase> {
         part(self.time.to_string(), Some(Target::Moment(*self)))
     }
 }
 
 /// Formats a list of names: `n1, n3 and n4`.
 impl Named for [NodeId] {
-    fn parts(&self) -> Vec<Part> {
+    fn parts(&self) -> Vec<Phrase> {
         let (last, before) = match self {
             [] => return Vec::new(),
             [one] => return one.parts(),
@@ -67,19 +67,19 @@ impl Named for [NodeId] {
 }
 
 impl Named for Vec<NodeId> {
-    fn parts(&self) -> Vec<Part> {
+    fn parts(&self) -> Vec<Phrase> {
         self.as_slice().parts()
     }
 }
 
 impl Named for Sentence {
-    fn parts(&self) -> Vec<Part> {
+    fn parts(&self) -> Vec<Phrase> {
         self.parts.clone()
     }
 }
 
 impl<T: Named + ?Sized> Named for &T {
-    fn parts(&self) -> Vec<Part> {
+    fn parts(&self) -> Vec<Phrase> {
         (**self).parts()
     }
 }
@@ -87,7 +87,7 @@ impl<T: Named + ?Sized> Named for &T {
 macro_rules! named_by_display {
     ($($plain:ty),+) => {
         $(impl Named for $plain {
-            fn parts(&self) -> Vec<Part> {
+            fn parts(&self) -> Vec<Phrase> {
                 part(self.to_string(), None)
             }
         })+

@@ -7,7 +7,7 @@ use netsplit_words::{told, tongue};
 use super::{About, Flaw, MessageKind, Order, Param, ParamKind, Property, Role, Rule, Tampering, TimerKind};
 
 /// A cached translation of a description, with its language.
-struct Made {
+struct CachedTranslation {
     tongue: usize,
     english: &'static About,
     told: &'static About,
@@ -15,7 +15,7 @@ struct Made {
 
 thread_local! {
     /// Descriptions are requested on every frame, so each translation is built once and cached.
-    static MADE: RefCell<Vec<Made>> = const { RefCell::new(Vec::new()) };
+    static MADE: RefCell<Vec<CachedTranslation>> = const { RefCell::new(Vec::new()) };
 }
 
 impl About {
@@ -25,12 +25,13 @@ impl About {
         match tongue() {
             0 => self,
             tongue => MADE.with_borrow_mut(|made| {
-                let same = |known: &&Made| known.tongue == tongue && std::ptr::eq(known.english, self);
+                let same =
+                    |known: &&CachedTranslation| known.tongue == tongue && std::ptr::eq(known.english, self);
                 if let Some(known) = made.iter().find(same) {
                     return known.told;
                 }
                 let told = kept(self.translated());
-                made.push(Made { tongue, english: self, told });
+                made.push(CachedTranslation { tongue, english: self, told });
                 told
             }),
         }

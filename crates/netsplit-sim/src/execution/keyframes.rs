@@ -78,12 +78,12 @@ struct Keyframe<P: Protocol, O> {
 }
 
 /// A keyframe, shared between branches, with the number of bytes that it does not share with its predecessor.
-struct Kept<P: Protocol, O> {
+struct StoredKeyframe<P: Protocol, O> {
     frame: Rc<Keyframe<P, O>>,
     bytes: usize,
 }
 
-impl<P: Protocol, O> Clone for Kept<P, O> {
+impl<P: Protocol, O> Clone for StoredKeyframe<P, O> {
     fn clone(&self) -> Self {
         Self { frame: Rc::clone(&self.frame), bytes: self.bytes }
     }
@@ -91,7 +91,7 @@ impl<P: Protocol, O> Clone for Kept<P, O> {
 
 /// The keyframes of a run, in order. The first is the initial state.
 pub(super) struct Keyframes<P: Protocol, O> {
-    kept: Vec<Kept<P, O>>,
+    kept: Vec<StoredKeyframe<P, O>>,
     /// The number of steps between keyframes. It doubles as often as the budget requires.
     stride: u64,
     budget: usize,
@@ -120,7 +120,7 @@ impl<P: Protocol, O: Properties<P>> Keyframes<P, O> {
     fn push(&mut self, state: &State<P, O>) {
         let bytes = state.bytes(self.kept.last().map(|last| &last.frame.state)) + RC_HEADER;
         let frame = Rc::new(Keyframe { state: state.clone(), digest: state.world.digest() });
-        self.kept.push(Kept { frame, bytes });
+        self.kept.push(StoredKeyframe { frame, bytes });
     }
 
     /// The first step after `step` at which there is, or should be, a keyframe.

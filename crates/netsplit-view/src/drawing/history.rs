@@ -2,7 +2,7 @@
 
 use crate::history::account::FaultKind;
 use crate::history::bands::{BandPicture, LEVEL};
-use crate::history::bars::{BarPicture, Part};
+use crate::history::bars::{BarPicture, ViolationRole};
 use crate::history::lanes::{HEIGHT, Lane};
 use crate::history::words::Standing;
 use crate::history::{HistoryPicture, Point};
@@ -61,12 +61,12 @@ pub const fn state(bar: &BarPicture) -> [Option<&'static str>; 2] {
     [Some(standing), part(bar.part)]
 }
 
-const fn part(part: Part) -> Option<&'static str> {
+const fn part(part: ViolationRole) -> Option<&'static str> {
     match part {
-        Part::Fine => None,
-        Part::Beside => Some("is-beside"),
-        Part::Witness => Some("is-witness"),
-        Part::Stuck => Some("is-stuck"),
+        ViolationRole::Fine => None,
+        ViolationRole::Beside => Some("is-beside"),
+        ViolationRole::Witness => Some("is-witness"),
+        ViolationRole::Stuck => Some("is-stuck"),
     }
 }
 
@@ -103,7 +103,7 @@ fn label(bar: &BarPicture) -> Option<Box<Element>> {
 
 /// A linearization point: a tick with a knob at the lower edge of its interval, below the label.
 fn point(point: &Point, picture: &HistoryPicture) -> Box<Element> {
-    let is_beside = picture.bars.iter().any(|bar| bar.row == point.row && bar.part == Part::Beside);
+    let is_beside = picture.bars.iter().any(|bar| bar.row == point.row && bar.part == ViolationRole::Beside);
     let beside = if is_beside { Some("is-beside") } else { None };
     let (x, top, bottom) = (point.x, point.y + HALF - 4.0, point.y + HALF + 1.0);
     element!("g", "class" = [Some("history-point"), beside]).with(vec![

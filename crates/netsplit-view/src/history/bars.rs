@@ -33,7 +33,7 @@ pub struct BarPicture {
     /// The operation's status.
     pub standing: Standing,
     /// Its role in a violation.
-    pub part: Part,
+    pub part: ViolationRole,
     /// `x=D ✓`.
     pub label: String,
     /// The label's start position; `None` if there is no room.
@@ -60,7 +60,7 @@ impl BarPicture {
 
 /// An operation's role in a violation.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub enum Part {
+pub enum ViolationRole {
     /// There is no violation.
     #[default]
     Fine,
@@ -102,7 +102,7 @@ pub(super) fn thin(bars: &mut Vec<BarPicture>) -> usize {
     let mut rows: Vec<Row> = bars.iter().map(|bar| bar.row).collect();
     rows.sort_unstable();
     let first = rows[before - MOST];
-    bars.retain(|bar| bar.row >= first || matches!(bar.part, Part::Witness | Part::Stuck));
+    bars.retain(|bar| bar.row >= first || matches!(bar.part, ViolationRole::Witness | ViolationRole::Stuck));
     before - bars.len()
 }
 
@@ -140,15 +140,15 @@ fn bar(
     }
 }
 
-fn part(look: &Look, row: Row) -> Part {
+fn part(look: &Look, row: Row) -> ViolationRole {
     if look.stuck == Some(row) {
-        Part::Stuck
+        ViolationRole::Stuck
     } else if look.witness.contains(&row) {
-        Part::Witness
+        ViolationRole::Witness
     } else if look.witness.is_empty() {
-        Part::Fine
+        ViolationRole::Fine
     } else {
-        Part::Beside
+        ViolationRole::Beside
     }
 }
 
@@ -169,3 +169,6 @@ fn place_labels(bars: &mut [BarPicture], width: f64) {
         };
     }
 }
+
+/// The old name of [`ViolationRole`]. A re-export, because a type alias cannot be used to import variants.
+pub use ViolationRole as Part;

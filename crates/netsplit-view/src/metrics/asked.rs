@@ -7,7 +7,7 @@ use netsplit_sim::time::{SimDuration, SimTime};
 
 /// One operation at the cursor.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Asked {
+pub struct ObservedOperation {
     /// The client that invoked it.
     pub client: NodeId,
     /// When it was invoked.
@@ -39,11 +39,11 @@ impl Fate {
 }
 
 /// Every operation invoked up to the cursor, in order.
-pub fn asked(run: &dyn Run) -> Vec<Asked> {
+pub fn asked(run: &dyn Run) -> Vec<ObservedOperation> {
     run.history().iter().map(|row| one(run, row)).collect()
 }
 
-fn one(run: &dyn Run, row: &OpRow) -> Asked {
+fn one(run: &dyn Run, row: &OpRow) -> ObservedOperation {
     let returned = row.returned_by(run.step());
     let fate = match &returned {
         None => Fate::Waiting,
@@ -54,5 +54,9 @@ fn one(run: &dyn Run, row: &OpRow) -> Asked {
     };
     // A client that gave up never receives a response, so the operation's age keeps growing.
     let end = returned.filter(|_| !fate.is_open()).map_or(run.now(), |(moment, _)| moment.time);
-    Asked { client: row.client, at: row.invoked.time, fate, took: end.since(row.invoked.time) }
+    ObservedOperation { client: row.client, at: row.invoked.time, fate, took: end.since(row.invoked.time) }
 }
+
+/// The old name of [`ObservedOperation`].
+#[deprecated(note = "renamed to `ObservedOperation`")]
+pub type Asked = ObservedOperation;

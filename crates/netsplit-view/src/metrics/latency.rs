@@ -5,7 +5,7 @@ use netsplit_sim::time::SimDuration;
 use netsplit_words::say;
 
 use super::Series;
-use super::asked::{Asked, Fate};
+use super::asked::{Fate, ObservedOperation};
 use super::scale::DurationScale;
 use crate::format;
 use crate::timeline::Tick;
@@ -90,12 +90,12 @@ pub fn latency(runs: &[Series<'_>]) -> Option<LatencyPicture> {
 }
 
 /// The operations that have a latency, which excludes rejected ones.
-fn timed(asked: &[Asked]) -> impl Iterator<Item = &Asked> {
+fn timed(asked: &[ObservedOperation]) -> impl Iterator<Item = &ObservedOperation> {
     asked.iter().filter(|one| one.fate != Fate::Refused)
 }
 
 /// The numbers of answered and unanswered operations in each bin.
-fn counts(asked: &[Asked], edges: &[SimDuration]) -> Vec<[u32; 2]> {
+fn counts(asked: &[ObservedOperation], edges: &[SimDuration]) -> Vec<[u32; 2]> {
     let mut counts = vec![[0, 0]; edges.len() - 1];
     for one in timed(asked) {
         let bin = edges.partition_point(|edge| *edge <= one.took).saturating_sub(1).min(counts.len() - 1);
@@ -134,7 +134,7 @@ fn row(
 
 /// Unanswered operations count with their age, which can only grow. If one of them is at or below a
 /// percentile, that percentile may grow too.
-fn percentiles(asked: &[Asked]) -> Vec<Percentile> {
+fn percentiles(asked: &[ObservedOperation]) -> Vec<Percentile> {
     let mut latencies = Latencies::default();
     for one in timed(asked) {
         let span = Span(one.took.0);
@@ -164,7 +164,7 @@ fn marks(percentiles: &[Percentile], scale: DurationScale) -> Vec<PercentileMark
     marks
 }
 
-fn answered(asked: &[Asked]) -> String {
+fn answered(asked: &[ObservedOperation]) -> String {
     let of = |fate: Fate| asked.iter().filter(|one| one.fate == fate).count() as u64;
     let share = super::share(of(Fate::Answered), asked.len() as u64);
     let all = format::grouped(asked.len() as u64);
@@ -181,7 +181,7 @@ fn answered(asked: &[Asked]) -> String {
     }
 }
 
-fn unanswered(asked: &[Asked]) -> String {
+fn unanswered(asked: &[ObservedOperation]) -> String {
     let open = || asked.iter().filter(|one| one.fate.is_open());
     let Some(oldest) = open().map(|one| one.took).max() else { return String::new() };
     let (count, oldest) = (format::grouped(open().count() as u64), format::duration(oldest));
@@ -210,11 +210,16 @@ mod tests {
 
     use super::*;
 
-    fn taking(millis: u64, fate: Fate) -> Asked {
-        Asked { client: NodeId::client(0), at: SimTime::ZERO, fate, took: SimDuration::from_millis(millis) }
+    fn taking(millis: u64, fate: Fate) -> ObservedOperation {
+        ObservedOperation {
+            client: NodeId::client(0),
+            at: SimTime::ZERO,
+            fate,
+            took: SimDuration::from_millis(millis),
+        }
     }
 
-    fn shown(asked: &[Asked]) -> LatencyRow {
+    fn shown(asked: &[ObservedOperation]) -> LatencyRow {
         let runs = [Series { name: "", asked }];
         latency(&runs).expect("somebody asked").rows.remove(0)
     }
@@ -225,13 +230,14 @@ mod tests {
 
     #[test]
     fn percentiles_are_of_the_operations_themselves() {
-        let asked: Vec<Asked> = (1..=100).map(|millis| taking(millis, Fate::Answered)).collect();
+        let asked: Vec<ObservedOperation> = (1..=100).map(|millis| taking(millis, Fate::Answered)).collect();
         assert_eq!(texts(&shown(&asked)), ["50 ms", "95 ms", "99 ms", "100 ms"]);
     }
 
     #[test]
     fn an_unanswered_operation_counts_with_its_age_and_what_hangs_on_it_is_at_least_that() {
-        let mut asked: Vec<Asked> = (1..=99).map(|millis| taking(millis, Fate::Answered)).collect();
+        let mut asked: Vec<ObservedOperation> =
+            (1..=99).map(|millis| taking(millis, Fate::Answered)).collect();
         asked.push(taking(500, Fate::Waiting));
         let row = shown(&asked);
         assert_eq!(texts(&row), ["50 ms", "95 ms", "99 ms", "≥ 500 ms"]);
@@ -241,7 +247,8 @@ mod tests {
 
     #[test]
     fn a_young_unanswered_operation_makes_every_percentile_above_its_age_a_lower_bound() {
-        let mut asked: Vec<Asked> = (1..=99).map(|millis| taking(millis, Fate::Answered)).collect();
+        let mut asked: Vec<ObservedOperation> =
+            (1..=99).map(|millis| taking(millis, Fate::Answered)).collect();
         asked.push(taking(60, Fate::GivenUp));
         let row = shown(&asked);
         assert_eq!(texts(&row), ["50 ms", "≥ 94 ms", "≥ 98 ms", "≥ 99 ms"]);
@@ -263,7 +270,7 @@ mod tests {
 
     #[test]
     fn every_operation_is_in_a_bin() {
-        let asked: Vec<Asked> = (1..=64).map(|n| taking(n * n, Fate::Answered)).collect();
+        let asked: Vec<ObservedOperation> = (1..=64).map(|n| taking(n * n, Fate::Answered)).collect();
         let edges = DurationScale::over(asked.iter().map(|one| one.took)).expect("values").edges(BINS);
         let total: u32 = counts(&asked, &edges).iter().map(|[answered, _]| answered).sum();
         assert_eq!(total, 64);

@@ -32,7 +32,7 @@ use netsplit_sim::run::Run;
 use netsplit_sim::time::{SimDuration, SimTime};
 use netsplit_words::language;
 
-use asked::{Asked, Fate};
+use asked::{Fate, ObservedOperation};
 use cost::{CostPicture, Sent, Spent};
 use latency::LatencyPicture;
 use over_time::{AvailabilityPicture, ThroughputPicture, TimeAxis};
@@ -70,7 +70,7 @@ pub struct Measured<'a> {
 /// The metrics of the first run and, optionally, a second one. Walls and their sides come from the first run.
 pub fn metrics(first: Measured<'_>, second: Option<Measured<'_>>) -> Metrics {
     let runs: Vec<Measured<'_>> = [first].into_iter().chain(second).collect();
-    let asked: Vec<Vec<Asked>> = runs.iter().map(|one| asked::asked(one.run)).collect();
+    let asked: Vec<Vec<ObservedOperation>> = runs.iter().map(|one| asked::asked(one.run)).collect();
     let series: Vec<Series<'_>> =
         runs.iter().zip(&asked).map(|(one, asked)| Series { name: one.name, asked }).collect();
     let axis = TimeAxis::of(first.run);
@@ -130,7 +130,7 @@ pub struct Series<'a> {
     /// The run's name when there are two runs; otherwise empty.
     pub name: &'a str,
     /// Its operations.
-    pub asked: &'a [Asked],
+    pub asked: &'a [ObservedOperation],
 }
 
 /// Prefixes the text with the run's name, if it has one.

@@ -7,7 +7,7 @@ use netsplit_sim::time::{SimDuration, SimTime};
 use netsplit_words::say;
 
 use super::Series;
-use super::asked::{Asked, Fate};
+use super::asked::{Fate, ObservedOperation};
 use super::sides::SideOf;
 use crate::format;
 use crate::timeline::{self, Band, BandKind, Tick, Window};
@@ -140,7 +140,7 @@ pub fn throughput(axis: &TimeAxis, runs: &[Series<'_>]) -> Option<ThroughputPict
 }
 
 /// Counts responses by arrival time.
-fn answers(axis: &TimeAxis, asked: &[Asked]) -> Vec<[u32; 3]> {
+fn answers(axis: &TimeAxis, asked: &[ObservedOperation]) -> Vec<[u32; 3]> {
     let mut counts = vec![[0; 3]; axis.bars];
     for one in asked.iter().filter(|one| one.fate == Fate::Answered) {
         counts[axis.bar_of(one.at + one.took)][0] += 1;
@@ -178,7 +178,8 @@ pub fn availability(axis: &TimeAxis, runs: &[Series<'_>], sides: &[SideOf]) -> O
 }
 
 fn side_row(axis: &TimeAxis, run: Series<'_>, side: &SideOf) -> TimeRow {
-    let theirs: Vec<&Asked> = run.asked.iter().filter(|one| side.members.contains(&one.client)).collect();
+    let theirs: Vec<&ObservedOperation> =
+        run.asked.iter().filter(|one| side.members.contains(&one.client)).collect();
     let mut counts = vec![[0; 3]; axis.bars];
     for one in &theirs {
         counts[axis.bar_of(one.at)][part(one.fate)] += 1;
@@ -197,7 +198,7 @@ const fn part(fate: Fate) -> usize {
 }
 
 /// `39 of 40 answered`, plus the counts for the time a wall was active: `3 of 8 while the wall stood`.
-fn side_note(axis: &TimeAxis, asked: &[&Asked]) -> String {
+fn side_note(axis: &TimeAxis, asked: &[&ObservedOperation]) -> String {
     let stood =
         |at: SimTime| axis.walls.iter().any(|wall| wall.from <= at && wall.to.is_none_or(|to| at < to));
     let meanwhile = || asked.iter().copied().filter(|one| stood(one.at));
@@ -216,12 +217,12 @@ fn side_note(axis: &TimeAxis, asked: &[&Asked]) -> String {
 }
 
 /// The number of answered operations and the total.
-fn of<'a>(asked: impl Iterator<Item = &'a Asked> + Clone) -> (String, String) {
+fn of<'a>(asked: impl Iterator<Item = &'a ObservedOperation> + Clone) -> (String, String) {
     let all = asked.clone().count() as u64;
     (format::grouped(count(asked)), format::grouped(all))
 }
 
-fn count<'a>(asked: impl Iterator<Item = &'a Asked>) -> u64 {
+fn count<'a>(asked: impl Iterator<Item = &'a ObservedOperation>) -> u64 {
     asked.filter(|one| one.fate == Fate::Answered).count() as u64
 }
 
@@ -236,9 +237,9 @@ mod tests {
 
     use super::*;
 
-    fn asked(client: u16, millis: u64, fate: Fate) -> Asked {
+    fn asked(client: u16, millis: u64, fate: Fate) -> ObservedOperation {
         let took = SimDuration::from_millis(10);
-        Asked { client: NodeId::client(client), at: SimTime::from_millis(millis), fate, took }
+        ObservedOperation { client: NodeId::client(client), at: SimTime::from_millis(millis), fate, took }
     }
 
     fn axis(until_millis: u64, wall: Option<(u64, u64)>) -> TimeAxis {

@@ -13,7 +13,7 @@ use crate::history::lanes::Lane;
 use crate::history::{self, HistoryPicture, Look};
 use crate::layout::StageSize;
 
-use super::judged::Judged;
+use super::judged::CheckedHistory;
 use super::markup::{Anchor, Markup, Tag, rect, text};
 use super::measure::Weight;
 use super::written::Writer;
@@ -38,7 +38,7 @@ pub(super) struct Drawn {
 impl Drawn {
     /// Checks and lays out the client history up to the cursor.
     pub(super) fn of(subject: &Subject<'_>, options: &Options) -> Self {
-        let Some(judged) = Judged::of(subject) else {
+        let Some(judged) = CheckedHistory::of(subject) else {
             let says = say!("There is no history to judge.").to_owned();
             return Self { says, broken: false, picture: HistoryPicture::default() };
         };
@@ -81,7 +81,7 @@ impl Drawn {
 }
 
 /// The verdict as the terminal words it; a violation includes its start time.
-fn says(judged: &Judged, chip: String) -> String {
+fn says(judged: &CheckedHistory, chip: String) -> String {
     match judged.what {
         Consistency::Linearizable(_) | Consistency::Regular(_) => chip,
         _ => claims::not(judged.what).to_owned(),

@@ -13,7 +13,7 @@ use crate::verdict::Chip;
 use super::Subject;
 
 /// A history and its verdict.
-pub(super) struct Judged {
+pub(super) struct CheckedHistory {
     /// The consistency model that is claimed.
     pub(super) what: Consistency,
     /// The history that clients observed.
@@ -22,7 +22,7 @@ pub(super) struct Judged {
     pub(super) verdict: Option<Verdict>,
 }
 
-impl Judged {
+impl CheckedHistory {
     /// Checks the history as the page does, with the same budget. Returns `None` if the protocol stores
     /// nothing that can be checked, or if operations were evicted.
     pub(super) fn of(subject: &Subject<'_>) -> Option<Self> {

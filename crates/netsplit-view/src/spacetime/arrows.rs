@@ -69,7 +69,7 @@ pub(super) fn arrows(
     walls: &Walls<'_>,
 ) -> (Vec<Arrow>, Vec<Step>) {
     let messages = Messages::new(shown, walls);
-    let weaver = Weaver { shown, scale, order, messages, holes: shown.has_holes() };
+    let weaver = ArrowBuilder { shown, scale, order, messages, holes: shown.has_holes() };
     let (mut arrows, mut late) = (Vec::new(), Vec::new());
     for event in shown.kept() {
         let EventKind::Deliver { message, kind, arrival } = event.kind else { continue };
@@ -86,7 +86,7 @@ pub(super) fn arrows(
 }
 
 /// The shared inputs for building a diagram's arrows.
-struct Weaver<'a> {
+struct ArrowBuilder<'a> {
     shown: VisibleRun<'a>,
     scale: &'a Scale,
     order: &'a Lanes,
@@ -95,7 +95,7 @@ struct Weaver<'a> {
     holes: bool,
 }
 
-impl Weaver<'_> {
+impl ArrowBuilder<'_> {
     /// The arrow of the message that this event delivers; `None` if the arrow already ends where the message waited.
     fn arrival(&self, event: &Event, id: MessageId, kind: u8, arrival: Arrival) -> Option<Arrow> {
         let Some(course) = self.messages.delivered(id, event) else {

@@ -92,11 +92,11 @@ fn parts(run: &dyn Run, order: &Lanes, index: usize) -> Vec<usize> {
 /// Every current or former wall, with its sketch.
 pub(crate) struct Walls<'a> {
     layout: &'a Layout,
-    standings: Vec<Standing<'a>>,
+    standings: Vec<WallInterval<'a>>,
 }
 
 /// A wall between two consecutive interventions on it.
-struct Standing<'a> {
+struct WallInterval<'a> {
     from: Step,
     to: Option<Step>,
     cuts: &'a BTreeSet<Link>,
@@ -112,7 +112,7 @@ impl<'a> Walls<'a> {
             let Intervention::SetWall(_, cuts) = &scheduled.what else { return None };
             // The record's fault schedule may contain muted entries that the run's does not.
             let drawn = script.iter().find(|entry| entry.at == scheduled.at && entry.what == scheduled.what);
-            Some(Standing {
+            Some(WallInterval {
                 from: step(fault.began.1)?,
                 to: fault.ended.and_then(|(_, index)| step(index)),
                 cuts,
@@ -125,7 +125,7 @@ impl<'a> Walls<'a> {
     /// How far along its link a message gets if it is lost to a cut at this step: to where the link crosses
     /// the latest wall that cuts it, or halfway if that wall has no sketch.
     pub(super) fn meets(&self, link: Link, lost: Step) -> f64 {
-        let stands = |wall: &&Standing<'_>| {
+        let stands = |wall: &&WallInterval<'_>| {
             wall.from <= lost && wall.to.is_none_or(|to| lost < to) && wall.cuts.contains(&link)
         };
         let sketch = self.standings.iter().rev().find(stands).and_then(|wall| wall.sketch);

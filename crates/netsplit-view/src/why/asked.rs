@@ -12,7 +12,7 @@ use super::{Cause, why};
 
 /// The subject of a question.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Asked {
+pub enum WhySubject {
     /// Why an event happened.
     Event(Step),
     /// Why something has not happened.
@@ -25,12 +25,12 @@ pub struct Offer {
     /// The question as a complete sentence.
     pub label: String,
     /// The subject of the question.
-    pub asked: Asked,
+    pub asked: WhySubject,
 }
 
 /// An answer. It is valid for the cursor position at which it was asked, and does not change when the cursor moves.
 #[derive(Clone, Debug, Default, PartialEq)]
-pub struct Told {
+pub struct WhyAnswer {
     /// The question.
     pub title: String,
     /// The cursor position at which the question was asked.
@@ -60,48 +60,53 @@ pub fn offered(run: &dyn Run, selection: Option<Selection>) -> Vec<Offer> {
             run.flights(&mut flights);
             let flight = flights.into_iter().find(|flight| flight.id == id);
             let asked = flight
-                .map(|flight| Asked::Event(flight.cause))
-                .filter(|asked| *asked != Asked::Event(Step(0)));
+                .map(|flight| WhySubject::Event(flight.cause))
+                .filter(|asked| *asked != WhySubject::Event(Step(0)));
             asked
                 .map(|asked| Offer { label: say!("Why was it sent?").to_owned(), asked })
                 .into_iter()
                 .collect()
         }
         Some(Selection::Event(step)) => {
-            vec![Offer { label: say!("Why did it happen?").to_owned(), asked: Asked::Event(step) }]
+            vec![Offer { label: say!("Why did it happen?").to_owned(), asked: WhySubject::Event(step) }]
         }
         Some(Selection::Link(_) | Selection::Wall(_) | Selection::Operation(_)) => Vec::new(),
     }
 }
 
 fn absences(questions: Vec<Question>) -> impl Iterator<Item = Offer> {
-    questions.into_iter().map(|question| Offer { label: question.label, asked: Asked::Absence(question.ask) })
+    questions
+        .into_iter()
+        .map(|question| Offer { label: question.label, asked: WhySubject::Absence(question.ask) })
 }
 
 /// A question about a participant's latest event.
 fn last_event(run: &dyn Run, id: NodeId) -> Option<Offer> {
     let step = run.changed_at(id);
     run.event(step)?;
-    Some(Offer { label: say!("What led to the last thing that {id} did?", id), asked: Asked::Event(step) })
+    Some(Offer {
+        label: say!("What led to the last thing that {id} did?", id),
+        asked: WhySubject::Event(step),
+    })
 }
 
 /// The answer at the cursor; `None` if the event is not known or was evicted.
-pub fn told(run: &dyn Run, offer: &Offer) -> Option<Told> {
+pub fn told(run: &dyn Run, offer: &Offer) -> Option<WhyAnswer> {
     let at = Moment { step: run.step(), time: run.now() };
     match offer.asked {
-        Asked::Event(step) => {
+        WhySubject::Event(step) => {
             let why = why(run, step)?;
             let title = say!("Why, at {time}?", time = run.event(step)?.time);
-            Some(Told { title, at, chain: why.chain, root: why.root, sentences: Vec::new() })
+            Some(WhyAnswer { title, at, chain: why.chain, root: why.root, sentences: Vec::new() })
         }
-        Asked::Absence(ask) => {
+        WhySubject::Absence(ask) => {
             let sentences = run.answer(ask).sentences;
-            Some(Told { title: offer.label.clone(), at, sentences, ..Told::default() })
+            Some(WhyAnswer { title: offer.label.clone(), at, sentences, ..WhyAnswer::default() })
         }
     }
 }
 
-impl Told {
+impl WhyAnswer {
     /// The text for the live region: the question and the most important sentence of the answer.
     pub fn in_short(&self) -> String {
         // The first sentence about a timer says when it was started, the second what it missed.

@@ -5,7 +5,7 @@ use netsplit_checkers::model::Model;
 use netsplit_checkers::search::{Budget, judge};
 use netsplit_checkers::verdict::Consistency;
 use netsplit_view::history::account::{Account, Fault, FaultKind};
-use netsplit_view::history::bars::{BarPicture, Part};
+use netsplit_view::history::bars::{BarPicture, ViolationRole};
 use netsplit_view::history::words::Standing;
 use netsplit_view::history::{Look, picture};
 
@@ -93,8 +93,11 @@ fn the_witness_of_a_violation_stands_out_from_the_rest() {
     let told = account(rows, &[&[0], &[1], &[2]], 600 * MS);
     let proof = Look { witness: vec![0, 1, 2], stuck: Some(2), ..look() };
     let parts = |look: &Look| bars(&told, look).iter().map(|bar| bar.part).collect::<Vec<_>>();
-    assert_eq!(parts(&proof), [Part::Witness, Part::Witness, Part::Stuck, Part::Beside]);
-    assert_eq!(parts(&look()), [Part::Fine; 4]);
+    assert_eq!(
+        parts(&proof),
+        [ViolationRole::Witness, ViolationRole::Witness, ViolationRole::Stuck, ViolationRole::Beside]
+    );
+    assert_eq!(parts(&look()), [ViolationRole::Fine; 4]);
 }
 
 #[test]

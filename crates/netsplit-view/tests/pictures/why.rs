@@ -37,7 +37,7 @@ pub fn sentences(told: &[Sentence]) -> String {
 
 /// A sentence with its linked parts in brackets.
 fn shown(sentence: &Sentence) -> String {
-    let part = |part: &netsplit_sim::describe::Part| match part.target {
+    let part = |part: &netsplit_sim::describe::Phrase| match part.target {
         None => part.text.clone(),
         Some(_) => format!("[{}]", part.text),
     };

@@ -8,7 +8,7 @@ use netsplit_view::verdict::{Chip, Mood, chips_with};
 use netsplit_words::say;
 use yew::prelude::{Callback, Html, classes, html};
 
-use crate::button::{Look, button, icon_button};
+use crate::button::{ButtonStyle, button, icon_button};
 use crate::icon::Icon;
 use crate::model::{Model, Versus, reach};
 use crate::msg::Msg;
@@ -137,7 +137,7 @@ fn parting(model: &Model, found: Option<&Comparison>, app: &AppHandle) -> Html {
                 { found.map_or(say!("Comparing…"), |found| found.sentence.as_str()) }
             </p>
             if let Some(go) = go {
-                { button(Look::Framed, say!("Go there"), app.sends(go)) }
+                { button(ButtonStyle::Framed, say!("Go there"), app.sends(go)) }
             }
         </>
     }

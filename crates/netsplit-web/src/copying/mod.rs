@@ -10,7 +10,7 @@ use wasm_bindgen_futures::spawn_local;
 use yew::html::Scope;
 use yew::prelude::{Callback, Component, Context, Html, MouseEvent, Properties, html};
 
-use crate::button::Look;
+use crate::button::ButtonStyle;
 
 pub use clipboard::Clip;
 
@@ -35,8 +35,8 @@ pub enum Outcome {
 #[derive(Clone, PartialEq, Properties)]
 pub struct CopyProps {
     /// The button style.
-    #[prop_or(Look::Framed)]
-    pub look: Look,
+    #[prop_or(ButtonStyle::Framed)]
+    pub look: ButtonStyle,
     /// The label.
     pub words: &'static str,
     /// The accessible name, if the label alone does not distinguish the button from others.

@@ -11,7 +11,7 @@ use yew::prelude::{Callback, Event, Html, SubmitEvent, TargetCast, html};
 use crate::browser;
 use crate::decimal;
 use crate::language;
-use crate::model::{Model, With};
+use crate::model::{CompareWith, Model};
 use crate::msg::Msg;
 use crate::parameter;
 use crate::stage_contract::AppHandle;
@@ -28,7 +28,7 @@ pub(super) fn compare(app: &AppHandle) -> Html {
                     { params(app, model) }
                     { flaws(app, model) }
                     { seed(app, model) }
-                    <ul>{ choice(app, model, With::Copy, say!("Another system"), say!("A copy with other regions, clients or servers.")) }</ul>
+                    <ul>{ choice(app, model, CompareWith::Copy, say!("Another system"), say!("A copy with other regions, clients or servers.")) }</ul>
                 </section>
                 { protocols(app, model) }
                 <section>
@@ -45,7 +45,9 @@ fn branches(app: &AppHandle, model: &Model) -> Html {
     let session = model.session();
     let others = session.branches().iter().filter(|branch| branch.id != session.branch().id);
     let rows: Vec<Html> = others
-        .map(|branch| choice(app, model, With::Branch(branch.id), &branch.name, &branch.outcome().text))
+        .map(|branch| {
+            choice(app, model, CompareWith::Branch(branch.id), &branch.name, &branch.outcome().text)
+        })
         .collect();
     if rows.is_empty() {
         return html! { <p class="soft">{ say!("There is no other branch yet: go back in time and change something.") }</p> };
@@ -54,7 +56,7 @@ fn branches(app: &AppHandle, model: &Model) -> Html {
 }
 
 /// A button with a short description, or with the reason if it is locked.
-fn choice(app: &AppHandle, model: &Model, with: With, name: &str, meaning: &str) -> Html {
+fn choice(app: &AppHandle, model: &Model, with: CompareWith, name: &str, meaning: &str) -> Html {
     let msg = Msg::Compare(with);
     let locked = model.locked(&msg);
     let disabled = locked.is_some().then_some("true");
@@ -82,7 +84,7 @@ fn designs(app: &AppHandle, model: &Model) -> Html {
         <ul>
             { for rows.map(|(param, value, meaning)| {
                 let name = parameter::named(param, &value);
-                choice(app, model, With::Param(param.name, value), &name, meaning)
+                choice(app, model, CompareWith::Param(param.name, value), &name, meaning)
             }) }
         </ul>
     }
@@ -91,13 +93,13 @@ fn designs(app: &AppHandle, model: &Model) -> Html {
 /// One entry of a list.
 struct Entry {
     name: String,
-    with: With,
+    with: CompareWith,
 }
 
 /// A drop-down list whose first option is its label; choosing any other option shows that run. Locked options
 /// are disabled, and if all are locked, the reason appears next to the list.
 fn list(app: &AppHandle, model: &Model, label: &'static str, groups: Vec<(String, Vec<Entry>)>) -> Html {
-    let locked = |with: &With| model.locked(&Msg::Compare(with.clone()));
+    let locked = |with: &CompareWith| model.locked(&Msg::Compare(with.clone()));
     let all = || groups.iter().flat_map(|(_, entries)| entries);
     let reason = all()
         .map(|entry| locked(&entry.with))
@@ -115,7 +117,7 @@ fn list(app: &AppHandle, model: &Model, label: &'static str, groups: Vec<(String
         }
     });
     let options: Html = options.collect();
-    let chosen: Vec<With> = all().map(|entry| entry.with.clone()).collect();
+    let chosen: Vec<CompareWith> = all().map(|entry| entry.with.clone()).collect();
     let app = app.clone();
     let onchange = Callback::from(move |event: Event| {
         let select = event.target_dyn_into::<HtmlSelectElement>();
@@ -144,7 +146,7 @@ fn params(app: &AppHandle, model: &Model) -> Html {
         let others = others.filter(move |value| *value != now && param.kind.allows(value));
         others.map(|value| Entry {
             name: parameter::named(param, &value),
-            with: With::Param(param.name, value),
+            with: CompareWith::Param(param.name, value),
         })
     });
     list(app, model, say!("Another parameter…"), vec![(String::new(), entries.collect())])
@@ -168,14 +170,14 @@ fn flaws(app: &AppHandle, model: &Model) -> Html {
         let (name, turned) = (flaw.name, !on.contains(flaw.name));
         let told =
             if turned { say!("with {flaw}", flaw = name) } else { say!("without {flaw}", flaw = name) };
-        Entry { name: told, with: With::Flaw(name, turned) }
+        Entry { name: told, with: CompareWith::Flaw(name, turned) }
     });
     list(app, model, say!("A broken rule…"), vec![(String::new(), entries.collect())])
 }
 
 fn seed(app: &AppHandle, model: &Model) -> Html {
     let now = model.session().scenario().seed;
-    if let Some(reason) = model.locked(&Msg::Compare(With::Seed(now))) {
+    if let Some(reason) = model.locked(&Msg::Compare(CompareWith::Seed(now))) {
         return html! { <p class="soft">{ reason }</p> };
     }
     let app = app.clone();
@@ -189,7 +191,7 @@ fn seed(app: &AppHandle, model: &Model) -> Html {
         let seed =
             if text.trim().is_empty() { Some(browser::fresh_seed()) } else { decimal::parse(&text, 0) };
         app.send(match seed {
-            Some(seed) => Msg::Compare(With::Seed(seed)),
+            Some(seed) => Msg::Compare(CompareWith::Seed(seed)),
             None => Msg::Warn(say!("A seed is a whole number from 0 to 18446744073709551615.").to_owned()),
         });
     });
@@ -205,7 +207,7 @@ fn seed(app: &AppHandle, model: &Model) -> Html {
 fn protocols(app: &AppHandle, model: &Model) -> Html {
     let others = alternatives(model.session().scenario()).into_iter();
     let entries: Vec<_> =
-        others.map(|other| Entry { name: other.title.clone(), with: With::Protocol(other) }).collect();
+        others.map(|other| Entry { name: other.title.clone(), with: CompareWith::Protocol(other) }).collect();
     if entries.is_empty() {
         return Html::default();
     }
@@ -224,8 +226,10 @@ fn scenarios(app: &AppHandle, model: &Model) -> Html {
     let folder = |item: &GalleryItem| item.path.split('/').next().unwrap_or_default().to_owned();
     let mut groups: Vec<(String, Vec<Entry>)> = vec![(scenario.protocol.clone(), Vec::new())];
     for item in gallery().iter().filter(|item| item.title != scenario.title) {
-        let entry =
-            Entry { name: language::of_document(item.title).to_owned(), with: With::Scenario(item.path) };
+        let entry = Entry {
+            name: language::of_document(item.title).to_owned(),
+            with: CompareWith::Scenario(item.path),
+        };
         match groups.iter_mut().find(|(group, _)| *group == folder(item)) {
             Some((_, entries)) => entries.push(entry),
             None => groups.push((folder(item), vec![entry])),

@@ -4,7 +4,7 @@ use netsplit_words::say;
 use yew::prelude::{Callback, Html, html};
 
 use crate::browser;
-use crate::button::{Look, button};
+use crate::button::{ButtonStyle, button};
 use crate::msg::Msg;
 use crate::opening;
 use crate::stage_contract::AppHandle;
@@ -28,8 +28,8 @@ pub(super) fn fetch(app: &AppHandle, address: &str, fragment: &str) -> Html {
             <p class="soft address">{ address.to_owned() }</p>
             <p>{ say!("That site will see that you fetch the file. Nothing else is sent.") }</p>
             <div class="row">
-                { button(Look::Framed, say!("Do not fetch it"), app.sends(Msg::CloseDialog)) }
-                { button(Look::Primary, say!("Fetch it"), agree) }
+                { button(ButtonStyle::Framed, say!("Do not fetch it"), app.sends(Msg::CloseDialog)) }
+                { button(ButtonStyle::Primary, say!("Fetch it"), agree) }
             </div>
         </>
     }

@@ -19,7 +19,7 @@ use crate::model::{Model, Ui};
 use crate::msg::Dialog;
 use crate::notices::awaited;
 use crate::parts::{ANALYSIS, DIALOGS, LESSONS};
-use crate::stage::{PartitionDialog, Wanted};
+use crate::stage::{EditedWall, PartitionDialog};
 use crate::stage_contract::AppHandle;
 
 use gallery::Gallery;
@@ -66,10 +66,10 @@ pub(crate) fn content(app: &AppHandle, dialog: &Dialog) -> Option<Html> {
         }
         Dialog::Help => help::help(app),
         Dialog::Partition(wall) => {
-            html! { <PartitionDialog app={app.clone()} wanted={wall.map_or(Wanted::New, Wanted::Standing)} /> }
+            html! { <PartitionDialog app={app.clone()} wanted={wall.map_or(EditedWall::New, EditedWall::Standing)} /> }
         }
         Dialog::WallOfLine(line) => {
-            html! { <PartitionDialog app={app.clone()} wanted={Wanted::Line(*line)} /> }
+            html! { <PartitionDialog app={app.clone()} wanted={EditedWall::Line(*line)} /> }
         }
     })
 }

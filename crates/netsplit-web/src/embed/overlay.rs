@@ -7,7 +7,7 @@ use web_sys::HtmlAnchorElement;
 use yew::prelude::{Callback, Html, MouseEvent, html};
 
 use crate::address;
-use crate::button::{Look, button};
+use crate::button::{ButtonStyle, button};
 use crate::model::{Model, Prediction};
 use crate::msg::Msg;
 use crate::stage_contract::AppHandle;
@@ -24,7 +24,7 @@ pub fn corner(app: &AppHandle, model: &Model) -> Html {
 }
 
 fn question(app: &AppHandle) -> Html {
-    let says = |words, prediction| button(Look::Framed, words, app.sends(Msg::Predict(prediction)));
+    let says = |words, prediction| button(ButtonStyle::Framed, words, app.sends(Msg::Predict(prediction)));
     html! {
         <section class="expects" aria-label={say!("Your prediction")}>
             <p>{ say!("What do you expect of the rules in this run?") }</p>

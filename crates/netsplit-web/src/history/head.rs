@@ -12,10 +12,10 @@ use super::bring;
 use super::meaning::meaning;
 use super::root::{focus, whole};
 use super::shown::{Claim, HistoryPanelData};
-use crate::button::{Look as Style, button, icon_button};
+use crate::button::{ButtonStyle, button, icon_button};
 use crate::icon::Icon;
 use crate::model::diagram::DiagramChange;
-use crate::model::history_view::{HistoryViewChange, Look};
+use crate::model::history_view::{HistoryViewChange, ViewportChange};
 use crate::model::import::Import;
 use crate::msg::Msg;
 use crate::stage_contract::AppHandle;
@@ -45,7 +45,7 @@ fn file(app: &AppHandle, shown: &HistoryPanelData) -> Html {
         <>
             <b class="history-file">{ name }</b>
             { model_of(app, &models, shown.objects) }
-            { button(Style::Framed, say!("Back to the run"), app.sends(Msg::History(HistoryViewChange::CloseImport))) }
+            { button(ButtonStyle::Framed, say!("Back to the run"), app.sends(Msg::History(HistoryViewChange::CloseImport))) }
         </>
     }
 }
@@ -55,7 +55,7 @@ fn model_of(app: &AppHandle, models: &[Objects], chosen: Objects) -> Html {
     let onchange = Callback::from(move |event: Event| {
         let named = event.target_dyn_into::<HtmlSelectElement>().map(|select| select.value());
         if let Some(model) = named.and_then(|name| Objects::named(&name)) {
-            app.send(Msg::History(HistoryViewChange::Look(Look::Model(model))));
+            app.send(Msg::History(HistoryViewChange::Look(ViewportChange::Model(model))));
         }
     });
     html! {
@@ -111,7 +111,7 @@ pub fn zoomed(app: &AppHandle, shown: &HistoryPanelData, factor: f64) -> Msg {
     app.read(|model| match model.import().filter(|_| shown.file.is_some()) {
         Some(Import { window: (from, to), .. }) => {
             let middle = netsplit_checkers::history::Time(from.0 + (to.0 - from.0) / 2);
-            Msg::History(HistoryViewChange::Look(Look::Zoom(middle, factor)))
+            Msg::History(HistoryViewChange::Look(ViewportChange::Zoom(middle, factor)))
         }
         None => Msg::Diagram(DiagramChange::Zoom(model.session().run().now(), factor)),
     })
@@ -132,9 +132,9 @@ pub fn verdict(app: &AppHandle, shown: &HistoryPanelData) -> Html {
                 <span class="soft">{ say!("{claim}: {meaning}", claim = format::capital(claim.what.name()), meaning = meaning(claim.what)) }</span>
             }
             if let Some(moment) = chip.moment {
-                { button(Style::Framed, say!("Go there"), app.sends(Msg::History(HistoryViewChange::Moment(moment)))) }
+                { button(ButtonStyle::Framed, say!("Go there"), app.sends(Msg::History(HistoryViewChange::Moment(moment)))) }
             } else if let Some(stuck) = shown.stuck {
-                { button(Style::Framed, say!("Show it"), Callback::from(move |_| focus(Some(stuck)))) }
+                { button(ButtonStyle::Framed, say!("Show it"), Callback::from(move |_| focus(Some(stuck)))) }
             }
         </div>
     }

@@ -6,7 +6,7 @@ use netsplit_view::history::bars::BarPicture;
 
 /// A direction of navigation.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Way {
+pub enum Direction {
     /// To the previous operation.
     Left,
     /// To the next operation.
@@ -21,7 +21,7 @@ pub enum Way {
     Last,
 }
 
-impl Way {
+impl Direction {
     /// The direction for a key.
     pub fn of(key: &str) -> Option<Self> {
         Some(match key {
@@ -37,16 +37,16 @@ impl Way {
 }
 
 /// The next operation in a direction; `None` if there is none.
-pub fn next(picture: &HistoryPicture, from: Row, way: Way) -> Option<Row> {
+pub fn next(picture: &HistoryPicture, from: Row, way: Direction) -> Option<Row> {
     let from = picture.bars.iter().find(|bar| bar.row == from)?;
     let own = || picture.bars.iter().filter(|bar| bar.lane == from.lane);
     let found = match way {
-        Way::First => own().next(),
-        Way::Last => own().next_back(),
-        Way::Left => own().rfind(|bar| bar.row < from.row),
-        Way::Right => own().find(|bar| bar.row > from.row),
-        Way::Up => beside(picture, from, picture.bars.iter().rfind(|bar| bar.lane < from.lane)?.lane),
-        Way::Down => beside(picture, from, picture.bars.iter().find(|bar| bar.lane > from.lane)?.lane),
+        Direction::First => own().next(),
+        Direction::Last => own().next_back(),
+        Direction::Left => own().rfind(|bar| bar.row < from.row),
+        Direction::Right => own().find(|bar| bar.row > from.row),
+        Direction::Up => beside(picture, from, picture.bars.iter().rfind(|bar| bar.lane < from.lane)?.lane),
+        Direction::Down => beside(picture, from, picture.bars.iter().find(|bar| bar.lane > from.lane)?.lane),
     };
     found.map(|bar| bar.row)
 }

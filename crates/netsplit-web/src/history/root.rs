@@ -14,14 +14,14 @@ use yew::prelude::{
     component, html, use_node_ref, use_state,
 };
 
-use super::keyboard_focus::{self, Way};
+use super::keyboard_focus::{self, Direction};
 use super::shown::HistoryPanelData;
 use super::{draw, head};
 use crate::browser;
-use crate::button::{Look, button};
+use crate::button::{ButtonStyle, button};
 use crate::model::Model;
 use crate::model::diagram::{Diagram, DiagramChange};
-use crate::model::history_view::{self, HistoryViewChange, Looking};
+use crate::model::history_view::{self, HistoryViewChange, HistoryViewState};
 use crate::msg::{Msg, Selection};
 use crate::stage::size::use_size;
 use crate::stage_contract::AppHandle;
@@ -36,7 +36,7 @@ pub struct HistoryProps {
     /// The current selection.
     pub selection: Option<Selection>,
     /// The view state of the history.
-    pub looking: Looking,
+    pub looking: HistoryViewState,
     /// The time range, shared with the space-time diagram.
     pub diagram: Diagram,
 }
@@ -120,7 +120,7 @@ fn empty(app: &AppHandle) -> Html {
         <p class="nothing">
             { words }
             if from_file {
-                { button(Look::Framed, say!("Back to the run"), app.sends(Msg::History(HistoryViewChange::CloseImport))) }
+                { button(ButtonStyle::Framed, say!("Back to the run"), app.sends(Msg::History(HistoryViewChange::CloseImport))) }
             }
         </p>
     }
@@ -252,7 +252,7 @@ fn on_key(
         }
         let Some((shown, row)) = shown.as_ref().zip(row_of(&event).or(stop)) else { return };
         let key = event.key();
-        if let Some(way) = Way::of(&key) {
+        if let Some(way) = Direction::of(&key) {
             focus(keyboard_focus::next(&shown.picture, row, way));
         } else {
             match key.as_str() {
@@ -272,7 +272,7 @@ fn on_key(
 /// The message that zooms out to the whole history.
 pub fn whole(shown: &HistoryPanelData) -> Msg {
     match shown.file {
-        Some(_) => Msg::History(HistoryViewChange::Look(history_view::Look::Whole)),
+        Some(_) => Msg::History(HistoryViewChange::Look(history_view::ViewportChange::Whole)),
         None => Msg::Diagram(DiagramChange::Whole),
     }
 }

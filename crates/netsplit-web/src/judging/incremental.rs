@@ -8,7 +8,7 @@ use netsplit_sim::history::Moment;
 use netsplit_sim::run::Run;
 
 use super::found::lasts;
-use super::judge::Here;
+use super::judge::HistoryToCheck;
 
 /// The incremental result for the operations that follow a fully checked history.
 pub struct IncrementalCheck {
@@ -20,7 +20,7 @@ pub struct IncrementalCheck {
 
 impl IncrementalCheck {
     /// Continues from this verdict on a prefix of the run; `None` if the verdict says nothing about what follows.
-    pub fn after(what: Consistency, here: &Here, verdict: &Verdict, run: &dyn Run) -> Option<Self> {
+    pub fn after(what: Consistency, here: &HistoryToCheck, verdict: &Verdict, run: &dyn Run) -> Option<Self> {
         let linearizable = match (what, verdict) {
             (Consistency::Linearizable(model), Verdict::Ok(order)) => {
                 Some(Incremental::after(model, &here.history, order)?)

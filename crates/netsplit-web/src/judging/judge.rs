@@ -14,7 +14,7 @@ use super::found::Findings;
 
 /// A history to check.
 #[derive(Clone, Debug)]
-pub struct Here {
+pub struct HistoryToCheck {
     /// The fingerprint of the history.
     pub print: HistoryFingerprint,
     /// The last step that the history includes.
@@ -39,10 +39,10 @@ pub struct Searched {
 pub struct Judge {
     asked: Vec<Consistency>,
     findings: Findings,
-    under_way: Option<Box<UnderWay>>,
+    under_way: Option<Box<RunningCheck>>,
 }
 
-struct UnderWay {
+struct RunningCheck {
     what: Consistency,
     print: HistoryFingerprint,
     step: Step,
@@ -71,7 +71,7 @@ impl Judge {
     pub fn standing(
         &self,
         what: Consistency,
-        here: &Here,
+        here: &HistoryToCheck,
         is_past: &dyn Fn(Step, HistoryFingerprint) -> bool,
     ) -> Standing<'_> {
         if here.print.is_empty() {
@@ -84,7 +84,7 @@ impl Judge {
     /// one starts, because any violation it finds remains valid. A search on a diverged history is abandoned.
     pub fn search(
         &mut self,
-        here: &Here,
+        here: &HistoryToCheck,
         is_past: &dyn Fn(Step, HistoryFingerprint) -> bool,
         goes_on: &dyn Fn() -> bool,
     ) -> Searched {
@@ -97,7 +97,7 @@ impl Judge {
             let Some(mut under_way) = self.under_way.take() else {
                 return Searched { pending: false, found };
             };
-            let UnderWay { what, print, step, .. } = *under_way;
+            let RunningCheck { what, print, step, .. } = *under_way;
             self.under_way = match under_way.search.run(STEPS) {
                 None => Some(under_way),
                 Some(verdict) => match under_way.end(verdict) {
@@ -119,21 +119,29 @@ impl Judge {
     }
 
     /// The first claim that has no verdict yet.
-    fn wanted(&self, here: &Here, is_past: &dyn Fn(Step, HistoryFingerprint) -> bool) -> Option<Consistency> {
+    fn wanted(
+        &self,
+        here: &HistoryToCheck,
+        is_past: &dyn Fn(Step, HistoryFingerprint) -> bool,
+    ) -> Option<Consistency> {
         let unknown = |what: &Consistency| self.standing(*what, here, is_past) == Standing::Checking;
         self.asked.iter().copied().find(unknown)
     }
 
-    fn next(&self, here: &Here, is_past: &dyn Fn(Step, HistoryFingerprint) -> bool) -> Option<Box<UnderWay>> {
+    fn next(
+        &self,
+        here: &HistoryToCheck,
+        is_past: &dyn Fn(Step, HistoryFingerprint) -> bool,
+    ) -> Option<Box<RunningCheck>> {
         let what = self.wanted(here, is_past)?;
         let history = Arc::clone(&here.history);
         let search = begin_with(what, Arc::clone(&history), &here.sessions, Budget::USUAL);
         let (print, step) = (here.print, here.step);
-        Some(Box::new(UnderWay { what, print, step, history, search, proof: None }))
+        Some(Box::new(RunningCheck { what, print, step, history, search, proof: None }))
     }
 }
 
-impl UnderWay {
+impl RunningCheck {
     /// Returns the verdict, or a follow-up search for the order that explains the operations before a violation.
     fn end(mut self: Box<Self>, verdict: Verdict) -> Result<Verdict, Box<Self>> {
         match (self.proof.take(), verdict) {

@@ -13,13 +13,13 @@ use netsplit_view::verdict::Chip;
 
 use super::fingerprint::HistoryFingerprint;
 use super::incremental::IncrementalCheck;
-use super::judge::{Here, Judge, Searched};
+use super::judge::{HistoryToCheck, Judge, Searched};
 
 /// The results known for a run's history up to its cursor.
 #[derive(Default)]
-pub struct Live {
+pub struct LiveResults {
     judge: Judge,
-    here: Option<(HistorySummary, Here)>,
+    here: Option<(HistorySummary, HistoryToCheck)>,
     /// The number of frames since the history was last read.
     waited: usize,
     /// The incremental check that extends that history during playback.
@@ -43,7 +43,7 @@ struct HistorySummary {
     ended: usize,
 }
 
-impl Live {
+impl LiveResults {
     /// Sets the claims to check, the headline claim first.
     pub fn ask(&mut self, asked: Vec<Consistency>) {
         self.incremental.take_if(|_| asked != self.judge.asked());
@@ -56,7 +56,7 @@ impl Live {
     }
 
     /// The history that was last read. It extends to the cursor unless the run is playing.
-    pub fn here(&self) -> Option<&Here> {
+    pub fn here(&self) -> Option<&HistoryToCheck> {
         self.here.as_ref().map(|(_, here)| here)
     }
 
@@ -105,7 +105,7 @@ impl Live {
     }
 
     /// Requires a single claim: the history panel checks several, and needs the whole history.
-    fn begin_incremental(&self, run: &dyn Run, here: &Here) -> Option<IncrementalCheck> {
+    fn begin_incremental(&self, run: &dyn Run, here: &HistoryToCheck) -> Option<IncrementalCheck> {
         let &[what] = self.asked() else { return None };
         let Standing::Known(verdict) = self.standing(run, what) else { return None };
         IncrementalCheck::after(what, here, verdict, run)
@@ -124,8 +124,8 @@ impl Live {
         // Drop the old history first, so that the new one can reuse its memory.
         self.here = None;
         let history = judge::history(run, step).map(Arc::new);
-        self.here =
-            history.map(|history| (seen, Here { print, step, history, sessions: judge::sessions(run) }));
+        self.here = history
+            .map(|history| (seen, HistoryToCheck { print, step, history, sessions: judge::sessions(run) }));
         true
     }
 }

@@ -14,5 +14,5 @@ pub mod incremental;
 pub mod judge;
 pub mod live;
 
-pub use judge::{Here, Judge, Searched};
-pub use live::Live;
+pub use judge::{HistoryToCheck, Judge, Searched};
+pub use live::LiveResults;

@@ -9,7 +9,7 @@ use yew::prelude::{Callback, Html, InputEvent, TargetCast, classes, html};
 use super::panel::id;
 use super::prose;
 use crate::address;
-use crate::button::{Look, button};
+use crate::button::{ButtonStyle, button};
 use crate::copying::{Clip, CopyButton};
 use crate::loading::need;
 use crate::model::teaching::change::{LessonChange, Spot};
@@ -101,7 +101,7 @@ fn running(app: &AppHandle, predict: Option<&Predict>) -> Html {
             <p class="soft">{ say!("The lesson’s own run tells, up to {at}.", at) }</p>
             <p class="lesson-ways">
                 <progress value={share.to_string()} aria-label={say!("Progress")} />
-                { button(Look::Framed, say!("Skip to the answer"), app.sends(skip)) }
+                { button(ButtonStyle::Framed, say!("Skip to the answer"), app.sends(skip)) }
             </p>
         </>
     }
@@ -172,7 +172,7 @@ fn way_on(app: &AppHandle, goal: &Goal, missing: &[String]) -> Html {
             }
             if now < goal.at.unwrap_or(until) {
                 <p>
-                    { button(Look::Framed, say!("Play on"), app.sends(play)) }{ " " }
+                    { button(ButtonStyle::Framed, say!("Play on"), app.sends(play)) }{ " " }
                     <span class="soft">
                         { match goal.at {
                             Some(at) => say!("The run is paused. What counts is how it stands at {at}.", at),

@@ -17,7 +17,7 @@ use netsplit_view::metrics::{Measured, Metrics, metrics};
 use netsplit_words::say;
 use yew::prelude::{Component, Context, Html, Properties, html};
 
-use crate::button::{Look, button};
+use crate::button::{ButtonStyle, button};
 use crate::delayed_task::DelayedTask;
 use crate::frame;
 use crate::model::Model;
@@ -131,7 +131,7 @@ fn draw(app: &AppHandle, metrics: &Metrics) -> Html {
             { latency::draw(metrics.latency.as_ref()) }
             { over_time::throughput(axis, metrics.throughput.as_ref()) }
             { over_time::availability(axis, metrics.availability.as_ref()) }
-            { staleness::draw(axis, metrics.staleness.as_ref(), &button(Look::Framed, say!("How stale can reads be?"), app.sends(Msg::OpenDialog(Dialog::Staleness)))) }
+            { staleness::draw(axis, metrics.staleness.as_ref(), &button(ButtonStyle::Framed, say!("How stale can reads be?"), app.sends(Msg::OpenDialog(Dialog::Staleness)))) }
             { cost::draw(metrics.cost.as_ref()) }
         </div>
     }

@@ -16,7 +16,7 @@ use netsplit_words::{say, told, word};
 use yew::prelude::{Callback, Component, Context, Event, Html, Properties, TargetCast, html};
 
 use super::plot::{figure, plot};
-use crate::button::{Look, button};
+use crate::button::{ButtonStyle, button};
 use crate::decimal::percent;
 use crate::drawing::part;
 use crate::frame::{self, Again};
@@ -152,7 +152,7 @@ impl ManySeeds {
                 if work.runs {
                     <progress max={self.count.to_string()} value={done.to_string()} aria-label={say!("Seeds done")} />
                     <span class="soft mono">{ say!("{done} of {all}", done = format::grouped(done), all = format::grouped(self.count)) }</span>
-                    { button(Look::Framed, say!("Cancel"), link.callback(|_| SeedsMsg::Cancel)) }
+                    { button(ButtonStyle::Framed, say!("Cancel"), link.callback(|_| SeedsMsg::Cancel)) }
                 } else {
                     <label class="inline-label">{ say!("Run this scenario with") }
                         <select class="field" {onchange}>
@@ -161,7 +161,7 @@ impl ManySeeds {
                             }) }
                         </select>
                     </label>
-                    { button(Look::Framed, say!("Run them"), link.callback(|_| SeedsMsg::Begin)) }
+                    { button(ButtonStyle::Framed, say!("Run them"), link.callback(|_| SeedsMsg::Begin)) }
                 }
             </div>
         }

@@ -11,7 +11,7 @@ use crate::msg::Selection;
 
 /// Tracks what has been announced and the observed states of the selected node.
 #[derive(Default)]
-pub(super) struct Telling {
+pub(super) struct Announcer {
     told: Step,
     silent_ms: f64,
     seen: Option<NodeSnapshots>,
@@ -88,10 +88,10 @@ impl Model {
 
     /// Called when another run becomes active: its events up to the cursor are not announced.
     pub(super) fn tell_from_here(&mut self) {
-        self.telling = Telling {
+        self.telling = Announcer {
             told: self.session.run().step(),
             told_of_memory: self.telling.told_of_memory,
-            ..Telling::default()
+            ..Announcer::default()
         };
     }
 

@@ -15,7 +15,7 @@ use crate::stage_contract::Side;
 
 /// The outcome of an action in the inactive run: success or the reason for failure. `None` if it was not
 /// meant for that run.
-pub(super) type Beside<T = ()> = Option<Result<T, String>>;
+pub(super) type OtherRunOutcome<T = ()> = Option<Result<T, String>>;
 
 /// Describes which runs the user's changes affect.
 pub fn reach(only_here: bool) -> &'static str {
@@ -66,7 +66,7 @@ impl Model {
         &mut self,
         what: &Intervention,
         sketch: Option<&Sketch>,
-    ) -> Beside<(Intervention, Option<Sketch>)> {
+    ) -> OtherRunOutcome<(Intervention, Option<Sketch>)> {
         self.reached()?;
         let versus = self.versus.as_ref()?;
         if versus.session.run().now() != self.session.run().now() {
@@ -78,23 +78,23 @@ impl Model {
     /// Changes the inactive run.
     pub(super) fn change_beside<T>(
         &mut self,
-        wanted: Beside<T>,
+        wanted: OtherRunOutcome<T>,
         change: impl FnOnce(&mut Session, T) -> Result<(), String>,
-    ) -> Beside {
+    ) -> OtherRunOutcome {
         let versus = self.versus.as_mut()?;
         let done = wanted?.and_then(|wanted| change(&mut versus.session, wanted));
         Some(done)
     }
 
     /// The equivalent edit for the fault schedule of the inactive run.
-    pub(super) fn counterpart_of_edit(&mut self, edit: &ScriptEdit) -> Beside<ScriptEdit> {
+    pub(super) fn counterpart_of_edit(&mut self, edit: &ScriptEdit) -> OtherRunOutcome<ScriptEdit> {
         self.reached()?;
         let versus = self.versus.as_ref()?;
         Some(versus.session.counterpart_of_edit(edit, &self.session))
     }
 
     /// Returns whether a setup change also applies to the inactive run. It does not if the two differ in that setting.
-    pub(super) fn shared_setup(&mut self, alike: &dyn Fn(&Scenario, &Scenario) -> bool) -> Beside {
+    pub(super) fn shared_setup(&mut self, alike: &dyn Fn(&Scenario, &Scenario) -> bool) -> OtherRunOutcome {
         let here = self.session.scenario().clone();
         let versus = self.reached()?;
         let shared = alike(&here, versus.session.scenario());
@@ -103,7 +103,7 @@ impl Model {
 
     /// Describes a change that was applied to only one run, and why. `here` is the reason why it was not
     /// applied to the active run.
-    pub(super) fn left_out(&self, here: Option<String>, there: Beside) -> Option<String> {
+    pub(super) fn left_out(&self, here: Option<String>, there: OtherRunOutcome) -> Option<String> {
         let (left_out, reason) = match (here, there) {
             (None, Some(Err(reason))) => (self.in_hand().other(), reason),
             (Some(reason), Some(Ok(()))) => (self.in_hand(), reason),

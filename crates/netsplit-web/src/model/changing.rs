@@ -10,7 +10,7 @@ use netsplit_sim::intervention::Intervention;
 use netsplit_view::format;
 use netsplit_words::say;
 
-use super::both_runs::Beside;
+use super::both_runs::OtherRunOutcome;
 use super::{Address, Draft, Effects, Model, NoticeTone, Offer};
 use crate::parameter;
 use crate::playback::Drive;
@@ -44,7 +44,7 @@ impl Model {
     }
 
     /// Called after a change to either run, since the point where they diverge may have moved.
-    pub(super) fn changed_in(&mut self, here: Option<String>, there: Beside) {
+    pub(super) fn changed_in(&mut self, here: Option<String>, there: OtherRunOutcome) {
         if let Some(versus) =
             self.versus.as_mut().filter(|_| !matches!((&here, &there), (None, Some(Ok(())))))
         {

@@ -8,7 +8,7 @@ use netsplit_sim::id::Step;
 
 /// View state of the history panel.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub struct Looking {
+pub struct HistoryViewState {
     /// The claim whose order and proof are drawn; `None` means the headline claim.
     pub claim: Option<Consistency>,
 }
@@ -34,12 +34,12 @@ pub enum HistoryViewChange {
     /// Shows the history of the run again.
     CloseImport,
     /// Pans or zooms an imported history, or checks it against another model.
-    Look(Look),
+    Look(ViewportChange),
 }
 
 /// A change to the view of an imported history.
 #[derive(Clone, Copy, Debug, PartialEq)]
-pub enum Look {
+pub enum ViewportChange {
     /// Zooms around a time; a factor below one zooms in.
     Zoom(Time, f64),
     /// Pans; negative is earlier.

@@ -14,9 +14,9 @@ use netsplit_view::history::account::{Fault, FaultKind};
 use netsplit_view::history::claims::Standing;
 use netsplit_view::history::naming::Clock;
 
-use super::history_view::Look;
+use super::history_view::ViewportChange;
 use crate::judging::fingerprint::HistoryFingerprint;
-use crate::judging::{Here, Judge, Searched};
+use crate::judging::{HistoryToCheck, Judge, Searched};
 
 /// A history from a file.
 pub struct Import {
@@ -32,7 +32,7 @@ pub struct Import {
     pub remarks: Vec<String>,
     imported: Imported,
     judge: Judge,
-    here: Here,
+    here: HistoryToCheck,
 }
 
 /// Minimum length of the visible range.
@@ -49,7 +49,8 @@ impl Import {
         let model = imported.model.unwrap_or(Model::Register);
         let mut judge = Judge::default();
         judge.ask(Consistency::of(model));
-        let here = Here { print: print(&history), step: Step(0), history, sessions: Sessions::default() };
+        let here =
+            HistoryToCheck { print: print(&history), step: Step(0), history, sessions: Sessions::default() };
         Ok(Self {
             name: name.to_owned(),
             window: whole(&account),
@@ -84,18 +85,20 @@ impl Import {
     }
 
     /// Pans, zooms, or switches to another model.
-    pub fn look(&mut self, look: Look) {
+    pub fn look(&mut self, look: ViewportChange) {
         let (from, to) = self.window;
         match look {
-            Look::Whole => self.window = whole(&self.account),
-            Look::Zoom(about, factor) => {
+            ViewportChange::Whole => self.window = whole(&self.account),
+            ViewportChange::Zoom(about, factor) => {
                 let scaled = |part: u64| (part as f64 * factor) as u64;
                 let from = about.0.saturating_sub(scaled(about.0.saturating_sub(from.0)));
                 let to = about.0 + scaled(to.0.saturating_sub(about.0));
                 self.window = self.within(from, to.max(from + SHORTEST) - from);
             }
-            Look::Pan(by) => self.window = self.within(from.0.saturating_add_signed(by), to.0 - from.0),
-            Look::Model(model) => {
+            ViewportChange::Pan(by) => {
+                self.window = self.within(from.0.saturating_add_signed(by), to.0 - from.0);
+            }
+            ViewportChange::Model(model) => {
                 self.model = model;
                 self.judge.ask(Consistency::of(model));
             }

@@ -9,10 +9,10 @@ use netsplit_sim::id::Step;
 use netsplit_view::verdict::Chip;
 use netsplit_words::say;
 
-use super::history_view::{HistoryViewChange, Looking};
+use super::history_view::{HistoryViewChange, HistoryViewState};
 use super::import::Import;
 use super::{Effects, Model, NoticeTone, Ui};
-use crate::judging::Live;
+use crate::judging::LiveResults;
 use crate::msg::{Panel, Selection};
 use crate::parts::CHECKERS;
 use crate::session::{Place, Session};
@@ -25,7 +25,7 @@ const LITTLE: u32 = 6;
 
 impl Model {
     /// The checking state of this side's client history.
-    pub fn live(&self, side: Side) -> &Live {
+    pub fn live(&self, side: Side) -> &LiveResults {
         match &self.versus {
             Some(versus) if side != self.in_hand() => &versus.live,
             _ => &self.live,
@@ -96,7 +96,7 @@ impl Model {
             HistoryViewChange::CloseImport => {
                 self.import = None;
                 self.revision += 1;
-                self.show(|ui| ui.looking = Looking::default())
+                self.show(|ui| ui.looking = HistoryViewState::default())
             }
             HistoryViewChange::Look(look) => {
                 if let Some(import) = &mut self.import {
@@ -131,7 +131,7 @@ impl Model {
             Ok(import) => {
                 self.ui.tell(say!("Opened the history {name}.", name));
                 self.import = Some(import);
-                self.ui.looking = Looking::default();
+                self.ui.looking = HistoryViewState::default();
                 self.ui.dialog = None;
                 self.revision += 1;
                 self.show_history();

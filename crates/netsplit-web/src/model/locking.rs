@@ -10,7 +10,7 @@ use netsplit_view::menu::{self, Action, Menu};
 use netsplit_view::scene::Scene;
 use netsplit_words::say;
 
-use super::{Model, With};
+use super::{CompareWith, Model};
 use crate::msg::{Dialog, Msg, Origin, Selection, Tool};
 use crate::options::Lock;
 use crate::stage_contract::Side;
@@ -23,14 +23,14 @@ impl Model {
                 Some(say!("There is no client here that could send a request.").to_owned())
             }
             Msg::Param(name, value) => self.param_locked(name, value),
-            Msg::Compare(With::Param(name, value)) => self.param_locked(name, value),
+            Msg::Compare(CompareWith::Param(name, value)) => self.param_locked(name, value),
             Msg::Intervene { what, .. } if self.rules_out(what) => Some(outside_model()),
             Msg::Tool(tool) if self.rules_out_tool(*tool) => Some(outside_model()),
             // All of these change the scenario or its fault schedule.
             Msg::SetUp(_)
             | Msg::Outage(_)
             | Msg::OpenDialog(Dialog::System(_))
-            | Msg::Compare(With::Copy) => [Lock::Scenario, Lock::Script, Lock::Faults]
+            | Msg::Compare(CompareWith::Copy) => [Lock::Scenario, Lock::Script, Lock::Faults]
                 .into_iter()
                 .find_map(|lock| self.closed(lock))
                 .map(str::to_owned),
@@ -110,8 +110,8 @@ fn lock_of_action(action: &Action) -> Option<Lock> {
 /// The lock that guards a message. Viewing is never locked.
 fn lock_of(msg: &Msg) -> Option<Lock> {
     match msg {
-        Msg::Seed(_) | Msg::Compare(With::Seed(_)) => Some(Lock::Seed),
-        Msg::Flaw(..) | Msg::Compare(With::Flaw(..)) => Some(Lock::Flaws),
+        Msg::Seed(_) | Msg::Compare(CompareWith::Seed(_)) => Some(Lock::Seed),
+        Msg::Flaw(..) | Msg::Compare(CompareWith::Flaw(..)) => Some(Lock::Flaws),
         Msg::Intervene { what: Intervention::Request { .. }, .. } | Msg::Tool(Tool::Request) => {
             Some(Lock::Requests)
         }
@@ -120,7 +120,7 @@ fn lock_of(msg: &Msg) -> Option<Lock> {
         Msg::Edit(_) | Msg::OpenDialog(Dialog::WallOfLine(_)) => Some(Lock::Script),
         Msg::Open(_, Origin::Inside)
         | Msg::Servers(_)
-        | Msg::Compare(With::Scenario(_) | With::Protocol(_))
+        | Msg::Compare(CompareWith::Scenario(_) | CompareWith::Protocol(_))
         | Msg::OpenDialog(Dialog::Gallery | Dialog::Paste) => Some(Lock::Scenario),
         // A document named by the URL comes with its fragment; a pasted or dropped one has none.
         Msg::OpenDocument { fragment, .. } if fragment.is_empty() => Some(Lock::Scenario),

@@ -26,22 +26,22 @@ pub use both_runs::reach;
 pub use notice::{Notice, NoticeTone, Offer};
 pub use opening::{cold_start, needs_to_open};
 pub use predicting::Prediction;
-pub use versus::{Versus, With};
+pub use versus::{CompareWith, Versus};
 
 use netsplit_parts::Missing;
 use netsplit_sim::id::Step;
 use netsplit_sim::time::SimTime;
 use netsplit_view::timeline::Window;
-use netsplit_view::why::Told;
+use netsplit_view::why::WhyAnswer;
 
 use self::diagram::Diagram;
-use self::history_view::Looking;
+use self::history_view::HistoryViewState;
 use self::import::Import;
 use self::ran_lines::RanLines;
 use self::teaching::change::GoalMet;
 use self::teaching::learning::Learning;
 use self::timeline_window::timeline_window;
-use crate::judging::Live;
+use crate::judging::LiveResults;
 use crate::msg::{Choices, Dialog, Msg, Panel, Popover, Selection, Tool};
 use crate::options::{Options, Theme};
 use crate::playback::{Drive, Playback};
@@ -52,14 +52,14 @@ pub struct Model {
     /// The active run; see [`versus`].
     session: Session,
     versus: Option<Versus>,
-    live: Live,
+    live: LiveResults,
     import: Option<Import>,
     lesson: Option<Learning>,
     met: Vec<GoalMet>,
     playback: Playback,
     ui: Ui,
     options: Options,
-    telling: announcements::Telling,
+    telling: announcements::Announcer,
     ran_lines: RanLines,
     revision: u64,
     runs: u64,
@@ -104,11 +104,11 @@ pub struct Ui {
     /// The script being edited, while it has an error.
     pub draft: Option<Draft>,
     /// The last answer to a question.
-    pub why: Option<Told>,
+    pub why: Option<WhyAnswer>,
     /// View state of the space-time diagram.
     pub diagram: Diagram,
     /// View state of the history.
-    pub looking: Looking,
+    pub looking: HistoryViewState,
     /// View options for the contents of the drawer and the sheet.
     pub choices: Choices,
     /// Light or dark.
@@ -143,7 +143,7 @@ impl Default for Ui {
             draft: None,
             why: None,
             diagram: Diagram::default(),
-            looking: Looking::default(),
+            looking: HistoryViewState::default(),
             choices: Choices::default(),
             theme: Theme::default(),
             predicted: None,
@@ -170,7 +170,7 @@ impl Ui {
         self.line = None;
         self.why = None;
         self.diagram.forget_run();
-        self.looking = Looking::default();
+        self.looking = HistoryViewState::default();
     }
 
     /// Discards the state that belongs to the previous run.
@@ -184,7 +184,7 @@ impl Ui {
         self.predicted = None;
         self.waiting.clear();
         self.diagram.forget_run();
-        self.looking = Looking::default();
+        self.looking = HistoryViewState::default();
         self.choices = Choices { height: self.choices.height, ..Choices::default() };
     }
 }

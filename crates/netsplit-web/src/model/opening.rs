@@ -12,7 +12,7 @@ use netsplit_view::format;
 use netsplit_words::say;
 
 use super::{Address, Effects, Model, NoticeTone, Offer, Ui, Versus};
-use crate::judging::Live;
+use crate::judging::LiveResults;
 use crate::language;
 use crate::msg::{Dialog, Msg, Origin, Panel};
 use crate::options::{Motion, Options};
@@ -42,13 +42,13 @@ pub fn cold_start(fragment: &str, options: Options, still: bool) -> Model {
         playback: Playback::new(session.scenario().speed, still),
         session,
         versus: None,
-        live: Live::default(),
+        live: LiveResults::default(),
         import: None,
         lesson: None,
         met: Vec::new(),
         ui: Ui::opened(&options),
         options,
-        telling: super::announcements::Telling::default(),
+        telling: super::announcements::Announcer::default(),
         ran_lines: super::ran_lines::RanLines::default(),
         revision: 0,
         runs: 0,
@@ -164,7 +164,7 @@ impl Model {
         self.leave_lesson_run(before);
         self.versus = versus;
         self.runs += 1;
-        self.telling = super::announcements::Telling::default();
+        self.telling = super::announcements::Announcer::default();
         self.ui.forget_run();
         self.show_text();
         self.ui.opened_at = self.session.run().now();

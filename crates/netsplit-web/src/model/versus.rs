@@ -18,7 +18,7 @@ use netsplit_words::say;
 
 use super::changing::turn_flaw;
 use super::{Address, Effects, Model};
-use crate::judging::Live;
+use crate::judging::LiveResults;
 use crate::msg::{Dialog, SystemPart};
 use crate::playback::Drive;
 use crate::session::{BranchId, Place, Session, side_by_side};
@@ -26,7 +26,7 @@ use crate::stage_contract::Side;
 
 /// What to compare the current run with.
 #[derive(Clone, Debug, PartialEq)]
-pub enum With {
+pub enum CompareWith {
     /// A copy, to be set up differently.
     Copy,
     /// Another branch.
@@ -46,7 +46,7 @@ pub enum With {
 /// The inactive run, and the result of comparing the two.
 pub struct Versus {
     pub(super) session: Session,
-    pub(super) live: Live,
+    pub(super) live: LiveResults,
     /// The side on which it is shown.
     side: Side,
     /// Whether actions apply only to the active run.
@@ -62,7 +62,7 @@ const AT_ONCE: u32 = 2_048;
 impl Versus {
     pub(super) fn new(session: Session) -> Self {
         let side = Side::Second;
-        Self { session, live: Live::default(), side, only_here: false, found: None, of: 0 }
+        Self { session, live: LiveResults::default(), side, only_here: false, found: None, of: 0 }
     }
 
     /// Returns whether actions apply only to the active run.
@@ -159,12 +159,12 @@ impl Model {
         Effects::default()
     }
 
-    pub(crate) fn compare(&mut self, with: With) -> Result<Effects, Missing> {
-        if matches!(with, With::Protocol(_) | With::Scenario(_)) {
+    pub(crate) fn compare(&mut self, with: CompareWith) -> Result<Effects, Missing> {
+        if matches!(with, CompareWith::Protocol(_) | CompareWith::Scenario(_)) {
             needs::all_protocols()?;
         }
         self.take_up(Side::First);
-        let is_copy = with == With::Copy;
+        let is_copy = with == CompareWith::Copy;
         Ok(match self.second(with) {
             Ok(session) => {
                 self.ui.dialog = None;
@@ -199,22 +199,24 @@ impl Model {
         Effects { link: true, address: Address::Replace, ..Effects::default() }
     }
 
-    fn second(&self, with: With) -> Result<Session, OpenError> {
+    fn second(&self, with: CompareWith) -> Result<Session, OpenError> {
         let varied = |change: &dyn Fn(&mut RunRecord)| self.session.varied(change);
         match with {
-            With::Branch(id) => match self.session.apart(id) {
+            CompareWith::Branch(id) => match self.session.apart(id) {
                 Some(session) => Ok(session),
                 None => varied(&|_| {}),
             },
-            With::Copy => varied(&|_| {}),
-            With::Seed(seed) => varied(&|record| record.scenario.seed = seed),
-            With::Param(name, value) => varied(&|record| record.scenario.set_param(name, value.clone())),
-            With::Flaw(name, on) => varied(&|record| turn_flaw(&mut record.scenario, name, on)),
-            With::Protocol(other) => {
+            CompareWith::Copy => varied(&|_| {}),
+            CompareWith::Seed(seed) => varied(&|record| record.scenario.seed = seed),
+            CompareWith::Param(name, value) => {
+                varied(&|record| record.scenario.set_param(name, value.clone()))
+            }
+            CompareWith::Flaw(name, on) => varied(&|record| turn_flaw(&mut record.scenario, name, on)),
+            CompareWith::Protocol(other) => {
                 let first = other.instead(self.session.record())?;
                 varied(&|record| *record = other.instead(record).unwrap_or_else(|_| first.clone()))
             }
-            With::Scenario(path) => match netsplit_scenarios::gallery::find(path) {
+            CompareWith::Scenario(path) => match netsplit_scenarios::gallery::find(path) {
                 Some(item) => Session::alone(item.record()?),
                 None => varied(&|_| {}),
             },

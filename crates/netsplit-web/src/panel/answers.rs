@@ -7,7 +7,7 @@ use yew::prelude::{Callback, Html, html};
 
 use super::DetailsProps;
 use crate::address;
-use crate::button::{Look, button, toggle};
+use crate::button::{ButtonStyle, button, toggle};
 use crate::copying::{Clip, CopyButton};
 use crate::model::Model;
 use crate::msg::{Choices, Dialog, Msg, SystemPart};
@@ -52,7 +52,7 @@ pub(crate) fn answers(props: &DetailsProps) -> Html {
                 { say!("Each cell shows p50 and p99 up to the cursor. A request counts from when its client wanted it, over all attempts. \
                         One without an answer counts with the time that it waited; “≥” says where that matters.") }
             </p>
-            { button(Look::Framed, say!("Regions & load"), props.app.sends(Msg::OpenDialog(Dialog::System(SystemPart::Regions)))) }
+            { button(ButtonStyle::Framed, say!("Regions & load"), props.app.sends(Msg::OpenDialog(Dialog::System(SystemPart::Regions)))) }
         </div>
     }
 }

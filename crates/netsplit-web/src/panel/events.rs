@@ -4,13 +4,13 @@ use netsplit_sim::id::NodeId;
 use netsplit_view::cone::Influence;
 use netsplit_view::format;
 use netsplit_view::sentence::{EventLine, Filter, count, event_lines};
-use netsplit_view::why::{Asked, Offer};
+use netsplit_view::why::{Offer, WhySubject};
 use netsplit_words::say;
 use web_sys::HtmlSelectElement;
 use yew::prelude::{Callback, Event, Html, TargetCast, classes, html};
 
 use super::DetailsProps;
-use crate::button::{Look, button};
+use crate::button::{ButtonStyle, button};
 use crate::model::causal_filter::CausalFilter;
 use crate::msg::{Choices, Msg, Selection};
 
@@ -44,7 +44,7 @@ pub(crate) fn events(props: &DetailsProps) -> Html {
                     { for lines.iter().rev().map(|event| line(props, event, event.step == run.step(), lies(event.step))) }
                 </ol>
                 if total > lines.len() {
-                    { button(Look::Framed, say!("Show earlier events"), props.app.sends(more)) }
+                    { button(ButtonStyle::Framed, say!("Show earlier events"), props.app.sends(more)) }
                 }
             </>
         }
@@ -80,7 +80,7 @@ fn line(
     lies: Option<(&'static str, &'static str)>,
 ) -> Html {
     let (class, words) = lies.unwrap_or_default();
-    let why = Offer { label: say!("Why, at {time}?", time = line.time), asked: Asked::Event(line.step) };
+    let why = Offer { label: say!("Why, at {time}?", time = line.time), asked: WhySubject::Event(line.step) };
     html! {
         <li key={line.step.0} class={classes!("event", line.notable.then_some("notable"), class)}>
             <button

@@ -8,7 +8,7 @@ use yew::prelude::{Html, classes, html};
 
 use super::DetailsProps;
 use super::why::questions;
-use crate::button::{Look, button};
+use crate::button::{ButtonStyle, button};
 use crate::language;
 use crate::msg::{Msg, Selection};
 use crate::session::Session;
@@ -26,7 +26,7 @@ pub(crate) fn inspector(props: &DetailsProps) -> Html {
                 <div class="inspector-head">
                     <h3>{ picture.title }</h3>
                     if selected {
-                        { button(Look::Quiet, say!("Deselect"), props.app.sends(Msg::Select(None))) }
+                        { button(ButtonStyle::Quiet, say!("Deselect"), props.app.sends(Msg::Select(None))) }
                     }
                 </div>
                 if selected && model.versus().is_some() {
@@ -37,7 +37,7 @@ pub(crate) fn inspector(props: &DetailsProps) -> Html {
                 }
                 <dl class="fields">{ for picture.fields.iter().map(field) }</dl>
                 if let Some(Selection::Event(step)) = props.selection {
-                    <div>{ button(Look::Framed, say!("Go there"), props.app.sends(Msg::SeekStep(step))) }</div>
+                    <div>{ button(ButtonStyle::Framed, say!("Go there"), props.app.sends(Msg::SeekStep(step))) }</div>
                 }
                 { for picture.tables.iter().map(table) }
                 { questions(props, &offered(session.run(), props.selection)) }

@@ -7,7 +7,7 @@ use web_sys::{Event, HtmlInputElement};
 use yew::prelude::{Callback, Html, TargetCast, html};
 
 use super::what_form::WhatForm;
-use crate::button::{Look, button};
+use crate::button::{ButtonStyle, button};
 use crate::decimal;
 use crate::model::Model;
 use crate::msg::Msg;
@@ -30,9 +30,9 @@ pub(super) fn line_form(app: &AppHandle, model: &Model, index: usize) -> Html {
             </label>
             <WhatForm app={app.clone()} {index} what={entry.what.clone()} key={format!("{index} {:?}", entry.what)} />
             <div class="line-tools">
-                { button(Look::Framed, mute, edit(ScriptEdit::Mute(index, !entry.muted))) }
-                { button(Look::Framed, say!("Duplicate"), edit(ScriptEdit::Duplicate(index))) }
-                { button(Look::Framed, say!("Delete"), edit(ScriptEdit::Delete(index))) }
+                { button(ButtonStyle::Framed, mute, edit(ScriptEdit::Mute(index, !entry.muted))) }
+                { button(ButtonStyle::Framed, say!("Duplicate"), edit(ScriptEdit::Duplicate(index))) }
+                { button(ButtonStyle::Framed, say!("Delete"), edit(ScriptEdit::Delete(index))) }
             </div>
         </div>
     }

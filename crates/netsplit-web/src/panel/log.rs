@@ -6,7 +6,7 @@ use netsplit_words::say;
 use yew::prelude::{Html, classes, html};
 
 use super::{DetailsProps, store};
-use crate::button::{Look, button};
+use crate::button::{ButtonStyle, button};
 use crate::msg::{Choices, Msg, Selection};
 use crate::tone;
 
@@ -66,7 +66,7 @@ fn windows(props: &DetailsProps, table: &LogTable) -> Html {
         return Html::default();
     }
     let go = |words, log_from| {
-        button(Look::Quiet, words, props.app.sends(Msg::Choose(Choices { log_from, ..props.choices })))
+        button(ButtonStyle::Quiet, words, props.app.sends(Msg::Choose(Choices { log_from, ..props.choices })))
     };
     html! {
         <>

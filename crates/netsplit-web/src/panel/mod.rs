@@ -33,7 +33,7 @@ use crate::loading::need;
 use crate::metrics::MetricsPanel;
 use crate::model::Model;
 use crate::model::diagram::Diagram;
-use crate::model::history_view::Looking;
+use crate::model::history_view::HistoryViewState;
 use crate::msg::{Choices, Dialog, Msg, Panel, Selection};
 use crate::options::Panels;
 use crate::parts::{ANALYSIS, CONTROLS, LESSONS};
@@ -55,7 +55,7 @@ pub struct DetailsProps {
     /// View state of the space-time diagram.
     pub diagram: Diagram,
     /// View state of the history.
-    pub looking: Looking,
+    pub looking: HistoryViewState,
     /// View options for the contents of the drawer and the sheet.
     pub choices: Choices,
     /// The available panels.

@@ -26,7 +26,7 @@ const SPANS: [u64; 3] = [5, 15, 60];
 const PART: u64 = 4;
 
 /// The values entered in the form.
-struct Wanted {
+struct FormValues {
     seed: u64,
     kinds: BTreeSet<FaultKind>,
     of_each: u16,
@@ -84,7 +84,7 @@ fn tick(index: usize, kind: FaultKind) -> Html {
 }
 
 /// Reads the form; `None` if its seed is not a number.
-fn read(form: &Element) -> Option<Wanted> {
+fn read(form: &Element) -> Option<FormValues> {
     let index = |name: &str| {
         let list = form.query_selector(&["select[name=", name, "]"].concat()).ok().flatten()?;
         usize::try_from(list.dyn_into::<HtmlSelectElement>().ok()?.selected_index()).ok()
@@ -100,10 +100,10 @@ fn read(form: &Element) -> Option<Wanted> {
         kinds.extend(tick.value().parse::<usize>().ok().and_then(|kind| FaultKind::ALL.get(kind)));
     }
     let of_each = AMOUNTS.get(index("amount")?)?.1;
-    Some(Wanted { seed, kinds, of_each, seconds: *SPANS.get(index("span")?)? })
+    Some(FormValues { seed, kinds, of_each, seconds: *SPANS.get(index("span")?)? })
 }
 
-fn entries(session: &Session, wanted: &Wanted) -> Vec<Entry> {
+fn entries(session: &Session, wanted: &FormValues) -> Vec<Entry> {
     let from = session.run().now();
     let span = SimDuration::from_secs(wanted.seconds);
     let profile = FaultProfile {

@@ -8,7 +8,7 @@ use web_sys::{HtmlInputElement, HtmlSelectElement};
 use yew::prelude::{Callback, Event, Html, Properties, TargetCast, component, html};
 
 use super::{about, system_model};
-use crate::button::{Look, button};
+use crate::button::{ButtonStyle, button};
 use crate::decimal;
 use crate::header::language_switch;
 use crate::language;
@@ -38,7 +38,7 @@ pub(super) fn SettingsPanel(props: &SettingsProps) -> Html {
         html! {
             <>
                 <div class="settings-system">
-                    { button(Look::Framed, say!("Regions & load"), app.sends(Msg::OpenDialog(Dialog::System(SystemPart::Regions)))) }
+                    { button(ButtonStyle::Framed, say!("Regions & load"), app.sends(Msg::OpenDialog(Dialog::System(SystemPart::Regions)))) }
                     { system_model::section(app, model) }
                 </div>
                 <h3>{ say!("Parameters") }</h3>

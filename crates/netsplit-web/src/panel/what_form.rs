@@ -7,11 +7,11 @@ use netsplit_words::{say, told, word};
 use yew::prelude::{Callback, Html, Properties, UseStateHandle, component, html, use_state};
 
 use super::what_typed::Typed;
-use crate::button::{Look, button};
+use crate::button::{ButtonStyle, button};
 use crate::msg::{Dialog, Msg, Panel, SystemPart};
 use crate::session::ScriptEdit;
 use crate::stage::field::choice;
-use crate::stage::request_form::Asks;
+use crate::stage::request_form::RequestOptions;
 use crate::stage_contract::AppHandle;
 
 /// The entry being edited.
@@ -35,7 +35,9 @@ const CRASHES: [(CrashKind, &str); 3] = [
 /// The form for an entry's intervention. It is a component because typed input is applied only on request.
 #[component]
 pub fn WhatForm(props: &WhatProps) -> Html {
-    let typed = use_state(|| Typed::of(&props.what, props.app.read(|model| Asks::of(model.session().run()))));
+    let typed = use_state(|| {
+        Typed::of(&props.what, props.app.read(|model| RequestOptions::of(model.session().run())))
+    });
     html! {
         <div class="what-form">
             { targets(props) }
@@ -151,7 +153,7 @@ fn targets(props: &WhatProps) -> Html {
         }
         Intervention::ResetLink(link) => props.ends(link, Intervention::ResetLink),
         Intervention::SetWall(..) => button(
-            Look::Framed,
+            ButtonStyle::Framed,
             say!("Choose which node is on which side…"),
             props.app.sends(Msg::OpenDialog(Dialog::WallOfLine(props.index))),
         ),
@@ -166,7 +168,7 @@ fn targets(props: &WhatProps) -> Html {
                 Condition::Capacity(_) => part(SystemPart::Servers),
                 Condition::Model(_) => Msg::Panel(Panel::Settings),
             };
-            button(Look::Framed, say!("Change…"), props.app.sends(opens))
+            button(ButtonStyle::Framed, say!("Change…"), props.app.sends(opens))
         }
         Intervention::RemoveWall(_)
         | Intervention::ChangeLinks(_)
@@ -192,5 +194,5 @@ fn numbers(props: &WhatProps, typed: &UseStateHandle<Typed>) -> Html {
             Err(sentence) => props.app.send(Msg::Warn(sentence)),
         })
     };
-    html! { <>{ fields }{ button(Look::Framed, say!("Apply"), apply) }</> }
+    html! { <>{ fields }{ button(ButtonStyle::Framed, say!("Apply"), apply) }</> }
 }

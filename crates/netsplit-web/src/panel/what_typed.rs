@@ -13,7 +13,7 @@ use crate::stage::decimal::Decimal;
 use crate::stage::field::field;
 use crate::stage::link_form::LinkEntry;
 use crate::stage::link_values::in_range;
-use crate::stage::request_form::{Asks, RequestEntry};
+use crate::stage::request_form::{RequestEntry, RequestOptions};
 
 /// Input that has not been applied yet.
 #[derive(Clone, Debug, PartialEq)]
@@ -30,7 +30,7 @@ pub enum Typed {
 
 impl Typed {
     /// The initial field values.
-    pub fn of(what: &Intervention, asks: Asks) -> Self {
+    pub fn of(what: &Intervention, asks: RequestOptions) -> Self {
         match what {
             Intervention::SetLink(link, model) => {
                 Self::Link(Box::new(LinkEntry::alone(*link, model.clone())))
@@ -115,7 +115,7 @@ mod tests {
         MessageId { link: Link::new(NODE, NodeId::server(2)), index: 3, copy: 0 }
     }
 
-    const ASKS: Asks = Asks {
+    const ASKS: RequestOptions = RequestOptions {
         topology: Topology { servers: 5, clients: 2 },
         functions: &[Function::Read],
         replica_choice: true,

@@ -1,7 +1,7 @@
 //! "Why?": the available questions about the selection, and the last answer, with links to what it mentions.
 
-use netsplit_sim::describe::{Part, Sentence, Target};
-use netsplit_view::why::{Cause, Offer, Told, offered};
+use netsplit_sim::describe::{Phrase, Sentence, Target};
+use netsplit_view::why::{Cause, Offer, WhyAnswer, offered};
 use netsplit_words::say;
 use yew::prelude::{Html, html};
 
@@ -44,7 +44,7 @@ fn question(props: &DetailsProps, offer: &Offer) -> Html {
     }
 }
 
-fn answer(props: &DetailsProps, told: &Told) -> Html {
+fn answer(props: &DetailsProps, told: &WhyAnswer) -> Html {
     html! {
         <section class="answer" aria-label={told.title.clone()}>
             <h3>{ &told.title }</h3>
@@ -97,7 +97,7 @@ fn section(section: &str) -> Html {
     html! { <span class="event-section soft">{ " " }{ section }</span> }
 }
 
-fn part(props: &DetailsProps, part: &Part) -> Html {
+fn part(props: &DetailsProps, part: &Phrase) -> Html {
     match part.target {
         None => Html::from(part.text.clone()),
         Some(target) => words(props, &part.text, target),

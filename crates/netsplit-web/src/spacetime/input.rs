@@ -13,7 +13,7 @@ use yew::prelude::{NodeRef, UseStateSetter};
 use super::brush::Brush;
 use super::gesture::{Gesture, Move};
 use super::highlight::Highlight;
-use super::keyboard_focus::{self, Stop, Way};
+use super::keyboard_focus::{self, Direction, Stop};
 use crate::model::diagram::DiagramChange;
 use crate::msg::{Msg, Selection};
 use crate::stage_contract::AppHandle;
@@ -138,15 +138,15 @@ impl DiagramInput {
     }
 
     /// Moves the focus, or pans the window if there is no further item in that direction.
-    pub fn rove(&self, way: Way) {
+    pub fn rove(&self, way: Direction) {
         let Some((picture, place)) = self.brush.borrow().seen() else { return };
         let stops = keyboard_focus::stops(&picture);
         let from = self.brush.borrow().focused.as_ref().map(|(stop, _)| *stop);
         let cursor = picture.cursor.first().copied().unwrap_or(500.0);
         match (keyboard_focus::next(&stops, from, cursor, way), way) {
             (Some(stop), _) => self.focus(stop, &place.plot.to_px(Point::new(stop.x, stop.lane as f64))),
-            (None, Way::Left) => self.turn(-0.5, say!("Earlier")),
-            (None, Way::Right) => self.turn(0.5, say!("Later")),
+            (None, Direction::Left) => self.turn(-0.5, say!("Earlier")),
+            (None, Direction::Right) => self.turn(0.5, say!("Later")),
             (None, _) => {}
         }
     }

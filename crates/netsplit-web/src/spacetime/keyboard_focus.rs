@@ -16,7 +16,7 @@ pub struct Stop {
 
 /// A navigation direction.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Way {
+pub enum Direction {
     /// To the previous event.
     Left,
     /// To the next event.
@@ -54,24 +54,24 @@ pub fn stops(picture: &SpaceTime) -> Vec<Stop> {
 
 /// The stop that a key moves to, or `None` if there is none. Without a current stop, every key moves to the
 /// stop nearest the cursor.
-pub fn next(stops: &[Stop], from: Option<Stop>, cursor: f64, way: Way) -> Option<Stop> {
+pub fn next(stops: &[Stop], from: Option<Stop>, cursor: f64, way: Direction) -> Option<Stop> {
     let Some(from) = from else {
         return nearest(stops.iter(), cursor);
     };
     let own = || stops.iter().filter(|stop| stop.lane == from.lane);
     let place = own().position(|stop| stop.target == from.target);
     match (way, place) {
-        (Way::First, _) => own().next().copied(),
-        (Way::Last, _) => own().next_back().copied(),
-        (Way::Left, Some(place)) => own().nth(place.checked_sub(1)?).copied(),
-        (Way::Right, Some(place)) => own().nth(place + 1).copied(),
-        (Way::Left, None) => own().rfind(|stop| stop.x < from.x).copied(),
-        (Way::Right, None) => own().find(|stop| stop.x > from.x).copied(),
-        (Way::Up, _) => {
+        (Direction::First, _) => own().next().copied(),
+        (Direction::Last, _) => own().next_back().copied(),
+        (Direction::Left, Some(place)) => own().nth(place.checked_sub(1)?).copied(),
+        (Direction::Right, Some(place)) => own().nth(place + 1).copied(),
+        (Direction::Left, None) => own().rfind(|stop| stop.x < from.x).copied(),
+        (Direction::Right, None) => own().find(|stop| stop.x > from.x).copied(),
+        (Direction::Up, _) => {
             let lane = stops.iter().map(|stop| stop.lane).filter(|lane| *lane < from.lane).max()?;
             nearest(stops.iter().filter(|stop| stop.lane == lane), from.x)
         }
-        (Way::Down, _) => {
+        (Direction::Down, _) => {
             let lane = stops.iter().map(|stop| stop.lane).find(|lane| *lane > from.lane)?;
             nearest(stops.iter().filter(|stop| stop.lane == lane), from.x)
         }
@@ -99,33 +99,33 @@ mod tests {
 
     #[test]
     fn the_first_key_leads_to_what_is_next_to_the_cursor() {
-        assert_eq!(next(&some(), None, 420.0, Way::Left), Some(stop(0, 400.0, 2)));
-        assert_eq!(next(&[], None, 420.0, Way::Left), None);
+        assert_eq!(next(&some(), None, 420.0, Direction::Left), Some(stop(0, 400.0, 2)));
+        assert_eq!(next(&[], None, 420.0, Direction::Left), None);
     }
 
     #[test]
     fn left_and_right_lead_along_the_lane_and_end_with_it() {
         let stops = some();
-        assert_eq!(next(&stops, Some(stops[1]), 0.0, Way::Right), Some(stops[2]));
-        assert_eq!(next(&stops, Some(stops[2]), 0.0, Way::Right), None);
-        assert_eq!(next(&stops, Some(stops[0]), 0.0, Way::Left), None);
-        assert_eq!(next(&stops, Some(stops[1]), 0.0, Way::First), Some(stops[0]));
-        assert_eq!(next(&stops, Some(stops[1]), 0.0, Way::Last), Some(stops[2]));
+        assert_eq!(next(&stops, Some(stops[1]), 0.0, Direction::Right), Some(stops[2]));
+        assert_eq!(next(&stops, Some(stops[2]), 0.0, Direction::Right), None);
+        assert_eq!(next(&stops, Some(stops[0]), 0.0, Direction::Left), None);
+        assert_eq!(next(&stops, Some(stops[1]), 0.0, Direction::First), Some(stops[0]));
+        assert_eq!(next(&stops, Some(stops[1]), 0.0, Direction::Last), Some(stops[2]));
     }
 
     #[test]
     fn up_and_down_pass_over_empty_lanes() {
         let stops = some();
-        assert_eq!(next(&stops, Some(stops[1]), 0.0, Way::Down), Some(stops[3]));
-        assert_eq!(next(&stops, Some(stops[4]), 0.0, Way::Up), Some(stops[2]));
-        assert_eq!(next(&stops, Some(stops[4]), 0.0, Way::Down), None);
+        assert_eq!(next(&stops, Some(stops[1]), 0.0, Direction::Down), Some(stops[3]));
+        assert_eq!(next(&stops, Some(stops[4]), 0.0, Direction::Up), Some(stops[2]));
+        assert_eq!(next(&stops, Some(stops[4]), 0.0, Direction::Down), None);
     }
 
     #[test]
     fn what_has_gone_out_of_sight_still_has_neighbours() {
         let stops = some();
         let gone = stop(0, 500.0, 99);
-        assert_eq!(next(&stops, Some(gone), 0.0, Way::Left), Some(stops[1]));
-        assert_eq!(next(&stops, Some(gone), 0.0, Way::Right), Some(stops[2]));
+        assert_eq!(next(&stops, Some(gone), 0.0, Direction::Left), Some(stops[1]));
+        assert_eq!(next(&stops, Some(gone), 0.0, Direction::Right), Some(stops[2]));
     }
 }

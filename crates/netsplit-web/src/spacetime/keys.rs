@@ -1,12 +1,12 @@
 //! What each key does while the diagram has the focus.
 
-use super::keyboard_focus::Way;
+use super::keyboard_focus::Direction;
 
 /// The action bound to a key.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub enum KeyAction {
     /// Moves the focus.
-    Rove(Way),
+    Rove(Direction),
     /// Selects the focused item.
     Select,
     /// Seeks to the focused item.
@@ -22,12 +22,12 @@ pub enum KeyAction {
 /// The action for a key, with or without Shift.
 pub fn key_action(key: &str, shift: bool) -> Option<KeyAction> {
     Some(match key {
-        "ArrowLeft" => KeyAction::Rove(Way::Left),
-        "ArrowRight" => KeyAction::Rove(Way::Right),
-        "ArrowUp" => KeyAction::Rove(Way::Up),
-        "ArrowDown" => KeyAction::Rove(Way::Down),
-        "Home" => KeyAction::Rove(Way::First),
-        "End" => KeyAction::Rove(Way::Last),
+        "ArrowLeft" => KeyAction::Rove(Direction::Left),
+        "ArrowRight" => KeyAction::Rove(Direction::Right),
+        "ArrowUp" => KeyAction::Rove(Direction::Up),
+        "ArrowDown" => KeyAction::Rove(Direction::Down),
+        "Home" => KeyAction::Rove(Direction::First),
+        "End" => KeyAction::Rove(Direction::Last),
         "Enter" if shift => KeyAction::Go,
         "Enter" => KeyAction::Select,
         "+" | "=" => KeyAction::Zoom(0.5),

@@ -19,7 +19,7 @@ use yew::prelude::{NodeRef, UseReducerHandle};
 
 use super::brush::Brush;
 use super::dom;
-use super::gesture::{Command, Edit, Gesture, Grip, Pen, Preview};
+use super::gesture::{Command, Edit, Gesture, Pen, PressTarget, Preview};
 use super::grip_name::GripName;
 use super::hand::{Grab, Hand, HandChange, Open};
 use super::tool_click::{self, ClickAction};
@@ -72,22 +72,22 @@ impl StageController {
     }
 
     /// The item under a pixel: the one that its element names, or else a message on the canvas.
-    pub fn grip(&self, name: Option<GripName>, at: Point) -> Grip {
+    pub fn grip(&self, name: Option<GripName>, at: Point) -> PressTarget {
         match name {
-            Some(GripName::Node(id)) => Grip::Node(id),
-            Some(GripName::Wall(id)) => Grip::Wall(id),
-            Some(GripName::Palette(way)) => Grip::Palette(way),
-            Some(GripName::Handle(wall, _)) => Grip::Handle { wall, pivot: self.middle(wall) },
-            Some(GripName::Message(id)) => Grip::Message(id),
+            Some(GripName::Node(id)) => PressTarget::Node(id),
+            Some(GripName::Wall(id)) => PressTarget::Wall(id),
+            Some(GripName::Palette(way)) => PressTarget::Palette(way),
+            Some(GripName::Handle(wall, _)) => PressTarget::Handle { wall, pivot: self.middle(wall) },
+            Some(GripName::Message(id)) => PressTarget::Message(id),
             Some(GripName::Link(link)) => match self.message_at(at) {
-                Grip::Ground => Grip::Link(link),
+                PressTarget::Ground => PressTarget::Link(link),
                 message => message,
             },
             None => self.message_at(at),
         }
     }
 
-    fn message_at(&self, at: Point) -> Grip {
+    fn message_at(&self, at: Point) -> PressTarget {
         let brush = self.brush.borrow();
         let radius = self.scene.layout.sizes(self.scene.size).dot;
         let inner = at - self.board.origin;
@@ -96,9 +96,11 @@ impl StageController {
     }
 
     /// The pen for a stroke that starts on `grip`. During playback, strokes ignore messages.
-    pub fn pen(&self, grip: Grip) -> Pen {
+    pub fn pen(&self, grip: PressTarget) -> Pen {
         match (grip, tool_click::pen(self.tool)) {
-            (Grip::Message(_), Pen::OnGround(way)) if self.app.read(|model| model.playback().playing()) => {
+            (PressTarget::Message(_), Pen::OnGround(way))
+                if self.app.read(|model| model.playback().playing()) =>
+            {
                 Pen::Anywhere(way)
             }
             (_, pen) => pen,
@@ -127,7 +129,7 @@ impl StageController {
         let command = self.gesture.borrow_mut().release();
         self.hand.dispatch(HandChange::Preview(None));
         match command {
-            Some(Command::Click(Grip::Palette(_), _)) | None => {}
+            Some(Command::Click(PressTarget::Palette(_), _)) | None => {}
             Some(Command::Click(grip, at)) => self.click(grip, at),
             Some(Command::Edit(edit)) => self.edit(&edit),
             Some(Command::Remove(wall)) => self.intervene(Intervention::RemoveWall(wall), None),
@@ -158,7 +160,7 @@ impl StageController {
     }
 
     /// Handles a click, or Enter on the focused item.
-    pub fn click(&self, grip: Grip, at: Point) {
+    pub fn click(&self, grip: PressTarget, at: Point) {
         let action = self.app.read(|model| {
             let session = model.side(self.side);
             tool_click::action(self.tool, grip, self.hand.first, model.free_wall(), session.run())

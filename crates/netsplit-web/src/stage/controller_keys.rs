@@ -8,7 +8,7 @@ use netsplit_words::say;
 
 use super::controller::StageController;
 use super::dom;
-use super::gesture::Grip;
+use super::gesture::PressTarget;
 use super::grip_name::{GripName, Stop};
 use super::hand::{Grab, HandChange};
 use super::keys::KeyAction;
@@ -129,13 +129,13 @@ impl StageController {
 }
 
 /// The grip for an element, ignoring anything on top of it: the keyboard always targets the focused item.
-const fn plain_grip(name: GripName) -> Grip {
+const fn plain_grip(name: GripName) -> PressTarget {
     match name {
-        GripName::Node(id) => Grip::Node(id),
-        GripName::Link(link) => Grip::Link(link),
-        GripName::Message(id) => Grip::Message(id),
-        GripName::Wall(id) | GripName::Handle(id, _) => Grip::Wall(id),
-        GripName::Palette(way) => Grip::Palette(way),
+        GripName::Node(id) => PressTarget::Node(id),
+        GripName::Link(link) => PressTarget::Link(link),
+        GripName::Message(id) => PressTarget::Message(id),
+        GripName::Wall(id) | GripName::Handle(id, _) => PressTarget::Wall(id),
+        GripName::Palette(way) => PressTarget::Palette(way),
     }
 }
 

@@ -13,10 +13,10 @@ use super::controller::StageController;
 use super::flight_stops::{FlightProps, flight_stops};
 use super::grip_name::{GripName, Stop};
 use super::link::Link;
-use super::look::Look;
+use super::look::GesturePreview;
 use super::node::Node;
 use super::shown::StageSnapshot;
-use super::wall_view::{Stance, WallProps, wall};
+use super::wall_view::{WallProps, WallState, wall};
 use crate::drawing::{drawn, part};
 use crate::msg::Selection;
 use netsplit_view::path_data as svg;
@@ -30,7 +30,7 @@ pub struct Layers<'a> {
     /// The displayed state of the run.
     pub shown: &'a StageSnapshot,
     /// The preview of a wall in progress.
-    pub look: &'a Look,
+    pub look: &'a GesturePreview,
     /// The current selection.
     pub selection: Option<Selection>,
 }
@@ -104,10 +104,12 @@ impl Layers<'_> {
         let lifted = self.look.lifted == Some(picture.id);
         let (lines, name, stance) = match &self.look.ghost {
             // A wall grabbed with the keyboard remains the same element, so that it keeps the focus.
-            Some((lines, name, Stance::Grabbed)) if lifted => (lines.clone(), name.clone(), Stance::Grabbed),
+            Some((lines, name, WallState::Grabbed)) if lifted => {
+                (lines.clone(), name.clone(), WallState::Grabbed)
+            }
             _ => {
                 let lines = wall_lines(sketch, &self.controller.scene.layout, &self.controller.board);
-                (lines, picture.name.clone(), if lifted { Stance::Left } else { Stance::Standing })
+                (lines, picture.name.clone(), if lifted { WallState::Left } else { WallState::Standing })
             }
         };
         wall(&WallProps {
@@ -123,7 +125,7 @@ impl Layers<'_> {
 
     fn ghost(&self) -> Html {
         match &self.look.ghost {
-            Some((lines, name, stance @ (Stance::Ghost | Stance::Leaving))) => wall(&WallProps {
+            Some((lines, name, stance @ (WallState::Ghost | WallState::Leaving))) => wall(&WallProps {
                 id: None,
                 lines: lines.clone(),
                 size: self.controller.board.element,

@@ -14,7 +14,7 @@ const SLOP: f64 = 5.0;
 
 /// Whether a wall stops both directions.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Way {
+pub enum WallDirection {
     /// Both.
     Both,
     /// From one side to the other only.
@@ -23,7 +23,7 @@ pub enum Way {
 
 /// The item under the pointer when it is pressed.
 #[derive(Clone, Copy, Debug, PartialEq)]
-pub enum Grip {
+pub enum PressTarget {
     /// Nothing.
     Ground,
     /// A server or client.
@@ -42,7 +42,7 @@ pub enum Grip {
         pivot: Point,
     },
     /// A wall in the palette, ready to be dragged out.
-    Palette(Way),
+    Palette(WallDirection),
 }
 
 /// What the selected tool draws when the pointer is dragged over the background.
@@ -51,9 +51,9 @@ pub enum Pen {
     /// Nothing.
     None,
     /// A wall, if the stroke starts on the background; nodes and messages are moved instead.
-    OnGround(Way),
+    OnGround(WallDirection),
     /// A wall, wherever the stroke starts.
-    Anywhere(Way),
+    Anywhere(WallDirection),
 }
 
 /// A wall as it was just drawn, in pixels.
@@ -73,7 +73,7 @@ pub enum Edit {
     /// A new wall.
     New {
         /// Whether it stops both directions.
-        way: Way,
+        way: WallDirection,
         /// Its line.
         drawn: Drawn,
     },
@@ -110,7 +110,7 @@ pub enum Preview {
 #[derive(Clone, Debug, PartialEq)]
 pub enum Command {
     /// A click on the pressed item.
-    Click(Grip, Point),
+    Click(PressTarget, Point),
     /// Changes the walls.
     Edit(Edit),
     /// A wall was dragged off the stage.
@@ -129,7 +129,7 @@ pub struct Gesture {
 
 #[derive(Clone, Debug, PartialEq)]
 struct Held {
-    grip: Grip,
+    grip: PressTarget,
     pen: Pen,
     from: Point,
     at: Point,
@@ -140,7 +140,7 @@ struct Held {
 
 impl Gesture {
     /// The pointer went down.
-    pub fn press(&mut self, grip: Grip, pen: Pen, at: Point) {
+    pub fn press(&mut self, grip: PressTarget, pen: Pen, at: Point) {
         let stroke = Stroke::from(at);
         self.held = Some(Held { grip, pen, from: at, at, moved: false, off: false, stroke });
     }
@@ -187,8 +187,8 @@ impl Held {
             return None;
         }
         match (self.grip, self.pen) {
-            (Grip::Node(id), Pen::None | Pen::OnGround(_)) => Some(Preview::Node(id, self.at)),
-            (Grip::Message(id), Pen::None | Pen::OnGround(_)) => Some(Preview::Message(id, self.at)),
+            (PressTarget::Node(id), Pen::None | Pen::OnGround(_)) => Some(Preview::Node(id, self.at)),
+            (PressTarget::Message(id), Pen::None | Pen::OnGround(_)) => Some(Preview::Message(id, self.at)),
             _ => self.edit().map(|edit| Preview::Wall { edit, off: self.off }),
         }
     }
@@ -210,15 +210,17 @@ impl Held {
 
     fn edit(&self) -> Option<Edit> {
         match self.grip {
-            Grip::Palette(way) => Some(Edit::New { way, drawn: Drawn::Line(self.at) }),
-            Grip::Wall(wall) => {
+            PressTarget::Palette(way) => Some(Edit::New { way, drawn: Drawn::Line(self.at) }),
+            PressTarget::Wall(wall) => {
                 Some(Edit::Reshape { wall, about: self.from, angle: 0.0, by: self.at - self.from })
             }
-            Grip::Handle { wall, pivot } => {
+            PressTarget::Handle { wall, pivot } => {
                 let angle = turn_between(self.from - pivot, self.at - pivot);
                 Some(Edit::Reshape { wall, about: pivot, angle, by: Point::default() })
             }
-            Grip::Ground | Grip::Link(_) | Grip::Node(_) | Grip::Message(_) => self.drawn(),
+            PressTarget::Ground | PressTarget::Link(_) | PressTarget::Node(_) | PressTarget::Message(_) => {
+                self.drawn()
+            }
         }
     }
 
@@ -254,7 +256,7 @@ mod tests {
         Point::new(x, y)
     }
 
-    fn after(grip: Grip, pen: Pen, points: &[(f64, f64)]) -> Gesture {
+    fn after(grip: PressTarget, pen: Pen, points: &[(f64, f64)]) -> Gesture {
         let mut gesture = Gesture::default();
         gesture.press(grip, pen, p(points[0].0, points[0].1));
         for &(x, y) in &points[1..] {
@@ -265,8 +267,8 @@ mod tests {
 
     #[test]
     fn a_press_that_hardly_moves_is_a_click() {
-        let node = Grip::Node(NodeId::server(1));
-        let mut gesture = after(node, Pen::OnGround(Way::Both), &[(100.0, 100.0), (102.0, 101.0)]);
+        let node = PressTarget::Node(NodeId::server(1));
+        let mut gesture = after(node, Pen::OnGround(WallDirection::Both), &[(100.0, 100.0), (102.0, 101.0)]);
         assert_eq!(gesture.preview(), None);
         assert_eq!(gesture.release(), Some(Command::Click(node, p(102.0, 101.0))));
         assert_eq!(gesture.release(), None);
@@ -275,7 +277,8 @@ mod tests {
     #[test]
     fn a_node_that_is_dragged_moves_and_draws_nothing() {
         let id = NodeId::server(2);
-        let mut gesture = after(Grip::Node(id), Pen::OnGround(Way::Both), &[(10.0, 10.0), (60.0, 80.0)]);
+        let mut gesture =
+            after(PressTarget::Node(id), Pen::OnGround(WallDirection::Both), &[(10.0, 10.0), (60.0, 80.0)]);
         assert_eq!(gesture.preview(), Some(Preview::Node(id, p(60.0, 80.0))));
         assert_eq!(gesture.release(), Some(Command::MoveNode(id, p(60.0, 80.0))));
     }
@@ -284,23 +287,24 @@ mod tests {
     fn a_message_that_is_dragged_is_re_timed_unless_a_wall_is_drawn_over_it() {
         let id = MessageId { link: Link::new(NodeId::server(0), NodeId::server(1)), index: 4, copy: 0 };
         let points = [(10.0, 10.0), (60.0, 80.0), (90.0, 160.0)];
-        let mut gesture = after(Grip::Message(id), Pen::OnGround(Way::Both), &points);
+        let mut gesture = after(PressTarget::Message(id), Pen::OnGround(WallDirection::Both), &points);
         assert_eq!(gesture.preview(), Some(Preview::Message(id, p(90.0, 160.0))));
         assert_eq!(gesture.release(), Some(Command::Retime(id, p(90.0, 160.0))));
-        let mut gesture = after(Grip::Message(id), Pen::Anywhere(Way::Both), &points);
+        let mut gesture = after(PressTarget::Message(id), Pen::Anywhere(WallDirection::Both), &points);
         assert!(matches!(gesture.release(), Some(Command::Edit(Edit::New { .. }))));
     }
 
     #[test]
     fn with_the_wall_tool_a_stroke_may_begin_on_a_node() {
-        let grip = Grip::Node(NodeId::server(0));
-        let mut gesture = after(grip, Pen::Anywhere(Way::One), &[(10.0, 10.0), (60.0, 80.0), (90.0, 160.0)]);
+        let grip = PressTarget::Node(NodeId::server(0));
+        let mut gesture =
+            after(grip, Pen::Anywhere(WallDirection::One), &[(10.0, 10.0), (60.0, 80.0), (90.0, 160.0)]);
         let Some(Command::Edit(Edit::New { way, drawn: Drawn::Stroke(points) })) = gesture.release() else {
             panic!("a stroke was drawn");
         };
         assert_eq!(
             (way, points.first(), points.last()),
-            (Way::One, Some(&p(10.0, 10.0)), Some(&p(90.0, 160.0)))
+            (WallDirection::One, Some(&p(10.0, 10.0)), Some(&p(90.0, 160.0)))
         );
     }
 
@@ -308,45 +312,49 @@ mod tests {
     fn a_stroke_that_returns_to_its_beginning_is_a_lasso() {
         let round =
             [(100.0, 100.0), (200.0, 90.0), (260.0, 180.0), (200.0, 260.0), (110.0, 240.0), (98.0, 120.0)];
-        let mut gesture = after(Grip::Ground, Pen::OnGround(Way::Both), &round);
+        let mut gesture = after(PressTarget::Ground, Pen::OnGround(WallDirection::Both), &round);
         assert!(matches!(
             gesture.release(),
-            Some(Command::Edit(Edit::New { drawn: Drawn::Lasso(_), way: Way::Both }))
+            Some(Command::Edit(Edit::New { drawn: Drawn::Lasso(_), way: WallDirection::Both }))
         ));
     }
 
     #[test]
     fn a_twitch_on_the_ground_raises_no_wall() {
-        let mut gesture = after(Grip::Ground, Pen::OnGround(Way::Both), &[(100.0, 100.0), (112.0, 104.0)]);
+        let mut gesture =
+            after(PressTarget::Ground, Pen::OnGround(WallDirection::Both), &[(100.0, 100.0), (112.0, 104.0)]);
         assert_eq!(gesture.preview(), None);
         assert_eq!(gesture.release(), None);
     }
 
     #[test]
     fn tools_that_do_not_draw_leave_a_stroke_without_effect() {
-        let mut gesture = after(Grip::Ground, Pen::None, &[(100.0, 100.0), (400.0, 400.0)]);
+        let mut gesture = after(PressTarget::Ground, Pen::None, &[(100.0, 100.0), (400.0, 400.0)]);
         assert_eq!(gesture.release(), None);
     }
 
     #[test]
     fn a_palette_wall_follows_the_pointer_and_stays_where_it_is_dropped() {
-        let grip = Grip::Palette(Way::Both);
+        let grip = PressTarget::Palette(WallDirection::Both);
         let mut gesture = after(grip, Pen::None, &[(-30.0, 40.0), (-8.0, 60.0), (320.0, 240.0)]);
-        let edit = Edit::New { way: Way::Both, drawn: Drawn::Line(p(320.0, 240.0)) };
+        let edit = Edit::New { way: WallDirection::Both, drawn: Drawn::Line(p(320.0, 240.0)) };
         assert_eq!(gesture.preview(), Some(Preview::Wall { edit: edit.clone(), off: false }));
         assert_eq!(gesture.release(), Some(Command::Edit(edit)));
     }
 
     #[test]
     fn a_palette_wall_dropped_beside_the_stage_is_put_back() {
-        let mut gesture =
-            after(Grip::Palette(Way::One), Pen::None, &[(-30.0, 40.0), (300.0, 60.0), (-20.0, 50.0)]);
+        let mut gesture = after(
+            PressTarget::Palette(WallDirection::One),
+            Pen::None,
+            &[(-30.0, 40.0), (300.0, 60.0), (-20.0, 50.0)],
+        );
         assert_eq!(gesture.release(), None);
     }
 
     #[test]
     fn a_wall_dragged_moves_by_as_much_and_off_the_stage_goes_away() {
-        let mut gesture = after(Grip::Wall(WALL), Pen::None, &[(300.0, 200.0), (340.0, 210.0)]);
+        let mut gesture = after(PressTarget::Wall(WALL), Pen::None, &[(300.0, 200.0), (340.0, 210.0)]);
         let edit = Edit::Reshape { wall: WALL, about: p(300.0, 200.0), angle: 0.0, by: p(40.0, 10.0) };
         assert_eq!(gesture.preview(), Some(Preview::Wall { edit: edit.clone(), off: false }));
         gesture.drag(p(-50.0, 210.0), true);
@@ -355,7 +363,7 @@ mod tests {
 
     #[test]
     fn a_handle_turns_its_wall_about_the_other_end() {
-        let grip = Grip::Handle { wall: WALL, pivot: p(100.0, 100.0) };
+        let grip = PressTarget::Handle { wall: WALL, pivot: p(100.0, 100.0) };
         let mut gesture = after(grip, Pen::None, &[(200.0, 100.0), (150.0, 160.0), (100.0, 250.0)]);
         let Some(Command::Edit(Edit::Reshape { angle, by, about, .. })) = gesture.release() else {
             panic!("the wall was turned");
@@ -366,7 +374,7 @@ mod tests {
 
     #[test]
     fn an_interrupted_gesture_leaves_nothing_behind() {
-        let mut gesture = after(Grip::Wall(WALL), Pen::None, &[(300.0, 200.0), (340.0, 210.0)]);
+        let mut gesture = after(PressTarget::Wall(WALL), Pen::None, &[(300.0, 200.0), (340.0, 210.0)]);
         gesture.cancel();
         assert_eq!((gesture.preview(), gesture.release()), (None, None));
     }

@@ -6,7 +6,7 @@ use std::fmt;
 use netsplit_sim::id::{Link, MessageId, NodeId, WallId};
 use netsplit_view::wall::HandleKind;
 
-use super::gesture::Way;
+use super::gesture::WallDirection;
 
 /// The item that an element of the stage represents.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -22,7 +22,7 @@ pub enum GripName {
     /// A handle of a wall.
     Handle(WallId, HandleKind),
     /// A wall in the palette or the invitation.
-    Palette(Way),
+    Palette(WallDirection),
 }
 
 /// One tab stop of the stage; arrow keys move the focus within it.
@@ -71,8 +71,8 @@ impl GripName {
                 Some(Self::Handle(WallId(first.parse().ok()?), handle))
             }
             "palette" => match first {
-                "both" => Some(Self::Palette(Way::Both)),
-                "one" => Some(Self::Palette(Way::One)),
+                "both" => Some(Self::Palette(WallDirection::Both)),
+                "one" => Some(Self::Palette(WallDirection::One)),
                 _ => None,
             },
             _ => None,
@@ -92,8 +92,8 @@ impl fmt::Display for GripName {
             Self::Handle(id, HandleKind::TurnStart) => write!(f, "handle:{}:start", id.0),
             Self::Handle(id, HandleKind::TurnEnd) => write!(f, "handle:{}:end", id.0),
             Self::Handle(id, HandleKind::Move) => write!(f, "handle:{}:move", id.0),
-            Self::Palette(Way::Both) => f.write_str("palette:both"),
-            Self::Palette(Way::One) => f.write_str("palette:one"),
+            Self::Palette(WallDirection::Both) => f.write_str("palette:both"),
+            Self::Palette(WallDirection::One) => f.write_str("palette:one"),
         }
     }
 }
@@ -113,8 +113,8 @@ mod tests {
             GripName::Handle(WallId(7), HandleKind::TurnStart),
             GripName::Handle(WallId(7), HandleKind::TurnEnd),
             GripName::Handle(WallId(7), HandleKind::Move),
-            GripName::Palette(Way::Both),
-            GripName::Palette(Way::One),
+            GripName::Palette(WallDirection::Both),
+            GripName::Palette(WallDirection::One),
         ];
         for grip in grips {
             assert_eq!(GripName::parse(&grip.to_string()), Some(grip));

@@ -5,7 +5,7 @@ use netsplit_view::layout::Layout;
 use netsplit_words::say;
 use yew::prelude::{Html, classes, html};
 
-use super::gesture::Way;
+use super::gesture::WallDirection;
 use super::grip_name::GripName;
 
 /// A corner on the left.
@@ -36,7 +36,7 @@ pub fn free_corner(layout: &Layout, board: &Board) -> Option<Corner> {
 pub fn invitation(corner: Corner) -> Html {
     let is_low = (corner == Corner::Lower).then_some("is-low");
     html! {
-        <div class={classes!("invitation", is_low)} data-grip={GripName::Palette(Way::Both).to_string()}>
+        <div class={classes!("invitation", is_low)} data-grip={GripName::Palette(WallDirection::Both).to_string()}>
             <svg width="16" height="56" viewBox="0 0 16 56" aria-hidden="true">
                 <path class="wall-hatch" d="M2 9 9 2M2 19 14 7M2 29 14 17M2 39 14 27M2 49 14 37M6 54 14 46" />
                 <path class="wall-frame" d="M1.5 1.5h13v53h-13Z" fill="none" />

@@ -11,7 +11,7 @@ use yew::prelude::{hook, use_effect_with, use_mut_ref};
 
 use super::controller::StageController;
 use super::dom;
-use super::gesture::Grip;
+use super::gesture::PressTarget;
 use super::grip_name::GripName;
 use crate::msg::Selection;
 
@@ -121,11 +121,11 @@ fn escape(controller: &StageController, event: &Event) {
 pub fn asked_for_menu(controller: &StageController, event: &MouseEvent) -> Option<(Selection, Point)> {
     let at = dom::pixel(&controller.root, event)?;
     let selection = match controller.grip(dom::grip_of_event(event), at) {
-        Grip::Ground | Grip::Palette(_) => return None,
-        Grip::Node(id) => Selection::Node(id),
-        Grip::Link(link) => Selection::Link(link),
-        Grip::Message(id) => Selection::Message(id),
-        Grip::Wall(id) | Grip::Handle { wall: id, .. } => Selection::Wall(id),
+        PressTarget::Ground | PressTarget::Palette(_) => return None,
+        PressTarget::Node(id) => Selection::Node(id),
+        PressTarget::Link(link) => Selection::Link(link),
+        PressTarget::Message(id) => Selection::Message(id),
+        PressTarget::Wall(id) | PressTarget::Handle { wall: id, .. } => Selection::Wall(id),
     };
     Some((selection, at))
 }

@@ -16,13 +16,13 @@ use super::gesture::{Edit, Preview};
 use super::hand::{Grab, Hand};
 use super::node::Group;
 use super::wall_sketch::sketch_of;
-use super::wall_view::Stance;
+use super::wall_view::WallState;
 use netsplit_view::board::Board;
 use netsplit_view::wall_lines::{WallLines, wall_lines};
 
 /// The preview of a wall in progress.
 #[derive(Clone, Debug, Default, PartialEq)]
-pub struct Look {
+pub struct GesturePreview {
     /// The side that each node would be on.
     pub groups: BTreeMap<NodeId, Group>,
     /// The links it would cut.
@@ -30,7 +30,7 @@ pub struct Look {
     /// What each side could still do.
     pub sides: Vec<SideText>,
     /// The wall itself: its lines, its name derived from its sides, and its display state.
-    pub ghost: Option<(WallLines, String, Stance)>,
+    pub ghost: Option<(WallLines, String, WallState)>,
     /// The existing wall that it replaces.
     pub lifted: Option<WallId>,
     /// The effect of dropping the dragged message.
@@ -38,33 +38,45 @@ pub struct Look {
 }
 
 /// The preview for the interaction in progress.
-pub fn look(run: &dyn Run, scene: &Scene, hand: &Hand, board: &Board) -> Look {
+pub fn look(run: &dyn Run, scene: &Scene, hand: &Hand, board: &Board) -> GesturePreview {
     match (&hand.preview, hand.grabbed) {
-        (Some(Preview::Message(id, at)), _) => {
-            Look { retiming: retiming(run, scene, *id, board.to_stage(*at)), ..Look::default() }
-        }
-        (Some(Preview::Wall { edit, off }), _) => of_edit(run, scene, edit, *off, Stance::Ghost, board),
+        (Some(Preview::Message(id, at)), _) => GesturePreview {
+            retiming: retiming(run, scene, *id, board.to_stage(*at)),
+            ..GesturePreview::default()
+        },
+        (Some(Preview::Wall { edit, off }), _) => of_edit(run, scene, edit, *off, WallState::Ghost, board),
         (None, Some(grab @ Grab::Wall { wall, about, by, angle })) => {
             let edit = grab.edit().unwrap_or(Edit::Reshape { wall, about, angle, by });
-            of_edit(run, scene, &edit, false, Stance::Grabbed, board)
+            of_edit(run, scene, &edit, false, WallState::Grabbed, board)
         }
         _ if !hand.side_a.is_empty() => by_clicks(run, scene, &hand.side_a, board),
-        _ => Look::default(),
+        _ => GesturePreview::default(),
     }
 }
 
-fn of_edit(run: &dyn Run, scene: &Scene, edit: &Edit, off: bool, stance: Stance, board: &Board) -> Look {
+fn of_edit(
+    run: &dyn Run,
+    scene: &Scene,
+    edit: &Edit,
+    off: bool,
+    stance: WallState,
+    board: &Board,
+) -> GesturePreview {
     let lifted = match edit {
         Edit::New { .. } => None,
         Edit::Reshape { wall, .. } => Some(*wall),
     };
     let standing = lifted.and_then(|wall| scene.sketches.get(&wall));
     let Some(sketch) = sketch_of(edit, board, standing) else {
-        return Look { lifted: None, ..Look::default() };
+        return GesturePreview { lifted: None, ..GesturePreview::default() };
     };
     if off {
         let lines = wall_lines(&sketch, &scene.layout, board);
-        return Look { ghost: Some((lines, String::new(), Stance::Leaving)), lifted, ..Look::default() };
+        return GesturePreview {
+            ghost: Some((lines, String::new(), WallState::Leaving)),
+            lifted,
+            ..GesturePreview::default()
+        };
     }
     let mut look = of_sketch(run, scene, &sketch, lifted, stance, board);
     look.lifted = lifted;
@@ -76,9 +88,9 @@ fn of_sketch(
     scene: &Scene,
     sketch: &Sketch,
     lifted: Option<WallId>,
-    stance: Stance,
+    stance: WallState,
     board: &Board,
-) -> Look {
+) -> GesturePreview {
     let WallPreview { left, right, cuts, name, sides, .. } =
         wall_picture::preview(run, scene, sketch, lifted);
     let lines = wall_lines(sketch, &scene.layout, board);
@@ -88,11 +100,11 @@ fn of_sketch(
     let mut groups = BTreeMap::new();
     groups.extend(a.into_iter().map(|id| (id, Group::A)));
     groups.extend(b.into_iter().map(|id| (id, Group::B)));
-    Look { groups, cuts, sides, ghost: Some((lines, name, stance)), ..Look::default() }
+    GesturePreview { groups, cuts, sides, ghost: Some((lines, name, stance)), ..GesturePreview::default() }
 }
 
 /// The wall defined so far by clicks on nodes, with its line if there is one.
-fn by_clicks(run: &dyn Run, scene: &Scene, side_a: &BTreeSet<NodeId>, board: &Board) -> Look {
+fn by_clicks(run: &dyn Run, scene: &Scene, side_a: &BTreeSet<NodeId>, board: &Board) -> GesturePreview {
     let everyone = scene.layout.topology().everyone();
     let group = |id: NodeId| if side_a.contains(&id) { Group::A } else { Group::B };
     let mut groups = BTreeMap::new();
@@ -100,7 +112,7 @@ fn by_clicks(run: &dyn Run, scene: &Scene, side_a: &BTreeSet<NodeId>, board: &Bo
     let mut numbers = BTreeMap::new();
     numbers.extend(groups.iter().map(|(&id, &group)| (id, group as usize)));
     let made = groups::sketch_for_groups(&numbers, &scene.layout);
-    let drawn = made.sketch.map(|sketch| of_sketch(run, scene, &sketch, None, Stance::Ghost, board));
+    let drawn = made.sketch.map(|sketch| of_sketch(run, scene, &sketch, None, WallState::Ghost, board));
     // The letters follow the clicks, whichever side is tinted.
-    Look { groups, cuts: made.cuts, ..drawn.unwrap_or_default() }
+    GesturePreview { groups, cuts: made.cuts, ..drawn.unwrap_or_default() }
 }

@@ -58,6 +58,6 @@ pub mod wall_view;
 pub mod words;
 
 pub use palette::Palette;
-pub use partition::{PartitionDialog, Wanted};
+pub use partition::{EditedWall, PartitionDialog};
 pub use root::Stage;
 pub use words::{About, claim, claimed};

@@ -15,9 +15,9 @@ use super::controller::StageController;
 use super::forms::{Entry, Form};
 use super::hand::Open;
 use super::link_form::LinkEntry;
-use super::look::Look;
+use super::look::GesturePreview;
 use super::menu_view::MenuView;
-use super::request_form::{Asks, RequestEntry, fresh_value};
+use super::request_form::{RequestEntry, RequestOptions, fresh_value};
 use super::retime_form::RetimeEntry;
 use super::wall_label::{self, LabelAction, LabelProps, wall_label};
 use crate::msg::Selection;
@@ -25,7 +25,7 @@ use crate::options::Lock;
 use netsplit_view::words_place::WordsPlace;
 
 /// The labels of all active walls, except one that is being moved.
-pub fn labels(controller: &StageController, look: &Look) -> Html {
+pub fn labels(controller: &StageController, look: &GesturePreview) -> Html {
     if controller.picture.walls.is_empty() {
         return Html::default();
     }
@@ -111,7 +111,7 @@ fn entry(open: Open, run: &dyn Run) -> Option<Entry> {
         Open::RetimeForm(id) => Some(Entry::Retime(RetimeEntry::new(id, retiming::arrival(run, id)?))),
         Open::RequestForm { client, via } => {
             let fresh = fresh_value(run.history().iter().map(|row| row.operation.value));
-            Some(Entry::Request(RequestEntry::new(Asks::of(run), fresh, client, via)))
+            Some(Entry::Request(RequestEntry::new(RequestOptions::of(run), fresh, client, via)))
         }
     }
 }

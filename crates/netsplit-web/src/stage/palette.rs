@@ -3,7 +3,7 @@
 use netsplit_words::{say, told, word};
 use yew::prelude::{Callback, Html, KeyboardEvent, classes, component, html};
 
-use super::gesture::Way;
+use super::gesture::WallDirection;
 use super::grip_name::GripName;
 use super::icon::{Icon, glyph};
 use crate::msg::{Dialog, Msg, Tool};
@@ -15,7 +15,7 @@ struct Entry {
     icon: Icon,
     name: &'static str,
     help: &'static str,
-    drag: Option<Way>,
+    drag: Option<WallDirection>,
 }
 
 const ENTRIES: [Entry; 7] = [
@@ -24,7 +24,7 @@ const ENTRIES: [Entry; 7] = [
         icon: Icon::Wall,
         name: word!("wall"),
         help: word!("Wall: drag it onto the stage, or take it and draw, or click the nodes of one side"),
-        drag: Some(Way::Both),
+        drag: Some(WallDirection::Both),
     },
     Entry {
         tool: Tool::OneWay,
@@ -34,7 +34,7 @@ const ENTRIES: [Entry; 7] = [
             "One-way wall: stops messages in one direction only; drag it onto the stage, or click the \
              sender, then the receiver"
         ),
-        drag: Some(Way::One),
+        drag: Some(WallDirection::One),
     },
     Entry {
         tool: Tool::Crash,

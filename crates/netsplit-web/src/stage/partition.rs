@@ -6,7 +6,7 @@ use netsplit_view::groups::Partition;
 use netsplit_words::say;
 use yew::prelude::{Callback, Html, Properties, SubmitEvent, UseStateHandle, component, html, use_state};
 
-use super::partition_plan::{self, GROUPS, Plan, Ways};
+use super::partition_plan::{self, CutDirection, GROUPS, Plan};
 use crate::msg::Msg;
 use crate::session::ScriptEdit;
 use crate::stage_contract::AppHandle;
@@ -17,12 +17,12 @@ pub struct PartitionProps {
     /// The model and its messages.
     pub app: AppHandle,
     /// The wall to edit.
-    pub wanted: Wanted,
+    pub wanted: EditedWall,
 }
 
 /// The wall that the dialog edits.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Wanted {
+pub enum EditedWall {
     /// A new wall.
     New,
     /// An active wall.
@@ -31,7 +31,7 @@ pub enum Wanted {
     Line(usize),
 }
 
-impl Wanted {
+impl EditedWall {
     const fn standing(self) -> Option<WallId> {
         match self {
             Self::Standing(wall) => Some(wall),
@@ -54,7 +54,7 @@ pub fn PartitionDialog(props: &PartitionProps) -> Html {
         (partition, sides)
     });
     let empty = partition.cuts.is_empty();
-    let verb = if wanted == Wanted::New { say!("Raise the wall") } else { say!("Move the wall") };
+    let verb = if wanted == EditedWall::New { say!("Raise the wall") } else { say!("Move the wall") };
     let name = partition.name.clone();
     let onsubmit = {
         let app = app.clone();
@@ -83,19 +83,21 @@ pub fn PartitionDialog(props: &PartitionProps) -> Html {
     }
 }
 
-fn opening(app: &AppHandle, wanted: Wanted) -> Plan {
+fn opening(app: &AppHandle, wanted: EditedWall) -> Plan {
     app.read(|model| {
         let session = model.session();
         let drawn = match wanted {
-            Wanted::New => None,
-            Wanted::Standing(wall) => session.sketches().get(&wall).cloned(),
-            Wanted::Line(line) => session.record().script.get(line).and_then(|entry| entry.sketch.clone()),
+            EditedWall::New => None,
+            EditedWall::Standing(wall) => session.sketches().get(&wall).cloned(),
+            EditedWall::Line(line) => {
+                session.record().script.get(line).and_then(|entry| entry.sketch.clone())
+            }
         };
         Plan::new(session.run().topology(), drawn.as_ref().map(|sketch| (sketch, session.layout())))
     })
 }
 
-fn raise(app: &AppHandle, wanted: Wanted, partition: &Partition) {
+fn raise(app: &AppHandle, wanted: EditedWall, partition: &Partition) {
     let (cuts, sketch) = (partition.cuts.clone(), partition.sketch.clone());
     let msg = app.read(|model| {
         let script = &model.session().record().script;
@@ -104,9 +106,9 @@ fn raise(app: &AppHandle, wanted: Wanted, partition: &Partition) {
             _ => None,
         };
         match wanted {
-            Wanted::Line(line) => raised(line)
+            EditedWall::Line(line) => raised(line)
                 .map(|wall| Msg::Edit(ScriptEdit::Replace(line, Intervention::SetWall(wall, cuts), sketch))),
-            Wanted::New | Wanted::Standing(_) => {
+            EditedWall::New | EditedWall::Standing(_) => {
                 let wall = wanted.standing().unwrap_or_else(|| model.free_wall());
                 Some(Msg::Intervene { what: Intervention::SetWall(wall, cuts), sketch })
             }
@@ -168,13 +170,13 @@ fn cell(ticked: &Ticked, id: NodeId, group: Option<usize>) -> Html {
 
 fn ways(ticked: &Ticked) -> Html {
     let usable = ticked.has_direction();
-    let option = |ways: Ways, text: &'static str| {
+    let option = |ways: CutDirection, text: &'static str| {
         let ticked_now = ticked.ways == ways;
         let ticked = ticked.clone();
         let onchange = Callback::from(move |_| ticked.set(Plan { ways, ..(*ticked).clone() }));
         html! {
             <label>
-                <input type="radio" name="ways" checked={ticked_now} disabled={!usable && ways != Ways::Both} {onchange} />
+                <input type="radio" name="ways" checked={ticked_now} disabled={!usable && ways != CutDirection::Both} {onchange} />
                 { text }
             </label>
         }
@@ -182,9 +184,9 @@ fn ways(ticked: &Ticked) -> Html {
     html! {
         <fieldset class="ways">
             <legend>{ say!("What is cut") }</legend>
-            { option(Ways::Both, say!("both ways")) }
-            { option(Ways::FromA, say!("A is not heard by B")) }
-            { option(Ways::FromB, say!("B is not heard by A")) }
+            { option(CutDirection::Both, say!("both ways")) }
+            { option(CutDirection::FromA, say!("A is not heard by B")) }
+            { option(CutDirection::FromB, say!("B is not heard by A")) }
         </fieldset>
     }
 }

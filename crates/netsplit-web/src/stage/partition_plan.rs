@@ -16,7 +16,7 @@ pub const GROUPS: [&str; 3] = ["A", "B", "C"];
 
 /// The direction of the cut.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub enum Ways {
+pub enum CutDirection {
     /// Both.
     #[default]
     Both,
@@ -34,7 +34,7 @@ pub struct Plan {
     /// The group of each participant; a participant in no group keeps all its links.
     pub groups: BTreeMap<NodeId, usize>,
     /// The direction of the cut; it can be one-way only between two groups.
-    pub ways: Ways,
+    pub ways: CutDirection,
 }
 
 impl Plan {
@@ -44,14 +44,14 @@ impl Plan {
         let Some((sketch, layout)) = standing else {
             let mut groups = BTreeMap::new();
             groups.extend(everyone.iter().map(|&id| (id, 0)));
-            return Self { groups, ways: Ways::Both, everyone };
+            return Self { groups, ways: CutDirection::Both, everyone };
         };
         let group = |id| usize::from(wall::side_of(sketch, layout.at(id)) == Side::Right);
         let inside = everyone.iter().copied().filter(|id| !sketch.doors.contains(id));
         let ways = match (sketch.one_way, sketch.flipped) {
-            (false, _) => Ways::Both,
-            (true, false) => Ways::FromA,
-            (true, true) => Ways::FromB,
+            (false, _) => CutDirection::Both,
+            (true, false) => CutDirection::FromA,
+            (true, true) => CutDirection::FromB,
         };
         let mut groups = BTreeMap::new();
         groups.extend(inside.map(|id| (id, group(id))));
@@ -77,9 +77,9 @@ impl Plan {
         let whole = groups::sketch_for_groups(&self.groups, layout);
         let from = match self.ways {
             _ if !self.has_direction() => return whole,
-            Ways::Both => return whole,
-            Ways::FromA => 0,
-            Ways::FromB => 1,
+            CutDirection::Both => return whole,
+            CutDirection::FromA => 0,
+            CutDirection::FromB => 1,
         };
         let mut cuts = whole.cuts;
         cuts.retain(|link| self.groups.get(&link.from) == Some(&from));
@@ -133,7 +133,7 @@ mod tests {
     fn one_way_cuts_half_of_both_ways_and_is_drawn_alike() {
         let both = plan(&[1, 2]).partition(&layout());
         let mut one_way = plan(&[1, 2]);
-        one_way.ways = Ways::FromB;
+        one_way.ways = CutDirection::FromB;
         let one = one_way.partition(&layout());
         assert_eq!(one.cuts.len() * 2, both.cuts.len());
         assert!(one.cuts.iter().all(|link| [1, 2].contains(&link.from.index()) && !link.from.is_client()));
@@ -154,7 +154,7 @@ mod tests {
     fn three_groups_have_no_direction() {
         let mut three = plan(&[1, 2]);
         three.put(NodeId::server(3), Some(2));
-        three.ways = Ways::FromA;
+        three.ways = CutDirection::FromA;
         assert!(!three.has_direction());
         let cuts = three.partition(&layout()).cuts;
         assert!(cuts.iter().all(|link| cuts.contains(&link.reversed())));
@@ -163,7 +163,7 @@ mod tests {
     #[test]
     fn a_standing_wall_is_read_back_as_it_was_ticked() {
         let mut one_way = plan(&[1, 2]);
-        one_way.ways = Ways::FromB;
+        one_way.ways = CutDirection::FromB;
         let made = one_way.partition(&layout());
         let sketch = made.sketch.expect("two neighbours can be parted by a line");
         let read = Plan::new(layout().topology(), Some((&sketch, &layout())));

@@ -14,7 +14,7 @@ use super::field::choice;
 /// The current state of the form.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct RequestEntry {
-    asks: Asks,
+    asks: RequestOptions,
     /// A value that has never been written.
     fresh: i64,
     client: NodeId,
@@ -24,7 +24,7 @@ pub struct RequestEntry {
 
 /// The requests that are possible in a run, and the nodes that can send and receive them.
 #[derive(Clone, Copy, Debug, PartialEq)]
-pub struct Asks {
+pub struct RequestOptions {
     /// The servers and clients.
     pub topology: Topology,
     /// The operations that clients can request.
@@ -33,7 +33,7 @@ pub struct Asks {
     pub replica_choice: bool,
 }
 
-impl Asks {
+impl RequestOptions {
     /// Returns the options for this run.
     pub fn of(run: &dyn Run) -> Self {
         let About { functions, replica_choice, .. } = *run.about();
@@ -47,14 +47,14 @@ const KEYS: u32 = 3;
 impl RequestEntry {
     /// Starts with a write of a fresh value, or another supported operation. The client defaults to the first
     /// one; `via` optionally selects the server.
-    pub fn new(asks: Asks, fresh: i64, client: Option<NodeId>, via: Option<NodeId>) -> Self {
+    pub fn new(asks: RequestOptions, fresh: i64, client: Option<NodeId>, via: Option<NodeId>) -> Self {
         let function = asks.functions.iter().find(|function| **function != Function::Read);
         let operation = operation(*function.unwrap_or(&Function::Read), 0, fresh);
         Self { asks, fresh, client: client.unwrap_or(NodeId::client(0)), via, operation }
     }
 
     /// Fills the form from an existing request.
-    pub fn of(asks: Asks, client: NodeId, operation: Operation, via: Option<NodeId>) -> Self {
+    pub fn of(asks: RequestOptions, client: NodeId, operation: Operation, via: Option<NodeId>) -> Self {
         let fresh = if let Value::Number(number) = operation.value { number } else { 1 };
         Self { asks, fresh, client, via, operation }
     }
@@ -160,9 +160,9 @@ mod tests {
         assert_eq!(fresh_value([Value::Number(2), Value::Number(1_000_001)]), 3);
     }
 
-    fn asks() -> Asks {
+    fn asks() -> RequestOptions {
         let functions = &[Function::Read, Function::Write];
-        Asks { topology: Topology { servers: 5, clients: 2 }, functions, replica_choice: true }
+        RequestOptions { topology: Topology { servers: 5, clients: 2 }, functions, replica_choice: true }
     }
 
     #[test]

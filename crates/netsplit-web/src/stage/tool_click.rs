@@ -10,7 +10,7 @@ use netsplit_sim::run::{Run, Status};
 use netsplit_sim::time::SimDuration;
 use netsplit_words::say;
 
-use super::gesture::{Grip, Pen, Way};
+use super::gesture::{Pen, PressTarget, WallDirection};
 use crate::msg::{Selection, Tool};
 
 /// The action that a click triggers.
@@ -33,25 +33,33 @@ pub enum ClickAction {
 /// Returns what a stroke draws with this tool.
 pub const fn pen(tool: Tool) -> Pen {
     match tool {
-        Tool::Hand => Pen::OnGround(Way::Both),
-        Tool::Wall => Pen::Anywhere(Way::Both),
-        Tool::OneWay => Pen::Anywhere(Way::One),
+        Tool::Hand => Pen::OnGround(WallDirection::Both),
+        Tool::Wall => Pen::Anywhere(WallDirection::Both),
+        Tool::OneWay => Pen::Anywhere(WallDirection::One),
         Tool::Crash | Tool::Pause | Tool::Slow | Tool::Lose | Tool::Request => Pen::None,
     }
 }
 
 /// Returns the action for a click on `grip`. `first` is the previously clicked node, for tools that take two.
-pub fn action(tool: Tool, grip: Grip, first: Option<NodeId>, wall: WallId, run: &dyn Run) -> ClickAction {
+pub fn action(
+    tool: Tool,
+    grip: PressTarget,
+    first: Option<NodeId>,
+    wall: WallId,
+    run: &dyn Run,
+) -> ClickAction {
     match grip {
-        Grip::Ground | Grip::Palette(_) => ClickAction::Deselect,
-        Grip::Wall(id) | Grip::Handle { wall: id, .. } => ClickAction::Menu(Selection::Wall(id)),
-        Grip::Message(id) if tool == Tool::Lose => ClickAction::Do(vec![Intervention::Drop(id)]),
-        Grip::Message(id) => ClickAction::Menu(Selection::Message(id)),
-        Grip::Link(link) => match on_link(tool, link, wall, run) {
+        PressTarget::Ground | PressTarget::Palette(_) => ClickAction::Deselect,
+        PressTarget::Wall(id) | PressTarget::Handle { wall: id, .. } => {
+            ClickAction::Menu(Selection::Wall(id))
+        }
+        PressTarget::Message(id) if tool == Tool::Lose => ClickAction::Do(vec![Intervention::Drop(id)]),
+        PressTarget::Message(id) => ClickAction::Menu(Selection::Message(id)),
+        PressTarget::Link(link) => match on_link(tool, link, wall, run) {
             Some(done) => ClickAction::Do(done),
             None => ClickAction::Menu(Selection::Link(link)),
         },
-        Grip::Node(id) => on_node(tool, id, first, wall, run),
+        PressTarget::Node(id) => on_node(tool, id, first, wall, run),
     }
 }
 
@@ -172,8 +180,8 @@ pub fn hint(tool: Tool, first: Option<NodeId>, chosen: usize) -> Option<String> 
 }
 
 /// Returns the grip of the message under the pointer if the tool acts on messages, and the ground otherwise.
-pub fn grip_of_message(tool: Tool, found: Option<MessageId>) -> Grip {
-    found.filter(|_| takes_messages(tool)).map_or(Grip::Ground, Grip::Message)
+pub fn grip_of_message(tool: Tool, found: Option<MessageId>) -> PressTarget {
+    found.filter(|_| takes_messages(tool)).map_or(PressTarget::Ground, PressTarget::Message)
 }
 
 #[cfg(test)]
@@ -192,7 +200,7 @@ mod tests {
     }
 
     /// Applies a click's action to the run and returns the action.
-    fn click(run: &mut dyn Run, tool: Tool, grip: Grip, first: Option<NodeId>) -> ClickAction {
+    fn click(run: &mut dyn Run, tool: Tool, grip: PressTarget, first: Option<NodeId>) -> ClickAction {
         let action = action(tool, grip, first, WALL, run);
         if let ClickAction::Do(done) = &action {
             for what in done {
@@ -205,29 +213,29 @@ mod tests {
     #[test]
     fn the_crash_tool_restarts_what_it_crashed() {
         let mut run = run();
-        click(&mut *run, Tool::Crash, Grip::Node(N1), None);
+        click(&mut *run, Tool::Crash, PressTarget::Node(N1), None);
         assert_eq!(run.status(N1), Status::Crashed);
-        click(&mut *run, Tool::Crash, Grip::Node(N1), None);
+        click(&mut *run, Tool::Crash, PressTarget::Node(N1), None);
         assert_eq!(run.status(N1), Status::Up);
     }
 
     #[test]
     fn the_pause_tool_resumes_what_it_paused_and_restarts_what_crashed() {
         let mut run = run();
-        click(&mut *run, Tool::Pause, Grip::Node(N1), None);
+        click(&mut *run, Tool::Pause, PressTarget::Node(N1), None);
         assert_eq!(run.status(N1), Status::Paused);
-        click(&mut *run, Tool::Pause, Grip::Node(N1), None);
+        click(&mut *run, Tool::Pause, PressTarget::Node(N1), None);
         assert_eq!(run.status(N1), Status::Up);
-        click(&mut *run, Tool::Crash, Grip::Node(N1), None);
-        click(&mut *run, Tool::Pause, Grip::Node(N1), None);
+        click(&mut *run, Tool::Crash, PressTarget::Node(N1), None);
+        click(&mut *run, Tool::Pause, PressTarget::Node(N1), None);
         assert_eq!(run.status(N1), Status::Up);
     }
 
     #[test]
     fn source_then_target_cuts_one_way_only() {
         let mut run = run();
-        assert_eq!(click(&mut *run, Tool::OneWay, Grip::Node(N1), None), ClickAction::First(N1));
-        click(&mut *run, Tool::OneWay, Grip::Node(N2), Some(N1));
+        assert_eq!(click(&mut *run, Tool::OneWay, PressTarget::Node(N1), None), ClickAction::First(N1));
+        click(&mut *run, Tool::OneWay, PressTarget::Node(N2), Some(N1));
         assert!(run.is_cut(Link::new(N1, N2)));
         assert!(!run.is_cut(Link::new(N2, N1)));
     }
@@ -237,18 +245,18 @@ mod tests {
         let mut run = run();
         let link = Link::new(N1, N2);
         let before = run.link_model(link).delay.median();
-        click(&mut *run, Tool::Slow, Grip::Link(link), None);
+        click(&mut *run, Tool::Slow, PressTarget::Link(link), None);
         for link in [link, link.reversed()] {
             assert_eq!(run.link_model(link).delay.median().0 / before.0, SLOWER, "{link}");
         }
-        click(&mut *run, Tool::Slow, Grip::Node(N2), Some(N1));
+        click(&mut *run, Tool::Slow, PressTarget::Node(N2), Some(N1));
         assert!(run.link_is_original(link) && run.link_is_original(link.reversed()));
     }
 
     #[test]
     fn the_same_node_twice_names_no_link() {
         let mut run = run();
-        assert_eq!(click(&mut *run, Tool::Lose, Grip::Node(N1), Some(N1)), ClickAction::First(N1));
+        assert_eq!(click(&mut *run, Tool::Lose, PressTarget::Node(N1), Some(N1)), ClickAction::First(N1));
     }
 
     #[test]
@@ -260,7 +268,7 @@ mod tests {
             run.flights(&mut flights);
         }
         let id = flights[0].id;
-        let action = click(&mut *run, Tool::Lose, Grip::Message(id), None);
+        let action = click(&mut *run, Tool::Lose, PressTarget::Message(id), None);
         assert_eq!(action, ClickAction::Do(vec![Intervention::Drop(id)]));
     }
 
@@ -269,18 +277,18 @@ mod tests {
         let mut run = run();
         let link = Link::new(N1, N2);
         assert_eq!(
-            click(&mut *run, Tool::Hand, Grip::Node(N1), None),
+            click(&mut *run, Tool::Hand, PressTarget::Node(N1), None),
             ClickAction::Menu(Selection::Node(N1))
         );
         assert_eq!(
-            click(&mut *run, Tool::Hand, Grip::Link(link), None),
+            click(&mut *run, Tool::Hand, PressTarget::Link(link), None),
             ClickAction::Menu(Selection::Link(link))
         );
         assert_eq!(
-            click(&mut *run, Tool::Hand, Grip::Wall(WALL), None),
+            click(&mut *run, Tool::Hand, PressTarget::Wall(WALL), None),
             ClickAction::Menu(Selection::Wall(WALL))
         );
-        assert_eq!(click(&mut *run, Tool::Hand, Grip::Ground, None), ClickAction::Deselect);
+        assert_eq!(click(&mut *run, Tool::Hand, PressTarget::Ground, None), ClickAction::Deselect);
     }
 
     #[test]

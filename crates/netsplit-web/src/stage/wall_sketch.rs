@@ -4,7 +4,7 @@ use netsplit_scenarios::sketch::Sketch;
 use netsplit_view::geometry::Point;
 use netsplit_view::wall;
 
-use super::gesture::{Drawn, Edit, Way};
+use super::gesture::{Drawn, Edit, WallDirection};
 use netsplit_view::board::Board;
 
 /// A palette wall is tilted slightly so that it does not run along a row of nodes.
@@ -16,7 +16,7 @@ const HALF: f64 = 160.0;
 /// `None` for a zero-length stroke or a wall that was never drawn.
 pub fn sketch_of(edit: &Edit, board: &Board, standing: Option<&Sketch>) -> Option<Sketch> {
     match edit {
-        Edit::New { way, drawn } => drawn_anew(drawn, *way == Way::One, board),
+        Edit::New { way, drawn } => drawn_anew(drawn, *way == WallDirection::One, board),
         Edit::Reshape { about, angle, by, .. } => {
             let place = |p: Point| board.to_stage(board.to_px(p).turned(*about, *angle) + *by);
             standing.map(|sketch| placed(sketch, place))
@@ -62,7 +62,7 @@ mod tests {
     }
 
     fn palette_wall(at: Point) -> Sketch {
-        let edit = Edit::New { way: Way::One, drawn: Drawn::Line(at) };
+        let edit = Edit::New { way: WallDirection::One, drawn: Drawn::Line(at) };
         sketch_of(&edit, &board(), None).expect("a line has length")
     }
 

@@ -13,7 +13,7 @@ use netsplit_view::wall_lines::WallLines;
 
 /// The display state of a wall.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub enum Stance {
+pub enum WallState {
     /// The normal state.
     #[default]
     Standing,
@@ -39,7 +39,7 @@ pub struct WallProps {
     /// `n1, n2 | n3, n4, n5`.
     pub name: String,
     /// The display state.
-    pub stance: Stance,
+    pub stance: WallState,
     /// Whether the wall is selected.
     pub selected: bool,
     /// Whether the wall is a Tab stop.
@@ -60,7 +60,7 @@ pub fn wall(props: &WallProps) -> Html {
         </>
     };
     match (props.id, props.stance) {
-        (Some(id), Stance::Standing | Stance::Grabbed) => standing(props, id, drawing),
+        (Some(id), WallState::Standing | WallState::Grabbed) => standing(props, id, drawing),
         _ => {
             let key = props.id.map_or(-1, |id| i64::from(id.0));
             html! { <g {key} class={classes!("wall", stance_class(props.stance))}>{ drawing }</g> }
@@ -69,7 +69,7 @@ pub fn wall(props: &WallProps) -> Html {
 }
 
 fn standing(props: &WallProps, id: WallId, drawing: Html) -> Html {
-    let grabbed = props.stance == Stance::Grabbed;
+    let grabbed = props.stance == WallState::Grabbed;
     let class = classes!("wall", stance_class(props.stance), props.selected.then_some("is-selected"));
     let middle = props.lines.line.first().zip(props.lines.line.last()).map(|(a, b)| a.towards(*b, 0.5).x);
     html! {
@@ -89,12 +89,12 @@ fn standing(props: &WallProps, id: WallId, drawing: Html) -> Html {
     }
 }
 
-const fn stance_class(stance: Stance) -> Option<&'static str> {
+const fn stance_class(stance: WallState) -> Option<&'static str> {
     match stance {
-        Stance::Standing => None,
-        Stance::Left => Some("is-left"),
-        Stance::Ghost => Some("is-ghost"),
-        Stance::Leaving => Some("is-leaving"),
-        Stance::Grabbed => Some("is-grabbed"),
+        WallState::Standing => None,
+        WallState::Left => Some("is-left"),
+        WallState::Ghost => Some("is-ghost"),
+        WallState::Leaving => Some("is-leaving"),
+        WallState::Grabbed => Some("is-grabbed"),
     }
 }

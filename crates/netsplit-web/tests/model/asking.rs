@@ -4,7 +4,7 @@ use netsplit_sim::describe::{Mark, Target};
 use netsplit_sim::id::{NodeId, Step};
 use netsplit_sim::run::Run;
 use netsplit_sim::time::SimTime;
-use netsplit_view::why::{Asked, Offer, offered};
+use netsplit_view::why::{Offer, WhySubject, offered};
 use netsplit_web::model::{Model, cold_start};
 use netsplit_web::msg::{Msg, Panel, Selection};
 use netsplit_web::options::Options;
@@ -41,7 +41,7 @@ fn last_election(model: &Model) -> Offer {
     let marks = run(model).known_marks().iter();
     let past = marks.filter(|marked| marked.moment.step <= run(model).step());
     let step = past.rev().find(|marked| marked.mark == Mark::Election).expect("there was one").moment.step;
-    Offer { label: String::new(), asked: Asked::Event(step) }
+    Offer { label: String::new(), asked: WhySubject::Event(step) }
 }
 
 /// Returns the first matching target in the answer.
@@ -113,7 +113,7 @@ fn words_for_a_wall_select_it_where_it_stands_wherever_the_cursor_went_meanwhile
 #[test]
 fn a_step_that_is_not_known_is_answered_by_saying_so() {
     let mut model = page();
-    model.update(Msg::Ask(Offer { label: String::new(), asked: Asked::Event(Step(1 << 40)) }));
+    model.update(Msg::Ask(Offer { label: String::new(), asked: WhySubject::Event(Step(1 << 40)) }));
     assert_eq!(model.ui().why, None);
     assert_eq!(model.ui().told.1, "What happened there is no longer kept.");
 }

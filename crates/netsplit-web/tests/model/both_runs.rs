@@ -8,7 +8,7 @@ use netsplit_sim::history::Operation;
 use netsplit_sim::id::{Link, MessageId, NodeId, WallId};
 use netsplit_sim::intervention::{CrashKind, Intervention};
 use netsplit_sim::time::SimTime;
-use netsplit_web::model::{Model, With, cold_start};
+use netsplit_web::model::{CompareWith, Model, cold_start};
 use netsplit_web::msg::{Dialog, Msg};
 use netsplit_web::options::Options;
 use netsplit_web::session::ScriptEdit;
@@ -49,7 +49,7 @@ fn crash(index: u16) -> Msg {
 /// The design that gives up availability beside the one that gives up consistency.
 fn cp_beside_ap() -> Model {
     let mut model = open("#scenario=register/cp-lab&t=400000");
-    ask(&mut model, Msg::Compare(With::Param("design", ParamValue::Name("ap".to_owned()))));
+    ask(&mut model, Msg::Compare(CompareWith::Param("design", ParamValue::Name("ap".to_owned()))));
     model
 }
 
@@ -205,7 +205,7 @@ fn a_message_that_is_under_way_in_one_run_only_is_lost_there_and_a_sentence_says
 #[test]
 fn who_is_not_in_the_other_run_is_crashed_where_he_is() {
     let mut model = open("#scenario=raft/playground&t=400000");
-    ask(&mut model, Msg::Compare(With::Scenario("raft/four-nodes-two-and-two")));
+    ask(&mut model, Msg::Compare(CompareWith::Scenario("raft/four-nodes-two-and-two")));
     ask(&mut model, crash(4));
     assert!(notice(&model).ends_with("n5 is not in this run."), "{}", notice(&model));
     assert_eq!(model.side(Side::First).run().script().len(), 1);
@@ -285,7 +285,7 @@ fn in_the_past_both_go_on_to_another_future_and_keep_their_own() {
 fn reset_leads_both_back_to_what_sets_them_apart() {
     let mut model = open("#scenario=register/cp-lab&t=400000");
     ask(&mut model, crash(0));
-    ask(&mut model, Msg::Compare(With::Seed(5)));
+    ask(&mut model, Msg::Compare(CompareWith::Seed(5)));
     assert_eq!(lines(&model), [1, 1]);
     ask(&mut model, Msg::Reset);
     assert_eq!((lines(&model), model.names()), ([0, 0], ["seed 1", "seed 5"].map(str::to_owned)));

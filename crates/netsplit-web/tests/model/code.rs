@@ -4,7 +4,7 @@ use netsplit_scenarios::code;
 use netsplit_sim::describe::ParamValue;
 use netsplit_sim::id::NodeId;
 use netsplit_sim::time::SimTime;
-use netsplit_web::model::{Model, With, cold_start};
+use netsplit_web::model::{CompareWith, Model, cold_start};
 use netsplit_web::msg::{Msg, Panel};
 use netsplit_web::options::Options;
 
@@ -87,7 +87,7 @@ fn a_changed_text_runs_beside_the_one_that_it_came_from() {
     let original = text(&model);
     let value = ParamValue::Name(original.clone());
     model.update(Msg::Code(original.replace("BEATS = 60", "BEATS = 90")));
-    model.update(Msg::Compare(With::Param("code", value)));
+    model.update(Msg::Compare(CompareWith::Param("code", value)));
     assert_eq!(model.names(), ["BEATS = 90", "BEATS = 60"]);
 }
 

@@ -4,7 +4,7 @@ use netsplit_scenarios::gallery::FIRST;
 use netsplit_sim::id::NodeId;
 use netsplit_sim::intervention::{CrashKind, Intervention};
 use netsplit_sim::time::SimTime;
-use netsplit_web::model::{Model, With, cold_start};
+use netsplit_web::model::{CompareWith, Model, cold_start};
 use netsplit_web::msg::{Dialog, Msg};
 use netsplit_web::options::Options;
 use netsplit_web::session::BranchId;
@@ -36,7 +36,7 @@ fn seek(model: &mut Model, millis: u64) {
     settle(model);
 }
 
-fn compare(model: &mut Model, with: With) {
+fn compare(model: &mut Model, with: CompareWith) {
     model.update(Msg::Compare(with));
     settle(model);
 }
@@ -74,7 +74,7 @@ fn forked() -> Model {
 #[test]
 fn both_runs_stand_at_the_same_time_wherever_the_cursor_goes() {
     let mut model = forked();
-    compare(&mut model, With::Branch(BranchId(0)));
+    compare(&mut model, CompareWith::Branch(BranchId(0)));
     for millis in [1_500, 300, 2_500] {
         seek(&mut model, millis);
         let (first, second) = times(&model);
@@ -91,7 +91,7 @@ fn both_runs_stand_at_the_same_time_wherever_the_cursor_goes() {
 #[test]
 fn before_the_fork_two_branches_are_one_run_and_after_it_two() {
     let mut model = forked();
-    compare(&mut model, With::Branch(BranchId(0)));
+    compare(&mut model, CompareWith::Branch(BranchId(0)));
     let (first, second) = digests(&model);
     assert_ne!(first, second);
     seek(&mut model, 900);
@@ -102,7 +102,7 @@ fn before_the_fork_two_branches_are_one_run_and_after_it_two() {
 #[test]
 fn it_is_told_where_two_branches_part() {
     let mut model = forked();
-    compare(&mut model, With::Branch(BranchId(0)));
+    compare(&mut model, CompareWith::Branch(BranchId(0)));
     let found = parting(&model);
     let done = found.done.as_ref().expect("one server was crashed in one of them");
     assert_eq!(done.at, SimTime(1_000_000_999));
@@ -115,11 +115,11 @@ fn a_broken_rule_a_parameter_and_a_seed_are_compared_under_the_same_faults() {
     crash(&mut model, 0);
     let about = model.session().run().about();
     let flaw = about.flaws[0].name;
-    compare(&mut model, With::Flaw(flaw, true));
+    compare(&mut model, CompareWith::Flaw(flaw, true));
     let second = model.side(Side::Second);
     assert!(second.scenario().flaws.contains(flaw) && model.names()[1].contains(flaw));
     assert_eq!(second.record().script, model.session().record().script);
-    compare(&mut model, With::Seed(4));
+    compare(&mut model, CompareWith::Seed(4));
     assert_eq!(model.names()[1], "seed 4");
     assert_ne!(digests(&model).0, digests(&model).1);
 }
@@ -128,7 +128,7 @@ fn a_broken_rule_a_parameter_and_a_seed_are_compared_under_the_same_faults() {
 fn what_cannot_be_run_is_refused_and_nothing_is_compared() {
     let mut model = page_at(100);
     let param = model.session().run().about().params[0].name;
-    compare(&mut model, With::Param(param, netsplit_sim::describe::ParamValue::Number(0)));
+    compare(&mut model, CompareWith::Param(param, netsplit_sim::describe::ParamValue::Number(0)));
     assert!(model.versus().is_none());
     assert!(model.ui().notices[0].text.contains(param), "{}", model.ui().notices[0].text);
 }
@@ -136,7 +136,7 @@ fn what_cannot_be_run_is_refused_and_nothing_is_compared() {
 #[test]
 fn a_link_to_the_pair_opens_the_same_two_runs_at_the_same_moment() {
     let mut model = forked();
-    compare(&mut model, With::Branch(BranchId(0)));
+    compare(&mut model, CompareWith::Branch(BranchId(0)));
     seek(&mut model, 1_700);
     model.update(Msg::OpenDialog(Dialog::Share));
     let copy = open(&model.shared());
@@ -149,7 +149,7 @@ fn a_link_to_the_pair_opens_the_same_two_runs_at_the_same_moment() {
 fn ending_the_comparison_leaves_the_first_run_and_a_link_to_it_alone() {
     let mut model = forked();
     let alone = model.fragment(&model.session().position());
-    compare(&mut model, With::Branch(BranchId(0)));
+    compare(&mut model, CompareWith::Branch(BranchId(0)));
     assert!(model.fragment(&model.session().position()).contains("&vs="));
     model.update(Msg::EndComparison);
     assert!(model.versus().is_none());
@@ -159,7 +159,7 @@ fn ending_the_comparison_leaves_the_first_run_and_a_link_to_it_alone() {
 #[test]
 fn a_change_of_the_first_run_is_compared_anew() {
     let mut model = page_at(1_500);
-    compare(&mut model, With::Branch(BranchId(0)));
+    compare(&mut model, CompareWith::Branch(BranchId(0)));
     assert!(parting(&model).event.is_none());
     model.update(Msg::OnlyHere(true));
     crash(&mut model, 1);

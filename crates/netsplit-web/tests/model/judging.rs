@@ -8,10 +8,10 @@ use netsplit_sim::intervention::{CrashKind, Intervention};
 use netsplit_sim::time::SimTime;
 use netsplit_view::history::claims::{Standing, verdict};
 use netsplit_view::verdict::{Chip, Mood};
-use netsplit_web::judging::Live;
+use netsplit_web::judging::LiveResults;
 use netsplit_web::model::causal_filter::CausalFilter;
-use netsplit_web::model::history_view::{HistoryViewChange, Look};
-use netsplit_web::model::{Model, With, cold_start};
+use netsplit_web::model::history_view::{HistoryViewChange, ViewportChange};
+use netsplit_web::model::{CompareWith, Model, cold_start};
 use netsplit_web::msg::{Msg, Panel, Selection};
 use netsplit_web::options::Options;
 use netsplit_web::stage_contract::Side;
@@ -79,7 +79,7 @@ fn while_a_search_is_under_way_it_says_so_and_goes_on_in_the_next_slice() {
     let (model, _) = violated();
     let run = model.session().run();
     let claims = Consistency::of(Objects::CasRegister);
-    let mut live = Live::default();
+    let mut live = LiveResults::default();
     live.ask(claims.clone());
     let mut slices = 1;
     while live.follow(run, false, &|| false).pending {
@@ -108,7 +108,7 @@ fn what_was_found_in_one_branch_is_known_in_another_with_the_same_past() {
 #[test]
 fn of_two_runs_each_has_its_own_verdict() {
     let (mut model, _) = violated();
-    model.update(Msg::Compare(With::Seed(4)));
+    model.update(Msg::Compare(CompareWith::Seed(4)));
     settle(&mut model);
     assert_eq!(chip(&model, Side::First).mood, Mood::Bad);
     let second = chip(&model, Side::Second);
@@ -170,7 +170,7 @@ fn a_history_from_a_file_is_judged_beside_the_run() {
     let standing = import.standing(Consistency::Linearizable(Objects::Register));
     assert!(format!("{standing:?}").contains("NobodyWrote"), "{standing:?}");
     assert_eq!(model.session().run().digest(), before, "the run is as it was");
-    model.update(Msg::History(HistoryViewChange::Look(Look::Model(Objects::CasRegister))));
+    model.update(Msg::History(HistoryViewChange::Look(ViewportChange::Model(Objects::CasRegister))));
     settle(&mut model);
     let import = model.import().expect("it is shown");
     assert_eq!(import.asked()[0], Consistency::Linearizable(Objects::CasRegister));
@@ -227,7 +227,7 @@ fn a_long_history_that_plays_on_is_not_taken_in_again_and_has_the_verdict_of_the
     let (first, last) = (&frames[0], &frames[frames.len() - 1]);
     assert!(frames.iter().all(|(claim, taken_in)| claim.mood == Mood::Good && *taken_in == first.1));
     assert!(model.session().run().history().len() > first.1 + 300);
-    let mut whole = Live::default();
+    let mut whole = LiveResults::default();
     whole.ask(model.live(Side::First).asked().to_vec());
     whole.follow(model.session().run(), false, &|| true);
     assert_eq!(whole.claims(model.session().run())[0], last.0);
@@ -262,7 +262,7 @@ fn behind_a_long_run_that_plays_the_verdict_stays_a_few_frames() {
     let mut model = page(STALE);
     model.update(Msg::OpenDocument { text: BUSY.to_owned(), fragment: "#".to_owned() });
     assert_eq!(model.session().run().topology().servers, 3, "{:?}", model.ui().notices);
-    let mut live = Live::default();
+    let mut live = LiveResults::default();
     live.ask(Consistency::of(Objects::CasRegister));
     let mut follow = |model: &mut Model, at: u64, plays: bool| {
         seek(model, SimTime::from_millis(at));

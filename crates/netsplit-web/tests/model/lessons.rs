@@ -3,7 +3,7 @@
 use netsplit_scenarios::document::Speed;
 use netsplit_scenarios::fragment::parse_fragment;
 use netsplit_scenarios::lesson::content::{Block, LessonPlace, Span};
-use netsplit_scenarios::lesson::solution::{Asked, check};
+use netsplit_scenarios::lesson::solution::{CheckRequest, check};
 use netsplit_scenarios::lesson::{Control, all};
 use netsplit_sim::id::{NodeId, WallId};
 use netsplit_sim::intervention::{CrashKind, Intervention};
@@ -195,7 +195,8 @@ fn goals_are_met_while_it_plays_and_their_links_count() {
     let met: Vec<_> = model.met().iter().map(|met| (met.serial, &*met.goal, met.met, met.of)).collect();
     assert_eq!(met, [(1, "two-leaders", 1, 2), (2, "overwritten", 2, 2)]);
     for met in model.met() {
-        let report = check(&parse_fragment(&met.link).expect("a link"), &Asked::default()).expect("it opens");
+        let report =
+            check(&parse_fragment(&met.link).expect("a link"), &CheckRequest::default()).expect("it opens");
         assert_eq!(report.goals.len(), 1);
         assert!(report.goals[0].counts(), "{}: {:?}", met.link, report.goals);
         assert_eq!(

@@ -16,7 +16,7 @@ use netsplit_view::answers::{Answers, Question};
 use netsplit_view::condition_text::promised;
 use netsplit_view::geometry::Point;
 use netsplit_view::{wall, why};
-use netsplit_web::model::{Model, With, cold_start};
+use netsplit_web::model::{CompareWith, Model, cold_start};
 use netsplit_web::msg::{Choices, Msg, Panel, Tool};
 use netsplit_web::options::Options;
 use netsplit_web::stage_contract::Side;
@@ -110,7 +110,7 @@ fn what_waits_at_a_busy_client_counts_from_when_it_was_wanted() {
 #[test]
 fn a_copy_beside_the_run_is_set_up_alone() {
     let mut model = outage(0);
-    send(&mut model, Msg::Compare(With::Copy));
+    send(&mut model, Msg::Compare(CompareWith::Copy));
     send(&mut model, Msg::set_up(|record| record.spread_over(PRESETS[3].regions())));
     let [far, near] = [Side::First, Side::Second]
         .map(|side| Answers::of(model.side(side).run()).sentence(&question("before.r1")));

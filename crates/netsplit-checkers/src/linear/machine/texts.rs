@@ -22,7 +22,7 @@ enum Action {
 
 /// A prefix of one or more strings that are read.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
-struct Beginning {
+struct Prefix {
     /// The index of the first string with this prefix, in sorted order.
     first: usize,
     /// The length of the prefix.
@@ -33,26 +33,26 @@ struct Beginning {
 /// until it is overwritten. Few states therefore matter, and the search cannot stray far from the responses.
 pub(crate) struct Texts {
     actions: Vec<Action>,
-    beginnings: Beginnings,
+    beginnings: Prefixes,
     initial: StateId,
     /// Cached transitions, by (state, append).
     known: BTreeMap<(StateId, OpId), StateId>,
 }
 
 /// The prefixes encountered so far, numbered.
-struct Beginnings {
+struct Prefixes {
     /// The strings that are read, in ascending order.
     texts: Vec<String>,
     /// For each string, the first stage from which it is no longer read.
     unread_from: Vec<Stage>,
-    met: Vec<(Beginning, Stage)>,
-    numbers: BTreeMap<Beginning, StateId>,
+    met: Vec<(Prefix, Stage)>,
+    numbers: BTreeMap<Prefix, StateId>,
 }
 
 impl Texts {
     /// Collects the strings that are read.
     pub fn new(timeline: &Timeline) -> Self {
-        let mut beginnings = Beginnings::new(timeline);
+        let mut beginnings = Prefixes::new(timeline);
         let initial = beginnings.longer(None, "");
         let actions = timeline.ops.iter().map(|op| action(op, &mut beginnings)).collect();
         Self { actions, beginnings, initial, known: BTreeMap::new() }
@@ -101,7 +101,7 @@ impl Machine for Texts {
     }
 }
 
-impl Beginnings {
+impl Prefixes {
     fn new(timeline: &Timeline) -> Self {
         let mut last = BTreeMap::<String, Stage>::new();
         for op in timeline.ops.iter().filter(|op| op.request == Request::Read) {
@@ -116,13 +116,13 @@ impl Beginnings {
 
     /// The state that results from appending `more` to a prefix.
     fn longer(&mut self, state: Option<StateId>, more: &str) -> StateId {
-        let start = state.map_or(Beginning { first: 0, length: 0 }, |state| self.met[state as usize].0);
+        let start = state.map_or(Prefix { first: 0, length: 0 }, |state| self.met[state as usize].0);
         let head = self.texts.get(start.first).map_or("", |text| &text[..start.length]).to_owned() + more;
         let first = self.texts.partition_point(|text| text.as_str() < head.as_str());
         let alike = self.texts[first..].partition_point(|text| text.starts_with(&head));
         let unread = self.unread_from[first..first + alike].iter().copied().max();
         let Some(unread) = unread else { return FORGOTTEN };
-        let beginning = Beginning { first, length: head.len() };
+        let beginning = Prefix { first, length: head.len() };
         let next = self.met.len() as StateId;
         let number = *self.numbers.entry(beginning).or_insert(next);
         if number == next {
@@ -132,7 +132,7 @@ impl Beginnings {
     }
 }
 
-fn action(op: &Op, beginnings: &mut Beginnings) -> Action {
+fn action(op: &Op, beginnings: &mut Prefixes) -> Action {
     match &op.request {
         Request::Read => match &op.answer {
             None => Action::Look,

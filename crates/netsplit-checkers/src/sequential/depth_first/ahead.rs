@@ -8,7 +8,7 @@ use super::{DepthFirstSearch, Op};
 
 /// A relaxed execution of the remaining operations. Once written, a value can be read at any time. Only the
 /// current values must not be overwritten until all operations that need them have read them.
-struct Ahead<'a> {
+struct Lookahead<'a> {
     search: &'a DepthFirstSearch,
     done: Vec<usize>,
     /// For each key, the number of operations that must still read its current state, if no operation can restore it.
@@ -28,14 +28,14 @@ impl DepthFirstSearch {
         };
         let waiting = (0..self.plan.keys).map(waiting).collect();
         let mut ahead =
-            Ahead { search: self, done: self.done.clone(), waiting, written: BTreeSet::new(), steps: 0 };
+            Lookahead { search: self, done: self.done.clone(), waiting, written: BTreeSet::new(), steps: 0 };
         while (0..self.done.len()).filter(|process| ahead.go_on(*process)).count() > 0 {}
         let left = |process: usize| ahead.next(process).is_some_and(|op| op.required);
         ((0..self.done.len()).any(left), ahead.steps)
     }
 }
 
-impl<'a> Ahead<'a> {
+impl<'a> Lookahead<'a> {
     fn next(&self, process: usize) -> Option<&'a Op> {
         self.search.plan.processes[process].get(self.done[process])
     }

@@ -20,7 +20,7 @@ pub(super) struct DepthFirstSearch {
     leavers: Vec<Vec<usize>>,
     /// The number of required operations that are not yet explained.
     open: usize,
-    path: Vec<Taken>,
+    path: Vec<AppliedOperation>,
     frames: Vec<Frame>,
     /// The visited configurations. Once this is full, the search continues without storing more.
     tried: BTreeSet<Box<[u64]>>,
@@ -32,7 +32,7 @@ pub(super) struct DepthFirstSearch {
 
 /// An applied operation, with the previous state of its key.
 #[derive(Clone, Copy)]
-struct Taken {
+struct AppliedOperation {
     process: usize,
     held: StateId,
 }
@@ -159,7 +159,7 @@ impl DepthFirstSearch {
 
     fn order(&self) -> Vec<Row> {
         let mut done = vec![0; self.done.len()];
-        let row = |taken: &Taken| {
+        let row = |taken: &AppliedOperation| {
             let at = &mut done[taken.process];
             *at += 1;
             self.plan.processes[taken.process][*at - 1].row
@@ -205,15 +205,15 @@ impl DepthFirstSearch {
     }
 
     /// The state of a key after an operation, if the operation fits the current state.
-    fn leaves(&self, op: &Op) -> Option<Left> {
+    fn leaves(&self, op: &Op) -> Option<ResultingState> {
         let held = self.held[op.key];
         match (&op.request, op.found, op.left) {
             (Request::Read | Request::Cas { .. }, Some(found), _) if found != held => None,
-            (Request::Read, Some(_), _) => Some(Left::Known(held)),
-            (Request::Write(_) | Request::Cas { .. }, _, Some(left)) => Some(Left::Known(left)),
+            (Request::Read, Some(_), _) => Some(ResultingState::Known(held)),
+            (Request::Write(_) | Request::Cas { .. }, _, Some(left)) => Some(ResultingState::Known(left)),
             _ => {
                 let state = self.plan.states.get(held).after(&op.request, op.answer.as_ref())?;
-                Some(Left::Computed(state))
+                Some(ResultingState::Computed(state))
             }
         }
     }
@@ -224,15 +224,15 @@ impl DepthFirstSearch {
         let (key, found, left, required) = (op.key, op.found, op.left, op.required);
         let after = match self.leaves(op) {
             None => return false,
-            Some(Left::Known(state)) => state,
-            Some(Left::Computed(state)) => self.plan.states.number(state),
+            Some(ResultingState::Known(state)) => state,
+            Some(ResultingState::Computed(state)) => self.plan.states.number(state),
         };
         let held = self.held[key];
         let own = usize::from(required && found == Some(held));
         if after != held && self.plan.overwrites[key] && self.is_needed(key, held, own) {
             return false;
         }
-        self.path.push(Taken { process, held });
+        self.path.push(AppliedOperation { process, held });
         self.done[process] += 1;
         self.held[key] = after;
         self.open -= usize::from(required);
@@ -249,7 +249,7 @@ impl DepthFirstSearch {
 
     fn undo(&mut self, length: usize) {
         while self.path.len() > length {
-            let Some(Taken { process, held }) = self.path.pop() else { return };
+            let Some(AppliedOperation { process, held }) = self.path.pop() else { return };
             self.done[process] -= 1;
             let Op { key, found, left, required, .. } = self.plan.processes[process][self.done[process]];
             self.held[key] = held;
@@ -289,7 +289,7 @@ impl DepthFirstSearch {
 }
 
 /// The state of a key after an operation: either already numbered, or computed and possibly new.
-enum Left {
+enum ResultingState {
     Known(StateId),
     Computed(crate::model::State),
 }

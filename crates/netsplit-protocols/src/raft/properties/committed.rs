@@ -22,7 +22,7 @@ use crate::raft::types::{LogIndex, Term};
 pub(super) struct Committed {
     servers: u16,
     facts: CowVec<Fact>,
-    reigns: BTreeMap<NodeId, Reign>,
+    reigns: BTreeMap<NodeId, LeaderTerm>,
 }
 
 /// The fact that an entry is committed.
@@ -36,7 +36,7 @@ struct Fact {
 
 /// A current leader's term, and how much of its log each server has stored.
 #[derive(Clone, Debug, Footprint)]
-struct Reign {
+struct LeaderTerm {
     term: Term,
     /// For each server, the last index that it stored in this term.
     stored: Vec<LogIndex>,
@@ -65,7 +65,7 @@ impl Committed {
             self.reigns.remove(&step.id);
         } else if !reigned || !step.kept_memory() {
             let none = vec![LogIndex::NONE; usize::from(self.servers)];
-            self.reigns.insert(step.id, Reign { term, stored: none.clone(), durable: none });
+            self.reigns.insert(step.id, LeaderTerm { term, stored: none.clone(), durable: none });
             self.check_new_leader(step, report);
         }
     }

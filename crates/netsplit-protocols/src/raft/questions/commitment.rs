@@ -16,7 +16,7 @@ const APPEND_ENTRIES: u8 = 5;
 const REPLY: u8 = 6;
 
 /// An entry in one server's log.
-struct Held<'a> {
+struct StoredEntry<'a> {
     facts: &'a Facts<'a>,
     holder: NodeId,
     index: LogIndex,
@@ -26,7 +26,7 @@ struct Held<'a> {
 /// Whether another server knows that this entry of `holder`'s log is committed.
 pub(super) fn is_known_elsewhere(facts: &Facts<'_>, holder: NodeId, index: LogIndex) -> bool {
     let term = facts.world.disk(holder).log.term_at(index);
-    term.is_some_and(|term| Held { facts, holder, index, term }.known_to().is_some())
+    term.is_some_and(|term| StoredEntry { facts, holder, index, term }.known_to().is_some())
 }
 
 /// Explains why the entry at this index of a server's log is not committed.
@@ -34,7 +34,7 @@ pub(super) fn not_committed(facts: &Facts<'_>, holder: NodeId, index: LogIndex) 
     let Some(term) = facts.world.disk(holder).log.term_at(index) else {
         return vec![sentence!("The log of {holder} has no entry {index}.", holder, index = index.0)];
     };
-    let entry = Held { facts, holder, index, term };
+    let entry = StoredEntry { facts, holder, index, term };
     if facts.commit_index(holder) >= index {
         let told =
             sentence!("It is: {holder} knows that entry {index} is committed.", holder, index = index.0);
@@ -46,7 +46,7 @@ pub(super) fn not_committed(facts: &Facts<'_>, holder: NodeId, index: LogIndex) 
     }
 }
 
-impl Held<'_> {
+impl StoredEntry<'_> {
     /// A server that knows that this same entry is committed.
     fn known_to(&self) -> Option<NodeId> {
         let knows = |id: &NodeId| self.facts.commit_index(*id) >= self.index && self.is_written_at(*id);

@@ -12,7 +12,7 @@ use super::role::{Job, Primary, ReplicaRole, Running};
 use crate::quorum::ServerSet;
 use crate::register::about::timer;
 use crate::register::disk::Write;
-use crate::register::message::{Answer, Message, Refusal, Request, Seen, Transfer};
+use crate::register::message::{Answer, Message, Refusal, Request, Transfer, VersionInfo};
 use crate::register::rules;
 use crate::register::server::{Context, Server};
 use crate::register::state::{Kind, Numbered, Reading, State};
@@ -164,14 +164,14 @@ impl Primary {
         match operation.function {
             Function::Read => {
                 ctx.note(Note::new(rules::PRIMARY_READ, [me, client, key, value_arg(current)]));
-                Server::reply(request.id, Answer::Done(current), Seen::Nothing, ctx);
+                Server::reply(request.id, Answer::Done(current), VersionInfo::Nothing, ctx);
             }
             Function::Cas if current != operation.expected => {
                 ctx.note(Note::new(rules::PRIMARY_REFUSES, [me, client, key, value_arg(current)]));
                 // A duplicate may arrive when the key holds the expected value, and must not take effect then.
                 ctx.persist(Write::Take(request.id));
                 let answer = Answer::Refused(Refusal::NotExpected);
-                Server::reply(request.id, answer, Seen::Nothing, ctx);
+                Server::reply(request.id, answer, VersionInfo::Nothing, ctx);
             }
             _ => self.write(request, ctx),
         }
@@ -239,7 +239,7 @@ impl Primary {
                 let client = node(request.id.client);
                 let values = [node(ctx.me), stored.into(), servers.into(), client];
                 ctx.note(Note::new(rules::ALL_STORED, values));
-                Server::reply(request.id, Answer::Done(request.operation.value), Seen::Nothing, ctx);
+                Server::reply(request.id, Answer::Done(request.operation.value), VersionInfo::Nothing, ctx);
             }
         }
     }
@@ -264,7 +264,7 @@ impl Primary {
             let missing = running.missing().without(just(ctx.me)).count();
             let client = node(request.id.client);
             ctx.note(Note::new(rules::BLOCKED, [node(ctx.me), missing.into(), client]));
-            Server::reply(request.id, Answer::Unknown, Seen::Nothing, ctx);
+            Server::reply(request.id, Answer::Unknown, VersionInfo::Nothing, ctx);
         }
     }
 }

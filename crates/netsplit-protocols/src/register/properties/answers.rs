@@ -8,13 +8,13 @@ use netsplit_sim::world::World;
 use super::Report;
 use crate::register::Register;
 use crate::register::about::property;
-use crate::register::client::Told;
+use crate::register::client::LastResponse;
 use crate::register::config::Design;
 use crate::register::rules;
 use crate::register::types::Tag;
 
 /// Checks a response that a client has just received.
-pub(super) fn check(world: &World<Register>, told: &Told, report: &mut Report<'_>) {
+pub(super) fn check(world: &World<Register>, told: &LastResponse, report: &mut Report<'_>) {
     if world.config().design != Design::Cp {
         return;
     }
@@ -27,7 +27,7 @@ pub(super) fn check(world: &World<Register>, told: &Told, report: &mut Report<'_
 
 /// §3: the tag of a value that a majority wrote or read is on a majority of disks, so every later query sees
 /// it. A read that requested fewer replicas has a weaker guarantee.
-fn acknowledged_on_majority(world: &World<Register>, told: &Told, tag: Tag, report: &mut Report<'_>) {
+fn acknowledged_on_majority(world: &World<Register>, told: &LastResponse, tag: Tag, report: &mut Report<'_>) {
     let (config, key) = (world.config(), told.operation.key);
     if told.operation.function == Function::Read && config.needs(&told.operation) < config.majority() {
         return;
@@ -41,7 +41,7 @@ fn acknowledged_on_majority(world: &World<Register>, told: &Told, tag: Tag, repo
 }
 
 /// A failed operation never takes effect, so no replica may have its value.
-fn failed_nowhere_stored(world: &World<Register>, told: &Told, report: &mut Report<'_>) {
+fn failed_nowhere_stored(world: &World<Register>, told: &LastResponse, report: &mut Report<'_>) {
     let key = told.operation.key;
     let holds = |id| {
         let tag = world.disk(id).state(key, world.config().kind).tag();

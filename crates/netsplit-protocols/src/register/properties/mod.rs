@@ -13,7 +13,7 @@ use netsplit_sim::property::Properties;
 use netsplit_sim::world::World;
 
 use super::Register;
-use super::client::Told;
+use super::client::LastResponse;
 use super::config::Config;
 use crate::kit::findings::{Broken, Report};
 
@@ -26,7 +26,7 @@ pub struct RegisterProperties {
     /// The durable state of each server after its last event.
     replicas: Vec<Replica>,
     /// The last response that each client received.
-    told: Vec<Option<Told>>,
+    told: Vec<Option<LastResponse>>,
     /// The latest acknowledged update of each client. Used only with a primary.
     acknowledged: Acknowledged,
     /// The properties found to be violated.

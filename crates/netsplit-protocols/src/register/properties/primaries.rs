@@ -11,7 +11,7 @@ use netsplit_sim::world::World;
 use super::Report;
 use crate::register::Register;
 use crate::register::about::property;
-use crate::register::client::Told;
+use crate::register::client::LastResponse;
 use crate::register::config::Design;
 use crate::register::primary_backup::ReplicaRole;
 use crate::register::rules;
@@ -36,7 +36,7 @@ pub(super) struct Acknowledged(BTreeMap<NodeId, Serial>);
 
 impl Acknowledged {
     /// Records a client's response, then checks every server that acts as primary.
-    pub(super) fn add(&mut self, world: &World<Register>, told: &Told, report: &mut Report<'_>) {
+    pub(super) fn add(&mut self, world: &World<Register>, told: &LastResponse, report: &mut Report<'_>) {
         let is_done = told.tag.is_some() && told.operation.function != Function::Read;
         if world.config().design == Design::Ca && is_done {
             self.0.insert(told.id.client, told.id.serial);

@@ -6,7 +6,7 @@ use netsplit_sim::protocol::Message as _;
 use netsplit_words::{say, word};
 
 use super::{field, shown_operation, shown_reading, shown_version};
-use crate::register::message::{Answer, ClientReply, Message, Refusal, Request, Seen};
+use crate::register::message::{Answer, ClientReply, Message, Refusal, Request, VersionInfo};
 use crate::register::state::State;
 use crate::register::types::{OpId, View};
 
@@ -140,7 +140,9 @@ fn reply_title(reply: &ClientReply) -> String {
 fn reply_fields(reply: &ClientReply) -> Vec<Field> {
     let serial = field("serial", reply.id.serial.0, word!("Which operation of the client."));
     match &reply.seen {
-        Seen::Tag(tag) => vec![serial, field("tag", tag, word!("The tag of what was read or written."))],
-        Seen::Nothing | Seen::Context(_) => vec![serial],
+        VersionInfo::Tag(tag) => {
+            vec![serial, field("tag", tag, word!("The tag of what was read or written."))]
+        }
+        VersionInfo::Nothing | VersionInfo::Context(_) => vec![serial],
     }
 }

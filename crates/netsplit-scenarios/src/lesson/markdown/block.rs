@@ -2,7 +2,7 @@
 
 use serde_json::{Value, json};
 
-use super::{Fields, Read, keys, mistake, prose, toml_json};
+use super::{Fields, Read, error_at, keys, prose, toml_json};
 
 /// Converts a block of this kind to `{kind: …}`; `None` for an ordinary code block.
 pub(super) fn block(kind: &str, text: &str, line: usize) -> Read<Option<Value>> {
@@ -10,7 +10,7 @@ pub(super) fn block(kind: &str, text: &str, line: usize) -> Read<Option<Value>> 
         "predict" => predict(text, line)?,
         "goal" => goal(text, line)?,
         "question" => said(&keys::table(text, line, &["ask"])?, &["ask"], &[], line)?,
-        "step" => return Err(mistake(line, "a step block stands right under its heading, and only once")),
+        "step" => return Err(error_at(line, "a step block stands right under its heading, and only once")),
         _ => return Ok(None),
     };
     Ok(Some(json!({ kind: fields })))
@@ -29,7 +29,7 @@ fn predict(text: &str, line: usize) -> Read<Fields> {
     fields.insert("do".to_owned(), doing);
     let choices = table.get("choice").and_then(toml::Value::as_array).map_or(&[][..], Vec::as_slice);
     if choices.len() < 2 {
-        return Err(mistake(line, "a prediction has at least two choices: [[choice]]"));
+        return Err(error_at(line, "a prediction has at least two choices: [[choice]]"));
     }
     let choices = choices.iter().map(|each| choice(each, line)).collect::<Read<Vec<_>>>()?;
     fields.insert("choices".to_owned(), choices.into());
@@ -40,7 +40,7 @@ fn choice(value: &toml::Value, line: usize) -> Read<Value> {
     let known = value.as_table().filter(|table| table.len() == 2);
     let parts = known.and_then(|table| Some((table.get("say")?, table.get("expect")?)));
     let (say, expect) =
-        parts.ok_or_else(|| mistake(line, "a choice has say and expect, and nothing else"))?;
+        parts.ok_or_else(|| error_at(line, "a choice has say and expect, and nothing else"))?;
     Ok(json!({ "say": inlines(say, "say", line)?, "expect": expected(expect) }))
 }
 
@@ -87,6 +87,6 @@ fn said(table: &toml::Table, needed: &[&str], optional: &[&str], line: usize) ->
 }
 
 fn inlines(text: &toml::Value, name: &str, line: usize) -> Read<Value> {
-    let text = text.as_str().ok_or_else(|| mistake(line, format!("{name} is a text")))?;
+    let text = text.as_str().ok_or_else(|| error_at(line, format!("{name} is a text")))?;
     prose::paragraph(text, line)
 }

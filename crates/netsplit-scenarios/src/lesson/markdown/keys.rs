@@ -2,7 +2,7 @@
 
 use serde_json::{Value, json};
 
-use super::{Fields, Mistake, Read, mistake, toml_json};
+use super::{Fields, MarkdownError, Read, error_at, toml_json};
 
 /// The keys that define the run.
 const SETTING: [&str; 5] = ["scenario", "seed", "params", "flaws", "do"];
@@ -65,14 +65,14 @@ fn setting(table: &toml::Table, line: usize) -> Read<Value> {
 pub(super) fn table(text: &str, line: usize, known: &[&str]) -> Read<toml::Table> {
     let table: toml::Table = text.parse().map_err(|error: toml::de::Error| {
         let before = error.span().map_or("", |span| text.get(..span.start).unwrap_or(text));
-        mistake(line + before.matches('\n').count(), error.message().to_owned())
+        error_at(line + before.matches('\n').count(), error.message().to_owned())
     })?;
     match table.keys().find(|key| !known.contains(&key.as_str())) {
-        Some(key) => Err(mistake(line, format!("{key} means nothing here; known are {}", known.join(", ")))),
+        Some(key) => Err(error_at(line, format!("{key} means nothing here; known are {}", known.join(", ")))),
         None => Ok(table),
     }
 }
 
-pub(super) fn missing(line: usize, name: &str) -> Mistake {
-    mistake(line, format!("{name} is missing"))
+pub(super) fn missing(line: usize, name: &str) -> MarkdownError {
+    error_at(line, format!("{name} is missing"))
 }

@@ -16,21 +16,21 @@ use serde_json::{Map, Value, json};
 
 /// An error in a lesson, with its location.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Mistake {
+pub struct MarkdownError {
     /// The 1-based line in the file.
     pub line: usize,
     /// One sentence that states the problem and what is allowed.
     pub problem: String,
 }
 
-impl fmt::Display for Mistake {
+impl fmt::Display for MarkdownError {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         write!(f, "{}: {}", self.line, self.problem)
     }
 }
 
 /// The result of parsing.
-type Read<T> = Result<T, Mistake>;
+type Read<T> = Result<T, MarkdownError>;
 
 /// A Markdown event with the line on which it starts.
 type Line<'a> = (Event<'a>, usize);
@@ -81,7 +81,7 @@ fn front_matter<'a, 'b>(lines: &'b [Line<'a>]) -> Read<((&'b str, usize), &'b [L
             (Event::End(TagEnd::MetadataBlock(_)), _),
             rest @ ..,
         ] => Ok(((text, line + 1), rest)),
-        _ => Err(mistake(1, "a lesson begins with its front matter, between two lines of +++")),
+        _ => Err(error_at(1, "a lesson begins with its front matter, between two lines of +++")),
     }
 }
 
@@ -92,13 +92,13 @@ fn steps(prose: &mut prose::Prose<'_, '_>) -> Read<(Vec<Value>, Vec<usize>)> {
         let stage = prose.stage()?;
         let body = prose.blocks_until_heading()?;
         if body.is_empty() {
-            return Err(mistake(line, "a step has something to read"));
+            return Err(error_at(line, "a step has something to read"));
         }
         steps.push(json!({ "title": title, "stage": stage, "body": body }));
         lines.push(line);
     }
     if steps.is_empty() {
-        return Err(mistake(1, "a lesson has at least one step: a heading that begins with ##"));
+        return Err(error_at(1, "a lesson has at least one step: a heading that begins with ##"));
     }
     Ok((steps, lines))
 }
@@ -109,11 +109,11 @@ fn checked_name(name: &str) -> Read<&str> {
     if !name.is_empty() && name.chars().all(fine) {
         return Ok(name);
     }
-    Err(mistake(1, "the name of a lesson's file is made of lower-case letters, digits and hyphens"))
+    Err(error_at(1, "the name of a lesson's file is made of lower-case letters, digits and hyphens"))
 }
 
-fn mistake(line: usize, problem: impl Into<String>) -> Mistake {
-    Mistake { line, problem: problem.into() }
+fn error_at(line: usize, problem: impl Into<String>) -> MarkdownError {
+    MarkdownError { line, problem: problem.into() }
 }
 
 /// The fields of a JSON object.

@@ -4,7 +4,7 @@
 use pulldown_cmark::{CodeBlockKind, Event, HeadingLevel, Tag};
 use serde_json::{Value, json};
 
-use super::{Line, Mistake, Read, block, events, keys, mistake};
+use super::{Line, MarkdownError, Read, block, error_at, events, keys};
 
 /// The verbs of all controls. Their arguments are parsed where the controls are executed.
 const CONTROLS: [&str; 26] = [
@@ -200,7 +200,7 @@ pub(super) fn paragraph(text: &str, line: usize) -> Read<Value> {
     let runs = prose.inlines()?;
     match prose.take() {
         None => Ok(runs.into()),
-        Some(_) => Err(mistake(line, "this text is one paragraph")),
+        Some(_) => Err(error_at(line, "this text is one paragraph")),
     }
 }
 
@@ -224,7 +224,7 @@ fn link(to: &str, inner: Vec<Value>, line: usize) -> Read<Value> {
         let verb = control.split(':').next().unwrap_or_default();
         if !CONTROLS.contains(&verb) {
             let known = CONTROLS.join(", ");
-            return Err(mistake(line, format!("“{verb}” is no control; known are {known}")));
+            return Err(error_at(line, format!("“{verb}” is no control; known are {known}")));
         }
         return Ok(json!({ "control": [plain(&inner, line)?, control] }));
     }
@@ -234,7 +234,7 @@ fn link(to: &str, inner: Vec<Value>, line: usize) -> Read<Value> {
     match to {
         _ if to.starts_with('#') => Ok(json!({ "run": [inner, to] })),
         _ if to.starts_with("https://") => Ok(json!({ "elsewhere": [inner, to] })),
-        _ => Err(mistake(line, format!("“{to}” is neither do:…, lesson:…, #… nor https://…"))),
+        _ => Err(error_at(line, format!("“{to}” is neither do:…, lesson:…, #… nor https://…"))),
     }
 }
 
@@ -242,10 +242,10 @@ fn link(to: &str, inner: Vec<Value>, line: usize) -> Read<Value> {
 fn plain(runs: &[Value], line: usize) -> Read<Value> {
     let texts: Option<Vec<&str>> = runs.iter().map(Value::as_str).collect();
     let text = texts.map(|texts| texts.concat()).filter(|text| !text.trim().is_empty());
-    text.map(Value::from).ok_or_else(|| mistake(line, "this has to be plain text, without emphasis or code"))
+    text.map(Value::from).ok_or_else(|| error_at(line, "this has to be plain text, without emphasis or code"))
 }
 
-fn not_here(event: Option<&Event<'_>>, line: usize) -> Mistake {
+fn not_here(event: Option<&Event<'_>>, line: usize) -> MarkdownError {
     let what = match event {
         Some(Event::Html(_) | Event::InlineHtml(_) | Event::Start(Tag::HtmlBlock)) => "HTML",
         Some(Event::Start(Tag::Image { .. })) => "a picture",
@@ -253,5 +253,5 @@ fn not_here(event: Option<&Event<'_>>, line: usize) -> Mistake {
         Some(Event::Rule) => "a rule",
         _ => "this",
     };
-    mistake(line, format!("{what} has no place in a lesson, or not here"))
+    error_at(line, format!("{what} has no place in a lesson, or not here"))
 }

@@ -2,7 +2,7 @@
 
 use serde_json::{Value, json};
 
-use super::{Fields, Read, mistake};
+use super::{Fields, Read, error_at};
 
 /// Converts a value to JSON. TOML has no null, so `"nothing"` under `ok` stands for a read that found no value.
 pub(super) fn json(key: &str, value: &toml::Value) -> Value {
@@ -24,7 +24,7 @@ fn fields(table: &toml::Table) -> Fields {
 
 /// Converts a list of timed actions, each either `"1.2s crash:n3"` or `{ at = "1.2s", do = { … } }` in document syntax.
 pub(super) fn doing(value: &toml::Value, line: usize) -> Read<Value> {
-    let items = value.as_array().ok_or_else(|| mistake(line, "what is done is a list"))?;
+    let items = value.as_array().ok_or_else(|| error_at(line, "what is done is a list"))?;
     items.iter().map(|item| done(item, line)).collect()
 }
 
@@ -34,15 +34,17 @@ fn done(item: &toml::Value, line: usize) -> Read<Value> {
             Some((at, control)) if at.starts_with(|first: char| first.is_ascii_digit()) => {
                 Ok(json!({ "at": at, "do": control }))
             }
-            _ => Err(mistake(line, format!("“{text}” is no moment with a control, such as “1.2s crash:n3”"))),
+            _ => {
+                Err(error_at(line, format!("“{text}” is no moment with a control, such as “1.2s crash:n3”")))
+            }
         },
         toml::Value::Table(table) if table.len() == 2 && table.contains_key("at") => {
             let fields = fields(table);
             let what = fields
                 .get("do")
-                .ok_or_else(|| mistake(line, "what is done at this moment is missing: do"))?;
+                .ok_or_else(|| error_at(line, "what is done at this moment is missing: do"))?;
             Ok(json!({ "at": fields["at"], "what": what }))
         }
-        _ => Err(mistake(line, "what is done is “1.2s crash:n3”, or { at = \"1.2s\", do = { … } }")),
+        _ => Err(error_at(line, "what is done is “1.2s crash:n3”, or { at = \"1.2s\", do = { … } }")),
     }
 }

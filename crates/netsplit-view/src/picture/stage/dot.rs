@@ -9,9 +9,9 @@ use crate::path_data;
 use super::super::Role;
 use super::super::markup::{Anchor, Markup, Tag, circle, path, text};
 use super::super::measure::Weight;
-use super::Ground;
+use super::DrawContext;
 
-pub(super) fn draw(markup: &mut Markup, ground: &Ground, dot: &Dot) {
+pub(super) fn draw(markup: &mut Markup, ground: &DrawContext, dot: &Dot) {
     let (theme, radius) = (ground.theme, ground.sizes.dot);
     let colour = theme.tone(dot.tone);
     let dying = dot.look == DotLook::Dying;
@@ -39,7 +39,7 @@ pub(super) fn draw(markup: &mut Markup, ground: &Ground, dot: &Dot) {
 }
 
 /// A filled disc for a message in flight, a ring for a duplicate, and two rings for a held message.
-fn disc(markup: &mut Markup, ground: &Ground, dot: &Dot, colour: &str) {
+fn disc(markup: &mut Markup, ground: &DrawContext, dot: &Dot, colour: &str) {
     let (theme, radius) = (ground.theme, ground.sizes.dot);
     let hollow = matches!(dot.look, DotLook::Duplicate | DotLook::Held);
     if hollow {

@@ -26,7 +26,7 @@ use super::written::Writer;
 use super::{Options, Subject, Theme};
 
 /// The context for drawing every part of the stage.
-struct Ground {
+struct DrawContext {
     theme: Theme,
     board: Board,
     sizes: Sizes,
@@ -65,7 +65,7 @@ pub(super) fn draw(markup: &mut Markup, subject: &Subject<'_>, options: &Options
     }
 }
 
-impl Ground {
+impl DrawContext {
     /// Returns the text content if there is room for it.
     fn words(&self, words: Content) -> Content {
         if self.words { words } else { Content::Nothing }
@@ -112,20 +112,20 @@ impl Ground {
     }
 }
 
-fn words_place(ground: &Ground) -> WordsPlace<'_> {
+fn words_place(ground: &DrawContext) -> WordsPlace<'_> {
     let drawn = ground.picture.walls.iter().filter(|wall| !wall.path.is_empty());
     let lines: Vec<Vec<Point>> =
         drawn.map(|wall| wall.path.iter().map(|&at| ground.board.to_px(at)).collect()).collect();
     WordsPlace::in_layout(&ground.picture, &ground.picture.sides, &lines, &ground.board, &ground.scene.layout)
 }
 
-fn ground(subject: &Subject<'_>, options: &Options) -> Ground {
+fn ground(subject: &Subject<'_>, options: &Options) -> DrawContext {
     let StageSize { width, height } = options.size;
     let board = if options.words { Board::new(width, height) } else { bare(options.size) };
     let scene = subject.scene(board.size);
     let sizes = scene.layout.sizes(board.size);
     let picture = stage::stage(subject.run, &scene);
-    Ground { theme: options.theme, board, sizes, scene, picture, words: options.words }
+    DrawContext { theme: options.theme, board, sizes, scene, picture, words: options.words }
 }
 
 /// A board that gives the system all the space, for images without text around the edge.
@@ -135,7 +135,7 @@ fn bare(size: StageSize) -> Board {
     Board { element: size, origin: Point::new(0.0, edge), size: inner }
 }
 
-fn dots(markup: &mut Markup, subject: &Subject<'_>, ground: &Ground) {
+fn dots(markup: &mut Markup, subject: &Subject<'_>, ground: &DrawContext) {
     let (run, scene) = (subject.run, &ground.scene);
     let mut dots = Vec::new();
     Flights::new(run, scene).dots(run, scene, run.now(), Motion::Glide, &mut dots);

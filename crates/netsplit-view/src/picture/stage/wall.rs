@@ -8,10 +8,10 @@ use crate::words_place::WordsPlace;
 use super::super::Role;
 use super::super::markup::{Anchor, Markup, Tag, rect, text};
 use super::super::measure::{self, Weight};
-use super::Ground;
+use super::DrawContext;
 
 /// Draws a label beside each wall.
-pub(super) fn labels(markup: &mut Markup, ground: &Ground, place: &mut WordsPlace<'_>) {
+pub(super) fn labels(markup: &mut Markup, ground: &DrawContext, place: &mut WordsPlace<'_>) {
     const SIZE: f64 = 13.0;
     const HEIGHT: f64 = 30.0;
     let theme = ground.theme;

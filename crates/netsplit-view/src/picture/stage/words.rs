@@ -9,14 +9,14 @@ use crate::node_picture::StorePicture;
 use crate::sentence;
 use crate::verdict::{Chip, Mood, chips_with};
 
-use super::super::judged::Judged;
+use super::super::judged::CheckedHistory;
 use super::super::markup::{Anchor, Markup, circle, path, rect, text};
 use super::super::measure::{self, Weight};
 use super::super::{Role, Subject, legend};
-use super::Ground;
+use super::DrawContext;
 
 /// Draws the legend for the symbols that have appeared up to the cursor.
-pub(super) fn legend(markup: &mut Markup, ground: &Ground, run: &dyn Run) {
+pub(super) fn legend(markup: &mut Markup, ground: &DrawContext, run: &dyn Run) {
     let at = Point::new(18.0, ground.board.element.height - 18.0);
     let cells = ground.picture.nodes.iter().any(|node| matches!(node.store, StorePicture::Log { .. }));
     let arcs = ground.picture.nodes.iter().any(|node| node.timer.is_some());
@@ -25,10 +25,10 @@ pub(super) fn legend(markup: &mut Markup, ground: &Ground, run: &dyn Run) {
 }
 
 /// Draws the headline and the claims.
-pub(super) fn head(markup: &mut Markup, ground: &Ground, subject: &Subject<'_>) {
+pub(super) fn head(markup: &mut Markup, ground: &DrawContext, subject: &Subject<'_>) {
     say(markup, ground, subject.run);
     let flaws = subject.record.scenario.flaws.iter().map(String::as_str);
-    let chips = chips_with(subject.run, flaws, Judged::claims(subject));
+    let chips = chips_with(subject.run, flaws, CheckedHistory::claims(subject));
     let mut top = 12.0;
     for chip in fitting(&chips) {
         claim(markup, ground, chip, top);
@@ -36,7 +36,7 @@ pub(super) fn head(markup: &mut Markup, ground: &Ground, subject: &Subject<'_>) 
     }
 }
 
-fn say(markup: &mut Markup, ground: &Ground, run: &dyn Run) {
+fn say(markup: &mut Markup, ground: &DrawContext, run: &dyn Run) {
     let room = (ground.board.element.width * 0.5).min(504.0);
     let theme = ground.theme;
     let headline = sentence::headline(run);
@@ -67,7 +67,7 @@ fn say(markup: &mut Markup, ground: &Ground, run: &dyn Run) {
 /// The height of a claim.
 const CLAIM: f64 = 24.0;
 
-fn claim(markup: &mut Markup, ground: &Ground, chip: &Chip, top: f64) {
+fn claim(markup: &mut Markup, ground: &DrawContext, chip: &Chip, top: f64) {
     const SIZE: f64 = 13.0;
     let theme = ground.theme;
     let right = ground.board.element.width - 14.0;

@@ -13,7 +13,7 @@ use web_sys::{Element, Event, HtmlInputElement};
 use yew::prelude::{Component, Context, Html, InputEvent, Properties, TargetCast, classes, html};
 
 use crate::browser;
-use crate::button::{Look, button};
+use crate::button::{ButtonStyle, button};
 use crate::msg::{Dialog, Msg, Origin};
 use crate::stage_contract::AppHandle;
 
@@ -117,8 +117,8 @@ impl Gallery {
                 <div class="gallery-levels" role="group" aria-label={say!("How hard")}>
                     { for LEVELS.into_iter().map(|level| self.level(ctx, level)) }
                 </div>
-                { button(Look::Framed, say!("Write a protocol"), app.sends(Msg::Open(["#scenario=", code::NEW].concat(), Origin::Inside))) }
-                { button(Look::Framed, say!("Open a link or a file"), app.sends(Msg::OpenDialog(Dialog::Paste))) }
+                { button(ButtonStyle::Framed, say!("Write a protocol"), app.sends(Msg::Open(["#scenario=", code::NEW].concat(), Origin::Inside))) }
+                { button(ButtonStyle::Framed, say!("Open a link or a file"), app.sends(Msg::OpenDialog(Dialog::Paste))) }
             </div>
         }
     }

@@ -6,7 +6,7 @@ mod words;
 use netsplit_words::{say, told, word};
 use yew::prelude::{Html, html};
 
-use crate::button::{Look, button};
+use crate::button::{ButtonStyle, button};
 use crate::msg::{Dialog, Msg};
 use crate::stage_contract::AppHandle;
 
@@ -35,7 +35,7 @@ pub(super) fn help(app: &AppHandle) -> Html {
             <section class="help-first">
                 <h3>{ say!("Try this") }</h3>
                 <ol>{ for FIRST.iter().map(|step| html! { <li>{ told(step) }</li> }) }</ol>
-                { button(Look::Framed, say!("Lessons and scenarios"), app.sends(Msg::OpenDialog(Dialog::Gallery))) }
+                { button(ButtonStyle::Framed, say!("Lessons and scenarios"), app.sends(Msg::OpenDialog(Dialog::Gallery))) }
             </section>
             <section class="help-words">
                 <h3>{ say!("What the words mean") }</h3>

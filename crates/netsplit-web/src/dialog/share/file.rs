@@ -4,7 +4,7 @@ use netsplit_words::say;
 use yew::prelude::{Callback, Html, MouseEvent, html};
 
 use crate::browser;
-use crate::button::{Look, button};
+use crate::button::{ButtonStyle, button};
 use crate::msg::Msg;
 use crate::stage_contract::AppHandle;
 
@@ -15,7 +15,7 @@ pub(super) fn draw(app: &AppHandle) -> Html {
             <p>{ say!("The file holds the scenario, the seed and everything that was done to the system. \
                        Drop it on this page, or pass it to the command-line program, to open the same run \
                        again.") }</p>
-            { button(Look::Framed, say!("Download as a file"), save(app)) }
+            { button(ButtonStyle::Framed, say!("Download as a file"), save(app)) }
         </>
     }
 }

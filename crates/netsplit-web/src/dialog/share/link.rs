@@ -5,7 +5,7 @@ use web_sys::HtmlInputElement;
 use yew::prelude::{Callback, FocusEvent, Html, TargetCast, classes, html};
 
 use crate::address;
-use crate::button::Look;
+use crate::button::ButtonStyle;
 use crate::copying::{Clip, CopyButton};
 use crate::stage_contract::{AppHandle, Side};
 
@@ -41,7 +41,7 @@ pub(super) fn draw(app: &AppHandle, fragment: &str) -> Html {
                        moment.") }</p>
             <div class="share-link">
                 <input class="field mono" readonly=true value={link} aria-label={say!("Link to this run")} onfocus={select} />
-                <CopyButton look={Look::Primary} words={say!("Copy link")} {what} done={say!("The link was copied.")} />
+                <CopyButton look={ButtonStyle::Primary} words={say!("Copy link")} {what} done={say!("The link was copied.")} />
             </div>
             <p class="soft">{ say!("{count, plural, one {# character} other {# characters}}", count = netsplit_view::format::grouped(length as u64)) }</p>
             <ul class="lights">{ for LIGHTS.iter().map(|(most, text)| light(length <= *most, text)) }</ul>

@@ -21,7 +21,7 @@ use crate::parts::ANALYSIS;
 use crate::stage_contract::AppHandle;
 
 use embed::Embedding;
-use picture::Picturing;
+use picture::PictureSection;
 
 /// The content of the dialog. The run is paused while it is open, so that the shared state does not change.
 pub(super) struct Sharing {
@@ -106,7 +106,7 @@ impl Section {
 }
 
 pub(crate) fn picture_tab(app: &AppHandle, fragment: &str) -> Html {
-    html! { <Picturing app={app.clone()} fragment={fragment.to_owned()} /> }
+    html! { <PictureSection app={app.clone()} fragment={fragment.to_owned()} /> }
 }
 
 impl Component for Sharing {

@@ -10,7 +10,7 @@ use web_sys::{Event, HtmlSelectElement};
 use yew::prelude::{Callback, Component, Context, Html, TargetCast, html};
 
 use super::SharingProps;
-use crate::button::{Look, button};
+use crate::button::{ButtonStyle, button};
 use crate::copying::{Clip, CopyButton};
 use crate::msg::Msg;
 use crate::picture::film::{self, NoFilm, Shot};
@@ -18,7 +18,7 @@ use crate::picture::render::{self, file_name, short};
 use crate::picture::{raster, save};
 
 /// The image section.
-pub(super) struct Picturing {
+pub(super) struct PictureSection {
     what: What,
     theme: Theme,
     /// The progress of a recording in percent, and the flag that stops it.
@@ -45,7 +45,7 @@ const THEMES: [Theme; 3] = [Theme::Light, Theme::Dark, Theme::Print];
 /// PNG scale factors: one for screens and one for print.
 const SCALES: [(f64, &str); 2] = [(2.0, "×2"), (4.0, "×4")];
 
-impl Component for Picturing {
+impl Component for PictureSection {
     type Message = PictureMsg;
     type Properties = SharingProps;
 
@@ -91,7 +91,7 @@ impl Component for Picturing {
     }
 }
 
-impl Picturing {
+impl PictureSection {
     fn choose_what(&self, ctx: &Context<Self>) -> Html {
         let onchange = chosen(ctx, &render::ALL, PictureMsg::What);
         html! {
@@ -138,7 +138,7 @@ impl Picturing {
         html! {
             <>
                 <div class="row picture-deeds">
-                    { button(Look::Primary, say!("Save SVG"), save_svg) }
+                    { button(ButtonStyle::Primary, say!("Save SVG"), save_svg) }
                     { for SCALES.iter().map(|(scale, factor)| self.save_png(ctx, svg, *scale, factor)) }
                 </div>
                 <div class="row picture-deeds">
@@ -189,7 +189,7 @@ impl Picturing {
         html! {
             <div class="row picture-deeds">
                 <progress max="100" value={percent.to_string()} aria-label={say!("How much of the video is recorded")} />
-                { button(Look::Framed, say!("Stop recording"), stop) }
+                { button(ButtonStyle::Framed, say!("Stop recording"), stop) }
             </div>
         }
     }
@@ -223,7 +223,7 @@ impl Picturing {
 
 /// A callback that reports which of `all` the user selected.
 fn chosen<T: Copy + 'static>(
-    ctx: &Context<Picturing>,
+    ctx: &Context<PictureSection>,
     all: &'static [T],
     change: fn(T) -> PictureMsg,
 ) -> Callback<Event> {

@@ -4,7 +4,7 @@ use netsplit_formats::trace::SCHEMA;
 use netsplit_words::say;
 use yew::prelude::{Callback, Html, html};
 
-use crate::button::{Look, button};
+use crate::button::{ButtonStyle, button};
 use crate::copying::{Clip, CopyButton};
 use crate::msg::Msg;
 use crate::picture::render::file_name;
@@ -24,7 +24,7 @@ pub(crate) fn draw(app: &AppHandle) -> Html {
         <>
             <p>{ say!("What happened up to this moment, for other tools.") }</p>
             <ul class="traces">{ for Format::ALL.iter().map(|format| entry(app, *format)) }</ul>
-            { button(Look::Quiet, say!("Save the schema of the JSON lines"), schema) }
+            { button(ButtonStyle::Quiet, say!("Save the schema of the JSON lines"), schema) }
         </>
     }
 }

@@ -14,7 +14,7 @@ use yew::prelude::{Html, html};
 
 use super::form::{Form, MILLIS, PERCENT, SOME_MILLIS, Setter, Unit, group, remark};
 use super::{regions, workload};
-use crate::button::{Look, button, toggle};
+use crate::button::{ButtonStyle, button, toggle};
 use crate::session::Session;
 
 pub(super) fn draw(form: &Form, session: &Session) -> Html {
@@ -31,15 +31,15 @@ pub(super) fn draw(form: &Form, session: &Session) -> Html {
         <>
             <div class="toggles">
                 { for topology.clients().map(|id| toggle(&id.to_string(), Some(id) == chosen, form.chooses(Some(id)))) }
-                { button(Look::Quiet, say!("Add a client"), show.reform(move |_| add.emit(()))) }
+                { button(ButtonStyle::Quiet, say!("Add a client"), show.reform(move |_| add.emit(()))) }
             </div>
             if let Some(id) = chosen {
                 { workload::draw(form, id, &record.scenario.clients[usize::from(id.index())].workload, functions) }
                 { whom(form, id, record) }
                 { retries(form, record.retry_policy(id)) }
                 <div class="row">
-                    { button(Look::Framed, say!("Let all clients ask like this"), form.does(move |record| copy_to_all(record, id))) }
-                    { button(Look::Framed, say!("Remove this client"), form.does(move |record| record.remove_client(id))) }
+                    { button(ButtonStyle::Framed, say!("Let all clients ask like this"), form.does(move |record| copy_to_all(record, id))) }
+                    { button(ButtonStyle::Framed, say!("Remove this client"), form.does(move |record| record.remove_client(id))) }
                 </div>
             }
         </>

@@ -11,7 +11,7 @@ use netsplit_words::say;
 use yew::prelude::{Callback, Html, MouseEvent, Properties, component, html, use_state};
 
 use super::form::{Form, MILLIS, PERCENT, Unit, delay, group, remark, typical};
-use crate::button::{Look, button};
+use crate::button::{ButtonStyle, button};
 use crate::msg::Msg;
 use crate::session::Session;
 use crate::stage::field::list;
@@ -71,8 +71,8 @@ pub(super) fn Links(props: &LinksProps) -> Html {
         <>
             { group(say!("Change links from the cursor on"), fields) }
             <div class="row">
-                { button(Look::Framed, say!("Restore them"), applies(form, restore, None)) }
-                { button(Look::Primary, say!("Apply"), applies(form, (*draft).clone(), wall)) }
+                { button(ButtonStyle::Framed, say!("Restore them"), applies(form, restore, None)) }
+                { button(ButtonStyle::Primary, say!("Apply"), applies(form, (*draft).clone(), wall)) }
             </div>
         </>
     }

@@ -14,7 +14,7 @@ use web_sys::HtmlInputElement;
 use yew::prelude::{Event, Html, TargetCast, html};
 
 use super::form::{Form, SOME_MILLIS, group, remark};
-use crate::button::{Look, button, icon_button, toggle};
+use crate::button::{ButtonStyle, button, icon_button, toggle};
 use crate::icon::Icon;
 use crate::msg::Msg;
 
@@ -87,7 +87,7 @@ fn round_trips(form: &Form, regions: &Regions, preset: Option<&Preset>) -> Html 
     }));
     if regions.0.len() < limits::REGIONS {
         fields.push(button(
-            Look::Framed,
+            ButtonStyle::Framed,
             say!("Add a region"),
             form.does(|record| change(record, |all| add_region(all, APART))),
         ));

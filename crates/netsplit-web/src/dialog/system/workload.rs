@@ -16,7 +16,7 @@ use super::clients::client;
 use super::form::{
     Form, MOMENT, PERCENT, SOME_MILLIS, Setter, Unit, all_told, delay, group, remark, typical,
 };
-use crate::button::{Look, button, icon_button};
+use crate::button::{ButtonStyle, button, icon_button};
 use crate::icon::Icon;
 
 /// The arrival pattern of requests.
@@ -216,7 +216,7 @@ fn fixed_fields(form: &Form, id: NodeId, operations: &[Timed], functions: &'stat
     let add = of_script(id, |all, _| {
         all.push((SimTime(all.last().map_or(0, |(at, _)| at.0) + PAUSE), Operation::read(0)));
     });
-    fields.push(button(Look::Framed, say!("Add an operation"), form.sets(add).reform(|_| 0)));
+    fields.push(button(ButtonStyle::Framed, say!("Add an operation"), form.sets(add).reform(|_| 0)));
     fields
 }
 

@@ -2,7 +2,7 @@
 
 use netsplit_explore::pbs::legs::Legs;
 use netsplit_explore::pbs::paper::{self, Compared, Row, TABLES};
-use netsplit_explore::pbs::seen::Seen;
+use netsplit_explore::pbs::seen::TrialResults;
 use netsplit_sim::time::SimDuration;
 use netsplit_view::format;
 use netsplit_view::metrics::curve::CurvePicture;
@@ -11,7 +11,7 @@ use yew::prelude::{Callback, Html, html};
 
 use super::points::{Points, TRIALS};
 use super::study::Study;
-use crate::button::{Look, button};
+use crate::button::{ButtonStyle, button};
 use crate::decimal::{self, percent};
 use crate::metrics::plot::plot;
 
@@ -84,7 +84,7 @@ fn trials(points: Option<&Points>, trying: &Callback<bool>) -> Html {
         <div class="staleness-trials">
             if let Some(points) = going {
                 <progress max={TRIALS.to_string()} value={points.progress().done.to_string()} aria-label={say!("Trials done")} />
-                { button(Look::Framed, say!("Cancel"), set(false)) }
+                { button(ButtonStyle::Framed, say!("Cancel"), set(false)) }
             } else {
                 <button type="button" class="button framed" onclick={set(true)}>
                     { say!("Try the protocol itself {all} times", all) }
@@ -103,7 +103,7 @@ fn percent_of(per_mille: f64) -> String {
     percent(per_mille).trim_end_matches('%').to_owned()
 }
 
-fn claims(seen: &Seen) -> Html {
+fn claims(seen: &TrialResults) -> Html {
     let t = seen.t_visible(999_000);
     let at_once = (seen.consistent(SimDuration::ZERO) * 10_000.0).round() / 100.0;
     html! {
@@ -118,7 +118,7 @@ fn claims(seen: &Seen) -> Html {
     }
 }
 
-fn latencies(seen: &Seen) -> Html {
+fn latencies(seen: &TrialResults) -> Html {
     let row = |name: &str, tally: &netsplit_explore::tally::Tally| {
         html! {
             <tr>
@@ -164,7 +164,7 @@ fn papers(study: &Study) -> Html {
     }
 }
 
-fn printed(row: &Row, seen: &Seen) -> Html {
+fn printed(row: &Row, seen: &TrialResults) -> Html {
     let micros = |micros: u64| millis(SimDuration::from_micros(micros));
     let [read, write, t] = row.compare(seen);
     let line = |what: &str, found: &Compared, paper: u64| {

@@ -2,7 +2,7 @@
 //! run at some points of the curve. Both proceed incrementally.
 
 use netsplit_explore::pbs::sampler::Sampler;
-use netsplit_explore::pbs::seen::Seen;
+use netsplit_explore::pbs::seen::TrialResults;
 use netsplit_explore::pbs::setting::BadSetting;
 use netsplit_sim::time::SimDuration;
 use netsplit_view::metrics::curve::{self, CurvePicture};
@@ -40,7 +40,7 @@ impl Study {
     }
 
     /// The sampling results so far.
-    pub fn sampled(&self) -> &Seen {
+    pub fn sampled(&self) -> &TrialResults {
         self.sampler.seen()
     }
 

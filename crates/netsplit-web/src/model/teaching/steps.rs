@@ -7,7 +7,7 @@ use netsplit_sim::time::{SimDuration, SimTime};
 use netsplit_view::format;
 use netsplit_words::say;
 
-use super::super::announcements::Telling;
+use super::super::announcements::Announcer;
 use super::super::{Address, Effects, Model};
 use super::learning::Learning;
 use super::wall_lines::with_wall_lines;
@@ -77,7 +77,7 @@ impl Model {
         self.versus = None;
         self.runs += 1;
         self.revision += 1;
-        self.telling = Telling::default();
+        self.telling = Announcer::default();
         self.ui.forget_run();
     }
 

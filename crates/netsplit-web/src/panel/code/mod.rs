@@ -15,9 +15,9 @@ use yew::prelude::{Callback, Html, component, html, use_effect_with};
 
 use super::DetailsProps;
 use crate::browser;
-use crate::button::{Look, button, icon_button};
+use crate::button::{ButtonStyle, button, icon_button};
 use crate::icon::Icon;
-use crate::model::{Model, With};
+use crate::model::{CompareWith, Model};
 use crate::msg::Msg;
 use crate::stage_contract::AppHandle;
 
@@ -129,12 +129,12 @@ fn original(app: &AppHandle, model: &Model, text: &str) -> Html {
         return Html::default();
     };
     let original = original.into_owned();
-    let beside = With::Param(name, ParamValue::Name(original.clone()));
+    let beside = CompareWith::Param(name, ParamValue::Name(original.clone()));
     html! {
         <p class="code-original">
-            { button(Look::Framed, say!("Back to the original"), app.sends(Msg::Code(original))) }
+            { button(ButtonStyle::Framed, say!("Back to the original"), app.sends(Msg::Code(original))) }
             if model.ui().draft.is_none() {
-                { button(Look::Framed, say!("Compare with the original"), app.sends(Msg::Compare(beside))) }
+                { button(ButtonStyle::Framed, say!("Compare with the original"), app.sends(Msg::Compare(beside))) }
             }
         </p>
     }

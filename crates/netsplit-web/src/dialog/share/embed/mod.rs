@@ -9,7 +9,7 @@ use yew::prelude::{Callback, Component, Context, Html, html};
 use super::SharingProps;
 use super::text::selectable;
 use crate::address;
-use crate::button::Look;
+use crate::button::ButtonStyle;
 use crate::copying::{Clip, CopyButton};
 use crate::options::Lock;
 
@@ -55,7 +55,7 @@ impl Component for Embedding {
                 { selectable(say!("What goes into your page"), &markup, 5) }
                 <div class="row">
                     <a class="button framed" href={shown} target="_blank" rel="noopener">{ say!("Try it") }</a>
-                    <CopyButton look={Look::Primary} words={say!("Copy")} what={copy} done={say!("The markup was copied.")} />
+                    <CopyButton look={ButtonStyle::Primary} words={say!("Copy")} what={copy} done={say!("The markup was copied.")} />
                 </div>
             </>
         }
