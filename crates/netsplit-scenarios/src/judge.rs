@@ -29,7 +29,7 @@ pub fn history(run: &dyn Run, by: Step) -> Option<History> {
     }
     let invoked = run.history().partition_point(|row| row.invoked.step <= by);
     let operations = run.history()[..invoked].iter().map(|row| operation(row, by)).collect();
-    Some(History::new(operations).expect("the kernel gives a client one operation at a time"))
+    Some(History::new(operations).expect("the kernel runs one operation at a time per client"))
 }
 
 /// Maps each process to its client. A client that gives up on an operation continues as a new process, but
@@ -63,7 +63,7 @@ pub fn differing(replicas: &Replicas) -> Vec<u32> {
     replicas.iter().filter(|(_, held)| differs(held)).map(|(key, _)| *key).collect()
 }
 
-/// One operation of a [`history`], as known after step `by`.
+/// One operation of a [`history()`], as known after step `by`.
 pub fn operation(row: &OpRow, by: Step) -> Operation {
     let asked = &row.operation;
     let returned = row.returned_by(by);

@@ -1,7 +1,7 @@
 //! Runs long tasks without workers, in slices of a few milliseconds. Between slices the browser handles input
 //! and draws a frame if one is due.
 //!
-//! The owner of a task holds a [`SliceLoop`] and starts it; the callback runs one [`slice`] and returns
+//! The owner of a task holds a [`SliceLoop`] and starts it; the callback runs one [`slice()`] and returns
 //! whether work remains. To cancel, report that no work remains, or drop the loop.
 
 use std::cell::{Cell, RefCell};

@@ -52,7 +52,7 @@ pub struct About {
     pub messages: &'static [MessageKind],
     /// Rules; [`Note::rule`] is an index into this.
     pub rules: &'static [Rule],
-    /// Server timers; [`TimerName`] is an index into this.
+    /// Server timers; [`TimerName`](crate::id::TimerName) is an index into this.
     pub timers: &'static [TimerKind],
     /// The operations that clients can request.
     pub functions: &'static [Function],

@@ -4,7 +4,7 @@
 //! | concept | module |
 //! |---|---|
 //! | view state, and changes to it | `model/diagram.rs`, `model/causal_filter.rs` |
-//! | the component, its tools and its lane headers | [`root`], [`tools`], [`heads`] |
+//! | the component, its tools and its lane headers | [`root`], [`mod@tools`], [`heads`] |
 //! | from pointer and keys to messages | [`gesture`], [`listen`], [`input`], [`keys`], [`keyboard_focus`] |
 //! | when and where to draw | [`brush`], [`canvas`], [`source`] |
 //! | the drawing itself | `netsplit_view::spacetime::draw`, overlaid with [`influence`], [`header`], [`highlight`] |

@@ -22,7 +22,11 @@ pub(super) fn tests_of(suite: Suite<'_>, selection: &str) -> Result<Counts> {
     counts::run(&mut suite.cargo(&format!("{runner} {selection} --tests"))?)
 }
 
+/// Runs the examples. The long tier also builds the API documentation, where a broken link is an error.
 pub(super) fn documentation(suite: Suite<'_>) -> Result<Counts> {
+    if suite.is_long {
+        shell::run(suite.cargo("doc --workspace --no-deps")?.env("RUSTDOCFLAGS", "-D warnings"))?;
+    }
     counts::run(&mut suite.cargo("test --doc")?)
 }
 
