@@ -65,7 +65,7 @@ fn run_to(record: &RunRecord, at: SimTime) -> (Box<dyn Run>, Tally) {
 fn there_are_lessons() {
     assert!(find("first-cut").is_ok());
     let unknown = find("frist-cut").expect_err("misspelt").to_string();
-    assert!(unknown.contains("nearest are first-cut"), "{unknown}");
+    assert!(unknown.contains("closest matches are first-cut"), "{unknown}");
 }
 
 #[test]
@@ -327,10 +327,10 @@ fn a_run_counts_for_a_goal_only_if_it_is_the_lessons_run() {
         differences(&ours, &record, lesson.may(goal))
     };
     assert_eq!(said(|_| {}), Vec::<String>::new());
-    assert_eq!(said(|record| record.scenario.seed = 12), ["its seed is 12, and has to be 11"]);
+    assert_eq!(said(|record| record.scenario.seed = 12), ["its seed is 12, but must be 11"]);
     assert_eq!(said(|record| record.scenario.nodes = 4), ["the number of servers is different"]);
     let election = said(|record| set(record, "election_timeout_min", ParamValue::Number(1_000_000)));
-    assert_eq!(election, ["election_timeout_min is 1000000, and has to be 150000000"]);
+    assert_eq!(election, ["election_timeout_min is 1000000, but must be 150000000"]);
     let flaw = said(|record| {
         record.scenario.flaws.insert("commit-old-terms".to_owned());
     });
@@ -340,7 +340,7 @@ fn a_run_counts_for_a_goal_only_if_it_is_the_lessons_run() {
         let what = Intervention::Crash(NodeId::server(0), CrashKind::KeepWritten);
         record.insert(Scheduled { at: SimTime::from_millis(1_500), rank: 0, what }.into());
     });
-    assert_eq!(crash, ["what was done at 1.500 s may not be done here"], "only walls may be used");
+    assert_eq!(crash, ["the action at 1.500 s is not allowed here"], "only walls may be used");
     assert_eq!(said(|record| record.scenario.title = "Mine".to_owned()), Vec::<String>::new());
 }
 
@@ -368,5 +368,5 @@ fn a_lesson_that_is_not_true_is_noticed() {
     let idle = Goal { solution: Some(Solution::Doing(Vec::new())), ..goal.clone() };
     assert_eq!(wrong(idle), "its solution does not meet it");
     let strict = Goal { may: Some(Default::default()), ..goal.clone() };
-    assert_eq!(wrong(strict), "its solution does not count: what was done at 1.000 s may not be done here");
+    assert_eq!(wrong(strict), "its solution does not count: the action at 1.000 s is not allowed here");
 }

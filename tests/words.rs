@@ -39,7 +39,7 @@ fn every_message_has_a_german_sentence() {
         report.push_str(&missing_line(text));
         report.push('\n');
     }
-    assert!(missing.is_empty(), "{} without German; for lang/de/<room>.toml:\n{report}", missing.len());
+    assert!(missing.is_empty(), "{} without German; for lang/de/<module>.toml:\n{report}", missing.len());
 }
 
 #[test]

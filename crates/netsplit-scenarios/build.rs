@@ -132,7 +132,7 @@ fn read_gallery(root: &Path) -> Vec<Item> {
         .map(|file| read(&file, &mut earlier))
         .collect();
     let left = earlier.as_object().expect("an object by path");
-    assert!(left.is_empty(), "{EARLIER} names scenarios that are not there: {left:?}");
+    assert!(left.is_empty(), "{EARLIER} names scenarios that do not exist: {left:?}");
     items
 }
 
@@ -197,7 +197,7 @@ fn shortened(document: &Value) -> Value {
     defaults.fill(&mut full);
     let mut again = short.clone();
     defaults.fill(&mut again);
-    assert_eq!(full, again, "a scenario changes when its defaults are left out");
+    assert_eq!(full, again, "a scenario changes when its defaults are omitted");
     short
 }
 

@@ -15,9 +15,9 @@ fn bad_links() -> Vec<Bad> {
     let whole = link::quiet_cluster();
     let bad = |what, fragment, says| Bad { what, fragment, says };
     vec![
-        bad("truncated", whole[..whole.len() / 2].to_owned(), "/cut short/i"),
+        bad("truncated", whole[..whole.len() / 2].to_owned(), "/link is truncated/i"),
         bad("corrupted", corrupted(&whole), "/damaged/i"),
-        bad("too long", format!("#s=j1.{}.00000000", "A".repeat(70_000)), "/longer than 65536 bytes/i"),
+        bad("too long", format!("#s=j1.{}.00000000", "A".repeat(70_000)), "/length limit of 65536 bytes/i"),
         bad(
             "of a newer envelope",
             format!("#s={}", link::sealed("z2", "{}")),
@@ -29,7 +29,7 @@ fn bad_links() -> Vec<Bad> {
         bad("of a negative time", edited("until", json!(-5)), "/until must be .*not -5/i"),
         bad("of an endless run", edited("until", json!(9e300)), "/until must be .*not/i"),
         bad("of a field unknown", edited("colour", json!("red")), "/colour is not a known field/i"),
-        bad("without JSON inside", format!("#s={}", link::sealed("j1", "{not json")), "/not valid JSON/i"),
+        bad("without JSON inside", format!("#s={}", link::sealed("j1", "{not json")), "/invalid JSON/i"),
         bad("of an unknown name", "#scenario=raft/no-such-story".to_owned(), "/no “raft\\/no-such-story”/i"),
         bad(
             "of an absurd step",

@@ -21,7 +21,7 @@ async fn one_wall_drawn_by_pointer_parts_cp_and_ap_and_a_link_carries_both_with_
         page.play().await;
         page.until(
             "the available design answers wrongly",
-            &format!("/^broken: Not linearizable since/.test({VERDICTS}[1])"),
+            &format!("/^violated: Not linearizable since/.test({VERDICTS}[1])"),
         )
         .await;
         page.pause().await;

@@ -53,7 +53,7 @@ async fn the_same_wall_makes_the_available_design_answer_wrongly_and_healing_tak
         page.play().await;
         page.until(
             "replicas agree, and the violation stays",
-            "all('.verdict').some((chip) => /Replicas agree again\\. .* stays a violation/.test(tidy(chip.textContent)))",
+            "all('.verdict').some((chip) => /Replicas agree again\\. .* is still a violation/.test(tidy(chip.textContent)))",
         )
         .await;
         page.pause().await;
@@ -160,7 +160,7 @@ async fn operations(page: &Page) -> Vec<String> {
 
 /// Returns an operation's invocation time, in seconds.
 fn asked_at(told: &str) -> f64 {
-    let rest = told.split_once("asked at ").expect("it says when").1;
+    let rest = told.split_once("invoked at ").expect("it says when").1;
     rest.split(' ').next().and_then(|number| number.parse().ok()).expect("seconds")
 }
 

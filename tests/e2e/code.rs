@@ -47,7 +47,7 @@ async fn one_comparison_changed_by_keys_makes_two_leaders_behind_a_wall_and_the_
 
         // Clicking the verdict seeks to the moment of the violation.
         page.click(
-            "all('button.verdict').find((verdict) => /[Tt]wo leaders broken/.test(verdict.textContent))",
+            "all('button.verdict').find((verdict) => /[Tt]wo leaders violated/.test(verdict.textContent))",
         )
         .await;
         page.until("the moment is there", "moment().time_ns < 5600000000").await;
@@ -107,7 +107,7 @@ async fn the_lines_that_an_event_ran_are_lit_and_a_line_leads_to_its_events() {
         )
         .await;
         page.until("they are marked in time", "all('.track-ran line').length > 1").await;
-        page.click("button(/^The event before that ran this line$/)").await;
+        page.click("button(/^The previous event that ran this line$/)").await;
         page.until("the event is there", "moment().time_ns < 3000000000").await;
         page.until("and ran the line", &format!("{lit}.includes('if this.leader != from')")).await;
 

@@ -56,7 +56,7 @@ async fn a_whole_lesson_needs_no_pointer() {
         page.until("the run has told", "document.querySelectorAll('.choice.right').length === 1").await;
         page.until(
             "and agrees",
-            "document.querySelector('.choice.right').textContent.includes('as you said')",
+            "document.querySelector('.choice.right').textContent.includes('as predicted')",
         )
         .await;
         page.until("where it is judged", "moment().time_ns >= 2000000000").await;

@@ -133,7 +133,7 @@ async fn set(page: &Page, name: &str, value: &str) {
     page.keys(&["Control+a"]).await;
     page.type_text(value).await;
     page.keys(&["Tab"]).await;
-    page.until_it_is_told(&format!("/began again with {name} = {value}/")).await;
+    page.until_it_is_told(&format!("/restarted with {name} = {value}/")).await;
 }
 
 #[tokio::test]
@@ -185,7 +185,7 @@ async fn how_stale_reads_can_be_follows_what_is_typed_and_slid() {
         assert!((disk - 43.9).abs() < 0.5, "the paper has 43.9 %: {disk}");
         page.until(
             "the paper stands beside",
-            "/printed/.test(document.querySelector('.staleness-paper').textContent)",
+            "/published/.test(document.querySelector('.staleness-paper').textContent)",
         )
         .await;
 

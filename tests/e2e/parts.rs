@@ -207,7 +207,7 @@ async fn a_part_that_fails_says_so_and_can_be_tried_again() {
         assert_eq!(page.look("all('.notice.bad').length").await, 0, "nobody misses anything yet");
         page.click("button(/^Share$/)").await;
         let told = "document.querySelector('dialog[open] .notice')?.textContent";
-        page.until("the dialog says what is wrong", &format!("/did not arrive/.test({told})")).await;
+        page.until("the dialog says what is wrong", &format!("/failed to load/.test({told})")).await;
         page.picture("parts-lost").await;
         block(&page, &[]).await;
         page.click("named('button', /^Try again$/, document.querySelector('dialog[open]'))").await;
@@ -228,7 +228,7 @@ async fn a_link_whose_protocol_cannot_be_had_is_kept_and_opens_at_the_next_try()
         page.visit(&link).await;
         page.until(
             "the overlay is drawn",
-            "/did not arrive/.test(document.querySelector('.failure-text')?.textContent)",
+            "/did not load/.test(document.querySelector('.failure-text')?.textContent)",
         )
         .await;
         assert_eq!(page.look("document.querySelector('.failure-link').value").await, Value::from(link));

@@ -116,7 +116,7 @@ async fn a_browser_without_webm_records_mp4() {
         )
         .await;
         section(&page, "Picture").await;
-        let saved = saved_by(&page, "button(/^5 s of play$/)").await;
+        let saved = saved_by(&page, "button(/^5 s video$/)").await;
         assert_eq!((&*saved.name, &*saved.kind), ("netsplit-the-minority-leader-film.mp4", "video/mp4"));
     })
     .await;
@@ -130,7 +130,7 @@ async fn a_film_is_recorded_and_plays() {
         let before = page.moment().await;
         section(&page, "Picture").await;
         record_saves(&page).await;
-        page.click("button(/^5 s of play$/)").await;
+        page.click("button(/^5 s video$/)").await;
         page.until("it is being recorded", "document.querySelector('.picture-deeds progress')").await;
         page.until("the film is saved", "window.saved && saved.length").await;
         assert_eq!(page.moment().await, before, "the page stays where it was");
@@ -169,9 +169,9 @@ async fn a_film_that_is_stopped_saves_nothing() {
         page.until_step(300).await;
         section(&page, "Picture").await;
         record_saves(&page).await;
-        page.click("button(/^20 s of play$/)").await;
+        page.click("button(/^20 s video$/)").await;
         page.click("button(/^Stop recording$/)").await;
-        page.until("another can be recorded", "button(/^5 s of play$/)").await;
+        page.until("another can be recorded", "button(/^5 s video$/)").await;
         assert_eq!(page.look("saved.length").await, json!(0));
     })
     .await;
@@ -228,7 +228,10 @@ async fn a_picture_or_a_trace_that_is_dropped_opens_the_same_run_at_the_same_mom
             page.until_step(60).await;
             drag_over(&page).await;
             let words = page.look("tidy(document.querySelector('.drop-veil')?.textContent)").await;
-            assert!(words.as_str().is_some_and(|words| words.starts_with("Drop it to open it")), "{words}");
+            assert!(
+                words.as_str().is_some_and(|words| words.starts_with("Drop a file to open it")),
+                "{words}"
+            );
             drop_file(&page, name, &text).await;
             assert_eq!(page.look("document.querySelector('.drop-veil')").await, json!(null));
             assert_eq!(page.until_step(300).await, before, "{name}");
@@ -245,9 +248,9 @@ async fn what_is_not_understood_is_refused_by_name_and_the_page_stays() {
         let link = format!("{}{LINK}", address());
         let log = in_the_terminal(&["export", &link, "--format", "shiviz"]);
         let files = [
-            ("picture.svg", "<svg xmlns=\"http://www.w3.org/2000/svg\"/>", "does not say which run"),
+            ("picture.svg", "<svg xmlns=\"http://www.w3.org/2000/svg\"/>", "does not identify its run"),
             ("log.txt", &log, "a log with vector clocks"),
-            ("letter.txt", "Dear all", "neither a link of this page"),
+            ("letter.txt", "Dear all", "not a link to this page"),
             ("trace.jsonl", "{\"trace\":1,\"steps\":true}", "line 1"),
             ("scenario.json", "{\n  \"schema\": 1,\n", "line"),
         ];
@@ -258,7 +261,7 @@ async fn what_is_not_understood_is_refused_by_name_and_the_page_stays() {
                 json!(reason)
             );
             let told = page.until(&format!("{name} is refused"), &told).await;
-            assert!(told.as_str().is_some_and(|told| told.contains("as it was")), "{told}");
+            assert!(told.as_str().is_some_and(|told| told.contains("page is unchanged")), "{told}");
             assert_eq!(page.moment().await, before, "{name}");
         }
     })

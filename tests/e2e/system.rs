@@ -38,7 +38,7 @@ async fn three_clicks_answer_what_a_cut_off_region_does_to_writes_and_link_and_t
         page.until("it is about one region", &format!("/^Writes from Virginia while/.test({ANSWER})")).await;
         page.allow_the_clipboard().await;
         page.click("button(/^Copy with link/)").await;
-        page.until("it is copied", "/link are copied/.test(document.body.textContent)").await;
+        page.until("it is copied", "/link were copied/.test(document.body.textContent)").await;
         let copied = page.script_later("navigator.clipboard.readText().then(arguments[0]);").await;
         let (sentence, link) = copied.as_str().and_then(|text| text.split_once('\n')).expect("two lines");
         assert_eq!(in_the_terminal(&[link]), sentence);
@@ -74,7 +74,7 @@ async fn forms_change_clients_servers_and_links_and_say_what_they_cannot_take() 
         fill(&page, "Reads, %", "140").await;
         page.until("it is refused", "/from 0 to 100, not “140”/.test(dialog(/^Regions/).textContent)").await;
         fill(&page, "Reads, %", "100").await;
-        fill(&page, "Requests in all", "3").await;
+        fill(&page, "Total requests", "3").await;
         page.until("the answer follows", &format!("/^Reads from c3: .*3 of 3 answered/.test({ANSWER})"))
             .await;
 
@@ -117,7 +117,7 @@ async fn four_generals_bear_a_traitor_and_three_beside_them_do_not() {
             .open("?speed=1#scenario=script/byzantine-generals&vs=script/byzantine-generals-three&step=0")
             .await;
         page.play().await;
-        let broken = "all('.pane').map((pane) => /broken at/.test(pane.textContent)).join()";
+        let broken = "all('.pane').map((pane) => /violated at/.test(pane.textContent)).join()";
         page.until(
             "only among three a rule is broken",
             &format!("!isPlaying() && {broken} === 'false,true'"),

@@ -140,12 +140,12 @@
 
   // ---- What went wrong --------------------------------------------------------------------------------------
 
-  var NEEDS_WASM = word('Netsplit’s simulator needs WebAssembly, which this browser cannot run, or is set not to run. A current Firefox, Chrome, Edge or Safari can. The link below opens the same run there.');
+  var NEEDS_WASM = word('Netsplit’s simulator needs WebAssembly, which this browser does not support or has disabled. Open the link below in a current Firefox, Chrome, Edge or Safari to see the same run.');
   var TOO_OLD = word('Version {version} of this browser is too old for Netsplit, which needs at least Chrome or Edge {chrome}, Firefox {firefox} or Safari {safari}. Update it, or open the link below in a newer one: it shows the same run.');
-  var NOT_LOADED = word('A part of the page did not arrive. The connection may be gone, or the site was updated while the page was open. Nothing is lost: try again, or keep the link below for later.');
-  var NOT_STARTED = word('The page failed while it was opening this link. Try again, keep the link below for later, or start fresh.');
-  var STOPPED = word('Something inside the page failed, so the run cannot go on here. It is kept in the link below, up to your last change: reopen it at this moment, or start fresh.');
-  var FROM_A_FILE = word('Browsers do not start modules from files on disk. In the folder of the source, run “cargo xtask serve” and open the address that it prints.');
+  var NOT_LOADED = word('Part of the page did not load. The connection may have dropped, or the site was updated while the page was open. Nothing is lost: try again, or save the link below for later.');
+  var NOT_STARTED = word('The page failed while opening this link. Try again, save the link below for later, or start fresh.');
+  var STOPPED = word('The page hit an internal error, so the run cannot continue here. The link below contains the run up to your last change: reopen it at this moment, or start fresh.');
+  var FROM_A_FILE = word('Browsers do not load modules from local files. In the source folder, run “cargo xtask serve” and open the URL that it prints.');
 
   var started = false;
 
@@ -303,7 +303,7 @@
     function byHand() {
       field.focus();
       if (document.execCommand('copy')) return copied();
-      status.textContent = say('The browser did not allow copying: the link is selected, copy it by hand.');
+      status.textContent = say('The browser did not allow copying. The link is selected, so you can copy it manually.');
     }
     function copied() {
       status.textContent = say('Copied.');
@@ -406,8 +406,8 @@
     var files = awaited().join(', ');
     inWords(function () {
       place.textContent = files
-        ? say('Still waiting for {files}. The site or the connection is slow, or something on the way holds the file back. The page starts as soon as it is there.', { files: files })
-        : say('Everything has arrived, but this device takes long to start the page.');
+        ? say('Still waiting for {files}. The site or the connection is slow, or something in between is holding up the file. The page will start as soon as it arrives.', { files: files })
+        : say('Everything has loaded, but this device is taking a long time to start the page.');
       place.after(button(say('Try again'), function () { location.reload(); }));
     });
   }

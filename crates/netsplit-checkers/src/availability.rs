@@ -99,17 +99,17 @@ impl Availability {
         match *self {
             Self::Nothing => told(words::NOTHING).to_owned(),
             Self::Answered { requests: 1 } => {
-                say!("The one request that a live node received has been answered").to_owned()
+                say!("The only request that a live node received has been answered").to_owned()
             }
             Self::Answered { requests } => {
                 say!(
-                    "Each of the {requests} requests that live nodes received has been answered so far",
+                    "All {requests} requests that live nodes have received so far have been answered",
                     requests
                 )
             }
             Self::Silent { row, waits } => {
                 let (request, time) = (name(row), span(waits));
-                say!("No answer to {request} for {time}; silence refutes nothing yet", request, time)
+                say!("No answer to {request} for {time}; this is not a violation yet", request, time)
             }
             Self::Refused { row, at } => say!(
                 "Not available in the sense of CAP: {request} was received by a live node and refused at {time}",
@@ -117,7 +117,8 @@ impl Availability {
                 time = names.time(at)
             ),
             Self::Never { row, waits } => say!(
-                "Not available in the sense of CAP: {request} has waited for {time}, the cut is permanent, and nothing under way can answer it",
+                "Not available in the sense of CAP: {request} has waited for {time}, the cut is permanent, and \
+                 no message in flight can lead to an answer",
                 request = name(row),
                 time = span(waits)
             ),

@@ -38,7 +38,7 @@ impl Agreement {
                     many => format!("{many} messages"),
                 };
                 let plural = if keys.len() == 1 { "" } else { "s" };
-                format!("differ on {} key{plural}, {under_way} under way", keys.len())
+                format!("differ on {} key{plural}, {under_way} in flight", keys.len())
             }
         }
     }

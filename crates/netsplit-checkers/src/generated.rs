@@ -53,7 +53,7 @@ pub fn make(making: &Making) -> History {
     answer(making.model, &mut sent);
     sent.sort_by_key(|sent| sent.operation.called);
     let operations = sent.into_iter().map(|sent| sent.operation).collect();
-    History::new(operations).expect("a client sends one request after another")
+    History::new(operations).expect("a client's requests do not overlap")
 }
 
 /// Each client sends a request, waits for the response, and pauses briefly. A process that gets no response

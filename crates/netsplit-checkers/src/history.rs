@@ -111,10 +111,10 @@ pub struct History {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Error)]
 pub enum NotAHistory {
     /// An operation ends before it starts.
-    #[error("operation {0} ends before it begins")]
+    #[error("operation {0} ends before it starts")]
     EndsBeforeItBegins(Row),
     /// A process has two operations in flight.
-    #[error("operation {row} of process {} begins before operation {other} of the same process has ended", process.0)]
+    #[error("operation {row} of process {} starts before operation {other} of the same process has ended", process.0)]
     Overlaps {
         /// The later operation.
         row: Row,
@@ -124,7 +124,8 @@ pub enum NotAHistory {
         process: Process,
     },
     /// A process continues after an operation of unknown outcome.
-    #[error("operation {row} is of process {}, which ended with operation {other}: its outcome is unknown, so what comes after it is of a new process", process.0)]
+    #[error("operation {row} belongs to process {}, which ended with operation {other}: its outcome is unknown, \
+             so later operations need a new process", process.0)]
     Reappears {
         /// The later operation.
         row: Row,

@@ -219,7 +219,9 @@ impl Count {
         let Self { stand, superseded, lost_ties, lost } = self;
         let all = stand + superseded + lost_ties + lost;
         say!(
-            "{all, plural, one {# acknowledged write} other {# acknowledged writes}}: {stand, plural, one {# stands} other {# stand}}, {superseded} superseded, {ties, plural, one {# lost a tie} other {# lost ties}}, {lost} lost",
+            "{all, plural, one {# acknowledged write} other {# acknowledged writes}}: {stand, plural, one {# \
+             survives} other {# survive}}, {superseded} superseded, {ties, plural, one {# lost a tie} other {# \
+             lost ties}}, {lost} lost",
             all,
             stand,
             superseded,
@@ -234,18 +236,18 @@ pub fn sentence(names: &dyn Names, history: &History, row: Row, fate: Fate) -> S
     let write = words::operation(names, history, row);
     let name = |row: Row| words::operation(names, history, row);
     match fate {
-        Fate::Stands => say!("{write} stands", write),
+        Fate::Stands => say!("{write} survives", write),
         Fate::Superseded { by } => say!("{write} was superseded by {other}", write, other = name(by)),
         Fate::LostATie { to } => {
             let winner = name(to);
-            say!("{write} was acknowledged and lost a tie: {winner}, concurrent with it, won", write, winner)
+            say!("{write} was acknowledged but lost a tie to {winner}, which was concurrent", write, winner)
         }
         Fate::Lost { stands: Some(other) } => {
             let other = name(other);
-            say!("{write} was acknowledged and is lost: {other}, which is no later, stands", write, other)
+            say!("{write} was acknowledged but lost: {other} survives, though it is not newer", write, other)
         }
         Fate::Lost { stands: None } => {
-            say!("{write} was acknowledged and is lost: nothing stands in its place", write)
+            say!("{write} was acknowledged but lost: no other write took its place", write)
         }
     }
 }

@@ -195,7 +195,7 @@ impl Consistency {
     }
 
     /// All claims except [`Consistency::Regular`], strongest first.
-    #[deprecated(note = "use `Consistency::of`, which has all that can be claimed")]
+    #[deprecated(note = "use `Consistency::of`, which lists all possible claims")]
     pub fn all(model: Model) -> [Self; 7] {
         Self::but_regular(model)
     }

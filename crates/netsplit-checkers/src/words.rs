@@ -70,19 +70,18 @@ fn stopped(names: &dyn Names, history: &History, spent: &Spent) -> String {
             operation = name(read)
         ),
         Stopped::NoRegister { row } => say!(
-            "{operation} is neither a read nor a write nor a compare-and-set, and only these are judged",
+            "{operation} is not a read, write or compare-and-set, and only those are checked",
             operation = name(row)
         ),
         Stopped::Circular => say!(
-            "operations depend on each other in a cycle: they read what could only be written after \
-                  them"
+            "operations depend on each other in a cycle: they read values that could only be written after them"
         )
         .to_owned(),
     }
 }
 
 /// The message for a history without any responses.
-pub const NOTHING: &str = word!("nothing to judge yet");
+pub const NOTHING: &str = word!("nothing to check yet");
 
 /// The message shown while a search is in progress.
 pub fn checking(names: &dyn Names, up_to: Time) -> String {
@@ -122,11 +121,11 @@ pub fn reason(names: &dyn Names, history: &History, reason: &Reason) -> String {
             let several = saw_several(history, *read);
             let read = answered(names, history, *read);
             match several {
-                None => say!("{read}, which nobody had written", read),
-                Some(None) => say!("{read}, side by side, but one copy holds one value", read),
+                None => say!("{read}, which no client had written", read),
+                Some(None) => say!("{read} as siblings, but a single copy holds only one value", read),
                 Some(Some(number)) => {
                     let value = names.value(&Value::Number(number));
-                    say!("{read}, but nobody had written {value}", read, value)
+                    say!("{read}, but no client had written {value}", read, value)
                 }
             }
         }
@@ -136,7 +135,7 @@ pub fn reason(names: &dyn Names, history: &History, reason: &Reason) -> String {
             missed = came_before(names, history, *missed, *why)
         ),
         Reason::Replaced { read, old, by } => say!(
-            "{read}, though {by} had replaced what {old} had left",
+            "{read}, though {by} had replaced the value from {old}",
             read = answered(names, history, *read),
             by = operation(names, history, *by),
             old = operation(names, history, *old)
@@ -146,10 +145,10 @@ pub fn reason(names: &dyn Names, history: &History, reason: &Reason) -> String {
             let state = state.show_by(&|value| names.value(value));
             let next = answered(names, history, *next);
             match after {
-                None => say!("at the start it holds {state}, but {next}", state, next),
+                None => say!("the initial state is {state}, but {next}", state, next),
                 Some(row) => {
                     let after = with_answer(names, history, *row);
-                    say!("after {after} it holds {state}, but {next}", after, state, next)
+                    say!("after {after} the state is {state}, but {next}", after, state, next)
                 }
             }
         }
@@ -208,7 +207,7 @@ fn answered(names: &dyn Names, history: &History, row: Row) -> String {
             time = names.time(*end)
         ),
         Some((end, Outcome::Ok(None))) => {
-            say!("{subject} was done at {time}", subject, time = names.time(*end))
+            say!("{subject} completed at {time}", subject, time = names.time(*end))
         }
         Some((end, Outcome::Fail)) => say!("{subject} failed at {time}", subject, time = names.time(*end)),
         Some((_, Outcome::Info)) | None => say!("{subject} was never answered", subject),
@@ -232,7 +231,7 @@ fn came_before(names: &dyn Names, history: &History, missed: Row, why: Why) -> S
     let missed = with_answer(names, history, missed);
     match (why, ended) {
         (Why::Ended, Some(end)) => say!("{missed} had ended at {end}", missed, end),
-        (Why::SameProcess, _) => say!("{missed} came before it, by the same process", missed),
+        (Why::SameProcess, _) => say!("{missed} came before it in the same process", missed),
         _ => say!("{missed} must have come before it", missed),
     }
 }
@@ -242,13 +241,13 @@ fn precedes(names: &dyn Names, history: &History, first: Row, then: Row, why: Wh
     let (before, after) = (with_answer(names, history, first), with_answer(names, history, then));
     match (why, ended) {
         (Why::Ended, Some(end)) => {
-            say!("{before} had ended at {end}, before {after} began", before, end, after)
+            say!("{before} had ended at {end}, before {after} started", before, end, after)
         }
-        (Why::Ended, None) => say!("{before} had ended before {after} began", before, after),
-        (Why::SameProcess, _) => say!("{before} came before {after}, by the same process", before, after),
+        (Why::Ended, None) => say!("{before} had ended before {after} started", before, after),
+        (Why::SameProcess, _) => say!("{before} came before {after} in the same process", before, after),
         (Why::ReadFrom, _) => say!("{after} saw {before}", after, before),
         (Why::ReplacedBy, _) => {
-            say!("{before} came before {after}, which replaced what it had returned", before, after)
+            say!("{before} came before {after}, which replaced the value it had returned", before, after)
         }
         (Why::Hidden { read }, _) => say!(
             "{before} came before {after}: {read} came after the first and returned the value of the \
@@ -257,7 +256,7 @@ fn precedes(names: &dyn Names, history: &History, first: Row, then: Row, why: Wh
             after,
             read = with_answer(names, history, read)
         ),
-        (Why::Causally, _) => say!("{after} could have known of {before}", after, before),
+        (Why::Causally, _) => say!("{after} could have known about {before}", after, before),
     }
 }
 

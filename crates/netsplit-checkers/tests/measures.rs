@@ -106,7 +106,7 @@ fn the_two_sides_of_a_wall_are_counted_apart_while_it_stands() {
         write(0, 2, 110, 120),
         write(0, 3, 130, 170), // answered, but after the deadline
         pending(1, 4, 150),
-        write(2, 5, 150, 155), // on no side
+        write(2, 5, 150, 155), // on neither side of the partition
     ];
     let answers = Answers::of(&operations, Time(300), Span(20), &[wall]);
     let share = |asked, in_time| Share { asked, in_time, open: 0 };
@@ -157,7 +157,7 @@ fn a_share_is_said_with_the_number_of_requests_and_never_looks_better_than_it_is
     let said = |answered, asked| Nines::of(answered, asked).expect("asked").to_string();
     assert_eq!(said(1_999, 2_000), "99.95 % of 2000 requests: 3 nines, 4.38 h a year without an answer");
     assert_eq!(said(2, 3), "66.6 % of 3 requests: no nines, 121.666 days a year without an answer");
-    assert_eq!(said(120, 120), "all of 120 requests, which can show at most 2 nines");
+    assert_eq!(said(120, 120), "all 120 requests, which can show at most 2 nines");
     assert_eq!(said(0, 4), "0 % of 4 requests: no nines, 365 days a year without an answer");
 }
 

@@ -65,9 +65,9 @@ fn replicas_that_differ_say_on_how_many_keys() {
     let two = BTreeMap::from([(Key(0), Value::Number(1)), (Key(1), Value::Number(2))]);
     let agreement = Agreement::of(&[one.clone(), one, two]);
     assert_eq!(agreement, Agreement::Differ([Key(1), Key(2)].into()));
-    assert_eq!(agreement.sentence(4), "differ on 2 keys, 4 messages under way");
+    assert_eq!(agreement.sentence(4), "differ on 2 keys, 4 messages in flight");
     let one_key = Agreement::of(&[replica(Value::Number(1)), replica(Value::Absent)]);
-    assert_eq!(one_key.sentence(0), "differ on 1 key, no message under way");
+    assert_eq!(one_key.sentence(0), "differ on 1 key, no message in flight");
 }
 
 #[test]
@@ -91,7 +91,7 @@ fn a_later_write_that_an_earlier_one_outlives_is_lost() {
     assert_eq!(fates, [(0, Fate::Stands), (1, Fate::Lost { stands: Some(0) })]);
     assert_eq!(
         sentence(&Letters, &history(operations), 1, fates[1].1),
-        "c1's write of 2 to x was acknowledged and is lost: c0's write of 1 to x, which is no later, stands"
+        "c1's write of 2 to x was acknowledged but lost: c0's write of 1 to x survives, though it is not newer"
     );
 }
 
@@ -158,7 +158,7 @@ fn last_reads_tell_what_stands_only_once_all_writes_have_ended() {
 fn losses_are_counted_in_words_and_add_up() {
     let operations = vec![write(0, 1, 0, 10), write(1, 2, 20, 30), write(2, 3, 25, 35)];
     let mut count = Count::of(&fates_of(operations, Value::Number(2)));
-    assert_eq!(count.sentence(), "3 acknowledged writes: 1 stands, 1 superseded, 1 lost a tie, 0 lost");
+    assert_eq!(count.sentence(), "3 acknowledged writes: 1 survives, 1 superseded, 1 lost a tie, 0 lost");
     count.merge(&Count { lost: 2, ..Count::default() });
     assert_eq!((count.lost, count.stand), (2, 1));
 }
@@ -188,7 +188,7 @@ fn silence_refutes_only_if_nothing_can_end_it() {
     let (found, said) = availability(silent(), 111, false);
     assert_eq!(found, Availability::Silent { row: 1, waits: Span(100) });
     assert!(!found.is_refuted());
-    assert_eq!(said, "No answer to c0's read of x for 100 ms; silence refutes nothing yet");
+    assert_eq!(said, "No answer to c0's read of x for 100 ms; this is not a violation yet");
     let (found, _) = availability(silent(), 111, true);
     assert_eq!(found, Availability::Never { row: 1, waits: Span(100) });
     assert!(found.is_refuted());
@@ -209,5 +209,5 @@ fn answers_never_confirm_availability_but_so_far() {
     let compared = row(0, cas, 10, Some((15, Outcome::Fail)));
     let (found, said) = availability(vec![write(1, 1, 0, 5), compared], 20, true);
     assert_eq!(found, Availability::Answered { requests: 2 });
-    assert_eq!(said, "Each of the 2 requests that live nodes received has been answered so far");
+    assert_eq!(said, "All 2 requests that live nodes have received so far have been answered");
 }

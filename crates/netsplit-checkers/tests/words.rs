@@ -57,8 +57,8 @@ fn no_violation_so_far_counts_what_was_answered_and_what_was_not() {
 
 #[test]
 fn nothing_answered_is_nothing_to_judge() {
-    assert_eq!(said(Model::Register, Vec::new(), Budget::USUAL), "nothing to judge yet");
-    assert_eq!(said(Model::Register, vec![write(1, 3, 0, None)], Budget::USUAL), "nothing to judge yet");
+    assert_eq!(said(Model::Register, Vec::new(), Budget::USUAL), "nothing to check yet");
+    assert_eq!(said(Model::Register, vec![write(1, 3, 0, None)], Budget::USUAL), "nothing to check yet");
 }
 
 #[test]
@@ -79,7 +79,7 @@ fn a_value_from_nowhere_is_told_as_such() {
     let nowhere = vec![read(2, Value::Number(7), 15, 19)];
     assert_eq!(
         said(Model::Register, nowhere, Budget::USUAL),
-        "Linearizability violated: c2's read of x returned 7 at 1.9 s, which nobody had written"
+        "Linearizability violated: c2's read of x returned 7 at 1.9 s, which no client had written"
     );
 }
 

@@ -135,16 +135,16 @@ Examples:
   netsplit picture raft/minority-leader --out stage.svg
 
 Exit codes:
-  0  fine
-  1  a property of the protocol, or what was claimed of a history, was violated, expected or not
-  2  bad usage: an option, link, file, history or name that means nothing
-  3  the run did not come to its end (a livelock, too many events), a search not to its answer, or an
+  0  success
+  1  a protocol property or a consistency claim about a history was violated, expected or not
+  2  bad usage: an invalid option, link, file, history or name
+  3  the run did not finish (a livelock, too many events), a search was inconclusive, or an
      expectation was not met
   4  a replay differs from its trace, or from what the author of the link saw";
 
 const RUN_HELP: &str = "\
 A link runs up to the moment it points to, and the digest is the one that the page shows there.
-Anything else runs to its end, and what its scenario expects is checked.
+Anything else runs to the end, and the scenario's expectations are checked.
 
 Examples:
   netsplit run raft/figure-8-overwritten
@@ -153,8 +153,8 @@ Examples:
   netsplit run my-protocol.rhai --nodes 5 --watch
   curl -s https://example.org/scenario.json | netsplit run - --shiviz log.txt
 
-Exit codes: 0 fine, 1 property violated, 2 bad usage, 3 no end or expectation not met, 4 differs from
-what the author of the link saw.";
+Exit codes: 0 success, 1 property violated, 2 bad usage, 3 run did not finish or expectation not met,
+4 run differs from what the author of the link saw.";
 
 const NEW_HELP: &str = "\
 Examples:
@@ -162,13 +162,13 @@ Examples:
   netsplit sweep my-protocol.rhai --seeds 1..100";
 
 const REPLAY_HELP: &str = "\
-Every event is compared, then the digest. Sentences are no part of a run: other words are told, and
-are no difference.
+Every event is compared, then the digest. Event descriptions are not part of a run: changed wording is
+reported, but does not count as a difference.
 
 Example:
   netsplit run raft/minority-leader --trace trace.jsonl && netsplit replay trace.jsonl
 
-Exit codes: 0 the same run, 2 no trace, 3 the run did not come to its end, 4 it differs.";
+Exit codes: 0 same run, 2 not a trace, 3 the run did not finish, 4 the replay differs.";
 
 const COMPLETIONS_HELP: &str = "\
 Examples:

@@ -71,12 +71,12 @@ impl Case {
     ) -> Result<Self> {
         let Some(history) = judge::history(run, run.step()) else {
             bail!(
-                "this run is so long that its first operations were forgotten; judge a part of it by --until"
+                "this run is so long that its first operations were discarded; use --until to check part of it"
             );
         };
         let model = model.or_else(|| judge::model(scenario)).unwrap_or(Model::Register);
         if let Some(row) = history.operations().iter().position(|operation| !model.has(&operation.request)) {
-            bail!("operation {row} of this run is none that an object of the model {} has", model.name());
+            bail!("operation {row} of this run is not supported by the model {}", model.name());
         }
         let names = Names::of_run(&history);
         let account = Account::of_run(run, Arc::new(history));
@@ -110,11 +110,11 @@ impl Case {
         let Some(name) = name else { return Ok(self) };
         let is_named = |known: &String| known == name || known.strip_prefix(':') == Some(name);
         let Some(key) = self.names.keys.iter().position(is_named) else {
-            bail!("{}: there is no key {name}; there are {}", self.title, self.names.keys.join(", "));
+            bail!("{}: there is no key {name}; the keys are {}", self.title, self.names.keys.join(", "));
         };
         let operations = self.account.history.operations().iter();
         let operations = operations.filter(|operation| operation.key.0 as usize == key).cloned().collect();
-        let history = History::new(operations).expect("a part of a history is one");
+        let history = History::new(operations).expect("a subset of a history is valid");
         self.account.history = Arc::new(history);
         self.lines.clear();
         Ok(self)

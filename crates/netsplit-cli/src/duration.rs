@@ -11,7 +11,7 @@ pub enum BadTime {
     #[error(transparent)]
     NotATime(#[from] NotADuration),
     /// Zero, or too long.
-    #[error("a run lasts more than 0 and at most 2h of virtual time")]
+    #[error("a run must last more than 0 and at most 2h of virtual time")]
     OutOfRange,
 }
 

@@ -65,8 +65,8 @@ fn words(expectation: &Expectation) -> String {
             let apart = differ.as_ref().map_or_else(String::new, |other| format!(" that differ in {other}"));
             format!("servers whose {name} is {is}{apart}, {when}: {}", times(*at_least, *at_most))
         }
-        Expectation::Property { name, holds: true } => format!("{name} is never broken"),
-        Expectation::Property { name, holds: false } => format!("{name} is broken"),
+        Expectation::Property { name, holds: true } => format!("{name} is never violated"),
+        Expectation::Property { name, holds: false } => format!("{name} is violated"),
         Expectation::Op { client, n, outcome } => format!("operation {n} of {client} {}", ending(outcome)),
         Expectation::Ops { client, outcome, after, by, at_least, at_most } => {
             let whose = client.map_or_else(String::new, |id| format!(" of {id}"));
@@ -75,7 +75,7 @@ fn words(expectation: &Expectation) -> String {
         }
         Expectation::ServedBehindWall { client, after, by, at_least } => {
             let times = times(*at_least, None);
-            format!("{client} is answered while the servers are divided: {times}{}", span(*after, *by))
+            format!("{client} is answered while the servers are partitioned: {times}{}", span(*after, *by))
         }
         Expectation::Took { client, n, over } => {
             format!("operation {n} of {client} takes longer than {over}")
@@ -93,7 +93,7 @@ fn words(expectation: &Expectation) -> String {
             let when = at.map_or_else(|| "at the end".to_owned(), |at| format!("at {at}"));
             format!("replicas {} {when}", if *equal { "agree" } else { "differ" })
         }
-        Expectation::Faults { at_most } => format!("at most {at_most} faults in the script"),
+        Expectation::Faults { at_most } => format!("at most {at_most} faults in the fault schedule"),
         Expectation::Digest(digest) => format!("digest {digest} at the end"),
         Expectation::All(parts) => joined(parts, " and "),
         Expectation::Any(parts) => joined(parts, " or "),
@@ -129,8 +129,8 @@ fn ending(outcome: &ExpectedOutcome) -> String {
         ExpectedOutcome::Ok => "happens".to_owned(),
         ExpectedOutcome::OkWith(value) => format!("returns {}", shown_value(*value)),
         ExpectedOutcome::OkWithMany(numbers) => format!("returns {}", format::shown_numbers(numbers)),
-        ExpectedOutcome::Fail => "does not happen".to_owned(),
-        ExpectedOutcome::Info => "is given up, and may have happened".to_owned(),
+        ExpectedOutcome::Fail => "does not take effect".to_owned(),
+        ExpectedOutcome::Info => "times out and may have taken effect".to_owned(),
         ExpectedOutcome::Pending => "is never answered".to_owned(),
     }
 }
@@ -155,6 +155,6 @@ mod tests {
         assert_eq!(words(&election), "election at n4: 1× by 2.000 s");
         let broken = Expectation::Property { name: "election-safety".to_owned(), holds: false };
         let either = Expectation::Any(vec![broken, Expectation::Faults { at_most: 2 }]);
-        assert_eq!(words(&either), "election-safety is broken or at most 2 faults in the script");
+        assert_eq!(words(&either), "election-safety is violated or at most 2 faults in the fault schedule");
     }
 }

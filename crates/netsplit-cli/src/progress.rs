@@ -64,7 +64,7 @@ fn is_due(elapsed: Duration, on_terminal: bool) -> bool {
 }
 
 fn style() -> ProgressStyle {
-    ProgressStyle::with_template("{bar:30} {msg}").expect("the template is one that indicatif knows")
+    ProgressStyle::with_template("{bar:30} {msg}").expect("the template is valid for indicatif")
 }
 
 struct Written<'a> {

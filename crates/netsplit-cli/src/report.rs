@@ -20,7 +20,7 @@ pub(crate) fn tell(run: &dyn Run, event: &Event) -> String {
 
 /// The title of a run.
 pub(crate) fn title(record: &RunRecord) -> &str {
-    if record.scenario.title.is_empty() { "A run without a title" } else { &record.scenario.title }
+    if record.scenario.title.is_empty() { "Untitled run" } else { &record.scenario.title }
 }
 
 /// A short name for a run: its gallery name, if it has one.
@@ -94,8 +94,8 @@ impl Report<'_> {
         }
         if let Some(Departure { agreed, differs }) = self.departure {
             let agreed = agreed.map_or_else(
-                || "from the boot on".to_owned(),
-                |step| format!("it agrees at step {}", step.0),
+                || "no step matches".to_owned(),
+                |step| format!("it matches at step {}", step.0),
             );
             writeln!(
                 out,

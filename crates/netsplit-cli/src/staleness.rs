@@ -51,7 +51,7 @@ pub(crate) fn protocol_table(
 }
 
 fn head(table: &Table, trials: u64, with_t: bool, out: &mut dyn Write) -> io::Result<()> {
-    writeln!(out, "{}, N = 3, {} trials a row; milliseconds", table.fit, format::grouped(trials))?;
+    writeln!(out, "{}, N = 3, {} trials per row; milliseconds", table.fit, format::grouped(trials))?;
     let (columns, of_t) = ("   seen   paper    ±", "   seen                  printed  converged    ±");
     let [t_title, t_columns] = if with_t { ["t at 99.9 % (95 % interval)", of_t] } else { [""; 2] };
     let titles = format!("  R,W  {:^27}  {:^27}  {t_title:^44}", "read p99.9", "write p99.9");
@@ -106,10 +106,10 @@ fn probable(probability: &Probability, compared: &Compared, out: &mut dyn Write)
 pub(crate) fn notes(out: &mut dyn Write) -> io::Result<()> {
     writeln!(
         out,
-        "The t that the paper prints are 3 to 13 % lower than what trials converge to: they come from 50,000
-trials at each t, of which the 50 unluckiest decide. From a million trials on, t is compared with the
-converged value. R=2, W=1 on solid-state disks is stale for about .06 % of reads at t = 0, which is below
-the .1 % of the column."
+        "The paper's values of t are 3 to 13 % lower than the values that trials converge to: they come from 50,000
+trials at each t, so the worst 50 determine the result. With a million trials or more, t is compared with the
+converged value. With R=2, W=1 on solid-state disks, about .06 % of reads are stale at t = 0, which is below
+the column's threshold of .1 %."
     )
 }
 
@@ -125,7 +125,10 @@ pub(crate) fn store(
     t.iter().try_for_each(|t| share(*t, seen.consistent(*t), out))?;
     let estimate = seen.t_visible(999_000);
     let [low, value, high] = [estimate.low, estimate.value, estimate.high].map(millis);
-    writeln!(out, "99.9 % of reads see it from {value:.3} ms on ({low:.3} to {high:.3} with 95 % confidence)")
+    writeln!(
+        out,
+        "99.9 % of reads see the write after {value:.3} ms ({low:.3} to {high:.3} with 95 % confidence)"
+    )
 }
 
 /// Prints the results for a custom store run through the protocol, at each t.

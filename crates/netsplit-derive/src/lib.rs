@@ -98,5 +98,5 @@ fn implemented(mut input: DeriveInput, path: &Path, method: &Tokens) -> TokenStr
 }
 
 fn refused(input: &DeriveInput) -> TokenStream {
-    Error::new_spanned(input, "a union does not say what it holds").into_compile_error().into()
+    Error::new_spanned(input, "cannot be derived for a union").into_compile_error().into()
 }

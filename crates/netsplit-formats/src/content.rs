@@ -64,13 +64,16 @@ impl Content {
         match self {
             Self::Nothing => Some(say!("It is empty.")),
             Self::ClockLog => Some(say!(
-                "It is a log with vector clocks, which tells what happened and not how to run it again: open the trace (JSON lines) or the link of the same run instead."
+                "It is a log with vector clocks, which records what happened but not how to run it again: open \
+                 the trace (JSON lines) or the link of the same run instead."
             )),
             Self::SequenceDiagram => Some(say!(
-                "It is a sequence diagram, which tells what happened and not how to run it again: open the trace (JSON lines) or the link of the same run instead."
+                "It is a sequence diagram, which shows what happened but not how to run it again: open the trace \
+                 (JSON lines) or the link of the same run instead."
             )),
             Self::ExplainedHistory => Some(say!(
-                "It is a history as Porcupine shows it, which is only written here: open the same history as EDN instead."
+                "It is a history in Porcupine's format, which can be exported but not imported: open the same \
+                 history as EDN instead."
             )),
             _ => None,
         }

@@ -24,17 +24,17 @@ params! {
     }
 
     interval: SimDuration = duration(MS, 50 * MS),
-        "How long a server that has news waits before it tells the next one.";
+        "How long a server with news waits before it sends it to the next server.";
     k: u32 = count(1, 10, 2),
-        "How many servers that know the news already it has to meet before it stops telling them (§1.4).";
+        "How many servers that already know the news a server must contact before it stops spreading it (§1.4).";
     client_timeout: SimDuration = duration(MS, 1_000 * MS),
-        "How long a client waits before it gives up, not knowing what became of its request.";
+        "How long a client waits before it times out, leaving the outcome of its request unknown.";
 }
 
 flaws! {
     /// Deliberate rule violations, each detected by a property.
     pub struct Flaws {
-        believe_anything: "A server takes over whatever it is told, even if what it has is newer.",
+        believe_anything: "A server adopts any value it receives, even if its own value is newer.",
     }
 }
 
@@ -139,11 +139,11 @@ impl Peer {
 }
 
 rules_with_clients! {
-    notable TELL ("§1.4"): "{node} tells {node} its news: {key} is {value}.";
-    notable LEARN ("§1.4"): "{node} learns from {node} that {key} is {value}, and will tell others.";
-    routine KNOW ("§1.4"): "{node} tells {node} that it knew already: {key} is {value}.";
-    notable STOP ("§1.4"): "{node} stops telling its news of {key}: {node} knew it already.";
-    violation OLDER_WON: "{node} replaced what it had under {key} by something older.";
+    notable TELL ("§1.4"): "{node} sends {node} its news: {key} is {value}.";
+    notable LEARN ("§1.4"): "{node} learns from {node} that {key} is {value}, and will pass it on.";
+    routine KNOW ("§1.4"): "{node} tells {node} that it already knew that {key} is {value}.";
+    notable STOP ("§1.4"): "{node} stops spreading its news about {key}: {node} already knew it.";
+    violation OLDER_WON: "{node} replaced its value of {key} with an older one.";
 }
 
 roles! {
@@ -159,7 +159,7 @@ timers! {
 }
 
 properties! {
-    headline NEWER_STAYS, "The newer value stays": "No server replaces a value on its disk by an older one.";
+    headline NEWER_STAYS, "The newer value stays": "No server replaces a value on its disk with an older one.";
 }
 
 /// Checks the properties against the disks.
@@ -185,7 +185,8 @@ impl Properties<Gossip> for GossipProperties {
 static ABOUT: About = About {
     name: "gossip",
     title: "Gossip",
-    summary: "Servers tell random others what is new, as people pass on a rumor, until they meet those who know it.",
+    summary: "Servers send news to random peers, the way people spread a rumor, until they reach peers that \
+              already know it.",
     roles: ROLES,
     messages: MESSAGES,
     rules: RULES,
@@ -196,11 +197,17 @@ static ABOUT: About = About {
     properties: PROPERTIES,
     model_card: || {
         &[
-            ("promises", "An answer from every server that is up: what it wrote, or has heard of, last."),
-            ("does not promise", "That everyone hears of a write: with k = 1 every fifth server misses it."),
+            ("promises", "An answer from every server that is up: the latest value it wrote or received."),
+            (
+                "does not promise",
+                "That every server learns of a write: with k = 1, one server in five misses it.",
+            ),
         ]
     },
-    intolerable: &[(Assumption::StableStorage, "a server that lost its disk has forgotten what it heard")],
+    intolerable: &[(
+        Assumption::StableStorage,
+        "a server that lost its disk has forgotten the values it received",
+    )],
     ..About::NOTHING
 };
 

@@ -38,7 +38,7 @@ pub(crate) fn decode(sealed: &str) -> Result<String, LinkError> {
         Codec::Plain => bytes,
         Codec::Deflated => inflate(&bytes)?,
     };
-    String::from_utf8(bytes).map_err(|_| LinkError::NotPacked("what it unpacks to is not text"))
+    String::from_utf8(bytes).map_err(|_| LinkError::NotPacked("its unpacked content is not text"))
 }
 
 /// Whether the payload is complete, meaning that its checksum matches.

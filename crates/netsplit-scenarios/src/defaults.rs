@@ -17,7 +17,7 @@ pub struct Defaults(Value);
 impl Defaults {
     /// The defaults of schema 1.
     pub fn frozen() -> Self {
-        Self(serde_json::from_str(DEFAULTS).expect("the frozen defaults are valid JSON, as a test sees"))
+        Self(serde_json::from_str(DEFAULTS).expect("the frozen defaults are valid JSON (checked by a test)"))
     }
 
     /// Removes the fields of a document that equal their defaults.
@@ -48,7 +48,7 @@ impl Defaults {
     }
 
     fn record(&self, name: &str) -> &Record {
-        self.0[name].as_object().expect("the frozen defaults have this record, as a test sees")
+        self.0[name].as_object().expect("the frozen defaults have this record (checked by a test)")
     }
 
     /// The defaults of the protocol's parameters, if it has any.

@@ -9,7 +9,7 @@ use crate::versions::SCHEMA;
 #[derive(Clone, Debug, PartialEq, Eq, Error)]
 pub enum OpenError {
     /// The document is not valid JSON.
-    #[error("{}", say!("this is not a scenario: line {line}, column {column} is not valid JSON", line, column))]
+    #[error("{}", say!("this is not a scenario: invalid JSON at line {line}, column {column}", line, column))]
     NotJson {
         /// Line number, starting at one.
         line: usize,
@@ -17,16 +17,16 @@ pub enum OpenError {
         column: usize,
     },
     /// The document is nested too deeply.
-    #[error("{}", say!("this document nests deeper than {it} levels, which no scenario needs", it = _0))]
+    #[error("{}", say!("this document is nested more than {it} levels deep, which no scenario needs", it = _0))]
     TooDeep(usize),
     /// The document is too large.
-    #[error("{}", say!("this document is larger than {it} bytes, which is the most that is read", it = _0))]
+    #[error("{}", say!("this document exceeds the size limit of {it} bytes", it = _0))]
     TooLarge(usize),
     /// The document was written by a newer version, in an unknown schema.
     #[error("{}", say!("this was written by a newer version of Netsplit (schema {it}; this one reads up to {newest})", it = _0, newest = SCHEMA))]
     NewerSchema(u64),
     /// The protocol is unknown to this build.
-    #[error("{}", say!("this build knows no protocol “{name}”; it knows {known}", name, known))]
+    #[error("{}", say!("this build has no protocol “{name}”; it has {known}", name, known))]
     UnknownProtocol {
         /// The name given.
         name: String,
@@ -34,7 +34,7 @@ pub enum OpenError {
         known: String,
     },
     /// An unknown field.
-    #[error("{}", say!("{field} is not a known field; the known ones are {known}", field = path(place, name), known))]
+    #[error("{}", say!("{field} is not a known field; the known fields are {known}", field = path(place, name), known))]
     UnknownField {
         /// The path of the enclosing object; empty at the top level.
         place: String,
@@ -70,22 +70,22 @@ pub enum OpenError {
 #[derive(Clone, Debug, PartialEq, Eq, Error)]
 pub enum LinkError {
     /// The end of the link is missing.
-    #[error("{}", say!("this link is cut short: its end is missing, as happens when a chat or a mail breaks a long line"))]
+    #[error("{}", say!("this link is truncated: its end is missing, which can happen when a chat or email wraps a long line"))]
     Truncated,
     /// The link was altered in transit.
-    #[error("{}", say!("this link was damaged on its way: its checksum does not match"))]
+    #[error("{}", say!("this link was damaged in transit: its checksum does not match"))]
     Corrupt,
     /// The link is too long.
-    #[error("{}", say!("this link is longer than {it} bytes, which is the most that is read", it = _0))]
+    #[error("{}", say!("this link exceeds the length limit of {it} bytes", it = _0))]
     TooLong(usize),
     /// The payload is too large once unpacked.
-    #[error("{}", say!("this link unpacks to more than {it} bytes, which is the most that is read", it = _0))]
+    #[error("{}", say!("this link exceeds the limit of {it} bytes when unpacked", it = _0))]
     TooLarge(usize),
     /// The payload uses a newer envelope.
     #[error("{}", say!("this link was made by a newer version of Netsplit (envelope {it}; this one reads 1)", it = _0))]
     NewerEnvelope(u32),
     /// The payload uses an unknown codec.
-    #[error("{}", say!("this link is packed in a way unknown here (“{it}”); the known ones are j (plain) and z (deflated)", it = _0))]
+    #[error("{}", say!("this link uses an unknown encoding (“{it}”); the known encodings are j (plain) and z (deflated)", it = _0))]
     UnknownCodec(String),
     /// The checksum matches, but the payload cannot be unpacked.
     #[error("{}", say!("this link cannot be unpacked: {it}", it = _0))]
@@ -94,7 +94,7 @@ pub enum LinkError {
     #[error(transparent)]
     Document(#[from] OpenError),
     /// The gallery has no such scenario.
-    #[error("{}", say!("the gallery has no “{name}”; the nearest are {nearest}", name, nearest))]
+    #[error("{}", say!("the gallery has no “{name}”; the closest matches are {nearest}", name, nearest))]
     UnknownName {
         /// The name given.
         name: String,
@@ -102,7 +102,7 @@ pub enum LinkError {
         nearest: String,
     },
     /// The gallery has the scenario, but not this revision.
-    #[error("{}", say!("“{name}” is here at revision {has}, not {asked}", name, has, asked))]
+    #[error("{}", say!("this build has revision {has} of “{name}”, not {asked}", name, has, asked))]
     UnknownRevision {
         /// The scenario.
         name: String,
@@ -122,10 +122,11 @@ pub enum LinkError {
         given: String,
     },
     /// Two runs in one link.
-    #[error("{}", say!("this link names two runs: it has both {it} and {other}, and only one of scenario, s and src may stand in it", it = _0, other = _1))]
+    #[error("{}", say!("this link names two runs: it has both {it} and {other}, but only one of scenario, s and \
+                        src is allowed", it = _0, other = _1))]
     TwoSources(&'static str, &'static str),
     /// The link names no run, although its other items need one.
-    #[error("{}", say!("this link names no run: it has {it}, and one of scenario, s and src is needed", it = _0))]
+    #[error("{}", say!("this link names no run: it has {it}, but also needs one of scenario, s or src", it = _0))]
     NoSource(String),
     /// The link points to a file, which must be fetched first.
     #[error("{}", say!("this link points to a file at {it}, which has to be fetched first", it = _0))]

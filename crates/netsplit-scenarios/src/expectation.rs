@@ -224,7 +224,7 @@ impl Claim {
 
     /// The claim, over objects of this kind.
     pub fn of(self, model: Model) -> Consistency {
-        Consistency::named(self.0, model).expect("a claim is one of the names that there are")
+        Consistency::named(self.0, model).expect("a claim is always a known name")
     }
 }
 

@@ -164,7 +164,7 @@ fn gallery_source(value: &str) -> Result<Source, LinkError> {
 fn lesson_place(value: &str) -> Result<LessonPlace, LinkError> {
     LessonPlace::parse(value).ok_or_else(|| LinkError::BadItem {
         item: "lesson",
-        allowed: "the name of a lesson, and a step after a slash",
+        allowed: "a lesson name, with a step after a slash",
         given: clip(value),
     })
 }

@@ -124,7 +124,7 @@ impl RunRecord {
     }
 }
 
-const PLAIN: &str = "a document has no keys but texts";
+const PLAIN: &str = "all keys in a document are strings";
 
 /// The fields that a run adds to its scenario. They share one JSON object with the scenario's fields.
 #[derive(Deserialize)]

@@ -98,7 +98,7 @@ impl FaultKind {
             Self::Duplication => word!("links that duplicate messages"),
             Self::Reordering => word!("links that reorder messages"),
             Self::Delay => word!("slow links"),
-            Self::ClockOffset => word!("clocks set wrong"),
+            Self::ClockOffset => word!("clock offsets"),
             Self::ClockDrift => word!("clocks that drift"),
         }
     }

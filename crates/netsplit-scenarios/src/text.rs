@@ -24,13 +24,13 @@ use thiserror::Error;
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Error)]
 pub enum NotText {
     /// A spreadsheet, another office document, or any other zip file.
-    #[error("{}", say!("this is an office document or another packed file, not text: save it as CSV or as plain text"))]
+    #[error("{}", say!("this is an office document or another archive, not text: save it as CSV or as plain text"))]
     Archive,
     /// A PDF.
     #[error("{}", say!("this is a PDF, not text: copy the text out of it, or save it as plain text"))]
     Pdf,
     /// Images, executables and other binary data.
-    #[error("{}", say!("this is binary data, such as a picture or a program, not text: export it as text"))]
+    #[error("{}", say!("this is binary data, such as an image or a program, not text: export it as text"))]
     Binary,
 }
 

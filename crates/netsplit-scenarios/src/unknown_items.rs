@@ -39,7 +39,7 @@ impl Fragment {
 fn remark(name: &str) -> String {
     let nearest = nearest_of(name, ITEMS.into_iter()).first().copied().unwrap_or_default();
     say!(
-        "“{name}” in this link means nothing here and was ignored; the nearest name that does is {nearest}.",
+        "“{name}” in this link is not recognized and was ignored; the closest known name is {nearest}.",
         name = clip(name),
         nearest
     )

@@ -89,7 +89,7 @@ fn check_opening(scenario: &Scenario) -> Result<(), OpenError> {
         return Err(impossible("opens", "the scenario would open after its end, `until`"));
     }
     if scenario.point.is_some_and(|point| point < scenario.opens || point > scenario.until) {
-        return Err(impossible("point", "its point has to show between `opens` and `until`"));
+        return Err(impossible("point", "`point` must be between `opens` and `until`"));
     }
     Ok(())
 }
@@ -99,7 +99,7 @@ fn check_kinds(scenario: &Scenario, about: &About) -> Result<(), OpenError> {
         if !about.messages.iter().any(|kind| kind.name == name) {
             let known: Vec<_> = about.messages.iter().map(|kind| kind.name).collect();
             let problem = format!(
-                "{} has no messages called {}: they are {}",
+                "{} has no message kind {}; its kinds are {}",
                 about.title,
                 clip(name),
                 known.join(", ")
@@ -119,26 +119,26 @@ fn unknown_kind(what: &Intervention, about: &About) -> Option<String> {
     };
     let known = about.messages.len();
     (usize::from(highest) >= known)
-        .then(|| format!("{} has {known} kinds of messages, counted from 0", about.title))
+        .then(|| format!("{} has {known} kinds of messages, numbered from 0", about.title))
 }
 
 fn bad_regions(entry: &Entry) -> Option<String> {
     let Some(Condition::Regions(regions)) = entry.what.condition() else { return None };
     if entry.initial_condition().is_none() {
-        return Some("regions hold for the whole run, so they are set at time 0 with rank 0".to_owned());
+        return Some("regions apply to the whole run, so they must be set at time 0 with rank 0".to_owned());
     }
     regions.0.iter().enumerate().find_map(|(position, region)| {
         let name = clip(&region.name);
         if name.trim().is_empty() || regions.0[..position].iter().any(|other| other.name == region.name) {
-            return Some(format!("each region needs a name of its own, and “{name}” is none"));
+            return Some(format!("each region needs a unique name, and “{name}” is blank or taken"));
         }
         if region.round_trips.len() != position + 1 {
             return Some(format!(
-                "“{name}” needs one round trip for each region before it, and one within itself"
+                "“{name}” needs a round-trip time to each earlier region, and one within itself"
             ));
         }
         let twice = region.members.iter().find(|id| regions.of(**id) != position)?;
-        Some(format!("{twice} can be in one region only, and is in “{name}” as well"))
+        Some(format!("{twice} can be in only one region, but is also in “{name}”"))
     })
 }
 
@@ -153,7 +153,7 @@ fn check_described(record: &RunRecord, about: &About) -> Result<(), OpenError> {
             _ => continue,
         };
         if usize::from(number) >= described {
-            let problem = format!("{} has {described} {called}, counted from 0", about.title);
+            let problem = format!("{} has {described} {called}, numbered from 0", about.title);
             return Err(impossible(format!("script[{index}].do.{place}"), problem));
         }
     }
@@ -176,7 +176,7 @@ fn shown(topology: Topology) -> String {
 
 fn check_server(place: &str, id: NodeId, topology: Topology) -> Result<(), OpenError> {
     if id.is_client() {
-        return Err(impossible(place, format!("{id} is a client, and a server is needed")));
+        return Err(impossible(place, format!("{id} is a client, but a server is required")));
     }
     check_node(place, id, topology)
 }
@@ -205,7 +205,7 @@ fn check_script(record: &RunRecord, topology: Topology) -> Result<(), OpenError>
         if (entry.at, entry.rank) < previous {
             return Err(impossible(
                 place(),
-                "interventions stand in order of (at, rank), and this one comes too late",
+                "interventions must be sorted by (at, rank), and this one is out of order",
             ));
         }
         previous = (entry.at, entry.rank);
@@ -219,7 +219,7 @@ fn check_script(record: &RunRecord, topology: Topology) -> Result<(), OpenError>
         }
     }
     if cuts > limits::CUTS {
-        let problem = format!("its walls cut {cuts} links in total, and {} are allowed", limits::CUTS);
+        let problem = format!("its walls cut {cuts} links in total, but the limit is {}", limits::CUTS);
         return Err(impossible("script", problem));
     }
     Ok(())

@@ -115,16 +115,19 @@ fn a_bad_field_is_named_with_what_is_allowed() {
     );
     refuses(r#"{"seed": 7}"#, "seed must be a whole number in quotes, such as \"7\", not 7");
     refuses(r#"{"seed": "seven"}"#, "not “seven”");
-    refuses(r#"{"engien": 1}"#, "engien is not a known field; the known ones are engine, protocol,");
-    refuses(r#"{"network": {"lnk": 1}}"#, "network.lnk is not a known field; the known ones are link, links");
+    refuses(r#"{"engien": 1}"#, "engien is not a known field; the known fields are engine, protocol,");
+    refuses(
+        r#"{"network": {"lnk": 1}}"#,
+        "network.lnk is not a known field; the known fields are link, links",
+    );
     refuses(r#"{"disk": {"gauss": 1}}"#, "disk must be an object with one field, one of constant, uniform");
     refuses(
         r#"{"disk": {"uniform": {"min": 9, "max": 1}}}"#,
         "min must be at most max, but 9 is more than 1",
     );
     refuses(r#"{"disk": {"pareto": {"scale": 9}}}"#, "disk.pareto.shape is missing");
-    refuses(r#"{"disk": {"empirical": [[5, 1], [5, 2]]}}"#, "in rising order");
-    refuses(r#"{"disk": {"mixture": []}}"#, "at least one has a weight above 0");
+    refuses(r#"{"disk": {"empirical": [[5, 1], [5, 2]]}}"#, "in ascending order");
+    refuses(r#"{"disk": {"mixture": []}}"#, "at least one part with a weight above 0");
     refuses(r#"{"disk": {"mixture": [{"weight": 1, "of": {"mixture": []}}]}}"#, "disk.mixture[0].of");
     refuses(
         r#"{"network": {"link": {"loss": 1000001}}}"#,
@@ -136,7 +139,7 @@ fn a_bad_field_is_named_with_what_is_allowed() {
         "network.under_way must be one of drop, deliver, hold, not “vanish”",
     );
     refuses(r#"{"speed": 0}"#, "speed must be");
-    refuses(r#"{"title": 5}"#, "title must be a text of at most 120 characters, not 5");
+    refuses(r#"{"title": 5}"#, "title must be a string of at most 120 characters, not 5");
     refuses("[]", "a scenario must be an object with fields such as protocol");
     refuses(r#"{"schema": 0}"#, "schema must be a whole number from 1 to 1, not 0");
 }
@@ -173,7 +176,7 @@ fn a_bad_client_is_named_by_its_place() {
         r#"{"clients": [{}, {"home": "n9"}]}"#,
         "clients[1].home: n9 is not in this run, which has n1 to n5 and c1 to c2",
     );
-    refuses(r#"{"clients": [{"home": "c1"}]}"#, "clients[0].home: c1 is a client, and a server is needed");
+    refuses(r#"{"clients": [{"home": "c1"}]}"#, "clients[0].home: c1 is a client, but a server is required");
     refuses(
         r#"{"clients": [{"home": "bob"}]}"#,
         "clients[0].home must be a server such as n1 or a client such as c1, not “bob”",
@@ -219,11 +222,11 @@ fn a_bad_intervention_is_named_by_its_place() {
     );
     refuses(
         &script(r#"{"tamper": {"message": "n1>n2#0", "how": 1}}"#),
-        "script[0].do.tamper.how: Raft has 1 ways to tamper with a message, counted from 0",
+        "script[0].do.tamper.how: Raft has 1 ways to tamper with a message, numbered from 0",
     );
     refuses(
         r#"{"script": [{"at": 5, "do": {"crash": "n1"}}, {"at": 4, "do": {"restart": "n1"}}]}"#,
-        "script[1]: interventions stand in order",
+        "script[1]: interventions must be sorted",
     );
     refuses(
         r#"{"script": [{"at": 7200000000001, "do": {"crash": "n1"}}]}"#,
@@ -282,7 +285,7 @@ fn too_much_of_anything_is_refused() {
     let walls = vec![wall; limits::CUTS / 5_000 + 1].join(",");
     refuses(
         &format!(r#"{{"nodes": 100, "script": [{walls}]}}"#),
-        "its walls cut 505000 links in total, and 500000 are allowed",
+        "its walls cut 505000 links in total, but the limit is 500000",
     );
     let points = vec!["[0,0]"; limits::SKETCH_POINTS + 1].join(",");
     let sketch =
@@ -291,8 +294,8 @@ fn too_much_of_anything_is_refused() {
         &format!(r#"{{"script": [{{"at":0,"do":{{"wall":{{"id":1,"cuts":[],"sketch":{sketch}}}}}}}]}}"#),
         "script[0].do.wall.sketch.path must be a list of at most 200",
     );
-    refuses(&" ".repeat(limits::DOCUMENT_BYTES + 1), "larger than 8388608 bytes");
-    refuses(&format!("{}{}", "[".repeat(33), "]".repeat(33)), "nests deeper than 32 levels");
+    refuses(&" ".repeat(limits::DOCUMENT_BYTES + 1), "exceeds the size limit of 8388608 bytes");
+    refuses(&format!("{}{}", "[".repeat(33), "]".repeat(33)), "nested more than 32 levels deep");
 }
 
 #[test]
@@ -343,9 +346,9 @@ fn a_condition_that_cannot_be_is_refused_with_its_reason() {
         |more: &str| format!(r#"{{"capacity": {{"queue": 1, "time": {{"constant": 1}}, {more}}}}}"#);
     for (at, condition, reason) in [
         (5, r#"{"regions": []}"#.to_owned(), "set at time 0"),
-        (0, regions(region("A", "9, 2")), "a name of its own"),
-        (0, regions(region("B", "9")), "one round trip for each region"),
-        (0, regions(region("B", "9, 2")), "n1 can be in one region only"),
+        (0, regions(region("A", "9, 2")), "a unique name"),
+        (0, regions(region("B", "9")), "a round-trip time to each earlier region"),
+        (0, regions(region("B", "9, 2")), "n1 can be in only one region"),
         (0, capacity(r#""workers": 0"#), "from 1 to 1000"),
         (0, capacity(r#""workers": 1, "server": "n9""#), "n9 is not in this run"),
         (

@@ -57,10 +57,10 @@ fn operations_are_found_by_client_and_number() {
 #[test]
 fn properties_faults_and_digests_are_compared() {
     is_met(r#"{"property": {"name": "election-safety", "holds": true}}"#);
-    is_missed(r#"{"property": {"name": "election-safety", "holds": false}}"#, "never broken");
+    is_missed(r#"{"property": {"name": "election-safety", "holds": false}}"#, "never violated");
     is_missed(
         r#"{"property": {"name": "election-speed", "holds": true}}"#,
-        "no property “election-speed” of Raft",
+        "no property “election-speed” in Raft",
     );
     is_met(r#"{"faults": {"at_most": 2}}"#);
     is_missed(r#"{"faults": {"at_most": 1}}"#, "2");
@@ -81,7 +81,7 @@ fn what_servers_show_together_is_counted_at_one_moment() {
 fn rules_and_operations_are_counted() {
     is_met(r#"{"rule": {"name": "delete-conflict", "node": "n1"}}"#);
     is_missed(r#"{"rule": {"name": "delete-conflict", "node": "n3"}}"#, "0");
-    is_missed(r#"{"rule": {"name": "delete-conflicts"}}"#, "no rule “delete-conflicts” of Raft");
+    is_missed(r#"{"rule": {"name": "delete-conflicts"}}"#, "no rule “delete-conflicts” in Raft");
     is_met(r#"{"ops": {"outcome": "ok", "at_least": 5, "at_most": 5}}"#);
     is_met(r#"{"ops": {"client": "c1", "outcome": "info", "after": 1000000000, "by": 2000000000}}"#);
     is_missed(r#"{"ops": {"client": "c2", "outcome": "info"}}"#, "0");
@@ -123,7 +123,7 @@ fn a_broken_property_is_told_with_its_moment() {
     let document = r#"{"expect": [{"property": {"name": "election-safety", "holds": true}}]}"#;
     record.expect = RunRecord::from_json(document).expect("a known expectation").expect;
     let unmet = check(&record).expect_err("two leaders");
-    assert!(unmet[0].found.starts_with("broken at 0.9"), "{unmet:?}");
+    assert!(unmet[0].found.starts_with("violated at 0.9"), "{unmet:?}");
 }
 
 #[test]

@@ -62,9 +62,9 @@ fn what_a_block_says_about_runs_names_its_line() {
         ("at = \"soon\"", "line 9: steps[0].stage.at must be a whole number of nanoseconds"),
         (
             "do = [\"1s crash:n1:twice\"]",
-            "line 9: steps[0].stage.setting.do[0].do: “crash:n1:twice” is no control",
+            "line 9: steps[0].stage.setting.do[0].do: “crash:n1:twice” is not a control",
         ),
-        ("show = \"everything\"", "“everything” is no panel; there are spacetime, log,"),
+        ("show = \"everything\"", "“everything” is not a panel; use one of spacetime, log,"),
     ] {
         let lesson = read(&format!("## One\n```step\n{block}\n```\nText\n")).expect("it has a shape");
         let error = Lesson::from_json("test", &lesson.to_string()).expect_err(block).to_string();
@@ -85,15 +85,19 @@ fn solutions_stay_out_of_the_page() {
 fn a_mistake_names_its_line_and_what_is_allowed() {
     for (text, line, words) in [
         ("", 1, "at least one step"),
-        ("## One\n", 9, "something to read"),
-        ("## One\nText <b>bold</b>\n", 10, "HTML has no place"),
-        ("## One\n![picture](a.png)\n", 10, "a picture has no place"),
+        ("## One\n", 9, "a step must not be empty"),
+        ("## One\nText <b>bold</b>\n", 10, "HTML is not allowed"),
+        ("## One\n![picture](a.png)\n", 10, "a picture is not allowed"),
         ("## One\n# Big\n", 10, "a heading other than ## and ###"),
-        ("## One\n[dance](do:dance)\n", 10, "“dance” is no control; known are set"),
-        ("## One\n[away](http://example.org)\n", 10, "neither do:…, lesson:…, #… nor https://…"),
+        ("## One\n[dance](do:dance)\n", 10, "“dance” is not a control; use one of set"),
+        ("## One\n[away](http://example.org)\n", 10, "not one of do:…, lesson:…, #… or https://…"),
         ("## One\n[*x*](do:heal)\n", 10, "plain text"),
-        ("## One\nText\n```step\nat = \"1s\"\n```\n", 12, "right under its heading"),
-        ("## One\n```step\nat = \"1s\"\nwhen = 3\n```\nText\n", 11, "when means nothing here; known are at"),
+        ("## One\nText\n```step\nat = \"1s\"\n```\n", 12, "directly below its heading"),
+        (
+            "## One\n```step\nat = \"1s\"\nwhen = 3\n```\nText\n",
+            11,
+            "when is not valid here; expected one of at",
+        ),
         ("## One\n```predict\nask = \"A\"\n```\n", 11, "at is missing"),
         ("## One\n```predict\nask = \"A\"\nat = \"1s\"\n```\n", 11, "at least two choices"),
         ("## One\n```goal\nname = \"g\"\nsay = \"S\"\n```\n", 11, "is missing"),
@@ -101,7 +105,7 @@ fn a_mistake_names_its_line_and_what_is_allowed() {
         (
             "## One\n```step\ndo = [\"soon crash:n1\"]\n```\nText\n",
             11,
-            "“soon crash:n1” is no moment with a control",
+            "“soon crash:n1” is not a time followed by a control",
         ),
     ] {
         let mistake = read(text).expect_err(text);
@@ -110,5 +114,5 @@ fn a_mistake_names_its_line_and_what_is_allowed() {
     let unnamed = markdown::read("Not a name", FRONT).expect_err("a bad name").to_string();
     assert!(unnamed.contains("lower-case letters"), "{unnamed}");
     let bare = markdown::read("test", "## One\nText").expect_err("no front matter").to_string();
-    assert!(bare.contains("begins with its front matter"), "{bare}");
+    assert!(bare.contains("must start with front matter"), "{bare}");
 }

@@ -100,8 +100,8 @@ fn a_bad_second_run_is_refused_by_a_sentence() {
     };
     refuses("raft/no-such-thing", "no-such-thing");
     refuses("raft/playground@x", "a whole number");
-    refuses("z1.cut", "cut short");
-    refuses("", "cut short");
+    refuses("z1.cut", "truncated");
+    refuses("", "truncated");
     refuses("z9.AAAA.00000000", "newer");
     refuses("raft/playground&vs=raft/playground", "vs in this link must be there once");
     assert!(refused("#vs=raft/playground").contains("vs"), "a second run needs a first");
@@ -185,27 +185,27 @@ fn every_way_to_spoil_a_link_has_its_own_sentence() {
     let (cut, no_crc) = (&good[..good.len() - 3], &good[..good.len() - 9]);
     let damaged = good.replacen("1.", "1.A", 1);
     let cases = [
-        (cut.to_owned(), "cut short"),
-        (no_crc.to_owned(), "cut short"),
-        ("#s=".to_owned(), "cut short"),
+        (cut.to_owned(), "truncated"),
+        (no_crc.to_owned(), "truncated"),
+        ("#s=".to_owned(), "truncated"),
         (damaged, "checksum"),
         (good.replacen("1.", "2.", 1), "newer version of Netsplit (envelope 2"),
-        (sealed("q1", b"{}"), "way unknown here (“q1”)"),
-        (sealed("1", b"{}"), "way unknown here (“1”)"),
+        (sealed("q1", b"{}"), "unknown encoding (“q1”)"),
+        (sealed("1", b"{}"), "unknown encoding (“1”)"),
         ("#s=j1.{}.00000000".to_owned(), "checksum"),
         (format!("#s=j1.{{}}.{:08x}", crc32fast::hash(b"{}")), "not base64url"),
         (sealed("z1", b"not deflated"), "deflated bytes are damaged"),
         (sealed("j1", &[0xff, 0xfe]), "not text"),
-        (sealed("j1", b"hello"), "line 1, column 1 is not valid JSON"),
+        (sealed("j1", b"hello"), "invalid JSON at line 1, column 1"),
         (sealed("j1", b"{\"schema\":2}"), "schema 2; this one reads up to 1"),
-        (sealed("j1", b"{\"protocol\":\"zab\"}"), "no protocol “zab”; it knows raft"),
-        (sealed("j1", "[".repeat(33).as_bytes()), "deeper than 32"),
-        ("x".repeat(limits::FRAGMENT_BYTES + 1), "longer than 65536 bytes"),
+        (sealed("j1", b"{\"protocol\":\"zab\"}"), "no protocol “zab”; it has raft"),
+        (sealed("j1", "[".repeat(33).as_bytes()), "more than 32 levels deep"),
+        ("x".repeat(limits::FRAGMENT_BYTES + 1), "length limit of 65536 bytes"),
         (
             "#scenario=raft/playgruond".to_owned(),
-            "the gallery has no “raft/playgruond”; the nearest are raft/playground",
+            "the gallery has no “raft/playgruond”; the closest matches are raft/playground",
         ),
-        ("#scenario=raft/playground@9".to_owned(), "at revision 1, not 9"),
+        ("#scenario=raft/playground@9".to_owned(), "revision 1 of “raft/playground”, not 9"),
         ("#scenario=raft/playground@x".to_owned(), "revision after @ in this link must be a whole number"),
         ("#scenario=raft/playground&t=soon".to_owned(), "t in this link must be a whole number, not “soon”"),
         ("#scenario=raft/playground&seed=-1".to_owned(), "seed in this link must be a whole number"),

@@ -26,7 +26,7 @@ impl Data {
     pub fn new(mut value: Dynamic) -> Result<Self, String> {
         let size = flatten(&mut value)?;
         if size > MOST {
-            return Err(say!("this holds more than {most} bytes", most = MOST));
+            return Err(say!("this value exceeds {most} bytes", most = MOST));
         }
         Ok(Self(value))
     }
@@ -140,7 +140,7 @@ fn flatten(value: &mut Dynamic) -> Result<usize, String> {
         return Ok(size);
     }
     let kind = if value.is_fnptr() { say!("a function") } else { value.type_name() };
-    Err(say!("a server can remember and send numbers, texts, lists and maps, but not {kind}", kind))
+    Err(say!("a server can store and send numbers, strings, lists and maps, but not {kind}", kind))
 }
 
 /// Each type of value has a numeric tag, which is part of the digest.

@@ -72,7 +72,7 @@ impl Running {
     fn want(&mut self, effect: Effect) -> RhaiResult {
         self.turn()?;
         if self.effects.len() == EFFECTS {
-            return Err(say!("one handler can do at most {most} things", most = EFFECTS).into());
+            return Err(say!("a handler can perform at most {most} actions", most = EFFECTS).into());
         }
         self.effects.push(effect);
         Ok(())
@@ -81,7 +81,7 @@ impl Running {
     fn send(&mut self, to: &[INT], name: &str, body: Dynamic) -> RhaiResult {
         if self.turn()?.under_way > UNDER_WAY {
             return Err(say!(
-                "more than {most} messages are under way; perhaps each leads to several others",
+                "more than {most} messages are in flight; perhaps each one triggers several more",
                 most = UNDER_WAY
             )
             .into());
@@ -98,12 +98,13 @@ impl Running {
 
 fn position(names: &[String], name: &str) -> RhaiResult<u8> {
     let place = names.iter().position(|known| known == name).and_then(|place| u8::try_from(place).ok());
-    place.ok_or_else(|| say!("nothing is called “{name}”", name).into())
+    place.ok_or_else(|| say!("unknown name “{name}”", name).into())
 }
 
 fn numbers(list: &Array) -> RhaiResult<Vec<INT>> {
-    let number =
-        |item: &Dynamic| item.as_int().map_err(|kind| say!("a server is a number, not {kind}", kind).into());
+    let number = |item: &Dynamic| {
+        item.as_int().map_err(|kind| say!("a server must be a number, not {kind}", kind).into())
+    };
     list.iter().map(number).collect()
 }
 
@@ -136,9 +137,12 @@ fn timers(engine: &mut Engine, running: &Shared) {
             let mut running = shared.borrow_mut();
             let timer = position(&running.names.timers, &name)?;
             if !(1..=LONGEST).contains(&millis) {
-                return Err(
-                    say!("a timer runs for 1 to {most} ms, not {millis}", most = LONGEST, millis).into()
-                );
+                return Err(say!(
+                    "a timer must run for 1 to {most} ms, not {millis}",
+                    most = LONGEST,
+                    millis
+                )
+                .into());
             }
             running.want(Effect::Start { timer, after: SimDuration::from_millis(millis as u64), again })
         });
@@ -157,7 +161,7 @@ fn chance(engine: &mut Engine, running: &Shared) {
     engine.register_fn("random", move |low: INT, high: INT| -> RhaiResult<INT> {
         let mut running = shared.borrow_mut();
         let Some(span) = high.checked_sub(low).filter(|span| *span >= 0) else {
-            return Err(say!("{high} is not above {low}", high, low).into());
+            return Err(say!("{high} is less than {low}", high, low).into());
         };
         running.drew = true;
         Ok(low + running.turn()?.draw.below(span as u64 + 1) as INT)
@@ -208,7 +212,7 @@ fn answering(engine: &mut Engine, running: &Shared) {
         let client = number("client").and_then(index_of).filter(|index| *index < clients).map(NodeId::client);
         let number = number("number").and_then(|number| u32::try_from(number).ok());
         let Some((client, number)) = client.zip(number) else {
-            return Err(say!("this is no request of a client").into());
+            return Err(say!("this is not a client request").into());
         };
         running.want(Effect::Reply { client, number, answer })
     };

@@ -54,7 +54,7 @@ impl ScriptError {
         if rest.starts_with("=>") {
             return Self::at(
                 position,
-                say!("functions without a name are written |x| x > 1, without =>").to_owned(),
+                say!("anonymous functions are written |x| x > 1, without =>").to_owned(),
             );
         }
         Self::at(position, plain(&error.err_type().to_string()))
@@ -72,17 +72,18 @@ impl From<Box<EvalAltResult>> for ScriptError {
         let position = error.position();
         let what = match &error {
             Error::ErrorParsing(kind, _) => plain(&kind.to_string()),
-            Error::ErrorVariableNotFound(name, _) => say!("there is nothing called {name} here", name),
+            Error::ErrorVariableNotFound(name, _) => say!("{name} is not defined here", name),
             Error::ErrorFunctionNotFound(name, _) => {
                 say!("there is no function {name}", name = signature(name))
             }
             Error::ErrorTooManyOperations(_) => {
-                say!("this takes too long; perhaps a loop has no end").to_owned()
+                say!("this takes too long; there may be an infinite loop").to_owned()
             }
-            Error::ErrorStackOverflow(_) => say!("functions call each other too deep").to_owned(),
-            Error::ErrorDataTooLarge(..) => say!("this list or text grows too large").to_owned(),
+            Error::ErrorStackOverflow(_) => say!("function calls are nested too deeply").to_owned(),
+            Error::ErrorDataTooLarge(..) => say!("this list or string is too large").to_owned(),
             Error::ErrorUnboundThis(_) => {
-                say!("this is only known in a function that is called with it, as in this.name()").to_owned()
+                say!("`this` is only available in a function called as a method, as in this.name()")
+                    .to_owned()
             }
             Error::ErrorDotExpr(said, _) if said.contains("getter") => no_such_field(said),
             Error::ErrorRuntime(said, _) => said.to_string(),
@@ -99,15 +100,19 @@ impl From<Box<EvalAltResult>> for ScriptError {
 /// Turns `Unknown property 'length' - a getter is not registered for type 'array'` into a helpful message.
 fn no_such_field(said: &str) -> String {
     match said.split('\'').nth(1).unwrap_or_default() {
-        "length" | "size" | "count" => say!("how many there are is written len()").to_owned(),
-        name => say!("there is no {name} in it", name),
+        "length" | "size" | "count" => say!("use len() to get the length").to_owned(),
+        name => say!("it has no field {name}", name),
     }
 }
 
 /// Rewrites a signature such as `max (i64, ())` with readable type names.
 fn signature(name: &str) -> String {
-    let words =
-        [("i64", "number"), ("&str | ImmutableString | String", "text"), ("&str", "text"), ("()", "nothing")];
+    let words = [
+        ("i64", "number"),
+        ("&str | ImmutableString | String", "string"),
+        ("&str", "string"),
+        ("()", "nothing"),
+    ];
     words.iter().fold(name.to_owned(), |name, (from, to)| name.replace(from, to))
 }
 

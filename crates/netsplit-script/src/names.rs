@@ -71,7 +71,7 @@ impl Names {
         found.sort_by_key(|found| (found.at.line(), found.at.position()));
         found.iter().try_for_each(|found| names.take(found))?;
         if let Some(name) = names.on_disk.iter().find(|name| !names.fields.contains(*name)) {
-            let what = say!("{list} names {name}, but nothing sets this.{name}", list = ON_DISK, name);
+            let what = say!("{list} lists {name}, but this.{name} is never set", list = ON_DISK, name);
             return Err(ScriptError::at(Position::NONE, what));
         }
         let functions: Vec<ScriptFnMetadata<'_>> = ast.iter_functions().collect();
@@ -140,7 +140,7 @@ fn model(text: &str, named: Option<&Dynamic>) -> Result<(&'static str, &'static 
         let known = MODELS.map(|(name, _)| name).join(", ");
         ScriptError::at(
             quoted(text, &name),
-            say!("{constant} can be {known}, but not {name}", constant = MODEL, known, name),
+            say!("{constant} must be one of {known}, not {name}", constant = MODEL, known, name),
         )
     })
 }
@@ -228,13 +228,13 @@ fn check_sentence(sentence: &str, values: usize, at: Position) -> Result<(), Scr
         let name = ["{", name, "}"].concat();
         return Err(ScriptError::at(
             at,
-            say!("a sentence can name {allowed}, but not {name}", allowed, name),
+            say!("a sentence can contain {allowed}, but not {name}", allowed, name),
         ));
     }
     if named.len() != values || values > 4 {
         let (named, most) = (named.len(), 4);
         let what = say!(
-            "this sentence names {named} values and is given {values}; it can have {most}",
+            "this sentence has {named} placeholders and is given {values} values; the limit is {most}",
             named,
             values,
             most

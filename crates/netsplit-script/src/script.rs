@@ -50,7 +50,7 @@ impl Script {
     /// Compiles a script, or returns the error in it.
     pub fn new(text: &str) -> Result<Self, ScriptError> {
         if text.chars().count() > limits::CODE {
-            let what = say!("a script has at most {most} characters", most = limits::CODE);
+            let what = say!("a script can have at most {most} characters", most = limits::CODE);
             return Err(ScriptError::at(Position::NONE, what));
         }
         let running = Rc::new(RefCell::new(Running::default()));
@@ -119,7 +119,7 @@ impl Script {
         let found = self.call(&self.engine, &property.function, (nodes.into_value(),), &mut nothing)?;
         found.as_bool().map(|found| found != (property.expected == Expected::Never)).map_err(|kind| {
             let name = &property.function;
-            ScriptError::at(Position::NONE, say!("{name} must say true or false, not {kind}", name, kind))
+            ScriptError::at(Position::NONE, say!("{name} must return true or false, not {kind}", name, kind))
         })
     }
 

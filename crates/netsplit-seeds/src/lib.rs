@@ -50,8 +50,9 @@ fn parse(given: Option<&str>) -> u64 {
     let Some(given) = given else { return DEFAULT };
     let number = given.parse().ok().filter(|number| *number >= DEFAULT);
     // With fewer, tests that wait for a rare event would fail without a bug.
-    number
-        .unwrap_or_else(|| panic!("NETSPLIT_SEEDS is `{given}`; it must be a whole number from {DEFAULT} on"))
+    number.unwrap_or_else(|| {
+        panic!("NETSPLIT_SEEDS is `{given}`; it must be a whole number of at least {DEFAULT}")
+    })
 }
 
 #[cfg(test)]

@@ -196,7 +196,7 @@ impl Visitor<'_> for Text {
     type Value = String;
 
     fn expecting(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        write!(f, "a text of at most {} characters", self.0)
+        write!(f, "a string of at most {} characters", self.0)
     }
 
     fn visit_str<E: Error>(self, text: &str) -> Result<String, E> {

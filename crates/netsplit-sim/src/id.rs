@@ -58,7 +58,7 @@ impl fmt::Display for NodeId {
 
 /// A string that is not a valid participant name.
 #[derive(Debug, Clone, PartialEq, Eq, Error)]
-#[error("{}", say!("“{it}” names no participant: servers are n1, n2, … and clients c1, c2, …", it = _0))]
+#[error("{}", say!("“{it}” is not a participant: servers are n1, n2, … and clients c1, c2, …", it = _0))]
 pub struct BadNodeName(pub String);
 
 impl FromStr for NodeId {
@@ -267,7 +267,7 @@ mod tests {
     fn what_is_no_name_is_refused_by_a_sentence() {
         for text in ["", "n", "n0", "x1", "n-1", "ñ1", "n99999999999"] {
             let refused = text.parse::<NodeId>().unwrap_err();
-            assert!(refused.to_string().contains("names no participant"), "{text}");
+            assert!(refused.to_string().contains("is not a participant"), "{text}");
         }
     }
 }

@@ -116,7 +116,7 @@ impl<T> Queue<T> {
             }
             None => {
                 self.slab.push(held);
-                Slot(u32::try_from(self.slab.len() - 1).expect("fewer than 2^32 events are to come"))
+                Slot(u32::try_from(self.slab.len() - 1).expect("fewer than 2^32 events are pending"))
             }
         };
         let entry = Entry::new(key, slot);

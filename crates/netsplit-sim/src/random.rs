@@ -156,7 +156,7 @@ impl TryRng for Draw {
 
 /// Maps 64 random bits to `0 .. n` by multiplying and keeping the high word.
 pub fn below(bits: u64, n: u64) -> u64 {
-    assert!(n > 0, "a draw below zero has no answer");
+    assert!(n > 0, "the upper bound must be above zero");
     ((u128::from(bits) * u128::from(n)) >> 64) as u64
 }
 

@@ -281,7 +281,7 @@ pub enum Stopped {
         limit: u32,
     },
     /// A replay reached a keyframe in a state that differs from the original execution.
-    #[error("{}", say!("step {number} of this run was not replayed the same; please report this as a bug", number = step.0))]
+    #[error("{}", say!("step {number} of this run differed on replay; please report this as a bug", number = step.0))]
     NotTheSame {
         /// The step of the keyframe.
         step: Step,

@@ -33,15 +33,15 @@ fn nonsense(delay: &Delay) -> Option<String> {
             Some(format!("min must be at most max, but {} is more than {}", min.0, max.0))
         }
         Delay::Mixture(parts) if parts.iter().any(|(_, part)| matches!(part, Delay::Mixture(_))) => {
-            Some("the parts of a mixture are simple models, no mixtures".to_owned())
+            Some("the parts of a mixture must be simple models, not mixtures".to_owned())
         }
         Delay::Mixture(parts) if parts.iter().all(|(weight, _)| *weight == 0) => {
-            Some("a mixture has parts, of which at least one has a weight above 0".to_owned())
+            Some("a mixture needs at least one part with a weight above 0".to_owned())
         }
         Delay::Empirical(points) => {
             let rises = points.windows(2).all(|pair| pair[0].0 < pair[1].0 && pair[0].1 <= pair[1].1);
             (points.is_empty() || !rises).then(|| {
-                "it has points [parts per million, nanoseconds] in rising order, at least one".to_owned()
+                "it needs one or more points [parts per million, nanoseconds] in ascending order".to_owned()
             })
         }
         _ => None,

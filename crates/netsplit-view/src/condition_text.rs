@@ -17,33 +17,35 @@ pub const TIMINGS: Choices<Timing> = [
         Timing::Synchronous,
         word!("synchronous"),
         word!(
-            "No message takes more than twice the usual time of its link. Nobody pauses, and clocks run true."
+            "No message takes more than twice its link's usual delay. No server pauses, and clocks do not drift."
         ),
     ),
     (
         Timing::PartiallySynchronous,
         word!("partially synchronous"),
-        word!("Asynchronous at first, and synchronous from a moment on that no server knows."),
+        word!("Asynchronous at first, then synchronous after a point in time that no server knows."),
     ),
     (
         Timing::Asynchronous,
         word!("asynchronous"),
-        word!("One message in five is held up, without a bound. Servers may pause, and clocks may be wrong."),
+        word!(
+            "One message in five is delayed, with no upper bound. Servers may pause, and clocks may be wrong."
+        ),
     ),
 ];
 
 /// Link assumptions.
 pub const DELIVERIES: Choices<Delivery> = [
-    (Delivery::Reliable, word!("reliable"), word!("Every message arrives, once. There are no walls.")),
+    (Delivery::Reliable, word!("reliable"), word!("Every message arrives exactly once. There are no walls.")),
     (
         Delivery::FairLossy,
         word!("fair-lossy"),
-        word!("Links lose at least 10 % of the messages and deliver 2 % twice. Walls may go up."),
+        word!("Links lose at least 10 % of messages and duplicate 2 %. Walls may go up."),
     ),
     (
         Delivery::Arbitrary,
         word!("arbitrary"),
-        word!("Like fair-lossy, and you may tamper with messages where the protocol describes how."),
+        word!("Like fair-lossy, but you may also tamper with messages in the ways the protocol defines."),
     ),
 ];
 
@@ -53,13 +55,13 @@ pub const FAILURES: Choices<Failures> = [
     (
         Failures::CrashRecovery,
         word!("crash-recovery"),
-        word!("A server may restart, with what was on its disk."),
+        word!("A server may restart with the data that was on its disk."),
     ),
     (
         Failures::Byzantine,
         word!("Byzantine"),
         word!(
-            "A server may also lose its disk, and you may tamper with what it says where the protocol describes how."
+            "A server may also lose its disk, and you may tamper with its messages in the ways the protocol defines."
         ),
     ),
 ];
@@ -79,7 +81,7 @@ pub fn told(condition: &Condition, run: &dyn Run) -> String {
             let who =
                 capacity.server.or(alone).map_or_else(|| say!("Each server").to_owned(), |id| id.to_string());
             say!(
-                "{who} has {workers, plural, one {# worker} other {# workers}} and a queue for {queue}.",
+                "{who} has {workers, plural, one {# worker} other {# workers}} and a queue of size {queue}.",
                 who,
                 workers = capacity.workers,
                 queue = capacity.queue
@@ -133,13 +135,13 @@ pub fn promised(promise: &Promise, model: &SystemModel) -> (Option<bool>, String
         ..*model
     };
     match (&lacking(*model)[..], &lacking(at_worst)[..]) {
-        ([], []) => (Some(true), say!("Promised in this model.").to_owned()),
+        ([], []) => (Some(true), say!("Guaranteed in this model.").to_owned()),
         ([], open) => {
-            (None, say!("Promised if the model is at least {names}.", names = format::joined(open)))
+            (None, say!("Guaranteed if the model is at least {names}.", names = format::joined(open)))
         }
         (lacks, _) => (
             Some(false),
-            say!("Not promised: the model has to be at least {names}.", names = format::joined(lacks)),
+            say!("Not guaranteed: the model must be at least {names}.", names = format::joined(lacks)),
         ),
     }
 }

@@ -134,11 +134,11 @@ impl Cone {
             future.extend(first.map(|step| say!("{id} from {time}", id, time = time(step))));
         }
         let past = match past.as_slice() {
-            [] => say!("Could have been influenced by nobody else.").to_owned(),
+            [] => say!("No other node could have influenced it.").to_owned(),
             who => say!("Could have been influenced by {who}.", who = format::joined(who)),
         };
         let future = match future.as_slice() {
-            [] => say!("Could influence nobody else.").to_owned(),
+            [] => say!("Could influence no other node.").to_owned(),
             who => say!("Could influence {who}.", who = format::joined(who)),
         };
         [far(past, self.past.cut_short), far(future, self.future_is_cut_short)]
@@ -146,7 +146,7 @@ impl Cone {
 }
 
 fn far(sentence: String, cut_short: bool) -> String {
-    if cut_short { say!("{sentence} It was not followed any farther.", sentence) } else { sentence }
+    if cut_short { say!("{sentence} It was not traced any further.", sentence) } else { sentence }
 }
 
 /// Returns whether a participant did or learnt anything in this event. An event that waits at a paused server

@@ -100,7 +100,7 @@ pub fn narration(run: &dyn Run, since: Step) -> Option<Narration> {
     if let Some((_, found)) = run.violations().iter().rev().find(|(moment, _)| moment.step > since) {
         let title =
             run.about().properties.get(usize::from(found.property)).map_or(say!("A property"), |p| p.title);
-        let text = say!("{title} is broken: {how}", title, how = run.about().sentence(&found.note));
+        let text = say!("{title} is violated: {how}", title, how = run.about().sentence(&found.note));
         return Some(Narration { text, urgent: true });
     }
     let headline = sentence::headline(run).filter(|headline| headline.step > since)?;

@@ -72,10 +72,7 @@ pub fn compare(one: Named<'_>, other: Named<'_>, since: SimTime) -> Comparison {
     if walk.forgot {
         sentence = [
             sentence.as_str(),
-            say!(
-                "Parts that are no longer kept for one of the two runs were not \
-                                      compared."
-            ),
+            say!("Parts that are no longer stored for one of the two runs were not compared."),
         ]
         .join(" ");
     }

@@ -10,8 +10,9 @@ use crate::wall_picture::side_view;
 
 /// One or two sentences for the walls that are active at the cursor.
 pub fn first_look(run: &dyn Run) -> String {
-    let whole =
-        say!("These servers keep the same data. Cut the network between them: who still gets answers?");
+    let whole = say!(
+        "These servers store the same data. Cut the network between them: which clients still get answers?"
+    );
     if run.walls().is_empty() {
         return whole.to_owned();
     }
@@ -25,11 +26,11 @@ pub fn first_look(run: &dyn Run) -> String {
         |client| able.iter().any(|part| part.iter().any(|&server| open(Link::new(client, server))));
     let mut stuck = run.topology().clients().filter(|&client| !is_served(client)).peekable();
     if stuck.peek().is_none() {
-        return say!("Every client still reaches enough servers. Move the wall until one does not.")
+        return say!("Every client can still reach enough servers. Move the wall until one cannot.")
             .to_owned();
     }
     say!(
-        "Now watch {clients}: there will be no answer, because too few servers are in reach.",
+        "Now watch {clients}: there will be no answer, because too few servers are reachable.",
         clients = names(stuck)
     )
 }

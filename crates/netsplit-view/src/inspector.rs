@@ -124,10 +124,10 @@ fn nothing(run: &dyn Run) -> Inspector {
         title: run.about().title.to_owned(),
         subtitle: run.about().summary.to_owned(),
         fields: vec![
-            plain(say!("taking part"), format::joined(&who)),
+            plain(say!("participants"), format::joined(&who)),
             plain(say!("time"), format::time(run.now())),
             plain(say!("events"), format::grouped(run.step().0)),
-            plain(say!("under way"), messages(flights.len())),
+            plain(say!("in flight"), messages(flights.len())),
             plain(say!("walls"), format::grouped(run.walls().len() as u64)),
         ],
         tables: Vec::new(),
@@ -231,13 +231,13 @@ fn message(run: &dyn Run, id: MessageId) -> Inspector {
 /// A message that is no longer in flight: when it was sent, and its fate.
 fn past_message(run: &dyn Run, id: MessageId) -> Inspector {
     let Some(journey) = run.journeys(Step(0), |sent| sent.id == id).pop() else {
-        return gone(say!("It is not sent yet at the cursor, or its sending is no longer kept."));
+        return gone(say!("It has not been sent yet at the cursor, or the send event is no longer stored."));
     };
     let ended = match journey.ending {
         Ending::Arrived(at, Arrival::Handled) => Some((say!("arrived"), at)),
-        Ending::Arrived(at, Arrival::Waits | Arrival::Queued) => Some((say!("waits since"), at)),
-        Ending::Arrived(at, Arrival::NobodyThere) => Some((say!("found nobody"), at)),
-        Ending::Arrived(at, Arrival::QueueFull) => Some((say!("found the queue full"), at)),
+        Ending::Arrived(at, Arrival::Waits | Arrival::Queued) => Some((say!("waiting since"), at)),
+        Ending::Arrived(at, Arrival::NobodyThere) => Some((say!("lost, node down"), at)),
+        Ending::Arrived(at, Arrival::QueueFull) => Some((say!("lost, queue full"), at)),
         Ending::Lost(Loss::Cut, at) => Some((say!("lost at a cut"), at)),
         Ending::Lost(Loss::Random, at) => Some((say!("lost by the network"), at)),
         Ending::Lost(Loss::Dropped, at) => Some((say!("dropped"), at)),
@@ -249,7 +249,7 @@ fn past_message(run: &dyn Run, id: MessageId) -> Inspector {
     fields.extend(ended.map(|(name, at)| plain(name, format::time(at.time))));
     Inspector {
         title: kind.map_or(say!("Message"), |kind| kind.name).to_owned(),
-        subtitle: say!("from {from} to {to}, no longer under way", from = id.link.from, to = id.link.to),
+        subtitle: say!("from {from} to {to}, no longer in flight", from = id.link.from, to = id.link.to),
         fields,
         tables: Vec::new(),
     }
@@ -259,16 +259,16 @@ fn past_message(run: &dyn Run, id: MessageId) -> Inspector {
 pub fn fate(flight: &FlightView) -> String {
     match flight.fate {
         Fate::Deliver => say!("arrives at {at}", at = flight.deliver_at),
-        Fate::Held => say!("waits for a cut to end").to_owned(),
+        Fate::Held => say!("held until the link heals").to_owned(),
         Fate::Lost(Loss::Random) => say!("lost by the network").to_owned(),
         Fate::Lost(Loss::Cut) => say!("lost at a cut").to_owned(),
-        Fate::Lost(Loss::Dropped) => say!("dropped by hand").to_owned(),
+        Fate::Lost(Loss::Dropped) => say!("dropped manually").to_owned(),
     }
 }
 
 /// An event and the extent of its influence.
 fn event(run: &dyn Run, step: Step) -> Inspector {
-    let Some(event) = run.event(step) else { return gone(say!("What happened there is no longer kept.")) };
+    let Some(event) = run.event(step) else { return gone(say!("This event is no longer stored.")) };
     let line = sentence::line(run, event);
     let mut fields = vec![plain(say!("time"), line.time), plain(say!("event"), format::grouped(step.0))];
     fields.extend(
@@ -291,13 +291,13 @@ fn event(run: &dyn Run, step: Step) -> Inspector {
 fn operation(run: &dyn Run, invoked: Step) -> Inspector {
     let Some(row) = served::row(run, invoked) else { return gone(say!("It is not in this run.")) };
     let (text, _) = node_picture::operation_line(run, row, run.step());
-    let mut fields = vec![plain(say!("asked at"), format::time(row.invoked.time))];
+    let mut fields = vec![plain(say!("invoked at"), format::time(row.invoked.time))];
     if let Some((moment, _)) = row.returned_by(run.step()) {
         fields.push(plain(say!("ended at"), format::time(moment.time)));
     }
     fields.push(plain(say!("process"), row.process.0.to_string()));
     Inspector {
-        title: say!("Operation of {client}", client = row.client),
+        title: say!("Operation by {client}", client = row.client),
         subtitle: text,
         fields,
         tables: Vec::new(),
@@ -315,7 +315,7 @@ fn influence(run: &dyn Run, cone: &Cone) -> TablePicture {
         vec![id.to_string(), time(past), time(future)]
     };
     TablePicture {
-        title: say!("Who could have influenced it, and until when; whom it could influence, and from when"),
+        title: say!("Which nodes could have influenced it, until when; which it could influence, from when"),
         columns: vec![say!("who"), say!("up to"), say!("from")],
         rows: run.topology().everyone().map(row).collect(),
     }
@@ -323,7 +323,7 @@ fn influence(run: &dyn Run, cone: &Cone) -> TablePicture {
 
 fn wall(run: &dyn Run, scene: &Scene, id: WallId) -> Inspector {
     let Some((_, cuts)) = run.walls().into_iter().find(|(standing, _)| *standing == id) else {
-        return gone(say!("The wall does not stand at this moment."));
+        return gone(say!("The wall is not up at this moment."));
     };
     let mut fields = vec![plain(
         say!("cuts"),

@@ -21,22 +21,22 @@ pub fn told(what: &Intervention, run: &dyn Run, moved: bool) -> String {
         Intervention::Crash(id, kind) => crash(*id, *kind),
         Intervention::Restart(id) => say!("{id} restarts.", id),
         Intervention::Pause(id) => say!("{id} is paused.", id),
-        Intervention::Resume(id) => say!("{id} goes on.", id),
+        Intervention::Resume(id) => say!("{id} resumes.", id),
         Intervention::ClockOffset(id, nanos) => {
             let length = SimDuration(nanos.unsigned_abs());
             if *nanos < 0 {
-                say!("The clock of {id} is set back by {length}.", id, length)
+                say!("{id}'s clock is set back by {length}.", id, length)
             } else {
-                say!("The clock of {id} is set ahead by {length}.", id, length)
+                say!("{id}'s clock is set forward by {length}.", id, length)
             }
         }
-        Intervention::ClockDrift(id, 0) => say!("The clock of {id} runs true again.", id),
+        Intervention::ClockDrift(id, 0) => say!("{id}'s clock stops drifting.", id),
         Intervention::ClockDrift(id, ppm) => {
             let share = format::percent(ppm.unsigned_abs());
             if *ppm < 0 {
-                say!("The clock of {id} now runs {share} slow.", id, share)
+                say!("{id}'s clock now runs {share} slow.", id, share)
             } else {
-                say!("The clock of {id} now runs {share} fast.", id, share)
+                say!("{id}'s clock now runs {share} fast.", id, share)
             }
         }
         Intervention::SetWall(_, cuts) => {
@@ -47,33 +47,35 @@ pub fn told(what: &Intervention, run: &dyn Run, moved: bool) -> String {
                 say!("A wall goes up: {groups}.", groups)
             }
         }
-        Intervention::RemoveWall(_) => say!("The wall goes away.").to_owned(),
+        Intervention::RemoveWall(_) => say!("The wall is removed.").to_owned(),
         Intervention::SetLink(link, model) => say!("The link {link} {does}.", link, does = link_words(model)),
         Intervention::ResetLink(link) => say!("The link {link} is restored.", link),
         Intervention::Drop(id) => say!("A message {link} is lost.", link = id.link),
         Intervention::Duplicate(id) => say!("A message {link} is sent twice.", link = id.link),
-        Intervention::DeliverNow(id) => say!("A message {link} arrives at once.", link = id.link),
-        Intervention::Retime(id, at) => say!("A message {link} is to arrive at {at}.", link = id.link, at),
+        Intervention::DeliverNow(id) => say!("A message {link} arrives immediately.", link = id.link),
+        Intervention::Retime(id, at) => {
+            say!("A message {link} is set to arrive at {at}.", link = id.link, at)
+        }
         Intervention::Tamper(id, how) => {
             let how = sentence::tamper_name(run, *how);
-            say!("Somebody tampers with a message {link}: {how}.", link = id.link, how)
+            say!("A message {link} is tampered with: {how}.", link = id.link, how)
         }
         Intervention::FireTimer(id, timer) => {
-            say!("The {timer} of {id} is fired.", timer = sentence::timer_name(run, *timer), id)
+            say!("{id}'s {timer} is triggered.", timer = sentence::timer_name(run, *timer), id)
         }
         Intervention::Order(id, order) => {
-            say!("{id} is told to {order}.", id, order = sentence::order_name(run, *order))
+            say!("{id} is ordered to {order}.", id, order = sentence::order_name(run, *order))
         }
         Intervention::Request { client, operation, via: None } => {
-            say!("{client} asks for {what}.", client, what = asked(operation))
+            say!("{client} requests {what}.", client, what = asked(operation))
         }
         Intervention::Request { client, operation, via: Some(server) } => {
-            say!("{client} asks {server} for {what}.", client, server, what = asked(operation))
+            say!("{client} sends {what} to {server}.", client, server, what = asked(operation))
         }
         Intervention::ChangeLinks(change) => links_changed(change, run),
-        Intervention::SetDisk(id, None) => say!("The disk of {id} is restored.", id),
+        Intervention::SetDisk(id, None) => say!("{id}'s disk is restored.", id),
         Intervention::SetDisk(id, Some(delay)) => {
-            say!("The disk of {id} now takes {delay} for a sync.", id, delay = delay.median())
+            say!("{id}'s disk now takes {delay} to sync.", id, delay = delay.median())
         }
         Intervention::Set(condition) => condition_text::told(condition, run),
     }
@@ -87,7 +89,7 @@ pub fn link_group(group: Option<&LinkGroup>, run: &dyn Run) -> String {
         Some(LinkGroup::Among(nodes)) => say!("links within {who}", who = regions::called(nodes, run)),
         Some(LinkGroup::Kind(kind)) => {
             let kind = run.about().messages.get(usize::from(*kind)).map_or("?", |kind| kind.name);
-            say!("messages of the kind {kind}", kind)
+            say!("{kind} messages", kind)
         }
     }
 }
@@ -123,7 +125,7 @@ pub fn link_words(model: &LinkModel) -> String {
     parts.extend(shown(model.duplicate_ppm).map(|share| say!("duplicates {share}", share)));
     parts.extend(shown(model.reorder_ppm).map(|share| say!("reorders {share}", share)));
     parts.extend(
-        model.bandwidth.map(|bytes| say!("carries {bytes} bytes a second", bytes = format::grouped(bytes))),
+        model.bandwidth.map(|bytes| say!("carries {bytes} bytes per second", bytes = format::grouped(bytes))),
     );
     format::joined(&parts)
 }

@@ -166,7 +166,7 @@ fn accessible(link: Link, forward: LinkState, backward: LinkState, label: &str) 
     let under_way = u64::from(forward.under_way) + u64::from(backward.under_way);
     if under_way > 0 {
         words.push(say!(
-            "{count, plural, one {# message} other {# messages}} under way",
+            "{count, plural, one {# message} other {# messages}} in flight",
             count = format::grouped(under_way)
         ));
     }

@@ -127,7 +127,7 @@ fn client(run: &dyn Run, id: NodeId) -> Menu {
     Menu {
         title: id.to_string(),
         groups: vec![
-            vec![item(say!("Ask for an operation…"), "o", request)],
+            vec![item(say!("Send a request…"), "o", request)],
             clock_and_timers(run, id),
             look_and_move(Selection::Node(id)),
         ],

@@ -279,7 +279,7 @@ pub fn client(run: &dyn Run, scene: &Scene, id: NodeId) -> ClientPicture {
     let (operation, answer) = last.map_or_else(Default::default, |row| operation_line(run, row, run.step()));
     let role = role(run, &view);
     let accessible = match answer {
-        Answer::Idle => say!("{id}, client, has asked for nothing yet", id),
+        Answer::Idle => say!("{id}, client, no requests yet", id),
         _ => say!("{id}, client, {operation}", id, operation),
     };
     // With more clients, the labels would overlap. The inspector still shows them.

@@ -162,26 +162,22 @@ fn base(run: &dyn Run, event: &Event) -> String {
             match arrival {
                 Arrival::Handled => say!("{to} receives {name} from {from}.", to, name, from),
                 Arrival::Waits => say!("{name} from {from} waits at {to}, which is paused.", name, from, to),
-                Arrival::Queued => say!("{name} from {from} joins the queue of {to}.", name, from, to),
+                Arrival::Queued => say!("{name} from {from} is queued at {to}.", name, from, to),
                 Arrival::QueueFull => {
-                    say!("{name} from {from} is lost, because the queue of {to} is full.", name, from, to)
+                    say!("{name} from {from} is lost because {to}'s queue is full.", name, from, to)
                 }
                 Arrival::NobodyThere => {
-                    say!("{name} from {from} is lost, because {to} has crashed.", name, from, to)
+                    say!("{name} from {from} is lost because {to} has crashed.", name, from, to)
                 }
             }
         }
-        EventKind::Durable { node } => say!("{node}: what it wrote is now on its disk.", node),
+        EventKind::Durable { node } => say!("{node}: its writes are now on disk.", node),
         EventKind::Timer { node, timer, waits } => {
             let name = timer_name(run, timer);
             if waits && run.status_at(node, event.step).0 == Status::Up {
-                say!(
-                    "{node}: its {name} has expired, but waits in the queue, since the node is busy.",
-                    node,
-                    name
-                )
+                say!("{node}: its {name} has expired but is queued because the node is busy.", node, name)
             } else if waits {
-                say!("{node}: its {name} has expired, but waits, since the node is paused.", node, name)
+                say!("{node}: its {name} has expired but must wait because the node is paused.", node, name)
             } else {
                 say!("{node}: its {name} expires.", node, name)
             }
@@ -189,16 +185,16 @@ fn base(run: &dyn Run, event: &Event) -> String {
         EventKind::Request { client, operation, waits } => {
             let what = intervention_text::asked(&operation);
             if waits {
-                say!("{client} keeps {what} waiting until its previous operation is answered.", client, what)
+                say!("{client} holds back {what} until its previous operation is answered.", client, what)
             } else {
-                say!("{client} asks for {what}.", client, what)
+                say!("{client} requests {what}.", client, what)
             }
         }
         EventKind::Intervene { index, refused } => {
             let Some(scheduled) = run.script().get(index as usize) else { return String::new() };
             let told =
                 intervention_text::told(&scheduled.what, run, wall_stood(run.script(), index as usize));
-            refused.map_or(told.clone(), |reason| say!("{told} Without effect: {reason}.", told, reason))
+            refused.map_or(told.clone(), |reason| say!("{told} No effect: {reason}.", told, reason))
         }
     }
 }

@@ -250,7 +250,7 @@ fn change(run: &dyn Run, entry: &Scheduled) -> Option<(BandKind, Option<String>)
         Intervention::Pause(id) => (BandKind::Pause(*id), Some(say!("{id} paused", id))),
         Intervention::Resume(id) => (BandKind::Pause(*id), None),
         Intervention::ClockDrift(id, 0) => (BandKind::Clock(*id), None),
-        Intervention::ClockDrift(id, _) => (BandKind::Clock(*id), Some(say!("clock of {id} drifts", id))),
+        Intervention::ClockDrift(id, _) => (BandKind::Clock(*id), Some(say!("{id}'s clock drifts", id))),
         Intervention::SetLink(link, _) => (BandKind::Link(*link), Some(say!("{link} changed", link))),
         Intervention::ResetLink(link) => (BandKind::Link(*link), None),
         _ => return None,

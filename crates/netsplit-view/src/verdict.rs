@@ -75,12 +75,12 @@ fn none_broken(run: &dyn Run) -> Option<Chip> {
     let what = match headline.len() {
         0 => return None,
         1 => say!(
-            "{property}: not broken in {count, plural, one {# event} other {# events}}",
+            "{property}: not violated in {count, plural, one {# event} other {# events}}",
             property = headline[0].title,
             count
         ),
         many => say!(
-            "{title}'s {many} safety properties: none broken in {count, plural, one {# event} other {# events}}",
+            "{title}'s {many} safety properties: none violated in {count, plural, one {# event} other {# events}}",
             title,
             many,
             count
@@ -97,7 +97,12 @@ fn broken(run: &dyn Run, moment: Moment, found: &Violation) -> Chip {
     let how = run.about().sentence(&found.note);
     Chip {
         mood: Mood::Bad,
-        text: say!("{title} broken at {at}: {how}", title, at = moment.time, how = how.trim_end_matches('.')),
+        text: say!(
+            "{title} violated at {at}: {how}",
+            title,
+            at = moment.time,
+            how = how.trim_end_matches('.')
+        ),
         moment: Some(moment),
         meaning: property.map_or_else(String::new, |property| property.meaning.to_owned()),
         history: false,
@@ -136,7 +141,7 @@ fn waiting(run: &dyn Run, row: &OpRow) -> Chip {
         text: say!("{client}'s {what}: no answer yet, {age}", client = row.client, what, age),
         moment: Some(row.invoked),
         meaning: say!(
-            "{operation} asked at {time}.",
+            "{operation} invoked at {time}.",
             operation = format::operation(&row.operation),
             time = row.invoked.time
         ),
@@ -167,7 +172,7 @@ fn total(run: &dyn Run, rows: &[OpRow], overdue: bool) -> Option<Chip> {
         mood: if overdue || given_up > 0 { Mood::Waiting } else { Mood::Good },
         text,
         moment: None,
-        meaning: say!("Operations that clients asked for, up to this moment.").to_owned(),
+        meaning: say!("Operations that clients have requested so far.").to_owned(),
         history: false,
     })
 }
@@ -213,7 +218,7 @@ fn lost_disks(run: &dyn Run) -> Vec<Chip> {
         let applied = run.outcome(index).filter(|applied| applied.refused.is_none())?;
         seen.insert(id).then(|| Chip {
             mood: Mood::Note,
-            text: say!("assumption broken (disk of {id})", id),
+            text: say!("assumption violated ({id}'s disk)", id),
             moment: Some(applied.moment),
             meaning: format!("{}.", format::capital(banner)),
             history: false,
@@ -233,7 +238,7 @@ fn forged(run: &dyn Run) -> Option<Chip> {
     let (id, moment) = run.script().iter().enumerate().take(run.applied()).find_map(tampered)?;
     Some(Chip {
         mood: Mood::Note,
-        text: say!("assumption broken (a message {link})", link = id.link),
+        text: say!("assumption violated (a message {link})", link = id.link),
         moment: Some(moment),
         meaning: format!("{}.", format::capital(banner)),
         history: false,

@@ -109,7 +109,7 @@ fn passing(sketch: &Sketch, board: &Board) -> Vec<(Point, f64)> {
 }
 
 /// The pixels that a wall's label should not cover.
-#[deprecated(note = "`WordsPlace` knows how large things are")]
+#[deprecated(note = "use `WordsPlace`, which accounts for sizes")]
 pub fn taken(picture: &StagePicture, board: &Board, sizes: Sizes) -> Vec<Point> {
     let below = Point::new(0.0, sizes.arc + 12.0);
     let nodes = picture.nodes.iter().map(|node| board.to_px(node.at));
@@ -119,7 +119,7 @@ pub fn taken(picture: &StagePicture, board: &Board, sizes: Sizes) -> Vec<Point> 
 }
 
 /// The upper left corner at which a wall label of this size covers the least.
-#[deprecated(note = "`WordsPlace::label` knows how large things are")]
+#[deprecated(note = "use `WordsPlace::label`, which accounts for sizes")]
 pub fn label_place(line: &[Point], taken: &[Point], board: &Board, width: f64, height: f64) -> Point {
     let taken = taken.iter().map(|&at| Area::around(at, 0.0, 0.0)).collect();
     WordsPlace::among(taken, board).label(line, width, height)

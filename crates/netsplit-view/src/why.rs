@@ -145,8 +145,8 @@ fn repeated(how: Sentence, again: usize, first: &Event) -> Sentence {
     let times = format::grouped(again as u64);
     let since = Moment { step: first.step, time: first.time };
     let told = sentence!(
-        "Before that, the timer ran out {times, plural, one {# time} other {# times}} and was started \
-         again each time; first at {since}.",
+        "Before that, the timer expired {times, plural, one {# time} other {# times}} and was restarted each \
+         time, first at {since}.",
         times,
         since
     );
@@ -157,12 +157,12 @@ fn repeated(how: Sentence, again: usize, first: &Event) -> Sentence {
 fn root(run: &dyn Run, event: &Event) -> &'static str {
     match (event.kind, event.cause) {
         (EventKind::Intervene { .. }, _) => {
-            say!("This was an intervention from outside: it is listed in the fault script.")
+            say!("This was an external intervention: it is listed in the fault schedule.")
         }
         (EventKind::Request { .. }, _) => say!("This request comes from the client's workload."),
-        (_, None | Some(Step(0))) => say!("This began with the start of the run."),
-        (_, Some(step)) if run.event(step).is_none() => say!("What led to this is no longer kept."),
-        _ => say!("What led to this lies further back."),
+        (_, None | Some(Step(0))) => say!("This goes back to the start of the run."),
+        (_, Some(step)) if run.event(step).is_none() => say!("What led to this is no longer stored."),
+        _ => say!("The cause of this is further back."),
     }
 }
 

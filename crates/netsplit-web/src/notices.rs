@@ -33,8 +33,7 @@ pub(crate) fn awaited(app: &AppHandle) -> Html {
 /// are gone, and only reloading helps.
 fn not_loaded(app: &AppHandle) -> Option<Html> {
     loading::failure()?;
-    let text =
-        say!("A part of the page did not arrive: the connection may be gone, or the site was updated.");
+    let text = say!("Part of the page failed to load: the connection may be down, or the site was updated.");
     let keeps_the_run = CONTROLS.get().is_ok() || !app.read(Model::can_undo);
     Some(html! {
         <div class="notice bad" role="alert">

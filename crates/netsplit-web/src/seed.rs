@@ -91,7 +91,7 @@ fn submit(app: &AppHandle) -> Callback<SubmitEvent> {
         app.send(Msg::Popover(None));
         app.send(match text.unwrap_or_default().trim().parse() {
             Ok(seed) => Msg::Seed(seed),
-            Err(_) => Msg::Warn(say!("A seed is a whole number from 0 to 18446744073709551615.").to_owned()),
+            Err(_) => Msg::Warn(say!("A seed must be an integer from 0 to 18446744073709551615.").to_owned()),
         });
     })
 }

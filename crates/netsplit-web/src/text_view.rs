@@ -20,7 +20,7 @@ pub fn text_view(model: &Model) -> Html {
         return of_run(model.session(), "text-view-title", say!("The state in words"));
     }
     let [first, second] = model.names();
-    let title = |name: &str| say!("The state in words of “{name}”", name);
+    let title = |name: &str| say!("The state of “{name}” in words", name);
     html! {
         <>
             { of_run(model.side(Side::First), "text-view-title", &title(&first)) }
@@ -44,8 +44,8 @@ fn of_run(session: &Session, id: &'static str, title: &str) -> Html {
             { list(say!("Links that differ"), state.links) }
             { list(say!("Walls"), state.walls.into_iter().map(|(_, text)| text).collect()) }
             { list(say!("What each side can do"), state.sides) }
-            { list(say!("Messages under way"), state.messages.into_iter().map(|message| message.text).chain(more).collect()) }
-            { list(say!("The last notable events"), events.into_iter().map(|line| line.text).collect()) }
+            { list(say!("Messages in flight"), state.messages.into_iter().map(|message| message.text).chain(more).collect()) }
+            { list(say!("The latest notable events"), events.into_iter().map(|line| line.text).collect()) }
         </section>
     }
 }

@@ -27,13 +27,13 @@ pub const fn names_what_it_gets(text: &str, names: &[&str]) {
             }
             depth += 1;
         } else if text[at] == b'}' {
-            assert!(depth > 0, "this message closes a brace that is not open");
+            assert!(depth > 0, "this message has an unmatched closing brace");
             depth -= 1;
         }
         at += 1;
     }
-    assert!(depth == 0, "this message leaves a brace open");
-    assert!(used.count_ones() as usize == names.len(), "this message does not name each of its arguments");
+    assert!(depth == 0, "this message has an unclosed brace");
+    assert!(used.count_ones() as usize == names.len(), "this message does not use all of its arguments");
 }
 
 const fn is_quoted_brace(text: &[u8], at: usize) -> bool {
@@ -52,7 +52,7 @@ const fn position(text: &[u8], at: usize, names: &[&str]) -> usize {
         }
         position += 1;
     }
-    panic!("this message names an argument that it does not get")
+    panic!("this message uses an argument that is not supplied")
 }
 
 const fn begins_with(text: &[u8], at: usize, name: &[u8]) -> bool {
@@ -76,13 +76,13 @@ mod tests {
     }
 
     #[test]
-    #[should_panic(expected = "does not get")]
+    #[should_panic(expected = "is not supplied")]
     fn a_name_without_an_argument_is_refused() {
         names_what_it_gets("{n} of {al}", &["n", "all"]);
     }
 
     #[test]
-    #[should_panic(expected = "each of its arguments")]
+    #[should_panic(expected = "all of its arguments")]
     fn an_argument_without_a_name_is_refused() {
         names_what_it_gets("{n} of five", &["n", "all"]);
     }

@@ -56,11 +56,11 @@ impl fmt::Display for SourceError {
         match self {
             Self::Line(place) => write!(f, "{place} is not: \"English\" = \"translation\""),
             Self::Twice(place, other) => {
-                write!(f, "{place} translates a text in another way than {other} does; one must go")
+                write!(f, "{place} and {other} translate the same string differently; remove one")
             }
             Self::Shape(place, why) => write!(f, "{place}: {why}"),
             Self::Collision(one, other) => {
-                write!(f, "{one:?} and {other:?} have the same hash; change a letter of one")
+                write!(f, "{one:?} and {other:?} have the same hash; change a letter in one of them")
             }
         }
     }
@@ -139,10 +139,10 @@ fn same_shape(english: &str, translated: &str) -> Result<(), String> {
     }
     let (wanted, found) = (shape(english)?, shape(translated)?);
     if let Some(missing) = wanted.difference(&found).next() {
-        return Err(format!("the translation lacks {{{missing}}}"));
+        return Err(format!("the translation is missing {{{missing}}}"));
     }
     match found.difference(&wanted).next() {
-        Some(extra) => Err(format!("the translation has {{{extra}}}, which the English has not")),
+        Some(extra) => Err(format!("the translation has {{{extra}}}, which is not in the English")),
         None => Ok(()),
     }
 }
@@ -162,12 +162,12 @@ fn collect(mut rest: &str, found: &mut BTreeSet<String>) -> Result<(), String> {
         } else if special.starts_with('{') {
             let (inside, after) = braced(special);
             if special.len() != inside.len() + after.len() + 2 {
-                return Err("a brace is left open".to_owned());
+                return Err("a brace is not closed".to_owned());
             }
             collect_argument(inside, found)?;
             rest = after;
         } else if special.starts_with('}') {
-            return Err("a brace is closed that is not open".to_owned());
+            return Err("a closing brace is unmatched".to_owned());
         } else {
             rest = &special[1..];
         }
@@ -195,7 +195,7 @@ fn collect_argument(inside: &str, found: &mut BTreeSet<String>) -> Result<(), St
         collect(words, found)?;
     }
     if !keys.contains("other") {
-        return Err(format!("the choice by {name} has no form `other`"));
+        return Err(format!("the choice on {name} has no `other` form"));
     }
     Ok(())
 }
@@ -224,11 +224,11 @@ mod tests {
         let refused = |text| read(text).expect_err("the shapes differ").to_string();
         assert_eq!(
             refused(r#""{n} of {all}" = "{n} von allen""#),
-            "view.toml:1: the translation lacks {all}"
+            "view.toml:1: the translation is missing {all}"
         );
         let plural = r#""{n, plural, one {#} other {# s}}" = "{n, plural, other {# en}}""#;
-        assert_eq!(refused(plural), "view.toml:1: the translation lacks {n, plural, one}");
-        assert_eq!(refused(r#""{n}" = "{n""#), "view.toml:1: a brace is left open");
+        assert_eq!(refused(plural), "view.toml:1: the translation is missing {n, plural, one}");
+        assert_eq!(refused(r#""{n}" = "{n""#), "view.toml:1: a brace is not closed");
     }
 
     #[test]

@@ -31,7 +31,7 @@ pub enum TableError {
 impl fmt::Display for TableError {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
-            Self::Language(code) => write!(f, "the table is for {code:?}, but only en and de are known"),
+            Self::Language(code) => write!(f, "the table is for {code:?}, but only en and de are supported"),
             Self::Line(line) => write!(f, "line {line} of the table is not eight digits and a sentence"),
             Self::Order(line) => write!(f, "line {line} of the table is not in ascending order"),
         }

@@ -19,7 +19,8 @@ pub(crate) fn run(workspace: &Workspace) -> Result<()> {
         shell::run(shell::cargo(workspace, words)?.env(variable, "1"))?;
     }
     println!(
-        "\nRead `git diff` before you commit: a digest that has moved is another run for everybody who has a link to it."
+        "\nRead `git diff` before you commit: if a digest has changed, existing links to that run now open a \
+         different run."
     );
     Ok(())
 }

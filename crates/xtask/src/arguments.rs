@@ -12,20 +12,20 @@ cargo xtask <command>
   setup                      install what is missing: the wasm target, cargo tools, a browser, npm and Python packages
   build [--release]          bundle the page into dist/
   serve [--port N] [--dev]   bundle a release and serve it on 127.0.0.1:8080; --dev rebuilds on every change
-  quick [CRATE...]           format, clippy and tests of the crates with uncommitted changes, or of those named
-        [--story NAME]       and the browser stories with NAME in their names, on a development build
-  test [--only A,B]          run every kind of test and check, or only the steps named
-       [--long]              with the full seed counts, and the slow steps as well
-  accept                     write down the defaults, scenarios, digests and snapshots that a new protocol or behaviour brings
-  courses                    build the samples of course material with the page in dist/, into target/courses/
-  package [--built]          the page as a zip and as one file, with checksums and licences, into target/package/
-  size                       what the page in dist/ weighs, and each way in against its budget
-  bench [--only A,B]         measure the kernel and the page: a table, and target/bench.json
-  figures [--built]          measure how soon the page is there, on a desk and a phone: a table, and target/figures.json
-  pictures [--built]         take the picture and the tour of the README from the page, into www/screenshots/
+  quick [CRATE...]           run format checks, clippy and tests on the named crates, or on those with uncommitted changes
+        [--story NAME]       also run the browser stories whose names contain NAME, on a development build
+  test [--only A,B]          run every kind of test and check, or only the named steps
+       [--long]              use the full seed counts, and include the slow steps
+  accept                     update the defaults, scenarios, digests and snapshots for a new protocol or behaviour
+  courses                    build the sample course material with the page in dist/, into target/courses/
+  package [--built]          package the page as a zip and as one file, with checksums and licences, into target/package/
+  size                       report the size of the page in dist/, and check each entry point against its budget
+  bench [--only A,B]         benchmark the kernel and the page; print a table and write target/bench.json
+  figures [--built]          measure page load times on a desktop and a phone; print a table and write target/figures.json
+  pictures [--built]         capture the README's screenshot and tour from the page, into www/screenshots/
 
 Steps of test: format scripts clippy native doc wasm page size e2e firefox; with --long: tables courses trunk semver.
-Parts of bench: native wasm page, and only if named: hour (plays for a real hour).
+Parts of bench: native wasm page; only if named: hour (plays for an hour of real time).
 ";
 
 const DEFAULT_PORT: u16 = 8080;

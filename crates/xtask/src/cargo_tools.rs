@@ -60,9 +60,9 @@ pub(crate) fn semver_checks() -> CargoTool {
 /// longer has. Default features, which add support for browser drivers on other machines, are disabled.
 pub(crate) fn wasm_bindgen(workspace: &Workspace) -> Result<CargoTool> {
     let lock = fs::read_to_string(workspace.path("Cargo.lock"))
-        .context("could not read Cargo.lock, which says which wasm-bindgen is needed")?;
+        .context("could not read Cargo.lock, which specifies the wasm-bindgen version")?;
     let version = locked_version(&lock, "wasm-bindgen")
-        .context("Cargo.lock names no wasm-bindgen, yet the page needs it")?;
+        .context("Cargo.lock does not list wasm-bindgen, which the page needs")?;
     Ok(CargoTool {
         package: "wasm-bindgen-cli",
         binary: "wasm-bindgen-test-runner",

@@ -40,7 +40,7 @@ pub(crate) fn build(workspace: &Workspace) -> Result<()> {
     let page = workspace.dist();
     ensure!(
         page.join("index.html").is_file(),
-        "there is no page to put into the samples: `cargo xtask build --release` makes it"
+        "there is no page to put into the samples: `cargo xtask build --release` builds it"
     );
     for tool in TOOLS {
         let sample = Sample {

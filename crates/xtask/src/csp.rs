@@ -48,10 +48,9 @@ impl Place {
 /// Returns the page with its policy inserted before everything that the policy applies to.
 pub(crate) fn with_policy(html: &str, place: Place) -> Result<String> {
     let html = without_policy(html);
-    let charset = html
-        .find("<meta charset")
-        .context("index.html has no <meta charset>, behind which the policy is written")?;
-    let end = charset + html[charset..].find('>').context("<meta charset> has no end")? + 1;
+    let charset =
+        html.find("<meta charset").context("index.html has no <meta charset> to insert the policy after")?;
+    let end = charset + html[charset..].find('>').context("<meta charset> is not closed")? + 1;
     let (before, after) = html.split_at(end);
     let policy = policy(&html, place);
     Ok(format!("{before}\n{META} content=\"{policy}\">{after}"))

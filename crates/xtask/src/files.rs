@@ -11,7 +11,7 @@ pub(crate) fn copy(from: &Path, to: &Path) -> Result<()> {
         fs::copy(from, to).with_context(|| format!("could not copy {}", from.display()))?;
         return Ok(());
     }
-    fs::create_dir_all(to).with_context(|| format!("could not make {}", to.display()))?;
+    fs::create_dir_all(to).with_context(|| format!("could not create {}", to.display()))?;
     for entry in fs::read_dir(from).with_context(|| format!("could not list {}", from.display()))? {
         let path = entry?.path();
         copy(&path, &to.join(path.file_name().unwrap_or_default()))?;

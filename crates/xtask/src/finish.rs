@@ -32,7 +32,7 @@ pub(crate) fn page(workspace: &Workspace, staging: &Path, build: Build) -> Resul
 fn lighten(workspace: &Workspace, staging: &Path, program: &Program, build: Build) -> Result<()> {
     if !npm_tools::are_installed(workspace) {
         println!(
-            "wasm-opt and esbuild are not installed, so the page is heavier and not split: `npm ci` adds them"
+            "wasm-opt and esbuild are not installed, so the page is larger and not split: `npm ci` installs them"
         );
         return Ok(());
     }

@@ -57,7 +57,7 @@ pub(crate) fn names(page: &Page) -> BTreeSet<&str> {
 pub(crate) fn of_part<'a>(page: &'a Page, part: &str) -> Result<Vec<&'a str>> {
     let listed = page.iter().find_map(|(name, bytes)| Some((name.strip_suffix(PARTS)?, bytes)));
     let (folder, list) =
-        listed.context("this page is not split: `cargo xtask build --release` makes one that is")?;
+        listed.context("this page is not split: `cargo xtask build --release` builds one that is")?;
     let parts: BTreeMap<String, Vec<String>> = serde_json::from_slice(list)?;
     let stems = parts.get(part).with_context(|| format!("the page has no part `{part}`"))?;
     let file = |stem: &String| {

@@ -39,7 +39,7 @@ pub(crate) fn check_scripts(workspace: &Workspace) -> Result<()> {
     shell::run(shell::command(workspace, "npm")?.args(["run", "editor"]))?;
     ensure!(
         editor::script(workspace)? == before,
-        "the editor in www/editor/editor.js was made of another source; it is made anew now, so commit it"
+        "www/editor/editor.js did not match its source; it has been rebuilt, so commit it"
     );
     Ok(())
 }
@@ -56,7 +56,7 @@ fn optimise(workspace: &Workspace, module: &Path) -> Result<()> {
     let folder = workspace.cargo_target().join("wasm-opt");
     let kept = folder.join(format!("{}.wasm", made_from(workspace, module)?));
     if !kept.is_file() {
-        fs::create_dir_all(&folder).with_context(|| format!("could not make {}", folder.display()))?;
+        fs::create_dir_all(&folder).with_context(|| format!("could not create {}", folder.display()))?;
         let unfinished = kept.with_extension("unfinished");
         let mut command = shell::command(workspace, WASM_OPT)?;
         shell::run_quietly(command.args(OPTIMISE).arg(module).arg("-o").arg(&unfinished))?;

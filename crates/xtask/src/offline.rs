@@ -35,7 +35,7 @@ pub(crate) fn write(workspace: &Workspace, staging: &Path, in_development: bool)
 /// Returns the worker's source with the file list and a version that changes whenever any file does.
 fn filled(text: &str, page: &Page) -> Result<String> {
     for place in [FILES, VERSION] {
-        ensure!(text.matches(place).count() == 1, "{KEEPER} does not say {place} once");
+        ensure!(text.matches(place).count() == 1, "{KEEPER} must contain {place} exactly once");
     }
     let files = serde_json::to_string(&list(page)).context("could not write the list of files")?;
     let version = HEXLOWER.encode(&Sha256::digest(&files)[..8]);

@@ -32,7 +32,7 @@ pub(crate) fn install(workspace: &Workspace) -> Result<()> {
     pip.args(["install", "--quiet", "--disable-pip-version-check", "--requirement", REQUIREMENTS]);
     shell::run(&mut pip)?;
     fs::copy(workspace.path(REQUIREMENTS), installed_list(workspace))
-        .context("could not note which Python packages are installed")?;
+        .context("could not record which Python packages are installed")?;
     Ok(())
 }
 

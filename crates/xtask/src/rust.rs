@@ -27,8 +27,8 @@ pub(crate) fn has_component(workspace: &Workspace, subcommand: &str) -> Result<b
 pub(crate) fn add(workspace: &Workspace, kind: &str, name: &str) -> Result<()> {
     if shell::find(workspace, "rustup").is_none() {
         bail!(
-            "this Rust was not installed by rustup, so xtask cannot add the {kind} {name}: \
-             install it with your system's package manager, or use https://rustup.rs"
+            "Rust was not installed with rustup, so xtask cannot add the {kind} {name}: install it with your \
+             system's package manager, or use https://rustup.rs"
         );
     }
     shell::run(shell::command(workspace, "rustup")?.args([kind, "add", name]))

@@ -21,7 +21,7 @@ pub(crate) fn release(workspace: &Workspace, port: u16) -> Result<()> {
         let listener = TcpListener::bind(("127.0.0.1", port)).await.map_err(|error| {
             anyhow!("could not listen on port {port} ({error}); `--port` chooses another one")
         })?;
-        println!("\nNetsplit is at http://127.0.0.1:{port}/ (Ctrl-C ends it)");
+        println!("\nNetsplit is at http://127.0.0.1:{port}/ (Ctrl-C to stop)");
         axum::serve(listener, files(&workspace.dist())).await.context("the server failed")
     })
 }

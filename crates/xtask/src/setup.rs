@@ -58,7 +58,7 @@ pub(crate) fn ensure(workspace: &Workspace, needs: &[Need], report: Report) -> R
     let mut missing = Vec::new();
     for need in needs {
         if need.can_be_spared(workspace)? {
-            println!("skipped  {}: install it, and the tests run in it too", need.what());
+            println!("skipped  {}: install it to run the tests in it too", need.what());
         } else if !need.is_met(workspace)? {
             println!("missing  {}", need.what());
             missing.push(*need);
@@ -79,7 +79,7 @@ fn install_all(workspace: &Workspace, needs: &[Need]) -> Result<()> {
         need.install(workspace)?;
         ensure!(
             need.is_met(workspace)?,
-            "{} is still missing after its installation; `cargo xtask setup` tries again",
+            "{} is still missing after installation; run `cargo xtask setup` to try again",
             need.what()
         );
     }
@@ -90,22 +90,26 @@ impl Need {
     /// Returns the name and purpose shown to the user during installation.
     fn what(self) -> &'static str {
         match self {
-            Rustfmt => "rustfmt, checks the formatting",
+            Rustfmt => "rustfmt, which checks formatting",
             Clippy => "clippy, whose warnings are errors here",
-            WasmTarget => "the wasm32 target of Rust, which the page is compiled to",
-            WasmBindgen => "wasm-bindgen, runs tests inside a browser (a minute or two, once)",
-            WasmPack => "wasm-pack, builds and starts those tests (without micromamba a few minutes, once)",
-            Trunk => "Trunk, reloads the page on every change (without micromamba several minutes, once)",
-            SemverChecks => {
-                "cargo-semver-checks, compares the public API with the released one (several minutes, once)"
+            WasmTarget => "Rust's wasm32 target, which the page is compiled to",
+            WasmBindgen => "wasm-bindgen, which runs tests in a browser (a minute or two, once)",
+            WasmPack => {
+                "wasm-pack, which builds and starts those tests (a few minutes without micromamba, once)"
             }
-            Browser => "Chromium and its driver, which the browser tests steer",
+            Trunk => {
+                "Trunk, which reloads the page on every change (several minutes without micromamba, once)"
+            }
+            SemverChecks => {
+                "cargo-semver-checks, which compares the public API with the released one (several minutes, once)"
+            }
+            Browser => "Chromium and its driver, which the browser tests use",
             Firefox => "Firefox, in which some of the tests run",
-            Geckodriver => "geckodriver, which steers Firefox (without micromamba a few minutes, once)",
+            Geckodriver => "geckodriver, which controls Firefox (a few minutes without micromamba, once)",
             NpmPackages => {
                 "npm packages: wasm-opt and esbuild for the release, Biome and TypeScript to check scripts, axe-core and two fonts for the stories, reveal.js"
             }
-            PythonPackages => "Python packages: mdBook, MkDocs and Sphinx, which build samples of courses",
+            PythonPackages => "Python packages: mdBook, MkDocs and Sphinx, which build the course samples",
         }
     }
 

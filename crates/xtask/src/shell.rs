@@ -37,7 +37,7 @@ fn search_path(workspace: &Workspace) -> Result<OsString> {
     let mut folders = vec![workspace.tools().join("bin")];
     folders.extend(conda::programs(workspace));
     folders.extend(env::split_paths(&env::var_os("PATH").unwrap_or_default()));
-    env::join_paths(folders).context("a folder on PATH has a name that cannot stand in PATH")
+    env::join_paths(folders).context("a folder on PATH has a name that is not valid in PATH")
 }
 
 /// Prints a command line, then runs it with its output going to the user.
@@ -57,14 +57,14 @@ pub(crate) fn run_quietly(command: &mut Command) -> Result<()> {
 
 /// Like [`run`], and also returns what went to standard output. Standard error passes straight through.
 pub(crate) fn run_and_keep_output(command: &mut Command) -> Result<String> {
-    let (reader, writer) = io::pipe().context("could not make a pipe")?;
+    let (reader, writer) = io::pipe().context("could not create a pipe")?;
     pass_on(command.stdout(writer), reader)
 }
 
 /// Also captures standard error, where nextest reports its results.
 pub(crate) fn run_and_keep_both_outputs(command: &mut Command) -> Result<String> {
-    let (reader, writer) = io::pipe().context("could not make a pipe")?;
-    pass_on(command.stderr(writer.try_clone().context("could not make a pipe")?).stdout(writer), reader)
+    let (reader, writer) = io::pipe().context("could not create a pipe")?;
+    pass_on(command.stderr(writer.try_clone().context("could not create a pipe")?).stdout(writer), reader)
 }
 
 /// Runs a command that writes to a pipe, and both prints and returns the output.
@@ -75,13 +75,13 @@ fn pass_on(command: &mut Command, reader: PipeReader) -> Result<String> {
     command.stdout(Stdio::null()).stderr(Stdio::null());
     let mut kept = String::new();
     for printed in BufReader::new(reader).split(b'\n') {
-        let printed = printed.with_context(|| format!("could not read what `{line}` prints"))?;
+        let printed = printed.with_context(|| format!("could not read the output of `{line}`"))?;
         let printed = String::from_utf8_lossy(&printed);
         println!("{printed}");
         kept.push_str(&printed);
         kept.push('\n');
     }
-    let status = child.wait().with_context(|| format!("lost sight of `{line}`"))?;
+    let status = child.wait().with_context(|| format!("could not wait for `{line}`"))?;
     ensure!(status.success(), "`{line}` failed ({status})");
     Ok(kept)
 }
@@ -106,12 +106,12 @@ impl Background {
     }
 
     pub(crate) fn has_ended(&mut self) -> Result<bool> {
-        Ok(self.child.try_wait().with_context(|| format!("lost sight of `{}`", self.line))?.is_some())
+        Ok(self.child.try_wait().with_context(|| format!("could not poll `{}`", self.line))?.is_some())
     }
 
     /// Waits for the program to exit, then prints its output.
     pub(crate) fn finish(mut self) -> Result<()> {
-        let status = self.child.wait().with_context(|| format!("lost sight of `{}`", self.line))?;
+        let status = self.child.wait().with_context(|| format!("could not poll `{}`", self.line))?;
         let printed =
             fs::read(&self.output).with_context(|| format!("could not read {}", self.output.display()))?;
         print!("{}", String::from_utf8_lossy(&printed));

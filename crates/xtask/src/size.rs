@@ -64,12 +64,12 @@ fn check(page: &Page, weights: &[Weight]) -> Result<()> {
     }
     ensure!(
         over.is_empty(),
-        "over budget: {}. Either code is called past its border in netsplit-web/src/parts.rs, or it has grown and needs \
-         a border, or a new budget in xtask/src/size.rs",
+        "over budget: {}. Either code is called across its split boundary in netsplit-web/src/parts.rs, or it \
+         has grown and needs a boundary or a new budget in xtask/src/size.rs",
         over.join("; ")
     );
-    let embed = weights.iter().find(|weight| weight.name == EMBED).context("embed.js was not weighed")?.gzip;
-    ensure!(embed <= EMBED_BUDGET, "{EMBED} is {embed} bytes with gzip, and may be {EMBED_BUDGET}");
+    let embed = weights.iter().find(|weight| weight.name == EMBED).context("embed.js was not measured")?.gzip;
+    ensure!(embed <= EMBED_BUDGET, "{EMBED} is {embed} bytes with gzip; the limit is {EMBED_BUDGET}");
     Ok(())
 }
 
@@ -86,7 +86,7 @@ fn sent_files(workspace: &Workspace) -> Result<Page> {
     let dist = workspace.dist();
     ensure!(
         dist.join("index.html").is_file(),
-        "there is no page to weigh: `cargo xtask build --release` makes it"
+        "there is no page to measure: `cargo xtask build --release` builds it"
     );
     let mut page = first_load::read_page(&dist)?;
     // Visitors do not download the single-file page.
@@ -108,7 +108,7 @@ fn weight(name: &str, bytes: &[u8]) -> Result<Weight> {
         name: name.to_owned(),
         raw: bytes.len(),
         gzip: gzip(bytes).with_context(|| format!("could not gzip {name}"))?,
-        brotli: brotli(bytes).with_context(|| format!("could not brotli {name}"))?.len(),
+        brotli: brotli(bytes).with_context(|| format!("could not Brotli-compress {name}"))?.len(),
     })
 }
 

@@ -48,7 +48,7 @@ fn translators_files(folder: &Path) -> Result<Vec<PathBuf>> {
 /// them: `<meta name="words-de" content="lang/de-….txt">`.
 pub(crate) fn write(workspace: &Workspace, staging: &Path, html: &str) -> Result<String> {
     let folder = staging.join("lang");
-    fs::create_dir_all(&folder).with_context(|| format!("could not make {}", folder.display()))?;
+    fs::create_dir_all(&folder).with_context(|| format!("could not create {}", folder.display()))?;
     let mut names = String::new();
     for (code, text) in texts(workspace)? {
         let hash = &HEXLOWER.encode(&Sha256::digest(&text))[..16];

@@ -44,9 +44,9 @@ pub(crate) fn pre_build(workspace: &Workspace) -> Result<()> {
 
 /// Runs once the page is in Trunk's staging folder.
 pub(crate) fn post_build(workspace: &Workspace) -> Result<()> {
-    let staging = env::var_os("TRUNK_STAGING_DIR")
-        .map(PathBuf::from)
-        .context("Trunk calls this hook and says where the page is; run `cargo xtask build`")?;
+    let staging = env::var_os("TRUNK_STAGING_DIR").map(PathBuf::from).context(
+        "this hook must be called by Trunk, which passes the page's location; run `cargo xtask build`",
+    )?;
     let is_release = env::var("TRUNK_PROFILE").is_ok_and(|profile| profile == "release");
     finish::page(workspace, &staging, if is_release { Build::ReleaseInOnePiece } else { Build::Development })
 }

@@ -58,9 +58,9 @@ impl Page {
     /// Sends a write from a client to a server, through the client's menu.
     pub async fn write_by_client_menu(&self, client: &str, server: &str) {
         self.click(&format!("grip('node:{client}')")).await;
-        self.click("button(/^Ask for an operation/)").await;
-        self.choose("asks", server).await;
-        self.click("button(/^Ask$/)").await;
+        self.click("button(/^Send a request/)").await;
+        self.choose("send to", server).await;
+        self.click("button(/^Send$/)").await;
     }
 
     /// Sends a write from a client to a server, through the server's menu.
@@ -68,7 +68,7 @@ impl Page {
         self.click(&format!("grip('node:{server}')")).await;
         self.click("button(/^Send a client operation/)").await;
         self.choose("client", client).await;
-        self.click("button(/^Ask$/)").await;
+        self.click("button(/^Send$/)").await;
     }
 
     /// Selects an option from a list by typing it.

@@ -46,7 +46,7 @@ pub const VIEWS: &[View] = &[
     panel("menu of a wall", &["one('[data-grip^=\"wall:\"][aria-label]')"]),
     panel("form of a link", &["grip('link:n1:n5')", "button(/Delay, loss/)"]),
     panel("form of a clock", &["grip('node:n1')", "button(/clock/i)"]),
-    panel("form of an operation", &["grip('node:c1')", "button(/Ask for an operation/)"]),
+    panel("form of an operation", &["grip('node:c1')", "button(/Send a request/)"]),
     panel("seed", &["one('.seed button')"]),
     panel("gallery", &["one('.crumb')"]),
     panel("share", &["button(/Share/)"]),

@@ -222,7 +222,7 @@ impl Events {
             self.all.push(Event {
                 row: *row,
                 chain,
-                at: u32::try_from(self.chains[chain].len()).expect("a history fits the memory of a page"),
+                at: u32::try_from(self.chains[chain].len()).expect("a history's length fits in a u32"),
                 previous,
                 key: operation.key,
                 source: Source::Unread,
@@ -248,7 +248,7 @@ impl Events {
                 Read::Initial => Source::Initial,
                 Read::Nobody => Source::Nobody,
                 Read::Writes(rows) => {
-                    let written = |row: &Row| event_of[*row].expect("what was read has happened");
+                    let written = |row: &Row| event_of[*row].expect("a write that was read has an event");
                     Source::Writes(rows.iter().map(written).collect())
                 }
             };

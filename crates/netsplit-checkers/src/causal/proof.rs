@@ -231,7 +231,7 @@ impl<'a> Proof<'a> {
         } else {
             let numbers = self.forced_before.get(&then).into_iter().flatten();
             let number = numbers.copied().find(|number| self.forced[*number].first == first);
-            Link::Forced(number.expect("neighbours of a path are linked"))
+            Link::Forced(number.expect("adjacent events on a path are linked"))
         };
         Step { first, then, link }
     }

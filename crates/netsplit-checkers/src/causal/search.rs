@@ -61,7 +61,7 @@ impl Causality {
     /// Creates a check of the first `answers` responses.
     fn check_up_to(&self, answers: usize) -> Check {
         let events = Events::new(&self.history, &self.sessions, &self.answers[..answers]);
-        Check::new(self.variant, events.expect("fewer answers leave no more open"))
+        Check::new(self.variant, events.expect("a prefix of the answers adds no ambiguity"))
     }
 
     /// Runs one round.

@@ -48,7 +48,7 @@ fn histogram() -> Histogram<u64> {
 }
 
 fn record(histogram: &mut Histogram<u64>, span: Span) {
-    histogram.record(span.0).expect("a histogram that resizes holds any number");
+    histogram.record(span.0).expect("an auto-resizing histogram accepts any value");
 }
 
 impl Latencies {
@@ -79,7 +79,7 @@ impl Latencies {
 
     /// Adds the measurements of another run.
     pub fn merge(&mut self, other: &Self) {
-        let resizes = "a histogram that resizes holds any number";
+        let resizes = "an auto-resizing histogram accepts any value";
         self.all.add(&other.all).expect(resizes);
         self.waiting.add(&other.waiting).expect(resizes);
         self.refused += other.refused;

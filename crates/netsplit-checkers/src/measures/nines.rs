@@ -49,7 +49,7 @@ impl Nines {
     pub fn milliseconds_a_year(self) -> u64 {
         let (lost, asked) = (u128::from(self.asked - self.answered), u128::from(self.asked));
         let milliseconds = (lost * YEAR_MILLISECONDS + asked / 2) / asked;
-        u64::try_from(milliseconds).expect("a share of a year is at most a year")
+        u64::try_from(milliseconds).expect("a fraction of a year is at most a year")
     }
 
     /// The share as a percentage, with one digit beyond its nines. It is rounded down so that it never looks
@@ -89,7 +89,8 @@ impl Display for Nines {
         let (nines, asked) = (self.count(), self.asked);
         let told = if self.all() {
             say!(
-                "all of {asked} requests, which can show {nines, plural, =0 {no nines} one {at most # nine} other {at most # nines}}",
+                "all {asked} requests, which can show {nines, plural, =0 {no nines} one {at most # nine} other \
+                 {at most # nines}}",
                 asked,
                 nines
             )

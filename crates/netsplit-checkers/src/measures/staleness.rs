@@ -140,7 +140,7 @@ impl Staleness {
     /// Counts one read.
     pub fn count(&mut self, read: &Stale) {
         *self.versions.entry(read.versions).or_default() += 1;
-        self.times.record(read.time.0).expect("a histogram that resizes holds any number");
+        self.times.record(read.time.0).expect("an auto-resizing histogram accepts any value");
     }
 
     /// Adds the counts of another run.
@@ -148,7 +148,7 @@ impl Staleness {
         for (versions, reads) in &other.versions {
             *self.versions.entry(*versions).or_default() += reads;
         }
-        self.times.add(&other.times).expect("a histogram that resizes holds any number");
+        self.times.add(&other.times).expect("an auto-resizing histogram accepts any value");
     }
 
     /// The number of reads.

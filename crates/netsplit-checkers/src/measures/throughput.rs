@@ -38,7 +38,7 @@ impl Throughput {
     }
 
     fn stretch(&mut self, at: Time) -> &mut Rate {
-        let index = usize::try_from(at.0 / self.width.0).expect("at most 10,000 stretches");
+        let index = usize::try_from(at.0 / self.width.0).expect("at most 10,000 intervals");
         if index >= self.stretches.len() {
             self.stretches.resize(index + 1, Rate::default());
         }

@@ -47,7 +47,7 @@ impl Attempt {
     pub fn new(model: Model, history: &History, known: &[Row], gone: &BTreeSet<Row>) -> Self {
         let rows: Vec<Row> = (0..history.operations().len()).filter(|row| !gone.contains(row)).collect();
         let operations = rows.iter().map(|row| history.operations()[*row].clone()).collect();
-        let fewer = History::new(operations).expect("a history with fewer operations is one");
+        let fewer = History::new(operations).expect("a subset of a history is a valid history");
         let known: Vec<Row> = known.iter().filter_map(|row| rows.binary_search(row).ok()).collect();
         let plan = Plan::new(model, &fewer, &known);
         let replaces = matches!(model, Model::Register | Model::CasRegister);

@@ -56,7 +56,7 @@ impl Follows {
                 };
                 sources.iter().find(leads).map(|source| (read, *source))
             });
-            let (read, source) = through.expect("a write that is followed was read");
+            let (read, source) = through.expect("a write is followed only through a read");
             if read != event {
                 way.push(read);
             }

@@ -76,7 +76,7 @@ fn concurrent_writes_are_read_side_by_side_until_a_client_that_read_both_writes(
     assert_eq!(of_siblings(&history), format!("{NONE}5 answered"));
     assert_eq!(
         said(Consistency::Linearizable(Model::Siblings), &history),
-        "Linearizability violated: c3's read of x returned {1, 2} at 7 s, side by side, but one copy holds one value"
+        "Linearizability violated: c3's read of x returned {1, 2} at 7 s as siblings, but a single copy holds only one value"
     );
 }
 
@@ -102,13 +102,13 @@ fn a_value_that_was_replaced_does_not_come_back() {
     let beside = [&replaced[..], &[read(3, &[1, 2], 10, 11)]].concat();
     assert_eq!(
         of_siblings(&beside),
-        "Regularity violated: c3's read of x returned {1, 2} at 11 s, though c2's write of 2 to x had replaced what c1's write of 1 to x had left"
+        "Regularity violated: c3's read of x returned {1, 2} at 11 s, though c2's write of 2 to x had replaced the value from c1's write of 1 to x"
     );
 }
 
 #[test]
 fn what_nobody_wrote_is_not_read_alone_or_beside_others() {
-    let invented = "Regularity violated: c2's read of x returned {1, 7} at 7 s, but nobody had written 7";
+    let invented = "Regularity violated: c2's read of x returned {1, 7} at 7 s, but no client had written 7";
     assert_eq!(of_siblings(&[write(1, 1, 0, 5), read(2, &[1, 7], 6, 7)]), invented);
 }
 
@@ -142,7 +142,7 @@ fn a_process_that_goes_on_for_a_client_that_gave_up_may_know_what_that_had_read(
 fn only_registers_are_judged() {
     let add = Operation { request: Request::Add(1), ..write(1, 1, 0, 1) };
     let told = said(Consistency::Regular(Model::Counter), &[add]);
-    assert!(told.starts_with("unknown: c1's addition of 1 to x is neither a read nor"), "{told}");
+    assert!(told.starts_with("unknown: c1's addition of 1 to x is not a read, write or"), "{told}");
 }
 
 #[test]

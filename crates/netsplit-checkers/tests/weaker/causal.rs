@@ -140,7 +140,7 @@ fn a_value_written_twice_or_an_object_that_is_no_register_is_not_judged_and_it_s
     );
     assert_eq!(
         said("a w x 1; b p x 2"),
-        "unknown: b's append of \"2\" to x is neither a read nor a write nor a compare-and-set, and only these are judged"
+        "unknown: b's append of \"2\" to x is not a read, write or compare-and-set, and only those are checked"
     );
     check(Consistency::Causal, "a w x 1; b w x 1; c r x -", OK);
 }
@@ -159,9 +159,9 @@ fn a_proof_is_told_in_plain_english() {
             "a's write of 1 to x came before b's write of 2 to x: \
          c's read of x as 2 came after the first and returned the value of the second",
             "c's read of x as 1 saw a's write of 1 to x",
-            "c's read of x as 1 came before c's read of x as 2, by the same process",
+            "c's read of x as 1 came before c's read of x as 2 in the same process",
             "c's read of x as 2 saw b's write of 2 to x",
-            "c's read of x as 2 came before c's read of x as 1, by the same process",
+            "c's read of x as 2 came before c's read of x as 1 in the same process",
         ]
     );
 }

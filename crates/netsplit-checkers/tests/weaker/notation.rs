@@ -76,7 +76,7 @@ pub fn check(what: Consistency, text: &str, expected: &str) {
 /// Restricts a history to these rows.
 pub fn only(history: &History, rows: &[Row]) -> History {
     let operations = rows.iter().map(|row| history.operations()[*row].clone()).collect();
-    History::new(operations).expect("a history with fewer operations is one")
+    History::new(operations).expect("a subset of a history is a valid history")
 }
 
 /// Asserts that a witness is a violation on its own, but not without the stuck response.
@@ -107,5 +107,5 @@ fn without_answer(what: Consistency, history: &History, rows: &[Row], stuck: Row
         }
         Some(operation)
     });
-    History::new(operations.collect()).expect("a history with fewer operations is one")
+    History::new(operations.collect()).expect("a subset of a history is a valid history")
 }

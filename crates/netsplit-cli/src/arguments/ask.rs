@@ -47,12 +47,12 @@ pub struct AskArguments {
 }
 
 pub(super) const HELP: &str = "\
-The sentence and the numbers are those of the page's Answers panel. A request counts from when its client wanted it,
-over all attempts. One without an answer counts with the time that it waited; “≥” says where that matters.
+Prints the same sentence and numbers as the page's Answers panel. A request is timed from when its client wanted to
+send it, across all attempts. An unanswered request counts with the time it has waited; “≥” marks where that matters.
 
 Examples:
   netsplit ask --nodes 5 --regions 3 --apart 80ms --cut Frankfurt
   netsplit ask --preset aws --cut Virginia --of reads --seeds 0..100
   netsplit ask raft/leader-crash --by-client
 
-Exit codes: 0 fine, 1 a property was violated under some seed, 2 bad usage, 3 a run did not come to its end.";
+Exit codes: 0 success, 1 a property was violated for some seed, 2 bad usage, 3 a run did not finish.";

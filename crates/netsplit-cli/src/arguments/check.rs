@@ -53,7 +53,7 @@ const ALL: &str = "all";
 
 pub(super) fn model() -> impl TypedValueParser<Value = Model> {
     PossibleValuesParser::new(Model::EVERY.iter().copied().map(Model::name))
-        .map(|name| Model::named(&name).expect("the parser lets only names of models through"))
+        .map(|name| Model::named(&name).expect("the parser accepts only model names"))
 }
 
 fn claims() -> PossibleValuesParser {
@@ -62,14 +62,14 @@ fn claims() -> PossibleValuesParser {
 }
 
 pub(super) const HELP: &str = "\
-Histories are read as Jepsen writes them: EDN maps, in a vector or one a line, the same in JSON, or lines
-of a log such as
+Histories are read in Jepsen's formats: EDN maps, in a vector or one per line, the same in JSON, or log
+lines such as
   INFO  jepsen.util - 0  :invoke  :write  3
-with keys as [key value] or in a field :key; or as messages of Maelstrom's clients. Lines of a log that
-hold no operation are passed over and counted. A text without a history is refused with the reason.
+with keys as [key value] or in a :key field. Maelstrom client messages are also accepted. Log lines that
+contain no operation are skipped and counted. Input without a history is rejected, with the reason.
 
 With --json each claim is an object: history, claim, model, verdict (ok, violation or unknown), sentence,
-answered, unanswered, order and, of a violation, proof, witness and stuck. Operations count from 0.
+answered, unanswered, order and, for a violation, proof, witness and stuck. Operations are numbered from 0.
 
 Examples:
   netsplit check history.edn
@@ -78,5 +78,5 @@ Examples:
   netsplit check '#scenario=raft/minority-leader&step=120' --json
   netsplit export raft/minority-leader --format edn | netsplit check -
 
-Exit codes: 0 no violation, 1 violation, 2 no history or bad usage, 3 unknown, since the search took
-more steps than allowed, or the run did not come to its end.";
+Exit codes: 0 no violation, 1 violation, 2 not a history or bad usage, 3 unknown because the search
+exceeded its step budget, or the run did not finish.";

@@ -29,15 +29,15 @@ pub struct SolutionArguments {
 }
 
 pub(super) const HELP: &str = "\
-A run counts if it is the lesson's, but for what a solution may change: same protocol, same parameters
-and flaws, same seed. Each difference is named. A lesson whose front matter says `personal` has
-another seed for each student, so an answer that was copied does not count.
+A run counts if it matches the lesson's run, apart from what a solution may change: same protocol, same
+parameters and flaws, same seed. Each difference is reported. A lesson whose front matter says `personal` has
+a different seed for each student, so a copied answer does not count.
 
-A table may have commas, semicolons or tabs, its columns in any order, and links in the midst of an answer.
-Every student is listed once, by the name or id of their row; those without a link with the reason. Of several
-attempts at a goal the best one counts.
+A table may use commas, semicolons or tabs. Its columns may be in any order, and links may be anywhere in an
+answer. Every student is listed once, by the name or id in their row; if there is no link, the reason is given.
+The best attempt at each goal counts.
 
-A sheet of answers is run again: its goals by their links, its predictions by the lesson.
+An answer sheet is checked again: its goals by running their links, its predictions against the lesson.
 
 Examples:
   netsplit check-solution 'https://example.org/netsplit/#s=z1.…&lesson=first-cut/3&goal=two-leaders'
@@ -46,5 +46,5 @@ Examples:
   netsplit check-solution --file links.txt --lesson cap
   netsplit check-solution --file sheet-of-ada.md --student ada
 
-Exit codes: 0 every goal is met, 2 bad usage, 3 a goal is not met, a run does not count, or a link of a file
-opens nothing.";
+Exit codes: 0 every goal is met, 2 bad usage, 3 a goal is not met, a run does not count, or a link in a file
+cannot be opened.";

@@ -66,4 +66,4 @@ Examples:
   netsplit export '#scenario=raft/minority-leader&step=120' --format mermaid
   netsplit export old-jepsen.log --format edn
 
-Exit codes: 0 written, 2 bad usage, 3 the run did not come to its end.";
+Exit codes: 0 success, 2 bad usage, 3 the run did not finish.";

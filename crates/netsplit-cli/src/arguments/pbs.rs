@@ -39,12 +39,12 @@ pub struct PbsArguments {
 }
 
 pub(super) const HELP: &str = "\
-One write, W acknowledgements, then, a time t after the write returned, a read of the first R of N replies:
-the trials of Bailis et al. (VLDB 2012). Without --legs both tables of the paper are measured and compared.
+Runs the trials of Bailis et al. (VLDB 2012): a write waits for W acknowledgements, and a time t after it returns,
+a read takes the first R of N replies. Without --legs, both tables in the paper are measured and compared.
 
-Delays are typed as 3ms, uniform(1ms, 4ms), exp(5ms) or exp(.2/ms), lognormal(20ms, .5),
-pareto(1.05ms, 1.51), or as a mixture of them. One delay is for all four legs; a name (LNKD-SSD, LNKD-DISK,
-YMMR) or one delay first and others after it change some of them.
+Delays are written as 3ms, uniform(1ms, 4ms), exp(5ms) or exp(.2/ms), lognormal(20ms, .5),
+pareto(1.05ms, 1.51), or as a mixture of these. A single delay applies to all four legs. To change some legs,
+give a name (LNKD-SSD, LNKD-DISK, YMMR) or one delay first, followed by the delays that differ.
 
 Examples:
   netsplit pbs
@@ -54,4 +54,4 @@ Examples:
   netsplit pbs --protocol --trials 100000
   netsplit pbs --legs LNKD-DISK --offsets 0ms,75ms,75ms
 
-Exit codes: 0 fine, 2 bad usage, 3 a number of the tables is off.";
+Exit codes: 0 success, 2 bad usage, 3 a number in the tables is out of tolerance.";

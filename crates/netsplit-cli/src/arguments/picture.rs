@@ -100,18 +100,18 @@ fn size(text: &str) -> Result<StageSize, String> {
     let parts = text.split_once('x').and_then(|(width, height)| Some((number(width)?, number(height)?)));
     let (width, height) = parts.ok_or_else(|| {
         let (least, most) = (ALLOWED.start(), ALLOWED.end());
-        format!("a size is two numbers from {least} to {most} with an x between them, such as 960x540")
+        format!("a size must be two numbers from {least} to {most} separated by an x, such as 960x540")
     })?;
     Ok(StageSize { width: f64::from(width), height: f64::from(height) })
 }
 
 pub(super) const HELP: &str = "\
-The picture stands for itself: one SVG file without script or anything from elsewhere. Under it stand
-title, seed, time, digest and link; dropped on the page it opens its run again.
+The picture is self-contained: one SVG file with no scripts or external resources. Its caption shows the
+title, seed, time, digest and link. Drop the file on the page to open its run again.
 
 Examples:
   netsplit picture raft/minority-leader --out stage.svg
   netsplit picture raft/minority-leader --at 1.2s --theme dark > stage.svg
   netsplit picture 'https://example.org/netsplit/#scenario=raft/minority-leader&step=120' --theme print
 
-Exit codes: 0 drawn, 2 bad usage, 3 the run did not come to that moment.";
+Exit codes: 0 success, 2 bad usage, 3 the run did not reach that moment.";

@@ -19,16 +19,16 @@ pub struct QueuesArguments {
 
 fn share(text: &str) -> Result<f64, &'static str> {
     let share = text.trim().parse().ok().filter(|share| (0.01..=0.99).contains(share));
-    share.ok_or("a share is a number from 0.01 to 0.99; at 1 a queue grows without end")
+    share.ok_or("utilisation must be from 0.01 to 0.99; at 1 a queue grows without bound")
 }
 
 pub(super) const HELP: &str = "\
-M/M/c queues: requests arrive at random at one simulated server, and each takes an exponential time. Times are
-multiples of the mean service time; ± is the standard error over ten seeds. Near a utilisation of 1 a queue takes
-long to settle, and needs more requests.
+M/M/c queues: requests arrive at random at one simulated server, with exponential service times. Times are
+multiples of the mean service time; ± is the standard error over ten seeds. Near a utilisation of 1, a queue takes
+a long time to settle and needs more requests.
 
 Examples:
   netsplit queues
   netsplit queues --workers 1,4,16 --utilisation 0.7,0.95 --requests 1000000
 
-Exit codes: 0 fine, 2 bad usage.";
+Exit codes: 0 success, 2 bad usage.";

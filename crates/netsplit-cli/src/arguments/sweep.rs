@@ -52,7 +52,7 @@ fn table_file(text: &str) -> Result<PathBuf, &'static str> {
     let path = PathBuf::from(text);
     match path.extension().and_then(|ending| ending.to_str()) {
         Some("csv" | "jsonl") => Ok(path),
-        _ => Err("the file's name ends with .csv or .jsonl, which says how rows are written"),
+        _ => Err("the file name must end in .csv or .jsonl, which selects the output format"),
     }
 }
 
@@ -63,14 +63,14 @@ fn claim(text: &str) -> Result<Option<Claim>, String> {
     match found {
         Some(name) => Ok(Some(Claim(name))),
         None if text.is_empty() => Ok(None),
-        None => Err(format!("histories are judged by {}", known())),
+        None => Err(format!("histories can be checked for {}", known())),
     }
 }
 
 pub(super) const HELP: &str = "\
-A row a seed: how its run ended, its digest, which properties were violated, what the checkers say of its
-history, operations by outcome, latencies (in nanoseconds; who still waits counts with his age), staleness of
-reads, messages and bytes. The same seeds give the same bytes, on any machine and in any number of shards.
+Writes one row per seed: how the run ended, its digest, which properties were violated, the checkers' verdicts on
+its history, operations by outcome, latencies (in nanoseconds; a pending request counts with its age), staleness of
+reads, messages and bytes. The same seeds give identical output on any machine and with any number of shards.
 
 Examples:
   netsplit sweep raft/minority-leader --seeds 0..10000 --out leader.csv
@@ -78,7 +78,7 @@ Examples:
   netsplit sweep raft/minority-leader --seeds 0..100000 --shard 3/8 --out part-3.csv
   netsplit sweep merge part-*.csv --out leader.csv
 
-On a cluster each task does one shard: crates/netsplit-cli/CLUSTERS.md has a Slurm array and a Kubernetes job.
+On a cluster, each task runs one shard: crates/netsplit-cli/CLUSTERS.md has a Slurm array and a Kubernetes job.
 
-Exit codes: 0 fine, 1 a property was violated under some seed, 2 bad usage, or no shards of one sweep,
-3 a run did not come to its end.";
+Exit codes: 0 success, 1 a property was violated for some seed, 2 bad usage, or the files are not shards of one
+sweep, 3 a run did not finish.";

@@ -41,7 +41,7 @@ pub(super) fn ask(arguments: &AskArguments, out: &mut dyn Write, err: &mut dyn W
     writeln!(out, "{}\n", answers.sentence_of(&question, &figures))?;
     table(&answers, &cells, &found.figures, out)?;
     if found.violated {
-        writeln!(err, "netsplit: a property of the protocol was violated; `netsplit sweep` says which")?;
+        writeln!(err, "netsplit: a property of the protocol was violated; `netsplit sweep` shows which one")?;
     }
     Ok(Exit::of_run(found.violated, true))
 }
@@ -68,7 +68,7 @@ fn set_up(arguments: &AskArguments, record: &mut RunRecord) -> Result<()> {
         let names: Vec<&str> = regions.0.iter().map(|region| region.name.as_str()).collect();
         let position = names.iter().position(|name| name.to_lowercase() == wanted.trim().to_lowercase());
         let position = position
-            .with_context(|| format!("there is no region {wanted}; there are {}", names.join(", ")))?;
+            .with_context(|| format!("there is no region {wanted}; the regions are {}", names.join(", ")))?;
         add_outage(record, position);
     }
     Ok(())
@@ -131,7 +131,7 @@ fn of_seeds(record: &RunRecord, seeds: &Seeds, until: SimTime, cells: &[Question
         Ok(RunFigures::of(&*run, cells))
     };
     let each = (0..seeds.count()).into_par_iter().filter_map(|n| seeds.nth(n)).map(of_seed);
-    each.try_reduce_with(|one, other| Ok(one.merged(&other))).context("the range has no seed")?
+    each.try_reduce_with(|one, other| Ok(one.merged(&other))).context("the seed range is empty")?
 }
 
 fn table(answers: &Answers, cells: &[Question], figures: &[Figures], out: &mut dyn Write) -> Result<()> {

@@ -110,7 +110,7 @@ fn tell_missing(
 ) -> io::Result<()> {
     const MOST: usize = 80;
     let problem = match words.chars().count() {
-        0 => "nothing was handed in".to_owned(),
+        0 => "nothing was submitted".to_owned(),
         1..=MOST => format!("there is no link to a run in “{words}”"),
         _ => format!("there is no link to a run in “{}…”", words.chars().take(MOST).collect::<String>()),
     };
@@ -181,8 +181,8 @@ fn prediction(arguments: &SolutionArguments, lesson: &str, predicted: &Predicted
         student.as_ref(),
     )?;
     Ok(match right {
-        Some(right) if right == predicted.choice => format!("✓ {place}: choice {right} comes true"),
-        Some(right) => format!("✗ {place}: choice {}, and choice {right} comes true", predicted.choice),
+        Some(right) if right == predicted.choice => format!("✓ {place}: choice {right} is correct"),
+        Some(right) => format!("✗ {place}: chose {}, but choice {right} is correct", predicted.choice),
         None => format!("? {place}: the lesson has no such prediction"),
     })
 }

@@ -72,7 +72,7 @@ fn history(format: Format, case: &Case, out: &mut dyn Write) -> Result<()> {
         }
         Format::Shiviz | Format::Mermaid | Format::Trace => {
             bail!(
-                "{} holds what clients saw, and no messages: it can be exported as edn or porcupine, or as html",
+                "{} contains only what clients saw, not messages: it can be exported as edn, porcupine or html",
                 case.title
             )
         }

@@ -24,7 +24,7 @@ pub(super) fn man(name: Option<&str>, out: &mut dyn Write) -> Result<Exit> {
     if let Some(name) = name {
         let Some(found) = command.find_subcommand(name) else {
             let known: Vec<&str> = command.get_subcommands().map(clap::Command::get_name).collect();
-            bail!("there is no command {name}; there are {}", known.join(", "));
+            bail!("there is no command {name}; the commands are {}", known.join(", "));
         };
         command = found.clone();
     }

@@ -15,11 +15,11 @@ pub(super) fn new(name: &str, out: &mut dyn Write) -> Result<Exit> {
         PathBuf::from(if code::is_named_so(name) { name.to_owned() } else { [name, code::ENDING].concat() });
     let shown = path.display().to_string();
     if path.exists() {
-        bail!("there is a file {shown} already; choose another name");
+        bail!("the file {shown} already exists; choose another name");
     }
     File::create_new(&path)
         .and_then(|mut file| file.write_all(code::START.as_bytes()))
         .context(shown.clone())?;
-    writeln!(out, "{shown} is there. Run it again on each save with: netsplit run {shown} --watch")?;
+    writeln!(out, "Created {shown}. To run it on every save: netsplit run {shown} --watch")?;
     Ok(Exit::Fine)
 }

@@ -49,7 +49,7 @@ fn tables(arguments: &PbsArguments, out: &mut dyn Write) -> Result<Exit> {
     for table in &TABLES {
         let mut row_done = || {
             done += 1;
-            progress.counted(done, all as u64, "rows of the tables");
+            progress.counted(done, all as u64, "table rows");
         };
         fits &= match arguments.protocol {
             false => sampled_table(table, arguments, &mut row_done, out)?,

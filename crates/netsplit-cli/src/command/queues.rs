@@ -23,11 +23,12 @@ pub(super) fn queues(arguments: &QueuesArguments, out: &mut dyn Write) -> Result
     columns::write(&rows, 2, out)?;
     writeln!(
         out,
-        "\nEach formula stands left of its measurement. P(wait) is Erlang's C(c, ρ), the mean wait C/(c(1 − ρ))."
+        "\nEach formula's value is to the left of its measurement. P(wait) is Erlang's C(c, ρ); the mean wait is \
+         C/(c(1 − ρ))."
     )?;
     writeln!(
         out,
-        "With one worker these are ρ and ρ/(1 − ρ), and p99 is 4.605/(1 − ρ). Times are in service times."
+        "With one worker these are ρ and ρ/(1 − ρ), and p99 is 4.605/(1 − ρ). Times are multiples of the service time."
     )?;
     Ok(Exit::Fine)
 }

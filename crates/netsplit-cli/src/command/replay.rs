@@ -31,7 +31,7 @@ fn write_outcome(title: &str, digest: Digest, found: &Replayed, out: &mut dyn Wr
         None => writeln!(out, "{title}: the same run, {events}, digest {digest}")?,
     }
     if let (None, Some(reworded)) = (&found.differs, &found.reworded) {
-        writeln!(out, "Told in other words from there on: {reworded}")?;
+        writeln!(out, "Only the wording differs, starting here: {reworded}")?;
     }
     Ok(())
 }

@@ -34,10 +34,11 @@ const LOOK: Duration = Duration::from_millis(200);
 fn watch(arguments: &RunArguments, out: &mut dyn Write, err: &mut dyn Write) -> Result<Exit> {
     let path = Path::new(&arguments.what);
     let saved = || fs::metadata(path).and_then(|file| file.modified());
-    let mut last = saved().with_context(|| format!("{} is no file that can be watched", path.display()))?;
+    let mut last =
+        saved().with_context(|| format!("{} is not a file that can be watched", path.display()))?;
     loop {
         let _told = exit::report(once(arguments, out, err), err);
-        writeln!(err, "netsplit: waiting for {} to be saved; Ctrl+C ends this", path.display())?;
+        writeln!(err, "netsplit: waiting for {} to be saved; press Ctrl+C to stop", path.display())?;
         // The file may briefly be missing while an editor replaces it.
         while saved().is_ok_and(|now| now == last) || saved().is_err() {
             thread::sleep(LOOK);

@@ -23,7 +23,7 @@ pub(super) fn run(arguments: &SweepArguments, out: &mut dyn Write, err: &mut dyn
     match (&arguments.instead, &arguments.what) {
         (Some(SweepCommand::Merge { shards, out: file }), _) => merge(shards, file.as_deref(), out),
         (None, Some(what)) => swept(what, arguments, out, err),
-        (None, None) => unreachable!("a scenario is required where nothing else is to be done"),
+        (None, None) => unreachable!("a scenario is required unless a subcommand is given"),
     }
 }
 

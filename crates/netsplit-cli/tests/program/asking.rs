@@ -37,7 +37,7 @@ fn the_requests_of_many_seeds_add_up() {
 fn what_cannot_be_asked_is_refused_with_what_can() {
     for (words, remedy) in [
         ("ask --cut Frankfurt", "add --regions 3"),
-        ("ask --regions 2 --cut Oregon", "there are Frankfurt, Virginia"),
+        ("ask --regions 2 --cut Oregon", "the regions are Frankfurt, Virginia"),
         ("ask raft/leader-crash --fault 9", "this run has"),
         ("ask #scenario=raft/leader-crash&ask=wrotes", "ask=writes"),
         ("queues --utilisation 1", "from 0.01 to 0.99"),

@@ -80,7 +80,7 @@ fn a_form_with_semicolons_a_mark_and_nobody_signed_in() {
          1;05.03.26 10:48:13;05.03.26 10:50:13;anonymous;;Zoë Größe;{good}\r\n\
          2;05.03.26 10:48:13;05.03.26 10:50:13;anonymous;;Bob;\r\n"
     );
-    let expected = [["Zoë Größe", "yes", ""], ["Bob", "no", "nothing was handed in"]];
+    let expected = [["Zoë Größe", "yes", ""], ["Bob", "no", "nothing was submitted"]];
     expect(&marks("ms.csv", table.as_bytes(), &[]), &expected);
 }
 
@@ -138,16 +138,17 @@ fn tables_without_a_header() {
 #[test]
 fn lists_as_people_type_them() {
     let (good, bad) = (good(), bad());
-    let expected = [["Ada Lovelace", "yes", ""], ["bob", "no", ""], ["carl", "no", " in"]];
-    for list in [
-        format!("Ada Lovelace {good}\nbob {bad}\ncarl\n"),
-        format!("{good} Ada Lovelace\r\n{bad} bob\r\n\r\ncarl\r\n"),
-        format!("- Ada Lovelace: <{good}>\n- bob: <{bad}>\n- carl: nothing yet\n"),
-        format!("1. Ada Lovelace, {good}.\r2. bob, {bad}.\r3. carl\r"),
-        format!("| Ada Lovelace | [link]({good}) |\n| bob | [link]({bad}) |\n| carl | |\n"),
-        format!("Ada Lovelace\n{good}\nbob\n{bad}\n{bad}\ncarl\n"),
-        format!("Ada Lovelace {good}\nbob {bad}\ncarl https://example.org/netsplit/\n"),
+    let (nothing, no_link) = ("nothing was submitted", "there is no link to a run in");
+    for (list, problem) in [
+        (format!("Ada Lovelace {good}\nbob {bad}\ncarl\n"), nothing),
+        (format!("{good} Ada Lovelace\r\n{bad} bob\r\n\r\ncarl\r\n"), nothing),
+        (format!("- Ada Lovelace: <{good}>\n- bob: <{bad}>\n- carl: nothing yet\n"), no_link),
+        (format!("1. Ada Lovelace, {good}.\r2. bob, {bad}.\r3. carl\r"), nothing),
+        (format!("| Ada Lovelace | [link]({good}) |\n| bob | [link]({bad}) |\n| carl | |\n"), nothing),
+        (format!("Ada Lovelace\n{good}\nbob\n{bad}\n{bad}\ncarl\n"), nothing),
+        (format!("Ada Lovelace {good}\nbob {bad}\ncarl https://example.org/netsplit/\n"), no_link),
     ] {
+        let expected = [["Ada Lovelace", "yes", ""], ["bob", "no", ""], ["carl", "no", problem]];
         expect(&marks("list.txt", list.as_bytes(), &[]), &expected);
     }
 }

@@ -14,7 +14,7 @@ fn refused(words: &[&str]) -> String {
 fn an_unknown_name_is_refused_with_the_nearest() {
     let told = refused(&["run", "raft/minorty-leader"]);
     assert!(told.contains("there is no file raft/minorty-leader"), "{told}");
-    assert!(told.contains("nearest are raft/minority-leader"), "{told}");
+    assert!(told.contains("closest matches are raft/minority-leader"), "{told}");
     assert!(refused(&["run", "raft/first-election@99"]).contains("revision"));
     assert!(refused(&["run", "raft/first-election@x"]).contains("whole number"));
 }
@@ -22,7 +22,7 @@ fn an_unknown_name_is_refused_with_the_nearest() {
 #[test]
 fn a_bad_link_is_refused_with_its_reason() {
     for (link, reason) in [
-        ("#s=z1.abc", "cut short"),
+        ("#s=z1.abc", "truncated"),
         ("#s=z1.abc.00000000", "damaged"),
         ("#scenario=raft/playground&seed=x", "seed in this link must be a whole number"),
         ("#s=j1.a.b&scenario=raft/playground", "names two runs"),
@@ -41,7 +41,7 @@ fn a_bad_document_is_refused_with_its_field() {
     assert!(told.contains("bad.json") && told.contains("nodes"), "{told}");
     assert_eq!(netsplit_reading(&["run", "-"], "no JSON").code, 2);
     let huge = "x".repeat(limits::DOCUMENT_BYTES + 1);
-    assert!(refused(&["run", &file_with("huge.json", &huge)]).contains("larger than"));
+    assert!(refused(&["run", &file_with("huge.json", &huge)]).contains("exceeds the size limit"));
 }
 
 #[test]

@@ -48,8 +48,8 @@ fn what_is_no_store_is_refused() {
     for (words, reason) in [
         (&["--legs", "pareto(1ms)"][..], "at character 11: expected , and a second number"),
         (&["--legs", "W = 1ms"], "leg A has no delay"),
-        (&["--legs", "1ms", "-N", "11"], "N is the number of replicas: 1 to 10, not 11"),
-        (&["--legs", "1ms", "-R", "4"], "R is a number of replicas that answer: 1 to N = 3, not 4"),
+        (&["--legs", "1ms", "-N", "11"], "N, the number of replicas, must be 1 to 10, not 11"),
+        (&["--legs", "1ms", "-R", "4"], "R, the number of replicas that answer, must be 1 to N = 3, not 4"),
         (&["--legs", "1ms", "--offsets", "1ms,2ms,3ms,4ms"], "only N = 3 replicas"),
         (&["-R", "2"], "--legs"),
         (&["--trials", "5"], "100"),
@@ -110,11 +110,11 @@ fn a_violation_under_some_seed_ends_with_one_and_is_named_with_its_link() {
 #[test]
 fn what_cannot_be_swept_is_refused() {
     for (words, reason) in [
-        (&["raft/first-election", "--seeds", "9..3"][..], "1 to 1000000000 seeds, and this range has 0"),
-        (&["raft/first-election", "--seeds", "some"], "seeds are a range such as 0..1000"),
-        (&["raft/first-election", "--shard", "8/8"], "a shard is a number below"),
-        (&["raft/first-election", "--judge", "nice"], "histories are judged by linearizable"),
-        (&["raft/first-election", "--out", "rows.xls"], "ends with .csv or .jsonl"),
+        (&["raft/first-election", "--seeds", "9..3"][..], "1 to 1000000000 seeds, but this range has 0"),
+        (&["raft/first-election", "--seeds", "some"], "seeds must be a range such as 0..1000"),
+        (&["raft/first-election", "--shard", "8/8"], "a shard index must be less than"),
+        (&["raft/first-election", "--judge", "nice"], "histories can be checked for linearizable"),
+        (&["raft/first-election", "--out", "rows.xls"], "must end in .csv or .jsonl"),
         (&["raft/no-such-thing"], "there is no file raft/no-such-thing"),
         (&[], "<WHAT>"),
         (&["merge", "/no/such/part.csv"], "/no/such/part.csv"),

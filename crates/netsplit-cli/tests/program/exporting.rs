@@ -45,7 +45,11 @@ fn one_key_is_exported_alone_and_without_its_name() {
     assert!(!one.contains("jepsen.independent/tuple"), "{one}");
     assert!(one.matches(":invoke").count() < all.matches(":invoke").count());
     let called = netsplit(&["export", "quorum-replication/playground", "--format", "edn", "--key", "q7"]);
-    assert!(called.code == 2 && called.err.contains("there is no key q7; there are x, "), "{}", called.err);
+    assert!(
+        called.code == 2 && called.err.contains("there is no key q7; the keys are x, "),
+        "{}",
+        called.err
+    );
 }
 
 #[test]
@@ -76,7 +80,7 @@ fn the_older_form_of_jepsen_becomes_the_newer() {
 fn a_history_has_no_messages_to_export() {
     let called = netsplit(&["export", &data("cas-register.edn"), "--format", "mermaid"]);
     assert_eq!(called.code, 2);
-    assert!(called.err.contains("can be exported as edn or porcupine"), "{}", called.err);
+    assert!(called.err.contains("can be exported as edn, porcupine or html"), "{}", called.err);
     let called = netsplit(&["export", "raft/first-election", "--format", "dot"]);
     assert!(called.code == 2 && called.err.contains("edn, porcupine, shiviz"), "{}", called.err);
 }

@@ -15,9 +15,13 @@ fn help_has_examples_and_the_exit_codes() {
         assert!(help.contains("Example") && help.contains("Exit codes:"), "{help}");
     }
     let help = printed(&["--help"]);
-    for line in
-        ["  0  fine", "  1  a property", "  2  bad usage", "  3  the run did not", "  4  a replay differs"]
-    {
+    for line in [
+        "  0  success",
+        "  1  a protocol property",
+        "  2  bad usage",
+        "  3  the run did not",
+        "  4  a replay differs",
+    ] {
         assert!(help.contains(line), "{line}");
     }
 }
@@ -72,5 +76,5 @@ fn the_manual_page_is_one_and_has_the_exit_codes() {
     assert!(printed(&["man", "run"]).contains("mermaid"));
     assert!(printed(&["man", "check"]).contains("consistency"));
     let called = netsplit(&["man", "paint"]);
-    assert!(called.code == 2 && called.err.contains("there are run, replay"), "{called:?}");
+    assert!(called.code == 2 && called.err.contains("the commands are run, replay"), "{called:?}");
 }

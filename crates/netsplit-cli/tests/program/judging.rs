@@ -34,7 +34,7 @@ fn a_stale_read_ends_with_one_and_its_proof() {
     for part in [
         "✗ Linearizability violated: process 4's read of the object returned 1 at 1.354 s, though ",
         "These operations alone prove it:\n",
-        "  → lines 75 and 79: process 4's read of the object: asked at 1.348 s, answered, at 1.354 s, saw 1\n",
+        "  → lines 75 and 79: process 4's read of the object: invoked at 1.348 s, answered, at 1.354 s, saw 1\n",
     ] {
         assert!(called.out.contains(part), "{part} in\n{}", called.out);
     }
@@ -68,12 +68,9 @@ fn a_search_out_of_steps_ends_with_three() {
 fn a_file_without_a_history_ends_with_two_and_says_why() {
     for (text, told) in [
         ("", "It is empty."),
-        ("; nothing happened\n", "it holds no operation of a client"),
-        ("[]", "it holds no operation of a client"),
-        (
-            "INFO some.app - started\nINFO some.app - stopped\n",
-            "none of its 2 lines holds an operation of a client",
-        ),
+        ("; nothing happened\n", "it contains no client operations"),
+        ("[]", "it contains no client operations"),
+        ("INFO some.app - started\nINFO some.app - stopped\n", "none of its 2 lines is a client operation"),
     ] {
         let called = netsplit_reading(&["check", "-"], text);
         assert_eq!((called.code, &*called.out), (2, ""), "{called:?}");
@@ -89,7 +86,7 @@ fn operations_among_other_lines_are_judged_and_the_others_counted() {
                2026-09-27 10:00:02,000{GMT}\tINFO\t[jepsen worker 0] jepsen.print: 0\t:ok\t:read\t3\n";
     let called = netsplit_reading(&["check", "-"], log);
     assert!(called.code == 1 && called.out.contains("returned 3"), "{called:?}");
-    assert_eq!(called.err, "netsplit: standard input: 2 lines hold no operation and were skipped.\n");
+    assert_eq!(called.err, "netsplit: standard input: 2 lines contain no operation and were skipped.\n");
     let called = netsplit_reading(&["check", "-", "--json"], log);
     assert_eq!(json(&called)["verdict"], "violation");
 }
@@ -190,13 +187,13 @@ fn a_model_that_does_not_fit_is_refused() {
         called.err
     };
     let told = refused(&["check", &data("cas-register.edn"), "--model", "register"]);
-    assert!(told.contains("line 3: an object of the model register has no compare-and-set"), "{told}");
+    assert!(told.contains("line 3: the model register does not support compare-and-set"), "{told}");
     let told = refused(&["check", &data("cas-register.edn"), "--model", "stack"]);
     assert!(told.contains("cas-register, key-value, counter"), "{told}");
     let mixed = file_with("mixed.log", "0 :invoke :acquire nil\n1 :invoke :write 3\n");
-    assert!(refused(&["check", &mixed]).contains("no model has all of its operations"));
+    assert!(refused(&["check", &mixed]).contains("no model supports all of its operations"));
     let told = refused(&["check", "raft/minority-leader", "--model", "queue"]);
-    assert!(told.contains("none that an object of the model queue has"), "{told}");
+    assert!(told.contains("is not supported by the model queue"), "{told}");
     assert!(
         refused(&["check", &data("cas-register.edn"), "--consistency", "eventual"]).contains("linearizable")
     );

@@ -68,7 +68,7 @@ fn a_scenario_tells_what_came_of_it() {
     for part in [
         "(raft/first-election), seed ",
         "\ndigest ",
-        "none broken in",
+        "none violated in",
         "expectations of this scenario are met:\n  ✓ ",
     ] {
         assert!(called.out.contains(part), "{part} in {}", called.out);
@@ -97,8 +97,8 @@ fn until_stops_a_run_earlier_or_lets_it_go_on() {
 fn a_violated_property_ends_with_one() {
     let called = netsplit(&["run", "raft/amnesia-vote"]);
     assert_eq!(called.code, 1, "{called:?}");
-    assert!(called.out.contains("✗ Election safety broken at"), "{}", called.out);
-    assert!(called.out.contains("✓ election-safety is broken"), "as the scenario expects: {}", called.out);
+    assert!(called.out.contains("✗ Election safety violated at"), "{}", called.out);
+    assert!(called.out.contains("✓ election-safety is violated"), "as the scenario expects: {}", called.out);
     assert_eq!(netsplit(&["run", "raft/amnesia-vote", "--digest"]).code, 1);
 }
 

@@ -39,7 +39,7 @@ fn a_solution_is_met_and_says_when() {
 fn a_run_with_another_seed_does_not_count_and_names_the_difference() {
     let called = check(&[&link("two-leaders", |record| record.scenario.seed = 99)]);
     assert_eq!(called.code, 3, "{called:?}");
-    let words = "✗ first-cut/two-leaders: does not count: its seed is 99, and has to be 11\n";
+    let words = "✗ first-cut/two-leaders: does not count: its seed is 99, but must be 11\n";
     assert_eq!(called.out, words);
 }
 
@@ -54,7 +54,7 @@ fn the_untouched_run_meets_nothing() {
 fn what_means_nothing_is_bad_usage() {
     for (words, complaint) in [
         (&["#scenario=raft/playground"][..], "the link names no lesson"),
-        (&["--lesson", "frist-cut", "#scenario=raft/playground"], "nearest are first-cut"),
+        (&["--lesson", "frist-cut", "#scenario=raft/playground"], "closest matches are first-cut"),
         (
             &["--lesson", "first-cut", "--goal", "one", "#scenario=raft/playground"],
             "two-leaders, overwritten",
@@ -98,7 +98,7 @@ fn a_sheet_of_answers_is_run_again() {
     assert_eq!(called.code, 0, "{called:?}");
     let lines: Vec<&str> = called.out.lines().collect();
     assert!(lines[0].starts_with("✓ first-cut/two-leaders: met"), "{called:?}");
-    assert_eq!(lines[1], "✓ first-cut, prediction 2 of step 2: choice 2 comes true");
+    assert_eq!(lines[1], "✓ first-cut, prediction 2 of step 2: choice 2 is correct");
 }
 
 #[test]

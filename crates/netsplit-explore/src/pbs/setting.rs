@@ -29,10 +29,10 @@ pub struct Setting {
 #[derive(Clone, Debug, PartialEq, Eq, Error)]
 pub enum BadSetting {
     /// No replicas, or too many.
-    #[error("N is the number of replicas: 1 to {REPLICAS}, not {0}")]
+    #[error("N, the number of replicas, must be 1 to {REPLICAS}, not {0}")]
     Replicas(u8),
     /// A quorum size is zero or exceeds the number of replicas.
-    #[error("{name} is a number of replicas that answer: 1 to N = {replicas}, not {asked}")]
+    #[error("{name}, the number of replicas that answer, must be 1 to N = {replicas}, not {asked}")]
     Quorum {
         /// R or W.
         name: char,
@@ -50,7 +50,7 @@ pub enum BadSetting {
         replicas: u8,
     },
     /// A delay model that cannot be sampled.
-    #[error("leg {0} is a mixture without a part that has a weight, or measured delays without points")]
+    #[error("leg {0} is a mixture with no weighted component, or measured delays with no data points")]
     Empty(char),
 }
 
@@ -110,9 +110,9 @@ mod tests {
         let fine = Setting::of_three(1, 2, Legs::lnkd_ssd());
         assert_eq!(fine.check(), Ok(()));
         let told = refused(Setting { replicas: 11, ..fine.clone() }).to_string();
-        assert_eq!(told, "N is the number of replicas: 1 to 10, not 11");
+        assert_eq!(told, "N, the number of replicas, must be 1 to 10, not 11");
         let told = refused(Setting { read: 4, ..fine.clone() }).to_string();
-        assert_eq!(told, "R is a number of replicas that answer: 1 to N = 3, not 4");
+        assert_eq!(told, "R, the number of replicas that answer, must be 1 to N = 3, not 4");
         assert!(matches!(
             refused(Setting { write: 0, ..fine.clone() }),
             BadSetting::Quorum { name: 'W', .. }

@@ -9,7 +9,7 @@ use thiserror::Error;
 #[derive(Clone, Debug, PartialEq, Eq, Error)]
 pub enum BadMerge {
     /// A line is not a valid sweep row.
-    #[error("{name}, line {line}: no row of a sweep; was it cut short?")]
+    #[error("{name}, line {line}: not a sweep row; was the file truncated?")]
     NotARow {
         /// The name of the shard.
         name: String,
@@ -17,7 +17,7 @@ pub enum BadMerge {
         line: usize,
     },
     /// A shard has different columns or a different format.
-    #[error("{name} has other columns than {first}: they are not shards of one sweep")]
+    #[error("{name} and {first} have different columns: they are not shards of the same sweep")]
     OtherColumns {
         /// The name of the shard.
         name: String,
@@ -25,7 +25,7 @@ pub enum BadMerge {
         first: String,
     },
     /// A row belongs to a different scenario.
-    #[error("{name}, line {line}: this row is of {found}, and those before are of {expected}")]
+    #[error("{name}, line {line}: this row is from {found}, but earlier rows are from {expected}")]
     OtherScenario {
         /// The name of the shard.
         name: String,
@@ -37,7 +37,7 @@ pub enum BadMerge {
         expected: String,
     },
     /// Two rows have the same seed.
-    #[error("{name}, line {line}: seed {seed} has a row already; was a shard named twice?")]
+    #[error("{name}, line {line}: seed {seed} already has a row; was a shard listed twice?")]
     Twice {
         /// The name of the shard.
         name: String,
@@ -47,7 +47,7 @@ pub enum BadMerge {
         seed: u64,
     },
     /// A seed within the range has no row.
-    #[error("seed {seed} has no row, and seeds below and above it have; is a shard missing?")]
+    #[error("seed {seed} has no row, but lower and higher seeds do; is a shard missing?")]
     Missing {
         /// The seed.
         seed: u64,

@@ -76,7 +76,7 @@ fn extremes(row: &Row) -> [u64; 3] {
 
 fn seed_label(which: usize, number: u64) -> String {
     match which {
-        0 => format!("the slowest: p99 of latency is {:.3} ms", number as f64 / 1e6),
+        0 => format!("the slowest: p99 latency is {:.3} ms", number as f64 / 1e6),
         1 => format!("the least available: {number} operations not answered"),
         _ => format!("the stalest: a read {number} versions behind"),
     }

@@ -26,13 +26,13 @@ pub struct Shard {
 #[derive(Clone, Debug, PartialEq, Eq, Error)]
 pub enum BadSeeds {
     /// Not a valid range.
-    #[error("seeds are a range such as 0..1000, whose end is left out, or a single seed such as 17")]
+    #[error("seeds must be a range such as 0..1000 (end excluded) or a single seed such as 17")]
     NotARange,
     /// The range is empty or too large.
-    #[error("a sweep has 1 to {MOST} seeds, and this range has {0}")]
+    #[error("a sweep needs 1 to {MOST} seeds, but this range has {0}")]
     Count(u64),
     /// Not a valid shard.
-    #[error("a shard is a number below the number of shards, such as 0/8, 1/8 … 7/8")]
+    #[error("a shard index must be less than the number of shards, such as 0/8, 1/8 … 7/8")]
     NotAShard,
 }
 

@@ -71,11 +71,11 @@ fn what_are_no_shards_of_one_sweep_is_refused() {
     let (a, other) = (text("x,1,complete\n"), text("y,2,complete\n"));
     let told =
         |shards: [&str; 2]| merge([("a", shards[0]), ("b", shards[1])]).expect_err("they differ").to_string();
-    assert_eq!(told([&a, &other]), "b, line 2: this row is of y, and those before are of x");
-    assert!(told([&a, "scenario,seed\nx,2\n"]).contains("b has other columns than a"));
-    assert!(told([&a, "{\"scenario\":\"x\",\"seed\":2}\n"]).contains("b has other columns than a"));
-    assert_eq!(told([&a, &text("x,2,comp")]), "b, line 2: no row of a sweep; was it cut short?");
-    assert_eq!(told([&a, &text("x,two,complete\n")]), "b, line 2: no row of a sweep; was it cut short?");
+    assert_eq!(told([&a, &other]), "b, line 2: this row is from y, but earlier rows are from x");
+    assert!(told([&a, "scenario,seed\nx,2\n"]).contains("b and a have different columns"));
+    assert!(told([&a, "{\"scenario\":\"x\",\"seed\":2}\n"]).contains("b and a have different columns"));
+    assert_eq!(told([&a, &text("x,2,comp")]), "b, line 2: not a sweep row; was the file truncated?");
+    assert_eq!(told([&a, &text("x,two,complete\n")]), "b, line 2: not a sweep row; was the file truncated?");
 }
 
 #[test]

@@ -69,7 +69,7 @@ fn model(scan: &mut Scan<'_>) -> Read<Delay> {
         "pareto" => pareto,
         _ => return Err(begun.expected(WANTED)),
     };
-    scan.must("(", "( and the model's numbers")?;
+    scan.must("(", "( and the model's parameters")?;
     let delay = read(scan)?;
     scan.must(")", ")")?;
     Ok(delay)
@@ -82,7 +82,7 @@ fn uniform(scan: &mut Scan<'_>) -> Read<Delay> {
     let max = scan.duration()?;
     match min <= max {
         true => Ok(Delay::Uniform { min, max }),
-        false => Err(begun.expected("a longest time that is not below the shortest")),
+        false => Err(begun.expected("a maximum that is not less than the minimum")),
     }
 }
 

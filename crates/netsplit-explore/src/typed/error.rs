@@ -26,14 +26,14 @@ pub enum BadText {
         allowed: &'static str,
     },
     /// The weights of a mixture do not add up to 100 %.
-    #[error("the parts of a mixture must add up to 100 %, and these add up to {percent} %")]
+    #[error("the parts of a mixture must add up to 100 %, not {percent} %")]
     Sum {
         /// The sum of the weights.
         percent: String,
     },
     /// A leg without a delay.
     #[error(
-        "leg {leg} has no delay; write one for all four first, then those that differ: 3ms; W = exp(5ms)"
+        "leg {leg} has no delay; give one delay for all four legs first, then those that differ: 3ms; W = exp(5ms)"
     )]
     Missing {
         /// W, A, R or S.

@@ -104,7 +104,7 @@ impl<'a> Scan<'a> {
     fn duration_of(&self, nanos: f64) -> Read<SimDuration> {
         match nanos <= LONGEST {
             true => Ok(SimDuration(nanos.round() as u64)),
-            false => Err(self.out_of_range("a time", "an hour at most")),
+            false => Err(self.out_of_range("a time", "at most one hour")),
         }
     }
 

@@ -63,13 +63,13 @@ fn what_is_no_delay_is_refused_with_its_place() {
         ),
         ("exp(0/ms)", "at character 5: a rate must be more than 0"),
         ("2h", "at character 2: expected a unit of time: ns, us, ms or s, found “h”"),
-        ("4000s", "at character 1: a time must be an hour at most"),
+        ("4000s", "at character 1: a time must be at most one hour"),
         (
             "uniform(4ms, 1ms)",
-            "at character 14: expected a longest time that is not below the shortest, found “1ms”",
+            "at character 14: expected a maximum that is not less than the minimum, found “1ms”",
         ),
-        ("50% 1ms + 40% 2ms", "the parts of a mixture must add up to 100 %, and these add up to 90 %"),
-        ("1ms + 2ms", "the parts of a mixture must add up to 100 %, and these add up to 200 %"),
+        ("50% 1ms + 40% 2ms", "the parts of a mixture must add up to 100 %, not 90 %"),
+        ("1ms + 2ms", "the parts of a mixture must add up to 100 %, not 200 %"),
         ("1ms, 2ms", "at character 4: expected + and another part, or the end, found “,”"),
         ("1.2.3ms", "at character 1: expected a number, such as 1.05, found “1”"),
         (

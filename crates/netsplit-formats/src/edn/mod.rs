@@ -100,10 +100,10 @@ pub struct BadEdn {
 #[derive(Clone, Debug, PartialEq, Eq, Error)]
 pub enum Reason {
     /// The input ends unexpectedly.
-    #[error("the text ends within the {0} that begins here")]
+    #[error("the input ends inside the {0} that starts here")]
     Unfinished(&'static str),
     /// An unmatched closing bracket.
-    #[error("{0} closes nothing here")]
+    #[error("unmatched closing {0}")]
     Unmatched(char),
     /// A key without a value.
     #[error("this map ends with a key that has no value")]
@@ -112,21 +112,21 @@ pub enum Reason {
     #[error("nothing follows this {0}")]
     NothingFollows(&'static str),
     /// An unknown escape sequence.
-    #[error("\\{0} means nothing in a string; there are \\n, \\t, \\r, \\b, \\f, \\\", \\\\ and \\uXXXX")]
+    #[error("\\{0} is not a valid escape in a string; use \\n, \\t, \\r, \\b, \\f, \\\", \\\\ or \\uXXXX")]
     BadEscape(char),
     /// A keyword without a name.
     #[error("a keyword needs a name after its colon")]
     NamelessKeyword,
     /// No datum starts with this character.
-    #[error("no datum begins with {0:?}")]
+    #[error("a value cannot start with {0:?}")]
     Unreadable(char),
     /// Nested too deeply.
-    #[error("nested deeper than {DEPTH}")]
+    #[error("nested more than {DEPTH} levels deep")]
     TooDeep,
     /// Input after the closing bracket.
     #[error("nothing may follow the closing bracket")]
     After,
     /// Too many values in one element.
-    #[error("more than {DATA} data in one element")]
+    #[error("more than {DATA} values in one element")]
     TooMany,
 }

@@ -33,7 +33,7 @@ pub enum Reason {
     #[error("this history has more than {ROWS} rows")]
     TooLong,
     /// More nemesis rows than allowed.
-    #[error("the nemesis of this history has more than {DEEDS} rows")]
+    #[error("this history has more than {DEEDS} nemesis rows")]
     TooManyDeeds,
     /// The row is not valid EDN.
     #[error("column {column}: {reason}")]
@@ -53,13 +53,13 @@ pub enum Reason {
         lines: usize,
     },
     /// No single model supports all the operations.
-    #[error("{}", say!("no model has all of its operations: a history is about objects of one kind"))]
+    #[error("{}", say!("no model supports all of its operations: all objects in a history must be of one kind"))]
     NoModel,
     /// The input ends before the bracket that encloses all rows is closed.
-    #[error("{}", say!("the text ends before its bracket is closed; it may have been cut off"))]
+    #[error("{}", say!("the input ends before the closing bracket; it may have been truncated"))]
     CutShort,
     /// The row or message is not valid JSON.
-    #[error("column {column}: this is no JSON: {reason}")]
+    #[error("column {column}: invalid JSON: {reason}")]
     Json {
         /// The character within the line.
         column: usize,
@@ -67,10 +67,12 @@ pub enum Reason {
         reason: String,
     },
     /// The row is not a map.
-    #[error("a row is a map such as {{:process 0, :type :invoke, :f :read, :value nil}}; this is {0}")]
+    #[error("a row must be a map such as {{:process 0, :type :invoke, :f :read, :value nil}}; this is {0}")]
     NotAMap(String),
     /// The line matches none of the formats.
-    #[error("a row is an EDN map, or a line such as INFO  jepsen.util - 0 :invoke :read nil; this is {0}")]
+    #[error(
+        "a row must be an EDN map, or a line such as INFO  jepsen.util - 0 :invoke :read nil; this is {0}"
+    )]
     NotALine(String),
     /// A field is missing.
     #[error("this row has no {0}")]
@@ -79,16 +81,16 @@ pub enum Reason {
     #[error("this row has {0} twice")]
     Twice(String),
     /// Invalid process.
-    #[error("a process is a number or :nemesis; this is {0}")]
+    #[error("a process must be a number or :nemesis; this is {0}")]
     BadProcess(String),
     /// Invalid type.
-    #[error("a type is :invoke, :ok, :fail or :info; this is {0}")]
+    #[error("a type must be :invoke, :ok, :fail or :info; this is {0}")]
     BadType(String),
     /// No model has this function.
-    #[error("no model has a function {0}; there are {known}", known = super::function::KNOWN)]
+    #[error("no model has a function {0}; the functions are {known}", known = super::function::KNOWN)]
     BadFunction(String),
     /// Invalid time.
-    #[error("a time is a whole number of nanoseconds from 0; this is {0}")]
+    #[error("a time must be a non-negative whole number of nanoseconds; this is {0}")]
     BadTime(String),
     /// A value that the function does not accept or return.
     #[error("{function} {wanted}; this is {found}")]
@@ -101,10 +103,10 @@ pub enum Reason {
         found: String,
     },
     /// A completion's value lacks the key that all other values have.
-    #[error("values of this history are [key value]; this is {0}")]
+    #[error("values in this history must be [key value]; this is {0}")]
     NoKey(String),
     /// A process has two operations in progress.
-    #[error("process {process} invokes again before its operation of line {line} has completed")]
+    #[error("process {process} invokes again before its operation on line {line} has completed")]
     Overlaps {
         /// The process number.
         process: i64,
@@ -113,7 +115,7 @@ pub enum Reason {
     },
     /// A process continues after an operation with an unknown outcome.
     #[error(
-        "process {process} goes on after its :info of line {line}: what comes after belongs to a new process"
+        "process {process} continues after its :info on line {line}: later operations must belong to a new process"
     )]
     Reappears {
         /// The process number.
@@ -122,10 +124,10 @@ pub enum Reason {
         line: u32,
     },
     /// A completion without an invocation.
-    #[error("process {0} completes what it has not invoked")]
+    #[error("process {0} completes an operation that it has not invoked")]
     NotInvoked(i64),
     /// The model has no such operation.
-    #[error("an object of the model {model} has no {function}")]
+    #[error("the model {model} does not support {function}")]
     NotOfModel {
         /// The model's name.
         model: &'static str,
@@ -158,10 +160,11 @@ impl BadHistory {
 
 fn no_operation(lines: usize) -> String {
     if lines == 0 {
-        return say!("it holds no operation of a client").to_owned();
+        return say!("it contains no client operations").to_owned();
     }
     say!(
-        "{lines, plural, one {its only line holds no} other {none of its # lines holds an}} operation of a client: those are EDN maps, JSON objects, or lines such as {row}",
+        "{lines, plural, one {its only line is not a} other {none of its # lines is a}} client operation: \
+         operations are EDN maps, JSON objects, or lines such as {row}",
         lines,
         row = "jepsen.util - 0 :invoke :read nil",
     )

@@ -227,8 +227,7 @@ fn joined(halves: &[RawRow]) -> Result<ParsedHistory, BadHistory> {
     }
     let Pairing { operations, lines, names, functions, completed_otherwise, .. } = pairing;
     let model = guess::model(&functions, &operations);
-    let history =
-        History::new(operations).expect("times never go back, and the pairing lets nothing overlap");
+    let history = History::new(operations).expect("times never decrease, and pairing prevents overlaps");
     let imported = Imported { history, names, clock, bands: nemesis.bands(), lines, model };
     Ok(ParsedHistory { imported, completed_otherwise, other_lines: 0 })
 }

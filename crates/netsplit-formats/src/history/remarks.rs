@@ -10,13 +10,15 @@ impl ParsedHistory {
         let (lines, operations) = (self.other_lines, self.completed_otherwise);
         let passed_over = (lines > 0).then(|| {
             say!(
-                "{lines, plural, one {# line holds no operation and was} other {# lines hold no operation and were}} skipped.",
+                "{lines, plural, one {# line contains no operation and was} other {# lines contain no operation \
+                 and were}} skipped.",
                 lines
             )
         });
         let otherwise = (operations > 0).then(|| {
             say!(
-                "{operations, plural, one {# operation was} other {# operations were}} answered with a different value from the one asked for; the answer counts, as in Knossos.",
+                "{operations, plural, one {# operation was} other {# operations were}} answered with a different \
+                 value from the one requested; the answer's value is used, as in Knossos.",
                 operations
             )
         });

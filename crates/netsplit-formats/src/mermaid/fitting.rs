@@ -30,11 +30,13 @@ impl LeftOut {
         let count = self.quiet_stretches;
         match self.begins {
             Some(time) => Some(say!(
-                "The diagram begins at {time}, since Mermaid draws at most 50,000 characters: for what came before, export an earlier moment.",
+                "The diagram starts at {time} because Mermaid draws at most 50,000 characters. To see earlier \
+                 events, export an earlier moment.",
                 time
             )),
             None if count > 0 => Some(say!(
-                "Mermaid draws at most 50,000 characters, so {count, plural, one {a quiet stretch is} other {# quiet stretches are}} left out of the diagram; notes say where.",
+                "Mermaid draws at most 50,000 characters, so {count, plural, one {a quiet period is} other {# \
+                 quiet periods are}} omitted from the diagram; notes mark where.",
                 count
             )),
             None => None,
@@ -57,7 +59,7 @@ pub(super) fn fit(
     if let Some(event) = events.get(first).filter(|_| first > 0) {
         left_out.begins = Some(event.time);
         diagram.rows.push(note(&format!(
-            "this diagram begins at {}: with all before it, Mermaid would not draw it",
+            "this diagram starts at {}: with earlier events it would be too large for Mermaid",
             event.time
         )));
     }
@@ -66,9 +68,7 @@ pub(super) fn fit(
     while index < events.len() {
         if let Some(stretch) = quiet.next_if(|stretch| stretch.contains(&index)) {
             let (from, to) = (events[index].time, events[stretch.end - 1].time);
-            diagram
-                .rows
-                .push(note(&format!("{from} to {to}: {} quiet events are left out", stretch.end - index)));
+            diagram.rows.push(note(&format!("{from} to {to}: {} quiet events omitted", stretch.end - index)));
             left_out.quiet_stretches += 1;
             index = stretch.end;
         } else {

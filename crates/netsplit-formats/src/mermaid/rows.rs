@@ -94,7 +94,7 @@ impl<'a> Rows<'a> {
                 }
                 Ending::Arrived(_) | Ending::LostLater => {}
                 Ending::LostAtOnce(loss) => rows.push(lost(sent, &title, loss)),
-                Ending::UnderWay => rows.push(arrow(sent.id, "-)", &format!("{title}, still under way"))),
+                Ending::UnderWay => rows.push(arrow(sent.id, "-)", &format!("{title}, still in flight"))),
             }
         }
         rows.extend(apart.iter().map(|(title, ids)| sent_note(title, ids)));

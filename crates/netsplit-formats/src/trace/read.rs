@@ -59,10 +59,14 @@ pub fn read<R: BufRead>(input: R) -> Result<Recorded<R>, TraceError> {
     match number("trace") {
         Some(VERSION) => {}
         Some(newer) => {
-            return Err(bad(&format!("this trace has version {newer}; this program reads {VERSION}")));
+            return Err(bad(&format!(
+                "this trace has version {newer}; this program reads version {VERSION}"
+            )));
         }
         None => {
-            return Err(bad("a trace begins with a line {\"trace\":1,…}; `netsplit run --trace` writes one"));
+            return Err(bad(
+                "a trace must start with a line {\"trace\":1,…}; `netsplit run --trace` writes one",
+            ));
         }
     }
     let digest =
@@ -101,6 +105,6 @@ fn object(text: &str, line: u64) -> Result<Value, TraceError> {
     let parsed: Option<Value> = serde_json::from_str(text).ok();
     parsed.filter(Value::is_object).ok_or_else(|| TraceError::BadLine {
         line,
-        problem: "this is no JSON object, and every line of a trace is one".to_owned(),
+        problem: "every line of a trace must be a JSON object, and this one is not".to_owned(),
     })
 }

@@ -59,8 +59,8 @@ fn mermaid_draws_every_story_and_says_what_it_leaves_out() {
         assert_eq!(refused(&text), None, "{name}");
         let length = text.encode_utf16().count();
         assert!(length <= CHARACTERS, "{name}: {length}");
-        assert_eq!(text.matches(" quiet events are left out").count(), left_out.quiet_stretches, "{name}");
-        assert_eq!(text.contains(": this diagram begins at "), left_out.begins.is_some(), "{name}");
+        assert_eq!(text.matches(" quiet events omitted").count(), left_out.quiet_stretches, "{name}");
+        assert_eq!(text.contains(": this diagram starts at "), left_out.begins.is_some(), "{name}");
         assert_eq!(left_out.sentence().is_some(), left_out != LeftOut::default(), "{name}");
         // A shortened diagram still uses more than half of the limit.
         assert!(left_out == LeftOut::default() || length > CHARACTERS / 2, "{name}: {length}");

@@ -141,11 +141,15 @@ fn other_words_for_the_same_run_are_told_and_are_no_difference() {
 #[test]
 fn what_is_no_trace_is_refused_with_line_and_reason() {
     let refused = |text: &str| replayed(text).map(|_| ()).expect_err("it is no trace").to_string();
-    assert!(refused("").starts_with("line 1: this is no JSON object"));
-    assert!(refused("{}").contains("a trace begins with a line"));
+    assert!(refused("").starts_with("line 1: every line of a trace must be a JSON object"));
+    assert!(refused("{}").contains("a trace must start with a line"));
     assert!(refused("{\"trace\":9}").contains("version 9"));
     assert!(refused("{\"trace\":1}").contains("`run`"));
     assert!(refused("{\"trace\":1,\"run\":{\"schema\":1}}").starts_with("line 1: "));
     let broken = changed("{\"step\":2,", "\"step\":2,");
-    assert!(refused(&broken).starts_with("line 3: this is no JSON object"), "{}", refused(&broken));
+    assert!(
+        refused(&broken).starts_with("line 3: every line of a trace must be a JSON object"),
+        "{}",
+        refused(&broken)
+    );
 }

@@ -61,9 +61,9 @@ fn commas_comments_and_discards_are_blank() {
 
 #[test]
 fn a_broken_text_is_refused_at_its_place() {
-    refused("[1\n  [2", "line 2, column 3: the text ends within the vector that begins here");
-    refused("[1\n  \"2]", "line 2, column 3: the text ends within the string that begins here");
-    refused("1 )", "line 1, column 3: ) closes nothing here");
+    refused("[1\n  [2", "line 2, column 3: the input ends inside the vector that starts here");
+    refused("[1\n  \"2]", "line 2, column 3: the input ends inside the string that starts here");
+    refused("1 )", "line 1, column 3: unmatched closing )");
     refused("[1] 2", "line 1, column 5: nothing may follow the closing bracket");
     refused("{1 2 3}", "line 1, column 1: this map ends with a key that has no value");
     refused("[#_]", "line 1, column 2: nothing follows this #_");
@@ -71,9 +71,9 @@ fn a_broken_text_is_refused_at_its_place() {
     refused(": 1", "line 1, column 1: a keyword needs a name after its colon");
     refused(
         "\"é\\q\"",
-        "line 1, column 3: \\q means nothing in a string; there are \\n, \\t, \\r, \\b, \\f, \\\", \\\\ and \\uXXXX",
+        "line 1, column 3: \\q is not a valid escape in a string; use \\n, \\t, \\r, \\b, \\f, \\\", \\\\ or \\uXXXX",
     );
-    refused("\u{1}", "line 1, column 1: no datum begins with '\\u{1}'");
+    refused("\u{1}", "line 1, column 1: a value cannot start with '\\u{1}'");
 }
 
 #[test]
@@ -82,10 +82,10 @@ fn depth_and_number_are_bounded() {
         &format!("{}{}", "[".repeat(33), "]".repeat(33)),
         &[&format!("{}{}", "[".repeat(32), "]".repeat(32))],
     );
-    refused(&"[".repeat(100_000), "line 1, column 35: nested deeper than 32");
-    refused(&"#a ".repeat(100_000), "line 1, column 97: nested deeper than 32");
-    refused(&"#_ ".repeat(100_000), "line 1, column 97: nested deeper than 32");
-    refused(&"{{} ".repeat(100_000), "line 1, column 130: nested deeper than 32");
+    refused(&"[".repeat(100_000), "line 1, column 35: nested more than 32 levels deep");
+    refused(&"#a ".repeat(100_000), "line 1, column 97: nested more than 32 levels deep");
+    refused(&"#_ ".repeat(100_000), "line 1, column 97: nested more than 32 levels deep");
+    refused(&"{{} ".repeat(100_000), "line 1, column 130: nested more than 32 levels deep");
     let many = format!("[[{}]]", "1 ".repeat(200_000));
-    assert!(all(&many).unwrap_err().to_string().ends_with("more than 200000 data in one element"));
+    assert!(all(&many).unwrap_err().to_string().ends_with("more than 200000 values in one element"));
 }

@@ -199,5 +199,5 @@ fn a_model_that_does_not_fit_is_refused_with_the_line() {
     let imported = imported(MAPS);
     assert_eq!(imported.fits(Model::CasRegister), Ok(()));
     let told = imported.fits(Model::Register).expect_err("it has no compare-and-set").to_string();
-    assert_eq!(told, "line 3: an object of the model register has no compare-and-set");
+    assert_eq!(told, "line 3: the model register does not support compare-and-set");
 }

@@ -78,7 +78,7 @@ fn other_lines_of_a_log_are_passed_over_and_counted() {
     );
     assert_eq!(endings(&found), [Some(Outcome::Info), Some(Outcome::Ok(Some(Value::Number(2))))]);
     assert_eq!((found.other_lines, found.imported.bands.len()), (7, 1));
-    assert_eq!(found.remarks(), ["7 lines hold no operation and were skipped."]);
+    assert_eq!(found.remarks(), ["7 lines contain no operation and were skipped."]);
     assert_eq!(found.imported.lines[0].called, 3);
 }
 
@@ -126,9 +126,9 @@ fn json_keeps_times_lines_and_the_nemesis() {
 fn broken_json_is_refused_at_its_place() {
     let row = "{\"process\":0,\"type\":\"invoke\",\"f\":\"read\",\"value\":null}";
     for (text, told) in [
-        (format!("[{row},\n{row}"), "line 2: the text ends before its bracket is closed"),
-        (format!("[{row},\n  {{\"process\":0,]"), "line 2: column 16: this is no JSON: key must be a string"),
-        (format!("[{row},\n 17]"), "line 2: a row is a map such as"),
+        (format!("[{row},\n{row}"), "line 2: the input ends before the closing bracket"),
+        (format!("[{row},\n  {{\"process\":0,]"), "line 2: column 16: invalid JSON: key must be a string"),
+        (format!("[{row},\n 17]"), "line 2: a row must be a map such as"),
         (format!("{row}\n{{\"process\":0}}"), "line 2: this row has no :type"),
     ] {
         let bad = find(&text).expect_err(&text).to_string();
@@ -207,15 +207,15 @@ fn a_text_without_a_history_is_refused_and_says_why() {
     for (text, told) in [
         ("", "it is empty"),
         ("\u{feff}\n \n", "it is empty"),
-        ("; nothing yet\n", "it holds no operation of a client"),
-        ("[]", "it holds no operation of a client"),
-        ("{:process :nemesis, :type :info, :f :start, :value nil}", "it holds no operation of a client"),
-        ("INFO some.app - started", "its only line holds no operation"),
+        ("; nothing yet\n", "it contains no client operations"),
+        ("[]", "it contains no client operations"),
+        ("{:process :nemesis, :type :info, :f :start, :value nil}", "it contains no client operations"),
+        ("INFO some.app - started", "its only line is not a client operation"),
         (
             "[2024-03-05 13:54:48,100] INFO some.app - started\n[2024-03-05 13:54:49,100] INFO some.app - stopped\n",
-            "none of its 2 lines holds an operation of a client",
+            "none of its 2 lines is a client operation",
         ),
-        ("a,b\n1,2\n", "none of its 2 lines holds an operation of a client"),
+        ("a,b\n1,2\n", "none of its 2 lines is a client operation"),
     ] {
         let bad = find(text).expect_err(text).to_string();
         assert!(bad.starts_with(told), "{bad}\n{told}");

@@ -86,7 +86,7 @@ fn counters_and_sets_have_words_of_their_own() {
 fn what_is_no_message_is_refused_with_its_line() {
     let first = asks(1, r#""type":"read","key":7"#);
     for (second, told) in [
-        ("{", "line 2: column 1: this is no JSON: EOF while parsing an object"),
+        ("{", "line 2: column 1: invalid JSON: EOF while parsing an object"),
         (r#"{"src":"c1","body":{}}"#, "line 2: this row has no dest"),
         (r#"{"src":"c1","dest":"n1","body":{"type":"read"}}"#, "line 2: this row has no msg_id"),
         (

@@ -75,12 +75,12 @@ macro_rules! rules_with_clients {
             notable CLIENT_READ: "{node} asks {node} to read {key}.";
             notable CLIENT_WRITE: "{node} asks {node} to set {key} to {value}.";
             notable CLIENT_CAS: "{node} asks {node} to change {key} if it is {value}.";
-            client CLIENT_READ_DONE: "{node} gets {node}'s answer: {key} is {value}.";
-            client CLIENT_WRITE_DONE: "{node} is told by {node} that {key} is {value} now.";
-            client CLIENT_REFUSED: "{node} is refused by {node}: nothing happened to {key}.";
-            routine CLIENT_FOLLOW: "{node} is redirected by {node} and asks {node}.";
-            notable CLIENT_RETRY: "{node} got no answer from {node} and asks {node}.";
-            client CLIENT_UNKNOWN: "{node} gives up waiting: its request may have taken effect, or may still do so.";
+            client CLIENT_READ_DONE: "{node} receives {node}'s answer: {key} is {value}.";
+            client CLIENT_WRITE_DONE: "{node} learns from {node} that {key} is now {value}.";
+            client CLIENT_REFUSED: "{node}'s request is refused by {node}: {key} is unchanged.";
+            routine CLIENT_FOLLOW: "{node} is redirected by {node} and tries {node}.";
+            notable CLIENT_RETRY: "{node} got no answer from {node} and tries {node}.";
+            client CLIENT_UNKNOWN: "{node} times out: its request may have taken effect, or may still do so.";
         }
     };
 }
@@ -236,8 +236,8 @@ impl Client {
     /// The client's view model, with the given role.
     pub(crate) fn view(&self, role: u16) -> NodeView {
         let fields = vec![
-            field("server", self.server, word!("Whom it asks, unless an operation names another.")),
-            field("serial", self.serial, word!("How many operations it has begun.")),
+            field("server", self.server, word!("Its server, unless an operation names another.")),
+            field("serial", self.serial, word!("How many operations it has started.")),
         ];
         let badge = self.pending.map_or(String::new(), |(_, operation)| shown_operation(&operation));
         NodeView { role, badge, fields, panels: Vec::new() }
@@ -254,8 +254,8 @@ impl ClientMessage {
             Self::Reply(_, Answer::Done(value)) => {
                 say!("answer: {value}", value = netsplit_sim::describe::shown_value(*value))
             }
-            Self::Reply(_, Answer::Refused) => say!("refused: the key cannot do that").to_owned(),
-            Self::Reply(_, Answer::Ask(node)) => say!("not the leader; it may be {node}", node),
+            Self::Reply(_, Answer::Refused) => say!("refused: not possible for this key").to_owned(),
+            Self::Reply(_, Answer::Ask(node)) => say!("not the leader; try {node}", node),
         }
     }
 }

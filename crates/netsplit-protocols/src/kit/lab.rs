@@ -127,10 +127,15 @@ impl<P: Describe, W: Properties<P>> Plan<P, W> {
     pub(crate) fn script(self, script: Vec<Scheduled>) -> Lab<P, W> {
         let mut settings = P::about().settings(&self.params, &self.flaws).expect("known settings");
         for (id, own) in &self.own {
-            P::about().roll_out(&mut settings, &[*id].into(), own).expect("servers may differ in these");
+            P::about()
+                .roll_out(&mut settings, &[*id].into(), own)
+                .expect("these parameters may vary by server");
         }
         let configs = execution::configure(&settings, self.setup.topology()).expect("sensible settings");
-        Lab { run: Execution::with(self.setup, configs, script).expect("a script about these servers") }
+        Lab {
+            run: Execution::with(self.setup, configs, script)
+                .expect("a valid fault schedule for these servers"),
+        }
     }
 
     pub(crate) fn start(self) -> Lab<P, W> {
@@ -147,7 +152,7 @@ impl<P: Describe, W: Properties<P>> Lab<P, W> {
     }
 
     pub(crate) fn act(&mut self, what: Intervention) -> &mut Self {
-        self.run.intervene(what).expect("an intervention on these servers");
+        self.run.intervene(what).expect("a valid intervention for these servers");
         self
     }
 

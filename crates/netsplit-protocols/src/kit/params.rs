@@ -31,14 +31,15 @@ pub(crate) fn check_election_timeouts(
     let refuse = |sentence: String| Err(BadSetting::Combination(sentence));
     if min > max {
         return refuse(say!(
-            "election_timeout_min must not exceed election_timeout_max ({max}), and is {min}",
+            "election_timeout_min must not exceed election_timeout_max ({max}), but is {min}",
             max,
             min
         ));
     }
     if heartbeat_interval >= min {
         return refuse(say!(
-            "heartbeat_interval must be shorter than election_timeout_min ({min}), and is {interval}: followers would depose every leader",
+            "heartbeat_interval must be shorter than election_timeout_min ({min}), but is {interval}: followers \
+             would depose every leader",
             min,
             interval = heartbeat_interval
         ));
@@ -136,7 +137,7 @@ macro_rules! choices {
             fn of(settings: &netsplit_sim::describe::Settings, name: &str) -> Self {
                 match settings.choice(name) {
                     $($name => Self::$option,)*
-                    other => unreachable!("“{other}” passed the check of the options"),
+                    other => unreachable!("unknown option “{other}” passed validation"),
                 }
             }
         }

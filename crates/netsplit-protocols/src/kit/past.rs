@@ -67,7 +67,7 @@ impl Past<'_> {
     pub(crate) fn outage(&self, id: NodeId) -> Sentence {
         let (status, since) = self.run.status_at(id, self.run.step());
         match status {
-            Status::Crashed => sentence!("{id} has been crashed since {since}.", id, since),
+            Status::Crashed => sentence!("{id} crashed at {since} and is still down.", id, since),
             Status::Paused => sentence!("{id} has been paused since {since}.", id, since),
             Status::Up => Sentence::default(),
         }
@@ -75,12 +75,12 @@ impl Past<'_> {
 
     fn cut_off(&self, from: NodeId, those: &[NodeId]) -> Sentence {
         let wall = Sentence::cut(self.run, Link::new(from, those[0]), self.run.step());
-        sentence!("Nothing from {from} reaches {those}: {wall} stops it.", from, those, wall)
+        sentence!("No message from {from} reaches {those}: {wall} is in the way.", from, those, wall)
     }
 
     fn unheard(&self, from: NodeId, those: &[NodeId]) -> Sentence {
         let wall = Sentence::cut(self.run, Link::new(those[0], from), self.run.step());
-        sentence!("{from} reaches {those}, but {wall} stops the answers.", from, those, wall)
+        sentence!("{from} reaches {those}, but {wall} blocks the replies.", from, those, wall)
     }
 
     /// The journeys of messages of the given kinds on a link, starting at step `since`.

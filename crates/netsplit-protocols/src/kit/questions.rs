@@ -19,9 +19,9 @@ pub(crate) fn about_row(run: &dyn Run, row: u32, number: u8) -> Option<Question>
     let asked = run.history().get(row as usize)?;
     let what = shown_request(asked);
     let label = match asked.returned_by(run.step()) {
-        None => say!("Why is {what} not answered?", what),
+        None => say!("Why is {what} unanswered?", what),
         Some((_, Outcome::Fail)) => say!("Why was {what} refused?", what),
-        Some((_, Outcome::Info)) => say!("What became of {what}?", what),
+        Some((_, Outcome::Info)) => say!("What happened to {what}?", what),
         Some((_, Outcome::Ok(_) | Outcome::Many(_))) => return None,
     };
     Some(Question { ask: Ask { subject: Subject::Operation(row), number }, label })

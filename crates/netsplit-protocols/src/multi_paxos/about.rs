@@ -13,7 +13,8 @@ use crate::kit::tables::{properties, roles, timers};
 pub(super) static ABOUT: About = About {
     name: "multi-paxos",
     title: "Multi-Paxos",
-    summary: "Servers agree on one log of commands, entry by entry: a leader proposes, and what a majority accepts is chosen for ever.",
+    summary: "Servers agree on one log of commands, entry by entry: a leader proposes a value, and once a \
+              majority accepts it, it is chosen forever.",
     roles: ROLES,
     messages: MESSAGES,
     rules: RULES,
@@ -49,10 +50,10 @@ timers! {
 }
 
 properties! {
-    headline ONE_VALUE ("§2.1"), "One value chosen": "At most one value is chosen for each entry of the log.";
+    headline ONE_VALUE ("§2.1"), "One value chosen": "At most one value is chosen for each log entry.";
     headline ONLY_CHOSEN_LEARNED ("§2.1"), "Only chosen values learned":
-        "No server takes a value for chosen that is not.";
+        "No server learns a value that has not been chosen.";
     law PROMISES_KEPT ("§2.2"), "Promises kept":
-        "An acceptor accepts nothing below a ballot that it has promised, and forgets no promise.";
-    law ONE_PROPOSAL ("§2.2"), "One proposal a ballot": "In one ballot one value at most is proposed for an entry.";
+        "An acceptor never accepts a ballot lower than one it has promised, and never forgets a promise.";
+    law ONE_PROPOSAL ("§2.2"), "One proposal per ballot": "In each ballot, at most one value is proposed for an entry.";
 }

@@ -6,44 +6,49 @@ use netsplit_sim::describe::Assumption;
 pub(super) const RULE_CARD: &[(&str, &str)] = &[
     (
         "§2.2, phase 1",
-        "A proposer chooses a ballot above all that it knows and asks for promises. An acceptor promises to accept \
-         nothing below this ballot, unless it has promised a higher one, and tells what it has accepted.",
+        "A proposer picks a ballot higher than any it has seen and asks for promises. Unless it has promised a \
+         higher ballot, an acceptor promises to accept no lower one and reports what it has accepted.",
     ),
     (
         "§2.2, phase 2",
-        "With promises from a majority the proposer asks everybody to accept a value: the one with the highest ballot \
-         that the promises told of, since it may be chosen already. Only where there is none may it propose its own.",
+        "With promises from a majority, the proposer asks all acceptors to accept a value: the one with the \
+         highest ballot reported in the promises, since it may already be chosen. It may propose its own value \
+         only if none was reported.",
     ),
     ("§2.2, phase 2", "An acceptor accepts a proposal unless it has promised a higher ballot."),
-    ("§2.3", "A value is chosen once a majority has accepted it in one ballot. That never changes again."),
-    ("§2.4", "Two proposers can take the promises away from each other for ever, so one server leads."),
-    ("§2.5", "Promises and accepted proposals are on disk before they are told."),
+    (
+        "§2.3",
+        "A value is chosen once a majority has accepted it in the same ballot. After that it never changes.",
+    ),
+    ("§2.4", "Two proposers can keep preempting each other forever, so one server acts as leader."),
+    ("§2.5", "Promises and accepted proposals are written to disk before they are reported."),
     (
         "§3",
-        "A leader needs phase 1 only once, for all entries that follow. After that a request takes one round trip. \
-         Where a new leader finds a hole in the log, it proposes nothing for that entry.",
+        "A leader runs phase 1 only once for all later entries. After that, a request takes one round trip. If a \
+         new leader finds a gap in the log, it proposes a no-op for that entry.",
     ),
 ];
 
 /// The assumptions, and the guarantees that hold under them.
 pub(super) const MODEL_CARD: &[(&str, &str)] = &[
-    ("assumes of the network", "Messages may be slow, lost, duplicated or out of order; none are forged."),
-    ("assumes of servers", "They may crash, pause and restart at any time. What was written durably stays."),
-    ("assumes of clocks", "Nothing for safety: they only decide when a server asks for promises."),
+    ("network assumptions", "Messages may be slow, lost, duplicated or out of order; none are forged."),
+    ("server assumptions", "They may crash, pause and restart at any time. Durable writes survive."),
+    ("clock assumptions", "Nothing for safety: they only determine when a server asks for promises."),
     (
-        "assumes of time, for progress only",
-        "Messages, disks and heartbeats take much less time than any election timeout, and these timeouts are spread.",
+        "timing assumptions, for progress only",
+        "Messages, disk writes and heartbeats take much less time than any election timeout, and these timeouts \
+         are spread out.",
     ),
-    ("promises always", "One value for each entry, and linearizable answers, whatever is cut, slow or down."),
+    ("always promises", "One value per entry and linearizable answers, no matter what is cut, slow or down."),
     (
-        "promises while a majority is well linked",
-        "A leader is found and requests are answered: an asynchronous system cannot promise that without such an \
-         assumption (Fischer, Lynch and Paterson 1985).",
+        "promises while a majority is well connected",
+        "A leader is elected and requests are answered. An asynchronous system cannot guarantee this without \
+         such an assumption (Fischer, Lynch and Paterson 1985).",
     ),
     (
         "does not promise",
-        "Answers on a side without a majority; which operation of several at once comes first; what became of a \
-         request that timed out.",
+        "Answers on a side without a majority; the order of concurrent operations; the outcome of a request that \
+         timed out.",
     ),
 ];
 
@@ -55,13 +60,13 @@ pub(super) const DEPARTURES: &[(&str, &str)] = &[
     ),
     (
         "Promises carry chosen entries",
-        "A new leader that lacks some learns them with the promises instead of proposing them once more.",
+        "A new leader that lacks chosen entries learns them from the promises instead of proposing them again.",
     ),
     (
-        "Leaders are found by silence",
-        "The paper leaves open how. With Raft's timeouts both can be compared under the same faults.",
+        "Timeouts trigger leader election",
+        "The paper leaves the method open. Using Raft's timeouts lets you compare the two under the same faults.",
     ),
-    ("No snapshots and no membership changes", "The log is kept whole, and the servers stay the same."),
+    ("No snapshots and no membership changes", "The whole log is stored, and the set of servers is fixed."),
 ];
 
 /// Faults under which the properties need not hold.

@@ -18,32 +18,36 @@ params! {
     }
 
     election_timeout_min: SimDuration = duration(MS, 150 * MS),
-        "Shortest time without word from a leader after which a server asks for promises (§2.4).";
+        "Minimum time without a message from a leader before a server asks for promises (§2.4).";
     election_timeout_max: SimDuration = duration(MS, 300 * MS),
-        "Longest such time; each server draws its own anew, so that one usually comes first (§2.4).";
+        "Upper limit of that time; each server draws a new random timeout, so one usually goes first (§2.4).";
     heartbeat_interval: SimDuration = duration(MS, 50 * MS),
-        "How often a leader says that it is there, and proposes again what was not answered.";
+        "How often a leader sends heartbeats and resends unanswered proposals.";
     accept_quorum: u32 = count(0, 128, 0),
-        "How many servers have to accept a value until it is chosen; 0 is a majority. So many have to promise a ballot that any two such groups share a server (Flexible Paxos).";
+        "How many servers must accept a value for it to be chosen; 0 means a majority. The quorum for promises \
+         is sized so that it overlaps every such group (Flexible Paxos).";
     client_retry: SimDuration = duration(MS, 100 * MS),
-        "How long a client waits for a server's answer before it asks the next server.";
+        "How long a client waits for a server's answer before it tries the next server.";
     client_timeout: SimDuration = duration(MS, 1_000 * MS),
-        "How long a client waits in all before it gives up, not knowing what became of its request.";
+        "How long a client waits in total before it times out, leaving the outcome of its request unknown.";
 }
 
 flaws! {
     /// Deliberate rule violations, each detected by a property.
     pub struct Flaws {
         propose_own_value:
-            "A new leader proposes its own values even where a promise tells of an accepted one, against phase 2 of §2.2.",
+            "A new leader proposes its own values even when a promise reports an accepted one, contrary to phase \
+             2 of §2.2.",
         take_over_lowest:
-            "Of several accepted proposals a new leader takes over the one with the lowest ballot, against phase 2 of §2.2.",
+            "Among several accepted proposals, a new leader adopts the one with the lowest ballot, contrary to \
+             phase 2 of §2.2.",
         accept_below_promise:
-            "An acceptor accepts whatever is proposed, though it has promised a higher ballot, against phase 2 of §2.2.",
+            "An acceptor accepts any proposal, even if it has promised a higher ballot, contrary to phase 2 of §2.2.",
         promise_not_persisted:
-            "A restarted server has forgotten what it had promised, against §2.5.",
+            "A server forgets its promises when it restarts, contrary to §2.5.",
         quorums_need_not_meet:
-            "One promise less is enough, so that a new leader may hear from nobody who has accepted a chosen value.",
+            "One promise fewer is enough, so a new leader may not hear from any server that has accepted a \
+             chosen value.",
     }
 }
 
@@ -66,7 +70,7 @@ impl Config {
         }
         if self.accept_quorum > u32::from(servers) {
             return refuse(say!(
-                "accept_quorum must not exceed the number of servers ({servers}), and is {quorum}",
+                "accept_quorum must not exceed the number of servers ({servers}), but is {quorum}",
                 servers,
                 quorum = self.accept_quorum
             ));

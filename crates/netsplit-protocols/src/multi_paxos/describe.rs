@@ -92,12 +92,12 @@ fn fields(config: &Config, server: Option<&Server>, disk: &Disk) -> Vec<Field> {
         field(
             "promised",
             disk.promised,
-            word!("It accepts nothing below this ballot any more; on disk, never decreases."),
+            word!("It no longer accepts any ballot below this one; on disk, never decreases."),
         ),
         field(
             "chosen",
             disk.chosen.last_index(),
-            word!("Up to this entry it knows what is chosen, without a hole; on disk."),
+            word!("It knows the chosen value of every entry up to this one; on disk."),
         ),
         field(
             "accepted",
@@ -110,7 +110,7 @@ fn fields(config: &Config, server: Option<&Server>, disk: &Disk) -> Vec<Field> {
     fields.push(field(
         "leader",
         leader,
-        word!("Which server it believes to lead, and redirects clients to."),
+        word!("The server it believes is the leader, to which it redirects clients."),
     ));
     match &server.role {
         Role::Acceptor => {}
@@ -124,7 +124,7 @@ fn fields(config: &Config, server: Option<&Server>, disk: &Disk) -> Vec<Field> {
             fields.push(field(
                 "under_way",
                 under_way,
-                word!("Entries that it has proposed and that are not chosen yet."),
+                word!("Entries that it has proposed but that are not yet chosen."),
             ));
         }
     }
@@ -186,7 +186,7 @@ fn title(message: &Message) -> String {
             say!("accepted entry {index} in ballot {ballot}", index, ballot)
         }
         Message::Refused { ballot, promised } => {
-            say!("refused ballot {ballot}: {promised} is promised", ballot, promised)
+            say!("refused ballot {ballot}: already promised {promised}", ballot, promised)
         }
         Message::Heartbeat { ballot, chosen } => {
             say!("heartbeat, ballot {ballot}: chosen up to entry {chosen}", ballot, chosen)

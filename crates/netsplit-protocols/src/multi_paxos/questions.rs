@@ -39,7 +39,7 @@ pub(super) fn questions(world: &World<MultiPaxos>, run: &dyn Run, about: Subject
     let question = |subject, number, label| Question { ask: Ask { subject, number }, label };
     match about {
         Subject::System if facts.leader().is_none() => {
-            vec![question(about, LEADS, say!("Why does nobody lead?").to_owned())]
+            vec![question(about, LEADS, say!("Why is there no leader?").to_owned())]
         }
         Subject::System => Vec::new(),
         Subject::Node(id) if !world.topology().contains(id) => Vec::new(),
@@ -49,7 +49,7 @@ pub(super) fn questions(world: &World<MultiPaxos>, run: &dyn Run, about: Subject
         Subject::Node(id) => {
             let mut told = Vec::new();
             if !facts.leads(id) {
-                told.push(question(about, LEADS, say!("Why does {id} not lead?", id)));
+                told.push(question(about, LEADS, say!("Why is {id} not the leader?", id)));
             }
             if let Some(round) = facts.refused(id) {
                 told.push(question(
@@ -87,7 +87,7 @@ pub(super) fn answer(world: &World<MultiPaxos>, run: &dyn Run, ask: Ask) -> Answ
         _ => Vec::new(),
     };
     let sentences =
-        if sentences.is_empty() { vec![sentence!("There is nothing of that kind here.")] } else { sentences };
+        if sentences.is_empty() { vec![sentence!("Nothing like that applies here.")] } else { sentences };
     Answer { sentences }
 }
 
@@ -108,7 +108,7 @@ impl Facts<'_> {
         // The server that has made the most progress gives the most informative answer.
         match up.max_by_key(|id| self.world.disk(*id).promised.proposer == *id) {
             Some(id) => self.does_not_lead(id),
-            None => vec![sentence!("No server runs.")],
+            None => vec![sentence!("No server is up.")],
         }
     }
 
@@ -120,7 +120,7 @@ impl Facts<'_> {
             Role::Proposer(campaign) => {
                 let (ballot, count) = (self.world.disk(id).promised, campaign.promises.count());
                 let told = sentence!(
-                    "{id} asks for promises of ballot {ballot}: it has {count} and needs {needed}.",
+                    "{id} is asking for promises for ballot {ballot}: it has {count} and needs {needed}.",
                     id,
                     ballot = ballot.to_string(),
                     count,
@@ -134,7 +134,7 @@ impl Facts<'_> {
             }
             Role::Acceptor => match server.leader {
                 Some(leader) => {
-                    vec![sentence!("{id} hears from {leader}, who leads.", id, leader).of("§2.4")]
+                    vec![sentence!("{id} is hearing from the leader, {leader}.", id, leader).of("§2.4")]
                 }
                 None => self.waits(id).into_iter().collect(),
             },
@@ -145,7 +145,7 @@ impl Facts<'_> {
     fn waits(&self, id: NodeId) -> Option<Sentence> {
         let timer = self.past.run.timers(id).into_iter().find(|timer| timer.timer == timer::ELECTION)?;
         let left = timer.due_at.since(self.past.run.now());
-        Some(sentence!("{id} knows of no leader, and asks for promises in {left}.", id, left).of("§2.4"))
+        Some(sentence!("{id} knows of no leader and will ask for promises in {left}.", id, left).of("§2.4"))
     }
 
     fn became_of_prepare(&self, proposer: NodeId, acceptor: NodeId, since: Step) -> Option<Sentence> {
@@ -187,7 +187,8 @@ impl Facts<'_> {
         });
         told.extend(given.map(|(moment, note)| quoted(&ABOUT, moment, &note)));
         let rule = sentence!(
-            "A promise holds for ever: otherwise a value could be chosen that the proposer of the higher ballot was not told of."
+            "A promise is binding forever: otherwise a value could be chosen without the proposer of the higher \
+             ballot learning of it."
         );
         told.push(rule.of("§2.2, phase 1"));
         told
@@ -207,8 +208,11 @@ impl Facts<'_> {
     fn not_chosen(&self, id: NodeId, index: u64) -> Vec<Sentence> {
         let servers = || self.world.topology().servers();
         if let Some(other) = servers().find(|other| self.world.disk(*other).chosen.last_index() >= index) {
-            let told =
-                sentence!("It is chosen: {other} knows that. {id} learns it from the leader.", other, id);
+            let told = sentence!(
+                "It is chosen, and {other} knows it. {id} will learn it from the leader.",
+                other,
+                id
+            );
             let leader = self.leader().filter(|leader| *leader != id);
             let obstacles = leader.map(|leader| self.past.obstacles(leader, &[id])).unwrap_or_default();
             return std::iter::once(told.of("§2.3")).chain(obstacles).collect();
@@ -225,7 +229,7 @@ impl Facts<'_> {
         let (by, missing): (Vec<_>, Vec<_>) = servers().partition(has);
         let needed = self.world.config_of(id).phase_2_quorum();
         let told = sentence!(
-            "{by} accepted the same value for entry {index} in ballot {ballot}; it takes {needed} servers.",
+            "{by} accepted the same value for entry {index} in ballot {ballot}; {needed} servers are needed.",
             by,
             index,
             ballot = ballot.to_string(),
@@ -235,7 +239,7 @@ impl Facts<'_> {
         match self.leader() {
             Some(leader) => told.extend(self.past.obstacles(leader, &missing)),
             None => {
-                told.push(sentence!("Only a leader proposes, and nobody leads.").of("§2.4"));
+                told.push(sentence!("Only a leader proposes, and there is no leader.").of("§2.4"));
                 told.extend(self.nobody_leads());
             }
         }
@@ -255,7 +259,8 @@ impl Facts<'_> {
                 told.extend(last.map(|journey| self.past.journey_to(&journey, journey.id.link.to)));
             }
             Some((moment, Outcome::Info)) => told.push(sentence!(
-                "{client} gave up at {moment}, without knowing what became of the request. It may have taken effect, or may still do so.",
+                "{client} timed out at {moment} without learning the outcome of the request. It may have taken \
+                 effect, or may still do so.",
                 client = row.client,
                 moment
             )),
@@ -288,7 +293,7 @@ impl Facts<'_> {
         });
         match accepted {
             Some((id, index)) => self.not_chosen(id, index),
-            None => vec![sentence!("No server has accepted a proposal with it.")],
+            None => vec![sentence!("No server has accepted a proposal for it.")],
         }
     }
 }

@@ -148,7 +148,8 @@ fn a_refused_ballot_is_explained_by_the_promise() {
     let answer = lab.run.answer(Ask { subject: Subject::Node(n(1)), number: 1 });
     let told: Vec<String> = answer.sentences.iter().map(netsplit_sim::describe::Sentence::text).collect();
     assert!(
-        told[0].contains("refuses n1 its promise") && told[1].contains("n3 hears from no leader"),
+        told[0].contains("refuses to give n1 a promise")
+            && told[1].contains("n3 has not heard from a leader"),
         "{told:?}"
     );
 }
@@ -164,7 +165,7 @@ fn an_entry_that_is_not_chosen_says_who_has_accepted_it_and_what_is_in_the_way()
     };
     let entry = told(Subject::Entry(n(1), 1), 2);
     assert!(entry.contains("n1 and n2 accepted the same value for entry 1"), "{entry}");
-    assert!(entry.contains("it takes 3 servers"), "{entry}");
+    assert!(entry.contains("; 3 servers are needed"), "{entry}");
     assert!(told(Subject::Operation(0), 3).contains("n1 and n2 accepted"));
     assert_eq!(lab.last(), None::<Outcome>);
 }

@@ -13,7 +13,8 @@ use crate::kit::tables::{properties, roles, timers};
 pub(super) static ABOUT: About = About {
     name: "pbft",
     title: "PBFT",
-    summary: "Servers agree on the order of requests although some of them lie: with four servers one may, with seven two.",
+    summary: "Servers agree on the order of requests even if some of them lie: four servers tolerate one liar, \
+              and seven tolerate two.",
     roles: ROLES,
     messages: MESSAGES,
     rules: RULES,
@@ -53,13 +54,14 @@ timers! {
 }
 
 properties! {
-    headline ONE_REQUEST ("§4.5.1"), "One request for each number":
-        "No two honest servers ever execute different requests under one number.";
-    headline COMMITTED_STAYS ("§4.5.1"), "What is committed stays":
-        "Once an honest server knows that a request is committed, no honest server agrees to another one under its number in a later view.";
-    headline TRUE_ANSWERS ("§4.1"), "Clients believe no lie":
-        "A client believes only answers that an honest server gave.";
-    law ONE_PREPARED ("§4.2"), "One prepared request in a view":
-        "No two honest servers know different requests to be prepared under one number in one view.";
+    headline ONE_REQUEST ("§4.5.1"), "One request per number":
+        "No two honest servers ever execute different requests with the same sequence number.";
+    headline COMMITTED_STAYS ("§4.5.1"), "Commits are permanent":
+        "Once an honest server knows that a request is committed, no honest server accepts a different request \
+         with that sequence number in a later view.";
+    headline TRUE_ANSWERS ("§4.1"), "Clients accept no lies":
+        "A client accepts only answers that an honest server gave.";
+    law ONE_PREPARED ("§4.2"), "One prepared request per view":
+        "No two honest servers consider different requests prepared for the same sequence number and view.";
     law VIEWS_INCREASE ("§4.4"), "Views increase": "The view of an honest server never decreases.";
 }

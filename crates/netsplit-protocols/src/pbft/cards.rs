@@ -6,81 +6,83 @@ use netsplit_sim::describe::Assumption;
 pub(super) const RULE_CARD: &[(&str, &str)] = &[
     (
         "§4",
-        "Of 3f + 1 servers f may lie. 2f + 1 are a quorum: two quorums always have an honest server in common. \
-         f + 1 servers cannot all be liars.",
+        "Out of 3f + 1 servers, f may lie. A quorum is 2f + 1 servers, so two quorums always have an honest \
+         server in common. Any f + 1 servers include an honest one.",
     ),
     (
         "§4.1",
-        "A client sends its request to the primary, and after a while to everybody. It believes an answer that f + 1 \
-         servers give alike.",
+        "A client sends its request to the primary and, after a timeout, to all servers. It accepts an answer \
+         once f + 1 servers give the same one.",
     ),
     (
         "§4.2",
-        "Pre-prepare: the primary gives a request a number. A backup agrees to one request for each number of a view.",
+        "Pre-prepare: the primary assigns a sequence number to a request. A backup accepts only one request per \
+         number in a view.",
     ),
     (
         "§4.2",
-        "Prepare: the backups tell each other. What a quorum agrees to is prepared, and nothing else can be under its \
-         number in this view.",
+        "Prepare: the backups exchange votes. A request that a quorum accepts is prepared, and no other can be \
+         prepared with its number in this view.",
     ),
     (
         "§4.2",
-        "Commit: all tell each other that it is prepared. What a quorum has prepared is committed, and stays so in every \
-         later view. Each server executes it after all lower numbers, and replies.",
+        "Commit: all servers tell each other that the request is prepared. Once a quorum has prepared it, it is \
+         committed and stays committed in every later view. Each server executes it after all lower numbers, \
+         then replies.",
     ),
     (
         "§4.3",
-        "Every few numbers the servers compare their states. One that a quorum has signed is a stable checkpoint: older \
-         messages are forgotten, and who has missed them takes over the state.",
+        "Every few requests, the servers compare their states. A state signed by a quorum is a stable \
+         checkpoint: older messages are discarded, and a server that missed them copies the state.",
     ),
     (
         "§4.4",
-        "A server that waits too long for a request asks for the next view, which has the next server as its primary, \
-         and tells with proofs what it has prepared.",
+        "A server that waits too long for a request asks for the next view, whose primary is the next server, \
+         and reports what it has prepared, with proofs.",
     ),
     (
         "§4.4",
-        "Once a quorum asks, the new primary begins the view, and proposes again whatever any of them has prepared. All \
-         check that it does.",
+        "Once a quorum has asked, the new primary starts the view and re-proposes everything that any of them \
+         has prepared. All servers verify this.",
     ),
 ];
 
 /// The assumptions, and the guarantees that hold under them.
 pub(super) const MODEL_CARD: &[(&str, &str)] = &[
     (
-        "assumes of the servers",
-        "At most f of them lie, where n = 3f + 1: none of three, one of four, two of seven. Liars may say nothing, \
-         contradict themselves, and work together.",
+        "assumptions about servers",
+        "At most f of them lie, where n = 3f + 1: none of three, one of four, two of seven. Liars may stay \
+         silent, contradict themselves, and collude.",
     ),
     (
-        "assumes of signatures",
-        "Nobody can sign for another: a server can neither make up a client's request nor quote what another server has \
-         not said. Here that is given, and no bytes are signed.",
+        "signature assumptions",
+        "Signatures cannot be forged: a server can neither invent a client's request nor quote something that \
+         another server has not said. Here this is assumed, and no bytes are actually signed.",
     ),
     (
-        "assumes of disks",
-        "The others may crash, pause and restart at any time. What they wrote durably stays; one that loses its disk \
-         counts as a liar.",
+        "disk assumptions",
+        "Honest servers may crash, pause and restart at any time. Their durable writes survive; a server that \
+         loses its disk counts as a liar.",
     ),
-    ("assumes of the network", "Messages may be slow, lost, duplicated or out of order."),
-    ("assumes of clocks", "Nothing for safety."),
+    ("network assumptions", "Messages may be slow, lost, duplicated or out of order."),
+    ("clock assumptions", "Nothing for safety."),
     (
-        "assumes of time, for progress only",
-        "Messages and disks take much less time than view_change_timeout, or will do so after that has doubled a few \
-         times.",
+        "timing assumptions, for progress only",
+        "Messages and disk writes take much less time than view_change_timeout, at least after it has doubled a \
+         few times.",
     ),
     (
-        "promises always",
+        "always promises",
         "Honest servers execute the same requests in the same order, each once, and clients see linearizable answers.",
     ),
     (
-        "promises while 2f + 1 honest servers are well linked",
-        "Requests are answered, at the latest after f + 1 view changes, when an honest server is the primary.",
+        "promises while 2f + 1 honest servers are well connected",
+        "Requests are answered once an honest server is the primary, after at most f + 1 view changes.",
     ),
     (
         "does not promise",
-        "Answers from fewer servers; which of several requests comes first, where a lying primary may choose; secrets, \
-         since liars read everything.",
+        "Answers from fewer servers; the order of concurrent requests, which a lying primary may choose; \
+         confidentiality, since liars can read everything.",
     ),
 ];
 
@@ -88,27 +90,27 @@ pub(super) const MODEL_CARD: &[(&str, &str)] = &[
 pub(super) const DEPARTURES: &[(&str, &str)] = &[
     (
         "Servers have disks",
-        "The paper counts a server that restarts as faulty. Here it writes down what it has agreed to before it says so, \
-         and comes back as a late server, not as a liar.",
+        "The paper counts a server that restarts as faulty. Here a server stores what it has agreed to before it \
+         says so, and comes back as a lagging server, not as a liar.",
     ),
     (
         "Messages carry requests and states, not their digests",
-        "They are small here. So a proof that something is committed is all that a server needs to execute it.",
+        "They are small here, so a proof that a request is committed is all that a server needs to execute it.",
     ),
     (
         "Any number of servers",
-        "The paper has 3f + 1. With other numbers a quorum is the fewest servers of which two such sets have an honest \
-         one in common.",
+        "The paper uses 3f + 1. For other cluster sizes, the quorum is the smallest size at which any two \
+         quorums have an honest server in common.",
     ),
     (
         "The primary waits, too",
-        "In the paper only backups have a timer for requests. Here a primary that gets nothing done asks for another \
-         view itself.",
+        "In the paper, only backups have a timer for requests. Here a primary that makes no progress also asks \
+         for a view change.",
     ),
     (
-        "Left out",
-        "Batches, tentative execution, reads that are not ordered, message authentication codes in place of signatures, \
-         and proactive recovery: they make PBFT faster or safer, and do not change how it agrees.",
+        "Omitted",
+        "Batching, tentative execution, unordered reads, message authentication codes in place of signatures, \
+         and proactive recovery: they make PBFT faster or safer, but do not change how it reaches agreement.",
     ),
 ];
 

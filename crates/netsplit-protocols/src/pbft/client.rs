@@ -74,7 +74,7 @@ impl protocol::Client<Pbft> for Client {
         match timer {
             timer::CLIENT_RETRY => self.ask_everybody(ctx),
             timer::CLIENT_TIMEOUT => self.give_up(ctx),
-            _ => unreachable!("a client sets no timer {timer:?}"),
+            _ => unreachable!("a client never sets timer {timer:?}"),
         }
     }
 }

@@ -19,17 +19,19 @@ params! {
     }
 
     behaviour: Behaviour = Behaviour::PARAM,
-        "Whether a server follows the protocol. A document gives single servers one of their own, under rollouts.";
+        "Whether a server follows the protocol. A document can set this for individual servers under rollouts.";
     view_change_timeout: SimDuration = duration(MS, 200 * MS),
-        "How long a server waits for a request to be executed before it asks for another primary; twice as long after each view in which nothing was (§4.4, §4.5.2).";
+        "How long a server waits for a request to be executed before it asks for another primary; doubles after \
+         each view in which nothing was executed (§4.4, §4.5.2).";
     status_interval: SimDuration = duration(MS, 100 * MS),
-        "How long a server that waits for something goes without progress before it repeats what it asked for, and asks what it has missed.";
+        "How long a waiting server goes without progress before it resends its requests and asks for what it has \
+         missed.";
     checkpoint_interval: u32 = count(1, 1_000, 10),
-        "How many requests from one checkpoint to the next; at most twice as many are under way at once (§4.3).";
+        "The number of requests between checkpoints; at most twice as many are in flight at once (§4.3).";
     client_retry: SimDuration = duration(MS, 200 * MS),
-        "How long a client waits for enough equal answers before it asks every server (§4.1).";
+        "How long a client waits for enough matching answers before it resends to every server (§4.1).";
     client_timeout: SimDuration = duration(MS, 2_000 * MS),
-        "How long a client waits in all before it gives up, not knowing what became of its request.";
+        "How long a client waits in total before it times out, leaving the outcome of its request unknown.";
 }
 
 /// Parameters that can be set per server.
@@ -39,11 +41,12 @@ choices! {
     /// Whether a server follows the protocol and, if not, how it deviates.
     pub enum Behaviour {
         Honest = "honest", "Follows the protocol.";
-        Silent = "silent", "Receives everything and says nothing.";
+        Silent = "silent", "Receives everything and sends nothing.";
         Equivocates = "equivocates",
-            "Tells one half of the servers something else than the other half: as the primary another request under the same number, as a backup that it agrees with each.";
+            "Tells the two halves of the cluster different things: as the primary, it sends different requests \
+             with the same number; as a backup, it agrees with each half.";
         LiesToClients = "lies_to_clients",
-            "Agrees with the others on the order, and gives clients wrong answers.";
+            "Agrees with the others on the order, but gives clients wrong answers.";
     }
 }
 
@@ -51,14 +54,16 @@ flaws! {
     /// Deliberate rule violations, each detected by a property.
     pub struct Flaws {
         small_quorums:
-            "A quorum is f + 1 servers instead of 2f + 1, so that two quorums need not have an honest server in common, against §4.",
+            "A quorum is f + 1 servers instead of 2f + 1, so two quorums need not have an honest server in \
+             common, contrary to §4.",
         accept_twice:
-            "A backup accepts a request under a number for which it has accepted another one in the same view, against §4.2.",
+            "A backup accepts a second, different request for the same sequence number in the same view, \
+             contrary to §4.2.",
         unproven_view_change:
-            "Servers believe what a VIEW-CHANGE says was prepared, without the signatures of a quorum, against §4.4.",
+            "Servers trust what a VIEW-CHANGE says was prepared, without the signatures of a quorum, contrary to §4.4.",
         unproven_new_view:
-            "Backups believe a NEW-VIEW, without checking that it follows from what a quorum has told, against §4.4.",
-        first_reply: "A client believes the first reply instead of f + 1 equal ones, against §4.1.",
+            "Backups trust a NEW-VIEW without checking that it follows from what a quorum reported, contrary to §4.4.",
+        first_reply: "A client accepts the first reply instead of f + 1 matching ones, contrary to §4.1.",
     }
 }
 

@@ -22,7 +22,8 @@ pub(super) mod order {
 pub(super) static ABOUT: About = About {
     name: "quorum-replication",
     title: "Dynamo",
-    summary: "Each key is stored on N servers of a ring. A write goes to all of them and waits for W; a read asks all of them and waits for R.",
+    summary: "Each key is stored on N servers of a ring. A write goes to all of them and waits for W; a read \
+              queries all of them and waits for R.",
     roles: ROLES,
     messages: MESSAGES,
     rules: RULES,
@@ -43,9 +44,9 @@ pub(super) static ABOUT: About = About {
 const ORDERS: &[Order] = &[
     Order {
         name: "join",
-        meaning: "Joins the ring with its virtual nodes, and takes its keys over (§4.8.1).",
+        meaning: "Joins the ring with its virtual nodes and takes over its keys (§4.8.1).",
     },
-    Order { name: "leave", meaning: "Leaves the ring, and passes its keys on (§4.8.1)." },
+    Order { name: "leave", meaning: "Leaves the ring and hands off its keys (§4.8.1)." },
 ];
 
 roles! {
@@ -73,13 +74,14 @@ timers! {
 
 properties! {
     headline VERSIONS_ADVANCE ("§4.4"), "Versions advance":
-        "A replica gives up a version only for one that follows it (by timestamps: for a later one).";
+        "A replica drops a version only for one that descends from it (with timestamps: for a later one).";
     headline SIBLINGS_CONCURRENT ("§4.4"), "Siblings are concurrent":
-        "Of the versions that a replica keeps side by side, none follows another.";
+        "No version that a replica stores as a sibling descends from another.";
     headline ACKNOWLEDGED_STORED ("§4.5"), "Acknowledged writes are stored":
-        "When a client is told that its write is done, as many disks have it as its coordinator counted, as long as the ring has not changed.";
-    headline NAMES_UNIQUE ("§4.4"), "Versions have one name each":
+        "When a write is acknowledged to a client, it is on as many disks as its coordinator counted, provided \
+         that the ring has not changed.";
+    headline NAMES_UNIQUE ("§4.4"), "Version names are unique":
         "No two values of a key are stored under the same name.";
     headline HINTS_KEPT ("§4.6"), "Hints are kept":
-        "A stand-in forgets what it keeps for a home only once that has it.";
+        "A stand-in deletes a hint only after the home server has the data.";
 }

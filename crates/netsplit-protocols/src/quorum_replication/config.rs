@@ -27,38 +27,40 @@ params! {
 
     n: u8 = replicas(3), "N: how many servers store each key (§4.3).";
     r: u8 = replicas(2),
-        "R: how many of them must answer a read, unless the operation says otherwise (§4.5).";
+        "R: how many of them must answer a read, unless the operation overrides it (§4.5).";
     w: u8 = replicas(2),
-        "W: how many of them must acknowledge a write, unless the operation says otherwise (§4.5).";
+        "W: how many of them must acknowledge a write, unless the operation overrides it (§4.5).";
     quorum: Quorum = Quorum::PARAM,
         "Which servers count towards R and W while some that store the key cannot be reached (§4.6).";
     hinted_handoff: bool = switch(true),
-        "Whether a stand-in hands what it keeps over to the home once that is back (§4.6).";
+        "Whether a stand-in hands off its hints once the home server is back (§4.6).";
     read_repair: bool = switch(true),
         "Whether the coordinator of a read updates replicas that answered with old versions (§5).";
     anti_entropy: bool = switch(false),
-        "Whether replicas compare Merkle trees of what they share, and exchange what differs (§4.7).";
-    reconciliation: Reconciliation = Reconciliation::PARAM, "How versions that differ become one (§4.4).";
-    propagation: Propagation = Propagation::PARAM, "Whom the coordinator of a write sends it to.";
+        "Whether replicas compare Merkle trees of their shared keys and exchange the differences (§4.7).";
+    reconciliation: Reconciliation = Reconciliation::PARAM, "How divergent versions are reconciled (§4.4).";
+    propagation: Propagation = Propagation::PARAM, "Which servers the coordinator sends a write to.";
     members: u16 = count(0, 100, 0),
-        "How many servers own parts of the ring at first, counted from n1; the others only coordinate. 0: all of them.";
+        "How many servers initially own parts of the ring, starting from n1; the others only coordinate. 0 means all.";
     virtual_nodes: u64 = count(1, 64, 4), "How many positions each member has on the ring (§4.2).";
     ring: u64 = count(0, 1_000_000, 0),
-        "Which circle: another number gives members other positions, and keys other homes.";
+        "The ring layout: a different number gives members different positions and keys different homes.";
     sync_writes: bool = switch(true),
-        "Whether a replica acknowledges a write only once it is on disk; otherwise it trusts its memory, as the write buffer of §6.1 does, and a crash loses what is in it.";
+        "Whether a replica acknowledges a write only once it is on disk; otherwise it relies on memory, like the \
+         write buffer of §6.1, and a crash loses the buffered writes.";
     replica_timeout: SimDuration = duration(100 * MS),
-        "How long a coordinator waits for a replica before it suspects it, and turns to a stand-in if the quorum is sloppy.";
+        "How long a coordinator waits for a replica before suspecting it and, with a sloppy quorum, falling back \
+         to a stand-in.";
     request_timeout: SimDuration = duration(400 * MS),
-        "How long a coordinator tries in all before it tells its client that it does not know.";
+        "How long a coordinator tries in total before it tells the client that the outcome is unknown.";
     probe_interval: SimDuration = duration(500 * MS),
-        "From one look at suspected servers to the next (§4.8.3).";
+        "The interval between probes of suspected servers (§4.8.3).";
     handoff_interval: SimDuration = duration(500 * MS),
-        "From one attempt to hand over hints and moved keys to the next.";
+        "The interval between attempts to hand off hints and moved keys.";
     anti_entropy_interval: SimDuration = duration(1_000 * MS),
-        "How often each server compares Merkle trees with one other.";
+        "How often each server compares Merkle trees with one peer.";
     client_timeout: SimDuration = duration(1_000 * MS),
-        "How long a client waits before it gives up, not knowing what became of its request.";
+        "How long a client waits before it times out, leaving the outcome of its request unknown.";
 }
 
 choices! {
@@ -75,7 +77,7 @@ choices! {
     pub enum Propagation {
         All = "all", "All N homes, of which W must answer.";
         OnlyW = "only_w",
-            "W homes drawn at random and nobody else: the model of k-staleness, not Dynamo.";
+            "Only W homes, chosen at random: this is the k-staleness model, not Dynamo.";
     }
 }
 
@@ -83,13 +85,14 @@ flaws! {
     /// Deliberate rule violations, each detected by a property.
     pub struct Flaws {
         blind_repair:
-            "Read repair writes the first answer back without comparing versions, against §5.",
+            "Read repair writes the first answer back without comparing versions, violating §5.",
         hints_dropped:
-            "A restarted server has forgotten what it kept for others, against §4.6.",
+            "A restarted server loses the hints that it stored for others, violating §4.6.",
         dots_reused:
-            "A restarted server names its writes from one again, so that a new write can pass for an old one, against §4.4.",
+            "A restarted server numbers its writes from 1 again, so a new write can be mistaken for an old one, \
+             violating §4.4.",
         ack_before_durable:
-            "Replicas acknowledge before their disk has stored what they acknowledge, although sync_writes is on.",
+            "Replicas acknowledge a write before it is on disk, even though sync_writes is on.",
     }
 }
 
@@ -145,7 +148,7 @@ impl Config {
 
 fn too_many_members(members: u16, servers: u16) -> BadSetting {
     BadSetting::Combination(say!(
-        "members ({members}) must not exceed the {servers} servers there are",
+        "members ({members}) must not exceed the number of servers ({servers})",
         members,
         servers
     ))

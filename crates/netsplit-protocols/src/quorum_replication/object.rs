@@ -24,9 +24,10 @@ choices! {
     /// How divergent versions are merged into one object.
     pub enum Reconciliation {
         Siblings = "siblings",
-            "By version vectors: older versions are dropped, concurrent ones stay side by side until a client reads them and then writes.";
+            "By version vectors: older versions are dropped, and concurrent ones remain as siblings until a \
+             client reads them and then writes.";
         LastWriterWins = "last_writer_wins",
-            "By timestamps of the coordinators' clocks: the latest wins, even if a clock is wrong.";
+            "By timestamps from the coordinators' clocks: the latest wins, even if a clock is wrong.";
     }
 }
 

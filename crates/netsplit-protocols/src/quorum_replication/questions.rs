@@ -36,7 +36,7 @@ pub(super) fn questions(world: Worlds<'_>, run: &dyn Run, about: Subject) -> Vec
             question(AGREE, say!("Why do the home servers hold different values?").to_owned())
         }
         Subject::Node(id) if !hints(world, id).is_empty() => {
-            question(HINTS, say!("Why does {id} still keep hints?", id))
+            question(HINTS, say!("Why does {id} still hold hints?", id))
         }
         Subject::Operation(row) if waiting(world, run, row).is_some() => {
             question(ANSWERED, say!("Why is it not answered?").to_owned())
@@ -54,7 +54,7 @@ pub(super) fn answer(world: Worlds<'_>, run: &dyn Run, ask: Ask) -> Answer {
         _ => Vec::new(),
     };
     if sentences.is_empty() {
-        return Answer { sentences: vec![sentence!("There is nothing of that kind here.")] };
+        return Answer { sentences: vec![sentence!("Nothing like that applies here.")] };
     }
     Answer { sentences }
 }
@@ -82,7 +82,7 @@ fn disagree(world: Worlds<'_>) -> Vec<Sentence> {
     }
     let means = [
         (config.read_repair, say!("a read that finds the difference (read_repair)")),
-        (config.hinted_handoff, say!("hints that are handed over (hinted_handoff)")),
+        (config.hinted_handoff, say!("a handoff of hints (hinted_handoff)")),
         (config.anti_entropy, say!("a comparison of Merkle trees (anti_entropy)")),
     ];
     let means: Vec<&str> = means.iter().filter(|(on, _)| *on).map(|(_, means)| *means).collect();
@@ -91,7 +91,7 @@ fn disagree(world: Worlds<'_>) -> Vec<Sentence> {
             [] => say!("only a later write").to_owned(),
             several => several.join(say!(", or ")),
         };
-        told.push(sentence!("What can make them agree again: {means}.", means).of("§4.7"));
+        told.push(sentence!("They can converge through {means}.", means).of("§4.7"));
     }
     told
 }
@@ -112,7 +112,8 @@ fn keeps(world: Worlds<'_>, run: &dyn Run, id: NodeId) -> Vec<Sentence> {
     let mut told = Vec::new();
     for (home, key) in hints(world, id).into_iter().take(MOST_KEYS) {
         let keeps = sentence!(
-            "{id} keeps {key} for {home}, {why, select, crashed {which is crashed} paused {which is paused} cut {which is behind a wall} other {which has not answered yet}}.",
+            "{id} stores {key} for {home}, {why, select, crashed {which has crashed} paused {which is paused} \
+             cut {which is behind a wall} other {which has not answered yet}}.",
             id,
             key = shown_key(key),
             home,
@@ -121,7 +122,7 @@ fn keeps(world: Worlds<'_>, run: &dyn Run, id: NodeId) -> Vec<Sentence> {
         told.push(keeps.of("§4.6"));
     }
     if !world.config().hinted_handoff && !told.is_empty() {
-        told.push(sentence!("It never hands over: hinted_handoff is off.").of("§4.6"));
+        told.push(sentence!("It never hands off hints: hinted_handoff is off.").of("§4.6"));
     }
     told
 }
@@ -158,10 +159,11 @@ fn unanswered(world: Worlds<'_>, run: &dyn Run, row: u32) -> Vec<Sentence> {
     ];
     for missing in coordination.asked.without(coordination.answered).iter() {
         let waits = if missing == id {
-            sentence!("It waits for its own disk.")
+            sentence!("It is waiting for its own disk.")
         } else {
             sentence!(
-                "It waits for {missing}, {why, select, crashed {which is crashed} paused {which is paused} cut {which is behind a wall} other {which has not answered yet}}.",
+                "It is waiting for {missing}, {why, select, crashed {which has crashed} paused {which is paused} \
+                 cut {which is behind a wall} other {which has not answered yet}}.",
                 missing,
                 why = silence(run, id, missing)
             )

@@ -13,7 +13,8 @@ use crate::kit::tables::{properties, roles, timers};
 pub(super) static ABOUT: About = About {
     name: "raft",
     title: "Raft",
-    summary: "Servers agree on one log of commands: they elect a leader, which appends commands and has a majority store them before they count.",
+    summary: "Servers agree on one log of commands: they elect a leader, which appends commands and replicates \
+              them to a majority before they take effect.",
     roles: ROLES,
     messages: MESSAGES,
     rules: RULES,
@@ -68,12 +69,13 @@ properties! {
     headline LEADER_COMPLETENESS ("§5.4"), "Leader completeness":
         "An entry committed in a term is in the logs of the leaders of all higher terms.";
     headline STATE_MACHINE_SAFETY ("§5.4.3"), "State machine safety":
-        "If a server has applied an entry at an index, no other server ever applies another one there.";
+        "If a server has applied an entry at an index, no other server ever applies a different entry at that index.";
     law TERMS_MONOTONE ("§5.1"), "Terms increase": "The current term of a server never decreases.";
     law ONE_VOTE_PER_TERM ("§5.2"), "One vote per term":
-        "A server gives its vote to at most one candidate in a given term.";
+        "A server votes for at most one candidate in a given term.";
     law COMMIT_INDEX_MONOTONE ("Figure 2"), "Commit index increases":
-        "The commit index of a server never decreases while it runs.";
-    law COMMIT_INDEX_TRUE ("§5.4.2"), "Commit index tells the truth":
-        "What a server believes committed is on a majority of disks, stored there by a leader in its own term.";
+        "A server's commit index never decreases while the server is running.";
+    law COMMIT_INDEX_TRUE ("§5.4.2"), "Commit index is accurate":
+        "Every entry that a server considers committed is on a majority of disks, stored there by a leader in \
+         its own term.";
 }

@@ -6,25 +6,27 @@ use netsplit_sim::describe::Assumption;
 pub(super) const RULE_CARD: &[(&str, &str)] = &[
     (
         "§5.1",
-        "A server that sees a higher term adopts it and becomes a follower. Messages from older terms are \
-         refused.",
+        "A server that sees a higher term adopts it and becomes a follower. Messages from older terms are rejected.",
     ),
     (
         "§5.2",
-        "A server that hears from no leader for an election timeout enters a new term, votes for itself \
-         and asks all others for their votes.",
+        "A server that does not hear from a leader within its election timeout starts a new term, votes for \
+         itself and requests votes from all the others.",
     ),
     (
         "§5.2",
-        "A server votes once in a term, for the first candidate that asks and may win. With the votes of a \
-         majority of all servers a candidate becomes leader.",
+        "A server votes once per term, for the first eligible candidate that asks. A candidate becomes leader \
+         when it has votes from a majority of all servers.",
     ),
     (
         "§5.3",
-        "The leader appends commands to its log and sends them to all. A follower accepts new entries only \
-         if it has the entry that comes before them.",
+        "The leader appends commands to its log and sends them to all followers. A follower accepts new entries \
+         only if it has the entry that precedes them.",
     ),
-    ("§5.3", "A follower deletes entries only where a new one conflicts; the leader never deletes any."),
+    (
+        "§5.3",
+        "A follower deletes entries only if they conflict with a new one; the leader never deletes any.",
+    ),
     (
         "§5.4.1",
         "A server does not vote for a candidate whose log is less up-to-date than its own: the candidate's \
@@ -32,46 +34,46 @@ pub(super) const RULE_CARD: &[(&str, &str)] = &[
     ),
     (
         "§5.4.2",
-        "An entry is committed once its leader, still in that entry's term, has it on a majority. \
-         Older entries are committed with it, never by counting.",
+        "An entry is committed once its leader, still in that entry's term, has replicated it to a majority. \
+         Older entries are committed with it, never by counting replicas.",
     ),
     ("Figure 2", "Term, vote and log are on disk before a server sends an answer that depends on them."),
     (
         "§8",
-        "A retried command takes effect once. A read outside the log needs a proof that the \
-         leader still leads.",
+        "A retried command takes effect only once. A read that bypasses the log needs proof that the leader is \
+         still the leader.",
     ),
 ];
 
 /// The assumptions, and the guarantees that apply while they hold.
 pub(super) const MODEL_CARD: &[(&str, &str)] = &[
-    ("assumes of the network", "Messages may be slow, lost, duplicated or out of order; none are forged."),
-    ("assumes of servers", "They may crash, pause and restart at any time. What was written durably stays."),
+    ("network assumptions", "Messages may be slow, lost, duplicated or out of order; none are forged."),
+    ("server assumptions", "They may crash, pause and restart at any time. Durable writes survive."),
     (
-        "assumes of clocks",
-        "Nothing for safety: Raft never reads the time of day. Lease reads need clocks that drift \
-         less than clock_drift_bound and are not set, and timers that are not fired by hand.",
+        "clock assumptions",
+        "Nothing for safety: Raft never reads the time of day. Lease reads need clocks that drift less than \
+         clock_drift_bound and do not jump, and timers that are not fired manually.",
     ),
     (
-        "assumes of time, for progress only",
-        "Messages, disks and heartbeats take much less time than any election timeout, and these timeouts \
-         are spread, so that two servers seldom stand for election at once.",
+        "timing assumptions, for progress only",
+        "Messages, disk writes and heartbeats take much less time than any election timeout, and the timeouts \
+         are spread out, so two servers rarely start an election at the same time.",
     ),
     (
-        "promises always",
-        "The five safety properties, and linearizable answers unless read_mode is local, whatever is cut, \
-         slow or down.",
+        "always promises",
+        "The five safety properties, and linearizable answers unless read_mode is local, regardless of \
+         partitions, delays and crashes.",
     ),
     (
-        "promises while a majority is well linked",
+        "promises while a majority is well connected",
         "A leader is elected and requests are answered. Well linked means that these servers all reach \
          each other, and that any other server that reaches one of them is linked with all, in both \
          directions: otherwise it can depose leader after leader (Howard and Abraham 2020).",
     ),
     (
         "does not promise",
-        "Answers on a side without a majority; which operation of several at once comes first; \
-         what became of a request that timed out.",
+        "Answers on a side without a majority; the order of concurrent operations; the outcome of a request that \
+         timed out.",
     ),
 ];
 
@@ -79,40 +81,37 @@ pub(super) const MODEL_CARD: &[(&str, &str)] = &[
 pub(super) const DEPARTURES: &[(&str, &str)] = &[
     (
         "RPCs are pairs of one-way messages",
-        "A reply names what it answers, since replies can come late, twice or out of order here.",
+        "A reply identifies its request, because here replies can be late, duplicated or reordered.",
     ),
     (
         "RequestVote waits for the disk",
         "It reports a term, a vote and a log that must survive a crash. The paper requires this wait before replies.",
     ),
     (
-        "New entries wait for the answer to those before",
-        "One AppendEntries with entries is under way per follower; a heartbeat repeats it once a \
-         whole round has gone unanswered. This bounds the traffic on slow links.",
+        "New entries wait for the previous reply",
+        "Only one AppendEntries with entries is in flight per follower; a heartbeat resends it once a whole \
+         round has gone unanswered. This limits the traffic on slow links.",
     ),
     (
         "No snapshots and no membership changes",
-        "§6 and §7 of the paper are not part of this playground yet; only the rule of §6 against \
-         disruptive servers is.",
+        "§6 and §7 of the paper are not implemented here yet, except for the rule in §6 against disruptive servers.",
     ),
-    ("Local reads", "With read_mode local only a server that believes itself leader answers."),
+    ("Local reads", "With read_mode local, a server answers only if it believes it is the leader."),
 ];
 
 /// Faults under which the properties need not hold.
 pub(super) const INTOLERABLE: &[(Assumption, &str)] = &[
     (
         Assumption::StableStorage,
-        "Raft relies on disks: a server that lost its disk can vote twice in a term and forget \
-         entries that were counted on it",
+        "Raft relies on disks: a server that loses its disk can vote twice in a term and lose entries that \
+         counted towards a majority",
     ),
     (
         Assumption::BoundedDrift,
-        "lease reads rely on clocks that drift less than clock_drift_bound; everything else in \
-         Raft does not",
+        "lease reads rely on clocks that drift less than clock_drift_bound; nothing else in Raft does",
     ),
     (
         Assumption::GenuineMessages,
-        "Raft trusts every message between servers: anyone who can forge one can depose a leader, and do \
-         worse",
+        "Raft trusts every message between servers: an attacker who can forge one can depose a leader, or worse",
     ),
 ];

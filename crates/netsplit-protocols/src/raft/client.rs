@@ -69,7 +69,7 @@ impl protocol::Client<Raft> for Client {
         match timer {
             timer::CLIENT_RETRY => self.on_silence(ctx),
             timer::CLIENT_TIMEOUT => self.give_up(ctx),
-            _ => unreachable!("a client sets no timer {timer:?}"),
+            _ => unreachable!("a client never sets timer {timer:?}"),
         }
     }
 }

@@ -18,29 +18,34 @@ params! {
     }
 
     election_timeout_min: SimDuration = duration(MS, 150 * MS),
-        "Shortest time without word from a leader after which a server stands for election (§5.2).";
+        "The minimum time a server waits to hear from a leader before it starts an election (§5.2).";
     election_timeout_max: SimDuration = duration(MS, 300 * MS),
-        "Longest such time; each server draws its own anew, so that one usually comes first (§5.2).";
+        "The maximum such time; each server picks a new random timeout every time, so one usually fires first (§5.2).";
     heartbeat_interval: SimDuration = duration(MS / 10, 50 * MS),
-        "From one heartbeat of a leader to the next; shorter than any election timeout (§5.2).";
+        "The interval between a leader's heartbeats; shorter than any election timeout (§5.2).";
     read_mode: ReadMode = ReadMode::PARAM, "How reads are served (§8).";
     leader_noop: bool = switch(true),
-        "Whether a leader begins its term with an empty entry, which commits everything before it; without it read_index and lease reads wait for the first write of the term (§8).";
+        "Whether a leader starts its term with a no-op entry, which commits everything before it; without it, \
+         read_index and lease reads wait for the first write of the term (§8).";
     backtracking: Backtracking = Backtracking::PARAM,
-        "How a leader finds where a follower's log departs from its own (§5.3).";
+        "How a leader finds where a follower's log diverges from its own (§5.3).";
     max_entries_per_append: u32 = count(1, 1_000, 64), "Maximum entries per AppendEntries.";
     pre_vote: bool = switch(false),
-        "Whether a server asks if it could win before it enters a new term, so that one that was cut off does not depose a healthy leader when it returns (dissertation §9.6).";
+        "Whether a server checks that it could win before it starts a new term, so that a server that was cut \
+         off does not depose a healthy leader when it returns (dissertation §9.6).";
     check_quorum: bool = switch(false),
         "Whether a leader steps down once election_timeout_max has passed without a majority answering its heartbeats (dissertation §6.2).";
     disregard_request_vote: bool = switch(false),
-        "Whether a server ignores RequestVote within the minimum election timeout of hearing from a leader, so that one that gets no heartbeats, such as a removed server, cannot depose it (§6). pre_vote does the same where every server has it. Leases imply this rule.";
+        "Whether a server ignores RequestVote within the minimum election timeout of hearing from a leader, so \
+         that a server that gets no heartbeats, such as a removed one, cannot depose the leader (§6). pre_vote \
+         has the same effect if every server uses it. Leases imply this rule.";
     clock_drift_bound: u32 = count(0, 500_000, 10_000),
-        "How far from true time a clock may run, in parts per million: leases are shortened to allow for it, and are safe only while clocks stay within it.";
+        "How much a clock may drift, in parts per million. Leases are shortened to allow for this, and are safe \
+         only while clocks stay within the bound.";
     client_retry: SimDuration = duration(MS, 100 * MS),
-        "How long a client waits for a server's answer before it asks the next server.";
+        "How long a client waits for a server's answer before it tries the next server.";
     client_timeout: SimDuration = duration(MS, 1_000 * MS),
-        "How long a client waits in all before it gives up, not knowing what became of its request.";
+        "How long a client waits in total before it times out, leaving the outcome of its request unknown.";
 }
 
 /// Parameters that can be set per server, because they affect only its own timing and replies.
@@ -50,22 +55,23 @@ pub(super) const ROLLOUTS: &[&str] =
 choices! {
     /// How reads are served.
     pub enum ReadMode {
-        Log = "log", "As an entry of the log, like a write.";
+        Log = "log", "As a log entry, like a write.";
         ReadIndex = "read_index",
-            "By the leader from its own state, once a majority confirmed that it still leads.";
+            "By the leader from its own state, once a majority has confirmed that it is still the leader.";
         Lease = "lease",
-            "By the leader at once, as long as a majority has promised not to elect another one; needs clocks that drift little.";
+            "By the leader immediately, as long as a majority has promised not to elect another one; requires \
+             low clock drift.";
         Local = "local",
-            "By any server that believes it leads, without asking the others: may be out of date.";
+            "By any server that believes it is the leader, without asking the others; results may be stale.";
     }
 }
 
 choices! {
     /// How a leader finds the point where a follower's log diverges from its own (§5.3).
     pub enum Backtracking {
-        One = "one", "One entry back for each refusal, as in Figure 2.";
+        One = "one", "Go back one entry per rejection, as in Figure 2.";
         ConflictTerm = "conflict_term",
-            "One term back for each refusal, by what the follower tells of its log.";
+            "Go back one term per rejection, using what the follower reports about its log.";
     }
 }
 
@@ -73,17 +79,19 @@ flaws! {
     /// Rules broken on purpose, each caught by a property.
     pub struct Flaws {
         commit_old_terms:
-            "A leader commits entries of older terms by counting replicas, against §5.4.2 (Figure 8).",
+            "A leader commits entries from older terms by counting replicas, violating §5.4.2 (Figure 8).",
         vote_not_persisted:
-            "A restarted server has forgotten its vote and can vote again in the same term, against Figure 2.",
+            "A restarted server forgets its vote and can vote again in the same term, violating Figure 2.",
         reply_before_durable:
-            "Servers answer before their disk has stored what they acknowledge, against Figure 2.",
+            "Servers reply before the data that they acknowledge is on disk, violating Figure 2.",
         majority_of_live:
-            "A majority is counted among the servers heard from lately instead of all servers, against §5.2 and §5.3.",
+            "A majority is counted among the servers heard from recently instead of all servers, violating §5.2 \
+             and §5.3.",
         count_stale_votes:
-            "A candidate counts votes that it was given in an older term, against §5.1 and §5.2.",
+            "A candidate counts votes that it received in an older term, violating §5.1 and §5.2.",
         commit_last_index:
-            "A follower treats its whole log up to leaderCommit as committed, even entries that this leader has not confirmed, against rule 5 of AppendEntries in Figure 2.",
+            "A follower treats its whole log up to leaderCommit as committed, even entries that this leader has \
+             not confirmed, violating rule 5 of AppendEntries in Figure 2.",
     }
 }
 

@@ -38,7 +38,7 @@ impl Verdict {
 impl Server {
     /// §5.2: a follower or candidate that hears from no leader for an election timeout starts an election.
     pub(super) fn on_election_timeout(&mut self, ctx: &mut Context<'_>) {
-        assert!(!matches!(self.role, Role::Leader(_)), "a leader runs no election timer");
+        assert!(!matches!(self.role, Role::Leader(_)), "a leader has no election timer");
         let waited = ctx.now().since(self.heard_at).0;
         let term = ctx.disk().current_term.next();
         if ctx.config.pre_vote {

@@ -83,7 +83,7 @@ impl Log {
         let start = from.0.saturating_sub(1) as usize;
         let end = self.entries.len().min(start + limit);
         Entries::new((start..end.max(start)).map(|position| {
-            self.entries.get(position).expect("positions below the length hold entries").entry
+            self.entries.get(position).expect("every position below the length holds an entry").entry
         }))
     }
 

@@ -12,83 +12,83 @@ rules! {
     notable PRE_VOTE_WON ("dissertation §9.6"): "{node} could win, and asks all others for their votes in term {n}.";
     routine PRE_VOTE_GRANT ("dissertation §9.6"): "{node} would vote for {node} in term {n}.";
     notable PRE_VOTE_REFUSE_LEADER ("dissertation §9.6"):
-        "{node} has just heard from a leader and would not vote for {node}.";
+        "{node} has recently heard from a leader and would not vote for {node}.";
     notable PRE_VOTE_REFUSE_LOG ("dissertation §9.6"):
         "{node} would not vote for {node}, whose log is less up-to-date than its own.";
-    notable DISREGARD_REQUEST_VOTE ("§6"): "{node} has just heard from a leader and ignores the RequestVote of {node}.";
+    notable DISREGARD_REQUEST_VOTE ("§6"): "{node} has recently heard from a leader and ignores {node}'s RequestVote.";
     notable GRANT_VOTE ("§5.2"): "{node} votes for {node} in term {n}.";
-    notable REFUSE_VOTE_GIVEN ("§5.2"): "{node} refuses {node} its vote: in term {n} it has voted for {node}.";
+    notable REFUSE_VOTE_GIVEN ("§5.2"): "{node} denies {node} its vote: in term {n} it already voted for {node}.";
     notable REFUSE_VOTE_LOG ("§5.4.1"):
-        "{node} refuses {node} its vote in term {n}: the candidate's log is less up-to-date than its own.";
+        "{node} denies {node} its vote in term {n}: the candidate's log is less up-to-date than its own.";
     routine COUNT_VOTE ("§5.2"): "{node} has {n} of the {n} votes it needs in term {n}.";
-    routine IGNORE_STALE_REPLY ("§5.1"): "{node} ignores an answer of {node} from term {n}, which is over.";
-    election BECOME_LEADER ("§5.2"): "{node} has {n} of {n} votes, a majority, and leads term {n}.";
+    routine IGNORE_STALE_REPLY ("§5.1"): "{node} ignores a stale reply that {node} sent in term {n}.";
+    election BECOME_LEADER ("§5.2"): "{node} has {n} of {n} votes, a majority, and becomes leader of term {n}.";
     // Terms and roles.
-    routine ADOPT_TERM ("§5.1"): "{node} hears from {node} that term {n} has begun, and leaves term {n}.";
-    notable REFUSE_STALE_TERM ("§5.1"): "{node} refuses {node}: term {n} is over, and now it is term {n}.";
-    notable STEP_DOWN ("§5.1"): "{node} no longer leads term {n}, and does not know what becomes of {n} requests.";
+    routine ADOPT_TERM ("§5.1"): "{node} learns from {node} that term {n} has started, and leaves term {n}.";
+    notable REFUSE_STALE_TERM ("§5.1"): "{node} rejects {node}'s request for term {n}: it is already in term {n}.";
+    notable STEP_DOWN ("§5.1"): "{node} steps down as leader of term {n}; the outcome of {n} requests is unknown to it.";
     notable GIVE_UP_CANDIDACY ("§5.2"): "{node} gives up its candidacy for term {n}.";
     notable CHECK_QUORUM ("dissertation §6.2"):
-        "{node} leads term {n}, but for an election timeout no majority has answered its heartbeats.";
+        "{node} leads term {n}, but no majority has answered its heartbeats within an election timeout.";
     // Log replication.
-    routine BROADCAST ("§5.2"): "{node} tells all others that it leads term {n}.";
+    routine BROADCAST ("§5.2"): "{node} announces that it is the leader of term {n}.";
     routine HEAR_LEADER ("§5.2"): "{node} hears from {node}, the leader of term {n}, and remains a follower.";
-    notable APPEND ("§5.3"): "{node} appends what {node} sends: its log grows from index {n} to index {n}.";
+    notable APPEND ("§5.3"): "{node} appends entries from {node}: its log grows from index {n} to index {n}.";
     notable DELETE_CONFLICT ("§5.3"):
-        "{node} deletes its entries from index {n} on: they conflict with what {node}, the leader of term {n}, sends.";
+        "{node} deletes its entries from index {n} on: they conflict with those from {node}, the leader of term {n}.";
     notable REFUSE_APPEND ("§5.3"):
-        "{node} refuses what {node} sends: its own log lacks the entry that comes before, of term {n} at index {n}.";
-    notable BACKTRACK ("§5.3"): "{node} will try {node} again with the entries from index {n} on.";
-    routine ACKNOWLEDGED ("§5.3"): "{node} learns that {node} has the log up to index {n}.";
-    routine OWN_LOG_DURABLE ("§5.3"): "{node} has its own log up to index {n} on disk.";
+        "{node} rejects {node}'s AppendEntries: its log lacks the preceding entry, from term {n} at index {n}.";
+    notable BACKTRACK ("§5.3"): "{node} will retry {node} with the entries starting at index {n}.";
+    routine ACKNOWLEDGED ("§5.3"): "{node} learns that {node}'s log matches up to index {n}.";
+    routine OWN_LOG_DURABLE ("§5.3"): "{node} has written its own log to disk up to index {n}.";
     // Commitment.
-    commit COMMIT ("§5.3"): "{node} commits up to index {n}: an entry of its own term {n} is on a majority.";
+    commit COMMIT ("§5.3"): "{node} commits up to index {n}: an entry from its own term {n} is on a majority.";
     commit COMMIT_OLD_TERM ("§5.4.2"):
-        "{node} commits up to index {n} by counting copies, though that entry is of the older term {n}.";
+        "{node} commits up to index {n} by counting replicas, though that entry is from the older term {n}.";
     notable OLDER_TERM_NOT_COMMITTED ("§5.4.2"):
-        "{node} does not commit index {n}, though a majority has it: its term {n} is older than {n}.";
+        "{node} does not commit index {n}, though a majority has it: the entry's term {n} is older than term {n}.";
     routine LEARN_COMMIT ("§5.3"): "{node} learns from {node} that the log is committed up to index {n}.";
-    routine APPLY_WRITE ("§5.3"): "{node} applies index {n}: {key} is {value} now.";
-    routine APPLY_READ ("§8"): "{node} applies index {n}: a read of {key} sees {value}.";
-    routine APPLY_REFUSED ("§5.3"): "{node} applies index {n}: {key} is {value}, not what was expected.";
-    routine APPLY_NOOP ("§8"): "{node} applies index {n}, which does nothing.";
+    routine APPLY_WRITE ("§5.3"): "{node} applies index {n}: {key} is now {value}.";
+    routine APPLY_READ ("§8"): "{node} applies index {n}: a read of {key} returns {value}.";
+    routine APPLY_REFUSED ("§5.3"): "{node} applies index {n}: {key} is {value}, not the expected value.";
+    routine APPLY_NOOP ("§8"): "{node} applies index {n}, which is a no-op.";
     notable APPLY_REPEATED ("§8"): "{node} applies index {n}, finds a command it has applied before, and does nothing.";
     // Client interaction: servers.
-    notable TAKE_REQUEST ("§8"): "{node} appends the request of {node} to its log at index {n}.";
-    routine REQUEST_KNOWN ("§8"): "{node} is already at work on this request of {node}.";
-    routine REPEAT_ANSWER ("§8"): "{node} has applied this request of {node} before and repeats the answer.";
-    notable REDIRECT ("§8"): "{node} does not lead and redirects {node} to {node}.";
+    notable TAKE_REQUEST ("§8"): "{node} appends {node}'s request to its log at index {n}.";
+    routine REQUEST_KNOWN ("§8"): "{node} is already processing this request from {node}.";
+    routine REPEAT_ANSWER ("§8"): "{node} has already applied this request from {node} and resends the answer.";
+    notable REDIRECT ("§8"): "{node} is not the leader and redirects {node} to {node}.";
     notable REDIRECT_UNKNOWN ("§8"): "{node} is not the leader and cannot tell {node} which server is.";
     notable READ_CONFIRM ("§8"):
-        "{node} asks all others to confirm that it still leads, before it answers the read of {node}.";
+        "{node} asks all others to confirm that it is still the leader before it answers {node}'s read.";
     notable READ_CONFIRMED ("§8"):
-        "{node} has made sure that it still led after {node}'s read arrived, and answers: {key} is {value}.";
+        "{node} has confirmed that it was still the leader after {node}'s read arrived, and answers: {key} is {value}.";
     notable READ_LEASE ("dissertation §6.4.1"): "{node} answers {node} under its lease: {key} is {value}.";
-    notable READ_LOCAL ("§8"): "{node} answers {node} without asking anybody: {key} is {value}.";
+    notable READ_LOCAL ("§8"): "{node} answers {node} without asking other servers: {key} is {value}.";
     // Client interaction: clients.
     notable CLIENT_READ ("§8"): "{node} asks {node} to read {key}.";
     notable CLIENT_WRITE ("§8"): "{node} asks {node} to set {key} to {value}.";
     notable CLIENT_CAS ("§8"): "{node} asks {node} to change {key} if it is {value}.";
-    notable CLIENT_OTHER ("§8"): "{node} asks {node} for a change of {key} that this store does not know.";
-    routine CLIENT_FOLLOW ("§8"): "{node} is redirected by {node} and asks {node}.";
+    notable CLIENT_OTHER ("§8"): "{node} asks {node} for an operation on {key} that this store does not support.";
+    routine CLIENT_FOLLOW ("§8"): "{node} is redirected by {node} and tries {node}.";
     routine CLIENT_WAIT ("§8"):
-        "{node} hears that {node} does not know the leader, and waits before it asks the next server.";
-    notable CLIENT_RETRY ("§8"): "{node} got no answer from {node} and asks {node}.";
-    client CLIENT_READ_DONE ("§8"): "{node} gets {node}'s answer: {key} is {value}.";
-    client CLIENT_WRITE_DONE ("§8"): "{node} is told by {node} that {key} is {value} now.";
+        "{node} learns that {node} does not know the leader, and waits before trying the next server.";
+    notable CLIENT_RETRY ("§8"): "{node} got no answer from {node} and tries {node}.";
+    client CLIENT_READ_DONE ("§8"): "{node} receives {node}'s answer: {key} is {value}.";
+    client CLIENT_WRITE_DONE ("§8"): "{node} learns from {node} that {key} is now {value}.";
     client CLIENT_REFUSED ("§8"):
-        "{node} is told by {node} that {key} did not have the expected value: nothing changed.";
-    client CLIENT_UNKNOWN ("§8"): "{node} gives up waiting: its request may have taken effect, or may still do so.";
+        "{node} learns from {node} that {key} did not have the expected value, so nothing changed.";
+    client CLIENT_UNKNOWN ("§8"): "{node} times out: its request may have taken effect, or may still do so.";
     // Properties.
     violation TWO_LEADERS ("§5.2"): "{node} and {node} both lead term {n}.";
     violation LEADER_REWROTE ("§5.3"): "{node}, leader of term {n}, changed its own log at or before index {n}.";
     violation LOGS_DIFFER ("§5.3"):
-        "{node} and {node} both have an entry of term {n} at index {n}, but their logs up to it differ.";
+        "{node} and {node} both have an entry from term {n} at index {n}, but their logs differ up to that index.";
     violation LEADER_INCOMPLETE ("§5.4"):
         "{node} leads term {n} without the entry at index {n} that was committed in term {n}.";
     violation APPLIED_DIFFERENTLY ("§5.4.3"):
         "{node} applied a different entry at index {n} from the one applied there before.";
-    violation TERM_FELL ("§5.1"): "{node} fell back from term {n} to term {n}.";
+    violation TERM_FELL ("§5.1"): "{node} went back from term {n} to term {n}.";
     violation VOTED_TWICE ("§5.2"): "{node} voted for both {node} and {node} in term {n}.";
     violation COMMIT_FELL ("§5.3"): "The commit index of {node} fell from {n} to {n}.";
     violation TOOK_FOR_COMMITTED ("§5.4.2"):

@@ -13,7 +13,7 @@ use crate::kit::tables::{properties, roles, timers};
 pub(super) static ABOUT: About = About {
     name: "register",
     title: "Register",
-    summary: "One key-value store on several servers, in three designs: what does it answer while a wall stands?",
+    summary: "One key-value store on several servers, in three designs: how does it respond while a wall is up?",
     roles: ROLES,
     messages: MESSAGES,
     rules: RULES,
@@ -58,17 +58,19 @@ timers! {
 
 properties! {
     headline ACKNOWLEDGED_ON_MAJORITY ("§3"), "Acknowledged on a majority":
-        "cp: when a client is answered by a majority, a majority of the disks holds a tag at least as high as that of what it read or wrote.";
+        "cp: when a client is answered by a majority, a majority of disks hold a tag at least as high as that of \
+         the value it read or wrote.";
     headline ONE_VALUE_PER_TAG ("§3"), "One value per tag":
-        "cp: two replicas that hold the same tag under a key hold the same value.";
+        "cp: two replicas that hold the same tag for a key hold the same value.";
     headline FAILED_NOWHERE_STORED, "Failed means never":
-        "An update that a client was told has failed is stored nowhere.";
+        "An update reported to a client as failed is not stored anywhere.";
     headline ONE_PRIMARY, "Single primary":
-        "ca: at most one server acts as primary at any time. With failover, a wall, a pause or a slow link can break it.";
+        "ca: at most one server acts as primary at any time. With failover enabled, a wall, a pause or a slow \
+         link can violate this.";
     law REPLICAS_ONLY_GROW ("§3"), "Replicas only grow":
-        "cp and ap: what a replica has durably stored is replaced only by what follows it.";
+        "cp and ap: a replica's durable state is replaced only by a state that supersedes it.";
     law NOTHING_INVENTED, "Nothing invented":
-        "ap with siblings, counters and sets: no replica knows of more updates through a server than that server has made.";
+        "ap with siblings, counters and sets: no replica knows of more updates from a server than that server has made.";
     headline PRIMARY_HAS_ACKNOWLEDGED, "Acknowledged and kept":
         "ca: a server that acts as primary has every update that was acknowledged to a client.";
 }

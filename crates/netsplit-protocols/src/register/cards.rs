@@ -6,29 +6,28 @@ use netsplit_sim::describe::Assumption;
 pub(super) const RULE_CARD: &[(&str, &str)] = &[
     (
         "cp, §3",
-        "Every value has a tag: a number, and the writer to break ties. A replica keeps the value of the \
-         highest tag it was told.",
+        "Every value has a tag: a number, plus the writer to break ties. A replica stores the value with the \
+         highest tag it has received.",
     ),
     (
         "cp, §3",
-        "A write asks a majority for its tags, takes the next higher number, and has a majority store the \
-         value under it.",
+        "A write asks a majority for their tags, picks the next higher number, and stores the value with that \
+         tag on a majority.",
     ),
     (
         "cp, §3",
-        "A read asks a majority, takes the value of the highest tag, and has a majority store that before it \
-         answers: whoever reads later sees it too.",
+        "A read queries a majority, picks the value with the highest tag, and writes it back to a majority \
+         before answering, so later reads see it too.",
     ),
     (
         "cp",
         "A server that cannot finish the first round trip refuses the request: nothing was stored. One \
          that cannot finish the second answers that the outcome is unknown.",
     ),
-    ("ap", "A replica answers from what it has, at once, and then tells all others."),
+    ("ap", "A replica answers immediately from its own state, then notifies all the others."),
     (
         "ap",
-        "Replicas compare their stores from time to time and merge what differs, so they become the same \
-         after a wall is gone.",
+        "Replicas periodically compare their stores and merge any differences, so they converge once a wall is removed.",
     ),
     (
         "ap",
@@ -42,54 +41,53 @@ pub(super) const RULE_CARD: &[(&str, &str)] = &[
     ),
     (
         "ca",
-        "With failover the primary drops backups that do not answer, and backups replace a primary that \
-         they do not hear from. Both are right only if a silent server has really crashed.",
+        "With failover, the primary drops backups that do not answer, and backups replace a primary that they do \
+         not hear from. Both are safe only if the silent server has really crashed.",
     ),
     (
         "ca",
-        "A backup that was down or dropped may have missed writes. It may lead only after a primary has \
-         brought it up to date, or once all servers are back and none has a later write.",
+        "A backup that was down or dropped may have missed writes. It may become primary only after a primary \
+         has brought it up to date, or once all servers are back and none has a later write.",
     ),
 ];
 
 /// The assumptions, and the guarantees that apply while they hold.
 pub(super) const MODEL_CARD: &[(&str, &str)] = &[
     (
-        "assumes of the network",
-        "Messages may be slow, lost, duplicated or out of order; none are forged. ca with failover needs more: \
-         all servers have the same timeouts, and whoever is up is heard before they run out.",
+        "network assumptions",
+        "Messages may be delayed, lost, duplicated or reordered, but not forged. ca with failover needs more: \
+         all servers use the same timeouts, and messages from a running server arrive before they expire.",
     ),
     (
-        "assumes of servers",
-        "They may crash, pause and restart. What was written durably stays. ca with failover mistakes a pause for a crash.",
+        "server assumptions",
+        "They may crash, pause and restart. Durable writes survive. ca with failover mistakes a pause for a crash.",
     ),
-    ("assumes of clocks", "Nothing, except lww: there the order of writes is the order of the clocks."),
+    ("clock assumptions", "Nothing, except with lww, which orders writes by the servers' clocks."),
     (
         "cp promises",
-        "Linearizability, always, except to reads that ask fewer replicas than a majority. An answer as long \
-         as a majority is up and linked; never on a side without one.",
+        "Linearizability, always, except for reads from fewer than a majority of replicas. An answer as long as \
+         a majority is up and connected; never on a side without a majority.",
     ),
     (
         "ap promises",
-        "An answer from every server that is up, always, unless the client asks for more replicas than that \
-         one. Replicas that have heard of the same updates are the same. Not linearizability, with or without \
-         a wall.",
+        "Every running server always answers, unless the client requires more than that one replica. Replicas \
+         that have received the same updates are identical. No linearizability, with or without a wall.",
     ),
     (
         "ca promises",
-        "Linearizability, always. Writes are answered only while all servers are up and linked: one backup \
-         that is down, paused or cut off stops them. Reads need only the primary.",
+        "Linearizability, always. Writes are answered only while all servers are up and connected: a single \
+         backup that is down, paused or cut off blocks them. Reads need only the primary.",
     ),
     (
         "ca with failover promises",
-        "Linearizability and answers in spite of crashes, as long as a server is up that has missed no write, \
-         or once all are back. A wall, a pause or a slow link can make two primaries: both answer, and writes \
-         that one of them acknowledged are lost.",
+        "Linearizability and answers despite crashes, as long as a server that has missed no writes is up, or \
+         once all are back. A wall, a pause or a slow link can create two primaries: both answer, and writes \
+         acknowledged by one of them are lost.",
     ),
     (
         "does not promise",
-        "cp, ap: compare-and-set, which needs consensus. Any design: what became of a request that was \
-         answered with “unknown” or not at all.",
+        "cp, ap: compare-and-set, which needs consensus. Any design: the outcome of a request that was answered \
+         with “unknown” or not at all.",
     ),
 ];
 
@@ -97,29 +95,29 @@ pub(super) const MODEL_CARD: &[(&str, &str)] = &[
 pub(super) const DEPARTURES: &[(&str, &str)] = &[
     (
         "Servers coordinate",
-        "In the paper the client itself asks the replicas. Here it asks one server, which does it for the \
-         client, as stores of today do; the tag still names the client.",
+        "In the paper, the client contacts the replicas itself. Here it contacts one server, which acts on its \
+         behalf, as in modern stores; the tag still identifies the client.",
     ),
     (
-        "A tag names the client's operation too",
-        "A client that never learned what became of a write may take the same number again. To the \
-         algorithm it is a new client.",
+        "Tags also identify the client's operation",
+        "A client that never learned the outcome of a write may reuse the same number. The algorithm treats it \
+         as a new client.",
     ),
     (
         "Coordinators give up",
-        "The paper waits forever. Here a client is told after some attempts, so that a page has something to \
-         show: refused if nobody has stored anything, unknown otherwise.",
+        "The paper waits forever. Here the client gets a reply after a few attempts, so that the page has \
+         something to show: refused if no replica has stored anything, unknown otherwise.",
     ),
     (
-        "Reads may ask for less",
-        "With fewer than a majority of replicas a cp read answers after one round trip, or none, without \
-         storing what it read: quick, and perhaps stale (the EL of PACELC). A write always takes a majority.",
+        "Reads may skip the quorum",
+        "With fewer than a majority of replicas, a cp read answers after at most one round trip, without writing \
+         back what it read: fast, but possibly stale (the EL of PACELC). A write always needs a majority.",
     ),
-    ("The initial value is stored too", "A read before the first write also has two round trips."),
+    ("The initial value is stored too", "A read before the first write also takes two round trips."),
 ];
 
 /// Faults under which the properties need not hold.
 pub(super) const INTOLERABLE: &[(Assumption, &str)] = &[(
     Assumption::StableStorage,
-    "the register relies on disks: a server that lost its disk has forgotten what it said it had stored",
+    "the register relies on disks: a server that loses its disk forgets values that it reported as stored",
 )];

@@ -88,7 +88,7 @@ impl protocol::Client<Register> for Client {
     fn on_timer(&mut self, timer: TimerName, ctx: &mut Context<'_>) {
         match timer {
             timer::CLIENT_TIMEOUT => self.give_up(ctx),
-            _ => unreachable!("a client sets no timer {timer:?}"),
+            _ => unreachable!("a client never sets timer {timer:?}"),
         }
     }
 }

@@ -21,23 +21,25 @@ params! {
         flaws: Flaws = Flaws::of(settings),
     }
 
-    design: Design = Design::PARAM, "What is given up while a wall stands.";
-    reconcile = RECONCILE, "ap: what becomes of concurrent updates.";
+    design: Design = Design::PARAM, "What is sacrificed while a wall is up.";
+    reconcile = RECONCILE, "ap: how concurrent updates are resolved.";
     data_type = DATA_TYPE, "ap with crdt: what a key holds.";
     failover: bool = switch(false),
-        "ca: whether the backups replace a primary that they do not hear from; otherwise everybody waits for it.";
+        "ca: whether the backups replace a primary that they do not hear from; otherwise all servers wait for it.";
     retry_interval: SimDuration = duration(MS, 80 * MS),
-        "How long a coordinator or primary waits for replicas before it asks the silent ones again.";
+        "How long a coordinator or primary waits for replicas before it retries those that have not replied.";
     attempts: u32 = count(1, 100, 4),
-        "How many times replicas are asked before the coordinator gives up: it refuses what nobody has stored yet, and says of all else that it does not know.";
+        "How many times the coordinator tries the replicas before it gives up. It then refuses a request that no \
+         replica has stored yet, and reports any other outcome as unknown.";
     anti_entropy_interval: SimDuration = duration(MS, 400 * MS),
-        "ap: from one comparison with another replica to the next, which brings what was lost on the way.";
+        "ap: the interval between comparisons with another replica, which recover updates lost in transit.";
     heartbeat_interval: SimDuration = duration(MS, 50 * MS),
-        "ca with failover: from one heartbeat of the primary to the next.";
+        "ca with failover: the interval between the primary's heartbeats.";
     failover_timeout: SimDuration = duration(MS, 200 * MS),
-        "ca with failover: how long the next in line waits for word from the primary before it takes over; the one after it waits twice as long, and so on.";
+        "ca with failover: how long the first backup in line waits to hear from the primary before it takes \
+         over; the second waits twice as long, and so on.";
     client_timeout: SimDuration = duration(MS, 1_000 * MS),
-        "How long a client waits before it gives up, not knowing what became of its request.";
+        "How long a client waits before it times out, leaving the outcome of its request unknown.";
 }
 
 /// Parameters that can be set per server: its retry and comparison intervals and its timeouts.
@@ -48,27 +50,32 @@ choices! {
     /// The guarantee that is given up behind a wall.
     pub enum Design {
         Cp = "cp",
-            "Availability: reads and writes ask a majority twice, and a side without one does not answer (Lynch and Shvartsman 1997).";
+            "Availability: reads and writes contact a majority twice, and a side without a majority does not \
+             answer (Lynch and Shvartsman 1997).";
         Ap = "ap",
-            "Consistency: every replica answers at once from what it has, and tells the others afterwards.";
+            "Consistency: every replica answers immediately from its own state and notifies the others afterwards.";
         Ca = "ca",
-            "Nothing, since it assumes that there are no walls: a primary stores every write at all backups before it answers.";
+            "Nothing, since it assumes that there are no walls: a primary stores every write on all backups \
+             before it answers.";
     }
 }
 
 const RECONCILE: ParamKind = ParamKind::Choice {
     options: &[
-        ("lww", "The last writer wins, by the clocks of the servers; the other write is lost."),
-        ("siblings", "Both stay, told apart by version vectors, until a client reads both and then writes."),
-        ("crdt", "They are merged, as data_type says; no update is lost."),
+        ("lww", "The last writer wins, according to the servers' clocks; the other write is lost."),
+        (
+            "siblings",
+            "Both are kept, distinguished by version vectors, until a client reads both and then writes.",
+        ),
+        ("crdt", "They are merged according to data_type; no update is lost."),
     ],
 };
 
 const DATA_TYPE: ParamKind = ParamKind::Choice {
     options: &[
-        ("counter", "A number that is added to (PN-counter)."),
-        ("set", "A set; an addition wins over a removal that had not seen it (OR-set)."),
-        ("register", "A value; concurrent ones stay side by side (multi-value register)."),
+        ("counter", "A number that clients add to (PN-counter)."),
+        ("set", "A set; an addition wins over a removal that has not observed it (OR-set)."),
+        ("register", "A value; concurrent values are all kept (multi-value register)."),
     ],
 };
 
@@ -82,7 +89,8 @@ flaws! {
         timeout_is_failure:
             "cp: a coordinator that times out reports a write as failed, although some replica has stored it and it may still take effect.",
         merge_by_sum:
-            "ap with counters: replicas add up what they tell each other instead of taking the higher number, so that what is told twice counts twice.",
+            "ap with counters: replicas add up the counts they exchange instead of taking the maximum, so an \
+             update received twice counts twice.",
     }
 }
 
@@ -105,7 +113,8 @@ impl Config {
         if self.heartbeat_interval >= self.failover_timeout {
             let (interval, timeout) = (self.heartbeat_interval, self.failover_timeout);
             return refuse(say!(
-                "heartbeat_interval must be shorter than failover_timeout ({timeout}), and is {interval}: backups would replace every primary",
+                "heartbeat_interval must be shorter than failover_timeout ({timeout}), but is {interval}: \
+                 backups would replace every primary",
                 timeout,
                 interval
             ));

@@ -60,7 +60,7 @@ impl Describe for Register {
             Design::Ap if count == servers => (true, say!("answer")),
             Design::Ap => (count > 0, say!("answer, may be stale")),
             Design::Ca if count == servers => (true, say!("can read and write")),
-            Design::Ca if config.failover => (count > 0, say!("go on alone, with a primary of their own")),
+            Design::Ca if config.failover => (count > 0, say!("continue alone, with their own primary")),
             Design::Ca if has_first => (false, say!("the primary waits for all backups")),
             Design::Ca => (false, say!("cannot reach the primary")),
         };

@@ -36,9 +36,9 @@ fn question(run: &dyn Run, row: u32) -> Option<Question> {
     let operation = shown_operation(&asked.operation);
     let what = say!("{client}'s “{operation}”", client = asked.client, operation);
     let label = match asked.returned_by(run.step()) {
-        None => say!("Why is {what} not answered?", what),
+        None => say!("Why is {what} unanswered?", what),
         Some((_, Outcome::Fail)) => say!("Why was {what} refused?", what),
-        Some((_, Outcome::Info)) => say!("What became of {what}?", what),
+        Some((_, Outcome::Info)) => say!("What happened to {what}?", what),
         Some((_, Outcome::Ok(_) | Outcome::Many(_))) => return None,
     };
     Some(Question { ask: Ask { subject: Subject::Operation(row), number: BECAME }, label })
@@ -51,7 +51,7 @@ pub(super) fn answer(world: &World<Register>, run: &dyn Run, ask: Ask) -> Answer
         _ => Vec::new(),
     };
     if sentences.is_empty() {
-        return Answer { sentences: vec![sentence!("There is nothing of that kind here.")] };
+        return Answer { sentences: vec![sentence!("Nothing like that applies here.")] };
     }
     Answer { sentences }
 }
@@ -75,10 +75,10 @@ fn ended(run: &dyn Run, asked: &OpRow) -> Sentence {
     match asked.returned_by(run.step()) {
         None => {
             let (at, waits) = (asked.invoked, run.now().since(asked.invoked.time));
-            sentence!("{client} asked at {at} and has waited for {waits}.", client, at, waits)
+            sentence!("{client} sent the request at {at} and has waited {waits}.", client, at, waits)
         }
         Some((at, Outcome::Fail)) => {
-            sentence!("{client} got a refusal at {at}: that is an answer too, namely an error.", client, at)
+            sentence!("{client} was refused at {at}: an error is also an answer.", client, at)
         }
         Some((at, Outcome::Info)) => sentence!(
             "{client} has known since {at} that the outcome is uncertain: the request may have taken \
@@ -91,7 +91,7 @@ fn ended(run: &dyn Run, asked: &OpRow) -> Sentence {
 }
 
 fn received(run: &dyn Run, asked: &OpRow) -> Option<Sentence> {
-    let told = sentence!("No server that is up has received the request.");
+    let told = sentence!("No running server has received the request.");
     asked.received_by(run.step()).is_none().then_some(told)
 }
 
@@ -113,16 +113,16 @@ fn coordinates(world: &World<Register>, id: NodeId, coordination: &Coordination)
     let (count, needs) = (answered.count(), coordination.needs);
     let told = match coordination.phase {
         Phase::Query(..) => sentence!(
-            "{id} has asked all replicas what they have; it has {count} of the {needs} answers that it \
-             needs, and none from {missing}.",
+            "{id} has queried all replicas; it has {count} of the {needs} replies that it needs, and none from \
+             {missing}.",
             id,
             count,
             needs,
             missing
         ),
         Phase::Store(..) => sentence!(
-            "{id} has told all replicas to store it; it has {count} of the {needs} answers that it needs, \
-             and none from {missing}.",
+            "{id} has asked all replicas to store it; it has {count} of the {needs} replies that it needs, and \
+             none from {missing}.",
             id,
             count,
             needs,
@@ -136,10 +136,14 @@ fn serves(id: NodeId, primary: &Primary, operation: OpId) -> Option<Sentence> {
     let is_it = |job: &Job| matches!(job, Job::Serve(request) if request.id == operation);
     if let Some(running) = primary.running.as_ref().filter(|running| is_it(&running.job)) {
         let missing: Vec<NodeId> = running.missing().iter().collect();
-        return Some(sentence!("{id} waits for every backup; nothing came from {missing}.", id, missing));
+        return Some(sentence!(
+            "{id} is waiting for all backups and has no reply from {missing}.",
+            id,
+            missing
+        ));
     }
     let before = primary.queue.iter().position(is_it)? + 1;
-    Some(sentence!("{id} does one thing at a time, with {before} ahead of this.", id, before))
+    Some(sentence!("{id} handles one job at a time, with {before} ahead of this one.", id, before))
 }
 
 /// Reports which replicas hold the written value.
@@ -153,7 +157,7 @@ fn stored(world: &World<Register>, asked: &OpRow, id: OpId) -> Sentence {
         return sentence!("No replica holds its value now.").of("§3");
     }
     sentence!(
-        "Its value is now held by {holders}: a read that finds it there has a majority store it.",
+        "Its value is now held by {holders}: a read that finds it there writes it back to a majority.",
         holders
     )
     .of("§3")

@@ -22,7 +22,7 @@ pub(super) mod rules {
     use crate::kit::client::rules_with_clients;
 
     rules_with_clients! {
-        violation MISTAKE: "{node} stops: there is a mistake in line {n} of its text. The inspector says which.";
+        violation MISTAKE: "{node} stops: its script has an error on line {n}. See the inspector for details.";
     }
 
     /// All common rules.
@@ -32,8 +32,8 @@ pub(super) mod rules {
 /// The property that every script has. The script's own properties follow.
 pub(super) const NO_MISTAKE: Property = Property {
     name: "no-mistake",
-    title: word!("Error-free text"),
-    meaning: word!("Every handler ran to its end."),
+    title: word!("Error-free script"),
+    meaning: word!("Every handler ran to completion."),
     headline: false,
     section: "",
 };
@@ -54,7 +54,7 @@ static ABOUT: About = About {
     name: super::NAME,
 
     title: "Script",
-    summary: "A protocol that is a page of text. Read it, change it, and run it again.",
+    summary: "A protocol written as a one-page script. Read it, change it, and run it again.",
     roles: &[CLIENT_ROLE],
     messages: &[REQUEST, ANSWER],
     rules: rules::ALL,
@@ -62,12 +62,12 @@ static ABOUT: About = About {
     params: &[
         Param {
             name: "code",
-            meaning: "What servers do, as a text.",
+            meaning: "The script that servers run.",
             kind: ParamKind::Choice { options: &[] },
         },
         Param {
             name: "client_timeout",
-            meaning: "How long a client waits before it gives up, not knowing what became of its request.",
+            meaning: "How long a client waits before it times out, leaving the outcome of its request unknown.",
             kind: ParamKind::Duration { min: MS, max: 60_000 * MS, default: 1_000 * MS },
         },
     ],

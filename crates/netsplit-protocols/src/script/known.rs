@@ -45,7 +45,7 @@ impl Known {
             return Ok(about);
         }
         if self.descriptions.len() == DESCRIPTIONS {
-            return Err(say!("this page has seen too many different scripts; open it again").to_owned());
+            return Err(say!("this page has loaded too many different scripts; reload it").to_owned());
         }
         let about = about::describe(names);
         self.descriptions.push((names.clone(), about));

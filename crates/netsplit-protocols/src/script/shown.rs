@@ -49,7 +49,7 @@ impl Describe for Scripted {
         let mistake = up.filter(|machine| machine.stopped.is_some()).map(|machine| Field {
             name: MISTAKE,
             value: machine.why.to_string(),
-            meaning: "Why it does nothing any more.",
+            meaning: "Why it has stopped.",
         });
         // A true field is shown by its name, and a false one is not shown.
         let badge = short().flat_map(|(name, text)| match &*text {

@@ -97,10 +97,7 @@ fn what_must_never_be_is_found_and_a_mistake_stops_its_server() {
     assert_eq!(lab.broken(), ["never-two-leaders"].into());
     lab.pass(ms(10));
     assert_eq!(lab.broken(), ["never-two-leaders", "no-mistake"].into());
-    assert_eq!(
-        field(&lab, 3, "mistake"),
-        "line 3, column 68: there is nothing called nothing_of_that_name here"
-    );
+    assert_eq!(field(&lab, 3, "mistake"), "line 3, column 68: nothing_of_that_name is not defined here");
 }
 
 #[test]
@@ -148,7 +145,7 @@ fn too_many_messages_stop_their_server_before_they_fill_the_page() {
     lab.slow(n(1), n(2), ms(100)).pass(ms(90));
     let why = field(&lab, 1, "mistake");
     assert!(
-        why.ends_with("more than 20000 messages are under way; perhaps each leads to several others"),
+        why.ends_with("more than 20000 messages are in flight; perhaps each one triggers several more"),
         "{why}"
     );
     assert_eq!(lab.broken(), ["no-mistake"].into());

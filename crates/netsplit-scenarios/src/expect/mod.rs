@@ -55,7 +55,7 @@ pub fn check_run(
 }
 
 fn written(expectation: &Expectation) -> String {
-    serde_json::to_string(expectation).expect("an expectation has no keys but texts")
+    serde_json::to_string(expectation).expect("all keys in an expectation are strings")
 }
 
 /// The actual result if it differs from the expectation; `None` if the expectation is met.

@@ -44,7 +44,7 @@ fn missing(run: &dyn Run, scenario: &Scenario, expectation: &Expectation, tally:
         | Expectation::Faults { .. } => count_now(run, expectation, tally).and_then(unless_within),
         Expectation::Rule { name, .. } => match count_now(run, expectation, tally) {
             Some(counted) => unless_within(counted),
-            None => Some(format!("no rule “{name}” of {}", run.about().title)),
+            None => Some(format!("no rule “{name}” in {}", run.about().title)),
         },
         Expectation::Field { node, name, is, .. } => {
             let shown = field(run, *node, name);
@@ -81,14 +81,14 @@ fn unless_within((count, at_least, at_most): (u32, u32, Option<u32>)) -> Option<
 fn missing_property(run: &dyn Run, name: &str, holds: bool) -> Option<String> {
     let about = run.about();
     let Some(property) = about.properties.iter().position(|property| property.name == name) else {
-        return Some(format!("no property “{name}” of {}", about.title));
+        return Some(format!("no property “{name}” in {}", about.title));
     };
     let broken = run.violations().iter().find(|(_, violation)| usize::from(violation.property) == property);
     match broken {
         Some((moment, violation)) if holds => {
-            Some(format!("broken at {}: {}", moment.time, about.sentence(&violation.note)))
+            Some(format!("violated at {}: {}", moment.time, about.sentence(&violation.note)))
         }
-        None if !holds => Some("never broken".to_owned()),
+        None if !holds => Some("never violated".to_owned()),
         _ => None,
     }
 }
@@ -122,9 +122,9 @@ pub(crate) fn duration(run: &dyn Run, client: NodeId, n: u32) -> Option<SimDurat
 }
 
 fn missing_verdict(run: &dyn Run, scenario: &Scenario, claim: Claim, expected: Answer) -> Option<String> {
-    let Some(model) = judge::model(scenario) else { return Some("nothing that can be judged".to_owned()) };
+    let Some(model) = judge::model(scenario) else { return Some("nothing that can be checked".to_owned()) };
     let Some(history) = judge::history(run, run.step()) else {
-        return Some("a history whose beginning was forgotten".to_owned());
+        return Some("a history whose start was discarded".to_owned());
     };
     let answer =
         Answer::of(&search::judge_with(claim.of(model), &history, &judge::sessions(run), Budget::USUAL));
@@ -143,10 +143,10 @@ fn missing_replicas(run: &dyn Run, equal: bool) -> Option<String> {
 fn missing_losses(run: &dyn Run, at_least: u32) -> Option<String> {
     let replicas = run.replicas();
     if replicas.is_empty() || !judge::differing(&replicas).is_empty() {
-        return Some("replicas that do not agree, so that nothing is final".to_owned());
+        return Some("replicas that disagree, so there is no final value".to_owned());
     }
     let Some(history) = judge::history(run, run.step()) else {
-        return Some("a history whose beginning was forgotten".to_owned());
+        return Some("a history whose start was discarded".to_owned());
     };
     let numbers = |held: &Vec<i64>| held.iter().copied().map(Stored::Number).collect::<Vec<_>>();
     let values = replicas.iter().map(|(key, held)| (Key(*key), held.values().flat_map(numbers).collect()));

@@ -65,22 +65,22 @@ impl LessonAction {
                 .map(|links| Self::Cut(links.into_iter().collect()))
                 .ok_or("a wall has two sides, such as cut:n1,n2|n3 or cut:n1>n2"),
             "heal" if rest.is_empty() => Ok(Self::Heal),
-            "crash" => one(crash(rest), "a crash is crash:n1, crash:n1:unsynced or crash:n1:disk"),
-            "restart" => one(node().map(Intervention::Restart), "it names a server: restart:n1"),
-            "pause" => one(node().map(Intervention::Pause), "it names a server: pause:n1"),
-            "resume" => one(node().map(Intervention::Resume), "it names a server: resume:n1"),
-            "clock" => one(clock(rest), "a clock is set ahead or back: clock:n1:+300ms"),
-            "drift" => one(drift(rest), "a clock drifts by parts per million: drift:n1:-20000"),
+            "crash" => one(crash(rest), "expected crash:n1, crash:n1:unsynced or crash:n1:disk"),
+            "restart" => one(node().map(Intervention::Restart), "expected a server: restart:n1"),
+            "pause" => one(node().map(Intervention::Pause), "expected a server: pause:n1"),
+            "resume" => one(node().map(Intervention::Resume), "expected a server: resume:n1"),
+            "clock" => one(clock(rest), "expected a server and an offset: clock:n1:+300ms"),
+            "drift" => one(drift(rest), "expected a drift in parts per million: drift:n1:-20000"),
             "slow" | "lose" | "mend" => {
-                link(verb, rest).ok_or("a link is slow:n1>n2:200ms, lose:n1|n2:300000 or mend:n1>n2")
+                link(verb, rest).ok_or("expected slow:n1>n2:200ms, lose:n1|n2:300000 or mend:n1>n2")
             }
-            "ask" => one(ask(rest), "a client asks: ask:c1:read:0 or ask:c1:write:0:7:via:n3:by:2"),
-            "timer" => one(timer(rest), "it names a server and a timer's number: timer:n1:0"),
-            "tamper" => tamper(rest).ok_or("it names a link and how, by number: tamper:n2>n1:0"),
-            "order" => one(order(rest), "it names a server and an order's number: order:n1:0"),
+            "ask" => one(ask(rest), "expected a request: ask:c1:read:0 or ask:c1:write:0:7:via:n3:by:2"),
+            "timer" => one(timer(rest), "expected a server and a timer number: timer:n1:0"),
+            "tamper" => tamper(rest).ok_or("expected a link and a tampering number: tamper:n2>n1:0"),
+            "order" => one(order(rest), "expected a server and an order number: order:n1:0"),
             _ => Err(
-                "known are set, flaw, no-flaw, seed, go, step, play, rest, reset, select, show, cut, heal, \
-                      crash, restart, pause, resume, clock, drift, slow, lose, mend, ask, timer, order, tamper",
+                "expected one of set, flaw, no-flaw, seed, go, step, play, rest, reset, select, show, cut, heal, \
+                 crash, restart, pause, resume, clock, drift, slow, lose, mend, ask, timer, order, tamper",
             ),
         }
     }

@@ -15,11 +15,11 @@ pub fn differences(lesson: &RunRecord, given: &RunRecord, may: &AllowedChanges) 
     let (ours, theirs) = (&lesson.scenario, &given.scenario);
     if ours.protocol != theirs.protocol {
         let (given, own) = (&theirs.protocol, &ours.protocol);
-        return vec![say!("its protocol is {given}, and the lesson’s is {own}", given, own)];
+        return vec![say!("its protocol is {given}, but the lesson’s is {own}", given, own)];
     }
     let mut found = Vec::new();
     if ours.seed != theirs.seed && !may.seed() {
-        found.push(say!("its seed is {given}, and has to be {own}", given = theirs.seed, own = ours.seed));
+        found.push(say!("its seed is {given}, but must be {own}", given = theirs.seed, own = ours.seed));
     }
     parameters(ours, theirs, may, &mut found);
     flaws(ours, theirs, may, &mut found);
@@ -37,7 +37,7 @@ fn parameters(ours: &Scenario, theirs: &Scenario, may: &AllowedChanges, found: &
         let (our, their) = (ours.params.get(name), theirs.params.get(name));
         if our != their {
             let (given, own) = (shown(their), shown(our));
-            found.push(say!("{name} is {given}, and has to be {own}", name, given, own));
+            found.push(say!("{name} is {given}, but must be {own}", name, given, own));
         }
     }
 }
@@ -54,11 +54,11 @@ fn surroundings(ours: &Scenario, theirs: &Scenario, found: &mut Vec<String>) {
     let parts = [
         (say!("the number of servers is different"), ours.nodes == theirs.nodes),
         (say!("the clients' workload is different"), ours.clients == theirs.clients),
-        (say!("the settings of the network are different"), ours.network == theirs.network),
-        (say!("the settings of the disk are different"), ours.disk == theirs.disk),
-        (say!("the settings of the clocks are different"), ours.clocks == theirs.clocks),
-        (say!("the run ends at another time"), ours.until == theirs.until),
-        (say!("parameters of single servers are different"), ours.rollouts == theirs.rollouts),
+        (say!("the network settings are different"), ours.network == theirs.network),
+        (say!("the disk settings are different"), ours.disk == theirs.disk),
+        (say!("the clock settings are different"), ours.clocks == theirs.clocks),
+        (say!("the run ends at a different time"), ours.until == theirs.until),
+        (say!("the per-server parameters are different"), ours.rollouts == theirs.rollouts),
     ];
     found.extend(parts.iter().filter(|(_, same)| !same).map(|(what, _)| (*what).to_owned()));
 }
@@ -87,9 +87,9 @@ fn script(ours: &[Entry], theirs: &[Entry], may: &AllowedChanges, found: &mut Ve
             None => first.is_none_or(|first| entry.at < first),
         });
         found.extend(missing.map(|entry| {
-            say!("what the lesson does at {at} by itself was taken away, moved or changed", at = entry.at)
+            say!("the lesson’s own action at {at} was removed, moved or changed", at = entry.at)
         }));
     }
     let forbidden = added.iter().filter(|entry| !may.does(&entry.what));
-    found.extend(forbidden.map(|entry| say!("what was done at {at} may not be done here", at = entry.at)));
+    found.extend(forbidden.map(|entry| say!("the action at {at} is not allowed here", at = entry.at)));
 }

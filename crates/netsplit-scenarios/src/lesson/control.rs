@@ -37,7 +37,7 @@ pub enum Control {
 
 /// An invalid control.
 #[derive(Clone, Debug, PartialEq, Eq, Error)]
-#[error("“{control}” is no control: {allowed}")]
+#[error("“{control}” is not a control: {allowed}")]
 pub struct BadControl {
     /// The control as written.
     pub control: String,
@@ -60,21 +60,21 @@ impl Control {
         let (verb, rest) = text.split_once(':').unwrap_or((text, ""));
         let bad = |allowed| BadControl { control: text.to_owned(), allowed };
         match verb {
-            "set" => set(rest).ok_or(bad("it sets one parameter, such as set:W=1 or set:timeout=300ms")),
+            "set" => set(rest).ok_or(bad("expected one parameter, such as set:W=1 or set:timeout=300ms")),
             "flaw" | "no-flaw" if !rest.is_empty() => Ok(Self::Flaw(rest.to_owned(), verb == "flaw")),
             "seed" => rest.parse().map(Self::Seed).map_err(|_| bad("a seed is a whole number: seed:8")),
-            "go" => time(rest).map(Self::Go).ok_or(bad("it goes to a moment, such as go:1.2s")),
+            "go" => time(rest).map(Self::Go).ok_or(bad("expected a time, such as go:1.2s")),
             "step" => rest.parse().map(Self::Step).map_err(|_| bad("a step is a whole number: step:120")),
             "play" if rest.is_empty() => Ok(Self::Play(None)),
-            "play" => time(rest)
-                .map(|to| Self::Play(Some(to)))
-                .ok_or(bad("it plays up to a moment, such as play:2s")),
+            "play" => {
+                time(rest).map(|to| Self::Play(Some(to))).ok_or(bad("expected an end time, such as play:2s"))
+            }
             "rest" if rest.is_empty() => Ok(Self::Rest),
             "reset" if rest.is_empty() => Ok(Self::Reset),
-            "select" => rest.parse().map(Self::Select).map_err(|_| bad("one selects n1, or c1")),
+            "select" => rest.parse().map(Self::Select).map_err(|_| bad("expected n1, c1, etc.")),
             "show" if panels().contains(&rest) => Ok(Self::Show(rest.to_owned())),
             "show" => Err(bad(
-                "one can show spacetime, log, history, metrics, events, inspector, settings, script and why",
+                "expected one of spacetime, log, history, metrics, answers, events, inspector, settings, script, why",
             )),
             _ => LessonAction::parse(verb, rest).map(Self::Do).map_err(bad),
         }
@@ -147,7 +147,7 @@ mod tests {
             ("cut:n1", "n1,n2|n3"),
             ("crash:n1:twice", "crash:n1:disk"),
             ("show:everything", "spacetime"),
-            ("dance", "known are"),
+            ("dance", "expected one of set"),
         ] {
             let error = Control::parse(text).expect_err(text).to_string();
             assert!(error.contains(allowed), "{error}");

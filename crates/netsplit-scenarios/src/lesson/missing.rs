@@ -31,8 +31,8 @@ fn counted(run: &dyn Run, expectation: &Expectation, tally: &Tally) -> Option<St
         Expectation::Mark { kind, node, after, by, .. } => {
             let kind = told(kind.name());
             let what = match node {
-                Some(node) => say!("moments “{kind}” at {node}", kind, node),
-                None => say!("moments “{kind}”", kind),
+                Some(node) => say!("“{kind}” moments at {node}", kind, node),
+                None => say!("“{kind}” moments", kind),
             };
             what + span(*after, *by).as_str()
         }
@@ -48,13 +48,13 @@ fn counted(run: &dyn Run, expectation: &Expectation, tally: &Tally) -> Option<St
             operations(*client, outcome) + span(*after, *by).as_str()
         }
         Expectation::ServedBehindWall { client, after, by, .. } => {
-            say!("answers to {client} while the servers are divided", client) + span(*after, *by).as_str()
+            say!("answers to {client} while the servers are partitioned", client) + span(*after, *by).as_str()
         }
         Expectation::Faults { .. } => say!("changes to the run").to_owned(),
         _ => return None,
     };
     Some(match most.filter(|most| count > *most) {
-        Some(most) => say!("{what}: {count}, and at most {most}", what, count, most),
+        Some(most) => say!("{what}: {count}, but the limit is {most}", what, count, most),
         None => say!("{what}: {count} of {least}", what, count, least),
     })
 }
@@ -64,17 +64,17 @@ fn shown(run: &dyn Run, expectation: &Expectation) -> Option<String> {
     Some(match expectation {
         Expectation::Field { node, name, is, .. } if name == "role" => {
             let (found, role) = (field(run, *node, name), told_role(run, is));
-            say!("{node} is {found}, and has to be {role}", node, found, role)
+            say!("{node} is {found}, but must be {role}", node, found, role)
         }
         Expectation::Field { node, name, is, .. } => {
             let found = field(run, *node, name);
-            say!("{name} of {node} is {found}, and has to be {is}", name, node, found, is)
+            say!("{name} of {node} is {found}, but must be {is}", name, node, found, is)
         }
-        Expectation::Entry { node, label, .. } => say!("the log of {node} has no {label}", node, label),
+        Expectation::Entry { node, label, .. } => say!("{node}'s log does not contain {label}", node, label),
         Expectation::Op { client, n, outcome } => operation(run, *client, *n, outcome),
         Expectation::Took { client, n, over } => match duration(run, *client, *n) {
             Some(took) => say!(
-                "operation {n} of {client} took {took}, and has to take longer than {over}",
+                "operation {n} of {client} took {took}, but must take longer than {over}",
                 n,
                 client,
                 took,
@@ -98,15 +98,15 @@ fn operation(run: &dyn Run, client: NodeId, n: u32, expected: &ExpectedOutcome) 
     let outcome = row.and_then(|row| row.returned_by(run.step())).map(|(_, outcome)| outcome);
     match (outcome, expected) {
         (Some(Outcome::Ok(seen)), ExpectedOutcome::OkWith(value)) => say!(
-            "operation {n} of {client} returned {seen}, and has to return {value}",
+            "operation {n} of {client} returned {seen}, but must return {value}",
             n,
             client,
             seen = shown_value(seen),
             value = shown_value(*value)
         ),
         (Some(Outcome::Fail), _) => say!("operation {n} of {client} was refused", n, client),
-        (Some(Outcome::Info), _) => say!("{client} gave up waiting for its operation {n}", client, n),
-        (Some(_), _) => say!("operation {n} of {client} ended differently", n, client),
+        (Some(Outcome::Info), _) => say!("operation {n} of {client} timed out", client, n),
+        (Some(_), _) => say!("operation {n} of {client} had a different outcome", n, client),
         (None, _) => say!("operation {n} of {client} has no answer", n, client),
     }
 }
@@ -115,11 +115,11 @@ fn operations(client: Option<NodeId>, outcome: &ExpectedOutcome) -> String {
     let who = client.map_or_else(|| say!("the clients").to_owned(), |id| id.to_string());
     match outcome {
         ExpectedOutcome::OkWith(value) => {
-            say!("answers to {who} that say {value}", who, value = shown_value(*value))
+            say!("answers to {who} with value {value}", who, value = shown_value(*value))
         }
         ExpectedOutcome::Ok | ExpectedOutcome::OkWithMany(_) => say!("answers to {who}", who),
-        ExpectedOutcome::Fail => say!("refusals of what {who} asked", who),
-        ExpectedOutcome::Info | ExpectedOutcome::Pending => say!("requests of {who} without an answer", who),
+        ExpectedOutcome::Fail => say!("refused requests from {who}", who),
+        ExpectedOutcome::Info | ExpectedOutcome::Pending => say!("unanswered requests from {who}", who),
     }
 }
 

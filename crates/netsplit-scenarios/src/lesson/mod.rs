@@ -60,7 +60,7 @@ include!(concat!(env!("OUT_DIR"), "/lessons.rs"));
 #[derive(Clone, Debug, PartialEq, Eq, Error)]
 pub enum LessonError {
     /// No lesson has this name.
-    #[error("there is no lesson “{name}”; the nearest are {nearest}")]
+    #[error("there is no lesson “{name}”; the closest matches are {nearest}")]
     Unknown {
         /// The name given.
         name: String,

@@ -72,8 +72,8 @@ impl TryFrom<WrittenDone> for Done {
         match (control, what) {
             (None, Some(what)) => Ok(Self { at, what: LessonAction::One(what.read().0) }),
             (Some(Control::Do(what)), None) => Ok(Self { at, what }),
-            (Some(_), None) => Err("this control does nothing to the system"),
-            _ => Err("what is done at this moment is missing, or stands there twice"),
+            (Some(_), None) => Err("this control does not act on the system"),
+            _ => Err("the action for this moment is missing or given twice"),
         }
     }
 }
@@ -95,7 +95,7 @@ impl<'de> Deserialize<'de> for AllowedChanges {
         let mut allowed = Self::default();
         for word in Vec::<String>::deserialize(from)? {
             if !allowed.allow(&word) {
-                return Err(D::Error::custom(format!("“{word}” cannot be allowed; known are {KNOWN}")));
+                return Err(D::Error::custom(format!("“{word}” cannot be allowed; expected one of {KNOWN}")));
             }
         }
         Ok(allowed)
@@ -126,7 +126,7 @@ pub(super) fn panel<'de, D: Deserializer<'de>>(from: D) -> Result<Option<String>
     let name = Option::<String>::deserialize(from)?;
     match &name {
         Some(name) if !panels().contains(&name.as_str()) => {
-            Err(D::Error::custom(format!("“{name}” is no panel; there are {}", panels().join(", "))))
+            Err(D::Error::custom(format!("“{name}” is not a panel; use one of {}", panels().join(", "))))
         }
         _ => Ok(name),
     }
@@ -148,7 +148,7 @@ pub(super) fn spoken_expectation<'de, D: Deserializer<'de>>(from: D) -> Result<E
     let expectation = Expectation::deserialize(from)?;
     match has_moment(&expectation) {
         false => Ok(expectation),
-        true => Err(D::Error::custom("in a lesson the block says when: an expectation has no `at`")),
+        true => Err(D::Error::custom("an expectation in a lesson cannot have `at`: its block sets the time")),
     }
 }
 

@@ -112,7 +112,8 @@ fn departs(fragment: &Fragment, given: &RunRecord) -> Result<Option<String>, Sol
     let Some((step, saw)) = fragment.step.map(Step).zip(fragment.h) else { return Ok(None) };
     let replayed = Fingerprint::take(&mut *open(given)?, step)?;
     let departure = saw.departure(&replayed, step);
-    Ok(departure.map(|_| say!("replayed here, the run differs from the one that its author saw").to_owned()))
+    Ok(departure
+        .map(|_| say!("when replayed here, the run differs from the one that its author saw").to_owned()))
 }
 
 /// The correct choice of a prediction. The result and `place` are both 1-based. `None` if the lesson has no

@@ -126,7 +126,7 @@ fn clients_use_what_the_text_names() {
     assert_eq!(of("const MODEL = \"counter\";"), ("counter", 0), "nobody is answered");
     assert_eq!(
         mistake("\nconst MODEL = \"queue\";"),
-        "line 2, column 15: MODEL can be register, cas-register, counter, but not queue"
+        "line 2, column 15: MODEL must be one of register, cas-register, counter, not queue"
     );
 }
 
@@ -165,9 +165,9 @@ fn what_is_wrong_is_said_with_its_place() {
     );
     assert_eq!(
         mistake("fn start() { say(\"{who} is here.\", 1); }"),
-        "line 1, column 18: a sentence can name {node}, {n}, {key}, {value}, but not {who}"
+        "line 1, column 18: a sentence can contain {node}, {n}, {key}, {value}, but not {who}"
     );
-    assert!(mistake("const ON_DISK = [\"term\"];").contains("nothing sets this.term"));
+    assert!(mistake("const ON_DISK = [\"term\"];").contains("this.term is never set"));
     assert!(mistake("fn start() { eval(\"1\"); }").contains("eval"));
     assert!(mistake(&"x".repeat(limits::CODE + 1)).contains("30000"));
 }
@@ -178,9 +178,9 @@ fn a_mistake_while_running_is_told_and_no_loop_is_endless() {
         let script = Script::new(&format!("fn start() {{\n  {body}\n}}")).expect("it can be read");
         script.start(&mut Data::map(), turn(0)).map(drop).expect_err("it goes wrong").to_string()
     };
-    assert_eq!(ran("this.x = foo + 1;"), "line 2, column 12: there is nothing called foo here");
-    assert_eq!(ran("loop { }"), "line 1, column 1: this takes too long; perhaps a loop has no end");
-    assert!(ran("let a = [1]; loop { a += a; }").contains("grows too large"));
+    assert_eq!(ran("this.x = foo + 1;"), "line 2, column 12: foo is not defined here");
+    assert_eq!(ran("loop { }"), "line 1, column 1: this takes too long; there may be an infinite loop");
+    assert!(ran("let a = [1]; loop { a += a; }").contains("list or string is too large"));
     assert!(ran("this.f = |x| x + 1;").ends_with("but not a function"));
     let least = "-9223372036854775807 - 1";
     assert!(
@@ -191,7 +191,7 @@ fn a_mistake_while_running_is_told_and_no_loop_is_endless() {
     );
     for client in [least, "0", "10", "40000"] {
         let told = ran(&format!("reply(#{{ client: {client}, number: 1 }}, 1);"));
-        assert!(told.ends_with("this is no request of a client"), "{told}");
+        assert!(told.ends_with("this is not a client request"), "{told}");
     }
 }
 
@@ -203,6 +203,9 @@ fn habits_of_other_languages_are_answered_with_what_helps() {
             .expect("it can be read");
         script.start(&mut Data::map(), turn(0)).expect_err("it stops").what
     };
-    assert_eq!(runs("this.x = servers.length;"), "how many there are is written len()");
-    assert_eq!(runs("own();"), "this is only known in a function that is called with it, as in this.name()");
+    assert_eq!(runs("this.x = servers.length;"), "use len() to get the length");
+    assert_eq!(
+        runs("own();"),
+        "`this` is only available in a function called as a method, as in this.name()"
+    );
 }

@@ -33,14 +33,14 @@ impl Sentence {
         match journey.ending {
             Ending::UnderWay => {
                 let at = journey.arrives;
-                crate::sentence!("{message} is under way and arrives at {at}.", message, at)
+                crate::sentence!("{message} is in flight and will arrive at {at}.", message, at)
             }
             Ending::Held(at) => crate::sentence!("{message} is held at {wall}.", message, wall = wall(at)),
             Ending::Arrived(at, Arrival::Handled) => {
                 crate::sentence!("{message} arrived at {at}.", message, at)
             }
             Ending::Arrived(since, Arrival::Waits) => crate::sentence!(
-                "{message} waits at {to}, which is paused, since {since}.",
+                "{message} has been waiting at {to}, which is paused, since {since}.",
                 message,
                 to,
                 since
@@ -50,25 +50,20 @@ impl Sentence {
             }
             Ending::Arrived(since, Arrival::Queued) => {
                 crate::sentence!(
-                    "{message} arrived at {since}, and {to} is not done with it yet.",
+                    "{message} arrived at {since}, and {to} has not finished processing it.",
                     message,
                     to,
                     since
                 )
             }
             Ending::Arrived(at, Arrival::QueueFull) => {
-                crate::sentence!(
-                    "{message} arrived at {at}, but the queue of {to} was full.",
-                    message,
-                    to,
-                    at
-                )
+                crate::sentence!("{message} arrived at {at}, but {to}'s queue was full.", message, to, at)
             }
             Ending::Lost(Loss::Random, at) => {
-                crate::sentence!("{message} was lost by the network, sent at {at}.", message, at)
+                crate::sentence!("{message} was sent at {at} and lost in the network.", message, at)
             }
             Ending::Lost(Loss::Dropped, at) => {
-                crate::sentence!("{message} was dropped by hand at {at}.", message, at)
+                crate::sentence!("{message} was dropped manually at {at}.", message, at)
             }
             Ending::Lost(Loss::Cut, at) => {
                 crate::sentence!("{message} was lost at {wall} at {at}.", message, wall = wall(at), at)

@@ -85,7 +85,7 @@ pub enum BadSetting {
         allowed: String,
     },
     /// A per-server override of a parameter on which all servers must agree.
-    #[error("{}", say!("all servers share “{name}”; some can have a {allowed} of their own", name, allowed))]
+    #[error("{}", say!("all servers share “{name}”; per-server parameters: {allowed}", name, allowed))]
     Shared {
         /// The parameter.
         name: &'static str,
@@ -216,7 +216,7 @@ impl ParamKind {
             Self::Duration { min, max, .. } => format!("a whole number of nanoseconds from {min} to {max}"),
             Self::Count { min, max, .. } => format!("a whole number from {min} to {max}"),
             Self::Switch { .. } => "true or false".to_owned(),
-            Self::Choice { options: [] } => "a text".to_owned(),
+            Self::Choice { options: [] } => "a string".to_owned(),
             Self::Choice { options } => format!("one of {}", list(options.iter().map(|(name, _)| *name))),
         }
     }
@@ -238,7 +238,7 @@ impl Settings {
     pub fn number(&self, name: &str) -> u64 {
         match self.value(name) {
             Some(ParamValue::Number(number)) => *number,
-            other => unreachable!("{name} is described as a number, and is {other:?}"),
+            other => unreachable!("{name} is described as a number, but is {other:?}"),
         }
     }
 
@@ -246,7 +246,7 @@ impl Settings {
     pub fn switch(&self, name: &str) -> bool {
         match self.value(name) {
             Some(ParamValue::Switch(on)) => *on,
-            other => unreachable!("{name} is described as a switch, and is {other:?}"),
+            other => unreachable!("{name} is described as a switch, but is {other:?}"),
         }
     }
 
@@ -254,7 +254,7 @@ impl Settings {
     pub fn choice(&self, name: &str) -> &str {
         match self.value(name) {
             Some(ParamValue::Name(choice)) => choice,
-            other => unreachable!("{name} is described as a choice, and is {other:?}"),
+            other => unreachable!("{name} is described as a choice, but is {other:?}"),
         }
     }
 

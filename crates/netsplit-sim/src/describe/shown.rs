@@ -10,7 +10,7 @@ use crate::time::SimTime;
 /// The view model of a participant.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct NodeView {
-    /// Position in [`About::roles`].
+    /// Position in [`About::roles`](super::About::roles).
     pub role: u16,
     /// A word or two under the name: `term 3`.
     pub badge: String,
@@ -25,7 +25,7 @@ pub struct NodeView {
 pub struct Field {
     /// The name used in the paper: `voted_for`.
     pub name: &'static str,
-    /// The formatted value.
+    /// The formatted value. Stored expectations and traces compare it, so its wording must not change.
     pub value: String,
     /// The field's invariant, in one sentence.
     pub meaning: &'static str,
@@ -156,7 +156,7 @@ pub type Replicas = BTreeMap<u32, BTreeMap<NodeId, Vec<i64>>>;
 /// The view model of a message.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct MessageView {
-    /// Position in [`About::messages`].
+    /// Position in [`About::messages`](super::About::messages).
     pub kind: u8,
     /// Kind and content on one line: `AppendEntries term 3, 2 entries after 4`.
     pub title: String,

@@ -85,7 +85,7 @@ fn shown_arg(form: &str, arg: u64) -> String {
             Some(number) => shown_value(Value::Number(number as i64)),
         },
         "ns" => SimDuration(arg).to_string(),
-        _ => unreachable!("no placeholder is called {form}"),
+        _ => unreachable!("unknown placeholder {form}"),
     }
 }
 

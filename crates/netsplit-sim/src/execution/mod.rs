@@ -174,7 +174,7 @@ impl<P: Describe, O: Properties<P>> Execution<P, O> {
             return self.here.world.step(&mut self.report);
         }
         let line = &self.script[self.here.applied];
-        let index = u32::try_from(self.here.applied).expect("a script has at most 10,000 lines");
+        let index = u32::try_from(self.here.applied).expect("a fault schedule has at most 10,000 entries");
         let at = line.at.max(self.here.world.now());
         self.here.applied += 1;
         Ok(self.here.world.intervene(at, index, &line.what, &mut self.report))

@@ -24,7 +24,7 @@ impl<P: Protocol> World<P> {
         let (kind, cause) = match self.resumed.pop_front() {
             Some((id, waiting)) => self.handle_waiting(id, waiting, report),
             None => {
-                let (_, pending) = self.queue.pop().expect("the queue says when its next event comes");
+                let (_, pending) = self.queue.pop().expect("the queue has a next event");
                 self.handle(pending, report)
             }
         };
@@ -242,7 +242,7 @@ impl<P: Protocol> World<P> {
                 (16 + u8::from(waits), u32::from(node.raw()), u32::from(timer.0), 0)
             }
             EventKind::Request { client, waits, .. } => (24 + u8::from(waits), u32::from(client.raw()), 0, 0),
-            EventKind::Intervene { .. } => unreachable!("interventions are folded where they are applied"),
+            EventKind::Intervene { .. } => unreachable!("interventions are hashed where they are applied"),
         };
         let mut bytes = [0u8; 29];
         bytes[..8].copy_from_slice(&self.trace.0.to_le_bytes());
@@ -256,4 +256,4 @@ impl<P: Protocol> World<P> {
 }
 
 /// The `expect` message for the invariant that a server handling an event has in-memory state.
-const RUNS: &str = "a server that is not crashed has memory";
+const RUNS: &str = "only a crashed server has no in-memory state";

@@ -139,7 +139,7 @@ impl<P: Protocol> DiskState<P> {
     /// Makes the first `upto` issued writes durable.
     pub(super) fn sync(&mut self, upto: u64) {
         while self.synced < upto {
-            let write = self.unsynced.pop_front().expect("every write not yet synced is kept");
+            let write = self.unsynced.pop_front().expect("every unsynced write is still stored");
             self.durable.apply(&write);
             self.synced += 1;
         }

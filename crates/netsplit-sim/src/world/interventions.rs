@@ -383,7 +383,7 @@ impl<P: Protocol> World<P> {
             return Err(NoEffect::NotRunning);
         }
         self.with_server_context(id, |server, ctx| {
-            server.expect("a server that is up has memory").on_order(order, ctx);
+            server.expect("a running server has in-memory state").on_order(order, ctx);
         });
         self.carry_out(id, report);
         Ok(())

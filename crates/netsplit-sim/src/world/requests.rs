@@ -68,7 +68,7 @@ impl<P: Protocol> World<P> {
         let index = self.clients[usize::from(id.index())].arrivals;
         let Some(arrival) = spec.workload.arrival(seed, id, index, previous) else { return };
         let operation = spec.workload.operation(seed, id, self.fixed.topology.clients, index);
-        let operation = operation.expect("an operation that arrives is one of the workload");
+        let operation = operation.expect("every arrival has an operation in the workload");
         let at = match arrival {
             Arrival::At(at) => at.max(self.now),
             Arrival::AfterAnswer(gap) => previous + gap,
@@ -132,7 +132,7 @@ impl<P: Protocol> World<P> {
     pub(super) fn end_operation(&mut self, client: NodeId, outcome: Outcome, report: &mut StepReport) {
         let fresh = ProcessId(self.processes);
         let slot = self.client_slot_mut(client);
-        let ended = slot.current.take().expect("a client completes only what it was asked for");
+        let ended = slot.current.take().expect("a client completes only an operation it started");
         let next = slot.backlog.pop_front();
         if outcome == Outcome::Info {
             slot.process = fresh;

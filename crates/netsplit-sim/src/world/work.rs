@@ -53,7 +53,7 @@ impl<P: Protocol> World<P> {
             let position = workers.jobs.iter().position(|job| job.number == number)?;
             Some(workers.jobs.remove(position).what)
         });
-        done.flatten().expect("a job that goes away takes its event with it")
+        done.flatten().expect("removing a job also removes its event")
     }
 
     /// Discards an expired but unhandled timer that was cancelled or reset.

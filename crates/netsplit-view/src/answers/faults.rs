@@ -37,11 +37,11 @@ fn clause(what: &Intervention, run: &dyn Run, regions: &Regions) -> Option<Strin
     Some(match what {
         Intervention::SetWall(_, cuts) => match regions::cut_off_by(cuts, regions, run.topology()) {
             Some(position) => say!("{region} was cut off", region = regions.0[position].name),
-            None => say!("the wall {wall} stood", wall = wall::name(cuts, run.topology())),
+            None => say!("the wall {wall} was up", wall = wall::name(cuts, run.topology())),
         },
         Intervention::Crash(id, _) => say!("{id} was down", id),
         Intervention::Pause(id) => say!("{id} was paused", id),
-        Intervention::SetDisk(id, Some(_)) => say!("the disk of {id} was slow", id),
+        Intervention::SetDisk(id, Some(_)) => say!("{id}'s disk was slow", id),
         Intervention::SetLink(link, _) => say!("the link {link} was changed", link),
         Intervention::ChangeLinks(change) if !change.restores() => {
             say!("{group} were changed", group = intervention_text::link_group(change.group.as_ref(), run))

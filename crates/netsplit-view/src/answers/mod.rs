@@ -248,7 +248,7 @@ impl Answers {
         match question.phase {
             Phase::Before => say!("{what} before {fault}", what, fault),
             Phase::During => say!("{what} while {fault}", what, fault),
-            Phase::After => say!("{what} after the time when {fault}", what, fault),
+            Phase::After => say!("{what} after the period when {fault}", what, fault),
             Phase::Whole => what,
         }
     }

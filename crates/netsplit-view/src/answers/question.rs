@@ -127,7 +127,7 @@ pub struct BadQuestion(String);
 impl fmt::Display for BadQuestion {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         f.write_str(&say!(
-            "“{word}” is no part of a question; one that can be asked is ask=writes.during.r1.",
+            "“{word}” is not part of a question; a valid example is ask=writes.during.r1.",
             word = self.0
         ))
     }

@@ -26,7 +26,7 @@ pub(super) fn done(one: Named<'_>, other: Named<'_>, until: SimTime) -> Option<D
         let moment = named.run.outcome(shared).map(|applied| applied.moment);
         let told =
             intervention_text::told(&scheduled.what, named.run, wall_stood(named.run.script(), shared));
-        Some((moment, say!("{told} In “{name}” only.", told, name = named.name)))
+        Some((moment, say!("{told} Only in “{name}”.", told, name = named.name)))
     };
     let (mine, theirs) = (of(one), of(other));
     let sentences = [&mine, &theirs].into_iter().flatten().map(|(_, told)| told.clone());
@@ -62,7 +62,7 @@ pub(super) fn event(one: Named<'_>, other: Named<'_>, instant: &Instant) -> Diff
 }
 
 fn in_one(named: Named<'_>, event: &Event) -> String {
-    say!("{told} In “{name}” only.", told = sentence::line(named.run, event).text, name = named.name)
+    say!("{told} Only in “{name}”.", told = sentence::line(named.run, event).text, name = named.name)
 }
 
 /// Describes an event with different effects in the two runs: in what it did, or else in the fate of the
@@ -91,7 +91,7 @@ fn both(one: Named<'_>, here: &Event, other: Named<'_>, there: &Event) -> String
             let name = message(one.run, row.id, row.kind);
             let [mine, theirs] = [row, twin].map(|sent| becomes(&name, sent));
             say!(
-                "{text} In “{one}” {mine}; in “{other}” {theirs}.",
+                "{text} In “{one}”, {mine}; in “{other}”, {theirs}.",
                 text,
                 one = one.name,
                 mine,
@@ -100,7 +100,7 @@ fn both(one: Named<'_>, here: &Event, other: Named<'_>, there: &Event) -> String
             )
         }
         None => say!(
-            "{text} It sends other messages in “{one}” than in “{other}”.",
+            "{text} It sends different messages in “{one}” and in “{other}”.",
             text,
             one = one.name,
             other = other.name
@@ -120,7 +120,7 @@ fn becomes(what: &str, row: &Sent) -> String {
         Fate::Held => say!("{what} is held by a cut", what),
         Fate::Lost(Loss::Random) => say!("{what} is lost by the network", what),
         Fate::Lost(Loss::Cut) => say!("{what} is lost at a cut", what),
-        Fate::Lost(Loss::Dropped) => say!("{what} is dropped by hand", what),
+        Fate::Lost(Loss::Dropped) => say!("{what} is dropped manually", what),
     }
 }
 
@@ -132,7 +132,7 @@ fn instead(event: &Event, other: Named<'_>) -> String {
         Some(MessageFate::Becomes(fate)) => becomes(say!("it"), &fate),
         None => return String::new(),
     };
-    say!("In “{name}” {what}.", name = other.name, what)
+    say!("In “{name}”, {what}.", name = other.name, what)
 }
 
 enum MessageFate {
@@ -164,15 +164,11 @@ pub(super) fn sentence(
     until: SimTime,
 ) -> String {
     let first = |found: &Difference| {
-        say!(
-            "The first event that differs comes at {at}: {sentence}",
-            at = found.at,
-            sentence = found.sentence
-        )
+        say!("The first event that differs is at {at}: {sentence}", at = found.at, sentence = found.sentence)
     };
     let script = |found: &Difference| {
         say!(
-            "The first intervention that differs comes at {at}: {sentence}",
+            "The first intervention that differs is at {at}: {sentence}",
             at = found.at,
             sentence = found.sentence
         )
@@ -185,7 +181,7 @@ pub(super) fn sentence(
             until
         ),
         (Some(done), None) => {
-            say!("{done} No event differs yet, up to {until}.", done = script(done), until)
+            say!("{done} No events differ up to {until}.", done = script(done), until)
         }
         (None, Some(event)) => first(event),
         (Some(done), Some(event)) => [script(done), first(event)].join(" "),

@@ -99,7 +99,7 @@ impl Account {
 impl Names for Account {
     fn process(&self, process: Process) -> String {
         let whose = self.people.iter().find(|person| person.processes.contains(&process));
-        whose.map_or_else(|| say!("somebody").to_owned(), |person| person.name.clone())
+        whose.map_or_else(|| say!("a client").to_owned(), |person| person.name.clone())
     }
 
     fn key(&self, key: Key) -> String {

@@ -62,7 +62,7 @@ pub fn verdict(account: &Account, what: Consistency, standing: Standing<'_>) -> 
 }
 
 fn plain(mood: Mood, text: &str) -> Chip {
-    let meaning = say!("What the clients saw up to this moment. The tab History shows the details.");
+    let meaning = say!("What the clients saw up to this moment. The History tab shows the details.");
     Chip { mood, text: format::capital(text), moment: None, meaning: meaning.to_owned(), history: true }
 }
 
@@ -125,7 +125,7 @@ fn healed(account: &Account, what: Consistency, witness: &Witness) -> Chip {
         _ => not(what),
     };
     let at = account.time(since(account, witness.stuck));
-    let text = say!("Replicas agree again. The {what} at {at} stays a violation", what, at);
+    let text = say!("Replicas agree again. The {what} at {at} is still a violation", what, at);
     Chip { text, ..violation(account, witness) }
 }
 
@@ -150,10 +150,11 @@ fn replicas(run: &dyn Run) -> Option<Chip> {
     let mut flights = Vec::new();
     run.flights(&mut flights);
     let (mood, text) = match differing {
-        0 => (Mood::Good, say!("Replicas equal now").to_owned()),
+        0 => (Mood::Good, say!("Replicas now agree").to_owned()),
         _ => {
             let text = say!(
-                "Replicas differ on {keys, plural, one {# key} other {# keys}}, {messages, plural, one {# message} other {# messages}} under way",
+                "Replicas differ on {keys, plural, one {# key} other {# keys}}, {messages, plural, one {# \
+                 message} other {# messages}} in flight",
                 keys = format::grouped(differing),
                 messages = format::grouped(flights.len() as u64)
             );

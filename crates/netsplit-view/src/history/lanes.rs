@@ -35,7 +35,7 @@ pub(super) fn lanes(account: &Account, top: f64) -> Vec<Lane> {
             let title = if first {
                 person.name.clone()
             } else {
-                say!("{name}, after giving up {times}", name = person.name, times = times(nth))
+                say!("{name}, after timing out {times}", name = person.name, times = times(nth))
             };
             lanes.push(Lane { process: *process, name, title, first, y });
         }

@@ -50,7 +50,7 @@ impl Standing {
         match self {
             Self::Done => say!("answered"),
             Self::Refused => say!("failed: it did not happen"),
-            Self::Unknown => say!("given up: it may or may not have happened"),
+            Self::Unknown => say!("timed out: it may or may not have happened"),
             Self::Pending => say!("no answer yet: it may or may not have happened"),
         }
     }
@@ -83,13 +83,13 @@ fn saw(naming: &Naming, operation: &Operation) -> Option<String> {
     }
 }
 
-/// `c2's read of x: asked at 1.2 s, answered at 1.3 s, saw D`.
+/// `c2's read of x: invoked at 1.2 s, answered at 1.3 s, saw D`.
 pub fn spoken(account: &Account, row: Row) -> String {
     let Some(operation) = account.operations().get(row) else { return String::new() };
     let standing = Standing::of(operation);
     let name = words::operation(account, &account.history, row);
     let (time, standing) = (account.time(operation.called), standing.words());
-    let mut told = say!("{name}: asked at {time}, {standing}", name, time, standing);
+    let mut told = say!("{name}: invoked at {time}, {standing}", name, time, standing);
     if let Some((at, _)) = &operation.returned {
         told = say!("{told}, at {time}", told, time = account.time(*at));
     }

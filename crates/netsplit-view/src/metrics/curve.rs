@@ -96,7 +96,8 @@ fn summary(until: SimDuration, sampled: Probability<'_>, mark: SimDuration) -> S
         |t: SimDuration| format!("{} %", format::decimal((sampled(t) * 100_000.0).round() / 1_000.0));
     let half = SimDuration(until.0 / 2);
     say!(
-        "A read that begins at once sees the write with a probability of {first}, after {half} with {middle}, after {until} with {last}; {most} from {mark} on.",
+        "A read sees the write with probability {first} if it starts immediately, {middle} after {half} and \
+         {last} after {until}; {most} from {mark} on.",
         first = percent(SimDuration::ZERO),
         half,
         middle = percent(half),
@@ -155,7 +156,7 @@ mod tests {
     fn the_curve_can_be_read_aloud() {
         assert_eq!(
             drawn(5 * MS).told,
-            "A read that begins at once sees the write with a probability of 62.5 %, after 5.0 ms with 81.25 %, after 10 ms with 100 %; 99.9 % from 5.0 ms on."
+            "A read sees the write with probability 62.5 % if it starts immediately, 81.25 % after 5.0 ms and 100 % after 10 ms; 99.9 % from 5.0 ms on."
         );
     }
 }

@@ -188,7 +188,7 @@ fn unanswered(asked: &[ObservedOperation]) -> String {
     match open().filter(|one| one.fate == Fate::GivenUp).count() as u64 {
         0 => say!("{count} unanswered, the oldest for {oldest}", count, oldest),
         given_up => say!(
-            "{count} unanswered ({given_up} given up), the oldest for {oldest}",
+            "{count} unanswered ({given_up} timed out), the oldest for {oldest}",
             count,
             given_up = format::grouped(given_up),
             oldest
@@ -252,7 +252,7 @@ mod tests {
         asked.push(taking(60, Fate::GivenUp));
         let row = shown(&asked);
         assert_eq!(texts(&row), ["50 ms", "≥ 94 ms", "≥ 98 ms", "≥ 99 ms"]);
-        assert_eq!(row.unanswered, "1 unanswered (1 given up), the oldest for 60 ms");
+        assert_eq!(row.unanswered, "1 unanswered (1 timed out), the oldest for 60 ms");
     }
 
     #[test]

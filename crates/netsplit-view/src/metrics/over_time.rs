@@ -208,7 +208,7 @@ fn side_note(axis: &TimeAxis, asked: &[&ObservedOperation]) -> String {
     }
     let (then, all_then) = of(meanwhile());
     say!(
-        "{answered} of {all} answered; {then} of {all_then} while the wall stood",
+        "{answered} of {all} answered; {then} of {all_then} while the wall was up",
         answered,
         all,
         then,
@@ -228,7 +228,7 @@ fn count<'a>(asked: impl Iterator<Item = &'a ObservedOperation>) -> u64 {
 
 /// The nines and the number of requests they are based on.
 fn nines(answered: u64, all: u64) -> String {
-    Nines::of(answered, all).map_or_else(|| say!("nothing was asked").to_owned(), |nines| nines.to_string())
+    Nines::of(answered, all).map_or_else(|| say!("no requests").to_owned(), |nines| nines.to_string())
 }
 
 #[cfg(test)]
@@ -278,7 +278,10 @@ mod tests {
         let notes: Vec<&str> = shown.rows.iter().map(|row| row.note.as_str()).collect();
         assert_eq!(
             notes,
-            ["1 of 3 answered; 0 of 2 while the wall stood", "1 of 1 answered; 1 of 1 while the wall stood"]
+            [
+                "1 of 3 answered; 0 of 2 while the wall was up",
+                "1 of 1 answered; 1 of 1 while the wall was up"
+            ]
         );
         assert_eq!(shown.nines, ["50 % of 4 requests: no nines, 182.5 days a year without an answer"]);
     }

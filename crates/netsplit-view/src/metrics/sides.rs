@@ -32,7 +32,7 @@ pub fn sides(run: &dyn Run) -> Vec<SideOf> {
     let parts = groups::components(everyone, free);
     let alone = parts.len() == 1;
     let name = |members: &BTreeSet<NodeId>| match alone {
-        true => say!("everybody").to_owned(),
+        true => say!("all nodes").to_owned(),
         false => format::names(members.iter().copied()),
     };
     parts.into_iter().map(|members| SideOf { name: name(&members), members }).collect()

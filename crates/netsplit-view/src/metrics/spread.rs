@@ -178,7 +178,8 @@ fn summary(unit: Unit, sorted: &[(u64, u64)]) -> String {
         );
     }
     say!(
-        "{bound, select, least {half of them at least {half}, 99 % at least {most}} other {half of them at most {half}, 99 % at most {most}}}, the worst {worst}",
+        "{bound, select, least {at least {half} in half of the runs, at least {most} in 99 %} other {at most \
+         {half} in half of the runs, at most {most} in 99 %}}, worst {worst}",
         bound,
         half,
         most,
@@ -208,7 +209,7 @@ mod tests {
         let spread = spread("p99", Unit::Duration, &values).expect("runs");
         assert_eq!(seeds(&spread), [17, 99, 98]);
         assert_eq!(spread.outliers[0].value, "900 ms");
-        assert_eq!(spread.told, "half of them at most 5.0 ms, 99 % at most 5.0 ms, the worst 900 ms");
+        assert_eq!(spread.told, "at most 5.0 ms in half of the runs, at most 5.0 ms in 99 %, worst 900 ms");
     }
 
     #[test]
@@ -216,7 +217,7 @@ mod tests {
         let values = [(1, 1_000_000), (2, 1_000_000), (3, 500_000)];
         let spread = spread("answered", Unit::Share, &values).expect("runs");
         assert_eq!(seeds(&spread), [3]);
-        assert_eq!(spread.told, "half of them at least 100 %, 99 % at least 50 %, the worst 50 %");
+        assert_eq!(spread.told, "at least 100 % in half of the runs, at least 50 % in 99 %, worst 50 %");
         assert_eq!(
             spread.ticks.iter().map(|tick| tick.label.as_str()).collect::<Vec<_>>(),
             ["50 %", "75 %", "100 %"]

@@ -129,7 +129,8 @@ fn summary(reads: &[Read]) -> String {
     let longest = stale.clone().map(|read| read.behind).max().unwrap_or_default();
     let share = super::share(stale.clone().count() as u64, reads.len() as u64);
     say!(
-        "{stale} of {all, plural, one {# read} other {# reads}} stale ({share}); at most {most, plural, one {# version} other {# versions}} behind, and {longest}.",
+        "{stale} of {all, plural, one {# read} other {# reads}} stale ({share}); at most {most, plural, one {# \
+         version} other {# versions}} and {longest} behind.",
         stale = format::grouped(stale.count() as u64),
         all,
         share,
@@ -159,7 +160,7 @@ mod tests {
         let places: Vec<(f64, f64)> = row.dots.iter().map(|dot| (dot.x, dot.height)).collect();
         assert_eq!(places, [(250.0, 500.0), (500.0, 1_000.0)]);
         assert_eq!(row.dots[1].label, "2 versions, 40 ms behind at 0.500 s");
-        assert_eq!(row.told, "2 of 3 reads stale (66.6 %); at most 2 versions behind, and 40 ms.");
+        assert_eq!(row.told, "2 of 3 reads stale (66.6 %); at most 2 versions and 40 ms behind.");
     }
 
     #[test]

@@ -39,7 +39,7 @@ impl Drawn {
     /// Checks and lays out the client history up to the cursor.
     pub(super) fn of(subject: &Subject<'_>, options: &Options) -> Self {
         let Some(judged) = CheckedHistory::of(subject) else {
-            let says = say!("There is no history to judge.").to_owned();
+            let says = say!("There is no history to check.").to_owned();
             return Self { says, broken: false, picture: HistoryPicture::default() };
         };
         let window = subject.whole(options);

@@ -242,8 +242,9 @@ fn remarks(shown: VisibleRun<'_>, view: &View, crowded: bool) -> Vec<String> {
         ));
     }
     if shown.has_holes() {
-        remarks
-            .push(say!("Some events of this stretch were forgotten: go there to see them again.").to_owned());
+        remarks.push(
+            say!("Some events in this range are no longer stored: go there to see them again.").to_owned(),
+        );
     }
     if view.window.to > shown.horizon.time && view.reach == Reach::Cursor {
         remarks.push(say!("What comes next is not shown.").to_owned());

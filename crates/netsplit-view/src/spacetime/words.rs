@@ -48,7 +48,7 @@ pub fn arrow(run: &dyn Run, arrow: &Arrow) -> String {
     }
     let (sent, end) = (arrow.sent.time, end(arrow));
     if arrow.changed {
-        say!("{told}, sent {sent}, held or re-timed on its way, {end}", told, sent, end)
+        say!("{told}, sent {sent}, held or rescheduled in flight, {end}", told, sent, end)
     } else {
         say!("{told}, sent {sent}, {end}", told, sent, end)
     }
@@ -60,15 +60,15 @@ pub fn end(arrow: &Arrow) -> String {
     let at = arrow.ended;
     match arrow.end {
         End::Arrived => say!("arrived {at}", at),
-        End::Waited => say!("waits at {to}, which is paused, from {at}", to, at),
-        End::Queued => say!("joined the queue of {to}, {at}", to, at),
-        End::QueueFull => say!("found the queue of {to} full and was lost, {at}", to, at),
-        End::NobodyThere => say!("found {to} crashed and was lost, {at}", to, at),
+        End::Waited => say!("waiting since {at} at {to}, which is paused", to, at),
+        End::Queued => say!("queued at {to}, {at}", to, at),
+        End::QueueFull => say!("lost because {to}'s queue was full, {at}", to, at),
+        End::NobodyThere => say!("lost because {to} had crashed, {at}", to, at),
         End::Lost(Loss::Cut) => say!("lost at the wall, {at}", at),
         End::Lost(Loss::Random) => say!("lost by the network, {at}", at),
-        End::Lost(Loss::Dropped) => say!("dropped by hand, {at}", at),
+        End::Lost(Loss::Dropped) => say!("dropped manually, {at}", at),
         End::Held => say!("held back by the wall").to_owned(),
-        End::UnderWay => say!("under way").to_owned(),
+        End::UnderWay => say!("in flight").to_owned(),
     }
 }
 

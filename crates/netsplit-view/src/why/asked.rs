@@ -84,10 +84,7 @@ fn absences(questions: Vec<Question>) -> impl Iterator<Item = Offer> {
 fn last_event(run: &dyn Run, id: NodeId) -> Option<Offer> {
     let step = run.changed_at(id);
     run.event(step)?;
-    Some(Offer {
-        label: say!("What led to the last thing that {id} did?", id),
-        asked: WhySubject::Event(step),
-    })
+    Some(Offer { label: say!("What led to {id}'s last action?", id), asked: WhySubject::Event(step) })
 }
 
 /// The answer at the cursor; `None` if the event is not known or was evicted.

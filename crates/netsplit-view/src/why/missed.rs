@@ -69,7 +69,7 @@ impl Due {
         let name = sentence::timer_name(run, timer);
         let kinds: Vec<String> = self.reset_by.iter().map(|kind| self.kind(run, *kind)).collect();
         let (node, at, kinds) = (self.node, self.set, format::joined(&kinds));
-        sentence!("{node}'s {name} was started at {at}. What resets it: {kinds}.", node, name, at, kinds)
+        sentence!("{node}'s {name} was started at {at}. It is reset by {kinds}.", node, name, at, kinds)
     }
 
     fn kind(&self, run: &dyn Run, kind: u8) -> String {
@@ -85,7 +85,7 @@ impl Due {
         if earlier > 0 {
             let count = format::grouped(earlier as u64);
             told.push(sentence!(
-                "And {count, plural, one {# earlier one} other {# earlier ones}} likewise.",
+                "The same goes for {count, plural, one {# earlier one} other {# earlier ones}}.",
                 count
             ));
         }
@@ -109,7 +109,7 @@ impl Due {
             Ending::Arrived(at, _) if at.step > self.due.step => {
                 let late = format::duration(at.time.since(self.due.time));
                 sentence!(
-                    "{message} from {from} was under way and arrives {late} too late, at {at}.",
+                    "{message} from {from} was in flight and arrives {late} too late, at {at}.",
                     message,
                     from,
                     late,
@@ -148,12 +148,10 @@ impl Due {
                 at,
                 since
             ),
-            (Status::Up, _) => sentence!(
-                "Never sent: {from}, which sent the last one at {at}, sent no other since.",
-                from,
-                at
-            )
-            .then(super::queued::too_busy(run, from, at.step, self.due.step).unwrap_or_default()),
+            (Status::Up, _) => {
+                sentence!("Never sent: {from} sent the last one at {at} and has sent none since.", from, at)
+                    .then(super::queued::too_busy(run, from, at.step, self.due.step).unwrap_or_default())
+            }
         })
     }
 }

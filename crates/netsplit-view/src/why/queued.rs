@@ -45,7 +45,8 @@ pub(super) fn wait(run: &dyn Run, joined: &Event, done: &Event) -> Sentence {
     let took = format::duration(done.time.since(joined.time));
     let count = format::grouped(handled(run, done.kind.node(), joined.step, done.step) as u64);
     sentence!(
-        "Queue and work take another {took}, with {count, plural, one {# message} other {# messages}} before it.",
+        "Queueing and processing take another {took}, with {count, plural, one {# message} other {# messages}} \
+         ahead of it.",
         took,
         count
     )
@@ -60,7 +61,8 @@ pub(super) fn too_busy(run: &dyn Run, server: NodeId, from: Step, to: Step) -> O
     let EventKind::Timer { timer, waits: true, .. } = last.kind else { return None };
     let count = format::grouped(handled(run, Some(server), last.step, to) as u64);
     Some(sentence!(
-        "{server} was too busy: its {name} had been waiting in its queue since {since}, while it worked on {count, plural, one {# message} other {# messages}}.",
+        "{server} was too busy: its {name} had been queued since {since} while it processed {count, plural, one \
+         {# message} other {# messages}}.",
         server,
         name = timer_name(run, timer),
         since = run.moment(last.step),

@@ -65,7 +65,7 @@ fn behind_a_wall_the_available_design_answers_wrongly_and_agreement_takes_nothin
         healed(&*run)
     });
     let agreed = agreed.expect("they agree some time after the wall has gone");
-    assert!(agreed.text.ends_with(" stays a violation"), "{}", agreed.text);
+    assert!(agreed.text.ends_with(" is still a violation"), "{}", agreed.text);
     assert_eq!(agreed.moment, behind[0].moment, "it is still the same moment");
 }
 
@@ -110,7 +110,7 @@ fn the_quorum_lab_says_what_quorums_promise_and_when_it_is_broken() {
         let [before, behind, _, end] = quorum_lab(reconciliation, 1);
         assert!(before.starts_with(fine), "no wall stands yet: {before}");
         assert_eq!(behind, broken, "one answer is not enough");
-        assert_eq!(end, "Replicas agree again. The stale read at 2.367 s stays a violation");
+        assert_eq!(end, "Replicas agree again. The stale read at 2.367 s is still a violation");
     }
 }
 
@@ -129,9 +129,9 @@ fn an_acknowledged_write_that_is_gone_is_told_once_replicas_agree() {
     let [told] = &lost("register/ap-last-writer-wins", false)[..] else {
         panic!("one of two writes is gone")
     };
-    assert!(told.contains("was acknowledged and lost a tie"), "{told}");
+    assert!(told.contains("was acknowledged but lost a tie"), "{told}");
     let [told] = &lost("register/ap-skewed-clock", true)[..] else { panic!("the later write is gone") };
-    assert!(told.contains("was acknowledged and is lost"), "{told}");
+    assert!(told.contains("was acknowledged but lost: "), "{told}");
     assert!(
         lost("register/ap-siblings", false).is_empty(),
         "both writes stay, or are replaced by one who saw them"

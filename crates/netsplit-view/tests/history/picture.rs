@@ -28,7 +28,7 @@ fn an_operation_is_drawn_from_its_call_to_its_answer_with_its_value_inside() {
     let bar = &bars(&told, &look())[0];
     assert_eq!((bar.from, bar.to, bar.label.as_str()), (100.0, 300.0, "x=D ✓"));
     assert!(bar.label_x.is_some_and(|x| x > bar.from && x < bar.to));
-    assert_eq!(bar.spoken, "c1's write of D to x: asked at 0.100 s, answered, at 0.300 s");
+    assert_eq!(bar.spoken, "c1's write of D to x: invoked at 0.100 s, answered, at 0.300 s");
 }
 
 #[test]
@@ -46,7 +46,7 @@ fn a_client_that_gave_up_goes_on_in_a_lane_below() {
     let told = account(vec![given_up, write(2, 1, 400 * MS, 500 * MS)], &[&[0, 2], &[1]], 600 * MS);
     let lanes = picture(&told, &look()).lanes;
     let names: Vec<_> = lanes.iter().map(|lane| (lane.name.as_str(), lane.title.as_str())).collect();
-    assert_eq!(names, [("c1", "c1"), ("", "c1, after giving up once"), ("c2", "c2")]);
+    assert_eq!(names, [("c1", "c1"), ("", "c1, after timing out once"), ("c2", "c2")]);
     assert_eq!(bars(&told, &look())[1].lane, 1);
 }
 

@@ -61,7 +61,7 @@ fn a_broken_property_is_said_first_and_urgently_and_stays_said() {
             let first = chips(&*run, []).remove(0);
             assert_eq!(first.mood, Mood::Bad, "{}", item.path);
             assert_eq!(first.moment, Some(moment));
-            assert!(first.text.contains(&format!("broken at {}", moment.time)), "{}", first.text);
+            assert!(first.text.contains(&format!("violated at {}", moment.time)), "{}", first.text);
         }
         run.seek_step(moment.step).expect("it was there");
         let said = narration(&*run, Step(moment.step.0 - 1)).expect("a violation is announced");

@@ -163,7 +163,7 @@ fn a_disk_lost_is_told_beside_every_verdict() {
     story.does(Intervention::Crash(NodeId::server(1), CrashKind::LoseDisk));
     let chips = verdict::chips(&*story.run, []);
     let told = chips.last().expect("there are chips");
-    assert_eq!(told.text, "assumption broken (disk of n2)");
+    assert_eq!(told.text, "assumption violated (n2's disk)");
     assert!(!told.meaning.is_empty());
 }
 

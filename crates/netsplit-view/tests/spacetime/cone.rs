@@ -100,7 +100,7 @@ fn a_wall_influences_nobody_by_itself() {
     let wall = told.run.outcome(0).expect("it was raised").moment.step;
     let cone = Cone::of(&*told.run, wall).expect("it is kept");
     assert_eq!(in_past(&*told.run, &cone), BTreeSet::new());
-    assert_eq!(cone.words(&*told.run)[1], "Could influence nobody else.");
+    assert_eq!(cone.words(&*told.run)[1], "Could influence no other node.");
 }
 
 #[test]

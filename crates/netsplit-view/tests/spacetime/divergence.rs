@@ -48,7 +48,7 @@ fn a_run_is_the_same_as_itself() {
 fn a_fork_parts_by_what_is_done_and_then_by_its_first_consequence() {
     let (main, fork) = forked(500, Intervention::Crash(NodeId::server(0), CrashKind::KeepWritten));
     let found = compared(&*main, &*fork);
-    expect!["The first intervention that differs comes at 0.500 s: n1 crashes. In “second” only. The first event that differs comes at 0.506 s: n1 tells all others that it leads term 1. In “main” only."].assert_eq(&found.sentence);
+    expect!["The first intervention that differs is at 0.500 s: n1 crashes. Only in “second”. The first event that differs is at 0.506 s: n1 announces that it is the leader of term 1. Only in “main”."].assert_eq(&found.sentence);
     let event = found.event.expect("the crash has consequences");
     let only = main.event(event.here.expect("only the first has it").step).expect("it is kept");
     assert_eq!((only.time, only.kind.node(), event.there), (event.at, Some(NodeId::server(0)), None));
@@ -73,7 +73,7 @@ fn a_message_dragged_later_is_the_first_difference_wherever_it_arrives() {
     let found = compared(&*told.run, &*run);
     let event = found.event.expect("it is another run");
     assert_eq!((event.at, event.there), (due, None));
-    assert!(event.sentence.contains("In “main” only. In “second” it arrives at"), "{}", event.sentence);
+    assert!(event.sentence.contains("Only in “main”. In “second”, it arrives at"), "{}", event.sentence);
 }
 
 #[test]
@@ -82,7 +82,7 @@ fn another_parameter_shows_where_it_first_matters() {
     slower.scenario.network.link.loss_ppm = 20_000;
     let found = compared(&*played(&record()), &*played(&slower));
     assert_eq!(found.done, None);
-    expect!["The first event that differs comes at 0.427 s: n2 hears from n1, the leader of term 1, and remains a follower. In “main” its AppendEntries reply n2→n1 arrives at 0.450 s; in “second” its AppendEntries reply n2→n1 is lost by the network."].assert_eq(&found.sentence);
+    expect!["The first event that differs is at 0.427 s: n2 hears from n1, the leader of term 1, and remains a follower. In “main”, its AppendEntries reply n2→n1 arrives at 0.450 s; in “second”, its AppendEntries reply n2→n1 is lost by the network."].assert_eq(&found.sentence);
 }
 
 #[test]
@@ -95,5 +95,5 @@ fn what_is_not_known_of_both_is_not_compared() {
     let found = compared(&*main, &*short);
     assert_eq!(found.compared_to, SimTime::from_millis(500));
     assert_eq!(found.event, None);
-    assert!(found.sentence.ends_with("No event differs yet, up to 0.500 s."), "{}", found.sentence);
+    assert!(found.sentence.ends_with("No events differ up to 0.500 s."), "{}", found.sentence);
 }

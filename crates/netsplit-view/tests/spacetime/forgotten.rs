@@ -35,7 +35,11 @@ fn a_window_over_a_forgotten_stretch_says_so_and_draws_the_rest() {
     assert!(edge.arrows.iter().any(|arrow| arrow.end == End::Arrived && arrow.arrived.is_none()));
     for spacing in [Spacing::Even, Spacing::Quiet, Spacing::Causal] {
         let picture = told.picture(&View { spacing, ..View::new(near) });
-        assert!(picture.remarks.iter().any(|remark| remark.contains("forgotten")), "{:?}", picture.remarks);
+        assert!(
+            picture.remarks.iter().any(|remark| remark.contains("no longer stored")),
+            "{:?}",
+            picture.remarks
+        );
         assert!(picture.arrows.iter().any(|arrow| arrow.end == End::Arrived));
         // All of this is long past, so even a message that is not known to have arrived is not in flight.
         assert!(picture.arrows.iter().all(|arrow| arrow.end != End::UnderWay), "{spacing:?}");
@@ -52,7 +56,7 @@ fn a_cone_through_a_forgotten_stretch_says_so() {
     let (_, end) = hole(&*told.run);
     let late = Cone::of(&*told.run, end).expect("it is kept");
     assert!(late.past_is_cut_short());
-    assert!(late.words(&*told.run)[0].ends_with("It was not followed any farther."));
+    assert!(late.words(&*told.run)[0].ends_with("It was not traced any further."));
 }
 
 fn compared(one: &dyn Run, other: &dyn Run) -> Comparison {
@@ -68,10 +72,11 @@ fn runs_with_different_gaps_part_where_they_part() {
     whole.seek(SimTime::from_millis(59_000)).expect("it was there");
     let found = compared(&*told.run, &*whole);
     assert_eq!((found.event, found.forgot), (None, true));
-    assert!(found.sentence.ends_with(
-        "Parts that are no longer kept for one of the two runs were not \
-                                      compared."
-    ));
+    assert!(
+        found
+            .sentence
+            .ends_with("Parts that are no longer stored for one of the two runs were not compared.")
+    );
 
     let servers = whole.topology().servers();
     for id in servers.take(2) {

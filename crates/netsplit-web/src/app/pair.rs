@@ -63,7 +63,7 @@ fn target(app: &AppHandle, only_here: bool) -> Html {
         }
     };
     html! {
-        <div class="reach" role="group" aria-label={say!("What you do changes")}>
+        <div class="reach" role="group" aria-label={say!("Your changes apply to")}>
             { choice(say!("Both runs"), false) }
             { choice(say!("Only here"), true) }
         </div>

@@ -23,7 +23,7 @@ pub(super) fn compare(app: &AppHandle) -> Html {
             <div class="compare-choices">
                 <p>{ say!("Both runs share one clock, and what you do to one also happens to the other.") }</p>
                 <section>
-                    <h3>{ say!("The same, with one thing changed") }</h3>
+                    <h3>{ say!("The same run with one change") }</h3>
                     { designs(app, model) }
                     { params(app, model) }
                     { flaws(app, model) }
@@ -192,7 +192,7 @@ fn seed(app: &AppHandle, model: &Model) -> Html {
             if text.trim().is_empty() { Some(browser::fresh_seed()) } else { decimal::parse(&text, 0) };
         app.send(match seed {
             Some(seed) => Msg::Compare(CompareWith::Seed(seed)),
-            None => Msg::Warn(say!("A seed is a whole number from 0 to 18446744073709551615.").to_owned()),
+            None => Msg::Warn(say!("A seed must be an integer from 0 to 18446744073709551615.").to_owned()),
         });
     });
     html! {

@@ -12,7 +12,8 @@ use crate::stage_contract::AppHandle;
 /// Asks for confirmation before fetching a file. The URL comes from a link, so it is untrusted until shown to the user.
 pub(super) fn fetch(app: &AppHandle, address: &str, fragment: &str) -> Html {
     let Some(origin) = browser::origin(address) else {
-        return html! { <p>{ say!("The link names a file that is not at an https address, so it is not fetched. The run on the page is as it was.") }</p> };
+        return html! { <p>{ say!("The link refers to a file that does not have an https URL, so it is not \
+        fetched. The current run is unchanged.") }</p> };
     };
     let agree = {
         let (app, address, fragment) = (app.clone(), address.to_owned(), fragment.to_owned());
@@ -26,7 +27,7 @@ pub(super) fn fetch(app: &AppHandle, address: &str, fragment: &str) -> Html {
             <p>{ say!("This link opens a run from a file at") }</p>
             <p class="mono origin">{ origin }</p>
             <p class="soft address">{ address.to_owned() }</p>
-            <p>{ say!("That site will see that you fetch the file. Nothing else is sent.") }</p>
+            <p>{ say!("That site will see your request for the file. Nothing else is sent.") }</p>
             <div class="row">
                 { button(ButtonStyle::Framed, say!("Do not fetch it"), app.sends(Msg::CloseDialog)) }
                 { button(ButtonStyle::Primary, say!("Fetch it"), agree) }

@@ -39,7 +39,7 @@ pub fn open(app: &AppHandle, ui: &Ui) -> Html {
         Dialog::System(_) => ("system", say!("Regions & load")),
         Dialog::Help => ("helping", say!("Help")),
         Dialog::Partition(_) => ("partitioning", say!("Partition")),
-        Dialog::WallOfLine(_) => ("partitioning", say!("The wall of this line")),
+        Dialog::WallOfLine(_) => ("partitioning", say!("The wall in this entry")),
     };
     let content = match dialog {
         // The gallery need not wait for the other dialogs to load.

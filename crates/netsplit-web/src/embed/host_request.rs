@@ -105,7 +105,8 @@ fn command(of: &str, message: &Value) -> Result<HostCommand, String> {
         "exportSvg" => Ok(HostCommand::ExportSvg),
         "theme" => theme(&message["theme"]),
         _ => Err(say!(
-            "There is no command {name}: there are load, play, pause, step, seek, reset, getState, exportSvg and theme.",
+            "Unknown command {name}: the commands are load, play, pause, step, seek, reset, getState, exportSvg \
+             and theme.",
             name = clipped(of),
         )),
     }
@@ -116,7 +117,9 @@ fn load(message: &Value) -> Result<HostCommand, String> {
         (Some(fragment), _) => Ok(HostCommand::Load(fragment.to_owned())),
         (None, Value::String(text)) => Ok(HostCommand::LoadDocument(text.clone())),
         (None, document @ Value::Object(_)) => Ok(HostCommand::LoadDocument(document.to_string())),
-        (None, _) => Err(say!("load needs a fragment (a text that begins with #) or a document.").to_owned()),
+        (None, _) => {
+            Err(say!("load needs a fragment (a string that starts with #) or a document.").to_owned())
+        }
     }
 }
 
@@ -125,7 +128,7 @@ fn step(count: &Value) -> Result<HostCommand, String> {
         Some(1) => Ok(HostCommand::Forward),
         None if count.is_null() => Ok(HostCommand::Forward),
         Some(-1) => Ok(HostCommand::Back),
-        _ => Err(say!("step has a count of 1 or -1.").to_owned()),
+        _ => Err(say!("step needs a count of 1 or -1.").to_owned()),
     }
 }
 
@@ -143,7 +146,7 @@ fn theme(name: &Value) -> Result<HostCommand, String> {
     let named = Theme::NAMES.iter().find(|(known, _)| name == known);
     named
         .map(|(_, theme)| HostCommand::Theme(*theme))
-        .ok_or_else(|| say!("theme is one of auto, light, dark and contrast.").to_owned())
+        .ok_or_else(|| say!("theme must be auto, light, dark or contrast.").to_owned())
 }
 
 fn clipped(text: &str) -> String {
@@ -186,7 +189,7 @@ mod tests {
         let seek = json!({ "netsplit": 1, "id": 9, "type": "seek", "t": 1.5 });
         assert!(refused(&seek).contains("microseconds"));
         assert!(matches!(read(&seek), Some(HostRequest::HostCommand { id, .. }) if id == 9));
-        assert!(refused(&json!({ "netsplit": 1, "type": "dance" })).contains("no command dance"));
+        assert!(refused(&json!({ "netsplit": 1, "type": "dance" })).contains("Unknown command dance"));
         assert!(refused(&json!({ "netsplit": 1, "type": "step", "count": 5 })).contains("1 or -1"));
     }
 

@@ -27,7 +27,7 @@ fn question(app: &AppHandle) -> Html {
     let says = |words, prediction| button(ButtonStyle::Framed, words, app.sends(Msg::Predict(prediction)));
     html! {
         <section class="expects" aria-label={say!("Your prediction")}>
-            <p>{ say!("What do you expect of the rules in this run?") }</p>
+            <p>{ say!("Do you expect the rules to hold in this run?") }</p>
             { says(say!("All hold"), Prediction::Holds) }
             { says(say!("One breaks"), Prediction::Breaks) }
         </section>
@@ -47,7 +47,7 @@ fn way_out(app: &AppHandle) -> Html {
         }
     });
     html! {
-        <nav class="way-out-place" aria-label={say!("Out of this page")}>
+        <nav class="way-out-place" aria-label={say!("Leave this page")}>
             <a
                 class="way-out"
                 href={address::page()}

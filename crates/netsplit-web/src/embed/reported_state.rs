@@ -60,13 +60,13 @@ impl ReportedState {
         }
         if now.done != self.done {
             let verb = if self.touched { Verb::Interacted } else { Verb::Attempted };
-            verbs.push((verb, say!("Something was done to the system.").to_owned()));
+            verbs.push((verb, say!("The user intervened in the system.").to_owned()));
         }
         if let Some(prediction) = now.predicted.filter(|_| self.predicted.is_none()) {
             verbs.push((Verb::Answered, expected(prediction).to_owned()));
         }
         if now.broken > self.broken {
-            verbs.push((Verb::Experienced, say!("A rule was broken.").to_owned()));
+            verbs.push((Verb::Experienced, say!("A rule was violated.").to_owned()));
         }
         let event = |(verb, text)| HostEvent::Event { verb, text, state: state(model) };
         verbs.into_iter().map(event).collect()
@@ -118,6 +118,6 @@ pub fn score(model: &Model) -> (u32, u32) {
 fn expected(prediction: Prediction) -> &'static str {
     match prediction {
         Prediction::Holds => say!("Expected: all rules hold."),
-        Prediction::Breaks => say!("Expected: a rule breaks."),
+        Prediction::Breaks => say!("Expected: a rule violation."),
     }
 }

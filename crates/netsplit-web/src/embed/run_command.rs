@@ -79,7 +79,7 @@ fn moved(model: &mut Model, msg: Msg, clock: &dyn Fn() -> f64) -> (Effects, Resu
 /// the run, so that dropping the image on the page reopens it.
 fn picture(model: &Model) -> Result<String, String> {
     let analysis = ANALYSIS.get().map_err(|_| {
-        say!("A part of the page did not arrive: the connection may be gone, or the site was updated.")
+        say!("Part of the page failed to load: the connection may be down, or the site was updated.")
             .to_owned()
     })?;
     let session = model.session();

@@ -27,7 +27,7 @@ pub fn chooser(app: &AppHandle) -> Html {
         }
     });
     html! {
-        <label class="button framed file history-open" title={say!("Open a history from a file: EDN as Jepsen writes it, maps or log lines, or key-value")}>
+        <label class="button framed file history-open" title={say!("Open a history from a file: Jepsen's EDN (maps or log lines) or key-value format")}>
             { say!("Open…") }
             <input type="file" class="unseen" aria-label={say!("Open a history from a file")} accept=".edn,.txt,.log,.clj,.json,.jsonl" {onchange} />
         </label>

@@ -26,7 +26,7 @@ pub fn drawing(shown: &HistoryPanelData, width: f64, stop: Option<Row>) -> Html 
             <g aria-hidden="true">{ for picture.lanes.iter().map(lane_name) }</g>
             <svg x={num(GUTTER)} width={num(width)} height={num(picture.height)}>
                 <g aria-hidden="true">{ drawn(drawing::ground(picture, width)) }</g>
-                <g role="listbox" aria-label={say!("Operations, a group for each process")} aria-orientation="horizontal">
+                <g role="listbox" aria-label={say!("Operations, grouped by process")} aria-orientation="horizontal">
                     { for picture.lanes.iter().enumerate().map(|(number, lane)| group(shown, number, lane, stop)) }
                 </g>
                 <g aria-hidden="true" class="history-over">{ drawn(drawing::over(picture)) }</g>

@@ -26,7 +26,7 @@ pub fn head(app: &AppHandle, shown: Option<&HistoryPanelData>) -> Html {
         <div class="history-head">
             if let Some(shown) = shown {
                 { file(app, shown) }
-                <div class="history-claims" role="group" aria-label={say!("What is claimed of the history")}>
+                <div class="history-claims" role="group" aria-label={say!("Consistency claims for the history")}>
                     { for shown.claims.iter().map(|claim| self::claim(app, *claim)) }
                 </div>
             }
@@ -99,9 +99,9 @@ fn zoom(app: &AppHandle, shown: Option<&HistoryPanelData>) -> Html {
     let does = |factor: f64| app.sends(zoomed(app, shown, factor));
     html! {
         <span class="history-zoom">
-            { icon_button(Icon::ZoomOut, say!("Show more time of the history"), does(2.0)) }
+            { icon_button(Icon::ZoomOut, say!("Zoom out of the history"), does(2.0)) }
             { icon_button(Icon::ZoomIn, say!("Zoom in on the history"), does(0.5)) }
-            <button type="button" class="button" title={say!("Show all of the history")} onclick={app.sends(whole(shown))}>{ say!("Whole") }</button>
+            <button type="button" class="button" title={say!("Show the whole history")} onclick={app.sends(whole(shown))}>{ say!("Whole") }</button>
         </span>
     }
 }

@@ -13,23 +13,26 @@ pub fn meaning(what: Consistency) -> &'static str {
     match what {
         Consistency::Linearizable(_) => netsplit_words::told(LINEARIZABLE),
         Consistency::Regular(_) => {
-            say!("A read returns the latest acknowledged write, or one that is still under way.")
+            say!("A read returns the latest acknowledged write, or one that is still in flight.")
         }
         Consistency::Sequential(_) => {
             say!(
-                "One order of all operations explains the answers. It keeps the order of each client, but may differ from the clock."
+                "A single order of all operations explains the answers. It preserves each client's order, but \
+                 may differ from real-time order."
             )
         }
-        Consistency::Causal => say!("Whoever sees a write also sees everything that its writer had seen."),
+        Consistency::Causal => {
+            say!("A client that sees a write also sees everything that its writer had seen.")
+        }
         Consistency::ReadYourWrites => say!("A client reads what it wrote itself, or something newer."),
         Consistency::MonotonicReads => {
-            say!("A client never reads something older than what it has already read.")
+            say!("A client never reads anything older than what it has already read.")
         }
         Consistency::MonotonicWrites => {
             say!("The writes of one client take effect in the order in which it made them.")
         }
         Consistency::WritesFollowReads => {
-            say!("Whoever sees a write also sees the writes that its writer had read before.")
+            say!("A client that sees a write also sees the writes that its writer had read earlier.")
         }
     }
 }

@@ -110,10 +110,10 @@ fn remarks(model: &Model) -> Vec<String> {
 fn empty(app: &AppHandle) -> Html {
     let from_file = app.read(|model| model.import().is_some());
     let words = if from_file {
-        say!("This history is empty: nobody asked for anything.")
+        say!("This history is empty: no client sent a request.")
     } else {
         say!(
-            "No client operation yet. Play, or let a client ask for something; or open a history from a file."
+            "No client operations yet. Press Play, send a request from a client, or open a history from a file."
         )
     };
     html! {

@@ -83,7 +83,7 @@ impl Sign {
             Self::Holds => ("✓", say!("no violation so far")),
             Self::Broken => ("✗", say!("violated")),
             Self::Unknown => ("?", say!("unknown")),
-            Self::Open => ("…", say!("not judged yet")),
+            Self::Open => ("…", say!("not checked yet")),
         }
     }
 }

@@ -51,9 +51,9 @@ fn choice(
     let chosen = said.is_some_and(|said| said.choice == number);
     let right = said.and_then(|said| said.right);
     let verdict = match right {
-        Some(right) if right == number && chosen => Some(("right", say!("✓ as you said"))),
-        Some(right) if right == number => Some(("right", say!("✓ this came true"))),
-        Some(_) if chosen => Some(("wrong", say!("✗ you said this"))),
+        Some(right) if right == number && chosen => Some(("right", say!("✓ as predicted"))),
+        Some(right) if right == number => Some(("right", say!("✓ this happened"))),
+        Some(_) if chosen => Some(("wrong", say!("✗ your prediction"))),
         _ => None,
     };
     let onchange = app.sends(Msg::Lesson(LessonChange::Choose(spot, number)));
@@ -98,7 +98,7 @@ fn running(app: &AppHandle, predict: Option<&Predict>) -> Html {
     let skip = Msg::Lesson(LessonChange::Do(Control::Go(at)));
     html! {
         <>
-            <p class="soft">{ say!("The lesson’s own run tells, up to {at}.", at) }</p>
+            <p class="soft">{ say!("Playing the lesson’s own run up to {at}.", at) }</p>
             <p class="lesson-ways">
                 <progress value={share.to_string()} aria-label={say!("Progress")} />
                 { button(ButtonStyle::Framed, say!("Skip to the answer"), app.sends(skip)) }
@@ -172,10 +172,10 @@ fn way_on(app: &AppHandle, goal: &Goal, missing: &[String]) -> Html {
             }
             if now < goal.at.unwrap_or(until) {
                 <p>
-                    { button(ButtonStyle::Framed, say!("Play on"), app.sends(play)) }{ " " }
+                    { button(ButtonStyle::Framed, say!("Continue"), app.sends(play)) }{ " " }
                     <span class="soft">
                         { match goal.at {
-                            Some(at) => say!("The run is paused. What counts is how it stands at {at}.", at),
+                            Some(at) => say!("The run is paused. The goal is checked at {at}.", at),
                             None => say!("The run is paused. The goal is met as soon as it happens.").to_owned(),
                         } }
                     </span>
@@ -203,7 +203,7 @@ pub(super) fn question(app: &AppHandle, learning: &Learning, spot: Spot, questio
                 { prose::spans(app, learning, &question.ask) }
             </label>
             <textarea {id} rows="3" value={learning.answer(spot).to_owned()} {oninput} />
-            <p class="soft">{ say!("For yourself: nobody checks it. It stands on your answer sheet at the end of the lesson.") }</p>
+            <p class="soft">{ say!("This answer is not checked. It appears on your answer sheet at the end of the lesson.") }</p>
         </div>
     }
 }

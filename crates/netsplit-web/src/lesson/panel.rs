@@ -84,7 +84,7 @@ fn where_one_is(learning: &Learning) -> String {
 fn elsewhere(app: &AppHandle, step: usize) -> Html {
     html! {
         <p class="lesson-away">
-            { say!("The page shows another run than this step’s.") }{ " " }
+            { say!("The page is not showing this step’s run.") }{ " " }
             <button type="button" class="do" onclick={app.sends(Msg::Lesson(LessonChange::Step(step)))}>
                 { say!("Back to this step’s run") }
             </button>
@@ -143,7 +143,7 @@ fn all_steps(app: &AppHandle, learning: &Learning) -> Html {
             <summary>{ say!("All steps, answers, and more") }</summary>
             <ol>{ for steps }</ol>
             <div class="lesson-deeds">
-                { control(app, say!("This step’s run again"), Msg::Lesson(LessonChange::Again)) }
+                { control(app, say!("Restart this step’s run"), Msg::Lesson(LessonChange::Again)) }
                 { sheet_buttons(app, learning) }
                 { whole_page() }
                 { control(app, say!("Close the lesson"), Msg::Lesson(LessonChange::Close)) }
@@ -166,7 +166,7 @@ fn sheet_buttons(app: &AppHandle, learning: &Learning) -> Html {
         let app = app.clone();
         move |_| {
             if browser::download(&name, &answers(&app)).is_err() {
-                app.send(Msg::Warn(say!("This browser saves no files here; copying works.").to_owned()));
+                app.send(Msg::Warn(say!("This browser cannot save files here; copy instead.").to_owned()));
             }
         }
     };

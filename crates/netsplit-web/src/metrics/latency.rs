@@ -18,7 +18,7 @@ const LOW: u32 = 46;
 /// Draws the latency plot.
 pub(super) fn draw(picture: Option<&LatencyPicture>) -> Html {
     let Some(picture) = picture else {
-        return empty(CLASS, TITLE, say!("No client has asked for anything yet."));
+        return empty(CLASS, TITLE, say!("No client has sent a request yet."));
     };
     let height = if picture.rows.len() > 1 { LOW } else { HEIGHT };
     let last = picture.rows.len() - 1;
@@ -43,9 +43,7 @@ fn numbers(row: &LatencyRow) -> Html {
     html! {
         <dl class="percentiles">
             { for row.percentiles.iter().map(|percentile| html! {
-                <div title={percentile.at_least.then_some(say!("It may still grow: an operation without an \
-                                                                answer counts with the time it has waited \
-                                                                so far."))}>
+                <div title={percentile.at_least.then_some(say!("This may still grow: an unanswered operation is counted with the time it has waited so far."))}>
                     <dt>{ &percentile.name }</dt>
                     <dd>{ &percentile.text }</dd>
                 </div>

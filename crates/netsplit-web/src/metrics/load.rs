@@ -26,7 +26,7 @@ fn server(axis: &TimeAxis, row: &LoadRow) -> Html {
         (say!("queue, up to {longest}", longest = row.longest_queue), say!("utilisation, up to 100 %"));
     html! {
         <section class="metric run-first">
-            <h3>{ say!("Load of {server}", server = row.server) }</h3>
+            <h3>{ say!("Load on {server}", server = row.server) }</h3>
             <p class="soft">{ &queue }</p>
             { plot(HEIGHT, &queue, &[], bars("bar queued", |period| period.queue)) }
             <p class="soft">{ busy }</p>

@@ -43,7 +43,7 @@ pub(super) fn availability(axis: &TimeAxis, picture: Option<&AvailabilityPicture
     const CLASS: &str = "metric-availability";
     const TITLE: &str = word!("Availability");
     let Some(picture) = picture else {
-        return empty(CLASS, TITLE, say!("No client has asked for anything yet."));
+        return empty(CLASS, TITLE, say!("No client has sent a request yet."));
     };
     let runs = picture.nines.len();
     let last = picture.rows.len().saturating_sub(1);
@@ -83,7 +83,7 @@ fn key() -> Html {
     html! {
         <p class="metric-key soft">
             <span class="key-bar">{ say!("answered") }</span>
-            <span class="key-lost">{ say!("refused or given up") }</span>
+            <span class="key-lost">{ say!("refused or timed out") }</span>
             <span class="key-waiting">{ say!("waiting") }</span>
         </p>
     }

@@ -185,7 +185,7 @@ const DRAWN: [(&str, Unit, Number); 6] = [
     (word!("Answered"), Unit::Share, |row| row.answered_ppm.map(u64::from)),
     (word!("Violations"), Unit::Count, violations),
     (word!("Stale reads"), Unit::Count, |row| (row.reads > 0).then_some(row.stale_reads)),
-    (word!("Versions behind at worst"), Unit::Count, |row| (row.reads > 0).then_some(row.stalest.versions)),
+    (word!("Most versions behind"), Unit::Count, |row| (row.reads > 0).then_some(row.stalest.versions)),
 ];
 
 /// Counts the violated protocol properties, plus consistency if it was violated.

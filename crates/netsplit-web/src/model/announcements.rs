@@ -73,8 +73,10 @@ impl Model {
         if let Some(step) = self.session.run().memory().slow_before {
             self.telling.told_of_memory = true;
             let count = format::grouped(step.0);
-            let text =
-                say!("Going back before event {count} now takes longer: the memory for it is full.", count);
+            let text = say!(
+                "Going back before event {count} now takes longer: the memory set aside for it is full.",
+                count
+            );
             self.ui.notify(NoticeTone::Told, text, &[]);
         }
     }

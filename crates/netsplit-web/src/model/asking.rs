@@ -19,7 +19,7 @@ impl Model {
                 self.ui.open(Panel::Why);
                 self.revision += 1;
             }
-            None => self.ui.tell(say!("What happened there is no longer kept.").to_owned()),
+            None => self.ui.tell(say!("This event is no longer stored.").to_owned()),
         }
         effects
     }

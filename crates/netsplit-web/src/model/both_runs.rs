@@ -20,9 +20,9 @@ pub(super) type OtherRunOutcome<T = ()> = Option<Result<T, String>>;
 /// Describes which runs the user's changes affect.
 pub fn reach(only_here: bool) -> &'static str {
     if only_here {
-        say!("What you do changes only the run that you click.")
+        say!("Your actions affect only the run that you click.")
     } else {
-        say!("What you do changes both runs.")
+        say!("Your actions affect both runs.")
     }
 }
 
@@ -98,7 +98,7 @@ impl Model {
         let here = self.session.scenario().clone();
         let versus = self.reached()?;
         let shared = alike(&here, versus.session.scenario());
-        Some(if shared { Ok(()) } else { Err(say!("this is what sets the two apart").to_owned()) })
+        Some(if shared { Ok(()) } else { Err(say!("this is how the two runs differ").to_owned()) })
     }
 
     /// Describes a change that was applied to only one run, and why. `here` is the reason why it was not
@@ -110,7 +110,7 @@ impl Model {
             _ => return None,
         };
         let (done, other) = (self.name(left_out.other()), self.name(left_out));
-        Some(say!("Done in “{done}” only. In “{other}”: {reason}.", done, other, reason))
+        Some(say!("This affected only “{done}”. In “{other}”: {reason}.", done, other, reason))
     }
 
     /// Starts an action; all of its changes are undone together.

@@ -97,7 +97,7 @@ impl Model {
             }
             Err(error) => {
                 self.warn(say!(
-                    "{error}. The script is as it was.",
+                    "{error}. The fault schedule is unchanged.",
                     error = format::capital(&error.to_string())
                 ));
                 Effects::default()
@@ -143,23 +143,25 @@ impl Model {
         };
         match self.session.reset().and_then(|here| Ok(there? || here)) {
             Ok(true) => {
-                self.offer_undo(say!("The run is back as it was opened, without your changes.").to_owned());
+                self.offer_undo(
+                    say!("The run was reset to how it was opened, without your changes.").to_owned(),
+                );
             }
-            Ok(false) => self.ui.tell(say!("The run is at its beginning.").to_owned()),
+            Ok(false) => self.ui.tell(say!("The run is at the start.").to_owned()),
             Err(error) => self.warn(say!("{error}.", error = format::capital(&error.to_string()))),
         }
         self.changed(Some(Place::After(Step(0))))
     }
 
     pub(super) fn set_seed(&mut self, seed: u64) -> Effects {
-        let said = say!("The run began again with seed {seed}.", seed);
+        let said = say!("The run restarted with seed {seed}.", seed);
         self.begin_again(&|scenario| scenario.seed = seed, &|one, other| one.seed == other.seed, said)
     }
 
     pub(super) fn set_param(&mut self, name: &'static str, value: ParamValue) -> Effects {
         let param = self.session.run().about().params.iter().find(|param| param.name == name);
         let Some(param) = param else { return Effects::default() };
-        let said = say!("The run began again with {param}.", param = parameter::named(param, &value));
+        let said = say!("The run restarted with {param}.", param = parameter::named(param, &value));
         self.begin_again(
             &|scenario| scenario.set_param(name, value.clone()),
             &|one, other| parameter::value(param, one) == parameter::value(param, other),
@@ -168,7 +170,7 @@ impl Model {
     }
 
     pub(super) fn set_servers(&mut self, count: u16) -> Effects {
-        let said = say!("The run began again with {count, plural, one {# server} other {# servers}}.", count);
+        let said = say!("The run restarted with {count, plural, one {# server} other {# servers}}.", count);
         self.begin_again(&|scenario| scenario.nodes = count, &|one, other| one.nodes == other.nodes, said)
     }
 
@@ -192,9 +194,9 @@ impl Model {
 
     pub(super) fn set_flaw(&mut self, name: &'static str, on: bool) -> Effects {
         let said = if on {
-            say!("The run began again with the flaw {name} switched on.", name)
+            say!("The run restarted with the flaw {name} switched on.", name)
         } else {
-            say!("The run began again with the flaw {name} switched off.", name)
+            say!("The run restarted with the flaw {name} switched off.", name)
         };
         let set = |scenario: &mut Scenario| turn_flaw(scenario, name, on);
         self.begin_again(&set, &|one, other| one.flaws.contains(name) == other.flaws.contains(name), said)
@@ -217,7 +219,7 @@ impl Model {
             session.replace(record)
         };
         if let Err(error) = set_up(&mut self.session) {
-            self.warn(say!("{error}. The run is as it was.", error = format::capital(&error.to_string())));
+            self.warn(say!("{error}. The run is unchanged.", error = format::capital(&error.to_string())));
             return Effects::default();
         }
         self.runs += 1;
@@ -252,5 +254,5 @@ pub(super) fn turn_flaw(scenario: &mut Scenario, name: &str, on: bool) {
 }
 
 fn another_future(left: &str, now: &str) -> String {
-    say!("A new branch begins here: {now}. The previous one is kept as {left}.", now, left)
+    say!("A new branch starts here: {now}. The previous one is kept as {left}.", now, left)
 }

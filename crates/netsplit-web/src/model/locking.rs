@@ -20,7 +20,7 @@ impl Model {
     pub fn locked(&self, msg: &Msg) -> Option<String> {
         match msg {
             Msg::Tool(Tool::Request) if self.session.run().topology().clients == 0 => {
-                Some(say!("There is no client here that could send a request.").to_owned())
+                Some(say!("This run has no client to send a request.").to_owned())
             }
             Msg::Param(name, value) => self.param_locked(name, value),
             Msg::Compare(CompareWith::Param(name, value)) => self.param_locked(name, value),
@@ -77,7 +77,7 @@ impl Model {
 }
 
 fn outside_model() -> String {
-    say!("The system model rules this out. Choose another one in the settings.").to_owned()
+    say!("The system model rules this out. Choose another model in the settings.").to_owned()
 }
 
 /// The kind of fault that a tool causes, where a system model may rule it out.

@@ -208,7 +208,7 @@ pub enum Address {
     /// Leaves it unchanged.
     #[default]
     Keep,
-    /// Replaces it with the current run and cursor, when there is time.
+    /// Replaces the URL with a link to the current run and cursor, once the page is idle.
     Replace,
     /// Pushes the current run as a new history entry, so that Back returns to the old one.
     Push,

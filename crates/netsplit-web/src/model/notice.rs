@@ -65,10 +65,8 @@ impl Ui {
 
     /// Announces that a new version of the page is available. It is not activated until the user asks for it.
     pub(super) fn offer_new_version(&mut self) {
-        let text = say!(
-            "There is a new version of Netsplit. After reloading, you are back at this moment \
-                         of this run."
-        );
+        let text =
+            say!("A new version of Netsplit is available. Reloading returns you to this moment of this run.");
         self.notify(NoticeTone::Told, text.to_owned(), &[Offer::Renew]);
     }
 

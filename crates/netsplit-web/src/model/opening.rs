@@ -137,7 +137,7 @@ impl Model {
     }
 
     pub(super) fn refuse(&mut self, sentence: &str) -> Effects {
-        let text = say!("{error}. The run on the page is as it was.", error = format::capital(sentence));
+        let text = say!("{error}. The run on the page is unchanged.", error = format::capital(sentence));
         self.ui.notify(NoticeTone::Bad, text, WAYS_OUT);
         Effects::default()
     }
@@ -220,7 +220,7 @@ impl Model {
         for name in self.options.locks.idle(about.params) {
             let protocol = about.title;
             self.warn(say!(
-                "The address locks {name}, but {protocol} has no parameter of that name.",
+                "The URL locks {name}, but {protocol} has no parameter with that name.",
                 name,
                 protocol
             ));
@@ -280,8 +280,10 @@ fn departure(session: &Session, position: &Position) -> Result<Option<String>, S
 
 fn departed(departure: &Departure) -> String {
     let Some(agreed) = departure.agreed else {
-        return say!("This run differs from what the author of its link saw, from the very beginning.")
-            .to_owned();
+        return say!(
+            "This run is not the one that the author of the link saw: the two differ from the start."
+        )
+        .to_owned();
     };
     say!(
         "This run is not the one that the author of the link saw: the two diverge between steps {agreed} \

@@ -31,10 +31,9 @@ impl Model {
                     "You expect all rules to hold. From now on, the page shows what \
                                            it finds."
                 ),
-                Prediction::Breaks => say!(
-                    "You expect a rule to be broken. From now on, the page shows \
-                                            what it finds."
-                ),
+                Prediction::Breaks => {
+                    say!("You expect a rule to be violated. From now on, the page shows what it finds.")
+                }
             }
             .to_owned(),
         );

@@ -31,7 +31,7 @@ impl Model {
     fn set_up_and_go(&mut self, edit: &dyn Fn(&mut RunRecord), to: SimTime) -> Effects {
         let beside = self.shared_setup(&|_, _| true);
         if let Err(error) = change(&mut self.session, edit) {
-            self.warn(say!("{error}. The run is as it was.", error = format::capital(&error)));
+            self.warn(say!("{error}. The run is unchanged.", error = format::capital(&error)));
             return Effects::default();
         }
         let there = self.change_beside(beside, |session, ()| change(session, edit));

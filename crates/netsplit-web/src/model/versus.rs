@@ -172,7 +172,7 @@ impl Model {
                 self.ui.sheet = None;
                 let effects = self.put_beside(Some(Versus::new(session)));
                 let [_, name] = self.names();
-                self.ui.tell(say!("Beside it: {name}.", name));
+                self.ui.tell(say!("Compared with {name}.", name));
                 if is_copy {
                     self.keep_here(true);
                     self.take_up(Side::Second);

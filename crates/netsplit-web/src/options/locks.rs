@@ -40,7 +40,7 @@ pub const LOCKS: [(&str, Lock); 8] = [
 
 /// Describes the values allowed in the URL.
 pub(super) const ALLOWED: &str =
-    word!("all, or names of what is locked with commas between them, such as seed,faults,R:1..3");
+    word!("all, or a comma-separated list of things to lock, such as seed,faults,R:1..3");
 
 /// The set of active locks.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -121,10 +121,10 @@ impl Allowed {
         match self {
             Self::Fixed => say!("{name} is locked by the author of this page.", name),
             Self::Range(least, most) => {
-                say!("On this page {name} can only be from {least} to {most}.", name, least, most)
+                say!("On this page, {name} must be between {least} and {most}.", name, least, most)
             }
             Self::OneOf(some) => {
-                say!("On this page {name} can only be one of {values}.", name, values = some.join(", "))
+                say!("On this page, {name} must be one of {values}.", name, values = some.join(", "))
             }
         }
     }
@@ -148,7 +148,7 @@ impl Lock {
             Self::Requests => {
                 say!("Client operations are locked: on this page the clients send requests on their own.")
             }
-            Self::Script => say!("The fault script is locked by the author of this page."),
+            Self::Script => say!("The fault schedule is locked by the author of this page."),
             Self::Scenario => say!("The scenario is locked: this page shows only this one."),
             Self::Speed => say!("The speed is locked by the author of this page."),
         }
@@ -219,7 +219,7 @@ mod tests {
         let locks = locks("R:1..3,wait:2.5..10");
         assert_eq!(locks.refuses(&COPIES, &ParamValue::Number(3)), None);
         let refused = locks.refuses(&COPIES, &ParamValue::Number(4)).expect("four is too many");
-        assert!(refused.contains("R can only be from 1 to 3"), "{refused}");
+        assert!(refused.contains("R must be between 1 and 3"), "{refused}");
         assert_eq!(locks.refuses(&WAIT, &ParamValue::Number(2_500_000)), None);
         assert!(locks.refuses(&WAIT, &ParamValue::Number(2_499_999)).is_some());
     }

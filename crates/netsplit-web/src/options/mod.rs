@@ -171,12 +171,7 @@ pub const FASTEST: Speed = Speed(100_000_000);
 
 fn warning(name: &str, value: &str, allowed: &'static str) -> String {
     let value: String = value.chars().take(40).collect();
-    say!(
-        "The address says {name}={value}, but {name} can only be {allowed}; it was left out.",
-        name,
-        value,
-        allowed = told(allowed),
-    )
+    say!("Ignored {name}={value} in the URL: {name} must be {allowed}.", name, value, allowed = told(allowed),)
 }
 
 #[cfg(test)]

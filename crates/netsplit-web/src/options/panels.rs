@@ -31,8 +31,7 @@ pub const PANELS: [(&str, Panel); 12] = [
 ];
 
 /// Describes the values allowed in the URL.
-pub(super) const ALLOWED: &str =
-    word!("all, none, or names of panels with commas between them, such as log,events");
+pub(super) const ALLOWED: &str = word!("all, none, or a comma-separated list of panels, such as log,events");
 
 impl Panels {
     /// No panel.

@@ -10,7 +10,7 @@ pub(super) fn cards(about: &'static About) -> Html {
         <details class="about">
             <summary>{ say!("About this protocol") }</summary>
             <p>{ about.summary }</p>
-            { card(say!("Rules in short"), (about.rule_card)()) }
+            { card(say!("Rules in brief"), (about.rule_card)()) }
             { card(say!("Assumptions and promises"), (about.model_card)()) }
             { card(say!("Where it departs from the paper"), (about.departures)()) }
         </details>

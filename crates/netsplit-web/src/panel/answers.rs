@@ -49,8 +49,9 @@ pub(crate) fn answers(props: &DetailsProps) -> Html {
             { filters(&runs[0].answers, question, &ask) }
             <div class="answers-tables">{ for runs.iter().map(|run| table(run, question, &ask)) }</div>
             <p class="soft">
-                { say!("Each cell shows p50 and p99 up to the cursor. A request counts from when its client wanted it, over all attempts. \
-                        One without an answer counts with the time that it waited; “≥” says where that matters.") }
+                { say!("Each cell shows p50 and p99 up to the cursor. Latency is measured from when the client \
+                        wanted to send the request, across all attempts. An unanswered request is counted with \
+                        the time it waited; “≥” shows where that matters.") }
             </p>
             { button(ButtonStyle::Framed, say!("Regions & load"), props.app.sends(Msg::OpenDialog(Dialog::System(SystemPart::Regions)))) }
         </div>
@@ -68,7 +69,7 @@ fn copy(app: &AppHandle) -> Html {
             Some(Clip::Text(lines.join("\n")))
         })
     });
-    html! { <CopyButton words={say!("Copy with link")} done={say!("The answer and its link are copied.")} {what} /> }
+    html! { <CopyButton words={say!("Copy with link")} done={say!("The answer and its link were copied.")} {what} /> }
 }
 
 fn filters(answers: &Answers, question: Question, ask: &Callback<Question>) -> Html {

@@ -18,8 +18,7 @@ pub(super) fn branch_list(app: &AppHandle, session: &Session) -> Html {
     html! {
         <>
             <h3>{ say!("Branches") }</h3>
-            <p class="soft">{ say!("Different continuations of the same run. If you go back and change \
-                                    something, a new branch begins.") }</p>
+            <p class="soft">{ say!("Different continuations of the same run. If you go back and change something, a new branch starts.") }</p>
             <ul class="branch-list">{ for session.branches().iter().map(|branch| row(app, session, branch)) }</ul>
         </>
     }
@@ -30,7 +29,7 @@ fn row(app: &AppHandle, session: &Session, branch: &Branch) -> Html {
     let left = session.fork_of(branch).and_then(|fork| {
         let parent = session.branches().iter().find(|other| other.id == fork.from)?;
         Some(say!(
-            "{outcome}, left {branch} at {time}",
+            "{outcome}, forked off {branch} at {time}",
             outcome = branch.outcome().text,
             branch = parent.name,
             time = netsplit_view::format::time(fork.at),

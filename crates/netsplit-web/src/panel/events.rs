@@ -30,7 +30,7 @@ pub(crate) fn events(props: &DetailsProps) -> Html {
                     <label class="inline-label">
                         { say!("Show") }
                         <select class="field" onchange={filtered(props)}>
-                            <option value="notable" selected={filter == Filter::Notable}>{ say!("what is notable") }</option>
+                            <option value="notable" selected={filter == Filter::Notable}>{ say!("notable events") }</option>
                             <option value="all" selected={filter == Filter::All}>{ say!("every event") }</option>
                             { for run.topology().everyone().map(|id| at_node(id, filter)) }
                         </select>
@@ -62,7 +62,7 @@ fn filtered(props: &DetailsProps) -> Callback<Event> {
 
 fn at_node(id: NodeId, filter: Filter) -> Html {
     let name = id.to_string();
-    html! { <option value={name.clone()} selected={filter == Filter::Node(id)}>{ say!("what happens at {node}", node = name) }</option> }
+    html! { <option value={name.clone()} selected={filter == Filter::Node(id)}>{ say!("events at {node}", node = name) }</option> }
 }
 
 fn filter_named(name: &str) -> Filter {

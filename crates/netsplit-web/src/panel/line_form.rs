@@ -48,7 +48,7 @@ fn time_field(app: &AppHandle, index: usize, entry: &Entry) -> Html {
             None => {
                 input.set_value(&stands);
                 app.send(Msg::Warn(say!(
-                    "A time is a number of milliseconds, such as 1200 or {half}.",
+                    "Enter the time in milliseconds, such as 1200 or {half}.",
                     half = decimal::local("1200.5"),
                 )));
             }

@@ -40,8 +40,8 @@ pub(crate) fn log(props: &DetailsProps) -> Html {
             <div class="log-scroll">
                 <table class="log">
                     <caption class="unseen">{ say!("The logs of all servers, aligned by index. An entry with a \
-                                                    solid frame is known to be committed, one with a dashed \
-                                                    frame is not yet.") }</caption>
+                                                    solid border is known to be committed; one with a dashed \
+                                                    border is not yet.") }</caption>
                     <thead>
                         <tr>
                             <th scope="col">{ say!("server") }</th>

@@ -31,7 +31,7 @@ const KINDS: [(&str, Make); 16] = [
     (word!("Shift a clock"), |_, node, _| Intervention::ClockOffset(node, 100_000_000)),
     (word!("Let a clock drift"), |_, node, _| Intervention::ClockDrift(node, 10_000)),
     (word!("Raise a wall"), |model, node, _| raise(model, node)),
-    (word!("Take a wall away"), |model, _, _| last_wall(model)),
+    (word!("Remove a wall"), |model, _, _| last_wall(model)),
     (word!("Change a link"), |model, _, link| {
         Intervention::SetLink(link, model.session().run().link_model(link).clone())
     }),
@@ -60,7 +60,7 @@ pub(super) fn add(app: &AppHandle) -> Html {
     // A client operation needs a client.
     let kinds = KINDS.iter().filter(|(name, _)| clients > 0 || *name != word!("Client operation"));
     html! {
-        <select class="field" aria-label={say!("Add to the script at the cursor")} {onchange}>
+        <select class="field" aria-label={say!("Add to the fault schedule at the cursor")} {onchange}>
             <option selected=true>{ say!("Add at the cursor…") }</option>
             { for kinds.map(|(name, _)| html! { <option>{ told(name) }</option> }) }
         </select>

@@ -41,12 +41,12 @@ pub(super) fn random_faults(app: &AppHandle) -> Html {
         let form = event.target().and_then(|target| target.dyn_into::<Element>().ok());
         let Some(wanted) = form.as_ref().and_then(read) else {
             return sent.send(Msg::Warn(
-                say!("A seed is a whole number from 0 to 18446744073709551615.").to_owned(),
+                say!("A seed must be an integer from 0 to 18446744073709551615.").to_owned(),
             ));
         };
         let entries = sent.read(|model| entries(model.session(), &wanted));
         sent.send(if entries.is_empty() {
-            Msg::Announce(say!("No fault was added: tick what may go wrong.").to_owned())
+            Msg::Announce(say!("No fault was added: tick at least one kind.").to_owned())
         } else {
             Msg::Edit(ScriptEdit::Add(entries))
         });
@@ -55,8 +55,8 @@ pub(super) fn random_faults(app: &AppHandle) -> Html {
         <details class="random">
             <summary>{ say!("Random faults…") }</summary>
             <form {onsubmit}>
-                <p class="soft">{ say!("The faults begin after the cursor. Each becomes a line of this \
-                                        script, and at the end all of them are over.") }</p>
+                <p class="soft">{ say!("The faults start after the cursor. Each becomes a line of this fault \
+                                        schedule, and all of them are over by the end.") }</p>
                 <div class="kinds">{ for FaultKind::ALL.iter().enumerate().map(|(index, kind)| tick(index, *kind)) }</div>
                 <select class="field" name="amount" aria-label={say!("How many")}>
                     { for AMOUNTS.iter().map(|(name, _)| html! { <option selected={*name == AMOUNTS[0].0}>{ told(name) }</option> }) }
@@ -66,7 +66,7 @@ pub(super) fn random_faults(app: &AppHandle) -> Html {
                         <option selected={*seconds == SPANS[0]}>{ say!("within {seconds} s", seconds) }</option>
                     }) }
                 </select>
-                <input class="field number" name="seed" inputmode="numeric" aria-label={say!("Seed of the faults; empty for any")} placeholder={say!("any seed")} />
+                <input class="field number" name="seed" inputmode="numeric" aria-label={say!("Seed for the faults; empty for any")} placeholder={say!("any seed")} />
                 <button type="submit" class="button framed">{ say!("Add them") }</button>
             </form>
         </details>

@@ -38,11 +38,11 @@ fn draw(app: &AppHandle, model: &Model) -> Html {
         <>
             { branch_list::branch_list(app, model.session()) }
             <div class="script-head">
-                <h3>{ say!("Fault script") }</h3>
+                <h3>{ say!("Fault schedule") }</h3>
                 { turn(app, Icon::Undo, say!("Undo"), "Control+Z", Msg::Undo, model.can_undo()) }
                 { turn(app, Icon::Redo, say!("Redo"), "Control+Y", Msg::Redo, model.can_redo()) }
             </div>
-            <p class="soft">{ say!("Everything that is done to the system, by this scenario and by you. It is part of the link.") }</p>
+            <p class="soft">{ say!("Everything that this scenario and you do to the system. It is included in the link.") }</p>
             if let Some(reason) = locked {
                 <p class="soft setting-locked">{ reason }</p>
             }

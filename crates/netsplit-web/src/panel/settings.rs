@@ -42,8 +42,8 @@ pub(super) fn SettingsPanel(props: &SettingsProps) -> Html {
                     { system_model::section(app, model) }
                 </div>
                 <h3>{ say!("Parameters") }</h3>
-                <p class="soft">{ say!("If you change a parameter, the run begins again with the same \
-                                        seed; walls, crashes and everything else in the script are kept.") }</p>
+                <p class="soft">{ say!("If you change a parameter, the run restarts with the same seed; walls, \
+                                        crashes and everything else in the fault schedule are kept.") }</p>
                 <div class="form">
                     if code::param(scenario).is_some() { { servers(app, scenario.nodes) } }
                     { for about.params.iter().map(|param| row(app, param, &parameter::value(param, scenario))) }
@@ -53,7 +53,7 @@ pub(super) fn SettingsPanel(props: &SettingsProps) -> Html {
                     <p class="soft setting-locked">{ reason }</p>
                 }
                 if !scenario.flaws.is_empty() {
-                    <p class="banner" role="note"><b>{ say!("Modified protocol.") }</b>{ say!("What is shown is no longer what the paper describes.") }</p>
+                    <p class="banner" role="note"><b>{ say!("Modified protocol.") }</b>{ say!("This is no longer what the paper describes.") }</p>
                 }
                 <div class="form">
                     <fieldset class="lockable" disabled={model.closed(Lock::Flaws).is_some()}>
@@ -87,7 +87,7 @@ fn servers(app: &AppHandle, now: u16) -> Html {
         <label class="setting">
             <span class="setting-name">{ say!("Servers") }</span>
             <select class="field" {onchange}>{ for options }</select>
-            <span class="setting-meaning soft">{ say!("How many run the text.") }</span>
+            <span class="setting-meaning soft">{ say!("How many run the script.") }</span>
         </label>
     }
 }

@@ -26,7 +26,7 @@ pub(super) fn store(props: &DetailsProps) -> Html {
         (store_table(run), ring(run, selected))
     });
     if table.servers.is_empty() {
-        return html! { <p class="nothing">{ say!("No participant of this protocol keeps a log or a table.") }</p> };
+        return html! { <p class="nothing">{ say!("No participant in this protocol stores a log or a table.") }</p> };
     }
     html! {
         <div class="store-room">
@@ -54,7 +54,7 @@ fn rows(props: &DetailsProps, table: &StoreTable) -> Html {
                 </tbody>
             </table>
             if shown.is_empty() {
-                <p class="nothing">{ say!("Nobody has stored anything yet.") }</p>
+                <p class="nothing">{ say!("No server has stored anything yet.") }</p>
             } else if rest > 0 {
                 <p class="soft">{ say!("and {more} more", more = rest) }</p>
             }

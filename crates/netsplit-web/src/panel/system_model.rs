@@ -33,10 +33,11 @@ pub(super) fn section(app: &AppHandle, model: &Model) -> Html {
                 { part(app, word!("Failures"), &FAILURES, assumed.failures, |model, failures| model.failures = failures) }
             </fieldset>
             if promises.is_empty() {
-                <p class="soft">{ say!("Nothing is known of what this text promises. Its properties are checked in every model.") }</p>
+                <p class="soft">{ say!("It is not known what this script promises. Its properties are checked in every model.") }</p>
             } else {
                 <ul class="promises">{ for promises.iter().map(|one| promise(one, &assumed)) }</ul>
-                <p class="soft">{ say!("These are the promises of the protocol with its usual parameters, no broken rule, and timeouts that fit the network.") }</p>
+                <p class="soft">{ say!("The protocol makes these promises with its usual parameters, no rule \
+                                        broken on purpose, and timeouts that suit the network.") }</p>
             }
         </details>
     }

@@ -131,9 +131,7 @@ fn targets(props: &WhatProps) -> Html {
         Intervention::Tamper(id, how) => {
             let tampers = props.app.read(|model| model.session().run().about().tampers);
             let tampers = (0..).map(TamperName).zip(tampers.iter().map(|known| known.name.to_owned()));
-            props.choose(word!("somebody will"), tampers.collect(), how, move |how| {
-                Intervention::Tamper(id, how)
-            })
+            props.choose(word!("tampering"), tampers.collect(), how, move |how| Intervention::Tamper(id, how))
         }
         Intervention::ClockOffset(id, by) => props.anyone(id, move |id| Intervention::ClockOffset(id, by)),
         Intervention::ClockDrift(id, by) => props.anyone(id, move |id| Intervention::ClockDrift(id, by)),

@@ -86,12 +86,11 @@ impl Typed {
                 drift.map(|drift| Intervention::ClockDrift(*id, (drift.0 / 100) as i32))
             }
             (Self::Number(_, text), Intervention::Retime(id, _)) => {
-                let at = in_range(word!("the time of arrival"), text, Decimal(0), Decimal::whole(7_200_000));
+                let at = in_range(word!("the arrival time"), text, Decimal(0), Decimal::whole(7_200_000));
                 at.map(|at| Intervention::Retime(*id, SimTime(at.0.unsigned_abs())))
             }
             (Self::Number(_, text), Intervention::SetDisk(id, _)) => {
-                let takes =
-                    in_range(word!("the time of a sync"), text, Decimal(0), Decimal::whole(3_600_000));
+                let takes = in_range(word!("the sync time"), text, Decimal(0), Decimal::whole(3_600_000));
                 takes.map(|takes| {
                     Intervention::SetDisk(*id, Some(Delay::Constant(SimDuration(takes.0.unsigned_abs()))))
                 })
@@ -143,6 +142,6 @@ mod tests {
         let before = Intervention::Retime(message(), SimTime(5));
         let typed = Typed::Number("", "-1".to_owned());
         let sentence = typed.done(&before).expect_err("no message arrives before the run begins");
-        assert_eq!(sentence, "The time of arrival must be a number from 0 to 7200000.");
+        assert_eq!(sentence, "The arrival time must be a number from 0 to 7200000.");
     }
 }

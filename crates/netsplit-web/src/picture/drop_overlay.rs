@@ -48,7 +48,7 @@ fn show() {
     let Some((host, overlay)) = host.zip(document.create_element("div").ok()) else { return };
     overlay.set_class_name("drop-veil");
     let words =
-        say!("Drop it to open it: a scenario, a trace, a history of clients, or a picture saved here.");
+        say!("Drop a file to open it: a scenario, a trace, a client history, or a picture saved here.");
     overlay.set_text_content(Some(words));
     // Dropping works even without the overlay.
     let _shown = host.append_child(&overlay);

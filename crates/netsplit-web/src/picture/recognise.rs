@@ -18,14 +18,19 @@ pub fn asked(name: Option<&str>, text: &str) -> Result<Msg, Missing> {
     let refused = |sentence: String| {
         let named = name.map(|name| say!("{name} was not opened.", name));
         let parts: Vec<&str> =
-            named.as_deref().into_iter().chain([&*sentence, say!("The page is as it was.")]).collect();
+            named.as_deref().into_iter().chain([&*sentence, say!("The page is unchanged.")]).collect();
         Msg::Warn(parts.join(" "))
     };
     let content = Content::of(text);
     Ok(match content {
         Content::Picture => picture(text).unwrap_or_else(|| {
-            refused(say!("This picture does not say which run it shows: only pictures that this page or \
-                          the command line saved with a caption do.").to_owned())
+            refused(
+                say!(
+                    "This picture does not identify its run: only pictures saved with a caption by this \
+                          page or the command line do."
+                )
+                .to_owned(),
+            )
         }),
         Content::Trace => {
             // Reading a trace validates its run, whose protocol is not known in advance.
@@ -39,7 +44,13 @@ pub fn asked(name: Option<&str>, text: &str) -> Result<Msg, Missing> {
             (None, Some(fragment)) => Msg::Open(fragment, Origin::Inside),
             // A link is one line; longer text, or a file named like a history, is treated as a history.
             (None, None) if bring::is_named_so(name) || text.contains('\n') => bring::history(name, text),
-            (None, None) => refused(say!("It is neither a link of this page, which has a # in it, nor a scenario, a trace, a picture or a client history.").to_owned()),
+            (None, None) => refused(
+                say!(
+                    "It is not a link to this page (which contains a #), a scenario, a \
+                                          trace, a picture or a client history."
+                )
+                .to_owned(),
+            ),
         },
     })
 }
@@ -64,7 +75,7 @@ fn link(text: &str) -> Option<String> {
 fn recorded(text: &str) -> Result<Msg, String> {
     let recorded = trace::read(text.as_bytes()).map_err(|error| {
         let reason = error.to_string();
-        say!("It is a trace that cannot be read: {reason}.", reason)
+        say!("This trace cannot be read: {reason}.", reason)
     })?;
     let fragment = ["#step=", &recorded.steps.0.to_string()].concat();
     Ok(Msg::OpenDocument { text: recorded.record.to_json(), fragment })
@@ -114,7 +125,7 @@ mod tests {
         let named =
             svg("<run xmlns=\"urn:netsplit:run\" link=\"https://a.b/#scenario=c/d&amp;step=3\" seed=\"1\"/>");
         assert_eq!(asked(None, &named), open("#scenario=c/d&step=3"));
-        assert!(refusal(&svg("")).contains("does not say which run"));
+        assert!(refusal(&svg("")).contains("does not identify its run"));
     }
 
     #[test]
@@ -146,8 +157,8 @@ mod tests {
     #[test]
     fn what_is_nothing_of_ours_is_refused_by_name_and_the_page_stays() {
         let sentence = refusal("hello");
-        assert!(sentence.starts_with("x.txt was not opened. It is neither a link"), "{sentence}");
-        assert!(sentence.ends_with("The page is as it was."), "{sentence}");
+        assert!(sentence.starts_with("x.txt was not opened. It is not a link"), "{sentence}");
+        assert!(sentence.ends_with("The page is unchanged."), "{sentence}");
         assert!(refusal("{\"trace\":99}\n").contains("line 1"));
     }
 }

@@ -64,30 +64,34 @@ impl Format {
         match self {
             Self::Trace => {
                 say!(
-                    "Every event on a line of its own: for scripts and notebooks, and for netsplit replay, which runs it again and compares."
+                    "One event per line: for scripts, notebooks and netsplit replay, which repeats the run and \
+                     compares the results."
                 )
             }
             Self::Shiviz => {
                 say!(
-                    "Events with vector clocks: ShiViz draws who could know what, and searches for patterns of messages."
+                    "Events with vector clocks: ShiViz shows what each node could know, and searches for message \
+                     patterns."
                 )
             }
             Self::Mermaid => {
-                say!("A sequence diagram as text: Markdown pages and wikis draw it.")
+                say!("A sequence diagram as text: Markdown pages and wikis render it.")
             }
             Self::Edn => {
                 say!(
-                    "What the clients saw, as Jepsen writes it: its checkers judge it, and so does netsplit check."
+                    "What the clients saw, in Jepsen's format: for Jepsen's checkers and for netsplit check."
                 )
             }
             Self::Html => {
                 say!(
-                    "What the clients saw, with the verdict and an order that explains their answers: any browser opens it."
+                    "What the clients saw, with the verdict and an order that explains their answers: opens in \
+                     any browser."
                 )
             }
             Self::Porcupine => {
                 say!(
-                    "The same history as JSON, in the form that Porcupine's visualisation has in its page: for scripts."
+                    "The same history as JSON, in the format that Porcupine embeds in its visualisation page: \
+                     for scripts."
                 )
             }
         }

@@ -39,7 +39,8 @@ impl Session {
     /// Translates an edit to the other run's fault schedule into its equivalent here, or explains why there is none.
     pub fn counterpart_of_edit(&self, edit: &ScriptEdit, other: &Self) -> Result<ScriptEdit, String> {
         let line = |index: &usize| {
-            self.line_like(other, *index).ok_or_else(|| say!("its script has no such line").to_owned())
+            self.line_like(other, *index)
+                .ok_or_else(|| say!("its fault schedule has no such line").to_owned())
         };
         Ok(match edit {
             ScriptEdit::Move(index, at) => ScriptEdit::Move(line(index)?, *at),
@@ -68,7 +69,7 @@ impl Session {
             matches!(what, Intervention::FireTimer(..) | Intervention::Order(..) | Intervention::Tamper(..))
                 || matches!(what, Intervention::ChangeLinks(change) if change.kind().is_some());
         if of_protocol && here.about().name != there.about().name {
-            return Err(say!("it runs another protocol").to_owned());
+            return Err(say!("it runs a different protocol").to_owned());
         }
         let what = match (what, sketch) {
             (Intervention::SetWall(id, _), Some(sketch)) if here.topology() != there.topology() => {

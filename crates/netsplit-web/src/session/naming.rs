@@ -45,7 +45,7 @@ pub(super) fn by_setup(one: &Scenario, other: &Scenario, about: &About) -> Optio
 fn text_apart(param: &Param, one: &Scenario, other: &Scenario) -> Option<String> {
     let [mine, theirs] = [one, other]
         .map(|scenario| code::text(scenario).filter(|_| code::param(scenario) == Some(param.name)));
-    Some(code::set_apart(&mine?, &theirs?).unwrap_or_else(|| say!("another text").to_owned()))
+    Some(code::set_apart(&mine?, &theirs?).unwrap_or_else(|| say!("another script").to_owned()))
 }
 
 /// Describes a difference in the fault schedules: the first intervention that only one of them has.

@@ -43,11 +43,11 @@ impl Branches {
 
     /// The current branch.
     pub(super) fn current(&self) -> &Branch {
-        self.get(self.current).expect("the branch that is shown is never taken out")
+        self.get(self.current).expect("the current branch is never removed")
     }
 
     pub(super) fn current_mut(&mut self) -> &mut Branch {
-        self.get_mut(self.current).expect("the branch that is shown is never taken out")
+        self.get_mut(self.current).expect("the current branch is never removed")
     }
 
     /// Allocates a new branch ID.

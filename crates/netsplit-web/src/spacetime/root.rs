@@ -61,8 +61,8 @@ pub fn SpaceTimePanel(props: &SpaceTimeProps) -> Html {
                 <canvas ref={above} aria-hidden="true"></canvas>
                 { remarks(&picture) }
                 <p class="unseen" id="spacetime-keys">
-                    { say!("Arrow keys move along a lane and between lanes, Enter selects, Shift+Enter goes there, plus and minus zoom, 0 shows the whole run, Escape ends the \
-                            highlighting.") }
+                    { say!("Arrow keys move along a lane and between lanes, Enter selects, Shift+Enter goes \
+                            there, plus and minus zoom, 0 shows the whole run, Escape clears the highlighting.") }
                 </p>
                 <p class="unseen" aria-live="polite">{ &*said }</p>
             </div>
@@ -131,7 +131,7 @@ fn remarks(picture: &SpaceTime) -> Html {
                 <p class="spacetime-remark">{ picture.remarks.join(" ") }</p>
             }
             if empty && picture.remarks.is_empty() {
-                <p class="spacetime-remark is-empty">{ say!("Nothing has happened in this stretch yet. Play, or step forward.") }</p>
+                <p class="spacetime-remark is-empty">{ say!("Nothing has happened in this interval yet. Play, or step forward.") }</p>
             }
         </>
     }

@@ -24,16 +24,16 @@ pub fn tools(app: &AppHandle) -> Html {
                         { say!("{count} hidden, show", count = diagram.hidden.len()) }
                     </button>
                 }
-                { toggle(say!("Shorten gaps"), say!("Shrink stretches without events"), !diagram.even, does(DiagramChange::Fold(diagram.even))) }
+                { toggle(say!("Shorten gaps"), say!("Shrink intervals without events"), !diagram.even, does(DiagramChange::Fold(diagram.even))) }
                 { toggle(say!("By cause"), say!("Place events by the length of their longest chain of \
                                                  causes, not by time"), diagram.causal, does(DiagramChange::Causal(!diagram.causal))) }
                 { toggle(say!("Cone"), say!("Highlight what could have influenced the selection, and what \
                                              it could influence"), !diagram.plain, does(DiagramChange::Cone(diagram.plain))) }
                 { eyes(app, model.session().run().topology().everyone(), diagram.knows) }
                 <span class="spacetime-zoom">
-                    { icon_button(Icon::ZoomOut, say!("Show more time in the diagram"), does(DiagramChange::Zoom(now, 2.0))) }
+                    { icon_button(Icon::ZoomOut, say!("Zoom out of the diagram"), does(DiagramChange::Zoom(now, 2.0))) }
                     { icon_button(Icon::ZoomIn, say!("Zoom in on the cursor in the diagram"), does(DiagramChange::Zoom(now, 0.5))) }
-                    <button type="button" class="button" title={say!("Show all of the run that is known")} onclick={does(DiagramChange::Whole)}>{ say!("Whole") }</button>
+                    <button type="button" class="button" title={say!("Show the whole known run")} onclick={does(DiagramChange::Whole)}>{ say!("Whole") }</button>
                 </span>
             </div>
         }

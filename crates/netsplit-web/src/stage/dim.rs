@@ -50,5 +50,5 @@ impl Dim {
 
 /// An item's name, with a note if it is dimmed.
 pub fn named(name: &str, dim: bool) -> String {
-    if dim { say!("{name}, dim", name) } else { name.to_owned() }
+    if dim { say!("{name}, dimmed", name) } else { name.to_owned() }
 }

@@ -35,7 +35,7 @@ impl Entry {
             Self::Link(entry) => say!("Link {link}", link = entry.link),
             Self::Clock(entry) => say!("Clock of {node}", node = entry.node),
             Self::Retime(entry) => say!("Message {link}", link = entry.message.link),
-            Self::Request(_) => say!("Ask for an operation").to_owned(),
+            Self::Request(_) => say!("Send a request").to_owned(),
         }
     }
 
@@ -43,7 +43,7 @@ impl Entry {
         match self {
             Self::Link(_) => say!("Apply"),
             Self::Clock(_) | Self::Retime(_) => say!("Set"),
-            Self::Request(_) => say!("Ask"),
+            Self::Request(_) => say!("Send"),
         }
     }
 

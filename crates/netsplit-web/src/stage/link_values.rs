@@ -93,7 +93,7 @@ impl DelayKind {
             Self::Exponential => word!("exponential"),
             Self::LogNormal => word!("log-normal"),
             Self::Pareto => word!("heavy tail (Pareto)"),
-            Self::Kept => word!("as it is"),
+            Self::Kept => word!("unchanged"),
         }
     }
 
@@ -126,7 +126,7 @@ pub const PRESETS: [Preset; 5] = [
     Preset { name: word!("same city"), kind: DelayKind::Uniform, first: "2", second: "4" },
     Preset { name: word!("continent"), kind: DelayKind::LogNormal, first: "40", second: "0.15" },
     Preset { name: word!("ocean"), kind: DelayKind::LogNormal, first: "120", second: "0.15" },
-    Preset { name: word!("unsteady"), kind: DelayKind::Pareto, first: "5", second: "1.3" },
+    Preset { name: word!("unstable"), kind: DelayKind::Pareto, first: "5", second: "1.3" },
 ];
 
 impl Preset {
@@ -173,7 +173,7 @@ impl LinkValues {
             delay: self.delay(before)?,
             loss_ppm: ppm(word!("lost"), &self.loss)?,
             duplicate_ppm: ppm(word!("twice"), &self.duplicate)?,
-            reorder_ppm: ppm(word!("overtaken"), &self.reorder)?,
+            reorder_ppm: ppm(word!("reordered"), &self.reorder)?,
             reorder_by: duration(word!("by at most"), &self.reorder_by)?,
             fifo: self.fifo,
             bandwidth,

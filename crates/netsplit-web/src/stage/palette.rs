@@ -23,7 +23,7 @@ const ENTRIES: [Entry; 7] = [
         tool: Tool::Wall,
         icon: Icon::Wall,
         name: word!("wall"),
-        help: word!("Wall: drag it onto the stage, or take it and draw, or click the nodes of one side"),
+        help: word!("Wall: drag it onto the stage, or select it and draw, or click the nodes on one side"),
         drag: Some(WallDirection::Both),
     },
     Entry {
@@ -47,21 +47,21 @@ const ENTRIES: [Entry; 7] = [
         tool: Tool::Pause,
         icon: Icon::Pause,
         name: word!("pause"),
-        help: word!("Pause: freeze a server, click again to let it go on"),
+        help: word!("Pause: freeze a server, click again to resume it"),
         drag: None,
     },
     Entry {
         tool: Tool::Slow,
         icon: Icon::Slow,
         name: word!("slow"),
-        help: word!("Slow: make a link ten times as slow"),
+        help: word!("Slow: make a link ten times slower"),
         drag: None,
     },
     Entry {
         tool: Tool::Lose,
         icon: Icon::Lose,
         name: word!("lose"),
-        help: word!("Lose: click a link to make it lose messages, or click a message to lose it"),
+        help: word!("Lose: click a link to make it lose messages, or click a message to drop it"),
         drag: None,
     },
     Entry {

@@ -74,8 +74,7 @@ pub fn PartitionDialog(props: &PartitionProps) -> Html {
                 { for sides.iter().map(|(names, text)| html! { <li><b>{ names }</b>{ text }</li> }) }
             </ul>
             <footer>
-                <span role="status">{ if empty { say!("This cuts nothing yet: put a node into another \
-                                                       group.").to_owned() } else { name } }</span>
+                <span role="status">{ if empty { say!("No link is cut yet: move a node to another group.").to_owned() } else { name } }</span>
                 <button type="button" onclick={app.sends(Msg::CloseDialog)}>{ say!("Cancel") }</button>
                 <button type="submit" class="is-main" aria-disabled={empty.then_some("true")}>{ verb }</button>
             </footer>
@@ -185,8 +184,8 @@ fn ways(ticked: &Ticked) -> Html {
         <fieldset class="ways">
             <legend>{ say!("What is cut") }</legend>
             { option(CutDirection::Both, say!("both ways")) }
-            { option(CutDirection::FromA, say!("A is not heard by B")) }
-            { option(CutDirection::FromB, say!("B is not heard by A")) }
+            { option(CutDirection::FromA, say!("messages from A to B")) }
+            { option(CutDirection::FromB, say!("messages from B to A")) }
         </fieldset>
     }
 }

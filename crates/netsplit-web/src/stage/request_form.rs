@@ -91,7 +91,7 @@ impl RequestEntry {
         let operations: Vec<String> = functions.iter().map(shown).collect();
         let function = functions.iter().position(|function| *function == self.operation.function);
         let keys: Vec<String> = (0..KEYS).map(shown_key).collect();
-        let mut servers = vec![say!("the server it prefers").to_owned()];
+        let mut servers = vec![say!("its preferred server").to_owned()];
         servers.extend(names(&mut self.asks.topology.servers()));
         let via = self.via.map_or(0, |id| usize::from(id.index()) + 1);
         let ask = self.change(put, |entry, index| entry.via = index.checked_sub(1).map(NodeId::server));
@@ -109,7 +109,7 @@ impl RequestEntry {
                     self.change(put, |entry, index| entry.client = NodeId::client(index))) }
                 { choice(word!("operation"), &operations, function.unwrap_or_default(), of_kind) }
                 { choice(word!("key"), &keys, self.operation.key as usize, on_key) }
-                { choice(word!("asks"), &servers, via, ask) }
+                { choice(word!("send to"), &servers, via, ask) }
                 if self.asks.replica_choice { { self.replicas(put) } }
             </fieldset>
         }
@@ -117,7 +117,7 @@ impl RequestEntry {
 
     /// Renders the choice of how many replicas must respond.
     fn replicas(&self, put: &Callback<Self>) -> Html {
-        let mut counts = vec![say!("as set").to_owned()];
+        let mut counts = vec![say!("default").to_owned()];
         counts.extend((1..=self.asks.topology.servers).map(|count| count.to_string()));
         let now = self.operation.replicas.map_or(0, usize::from);
         let set = self.change(put, |entry, index| {

@@ -33,7 +33,7 @@ impl RetimeEntry {
 
     /// Returns the interventions that the form describes; empty if the time is unchanged.
     pub fn done(&self) -> Result<Vec<Intervention>, BadValue> {
-        let at = in_range(word!("the time of arrival"), &self.at, Decimal(0), Decimal::whole(LONGEST))?;
+        let at = in_range(word!("the arrival time"), &self.at, Decimal(0), Decimal::whole(LONGEST))?;
         let at = SimTime(at.0.unsigned_abs());
         let changed = at != self.before;
         Ok(changed.then_some(Intervention::Retime(self.message, at)).into_iter().collect())

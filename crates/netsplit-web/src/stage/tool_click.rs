@@ -142,7 +142,7 @@ pub fn hint(tool: Tool, first: Option<NodeId>, chosen: usize) -> Option<String> 
     let text = match (tool, first) {
         (Tool::Hand, _) => return None,
         (Tool::Wall, _) if chosen == 0 => {
-            say!("Draw across the stage or round some nodes. Or click the nodes of one side.")
+            say!("Draw across the stage or around some nodes. Or click the nodes on one side.")
         }
         (Tool::Wall, _) => say!("A wall between A and B."),
         (Tool::OneWay, None) => {
@@ -158,18 +158,17 @@ pub fn hint(tool: Tool, first: Option<NodeId>, chosen: usize) -> Option<String> 
             ));
         }
         (Tool::Crash, _) => say!("Click a server to crash it, again to restart it."),
-        (Tool::Pause, _) => say!("Click a server to pause it, again to let it go on."),
+        (Tool::Pause, _) => say!("Click a server to pause it, again to resume it."),
         (Tool::Slow, None) => say!(
-            "Click a link, or its two ends one after the other, to make it ten times as slow. Click again \
-             to undo."
+            "Click a link, or its two ends one after the other, to make it ten times slower. Click again to undo."
         ),
         (Tool::Slow, Some(from)) => return Some(say!("From {from}: now click the other end.", from)),
         (Tool::Lose, None) => say!(
-            "Click a link, or its two ends one after the other, to make it lose 30 % of its messages. \
-             Click again to undo. Or click a message under way to lose it."
+            "Click a link, or its two ends one after the other, to make it lose 30 % of its messages. Click \
+             again to undo. Or click a message in flight to drop it."
         ),
         (Tool::Lose, Some(from)) => {
-            return Some(say!("From {from}: now click the other end. Or click a message under way.", from));
+            return Some(say!("From {from}: now click the other end. Or click a message in flight.", from));
         }
         (Tool::Request, _) => say!(
             "Click the client that should send a request, or the server that should \

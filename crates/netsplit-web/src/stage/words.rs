@@ -60,7 +60,7 @@ fn aside(headline: &Headline) -> String {
 pub fn claim(chip: &Chip, on_claim: &Callback<About>) -> Html {
     let (class, meant) = match chip.mood {
         Mood::Good => ("is-good", say!("holds so far:")),
-        Mood::Bad => ("is-bad", say!("broken:")),
+        Mood::Bad => ("is-bad", say!("violated:")),
         Mood::Waiting => ("is-waiting", say!("waiting:")),
         Mood::Note => ("is-note", say!("note:")),
     };

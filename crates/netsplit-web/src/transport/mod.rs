@@ -75,13 +75,13 @@ pub fn Transport(props: &TransportProps) -> Html {
             </div>
             { pace::pace(props) }
             if props.late {
-                <span class="pill badge-warn late" title={say!("Virtual time lags: more happens than this machine can simulate at this speed.")}>
+                <span class="pill badge-warn late" title={say!("Virtual time is falling behind: this machine cannot simulate so many events at this speed.")}>
                     { say!("cannot keep up") }
                 </span>
             }
             <span class="time mono" role="timer" aria-live="off" aria-label={say!("Virtual time")} />
             { need(&CONTROLS).map_or_else(empty_timeline, |controls| (controls.timeline)(props, dragged)) }
-            { does(Icon::Reset, say!("Reset: the run as it was opened"), Some("Alt+R"), Msg::Reset) }
+            { does(Icon::Reset, say!("Reset the run to how it was opened"), Some("Alt+R"), Msg::Reset) }
         </section>
     }
 }
@@ -103,7 +103,7 @@ fn basic(props: &TransportProps) -> Html {
                 { does(Icon::StepForward, say!("One event forward"), "Alt+L", Msg::StepForward) }
             </div>
             <span class="time mono" role="timer" aria-live="off" aria-label={say!("Virtual time")} />
-            { does(Icon::Reset, say!("Reset: the run as it was opened"), "Alt+R", Msg::Reset) }
+            { does(Icon::Reset, say!("Reset the run to how it was opened"), "Alt+R", Msg::Reset) }
         </section>
     }
 }

@@ -43,7 +43,7 @@ pub(super) fn pace(props: &TransportProps) -> Html {
                 class="pill mono"
                 aria-haspopup="true"
                 aria-expanded={if open { "true" } else { "false" }}
-                title={say!("Speed: virtual time per real time")}
+                title={say!("Speed: virtual time vs. real time")}
                 onclick={props.app.sends(Msg::Popover((!open).then_some(Popover::Pace)))}
             >
                 { shown(props.speed) }

@@ -118,7 +118,7 @@ async fn the_shared_link_opens_the_same_moment() {
 #[wasm_bindgen_test]
 async fn a_bad_link_is_told_and_the_page_is_alive() {
     let page = Page::open("s=z1.cut").await;
-    assert!(page.text().contains("cut short"), "{}", page.text());
+    assert!(page.text().contains("truncated"), "{}", page.text());
     page.click("[aria-label='Play']");
     wait_until("it plays", || page.shows("data-playing") == "1").await;
 }

@@ -70,7 +70,7 @@ fn asking_stops_the_clock_at_the_instant_that_is_asked_about() {
     let mut model = page();
     model.update(Msg::TogglePlay);
     assert!(model.playback().playing());
-    let asked = question(&model, NodeId::server(1), "not lead");
+    let asked = question(&model, NodeId::server(1), "not the leader");
     model.update(Msg::Ask(asked));
     assert!(!model.playback().playing());
     let at = model.ui().why.as_ref().expect("it is answered").at;
@@ -115,5 +115,5 @@ fn a_step_that_is_not_known_is_answered_by_saying_so() {
     let mut model = page();
     model.update(Msg::Ask(Offer { label: String::new(), asked: WhySubject::Event(Step(1 << 40)) }));
     assert_eq!(model.ui().why, None);
-    assert_eq!(model.ui().told.1, "What happened there is no longer kept.");
+    assert_eq!(model.ui().told.1, "This event is no longer stored.");
 }

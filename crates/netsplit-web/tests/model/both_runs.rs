@@ -198,7 +198,7 @@ fn a_message_that_is_under_way_in_one_run_only_is_lost_there_and_a_sentence_says
     assert_eq!(lines(&model), [1, 0]);
     assert_eq!(
         notice(&model),
-        "Done in “design = cp” only. In “design = ap”: that message is not under way."
+        "This affected only “design = cp”. In “design = ap”: that message is not under way."
     );
 }
 
@@ -224,7 +224,7 @@ fn the_script_of_both_is_edited_line_by_line() {
     assert_eq!(BOTH.map(|side| model.side(side).run().script().len()), [1, 0]);
     ask(&mut model, Msg::Edit(ScriptEdit::Delete(0)));
     assert_eq!(lines(&model), [1, 1]);
-    assert!(notice(&model).ends_with("its script has no such line."), "{}", notice(&model));
+    assert!(notice(&model).ends_with("its fault schedule has no such line."), "{}", notice(&model));
     let at = model.session().run().now();
     let what = Intervention::Pause(NodeId::server(3));
     let entry = Entry { at, rank: u32::MAX, what, sketch: None, muted: false };
@@ -241,7 +241,7 @@ fn what_both_share_is_set_in_both_and_what_sets_them_apart_in_one() {
     assert_eq!(BOTH.map(|side| model.side(side).scenario().seed), [9, 9]);
     ask(&mut model, Msg::Param("design", ParamValue::Name("ca".to_owned())));
     assert_eq!(model.names(), ["design = ca", "design = ap"]);
-    assert!(notice(&model).ends_with("this is what sets the two apart."), "{}", notice(&model));
+    assert!(notice(&model).ends_with("this is how the two runs differ."), "{}", notice(&model));
     ask(&mut model, Msg::Undo);
     ask(&mut model, Msg::Undo);
     assert_eq!(BOTH.map(|side| model.side(side).scenario().seed), [1, 1]);

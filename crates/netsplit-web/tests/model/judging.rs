@@ -69,7 +69,7 @@ fn the_verdict_follows_the_cursor_there_and_back() {
     }
     assert!(says(&model).starts_with("Not linearizable since "), "{}", says(&model));
     seek(&mut model, SimTime(0));
-    assert_eq!(says(&model), "Nothing to judge yet");
+    assert_eq!(says(&model), "Nothing to check yet");
     seek(&mut model, SimTime(since.0 - 1_000));
     assert!(says(&model).starts_with("No linearizability violation so far: "), "{}", says(&model));
 }
@@ -186,7 +186,7 @@ fn what_is_no_history_is_told_with_its_line_and_changes_nothing() {
     let told = &model.ui().notices.last().expect("it is told").text;
     assert_eq!(
         told,
-        "some.edn is not a history: line 6: process 1 completes what it has not invoked. The page has not changed."
+        "some.edn is not a history: line 6: process 1 completes an operation that it has not invoked. The page has not changed."
     );
     assert_eq!(model.import().map(|import| import.account.operations().len()), Some(2), "the last one stays");
 }

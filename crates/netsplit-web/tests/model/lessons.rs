@@ -94,12 +94,12 @@ fn under_reduced_motion_and_inside_another_page_a_step_does_not_play_by_itself()
 #[test]
 fn a_name_or_step_that_is_not_there_is_told_and_the_page_stays_as_it_is() {
     for (fragment, words) in
-        [("#lesson=frist-cut", "nearest are first-cut"), ("#lesson=first-cut/9", "has 3 steps")]
+        [("#lesson=frist-cut", "closest matches are first-cut"), ("#lesson=first-cut/9", "has 3 steps")]
     {
         let model = page(fragment);
         assert!(model.lesson().is_none(), "{fragment}");
         let notice = &model.ui().notices[0].text;
-        assert!(notice.contains(words) && notice.ends_with("The run on the page is as it was."), "{notice}");
+        assert!(notice.contains(words) && notice.ends_with("The run on the page is unchanged."), "{notice}");
     }
 }
 
@@ -115,7 +115,7 @@ fn a_goal_that_is_not_met_says_what_is_missing() {
     model.update(Msg::Seek(SimTime::from_millis(1_000)));
     model.update(Msg::Intervene { what: Intervention::RemoveWall(WallId(1)), sketch: None });
     ask(&mut model, LessonChange::Do(Control::Play(None)));
-    let told = "answers to c1 while the servers are divided from 0.400 s to 1.600 s: 0 of 1";
+    let told = "answers to c1 while the servers are partitioned from 0.400 s to 1.600 s: 0 of 1";
     assert_eq!(missing(&model), [told]);
 }
 
@@ -127,7 +127,7 @@ fn what_was_done_in_a_step_is_still_there_when_one_comes_back() {
     let mine = model.session().record().clone();
     ask(&mut model, LessonChange::Step(2));
     assert!(model.session().record().script.is_empty(), "the next step has a run of its own");
-    assert!(model.ui().told.1.contains("the one before is kept"), "{}", model.ui().told.1);
+    assert!(model.ui().told.1.contains("the previous run is kept"), "{}", model.ui().told.1);
     ask(&mut model, LessonChange::Step(1));
     assert_eq!(*model.session().record(), mine);
     assert!(model.ui().told.1.ends_with("Its run is as you left it."), "{}", model.ui().told.1);
@@ -144,14 +144,9 @@ fn a_prediction_is_right_or_wrong_as_the_run_tells() {
         let block = body.iter().position(|block| matches!(block, Block::Predict(_))).expect("one");
         Spot { step: 1, block }
     };
-    for (choice, words) in [
-        (1, "Your prediction came true."),
-        (
-            0,
-            "It happened differently than you \
-                                                                    predicted.",
-        ),
-    ] {
+    for (choice, words) in
+        [(1, "Your prediction came true."), (0, "The outcome differs from your prediction.")]
+    {
         let mut model = page("#lesson=first-cut/2");
         let spot = place(&model);
         assert!(model.predicts());
@@ -216,7 +211,7 @@ fn a_run_that_is_not_the_lessons_does_not_count_and_says_why() {
     ask(&mut model, LessonChange::Do(cut));
     ask(&mut model, LessonChange::Do(Control::Play(Some(SimTime::from_millis(5_000)))));
     assert!(!goal_is_met(&model, "two-leaders"));
-    assert_eq!(learning(&model).goals().states()[0].differences, ["its seed is 99, and has to be 11"]);
+    assert_eq!(learning(&model).goals().states()[0].differences, ["its seed is 99, but must be 11"]);
     ask(&mut model, LessonChange::Again);
     assert!(learning(&model).goals().states()[0].differences.is_empty());
 }

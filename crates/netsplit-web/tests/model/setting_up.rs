@@ -160,7 +160,7 @@ fn a_model_decides_which_faults_are_offered_and_what_is_promised() {
         promises(model.session().scenario()).iter().map(|one| promised(one, &assumed).1).collect();
     assert_eq!(
         told,
-        ["Promised in this model.", "Not promised: the model has to be at least partially synchronous."]
+        ["Guaranteed in this model.", "Not guaranteed: the model must be at least partially synchronous."]
     );
 }
 
@@ -178,5 +178,5 @@ fn an_election_is_explained_by_the_queue_of_a_saturated_leader() {
         .remove(0)
         .missed;
     let told = missed.last().expect("something was missed").text();
-    assert!(told.contains("n1 was too busy: its heartbeat timer had been waiting in its queue"), "{told}");
+    assert!(told.contains("n1 was too busy: its heartbeat timer had been queued since"), "{told}");
 }

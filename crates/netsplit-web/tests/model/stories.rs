@@ -472,7 +472,7 @@ fn who_comes_without_a_link_is_told_what_to_look_at_until_another_run_is_opened(
             .iter()
             .find_map(|notice| notice.offers.contains(&Offer::FirstLesson).then(|| notice.text.clone()))
     };
-    assert!(told(&model).is_some_and(|text| text.starts_with("These servers keep the same data.")));
+    assert!(told(&model).is_some_and(|text| text.starts_with("These servers store the same data.")));
     let apart = |id: NodeId| [NodeId::server(2), NodeId::server(3), NodeId::client(1)].contains(&id);
     let everyone = || Topology { servers: 5, clients: 2 }.everyone();
     let links = everyone().flat_map(|from| everyone().map(move |to| Link::new(from, to)));

@@ -196,7 +196,7 @@ fn a_parameter_is_named_with_the_unit_of_the_settings() {
     ask(&mut model, Msg::Param("election_timeout_min", ParamValue::Number(75_000_000)));
     assert_eq!(names(&model), ["election_timeout_min = 75 ms"]);
     let notice = &model.ui().notices[0].text;
-    assert_eq!(notice, "The run began again with election_timeout_min = 75 ms.");
+    assert_eq!(notice, "The run restarted with election_timeout_min = 75 ms.");
 }
 
 #[test]

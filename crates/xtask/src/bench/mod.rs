@@ -102,7 +102,7 @@ fn tell(workspace: &Workspace, command: &str, file: &str, rows: &Rows) -> Result
     fs::write(&path, format!("{result:#}\n"))
         .with_context(|| format!("could not write {}", path.display()))?;
     print!("\n{}", table::table(&machine, &rows));
-    println!("\nAll values, one by one, are in {file}.");
+    println!("\nThe individual values are in {file}.");
     Ok(())
 }
 
@@ -115,7 +115,7 @@ impl Rows {
     /// Creates an empty file.
     fn begin(workspace: &Workspace) -> Result<Self> {
         let folder = workspace.path("target/bench");
-        fs::create_dir_all(&folder).context("could not make target/bench")?;
+        fs::create_dir_all(&folder).context("could not create target/bench")?;
         let path = folder.join("rows.jsonl");
         fs::write(&path, "").with_context(|| format!("could not write {}", path.display()))?;
         Ok(Self { path })
@@ -127,7 +127,7 @@ impl Rows {
 
     fn add(&self, lines: &str) -> Result<()> {
         let mut file = OpenOptions::new().append(true).open(&self.path)?;
-        file.write_all(lines.as_bytes()).context("could not add to the rows")
+        file.write_all(lines.as_bytes()).context("could not append to the rows")
     }
 
     fn read(&self) -> Result<Vec<Row>> {

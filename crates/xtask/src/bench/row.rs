@@ -25,7 +25,7 @@ impl Row {
         };
         let mut values: Vec<f64> =
             row["values"].as_array().into_iter().flatten().filter_map(Value::as_f64).collect();
-        ensure!(!values.is_empty(), "a row without values: {line}");
+        ensure!(!values.is_empty(), "a row has no values: {line}");
         values.sort_by(f64::total_cmp);
         Ok(Self { what: text("what")?, place: text("where")?, unit: text("unit")?, values })
     }

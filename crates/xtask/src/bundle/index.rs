@@ -51,7 +51,8 @@ impl Assets<'_> {
                 .with_context(|| format!("could not read {source}")),
             "rust" => Ok(start_script(self.program)),
             other => bail!(
-                "index.html has a `data-trunk` link of the kind `{other}`, which crates/xtask/src/bundle/index.rs does not know"
+                "index.html has a `data-trunk` link of kind `{other}`, which crates/xtask/src/bundle/index.rs \
+                 does not support"
             ),
         }
     }

@@ -36,7 +36,7 @@ pub(crate) fn build_into(workspace: &Workspace, folder: &Path, build: Build) -> 
     // Build in a staging folder so that the served page stays intact until the new one is complete.
     let staging = workspace.path("target/staging");
     files::clear(&staging)?;
-    fs::create_dir_all(&staging).context("could not make target/staging")?;
+    fs::create_dir_all(&staging).context("could not create target/staging")?;
     let program = if build == Build::Release {
         split::write(workspace, &module, &staging)?
     } else {
@@ -47,7 +47,7 @@ pub(crate) fn build_into(workspace: &Workspace, folder: &Path, build: Build) -> 
     index::write(workspace, &program, &staging)?;
     finish::page(workspace, &staging, build)?;
     files::clear(folder)?;
-    fs::rename(&staging, folder).with_context(|| format!("could not make {}", folder.display()))?;
+    fs::rename(&staging, folder).with_context(|| format!("could not create {}", folder.display()))?;
     println!("the page is in {}", folder.display());
     Ok(())
 }

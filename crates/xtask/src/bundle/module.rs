@@ -78,7 +78,7 @@ pub(crate) fn bind(module: &Path, folder: &Path, name: &str, build: Build) -> Re
     let bound = bindgen.input_path(module).out_name(name).typescript(false).demangle(false).web(true);
     bound
         .and_then(|bindgen| bindgen.generate(folder))
-        .with_context(|| format!("wasm-bindgen could not join {} to the browser", module.display()))
+        .with_context(|| format!("wasm-bindgen could not generate bindings for {}", module.display()))
 }
 
 /// Returns a name that includes the module's content hash.

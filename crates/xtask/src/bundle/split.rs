@@ -36,7 +36,7 @@ pub(super) fn write(workspace: &Workspace, linked: &Path, staging: &Path) -> Res
     module::bind(&main, &folder, STEM, Build::Release)?;
     let bound = folder.join(format!("{STEM}_bg.wasm"));
     npm_tools::wasm_opt(workspace, &[vec![bound.clone()], split.split_modules].concat())?;
-    let length = fs::metadata(&bound).context("the main module is gone")?.len();
+    let length = fs::metadata(&bound).context("the main module is missing")?.len();
     let options = [format!("--inject:{FETCH}"), format!("--define:MAIN_MODULE_BYTES={length}")];
     npm_tools::bundle(workspace, &folder.join(&script), &options)?;
     for used in [main, loader] {
@@ -46,7 +46,7 @@ pub(super) fn write(workspace: &Workspace, linked: &Path, staging: &Path) -> Res
     fs::write(folder.join(PARTS), serde_json::to_string(&parts)?).context("could not list the parts")?;
 
     let name = format!("{}-{}", module::CRATE, hash(&folder)?);
-    fs::rename(&folder, staging.join(&name)).with_context(|| format!("could not make {name}"))?;
+    fs::rename(&folder, staging.join(&name)).with_context(|| format!("could not create {name}"))?;
     Ok(format!("{name}/{STEM}"))
 }
 

@@ -55,7 +55,7 @@ fn start_script(workspace: &Workspace, script: &str) -> Result<String> {
         return Ok(script);
     }
     let folder = workspace.path("target/one-file");
-    fs::create_dir_all(&folder).context("could not make target/one-file")?;
+    fs::create_dir_all(&folder).context("could not create target/one-file")?;
     let path: PathBuf = folder.join("start.js");
     fs::write(&path, script).with_context(|| format!("could not write {}", path.display()))?;
     // The script builds URLs from the names of parts, and this file's own URL may not be a valid base.
@@ -66,7 +66,7 @@ fn start_script(workspace: &Workspace, script: &str) -> Result<String> {
 fn gzip(bytes: &[u8]) -> Result<Vec<u8>> {
     let mut encoder = GzEncoder::new(Vec::new(), Compression::best());
     encoder.write_all(bytes)?;
-    encoder.finish().context("could not pack the module")
+    encoder.finish().context("could not compress the module")
 }
 
 fn read(path: &Path) -> Result<Vec<u8>> {

@@ -76,7 +76,7 @@ impl Page {
         for reference in ["src=\"./", "href=\"./"] {
             ensure!(
                 !self.html.contains(reference),
-                "index.html has an element with `{reference}…` that the page in one file knows nothing of"
+                "index.html has an element with `{reference}…` that the single-file build does not support"
             );
         }
         Ok(self.html)
@@ -90,7 +90,7 @@ impl Page {
 
     fn remove_each(&mut self, opening: &str, closing: &str) {
         let removed = self.replace_each(opening, closing, |_| Ok(String::new()));
-        assert!(removed.is_ok(), "what puts nothing there cannot fail");
+        assert!(removed.is_ok(), "removing an element cannot fail");
     }
 
     fn replace_each(
@@ -111,7 +111,7 @@ fn file_in(element: &str, attribute: &str) -> Result<String> {
 
 /// Rejects inline content that would close its enclosing element.
 fn refuse_end(text: &str, end: &str) -> Result<()> {
-    ensure!(!text.to_ascii_lowercase().contains(end), "a file to be put inline contains `{end}`");
+    ensure!(!text.to_ascii_lowercase().contains(end), "a file to be inlined contains `{end}`");
     Ok(())
 }
 

@@ -15,7 +15,7 @@ use crate::workspace::Workspace;
 const HEAD: &str = "\
 Netsplit is licensed under the MIT License or the Apache License 2.0, at your option.
 
-It contains the work of others, listed here with their terms; the texts follow. It also contains parts of Rust's
+It contains third-party work, listed here with its licences; their texts follow. It also contains parts of Rust's
 standard library, Copyright The Rust Project Contributors, under MIT OR Apache-2.0.
 ";
 /// Name prefixes of licence files.
@@ -65,7 +65,7 @@ fn usual_text(workspace: &Workspace, part: &ThirdPartyComponent) -> Result<Strin
     if states(MIT.0) && !part.authors.is_empty() {
         return Ok(said_of(&read(&workspace.path(MIT.1))?, &part.authors));
     }
-    bail!("{} {} is under {} and carries no text of it", part.name, part.version, part.licence)
+    bail!("{} {} is under {} but includes no licence text", part.name, part.version, part.licence)
 }
 
 /// Returns the licence text with a different copyright holder.

@@ -42,7 +42,7 @@ pub(crate) fn make(workspace: &Workspace, built: bool) -> Result<()> {
     let folder = workspace.path(FOLDER);
     // Remove files left by an earlier package with a different version.
     let _emptied = fs::remove_dir_all(&folder);
-    fs::create_dir_all(&folder).with_context(|| format!("could not make {FOLDER}"))?;
+    fs::create_dir_all(&folder).with_context(|| format!("could not create {FOLDER}"))?;
     for (name, bytes) in &files {
         fs::write(folder.join(name), bytes).with_context(|| format!("could not write {name}"))?;
         println!("{:>9}  {FOLDER}/{name}", bytes.len());
@@ -51,7 +51,10 @@ pub(crate) fn make(workspace: &Workspace, built: bool) -> Result<()> {
 }
 
 fn packed(workspace: &Workspace, dist: &Path) -> Result<Files> {
-    ensure!(dist.join(one_file::NAME).is_file(), "there is no page to pack: `cargo xtask package` builds it");
+    ensure!(
+        dist.join(one_file::NAME).is_file(),
+        "there is no page to package: `cargo xtask package` builds it"
+    );
     let (metadata, build) = (product::metadata(workspace)?, build(workspace)?);
     let version = build["version"].as_str().unwrap_or_default().to_owned();
     let mut page = first_load::read_page(dist)?;
@@ -87,7 +90,7 @@ fn number(source: &str, name: &str) -> Result<u64> {
     let value =
         source.split_once(&format!("pub const {name}: u32 = ")).and_then(|(_, rest)| rest.split_once(';'));
     let (value, _) = value.with_context(|| format!("{VERSIONS} has no constant {name}"))?;
-    value.parse().with_context(|| format!("{name} in {VERSIONS} is no number"))
+    value.parse().with_context(|| format!("{name} in {VERSIONS} is not a number"))
 }
 
 /// Formats the checksums for `sha256sum --check`.

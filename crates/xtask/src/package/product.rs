@@ -33,7 +33,7 @@ pub(super) fn metadata(workspace: &Workspace) -> Result<Value> {
     cargo.args(["metadata", "--format-version", "1", "--locked", "--filter-platform", WASM_TARGET]);
     cargo.args(["--features", "netsplit-web/split"]);
     let said = shell::probe(&mut cargo).context("`cargo metadata` failed; Cargo.lock may be stale")?;
-    serde_json::from_str(&said).context("`cargo metadata` did not answer in JSON")
+    serde_json::from_str(&said).context("`cargo metadata` did not print valid JSON")
 }
 
 /// Returns the third-party crates in the module. Macros and build scripts only run at build time and leave
@@ -42,10 +42,10 @@ pub(super) fn crates(metadata: &Value) -> Result<BTreeSet<ThirdPartyComponent>> 
     let packages = by_id(&metadata["packages"]);
     let nodes = by_id(&metadata["resolve"]["nodes"]);
     let root = packages.iter().find(|(_, package)| package["name"] == ROOT);
-    let (root, _) = root.with_context(|| format!("cargo knows no {ROOT}"))?;
+    let (root, _) = root.with_context(|| format!("cargo does not list {ROOT}"))?;
     let (mut seen, mut to_see) = (BTreeSet::new(), vec![*root]);
     while let Some(id) = to_see.pop() {
-        let package = packages.get(id).with_context(|| format!("cargo describes no {id}"))?;
+        let package = packages.get(id).with_context(|| format!("cargo has no metadata for {id}"))?;
         if !is_macro(package) && seen.insert(id) {
             to_see.extend(nodes.get(id).into_iter().flat_map(|node| compiled_in(node)));
         }

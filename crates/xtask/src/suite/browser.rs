@@ -38,7 +38,7 @@ pub(super) fn in_firefox(suite: Suite<'_>) -> Result<Option<Counts>> {
     let workspace = suite.workspace;
     let Some(driver) = shell::find(workspace, "geckodriver").filter(|_| browsers::has_firefox(workspace))
     else {
-        println!("Firefox is not installed, so nothing runs in it");
+        println!("Firefox is not installed, so its tests are skipped");
         return Ok(None);
     };
     let mut counts = wasm_pack(suite, ["--firefox", "--geckodriver"], &driver, &["golden::"])?;

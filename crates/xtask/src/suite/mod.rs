@@ -78,7 +78,7 @@ pub(crate) fn run(workspace: &Workspace, steps: &[Step], is_long: bool) -> Resul
 
 /// Starts another instance of this program to build the page in the background.
 fn start_page(workspace: &Workspace) -> Result<Background> {
-    let program = env::current_exe().context("could not find this program itself")?;
+    let program = env::current_exe().context("could not find this program's executable")?;
     let mut command = shell::command(workspace, &program.to_string_lossy())?;
     Background::start(command.args(["build", "--release"]), workspace.cargo_target().join("page.log"))
 }
@@ -88,7 +88,7 @@ fn timed(step: Step, is_long: bool, work: impl FnOnce() -> Result<Option<Counts>
     let start = Instant::now();
     let counts = work().with_context(|| {
         let (name, tier) = (step.name(), if is_long { " --long" } else { "" });
-        format!("the step `{name}` failed; `cargo xtask test{tier} --only {name}` repeats it alone")
+        format!("the step `{name}` failed; `cargo xtask test{tier} --only {name}` reruns just that step")
     })?;
     let time = start.elapsed();
     println!("passed in {}", readable(time));

@@ -56,7 +56,7 @@ fn tell(workspace: &Workspace, filter: &str) -> Result<()> {
     let page = workspace.path("target/development");
     bundle::build_into(workspace, &page, Build::Development)?;
     counts::run(stories::command(workspace, &page, &[])?.arg(filter))
-        .with_context(|| format!("no story with `{filter}` in its name has passed, or one has failed"))?;
+        .with_context(|| format!("a story with `{filter}` in its name failed, or none passed"))?;
     Ok(())
 }
 
@@ -110,7 +110,7 @@ fn changed_files(workspace: &Workspace) -> Result<Vec<String>> {
     let mut paths = Vec::new();
     for question in ["diff --name-only --no-renames -z HEAD", "ls-files --others --exclude-standard -z"] {
         let answer = shell::probe(shell::command(workspace, "git")?.args(question.split(' '))).context(
-            "git could not tell what has changed; name the crates, as in `cargo xtask quick protocols`",
+            "git could not list the changes; name the crates, as in `cargo xtask quick protocols`",
         )?;
         paths.extend(answer.split_terminator('\0').map(str::to_owned));
     }

@@ -87,8 +87,8 @@ impl Step {
     pub(super) fn headline(self) -> &'static str {
         match self {
             Step::Format => "Formatting",
-            Step::Scripts => "Lints and types of scripts",
-            Step::Clippy => "Lints, natively and for wasm",
+            Step::Scripts => "Lints and type checks of scripts",
+            Step::Clippy => "Lints, native and wasm",
             Step::Native => "Native tests",
             Step::Doc => "Documentation examples",
             Step::Wasm => "Tests inside a browser",
@@ -96,8 +96,8 @@ impl Step {
             Step::Size => "Size budget",
             Step::EndToEnd => "End to end, on the release page",
             Step::Firefox => "The same page in Firefox",
-            Step::Tables => "Statistical tables of papers",
-            Step::Courses => "Samples of course material",
+            Step::Tables => "Statistical tables from papers",
+            Step::Courses => "Sample course material",
             Step::Trunk => "The page as Trunk builds it",
             Step::Semver => "Public API against the release",
         }

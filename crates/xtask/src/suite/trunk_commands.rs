@@ -37,11 +37,11 @@ fn serve(workspace: &Workspace) -> Result<Counts> {
     while TcpStream::connect(address).is_err() {
         if server.has_ended()? {
             server.finish()?;
-            bail!("`trunk serve` ended without serving anything");
+            bail!("`trunk serve` exited without serving anything");
         }
         thread::sleep(Duration::from_millis(200));
     }
     let mut story = stories::command(workspace, &page, &[])?;
     counts::run(story.arg(STORY).env("NETSPLIT_ADDRESS", format!("http://{address}/")))
-        .context("the page of `trunk serve` does not work; Trunk's output is in target/trunk.log")
+        .context("the page from `trunk serve` does not work; Trunk's output is in target/trunk.log")
 }

@@ -19,12 +19,13 @@ use layout::{LANE, Layout};
 
 const STYLE: &str = include_str!("page.css");
 
-const LEGEND: &str = "A bar is an operation, from its call to its answer; a dashed one was never answered and may or \
-may not have happened.";
+const LEGEND: &str = "Each bar is an operation, from its call to its answer. A dashed bar was never answered and \
+                      may or may not have happened.";
 
 /// The additional legend for ordered operations, which applies to all objects that hold a single value.
-const LEGEND_OF_ORDER: &str = "The line visits operations in an order that explains their answers, and the number is the \
-place in it. A red bar is in no order together with those before it. Point at a bar to see what the key holds after it.";
+const LEGEND_OF_ORDER: &str = "The line connects operations in an order that explains their answers, and the \
+                               numbers give their positions. A red bar fits no valid order with the operations \
+                               before it. Hover over a bar to see the key's value after it.";
 
 /// Writes the page. `title` identifies the history, and `verdict` is the result of checking it.
 pub fn write_page(
@@ -51,7 +52,7 @@ pub fn write_page(
         writeln!(out, "<h2>{}</h2>", escaped(name))?;
         Drawing::of(told, &partition).write(out)?;
     }
-    writeln!(out, "<footer>Drawn by Netsplit, of the data that Porcupine's visualisation shows.</footer>")
+    writeln!(out, "<footer>Drawn by Netsplit from the data that Porcupine's visualisation shows.</footer>")
 }
 
 /// Siblings coexist, so no order of operations explains them.
@@ -133,7 +134,11 @@ impl<'a> Drawing<'a> {
             }
             None if !is_ordered(self.told) => ("explained", String::new(), String::new()),
             None if is_open => ("", String::new(), ": not needed to explain the others".to_owned()),
-            None => ("unexplained", String::new(), ": in no order together with those before it".to_owned()),
+            None => (
+                "unexplained",
+                String::new(),
+                ": fits no valid order with the operations before it".to_owned(),
+            ),
         };
         let open = if is_open { " open" } else { "" };
         let text = escaped(&described(operation));

@@ -51,7 +51,8 @@ fn tally(facts: Facts<'_>, id: NodeId, proposal: &Proposal, heard: ServerSet, is
     let heard: Vec<NodeId> = heard.iter().collect();
     let told = if is_prepared {
         sentence!(
-            "{id} has prepared number {number} in view {view}. It is committed once {quorum} servers have prepared it, and {id} knows that of {heard}.",
+            "{id} has prepared number {number} in view {view}. It is committed once {quorum} servers have \
+             prepared it; so far {id} has counted {heard}.",
             id,
             number,
             view,
@@ -60,7 +61,8 @@ fn tally(facts: Facts<'_>, id: NodeId, proposal: &Proposal, heard: ServerSet, is
         )
     } else {
         sentence!(
-            "{id} has accepted a request as number {number} in view {view}. It is prepared once {quorum} servers have accepted it, and {id} knows that of {heard}.",
+            "{id} has accepted a request as number {number} in view {view}. It is prepared once {quorum} servers \
+             have accepted it; so far {id} has counted {heard}.",
             id,
             number,
             view,
@@ -76,12 +78,12 @@ fn silence(facts: Facts<'_>, other: NodeId, proposal: &Proposal, is_prepared: bo
     let entry = facts.world.disk(other).entry(proposal.number);
     match entry.accepted {
         _ if facts.lies(other) => sentence!("{other} does not follow the protocol.", other),
-        None => sentence!("{other} has accepted nothing under this number in its view.", other),
+        None => sentence!("{other} has not accepted a request with this number in its view.", other),
         Some(accepted) if accepted != *proposal => {
-            sentence!("{other} has accepted something else under this number.", other)
+            sentence!("{other} has accepted a different request with this number.", other)
         }
         Some(_) if is_prepared && !has_prepared(&entry, proposal) => {
-            sentence!("{other} has accepted it and not prepared it yet.", other)
+            sentence!("{other} has accepted it but has not prepared it yet.", other)
         }
         Some(_) => sentence!("{other} has done so, but its message has not arrived.", other),
     }

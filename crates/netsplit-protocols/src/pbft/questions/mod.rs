@@ -78,7 +78,7 @@ pub(super) fn answer(world: &World<Pbft>, run: &dyn Run, ask: Ask) -> Answer {
         (Subject::Operation(row), ANSWERED) => request::became(facts, row),
         _ => Vec::new(),
     };
-    let nothing = || vec![sentence!("There is nothing of that kind here.")];
+    let nothing = || vec![sentence!("Nothing like that applies here.")];
     Answer { sentences: if sentences.is_empty() { nothing() } else { sentences } }
 }
 

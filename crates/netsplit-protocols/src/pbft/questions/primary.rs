@@ -31,7 +31,7 @@ pub(super) fn stays(facts: Facts<'_>) -> Vec<Sentence> {
         .filter(|id| disk(*id).view > view && facts.run.status(*id) != Status::Crashed)
         .collect();
     let Some(wanted) = asking.iter().map(|id| disk(*id).view).max() else {
-        told.push(sentence!("No server asks for another view.").of("§4.4"));
+        told.push(sentence!("No server is requesting a new view.").of("§4.4"));
         told.extend(first_to_ask(facts));
         return told;
     };
@@ -50,13 +50,14 @@ pub(super) fn stays(facts: Facts<'_>) -> Vec<Sentence> {
 fn tally(facts: Facts<'_>, asking: &[NodeId]) -> Sentence {
     let (config, count) = (facts.world.config(), asking.len() as u32);
     let told = sentence!(
-        "A later view is wanted by {asking}: {count} of {servers} servers.",
+        "A later view is requested by {asking}: {count} of {servers} servers.",
         asking,
         count,
         servers = config.servers
     );
     let rule = sentence!(
-        "Once {weak} ask, at least one of them is honest, and the others follow. Once {quorum} ask, the next primary can begin its view.",
+        "Once {weak} request it, at least one of them is honest, and the others follow. Once {quorum} do, the \
+         next primary can start its view.",
         weak = config.weak_quorum(),
         quorum = config.quorum()
     );
@@ -66,7 +67,7 @@ fn tally(facts: Facts<'_>, asking: &[NodeId]) -> Sentence {
 /// Explains what blocks the next primary once enough servers have requested its view.
 fn next_primary(facts: Facts<'_>, wanted: View, asking: &[NodeId]) -> Vec<Sentence> {
     let (next, wanted) = (wanted.primary(facts.world.topology().servers), wanted.0);
-    let told = sentence!("{next} has to begin view {wanted}.", next, wanted).of("§4.4");
+    let told = sentence!("{next} must start view {wanted}.", next, wanted).of("§4.4");
     let why = match facts.run.status(next) {
         Status::Up if facts.lies(next) => vec![sentence!("{next} does not follow the protocol.", next)],
         Status::Up => facts.past().obstacles(next, asking),
@@ -84,7 +85,7 @@ fn first_to_ask(facts: Facts<'_>) -> Option<Sentence> {
     let (due, first) = facts.servers().filter_map(|id| Some((due(id)?, id))).min()?;
     let left = due.since(facts.run.now());
     let told = sentence!(
-        "{first} waits for a request, and asks for the next view in {left}, unless it is executed before then.",
+        "{first} is waiting on a request. Unless it is executed within {left}, the server asks for the next view.",
         first,
         left
     );

@@ -19,7 +19,8 @@ pub(super) fn became(facts: Facts<'_>, row: u32) -> Vec<Sentence> {
         }
         Some((moment, Outcome::Fail)) => {
             let told = sentence!(
-                "It was applied, but the value was not the expected one: nothing changed. {client} was told at {moment}.",
+                "It was applied, but the value was not the expected one, so nothing changed. {client} got the \
+                 reply at {moment}.",
                 client = asked.client,
                 moment
             );
@@ -27,7 +28,8 @@ pub(super) fn became(facts: Facts<'_>, row: u32) -> Vec<Sentence> {
         }
         Some((moment, Outcome::Info)) => {
             let told = sentence!(
-                "{client} gave up at {moment}, without knowing what became of the request. It may have taken effect, or may still do so.",
+                "{client} timed out at {moment} without learning the outcome of the request. It may have taken \
+                 effect, or may still do so.",
                 client = asked.client,
                 moment
             );
@@ -43,7 +45,7 @@ pub(super) fn became(facts: Facts<'_>, row: u32) -> Vec<Sentence> {
 
 fn waits(facts: Facts<'_>, asked: &OpRow) -> Sentence {
     let (client, at, waits) = (asked.client, asked.invoked, facts.run.now().since(asked.invoked.time));
-    sentence!("{client} asked at {at} and has waited for {waits}.", client, at, waits).of("§4.1")
+    sentence!("{client} sent the request at {at} and has waited {waits}.", client, at, waits).of("§4.1")
 }
 
 /// Describes how many servers have replied.
@@ -51,9 +53,9 @@ fn replies(facts: Facts<'_>, client: NodeId) -> Sentence {
     let replied: Vec<NodeId> = facts.world.client(client).replies.keys().copied().collect();
     let needed = facts.world.config().equal_replies();
     let told = if replied.is_empty() {
-        sentence!("It needs {needed} equal replies, and has none.", needed)
+        sentence!("It needs {needed} matching replies and has none.", needed)
     } else {
-        sentence!("It needs {needed} equal replies, and has those of {replied}.", needed, replied)
+        sentence!("It needs {needed} matching replies and has replies from {replied}.", needed, replied)
     };
     told.of("§4.1")
 }
@@ -73,9 +75,9 @@ fn whereabouts(facts: Facts<'_>, request: &Request) -> Vec<Sentence> {
     let knows = |id: &NodeId| server(id).is_some_and(|server| server.waiting.contains(request));
     let known: Vec<NodeId> = honest().filter(knows).collect();
     if known.is_empty() {
-        return vec![sentence!("No honest server that is up knows of it.").of("§4.1")];
+        return vec![sentence!("No running honest server knows about it.").of("§4.1")];
     }
-    let told = sentence!("It has no number yet, and is known to {known}.", known).of("§4.2");
+    let told = sentence!("It has reached {known} but has no sequence number yet.", known).of("§4.2");
     std::iter::once(told).chain(primary::stays(facts)).collect()
 }
 

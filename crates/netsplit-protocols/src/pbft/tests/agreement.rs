@@ -33,7 +33,7 @@ fn requests_are_executed_in_the_order_of_their_numbers() {
     }
     lab.write(2);
     let at_n4: Vec<_> = lab.said("execute-write").into_iter().filter(|told| told.starts_with("n4")).collect();
-    assert_eq!(at_n4, ["n4 executes number 1: x is A now.", "n4 executes number 2: x is B now."]);
+    assert_eq!(at_n4, ["n4 executes number 1: x is now A.", "n4 executes number 2: x is now B."]);
 }
 
 #[test]
@@ -50,7 +50,7 @@ fn a_server_that_restarts_keeps_its_word() {
     let mut lab = plan(4).liar(n(1), "equivocates").start();
     // n3 has announced which request it accepts, and is down when the first replies arrive.
     lab.two_writes().pass(ms(8)).crash(n(3), CrashKind::LoseUnsynced).restart(n(3)).pass(ms(10));
-    let refused = "n3 does not accept c2's request as number 1 in view 0: it has accepted another one.";
+    let refused = "n3 rejects c2's request as number 1 in view 0: it has already accepted a different one.";
     assert!(lab.said("refuse-second").contains(&refused.to_owned()));
     assert!(lab.broken().is_empty());
 }

@@ -50,7 +50,7 @@ fn a_server_that_was_away_for_long_takes_over_the_state() {
     assert_eq!((lab.executed(n(4)), lab.server(n(4)).state == lab.server(n(1)).state), (6, true));
     assert_eq!(
         lab.said("skip"),
-        ["n4 takes over the state that a quorum had after number 6, and so skips 6 numbers."]
+        ["n4 adopts the state that a quorum had after number 6, skipping 6 sequence numbers."]
     );
 }
 

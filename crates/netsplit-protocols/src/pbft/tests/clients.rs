@@ -51,7 +51,7 @@ fn a_backup_passes_a_request_on_to_the_primary() {
     let mut lab = plan(4).start();
     lab.ask(C1, n(3), Operation::write(0, 4)).pass(ms(40));
     assert_eq!(lab.last(), ok(4));
-    assert_eq!(lab.said("pass-on"), ["n3 passes the request of c1 on to n1, the primary."]);
+    assert_eq!(lab.said("pass-on"), ["n3 forwards c1's request to n1, the primary."]);
 }
 
 #[test]

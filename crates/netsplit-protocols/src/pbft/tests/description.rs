@@ -134,17 +134,17 @@ fn what_happens_reads_as_a_story() {
     let notable = of_n3.filter(|note| ABOUT.rules[usize::from(note.rule)].weight == Weight::Notable);
     let story: Vec<_> = notable.map(|note| ABOUT.sentence(note)).collect();
     expect![[r#"
-        n3 does not accept c2's request as number 1 in view 0: it has accepted another one.
+        n3 rejects c2's request as number 1 in view 0: it has already accepted a different one.
         n3 commits c2's request as number 1: a quorum has prepared it in view 0.
-        n3 executes number 1: x is B now.
-        n3 learns from n2 what it has missed, and goes on from number 0 to number 1.
-        n3 has waited 200 ms for a request, and it was not executed in view 0.
+        n3 executes number 1: x is now B.
+        n3 learns from n2 what it missed and advances from number 0 to number 1.
+        n3 has waited 200 ms for a request that has not been executed in view 0.
         n3 asks for view 1, in which n2 is the primary.
         n3 enters view 1, in which n2 is the primary.
         n3 has prepared c2's request as number 1 in view 1: a quorum has accepted it.
         n3 has prepared c1's request as number 2 in view 1: a quorum has accepted it.
         n3 commits c1's request as number 2: a quorum has prepared it in view 1.
-        n3 executes number 2: x is A now."#]]
+        n3 executes number 2: x is now A."#]]
     .assert_eq(&story.join("\n"));
 }
 
@@ -175,7 +175,7 @@ fn everything_under_way_can_be_shown() {
         answer: A
         CHECKPOINT: the state after number 1
         VIEW-CHANGE: asks for view 1
-        NEW-VIEW: view 1 begins
+        NEW-VIEW: view 1 starts
         STATUS: has executed number 0, is in view 0
         STATE: after number 0, and one more request"#]]
     .assert_eq(&first.join("\n"));

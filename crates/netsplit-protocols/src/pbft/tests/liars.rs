@@ -60,7 +60,7 @@ fn a_liar_that_becomes_primary_cannot_make_the_others_forget() {
     lab.ask(C1, n(3), Operation::write(0, 2)).pass(ms(500));
     assert_eq!(
         lab.said("refuse-new-view").first().map(String::as_str),
-        Some("n4 refuses the NEW-VIEW of n2 for view 1: it does not follow from what a quorum has told.")
+        Some("n4 rejects n2's NEW-VIEW for view 1: it does not follow from what a quorum reported.")
     );
     lab.restart(n(1)).pass(ms(1_500));
     assert_eq!((lab.last(), lab.are("primary")), (ok(2), vec![n(3)]));

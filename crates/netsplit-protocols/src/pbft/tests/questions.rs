@@ -29,9 +29,9 @@ fn a_number_that_is_not_committed_lacks_certain_servers() {
         Subject::Node(n(3)),
         &expect![[r#"
             Why has n3 not committed number 1?
-              n3 has accepted a request as number 1 in view 0. It is prepared once 3 servers have accepted it, and n3 knows that of n1 and n3. §4.2
-              n4 has been crashed since 0.050 s. 
-              n2 has accepted something else under this number. 
+              n3 has accepted a request as number 1 in view 0. It is prepared once 3 servers have accepted it; so far n3 has counted n1 and n3. §4.2
+              n4 crashed at 0.050 s and is still down. 
+              n2 has accepted a different request with this number. 
         "#]],
     );
     check(
@@ -39,9 +39,9 @@ fn a_number_that_is_not_committed_lacks_certain_servers() {
         Subject::Entry(n(3), 1),
         &expect![[r#"
             Why has n3 not committed number 1?
-              n3 has accepted a request as number 1 in view 0. It is prepared once 3 servers have accepted it, and n3 knows that of n1 and n3. §4.2
-              n4 has been crashed since 0.050 s. 
-              n2 has accepted something else under this number. 
+              n3 has accepted a request as number 1 in view 0. It is prepared once 3 servers have accepted it; so far n3 has counted n1 and n3. §4.2
+              n4 crashed at 0.050 s and is still down. 
+              n2 has accepted a different request with this number. 
         "#]],
     );
 }
@@ -55,19 +55,19 @@ fn a_prepared_number_waits_for_others_that_have_prepared_it() {
         Subject::Node(n(2)),
         &expect![[r#"
             Why has n2 not committed number 1?
-              n2 has accepted a request as number 1 in view 0. It is prepared once 3 servers have accepted it, and n2 knows that of n1 and n2. §4.2
-              Nothing from n2 reaches n3 and n4: the wall stops it. 
+              n2 has accepted a request as number 1 in view 0. It is prepared once 3 servers have accepted it; so far n2 has counted n1 and n2. §4.2
+              No message from n2 reaches n3 and n4: the wall is in the way. 
         "#]],
     );
     check(
         &lab,
         Subject::Node(C1),
         &expect![[r#"
-            Why is c1's write x = A not answered?
-              c1 asked at 0.000 s and has waited for 28 ms. §4.1
-              It needs 2 equal replies, and has none. §4.1
-              n1 has accepted a request as number 1 in view 0. It is prepared once 3 servers have accepted it, and n1 knows that of n1 and n2. §4.2
-              Nothing from n1 reaches n3 and n4: the wall stops it. 
+            Why is c1's write x = A unanswered?
+              c1 sent the request at 0.000 s and has waited 28 ms. §4.1
+              It needs 2 matching replies and has none. §4.1
+              n1 has accepted a request as number 1 in view 0. It is prepared once 3 servers have accepted it; so far n1 has counted n1 and n2. §4.2
+              No message from n1 reaches n3 and n4: the wall is in the way. 
         "#]],
     );
 }
@@ -81,35 +81,35 @@ fn the_primary_stays_until_enough_servers_want_another() {
         &lab,
         Subject::System,
         &expect![[r#"
-        Why does the primary not change?
-          n1 is the primary of view 0. §4
-          No server asks for another view. §4.4
-          n3 waits for a request, and asks for the next view in 103 ms, unless it is executed before then. §4.4
-    "#]],
+            Why does the primary not change?
+              n1 is the primary of view 0. §4
+              No server is requesting a new view. §4.4
+              n3 is waiting on a request. Unless it is executed within 103 ms, the server asks for the next view. §4.4
+        "#]],
     );
     check(
         &lab,
         Subject::Operation(0),
         &expect![[r#"
-        Why is c1's write x = A not answered?
-          c1 asked at 0.000 s and has waited for 100 ms. §4.1
-          It needs 2 equal replies, and has none. §4.1
-          It has no number yet, and is known to n3. §4.2
-          n1 is the primary of view 0. §4
-          No server asks for another view. §4.4
-          n3 waits for a request, and asks for the next view in 103 ms, unless it is executed before then. §4.4
-    "#]],
+            Why is c1's write x = A unanswered?
+              c1 sent the request at 0.000 s and has waited 100 ms. §4.1
+              It needs 2 matching replies and has none. §4.1
+              It has reached n3 but has no sequence number yet. §4.2
+              n1 is the primary of view 0. §4
+              No server is requesting a new view. §4.4
+              n3 is waiting on a request. Unless it is executed within 103 ms, the server asks for the next view. §4.4
+        "#]],
     );
     lab.pass(ms(120));
     check(
         &lab,
         Subject::System,
         &expect![[r#"
-        Why does the primary not change?
-          n1 is the primary of view 0. §4
-          A later view is wanted by n3: 1 of 4 servers. Once 2 ask, at least one of them is honest, and the others follow. Once 3 ask, the next primary can begin its view. §4.5.2
-          n2 waits for a request, and asks for the next view in 183 ms, unless it is executed before then. §4.4
-    "#]],
+            Why does the primary not change?
+              n1 is the primary of view 0. §4
+              A later view is requested by n3: 1 of 4 servers. Once 2 request it, at least one of them is honest, and the others follow. Once 3 do, the next primary can start its view. §4.5.2
+              n2 is waiting on a request. Unless it is executed within 183 ms, the server asks for the next view. §4.4
+        "#]],
     );
 }
 
@@ -121,12 +121,12 @@ fn a_next_primary_that_is_down_is_named() {
         &lab,
         Subject::System,
         &expect![[r#"
-        Why does the primary not change?
-          n1 is the primary of view 0. §4
-          A later view is wanted by n3, n4, n5, n6 and n7: 5 of 7 servers. Once 3 ask, at least one of them is honest, and the others follow. Once 5 ask, the next primary can begin its view. §4.5.2
-          n2 has to begin view 1. §4.4
-          n2 has been crashed since 0.000 s. 
-    "#]],
+            Why does the primary not change?
+              n1 is the primary of view 0. §4
+              A later view is requested by n3, n4, n5, n6 and n7: 5 of 7 servers. Once 3 request it, at least one of them is honest, and the others follow. Once 5 do, the next primary can start its view. §4.5.2
+              n2 must start view 1. §4.4
+              n2 crashed at 0.000 s and is still down. 
+        "#]],
     );
 }
 
@@ -138,7 +138,7 @@ fn questions_that_make_no_sense_are_answered_by_saying_so() {
         assert_eq!(lab.run.questions(subject), [], "{subject:?}");
         for number in 0..4 {
             let answer = lab.run.answer(Ask { subject, number });
-            assert_eq!(answer.sentences[0].text(), "There is nothing of that kind here.");
+            assert_eq!(answer.sentences[0].text(), "Nothing like that applies here.");
         }
     }
 }

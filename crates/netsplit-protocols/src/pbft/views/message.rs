@@ -17,7 +17,7 @@ pub(in crate::pbft) fn view(message: &Message) -> MessageView {
             let field = field(
                 "timestamp",
                 request.timestamp.0,
-                word!("Which request of its client it is: the same if it is sent again."),
+                word!("The client's request number; unchanged when the request is resent."),
             );
             (say!("client request: {operation}", operation = shown_request(Some(request))), vec![field])
         }
@@ -32,7 +32,7 @@ pub(in crate::pbft) fn view(message: &Message) -> MessageView {
             (say!("VIEW-CHANGE: asks for view {view}", view = change.view), change_fields(change))
         }
         Message::NewView(new_view) => {
-            (say!("NEW-VIEW: view {view} begins", view = new_view.view), new_view_fields(new_view))
+            (say!("NEW-VIEW: view {view} starts", view = new_view.view), new_view_fields(new_view))
         }
         Message::Status(status) => {
             let (number, view) = (status.last_executed, status.view);
@@ -61,7 +61,7 @@ fn title(name: &str, proposal: &Proposal) -> String {
 fn reply_title(reply: &Reply) -> String {
     match reply.answer {
         Answer::Done(value) => say!("answer: {value}", value = shown_value(value)),
-        Answer::NotExpected => say!("answer: another value was there").to_owned(),
+        Answer::NotExpected => say!("answer: not the expected value").to_owned(),
     }
 }
 
@@ -82,7 +82,7 @@ fn change_fields(change: &ViewChange) -> Vec<Field> {
             change.checkpoint.number(),
             word!("The last number up to which a quorum has the same state."),
         ),
-        field("prepared", prepared.join("; "), word!("What it has prepared since, and who signed it.")),
+        field("prepared", prepared.join("; "), word!("What it has prepared since then, with the signers.")),
     ]
 }
 
@@ -97,11 +97,11 @@ fn new_view_fields(new_view: &NewView) -> Vec<Field> {
         })
         .collect();
     vec![
-        field("asked_by", asked, word!("Who asked for this view; their messages are quoted.")),
+        field("asked_by", asked, word!("The servers that requested this view, with their messages.")),
         field(
             "proposals",
             again.join("; "),
-            word!("What is proposed again, because one of them has prepared it."),
+            word!("Requests proposed again because one of those servers prepared them."),
         ),
     ]
 }

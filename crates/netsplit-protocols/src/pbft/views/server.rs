@@ -19,15 +19,11 @@ pub(in crate::pbft) fn view(
 ) -> NodeView {
     let live = disk.live;
     let mut fields = vec![
-        field(
-            "view",
-            live.view,
-            word!("The view that it is in, or has asked for; on disk, never decreases."),
-        ),
+        field("view", live.view, word!("The view it is in or has requested; on disk, never decreases.")),
         field(
             "primary",
             live.view.primary(config.servers),
-            word!("Who is the primary of that view: each server in turn."),
+            word!("The primary of that view; the servers take turns."),
         ),
         field(
             "stable_checkpoint",
@@ -43,10 +39,10 @@ pub(in crate::pbft) fn view(
                 "last_executed",
                 server.state.last_executed(),
                 word!(
-                    "The number that it has executed last; begins from the stable checkpoint after a crash."
+                    "The last sequence number it executed; restarts from the stable checkpoint after a crash."
                 ),
             ),
-            field("waits_for", waiting, word!("Whose requests it knows of and has not executed.")),
+            field("waits_for", waiting, word!("Clients whose requests it knows of but has not executed.")),
         ]);
         panels.push(Panel::Table(key_values::panel(server.state.values())));
     }

@@ -112,24 +112,24 @@ fn a_coordinator_reads_well() {
     check(
         &busy().run.node(n(3)),
         &expect![[r#"
-        coordinator | keys: 1
-        N, R, W = 3, 2, 2
-        store = x = D | E
-        hints = 0
-        members = n1 n2 n3 n4
-        suspected = n1 n2
-        moving = 0
-        named = 1
-        store: key, value
-          x | D | E
-        versions: key, value, name, had seen, timestamp
-          x | D | n3:1 | nothing | 3.0 ms
-          x | E | n4:1 | nothing | 3.0 ms
-        coordinates: key, what, answers, waits for
-          x | read: D | E | 1 of 2 | n4
-        x at 288883: [NodeId(0), NodeId(1), NodeId(2)]
-        points: 4
-    "#]],
+            coordinator | keys: 1
+            N, R, W = 3, 2, 2
+            store = x = D | E
+            hints = 0
+            members = n1 n2 n3 n4
+            suspected = n1 n2
+            moving = 0
+            named = 1
+            store: key, value
+              x | D | E
+            versions: key, value, name, had seen, timestamp
+              x | D | n3:1 | nothing | 3.0 ms
+              x | E | n4:1 | nothing | 3.0 ms
+            coordinating: key, what, answers, waiting for
+              x | read: D | E | 1 of 2 | n4
+            x at 288883: [NodeId(0), NodeId(1), NodeId(2)]
+            points: 4
+        "#]],
     );
 }
 

@@ -25,8 +25,8 @@ fn an_unanswered_write_says_who_is_missing_and_why() {
     lab.crash(n(2), CrashKind::KeepWritten).wall(&[n(3)]).ask(C1, n(1), Operation::write(0, 4)).pass(ms(50));
     let expected = [
         "n1 has 1 of the 3 answers that it needs.",
-        "It waits for n2, which is crashed.",
-        "It waits for n3, which is behind a wall.",
+        "It is waiting for n2, which has crashed.",
+        "It is waiting for n3, which is behind a wall.",
     ];
     assert_eq!(asked(&lab, Subject::Operation(0)), told("Why is it not answered?", &expected));
     lab.pass(ms(1_000));
@@ -38,7 +38,7 @@ fn homes_that_differ_say_what_each_holds_and_what_would_help() {
     let mut lab = plan(3).nrw(3, 1, 1).switch("hinted_handoff", false).start();
     lab.write(n(1), 4).wall(&[n(3)]).write(n(1), 5);
     let expected =
-        ["For x, n1 holds E, n2 holds E, n3 holds D.", "What can make them agree again: only a later write."];
+        ["For x, n1 holds E, n2 holds E, n3 holds D.", "They can converge through only a later write."];
     assert_eq!(
         asked(&lab, Subject::System),
         told("Why do the home servers hold different values?", &expected)
@@ -49,8 +49,8 @@ fn homes_that_differ_say_what_each_holds_and_what_would_help() {
 fn a_stand_in_says_for_whom_it_keeps_what() {
     let mut lab = plan(4).choice("quorum", "sloppy").start();
     lab.wall(&[n(1), n(2)]).ask(C1, n(3), Operation::write(0, 4)).pass(ms(160));
-    let expected = ["n4 keeps x for n1, which is behind a wall."];
-    assert_eq!(asked(&lab, Subject::Node(n(4))), told("Why does n4 still keep hints?", &expected));
+    let expected = ["n4 stores x for n1, which is behind a wall."];
+    assert_eq!(asked(&lab, Subject::Node(n(4))), told("Why does n4 still hold hints?", &expected));
 }
 
 #[test]
@@ -61,6 +61,6 @@ fn what_cannot_be_asked_is_answered_by_saying_so() {
     {
         assert!(lab.run.questions(subject).is_empty());
         let answer = lab.run.answer(Ask { subject, number });
-        assert_eq!(answer.sentences[0].text(), "There is nothing of that kind here.");
+        assert_eq!(answer.sentences[0].text(), "Nothing like that applies here.");
     }
 }

@@ -53,10 +53,7 @@ fn a_read_without_r_fails_and_says_so() {
     let mut lab = plan(3).nrw(3, 3, 1).start();
     lab.crash(n(2), CrashKind::KeepWritten).read(n(1)).pass(ms(500));
     assert_eq!(lab.last(), Some(Outcome::Fail));
-    assert_eq!(
-        lab.said("give-up-read"),
-        ["n1 has only 2 of 3 answers about x and gives up: it cannot read."]
-    );
+    assert_eq!(lab.said("give-up-read"), ["n1 has only 2 of 3 replies for x and times out: the read fails."]);
 }
 
 #[test]

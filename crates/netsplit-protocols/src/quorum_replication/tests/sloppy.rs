@@ -19,7 +19,7 @@ fn walled() -> Lab {
 fn a_stand_in_takes_a_write_in_place_of_a_home_and_it_counts() {
     let mut lab = walled();
     assert_eq!((lab.last(), lab.hints()), (ok(4), vec![0, 0, 0, 1]));
-    assert_eq!(lab.said("stand-in"), ["n3 turns to n4, which stands in for n1 with x."]);
+    assert_eq!(lab.said("stand-in"), ["n3 falls back to n4 as a stand-in for n1 for x."]);
     lab.read(n(4)).pass(ms(160));
     assert_eq!(lab.last(), ok(4), "whoever reaches the stand-in sees the write");
 }

@@ -75,7 +75,7 @@ fn read_repair_updates_the_replica_that_answered_with_an_older_version() {
     assert_eq!(lab.held(), [[4]; 3]);
     assert_eq!(
         lab.said("read-repair"),
-        ["n1 sends the newest version of x to n3, which has answered with an older one."]
+        ["n1 sends the newest version of x to n3, which replied with an older one."]
     );
 }
 
@@ -88,7 +88,7 @@ fn a_coordinator_whose_clock_is_ahead_makes_a_later_write_disappear() {
     assert_eq!(lab.held(), [[4]; 3], "and the later one is gone");
     assert_eq!(
         lab.said("store-older-clock")[0],
-        "n2 drops what n2 sends, E: its timestamp is older than that of the stored value, D."
+        "n2 drops the value from n2, E: its timestamp is older than that of the stored value, D."
     );
     assert!(lab.broken().is_empty(), "by timestamps nothing went wrong");
 }

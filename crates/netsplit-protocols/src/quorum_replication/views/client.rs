@@ -10,13 +10,17 @@ use crate::quorum_replication::client::Client;
 /// Builds the full view of a client.
 pub(in crate::quorum_replication) fn view(client: &Client) -> NodeView {
     let mut fields = vec![
-        field("home", client.home, word!("The server that it asks, unless an operation names another.")),
+        field(
+            "home",
+            client.home,
+            word!("The server it sends requests to, unless an operation names another."),
+        ),
         field("serial", client.serial, word!("How many operations it has issued.")),
     ];
     let badge = match &client.pending {
         None => String::new(),
         Some(pending) => {
-            fields.push(field("asked", pending.asked, word!("Whom it waits for now.")));
+            fields.push(field("asked", pending.asked, word!("The server it waits for.")));
             let process = pending.ticket.process.0;
             fields.push(field("process", process, word!("Its session; a new one after an unknown outcome.")));
             shown_operation(&pending.operation)

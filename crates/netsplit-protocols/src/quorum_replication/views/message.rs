@@ -50,7 +50,7 @@ fn object_fields(object: &Object) -> Vec<Field> {
         field(
             "names",
             names.join(" "),
-            word!("The name of each version: the server that named it, and a running number."),
+            word!("The name of each version: the server that named it and a sequence number."),
         ),
         field(
             "context",
@@ -73,11 +73,11 @@ fn request_title(request: &Request) -> String {
 fn request_fields(request: &Request) -> Vec<Field> {
     let replicas = request.replicas.map_or(say!("as configured").to_owned(), |replicas| replicas.to_string());
     vec![
-        field("replicas", replicas, word!("How many have to answer: R of a read, W of a write.")),
+        field("replicas", replicas, word!("How many replicas must answer: R for a read, W for a write.")),
         field(
             "context",
             shown_vector(&request.context),
-            word!("What the client has read of the key (§4.4)."),
+            word!("The client's read context for the key (§4.4)."),
         ),
     ]
 }
@@ -86,12 +86,12 @@ fn answer_title(result: &Outcome) -> String {
     match result {
         Outcome::Done(object) => say!("client reply: {object}", object = shown_object(object)),
         Outcome::NotDone => say!("client reply: nothing was done").to_owned(),
-        Outcome::Unknown => say!("client reply: it may be written, or may yet be").to_owned(),
+        Outcome::Unknown => say!("client reply: write outcome unknown").to_owned(),
     }
 }
 
 fn batch_title(kind: &str, batch: &Batch) -> String {
-    let why = if batch.moved { say!("moved to a new home") } else { say!("kept for the receiver") };
+    let why = if batch.moved { say!("moved to a new home") } else { say!("held for the receiver") };
     say!("{kind}: keys {why}: {items}", kind, why, items = batch.items.len())
 }
 
@@ -101,21 +101,21 @@ fn items_fields(items: &[(u32, Object)]) -> Vec<Field> {
         .take(8)
         .map(|(key, object)| format!("{} = {}", shown_key(*key), shown_object(object)))
         .collect();
-    vec![field("objects", shown.join(", "), word!("The first of them."))]
+    vec![field("objects", shown.join(", "), word!("The first few."))]
 }
 
 fn tree_title(tree: &Tree) -> String {
     match tree.level {
         0 => "Merkle tree: the root".to_owned(),
-        level => say!("Merkle tree: hashes of level {level}: {nodes}", level, nodes = tree.nodes.len()),
+        level => say!("Merkle tree: hashes at level {level}: {nodes}", level, nodes = tree.nodes.len()),
     }
 }
 
 fn exchange_title(exchange: &Exchange) -> String {
     let items = exchange.items.len();
     if exchange.ask {
-        say!("exchange: objects of ranges that differ: {items}, and asks for the receiver's", items)
+        say!("exchange: objects in differing ranges: {items}; requests the receiver's objects", items)
     } else {
-        say!("exchange: objects of ranges that differ: {items}", items)
+        say!("exchange: objects in differing ranges: {items}", items)
     }
 }

@@ -86,17 +86,17 @@ fn settings(config: &Config, kept: &Kept) -> Vec<Field> {
         field(
             "N, R, W",
             format!("{n}, {r}, {w}"),
-            word!("Homes of a key, and how many answer a read and a write."),
+            word!("Homes per key, and how many must answer a read and a write."),
         ),
         field(
             "store",
             in_a_line(&kept.store),
-            word!("What it holds; versions side by side where none follows another."),
+            word!("The data it stores; concurrent versions are shown side by side."),
         ),
         field(
             "hints",
             kept.hints.len(),
-            word!("Objects that it keeps for homes until they are back (§4.6)."),
+            word!("Objects that it stores for home servers until they are back (§4.6)."),
         ),
     ]
 }
@@ -113,22 +113,18 @@ fn in_a_line(store: &Store) -> String {
 fn volatile(server: &Server) -> Vec<Field> {
     let members = shown_set(server.membership().members());
     vec![
-        field("members", members, word!("Who owns parts of the ring, as far as it knows (§4.8.1).")),
+        field("members", members, word!("The servers that own parts of the ring, as it sees them (§4.8.1).")),
         field(
             "suspected",
             shown_set(server.suspected),
-            word!("Which servers it believes to be down, since they did not answer (§4.8.3)."),
+            word!("The servers it believes are down because they did not answer (§4.8.3)."),
         ),
         field(
             "moving",
             server.moving.len(),
-            word!("Keys that left it and are on their way to new homes (§4.9)."),
+            word!("Keys that it is transferring to their new homes (§4.9)."),
         ),
-        field(
-            "named",
-            server.named,
-            word!("How many writes it has given names; a restart begins another count."),
-        ),
+        field("named", server.named, word!("How many writes it has named; a restart starts a new count.")),
     ]
 }
 
@@ -195,8 +191,8 @@ fn coordinations(coordinations: &[Coordination]) -> TablePanel {
     };
     let rows = coordinations.iter().take(MOST_ROWS).map(row).collect();
     TablePanel {
-        title: say!("coordinates"),
-        columns: vec![say!("key"), say!("what"), say!("answers"), say!("waits for")],
+        title: say!("coordinating"),
+        columns: vec![say!("key"), say!("what"), say!("answers"), say!("waiting for")],
         rows,
     }
 }

@@ -37,7 +37,7 @@ pub(super) fn not_committed(facts: &Facts<'_>, holder: NodeId, index: LogIndex) 
     let entry = StoredEntry { facts, holder, index, term };
     if facts.commit_index(holder) >= index {
         let told =
-            sentence!("It is: {holder} knows that entry {index} is committed.", holder, index = index.0);
+            sentence!("{holder} already knows that entry {index} is committed.", holder, index = index.0);
         return vec![told.of("§5.3")];
     }
     match entry.known_to() {
@@ -70,7 +70,8 @@ impl StoredEntry<'_> {
         let index = index.0;
         if facts.leads(holder).is_some() {
             let told = sentence!(
-                "Entry {index} is committed: {other} knows it. {holder} learns it once an entry of its own term {term} is on a majority.",
+                "Entry {index} is committed, and {other} knows it. {holder} will find out once an entry from its \
+                 own term {term} is on a majority.",
                 index,
                 other,
                 holder,
@@ -79,7 +80,8 @@ impl StoredEntry<'_> {
             return vec![told.of("§5.4.2")];
         }
         let told = sentence!(
-            "Entry {index} is committed: {other} knows it. {holder} learns it from the next AppendEntries that reaches it.",
+            "Entry {index} is committed, and {other} knows it. {holder} will find out from the next \
+             AppendEntries that reaches it.",
             index,
             other,
             holder
@@ -94,7 +96,7 @@ impl StoredEntry<'_> {
         let mut told = vec![self.copies()];
         let own = facts.leads(self.holder).map(|_| self.holder);
         let Some(leader) = own.or_else(|| facts.leader()) else {
-            told.push(sentence!("Only a leader commits, and nobody leads.").of("§5.3"));
+            told.push(sentence!("Only a leader can commit, and there is none.").of("§5.3"));
             told.extend(election::nobody_leads(facts));
             return told;
         };
@@ -114,23 +116,28 @@ impl StoredEntry<'_> {
         let (index, term) = (self.index.0, self.term.0);
         let (share, majority) = (share(at.len() as u32, self.facts), self.facts.majority());
         let told = match at.as_slice() {
-            [] => sentence!("Entry {index}, of term {term}, is on no disk yet: {share}.", index, term, share),
+            [] => sentence!(
+                "Entry {index}, from term {term}, is not on any disk yet: {share}.",
+                index,
+                term,
+                share
+            ),
             [one] => sentence!(
-                "Entry {index}, of term {term}, is on the disk of {one}: {share}.",
+                "Entry {index}, from term {term}, is on the disk of {one}: {share}.",
                 index,
                 term,
                 one,
                 share
             ),
             many => sentence!(
-                "Entry {index}, of term {term}, is on the disks of {many}: {share}.",
+                "Entry {index}, from term {term}, is on the disks of {many}: {share}.",
                 index,
                 term,
                 many,
                 share
             ),
         };
-        let rule = sentence!("A leader commits it once it is on a majority, {majority}.", majority);
+        let rule = sentence!("A leader commits it once it is on a majority ({majority} servers).", majority);
         told.then(rule).of("§5.3")
     }
 
@@ -141,8 +148,8 @@ impl StoredEntry<'_> {
         let (term, higher) = (facts.term(leader).0, facts.term(later).0);
         let told = if self.is_written_at(later) {
             sentence!(
-                "{leader} still leads term {term}, but {later} leads term {higher}: {leader} steps down as \
-                 soon as it hears of that.",
+                "{leader} still leads term {term}, but {later} leads term {higher}: {leader} will step down as \
+                 soon as it learns of this.",
                 leader,
                 term,
                 later,
@@ -150,8 +157,8 @@ impl StoredEntry<'_> {
             )
         } else {
             sentence!(
-                "{leader} still leads term {term}, but {later} leads term {higher}: {leader} steps down as \
-                 soon as it hears of that, and the new leader's entries replace this one.",
+                "{leader} still leads term {term}, but {later} leads term {higher}: {leader} will step down as \
+                 soon as it learns of this, and the new leader's entries will replace this one.",
                 leader,
                 term,
                 later,
@@ -166,7 +173,7 @@ impl StoredEntry<'_> {
         let term = self.facts.term(leader).0;
         let told = match self.facts.world.disk(leader).log.term_at(self.index) {
             Some(other) => sentence!(
-                "{leader}, the leader of term {term}, has another entry there, of term {other}: this one \
+                "{leader}, the leader of term {term}, has a different entry there, from term {other}: this one \
                  can only be committed if a server that has it becomes leader before it is overwritten.",
                 leader,
                 term,
@@ -194,9 +201,9 @@ impl StoredEntry<'_> {
             return Vec::new();
         }
         let told = sentence!(
-            "It is from the older term {older}, and {leader} leads term {current}: by counting copies, a \
-             leader commits only entries of its own term. This one is committed along with the next entry \
-             of term {current} that is on a majority.",
+            "It is from the older term {older}, and {leader} leads term {current}. A leader commits only entries \
+             from its own term by counting replicas. This one will be committed along with the next entry from \
+             term {current} that reaches a majority.",
             older = self.term.0,
             leader,
             current = current.0
@@ -231,13 +238,12 @@ impl StoredEntry<'_> {
         (copies >= majority && (counted.len() as u32) < majority).then(|| {
             let told = if counted.is_empty() {
                 sentence!(
-                    "{leader} does not know of that majority: no server has confirmed a copy to it \
-                           yet.",
+                    "{leader} does not know about that majority: no server has acknowledged the entry yet.",
                     leader
                 )
             } else {
                 sentence!(
-                    "{leader} does not know of that majority: it has heard of {counted} only.",
+                    "{leader} does not know about that majority: it has counted only {counted}.",
                     leader,
                     counted
                 )
@@ -257,7 +263,7 @@ impl StoredEntry<'_> {
         let began =
             facts.last_note(leader, &[rules::BECOME_LEADER]).map_or(Step(0), |(moment, _)| moment.step);
         let Some(append) = facts.sent(link, &[APPEND_ENTRIES], began).pop() else {
-            return sentence!("{leader} has sent {to} no entries yet.", leader, to).of("§5.3");
+            return sentence!("{leader} has not sent {to} any entries yet.", leader, to).of("§5.3");
         };
         match append.ending {
             Ending::Arrived(moment, _) if facts.run.status(to) == Status::Up => {
@@ -287,7 +293,7 @@ impl StoredEntry<'_> {
     fn repeated(&self, told: Sentence, journey: &Journey, leader: NodeId) -> Sentence {
         match journey.ending {
             Ending::Lost(..) => told.then(sentence!(
-                "{leader} repeats the entries with a heartbeat, once a whole round has gone unanswered.",
+                "{leader} resends the entries with a heartbeat once a whole round has gone unanswered.",
                 leader
             )),
             _ => told,

@@ -45,8 +45,8 @@ fn first_to_stand(facts: &Facts<'_>, among: &[NodeId]) -> Option<Sentence> {
 /// §5.2: explains a vote that is split among several candidates.
 fn split(facts: &Facts<'_>, candidates: &[NodeId]) -> Vec<Sentence> {
     let rule = sentence!(
-        "Several servers are asking for votes, and each server votes only once per term. The server whose \
-         election timer runs out first begins the next term."
+        "Several servers are requesting votes, and each server votes only once per term. The server whose \
+         election timer expires first starts the next term."
     );
     let tallies = candidates.iter().filter_map(|id| candidacy(facts, *id));
     tallies.chain([rule.of("§5.2")]).chain(first_to_stand(facts, candidates)).collect()
@@ -57,12 +57,12 @@ fn candidacy(facts: &Facts<'_>, id: NodeId) -> Option<Sentence> {
     let term = facts.term(id);
     match &facts.world.server(id)?.role {
         Role::Candidate(votes) => {
-            let stands = sentence!("{id} stands for election in term {term}.", id, term = term.0);
+            let stands = sentence!("{id} is a candidate in term {term}.", id, term = term.0);
             Some(stands.then(tally(facts, *votes)).of("§5.2"))
         }
         Role::PreCandidate(votes) => {
             let term = term.next().0;
-            let asks = sentence!("{id} asks whether it could win term {term}.", id, term);
+            let asks = sentence!("{id} is asking whether it could win term {term}.", id, term);
             Some(asks.then(tally(facts, *votes)).of("§5.2"))
         }
         Role::Follower | Role::Leader(_) => None,
@@ -144,8 +144,8 @@ fn given_up(facts: &Facts<'_>, id: NodeId) -> Option<Sentence> {
 fn patience(facts: &Facts<'_>, id: NodeId) -> Option<Sentence> {
     let left = timer(facts, id)?.due_at.since(facts.run.now());
     let told = sentence!(
-        "{id} stands for election when its election timer runs out: in {left}, unless it hears from a \
-         leader before then.",
+        "{id} will start an election when its election timer expires in {left}, unless it hears from a leader \
+         before then.",
         id,
         left
     );
@@ -163,7 +163,7 @@ fn hopeless(facts: &Facts<'_>, id: NodeId) -> Vec<Sentence> {
     let count = reached.len() as u32 + 1;
     if count < facts.majority() {
         let told = sentence!(
-            "It could not win now: counting itself, it reaches {share}, but it needs {needed} votes.",
+            "It could not win now: including itself, it can reach {share}, but it needs {needed} votes.",
             share = share(count, facts),
             needed = facts.majority()
         );
@@ -186,8 +186,8 @@ fn less_up_to_date(facts: &Facts<'_>, id: NodeId, reached: &[NodeId]) -> Option<
                 refusing
             ),
             index => sentence!(
-                "It could not win now: {refusing} would refuse, because the candidate's log is less \
-                 up-to-date: it ends with index {index} of term {term}.",
+                "It could not win now: {refusing} would refuse, because the candidate's log is less up-to-date: \
+                 it ends at index {index}, term {term}.",
                 refusing,
                 index = index.0,
                 term = request.last_log_term.0

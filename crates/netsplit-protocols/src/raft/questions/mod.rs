@@ -64,7 +64,7 @@ pub(super) fn answer(world: &World<Raft>, run: &dyn Run, ask: Ask) -> Answer {
         _ => Vec::new(),
     };
     let sentences =
-        if sentences.is_empty() { vec![sentence!("There is nothing of that kind here.")] } else { sentences };
+        if sentences.is_empty() { vec![sentence!("Nothing like that applies here.")] } else { sentences };
     Answer { sentences }
 }
 
@@ -83,7 +83,7 @@ fn question(subject: Subject, number: u8, label: String) -> Question {
 fn about_system(facts: &Facts<'_>) -> Vec<Question> {
     let quorum =
         question(Subject::System, QUORUM, say!("Which servers are missing for a majority?").to_owned());
-    let nobody = question(Subject::System, LEADS, say!("Why does nobody lead?").to_owned());
+    let nobody = question(Subject::System, LEADS, say!("Why is there no leader?").to_owned());
     if facts.leader().is_some() { vec![quorum] } else { vec![nobody, quorum] }
 }
 
@@ -94,7 +94,7 @@ fn about_server(facts: &Facts<'_>, id: NodeId) -> Vec<Question> {
     let first = if facts.leads(id).is_some() {
         question(subject, QUORUM, say!("Which servers does {id} lack for a majority?", id))
     } else {
-        question(subject, LEADS, say!("Why does {id} not lead?", id))
+        question(subject, LEADS, say!("Why is {id} not the leader?", id))
     };
     let committed = facts.commit_index(id);
     let last = facts.world.disk(id).log.last_index();
@@ -113,7 +113,7 @@ fn about_entry(facts: &Facts<'_>, id: NodeId, index: LogIndex) -> Option<Questio
         // The server lost its commit index in the crash, which says nothing about the entry.
         (true, None) => return None,
         (true, Some(_)) => say!("Why does {id} not know that entry {index} is committed?", id, index),
-        (false, _) => say!("Why is entry {index} of {id} not committed?", index, id),
+        (false, _) => say!("Why is entry {index} on {id} not committed?", index, id),
     };
     Some(question(Subject::Entry(id, index.0), COMMITTED, label))
 }

@@ -24,7 +24,7 @@ pub(super) fn missing(facts: &Facts<'_>, id: NodeId) -> Vec<Sentence> {
     let (reached, missing) = parted(facts, id);
     let mut told = vec![tally(facts, id, &reached)];
     if missing.is_empty() {
-        told.push(sentence!("Nobody is missing."));
+        told.push(sentence!("No server is missing."));
     }
     told.extend(facts.obstacles(id, &missing));
     told
@@ -45,18 +45,22 @@ fn tally(facts: &Facts<'_>, id: NodeId, reached: &[NodeId]) -> Sentence {
     let (count, needed) = (reached.len() as u32, facts.majority());
     let (share, enough) = (share(count, facts), if count >= needed { "yes" } else { "no" });
     let told = if others.is_empty() {
-        sentence!("{who} reaches no server that can answer: counting itself, that makes {share}.", who, share)
+        sentence!(
+            "{who} cannot reach any server that can answer: including itself, that makes {share}.",
+            who,
+            share
+        )
     } else {
         sentence!(
-            "{who} can exchange messages with {others}: counting itself, that makes {share}.",
+            "{who} can exchange messages with {others}: including itself, that makes {share}.",
             who,
             others,
             share
         )
     };
     let verdict = sentence!(
-        "{enough, select, yes {That is enough for a majority, which takes {needed}.} other {That is too \
-         few for a majority, which takes {needed}.}}",
+        "{enough, select, yes {That is enough for a majority, which requires {needed}.} other {That is too few \
+         for a majority, which requires {needed}.}}",
         enough,
         needed
     );
@@ -70,7 +74,7 @@ fn nobody_to_ask(facts: &Facts<'_>) -> Vec<Sentence> {
     let mut told = vec![last_leader(facts)];
     match best {
         Some(best) => told.extend(missing(facts, best)),
-        None => told.push(sentence!("No server runs.")),
+        None => told.push(sentence!("No server is up.")),
     }
     told
 }
@@ -82,8 +86,8 @@ fn last_leader(facts: &Facts<'_>) -> Sentence {
         Some((since, id))
     });
     let told = match led.max() {
-        Some((since, id)) => sentence!("Nobody leads. {id} led last, from {since} on.", id, since),
-        None => sentence!("Nobody leads, and nobody has led yet."),
+        Some((since, id)) => sentence!("No server leads. {id} led last, starting at {since}.", id, since),
+        None => sentence!("No leader has been elected yet."),
     };
     told.of("§5.2")
 }

@@ -30,7 +30,8 @@ pub(super) fn became(facts: &Facts<'_>, row: u32) -> Vec<Sentence> {
         }
         Some((moment, Outcome::Fail)) => {
             let told = sentence!(
-                "It was applied, but the value was not the expected one: nothing changed. {client} was told at {moment}.",
+                "It was applied, but the value was not the expected one, so nothing changed. {client} got the \
+                 reply at {moment}.",
                 client = row.client,
                 moment
             );
@@ -38,8 +39,8 @@ pub(super) fn became(facts: &Facts<'_>, row: u32) -> Vec<Sentence> {
         }
         Some((moment, Outcome::Info)) => {
             let told = sentence!(
-                "{client} gave up at {moment}, without knowing what became of the request. It may have \
-                 taken effect, or may still do so.",
+                "{client} timed out at {moment} without learning the outcome of the request. It may have taken \
+                 effect, or may still do so.",
                 client = row.client,
                 moment
             );
@@ -72,7 +73,7 @@ fn is_same(one: &Command, other: &Command) -> bool {
 fn asked(facts: &Facts<'_>, row: &OpRow, pending: &Pending) -> Sentence {
     let waited = facts.run.now().since(row.invoked.time);
     sentence!(
-        "{client} asked at {at}, {waited} ago, and now waits for {server}.",
+        "{client} sent the request at {at}, {waited} ago, and is waiting for {server}.",
         client = row.client,
         at = row.invoked,
         waited,
@@ -101,7 +102,7 @@ fn at_server(facts: &Facts<'_>, pending: &Pending, request: &Journey) -> Vec<Sen
 /// Describes what a server that has the request is still waiting for, apart from committing an entry.
 fn worked_on(facts: &Facts<'_>, server: NodeId, command: &Command) -> Vec<Sentence> {
     let Some(leadership) = facts.leads(server) else {
-        let told = sentence!("{server} does not lead, and has not answered.", server).of("§5.1");
+        let told = sentence!("{server} is not the leader and has not answered.", server).of("§5.1");
         let note = facts.last_note(server, &[rules::STEP_DOWN]);
         return std::iter::once(told).chain(note.map(|(moment, note)| quoted(moment, &note))).collect();
     };
@@ -110,7 +111,8 @@ fn worked_on(facts: &Facts<'_>, server: NodeId, command: &Command) -> Vec<Senten
         return Vec::new();
     }
     let told = sentence!(
-        "{server} answers the read once a majority has confirmed that it still leads, and an entry of its own term is committed.",
+        "{server} will answer the read once a majority has confirmed that it is still the leader and an entry \
+         from its own term is committed.",
         server
     );
     std::iter::once(told.of("§8")).chain(quorum::missing(facts, server)).collect()
@@ -121,7 +123,7 @@ fn patience(facts: &Facts<'_>, client: NodeId, pending: &Pending) -> Option<Sent
     let timer = facts.run.timers(client).into_iter().find(|timer| timer.timer == timer::CLIENT_RETRY)?;
     let left = timer.due_at.since(facts.run.now());
     let next = NodeId::server((pending.asked.index() + 1) % facts.world.topology().servers);
-    Some(sentence!("{client} asks {next} in {left} if it hears nothing.", client, next, left).of("§8"))
+    Some(sentence!("{client} will try {next} in {left} if it gets no reply.", client, next, left).of("§8"))
 }
 
 /// Describes a command's log entry on the server where it has progressed furthest; `None` if no log has it.
@@ -133,14 +135,14 @@ fn in_logs(facts: &Facts<'_>, same: impl Fn(&Command) -> bool) -> Option<Vec<Sen
     })?;
     if facts.commit_index(holder) >= index {
         let told = sentence!(
-            "{holder} has it in its log at index {index}, and knows that this is committed: it has taken effect.",
+            "{holder} has it in its log at index {index} and knows that the entry is committed, so it has taken effect.",
             holder,
             index = index.0
         );
         return Some(vec![told.of("§8")]);
     }
     let told = sentence!(
-        "{holder} has it in its log at index {index}, and it counts once that is committed.",
+        "{holder} has it in its log at index {index}; it takes effect once that entry is committed.",
         holder,
         index = index.0
     );
@@ -148,7 +150,9 @@ fn in_logs(facts: &Facts<'_>, same: impl Fn(&Command) -> bool) -> Option<Vec<Sen
 }
 
 fn nowhere() -> Vec<Sentence> {
-    vec![sentence!("No log holds it now: it takes effect only if a copy is still under way.").of("§8")]
+    vec![
+        sentence!("It is not in any log now: it can take effect only if a copy is still in flight.").of("§8"),
+    ]
 }
 
 /// The index of the last entry with a matching command in a server's log.

@@ -14,7 +14,7 @@ fn a_client_is_sent_on_to_the_leader() {
     let mut lab = still(3).start();
     lab.stand(n(2)).pass(ms(100)).ask(C1, n(1), Operation::write(0, 4)).pass(ms(30));
     assert_eq!(lab.outcomes(), [DONE]);
-    assert_eq!(lab.said("redirect"), ["n1 does not lead and redirects c1 to n2."]);
+    assert_eq!(lab.said("redirect"), ["n1 is not the leader and redirects c1 to n2."]);
 }
 
 #[test]
@@ -24,7 +24,7 @@ fn a_client_follows_a_redirect_that_arrives_twice_once() {
     let mut lab = plan.start();
     lab.stand(n(2)).pass(ms(100)).ask(C1, n(1), Operation::write(0, 4)).pass(ms(30));
     assert_eq!(lab.outcomes(), [DONE]);
-    assert_eq!(lab.said("client-follow"), ["c1 is redirected by n1 and asks n2."]);
+    assert_eq!(lab.said("client-follow"), ["c1 is redirected by n1 and tries n2."]);
     assert_eq!(lab.log(n(2)), "1");
 }
 
@@ -34,7 +34,7 @@ fn a_client_that_hears_nothing_asks_the_next_server() {
     lab.stand(n(2)).crash(n(1), CrashKind::KeepWritten);
     lab.ask(C1, n(1), Operation::write(0, 4)).pass(ms(150));
     assert_eq!(lab.outcomes(), [DONE]);
-    assert_eq!(lab.said("client-retry"), ["c1 got no answer from n1 and asks n2."]);
+    assert_eq!(lab.said("client-retry"), ["c1 got no answer from n1 and tries n2."]);
 }
 
 #[test]
@@ -86,7 +86,7 @@ fn a_leader_that_steps_down_answers_nothing_of_what_may_yet_be_committed() {
     lab.ask(C1, n(1), Operation::write(0, 4)).pass(ms(10)).stand(n(2)).heal().pass(ms(400));
     assert_eq!(
         lab.said("step-down"),
-        ["n1 no longer leads term 1, and does not know what becomes of 1 requests."]
+        ["n1 steps down as leader of term 1; the outcome of 1 requests is unknown to it."]
     );
     assert_eq!(lab.outcomes(), [DONE], "the next leader commits it when the client asks again");
 }

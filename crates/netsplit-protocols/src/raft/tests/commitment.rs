@@ -36,7 +36,9 @@ fn leader_does_not_commit_entries_of_older_terms() {
     let said = lab.said("older-term-not-committed");
     assert_eq!(
         said.last().map(String::as_str),
-        Some("n1 does not commit index 2, though a majority has it: its term 2 is older than 4.")
+        Some(
+            "n1 does not commit index 2, though a majority has it: the entry's term 2 is older than term 4."
+        )
     );
 }
 

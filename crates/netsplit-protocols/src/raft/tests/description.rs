@@ -183,16 +183,16 @@ fn what_happens_reads_as_a_story() {
         n1 has not heard from a leader for 0 ns and asks all others for their votes in term 1.
         n2 votes for n1 in term 1.
         n3 votes for n1 in term 1.
-        n1 has 2 of 3 votes, a majority, and leads term 1.
+        n1 has 2 of 3 votes, a majority, and becomes leader of term 1.
         c1 asks n1 to set x to D.
-        n1 appends the request of c1 to its log at index 1.
-        n2 appends what n1 sends: its log grows from index 0 to index 1.
-        n1 commits up to index 1: an entry of its own term 1 is on a majority.
-        c1 is told by n1 that x is D now.
-        n3 appends what n1 sends: its log grows from index 0 to index 1.
+        n1 appends c1's request to its log at index 1.
+        n2 appends entries from n1: its log grows from index 0 to index 1.
+        n1 commits up to index 1: an entry from its own term 1 is on a majority.
+        c1 learns from n1 that x is now D.
+        n3 appends entries from n1: its log grows from index 0 to index 1.
         n3 has not heard from a leader for 31 ms and asks all others for their votes in term 2.
         n2 votes for n3 in term 2.
-        n3 has 2 of 3 votes, a majority, and leads term 2."#]]
+        n3 has 2 of 3 votes, a majority, and becomes leader of term 2."#]]
     .assert_eq(&story.join("\n"));
 }
 

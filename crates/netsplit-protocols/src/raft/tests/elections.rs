@@ -90,7 +90,7 @@ fn a_server_votes_as_it_did_before_it_crashed() {
     lab.crash(n(2), CrashKind::LoseUnsynced).restart(n(2));
     lab.wall(&[n(1)]).stand(n(3));
     assert_eq!(lab.leaders(), [n(1)]);
-    assert_eq!(lab.said("refuse-vote-given"), ["n2 refuses n3 its vote: in term 1 it has voted for n1."]);
+    assert_eq!(lab.said("refuse-vote-given"), ["n2 denies n3 its vote: in term 1 it already voted for n1."]);
 }
 
 #[test]

@@ -34,8 +34,8 @@ fn a_vote_that_was_given_and_lost_on_its_way_back_is_told_apart_from_one_never_a
         &lab,
         n(1),
         &expect![[r#"
-            Why does n1 not lead?
-              n1 stands for election in term 1. It has 1 of the 3 votes it needs, from n1. §5.2
+            Why is n1 not the leader?
+              n1 is a candidate in term 1. It has 1 of the 3 votes it needs, from n1. §5.2
               RequestVote reply #0 from n2 was lost at the wall at 0.005 s. 
               RequestVote reply #0 from n3 was lost at the wall at 0.005 s. 
               RequestVote #0 to n4 was lost at the wall at 0.001 s. 
@@ -52,12 +52,12 @@ fn a_candidate_counts_its_own_vote_once_that_is_on_its_disk() {
         &lab,
         n(1),
         &expect![[r#"
-        Why does n1 not lead?
-          n1 stands for election in term 1. It has 0 of the 2 votes it needs. §5.2
-          Its own vote counts once it is on its disk. §5.2
-          It has not asked n2 yet: the request waits until its term and its own vote are on its disk. 
-          It has not asked n3 yet: the request waits until its term and its own vote are on its disk. 
-    "#]],
+            Why is n1 not the leader?
+              n1 is a candidate in term 1. It has 0 of the 2 votes it needs. §5.2
+              Its own vote counts once it is on its disk. §5.2
+              It has not asked n2 yet: the request waits until its term and its own vote are on its disk. 
+              It has not asked n3 yet: the request waits until its term and its own vote are on its disk. 
+        "#]],
     );
 }
 
@@ -70,10 +70,10 @@ fn a_candidate_with_an_old_log_is_told_so_before_and_after_it_asks() {
         &lab,
         n(3),
         &expect![[r#"
-            Why does n3 not lead?
+            Why is n3 not the leader?
               n3 follows n1, the leader of term 1. §5.2
               0.011 s: n3 hears from n1, the leader of term 1, and remains a follower. §5.2
-              n3 stands for election when its election timer runs out: in 19.938 s, unless it hears from a leader before then. §5.2
+              n3 will start an election when its election timer expires in 19.938 s, unless it hears from a leader before then. §5.2
               It could not win now: n2 would refuse, because the candidate's log is empty and so less up-to-date. §5.4.1
         "#]],
     );
@@ -82,10 +82,10 @@ fn a_candidate_with_an_old_log_is_told_so_before_and_after_it_asks() {
         &lab,
         n(3),
         &expect![[r#"
-            Why does n3 not lead?
-              n3 stands for election in term 2. It has 1 of the 2 votes it needs, from n3. §5.2
+            Why is n3 not the leader?
+              n3 is a candidate in term 2. It has 1 of the 2 votes it needs, from n3. §5.2
               RequestVote #2 to n1 arrived at 0.077 s, but n1 had crashed. 
-              0.077 s: n2 refuses n3 its vote in term 2: the candidate's log is less up-to-date than its own. §5.4.1
+              0.077 s: n2 denies n3 its vote in term 2: the candidate's log is less up-to-date than its own. §5.4.1
         "#]],
     );
 }
@@ -98,10 +98,10 @@ fn a_server_that_asks_for_pre_votes_hears_who_still_believes_in_the_leader() {
         &lab,
         n(3),
         &expect![[r#"
-            Why does n3 not lead?
-              n3 asks whether it could win term 2. It has 1 of the 2 votes it needs, from n3. §5.2
-              0.035 s: n1 has just heard from a leader and would not vote for n3. dissertation §9.6
-              0.035 s: n2 has just heard from a leader and would not vote for n3. dissertation §9.6
+            Why is n3 not the leader?
+              n3 is asking whether it could win term 2. It has 1 of the 2 votes it needs, from n3. §5.2
+              0.035 s: n1 has recently heard from a leader and would not vote for n3. dissertation §9.6
+              0.035 s: n2 has recently heard from a leader and would not vote for n3. dissertation §9.6
         "#]],
     );
 }
@@ -115,10 +115,10 @@ fn an_entry_waits_for_the_disks_of_others_and_for_the_leaders_own() {
         n(1),
         &expect![[r#"
             Which servers does n1 lack for a majority?
-              n1, the leader of term 1, can exchange messages with n2 and n3: counting itself, that makes 3 of 3 servers. That is enough for a majority, which takes 2. §5.2
-              Nobody is missing. 
-            Why is entry 1 of n1 not committed?
-              Entry 1, of term 1, is on no disk yet: 0 of 3 servers. A leader commits it once it is on a majority, 2. §5.3
+              n1, the leader of term 1, can exchange messages with n2 and n3: including itself, that makes 3 of 3 servers. That is enough for a majority, which requires 2. §5.2
+              No server is missing. 
+            Why is entry 1 on n1 not committed?
+              Entry 1, from term 1, is not on any disk yet: 0 of 3 servers. A leader commits it once it is on a majority (2 servers). §5.3
               AppendEntries #2 arrived at n2, which replies once the entries are on its disk. Figure 2
               AppendEntries #2 arrived at n3, which replies once the entries are on its disk. Figure 2
               n1 counts itself once the entry is on its own disk. §5.3
@@ -136,14 +136,14 @@ fn an_answer_that_never_reaches_the_leader_is_named() {
         n(1),
         &expect![[r#"
             Which servers does n1 lack for a majority?
-              n1, the leader of term 1, reaches no server that can answer: counting itself, that makes 1 of 3 servers. That is too few for a majority, which takes 2. §5.2
-              n3 has been crashed since 0.012 s. 
-              n1 reaches n2, but the wall stops the answers. 
-            Why is entry 1 of n1 not committed?
-              Entry 1, of term 1, is on the disks of n1 and n2: 2 of 3 servers. A leader commits it once it is on a majority, 2. §5.3
-              n1 does not know of that majority: it has heard of n1 only. §5.3
-              n3 has been crashed since 0.012 s. 
-              n1 reaches n2, but the wall stops the answers. 
+              n1, the leader of term 1, cannot reach any server that can answer: including itself, that makes 1 of 3 servers. That is too few for a majority, which requires 2. §5.2
+              n3 crashed at 0.012 s and is still down. 
+              n1 reaches n2, but the wall blocks the replies. 
+            Why is entry 1 on n1 not committed?
+              Entry 1, from term 1, is on the disks of n1 and n2: 2 of 3 servers. A leader commits it once it is on a majority (2 servers). §5.3
+              n1 does not know about that majority: it has counted only n1. §5.3
+              n3 crashed at 0.012 s and is still down. 
+              n1 reaches n2, but the wall blocks the replies. 
         "#]],
     );
 }
@@ -156,13 +156,13 @@ fn a_read_of_a_walled_off_leader_waits_for_the_proof_that_it_still_leads() {
         &lab,
         Subject::Node(C1),
         &expect![[r#"
-            Why is c1's read of x not answered?
-              c1 asked at 0.072 s, 30 ms ago, and now waits for n1. §8
+            Why is c1's read of x unanswered?
+              c1 sent the request at 0.072 s, 30 ms ago, and is waiting for n1. §8
               client request #1 to n1 arrived at 0.075 s. 
-              n1 answers the read once a majority has confirmed that it still leads, and an entry of its own term is committed. §8
-              n1, the leader of term 1, reaches no server that can answer: counting itself, that makes 1 of 3 servers. That is too few for a majority, which takes 2. §5.2
-              Nothing from n1 reaches n2 and n3: the wall stops it. 
-              c1 asks n2 in 70 ms if it hears nothing. §8
+              n1 will answer the read once a majority has confirmed that it is still the leader and an entry from its own term is committed. §8
+              n1, the leader of term 1, cannot reach any server that can answer: including itself, that makes 1 of 3 servers. That is too few for a majority, which requires 2. §5.2
+              No message from n1 reaches n2 and n3: the wall is in the way. 
+              c1 will try n2 in 70 ms if it gets no reply. §8
         "#]],
     );
 }
@@ -175,11 +175,11 @@ fn a_request_says_where_it_got_stuck() {
         &lab,
         Subject::Operation(0),
         &expect![[r#"
-            Why is c1's write x = A not answered?
-              c1 asked at 0.000 s, 8.0 ms ago, and now waits for n2. §8
+            Why is c1's write x = A unanswered?
+              c1 sent the request at 0.000 s, 8.0 ms ago, and is waiting for n2. §8
               0.003 s: n2 is not the leader and cannot tell c1 which server is. §8
               client reply #0 from n2 arrived at 0.006 s. 
-              c1 asks n3 in 92 ms if it hears nothing. §8
+              c1 will try n3 in 92 ms if it gets no reply. §8
         "#]],
     );
     lab.pass(ms(40)).crash(n(2), CrashKind::KeepWritten).ask(C1, n(2), Operation::write(0, 2)).pass(ms(8));
@@ -187,10 +187,10 @@ fn a_request_says_where_it_got_stuck() {
         &lab,
         Subject::Operation(1),
         &expect![[r#"
-            Why is c1's write x = B not answered?
-              c1 asked at 0.048 s, 8.0 ms ago, and now waits for n2. §8
+            Why is c1's write x = B unanswered?
+              c1 sent the request at 0.048 s, 8.0 ms ago, and is waiting for n2. §8
               client request #1 to n2 arrived at 0.051 s, but n2 had crashed. 
-              c1 asks n3 in 92 ms if it hears nothing. §8
+              c1 will try n3 in 92 ms if it gets no reply. §8
         "#]],
     );
 }
@@ -203,9 +203,9 @@ fn a_compare_and_set_that_found_another_value_was_refused_for_that() {
         &lab,
         Subject::Node(C1),
         &expect![[r#"
-        Why was c1's compare-and-set x = B refused?
-          It was applied, but the value was not the expected one: nothing changed. c1 was told at 0.085 s. §8
-    "#]],
+            Why was c1's compare-and-set x = B refused?
+              It was applied, but the value was not the expected one, so nothing changed. c1 got the reply at 0.085 s. §8
+        "#]],
     );
 }
 
@@ -217,7 +217,7 @@ fn questions_that_make_no_sense_are_answered_by_saying_so() {
         assert_eq!(lab.run.questions(subject), [], "{subject:?}");
         for number in 0..5 {
             let answer = lab.run.answer(Ask { subject, number });
-            assert_eq!(answer.sentences[0].text(), "There is nothing of that kind here.");
+            assert_eq!(answer.sentences[0].text(), "Nothing like that applies here.");
         }
     }
 }

@@ -62,7 +62,7 @@ fn a_read_waits_for_heartbeats_that_begin_after_it_came() {
     lab.pass(ms(1));
     assert_eq!(
         lab.said("read-confirmed"),
-        ["n1 has made sure that it still led after c1's read arrived, and answers: x is A."]
+        ["n1 has confirmed that it was still the leader after c1's read arrived, and answers: x is A."]
     );
 }
 

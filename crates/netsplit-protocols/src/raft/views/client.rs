@@ -10,14 +10,14 @@ use crate::raft::client::Client;
 /// Builds the full view of a client.
 pub(in crate::raft) fn view(client: &Client) -> NodeView {
     let mut fields = vec![
-        field("leader", client.leader, word!("Whom it asks first: the server that answered it last.")),
+        field("leader", client.leader, word!("The server it tries first: the last one that answered it.")),
         field("serial", client.serial.0, word!("How many commands it has issued.")),
     ];
     let badge = match &client.pending {
         None => String::new(),
         Some(pending) => {
             let process = pending.command.process.0;
-            fields.push(field("asked", pending.asked, word!("Whom it waits for now.")));
+            fields.push(field("asked", pending.asked, word!("The server it waits for.")));
             fields.push(field("process", process, word!("Its session; a new one after an unknown outcome.")));
             shown_operation(&pending.command.operation)
         }

@@ -68,7 +68,7 @@ fn label(payload: &Payload) -> String {
 
 fn title(index: LogIndex, entry: &Entry) -> String {
     let what = match &entry.payload {
-        Payload::Noop => say!("empty, the first entry of a leader").to_owned(),
+        Payload::Noop => say!("no-op, a leader's first entry").to_owned(),
         Payload::Command(command) => {
             let operation = shown_operation(&command.operation);
             say!(

@@ -17,18 +17,18 @@ pub(in crate::raft) fn view(message: &Message) -> MessageView {
             (say!("RequestVote, term {term}", term = request.term), request_fields(request))
         }
         Message::PreVote(request) => {
-            (say!("PreVote, would be term {term}", term = request.term), request_fields(request))
+            (say!("PreVote, proposed term {term}", term = request.term), request_fields(request))
         }
         Message::RequestVoteReply(reply) => vote(say!("vote"), reply.vote_granted, reply.term),
         Message::PreVoteReply(reply) => vote(say!("pre-vote"), reply.vote_granted, reply.term),
         Message::AppendEntries(append) => (append_title(append), append_fields(append)),
         Message::AppendEntriesReply(reply) => (reply_title(reply), reply_fields(reply)),
         Message::ClientRequest(command) => {
-            let session = field("process", command.process.0, word!("The session of the client."));
+            let session = field("process", command.process.0, word!("The client's session."));
             let serial = field(
                 "serial",
                 command.serial.0,
-                word!("Which command of the session: a retry has the same."),
+                word!("The command's number in the session; a retry reuses it."),
             );
             (
                 say!("client request: {operation}", operation = shown_operation(&command.operation)),
@@ -41,7 +41,7 @@ pub(in crate::raft) fn view(message: &Message) -> MessageView {
 }
 
 fn term(term: Term) -> Field {
-    field("term", term, word!("The sender's current term; whoever has a lower one adopts it."))
+    field("term", term, word!("The sender's current term; a server with a lower term adopts it."))
 }
 
 fn request_fields(request: &RequestVote) -> Vec<Field> {
@@ -50,7 +50,7 @@ fn request_fields(request: &RequestVote) -> Vec<Field> {
         field(
             "last_log_index",
             shown_index(request.last_log_index),
-            word!("Where the candidate's log ends; no vote if the voter's is more up-to-date."),
+            word!("The candidate's last log index; a voter with a more up-to-date log refuses."),
         ),
         field("last_log_term", request.last_log_term, word!("The term of the candidate's last entry.")),
     ]
@@ -85,7 +85,7 @@ fn append_fields(append: &AppendEntries) -> Vec<Field> {
         field(
             "prev_log_index",
             shown_index(append.prev_log_index),
-            word!("Index of the entry before the new ones; refused if the follower has no such entry."),
+            word!("Index of the entry before the new ones; a follower without that entry rejects them."),
         ),
         field("prev_log_term", append.prev_log_term, word!("The term of that entry.")),
         field("leader_commit", shown_index(append.leader_commit), word!("The leader's commit index.")),
@@ -98,7 +98,7 @@ fn reply_title(reply: &AppendEntriesReply) -> String {
         AppendResult::Mismatched { prev_log_index, .. } => {
             say!("AppendEntries reply: no such entry at index {prev_log_index}", prev_log_index)
         }
-        AppendResult::StaleTerm => say!("AppendEntries reply: it is term {term}", term = reply.term),
+        AppendResult::StaleTerm => say!("AppendEntries reply: now in term {term}", term = reply.term),
     }
 }
 
@@ -108,12 +108,12 @@ fn reply_fields(reply: &AppendEntriesReply) -> Vec<Field> {
         field(
             "round",
             reply.round.0,
-            word!("Which broadcast of the leader this answers; proves that it led then."),
+            word!("The leader's broadcast that this answers; proves that it was leader at the time."),
         ),
     ];
     if let AppendResult::Mismatched { conflict_term, conflict_index, .. } = reply.result {
         let conflict = conflict_term.map_or_else(|| say!("none").to_owned(), |term| term.to_string());
-        fields.push(field("conflict_term", conflict, word!("The term of the follower's entry there.")));
+        fields.push(field("conflict_term", conflict, word!("The term of the follower's conflicting entry.")));
         fields.push(field("conflict_index", conflict_index, word!("The first index it has for that term.")));
     }
     fields
@@ -122,7 +122,7 @@ fn reply_fields(reply: &AppendEntriesReply) -> Vec<Field> {
 fn client_reply_title(reply: &ClientReply) -> String {
     match reply.answer {
         Answer::Done(value) => say!("answer: {value}", value = shown_value(value)),
-        Answer::NotExpected => say!("answer: another value was there").to_owned(),
-        Answer::NotLeader(leader) => say!("not the leader; it may be {node}", node = shown_node(leader)),
+        Answer::NotExpected => say!("answer: not the expected value").to_owned(),
+        Answer::NotLeader(leader) => say!("not the leader; try {node}", node = shown_node(leader)),
     }
 }

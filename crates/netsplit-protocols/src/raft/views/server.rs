@@ -66,7 +66,7 @@ fn persistent(disk: &Disk) -> Vec<Field> {
         field(
             "last_log_term",
             disk.log.last_term(),
-            word!("Term of its last log entry; decides who is up-to-date."),
+            word!("Term of its last log entry; decides whose log is up-to-date."),
         ),
     ]
 }
@@ -86,12 +86,12 @@ fn volatile(server: &Server) -> Vec<Field> {
         field(
             "leader",
             shown_node(server.leader),
-            word!("Which server it believes to lead, and redirects clients to."),
+            word!("The server it believes is the leader, to which it redirects clients."),
         ),
         field(
             "election_timeout",
             server.election_timeout,
-            word!("How long it waits for word from a leader; drawn anew each time."),
+            word!("How long it waits to hear from a leader; chosen randomly each time."),
         ),
     ]
 }
@@ -116,7 +116,7 @@ fn role_fields(config: &Config, server: &Server) -> Vec<Field> {
             vec![field(
                 "votes",
                 tally(votes),
-                word!("Votes of this term; its own counts once it is on disk."),
+                word!("Votes received in this term; its own counts once it is on disk."),
             )]
         }
         Role::Leader(leadership) => {
@@ -124,7 +124,7 @@ fn role_fields(config: &Config, server: &Server) -> Vec<Field> {
             vec![field(
                 "unanswered",
                 unanswered,
-                word!("Requests that wait for a majority; a step-down forgets them."),
+                word!("Requests waiting for a majority; dropped when the leader steps down."),
             )]
         }
     }

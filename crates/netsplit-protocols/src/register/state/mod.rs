@@ -126,7 +126,7 @@ impl State {
             (Self::Counter(own), Self::Counter(other)) => own.covers(other),
             (Self::Set(own), Self::Set(other)) => own.covers(other),
             (Self::Numbered(own), Self::Numbered(other)) => own.place() >= other.place(),
-            _ => unreachable!("all states of a run are of one kind"),
+            _ => unreachable!("all states in a run are of the same kind"),
         }
     }
 

@@ -24,7 +24,10 @@ fn a_write_takes_two_round_trips_between_servers_and_the_disks_at_both_ends() {
     lab.done(C1, n(1), write(4));
     assert_eq!((lab.last(), lab.took()), (ok(4), Some(ms(3 + 6 + 1 + 3 + 1 + 3 + 3))));
     assert_eq!(lab.held(), vec![vec![4]; 5]);
-    assert_eq!(lab.said("choose-tag"), ["n1 knows what 3 replicas have and gives c1's write the number 1."]);
+    assert_eq!(
+        lab.said("choose-tag"),
+        ["n1 has replies from 3 replicas and assigns c1's write the number 1."]
+    );
 }
 
 #[test]
@@ -51,8 +54,8 @@ fn a_side_without_a_majority_refuses_and_stores_nothing() {
     assert_eq!(
         lab.said("refuse-too-few"),
         [
-            "n1 has heard from only 2 replicas, needs 3, and refuses the request of c1: nothing was stored.",
-            "n2 has heard from only 2 replicas, needs 3, and refuses the request of c2: nothing was stored.",
+            "n1 has heard from only 2 replicas, needs 3, and refuses c1's request: nothing was stored.",
+            "n2 has heard from only 2 replicas, needs 3, and refuses c2's request: nothing was stored.",
         ]
     );
 }
@@ -119,7 +122,8 @@ fn a_compare_and_set_is_refused_with_the_reason() {
     let mut lab = plan("cp", 3).start();
     lab.done(C1, n(1), Operation::cas(0, Value::Absent, 4));
     assert_eq!(lab.last(), REFUSED);
-    let why = "n1 refuses c1: a compare-and-set on x needs consensus, which no register can give.";
+    let why =
+        "n1 refuses c1's request: a compare-and-set on x needs consensus, which no register can provide.";
     assert_eq!(lab.said("refuse-cas"), [why]);
 }
 

@@ -42,7 +42,7 @@ fn a_side_says_what_it_can_do_in_each_design() {
     check(plan("ap", 5), "2 of 5: answer, may be stale", "3 of 5: answer, may be stale");
     let (waits, lost) = ("2 of 5: the primary waits for all backups", "3 of 5: cannot reach the primary");
     check(plan("ca", 5), waits, lost);
-    let alone = ["2", "3"].map(|count| format!("{count} of 5: go on alone, with a primary of their own"));
+    let alone = ["2", "3"].map(|count| format!("{count} of 5: continue alone, with their own primary"));
     check(plan("ca", 5).switch("failover", true), &alone[0], &alone[1]);
 }
 
@@ -69,7 +69,7 @@ fn a_coordinator_shows_what_it_waits_for() {
             coordinator | E (2, c2)
             x = E
             store: [["x", "E", "(2, c2)", "yes"]]
-            coordinates: [["c2", "x = E", "store", "1 of 3"]]
+            coordinating: [["c2", "x = E", "store", "1 of 3"]]
         "#]],
     );
 }

@@ -19,12 +19,12 @@ fn a_coordinator_says_who_has_not_answered() {
     let mut lab = plan("cp", 5).start();
     lab.wall(&[n(1), n(2)]).ask(C1, n(1), Operation::write(0, 4)).pass(ms(50));
     let (question, answer) = asked(&lab);
-    assert_eq!(question, "Why is c1's “x = D” not answered?");
+    assert_eq!(question, "Why is c1's “x = D” unanswered?");
     assert_eq!(
         answer,
         [
-            "c1 asked at 0.000 s and has waited for 50 ms.",
-            "n1 has asked all replicas what they have; it has 2 of the 3 answers that it needs, and none from n3, n4 and n5.",
+            "c1 sent the request at 0.000 s and has waited 50 ms.",
+            "n1 has queried all replicas; it has 2 of the 3 replies that it needs, and none from n3, n4 and n5.",
             "No replica holds its value now.",
         ]
     );
@@ -35,8 +35,8 @@ fn an_unknown_write_says_where_it_lies() {
     let mut lab = plan("cp", 5).start();
     lab.ask(C1, n(1), Operation::write(0, 4)).pass(ms(10)).wall(&[n(1), n(2)]).pass(ms(500));
     let (question, answer) = asked(&lab);
-    assert_eq!(question, "What became of c1's “x = D”?");
-    let lies = "Its value is now held by n1 and n2: a read that finds it there has a majority store it.";
+    assert_eq!(question, "What happened to c1's “x = D”?");
+    let lies = "Its value is now held by n1 and n2: a read that finds it there writes it back to a majority.";
     assert_eq!(answer.last().map(String::as_str), Some(lies));
 }
 
@@ -46,21 +46,21 @@ fn a_refusal_is_told_as_an_error() {
     lab.down(n(2)).down(n(3)).ask(C1, n(1), Operation::read(0)).pass(ms(400));
     let (question, answer) = asked(&lab);
     assert_eq!(question, "Why was c1's “read x” refused?");
-    assert!(answer[0].ends_with("that is an answer too, namely an error."), "{answer:?}");
+    assert!(answer[0].ends_with("an error is also an answer."), "{answer:?}");
 }
 
 #[test]
 fn a_primary_says_whom_it_waits_for() {
     let mut lab = plan("ca", 3).start();
     lab.wall(&[n(3)]).ask(C1, n(1), Operation::write(0, 4)).pass(ms(50));
-    assert!(asked(&lab).1.contains(&"n1 waits for every backup; nothing came from n3.".to_owned()));
+    assert!(asked(&lab).1.contains(&"n1 is waiting for all backups and has no reply from n3.".to_owned()));
 }
 
 #[test]
 fn a_request_that_nobody_received_is_told_as_such() {
     let mut lab = plan("cp", 3).start();
     lab.down(n(1)).ask(C1, n(1), Operation::read(0)).pass(ms(50));
-    assert_eq!(asked(&lab).1[1], "No server that is up has received the request.");
+    assert_eq!(asked(&lab).1[1], "No running server has received the request.");
 }
 
 #[test]

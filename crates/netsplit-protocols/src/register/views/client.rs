@@ -11,13 +11,13 @@ use crate::version_vector::VersionVector;
 /// Builds the full view of a client.
 pub(in crate::register) fn view(client: &Client) -> NodeView {
     let mut fields = vec![
-        field("home", client.home, word!("Its server, unless an operation names another.")),
-        field("serial", client.serial.0, word!("How many operations it has begun.")),
+        field("home", client.home, word!("The server it uses, unless an operation names another.")),
+        field("serial", client.serial.0, word!("How many operations it has started.")),
     ];
     let badge = match &client.pending {
         None => String::new(),
         Some(pending) => {
-            fields.push(field("asked", pending.asked, word!("Whom it waits for now.")));
+            fields.push(field("asked", pending.asked, word!("The server it waits for.")));
             shown_operation(&pending.operation)
         }
     };

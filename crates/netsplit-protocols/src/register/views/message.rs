@@ -29,7 +29,7 @@ pub(in crate::register) fn view(message: &Message) -> MessageView {
         ),
         Message::Compare(digest) => {
             let told = field("digest", digest, word!("A fingerprint of the sender's whole store."));
-            ("compare: have you the same?".to_owned(), vec![told])
+            ("compare: do our stores match?".to_owned(), vec![told])
         }
         Message::Exchange(exchange) => {
             let keys = keys(exchange.store.len());
@@ -42,10 +42,13 @@ pub(in crate::register) fn view(message: &Message) -> MessageView {
         }
         Message::Heartbeat(current, members) => {
             let members: Vec<String> = members.iter().map(|id| id.to_string()).collect();
-            let told =
-                field("members", members.join(" "), word!("Whom the primary waits for at every write."));
+            let told = field(
+                "members",
+                members.join(" "),
+                word!("The servers the primary waits for on every write."),
+            );
             (
-                say!("heartbeat of the primary of view {current}", current = current.0),
+                say!("heartbeat from the primary of view {current}", current = current.0),
                 vec![in_view(*current), told],
             )
         }
@@ -57,11 +60,11 @@ pub(in crate::register) fn view(message: &Message) -> MessageView {
             vec![in_view(*current)],
         ),
         Message::TransferReply(current) => {
-            (say!("transfer reply: taken over").to_owned(), vec![in_view(*current)])
+            (say!("transfer reply: store adopted").to_owned(), vec![in_view(*current)])
         }
         Message::Forward(request) => (
             say!(
-                "forward: {client} asks {operation}",
+                "forward: {client} requests {operation}",
                 client = request.id.client,
                 operation = shown_operation(&request.operation)
             ),
@@ -89,7 +92,7 @@ fn served(id: OpId) -> Field {
     field(
         "for",
         say!("{client}, operation {number}", client = id.client, number = id.serial.0),
-        word!("Whose operation this serves."),
+        word!("The operation this belongs to."),
     )
 }
 
@@ -97,7 +100,7 @@ fn version(state: &State) -> Field {
     field(
         "version",
         shown_version(state),
-        word!("Which version it is: the higher one stays, siblings both stay."),
+        word!("The value's version: the higher one wins; siblings are both kept."),
     )
 }
 
@@ -106,7 +109,7 @@ fn in_view(view: View) -> Field {
 }
 
 fn request_fields(request: &Request) -> Vec<Field> {
-    let mut fields = vec![field("serial", request.id.serial.0, word!("Which operation of the client."))];
+    let mut fields = vec![field("serial", request.id.serial.0, word!("The client's operation number."))];
     if let Some(replicas) = request.operation.replicas {
         fields.push(field("replicas", replicas, word!("How many replicas have to answer.")));
     }
@@ -116,7 +119,7 @@ fn request_fields(request: &Request) -> Vec<Field> {
         fields.push(field(
             "context",
             seen.join(" "),
-            word!("What the client has seen; its write replaces that."),
+            word!("The versions the client has seen; its write replaces them."),
         ));
     }
     fields
@@ -129,16 +132,16 @@ fn reply_title(reply: &ClientReply) -> String {
             let values = numbers.iter().map(|number| shown_value(Value::Number(*number)));
             say!("answer: {join}", join = values.collect::<Vec<_>>().join(" | "))
         }
-        Answer::Refused(Refusal::TooFew) => say!("refused: too few replicas answer").to_owned(),
-        Answer::Refused(Refusal::NotSupported) => say!("refused: the key cannot do that").to_owned(),
-        Answer::Refused(Refusal::NotExpected) => say!("refused: another value was there").to_owned(),
-        Answer::Refused(Refusal::OutOfTime) => say!("failed: out of time").to_owned(),
-        Answer::Unknown => say!("unknown: it may have taken effect, or may yet").to_owned(),
+        Answer::Refused(Refusal::TooFew) => say!("refused: too few replicas replied").to_owned(),
+        Answer::Refused(Refusal::NotSupported) => say!("refused: not possible for this key").to_owned(),
+        Answer::Refused(Refusal::NotExpected) => say!("refused: not the expected value").to_owned(),
+        Answer::Refused(Refusal::OutOfTime) => say!("failed: timed out").to_owned(),
+        Answer::Unknown => say!("unknown: it may have taken effect, or still may").to_owned(),
     }
 }
 
 fn reply_fields(reply: &ClientReply) -> Vec<Field> {
-    let serial = field("serial", reply.id.serial.0, word!("Which operation of the client."));
+    let serial = field("serial", reply.id.serial.0, word!("The client's operation number."));
     match &reply.seen {
         VersionInfo::Tag(tag) => {
             vec![serial, field("tag", tag, word!("The tag of what was read or written."))]

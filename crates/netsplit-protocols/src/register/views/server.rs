@@ -90,7 +90,7 @@ fn role_fields(replica_role: Option<&ReplicaRole>) -> Vec<Field> {
             vec![field(
                 "up_to_date",
                 shown,
-                word!("Whether it has missed no acknowledged write, so that it may take over."),
+                word!("Whether it has every acknowledged write, and so may take over."),
             )]
         }
         Some(ReplicaRole::Primary(primary)) => primary_fields(primary),
@@ -115,10 +115,14 @@ fn primary_fields(primary: &Primary) -> Vec<Field> {
         Some(Job::Join(joins)) => say!("bringing {names} up to date", names = names(*joins)),
     };
     vec![
-        field("members", names(primary.members), word!("Whom it waits for at every write, itself included.")),
-        field("doing", doing, word!("What it is doing now; it does one thing at a time.")),
-        field("missing", names(missing.unwrap_or_default()), word!("Who has not stored that yet.")),
-        field("waiting", primary.queue.len(), word!("How many jobs wait behind it.")),
+        field(
+            "members",
+            names(primary.members),
+            word!("The servers it waits for on every write, including itself."),
+        ),
+        field("doing", doing, word!("Its current job; it handles one job at a time.")),
+        field("missing", names(missing.unwrap_or_default()), word!("The servers yet to store it.")),
+        field("waiting", primary.queue.len(), word!("How many jobs are queued.")),
     ]
 }
 
@@ -136,5 +140,5 @@ fn coordinations(server: &Server) -> Option<TablePanel> {
     };
     let rows: Vec<_> = server.coordinations.iter().map(row).collect();
     let columns = vec![say!("client"), say!("operation"), say!("round trip"), say!("answered")];
-    (!rows.is_empty()).then_some(TablePanel { title: say!("coordinates"), columns, rows })
+    (!rows.is_empty()).then_some(TablePanel { title: say!("coordinating"), columns, rows })
 }

@@ -10,7 +10,9 @@ pub(super) fn block(kind: &str, text: &str, line: usize) -> Read<Option<Value>> 
         "predict" => predict(text, line)?,
         "goal" => goal(text, line)?,
         "question" => said(&keys::table(text, line, &["ask"])?, &["ask"], &[], line)?,
-        "step" => return Err(error_at(line, "a step block stands right under its heading, and only once")),
+        "step" => {
+            return Err(error_at(line, "a step block must appear only once, directly below its heading"));
+        }
         _ => return Ok(None),
     };
     Ok(Some(json!({ kind: fields })))
@@ -29,7 +31,7 @@ fn predict(text: &str, line: usize) -> Read<Fields> {
     fields.insert("do".to_owned(), doing);
     let choices = table.get("choice").and_then(toml::Value::as_array).map_or(&[][..], Vec::as_slice);
     if choices.len() < 2 {
-        return Err(error_at(line, "a prediction has at least two choices: [[choice]]"));
+        return Err(error_at(line, "a prediction needs at least two choices: [[choice]]"));
     }
     let choices = choices.iter().map(|each| choice(each, line)).collect::<Read<Vec<_>>>()?;
     fields.insert("choices".to_owned(), choices.into());
@@ -40,7 +42,7 @@ fn choice(value: &toml::Value, line: usize) -> Read<Value> {
     let known = value.as_table().filter(|table| table.len() == 2);
     let parts = known.and_then(|table| Some((table.get("say")?, table.get("expect")?)));
     let (say, expect) =
-        parts.ok_or_else(|| error_at(line, "a choice has say and expect, and nothing else"))?;
+        parts.ok_or_else(|| error_at(line, "a choice must have say and expect, and nothing else"))?;
     Ok(json!({ "say": inlines(say, "say", line)?, "expect": expected(expect) }))
 }
 

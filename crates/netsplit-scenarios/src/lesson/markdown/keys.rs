@@ -68,7 +68,9 @@ pub(super) fn table(text: &str, line: usize, known: &[&str]) -> Read<toml::Table
         error_at(line + before.matches('\n').count(), error.message().to_owned())
     })?;
     match table.keys().find(|key| !known.contains(&key.as_str())) {
-        Some(key) => Err(error_at(line, format!("{key} means nothing here; known are {}", known.join(", ")))),
+        Some(key) => {
+            Err(error_at(line, format!("{key} is not valid here; expected one of {}", known.join(", "))))
+        }
         None => Ok(table),
     }
 }

@@ -81,7 +81,7 @@ fn front_matter<'a, 'b>(lines: &'b [Line<'a>]) -> Read<((&'b str, usize), &'b [L
             (Event::End(TagEnd::MetadataBlock(_)), _),
             rest @ ..,
         ] => Ok(((text, line + 1), rest)),
-        _ => Err(error_at(1, "a lesson begins with its front matter, between two lines of +++")),
+        _ => Err(error_at(1, "a lesson must start with front matter, between two lines of +++")),
     }
 }
 
@@ -92,13 +92,13 @@ fn steps(prose: &mut prose::Prose<'_, '_>) -> Read<(Vec<Value>, Vec<usize>)> {
         let stage = prose.stage()?;
         let body = prose.blocks_until_heading()?;
         if body.is_empty() {
-            return Err(error_at(line, "a step has something to read"));
+            return Err(error_at(line, "a step must not be empty"));
         }
         steps.push(json!({ "title": title, "stage": stage, "body": body }));
         lines.push(line);
     }
     if steps.is_empty() {
-        return Err(error_at(1, "a lesson has at least one step: a heading that begins with ##"));
+        return Err(error_at(1, "a lesson needs at least one step: a heading that starts with ##"));
     }
     Ok((steps, lines))
 }
@@ -109,7 +109,7 @@ fn checked_name(name: &str) -> Read<&str> {
     if !name.is_empty() && name.chars().all(fine) {
         return Ok(name);
     }
-    Err(error_at(1, "the name of a lesson's file is made of lower-case letters, digits and hyphens"))
+    Err(error_at(1, "a lesson's file name may contain only lower-case letters, digits and hyphens"))
 }
 
 fn error_at(line: usize, problem: impl Into<String>) -> MarkdownError {

@@ -200,7 +200,7 @@ pub(super) fn paragraph(text: &str, line: usize) -> Read<Value> {
     let runs = prose.inlines()?;
     match prose.take() {
         None => Ok(runs.into()),
-        Some(_) => Err(error_at(line, "this text is one paragraph")),
+        Some(_) => Err(error_at(line, "this must be one paragraph")),
     }
 }
 
@@ -224,7 +224,7 @@ fn link(to: &str, inner: Vec<Value>, line: usize) -> Read<Value> {
         let verb = control.split(':').next().unwrap_or_default();
         if !CONTROLS.contains(&verb) {
             let known = CONTROLS.join(", ");
-            return Err(error_at(line, format!("“{verb}” is no control; known are {known}")));
+            return Err(error_at(line, format!("“{verb}” is not a control; use one of {known}")));
         }
         return Ok(json!({ "control": [plain(&inner, line)?, control] }));
     }
@@ -234,7 +234,7 @@ fn link(to: &str, inner: Vec<Value>, line: usize) -> Read<Value> {
     match to {
         _ if to.starts_with('#') => Ok(json!({ "run": [inner, to] })),
         _ if to.starts_with("https://") => Ok(json!({ "elsewhere": [inner, to] })),
-        _ => Err(error_at(line, format!("“{to}” is neither do:…, lesson:…, #… nor https://…"))),
+        _ => Err(error_at(line, format!("“{to}” is not one of do:…, lesson:…, #… or https://…"))),
     }
 }
 
@@ -253,5 +253,5 @@ fn not_here(event: Option<&Event<'_>>, line: usize) -> MarkdownError {
         Some(Event::Rule) => "a rule",
         _ => "this",
     };
-    error_at(line, format!("{what} has no place in a lesson, or not here"))
+    error_at(line, format!("{what} is not allowed at this point in a lesson"))
 }

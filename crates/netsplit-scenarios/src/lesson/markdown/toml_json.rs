@@ -24,7 +24,7 @@ fn fields(table: &toml::Table) -> Fields {
 
 /// Converts a list of timed actions, each either `"1.2s crash:n3"` or `{ at = "1.2s", do = { … } }` in document syntax.
 pub(super) fn doing(value: &toml::Value, line: usize) -> Read<Value> {
-    let items = value.as_array().ok_or_else(|| error_at(line, "what is done is a list"))?;
+    let items = value.as_array().ok_or_else(|| error_at(line, "actions must be a list"))?;
     items.iter().map(|item| done(item, line)).collect()
 }
 
@@ -34,17 +34,17 @@ fn done(item: &toml::Value, line: usize) -> Read<Value> {
             Some((at, control)) if at.starts_with(|first: char| first.is_ascii_digit()) => {
                 Ok(json!({ "at": at, "do": control }))
             }
-            _ => {
-                Err(error_at(line, format!("“{text}” is no moment with a control, such as “1.2s crash:n3”")))
-            }
+            _ => Err(error_at(
+                line,
+                format!("“{text}” is not a time followed by a control, such as “1.2s crash:n3”"),
+            )),
         },
         toml::Value::Table(table) if table.len() == 2 && table.contains_key("at") => {
             let fields = fields(table);
-            let what = fields
-                .get("do")
-                .ok_or_else(|| error_at(line, "what is done at this moment is missing: do"))?;
+            let what =
+                fields.get("do").ok_or_else(|| error_at(line, "this entry is missing its action: do"))?;
             Ok(json!({ "at": fields["at"], "what": what }))
         }
-        _ => Err(error_at(line, "what is done is “1.2s crash:n3”, or { at = \"1.2s\", do = { … } }")),
+        _ => Err(error_at(line, "an action must look like “1.2s crash:n3” or { at = \"1.2s\", do = { … } }")),
     }
 }

@@ -45,7 +45,7 @@ impl Figure {
     /// The message shown when there is nothing to measure yet.
     fn empty(self) -> &'static str {
         match self {
-            Self::Latency | Self::Availability => say!("No client has asked for anything yet."),
+            Self::Latency | Self::Availability => say!("No client has sent a request yet."),
             Self::Throughput | Self::Cost => say!("Nothing has been answered yet."),
             Self::Staleness => say!("No read has been answered yet."),
         }

@@ -108,13 +108,13 @@ impl Gallery {
                 <input
                     class="field"
                     type="search"
-                    placeholder={say!("Search, such as stale or split brain")}
+                    placeholder={say!("Search, e.g. stale or split brain")}
                     aria-label={say!("Search the lessons and scenarios")}
                     value={self.search.words.clone()}
                     autofocus={has_keys()}
                     {oninput}
                 />
-                <div class="gallery-levels" role="group" aria-label={say!("How hard")}>
+                <div class="gallery-levels" role="group" aria-label={say!("Difficulty")}>
                     { for LEVELS.into_iter().map(|level| self.level(ctx, level)) }
                 </div>
                 { button(ButtonStyle::Framed, say!("Write a protocol"), app.sends(Msg::Open(["#scenario=", code::NEW].concat(), Origin::Inside))) }
@@ -185,7 +185,7 @@ fn on(event: Event) -> GalleryMsg {
 
 fn number(found: &[Group]) -> String {
     let number: usize = found.iter().map(|group| group.entries.len()).sum();
-    say!("{number, plural, one {# is found} other {# are found}}", number)
+    say!("{number, plural, one {# result} other {# results}}", number)
 }
 
 fn section(app: &AppHandle, group: &Group) -> Html {

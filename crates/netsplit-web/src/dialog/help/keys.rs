@@ -7,17 +7,17 @@ const ANYWHERE: [(&str, &str); 7] = [
     ("Alt K", word!("Play or pause")),
     ("Alt L", word!("One event forward")),
     ("Alt J", word!("One event back")),
-    ("Alt R", word!("Reset: the run as it was opened")),
+    ("Alt R", word!("Reset the run to how it was opened")),
     ("Ctrl Z", word!("Undo the last change")),
     ("Ctrl Y, Ctrl Shift Z", word!("Redo")),
     ("?", word!("Help")),
 ];
 const ON_STAGE: [(&str, &str); 8] = [
-    ("Tab", word!("From nodes and links to walls, and while paused to messages")),
+    ("Tab", word!("Move from nodes and links to walls and, while paused, to messages")),
     ("← ↑ → ↓", word!("To the next node, link, wall or message")),
     ("Enter", word!("Open its menu")),
     ("G", word!("Grab it: arrows move, Shift for small steps, Enter drops, Esc cancels")),
-    ("Delete", word!("Take a wall away")),
+    ("Delete", word!("Remove a wall")),
     ("Space", word!("Play or pause")),
     (",", word!("One event back")),
     (".", word!("One event forward")),
@@ -25,7 +25,7 @@ const ON_STAGE: [(&str, &str); 8] = [
 const ON_TIMELINE: [(&str, &str); 4] = [
     ("← →", word!("A little back or forward; less with Shift")),
     ("Page Up, Page Down", word!("A long way forward or back")),
-    ("Home", word!("To the beginning")),
+    ("Home", word!("To the start")),
     ("End", word!("To the latest moment seen so far")),
 ];
 const ON_DIAGRAM: [(&str, &str); 6] = [
@@ -39,7 +39,7 @@ const ON_DIAGRAM: [(&str, &str); 6] = [
         ),
     ),
     ("Shift Enter", word!("Go there")),
-    ("+ − 0", word!("Zoom in, zoom out, the whole run")),
+    ("+ − 0", word!("Zoom in, zoom out, fit the whole run")),
     ("Esc", word!("Show everything again")),
 ];
 
@@ -48,9 +48,9 @@ pub(super) fn keys() -> Html {
     html! {
         <div class="keys">
             { group(say!("Anywhere"), &ANYWHERE) }
-            { group(say!("While the stage has the focus"), &ON_STAGE) }
-            { group(say!("While the timeline has the focus"), &ON_TIMELINE) }
-            { group(say!("While the space-time diagram has the focus"), &ON_DIAGRAM) }
+            { group(say!("When the stage has focus"), &ON_STAGE) }
+            { group(say!("When the timeline has focus"), &ON_TIMELINE) }
+            { group(say!("When the space-time diagram has focus"), &ON_DIAGRAM) }
         </div>
     }
 }

@@ -24,7 +24,7 @@ const FIRST: [&str; 5] = [
         "Go back one event, or drag along the timeline: nothing is lost, and every branch that you have \
          made is kept."
     ),
-    word!("Click a node, a link or a message: a menu says what can be done to it."),
+    word!("Click a node, a link or a message: a menu shows what you can do with it."),
     word!("Share the run: anyone who opens its link sees the same run, event for event."),
 ];
 
@@ -38,11 +38,11 @@ pub(super) fn help(app: &AppHandle) -> Html {
                 { button(ButtonStyle::Framed, say!("Lessons and scenarios"), app.sends(Msg::OpenDialog(Dialog::Gallery))) }
             </section>
             <section class="help-words">
-                <h3>{ say!("What the words mean") }</h3>
+                <h3>{ say!("Glossary") }</h3>
                 { words::list(&words::OF_THE_FIELD) }
             </section>
             <section class="help-words">
-                <h3>{ say!("Words of this page") }</h3>
+                <h3>{ say!("Terms on this page") }</h3>
                 { words::list(&words::OF_THE_PAGE) }
             </section>
             <section class="help-keys">

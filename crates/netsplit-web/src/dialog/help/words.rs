@@ -9,7 +9,7 @@ use crate::history::meaning::LINEARIZABLE;
 pub(super) const OF_THE_FIELD: [(&str, &str); 12] = [
     (
         word!("Server, or replica"),
-        word!("A machine that keeps a copy of the data. Clients send it their reads and writes."),
+        word!("A machine that stores a copy of the data. Clients send it their reads and writes."),
     ),
     (
         word!("Leader"),
@@ -19,14 +19,13 @@ pub(super) const OF_THE_FIELD: [(&str, &str); 12] = [
     (
         word!("Term"),
         word!(
-            "The number of an election. A server that hears of a higher term knows that its own is \
-               over."
+            "The number of an election. A server that learns of a higher term knows that its own term is over."
         ),
     ),
-    (word!("Heartbeat"), word!("A message that a leader sends again and again, to show that it is alive.")),
+    (word!("Heartbeat"), word!("A message that a leader sends periodically to show that it is alive.")),
     (
         word!("Election timeout"),
-        word!("How long a server waits for a heartbeat before it asks for votes itself."),
+        word!("How long a server waits for a heartbeat before it requests votes itself."),
     ),
     (
         word!("Majority"),
@@ -43,10 +42,7 @@ pub(super) const OF_THE_FIELD: [(&str, &str); 12] = [
     ),
     (
         word!("Committed"),
-        word!(
-            "Final: stored on so many servers that it survives every fault the protocol \
-                                is built to tolerate."
-        ),
+        word!("Final: stored on enough servers to survive every fault the protocol is designed to tolerate."),
     ),
     (word!("Partition"), word!("A cut in the network: both sides work, but no message gets across.")),
     (word!("Linearizable"), LINEARIZABLE),
@@ -58,15 +54,14 @@ pub(super) const OF_THE_PAGE: [(&str, &str); 9] = [
     (
         word!("Scenario"),
         word!(
-            "An experiment: which servers and clients there are, what the clients ask for, and what goes \
-               wrong."
+            "An experiment: which servers and clients there are, what requests the clients send, and what goes wrong."
         ),
     ),
     (
         word!("Run"),
         word!(
-            "One execution of a scenario. The seed is the number that fixes everything random: same \
-               scenario, same seed, same run."
+            "One execution of a scenario. The seed is the number that determines every random choice: same \
+             scenario, same seed, same run."
         ),
     ),
     (
@@ -79,23 +74,24 @@ pub(super) const OF_THE_PAGE: [(&str, &str); 9] = [
     (
         word!("Fault"),
         word!(
-            "Something that goes wrong in the system: a crash, a pause, or a link that is \
-                            cut, slow or loses messages."
+            "Something that goes wrong in the system: a crash, a pause, or a link that is cut, slow or lossy."
         ),
     ),
     (
         word!("Boxes below a server"),
         word!(
-            "The last entries of its log. A₁ is the value A, written in term 1; ?x is a read of x; a dot is \
-             the empty entry with which a leader begins. +3 stands for three earlier ones."
+            "The last entries of its log. A₁ is the value A, written in term 1; ?x is a read of x; a dot is the \
+             empty entry that a new leader appends first. +3 stands for three earlier entries."
         ),
     ),
-    (word!("Property"), word!("What must hold after every event, such as at most one leader in a term.")),
+    (
+        word!("Property"),
+        word!("A condition that must hold after every event, such as at most one leader per term."),
+    ),
     (
         word!("Verdict"),
         word!(
-            "What the reads and writes of the clients show about consistency, with the operations that \
-               prove it."
+            "What the clients' reads and writes show about consistency, with the operations that prove it."
         ),
     ),
     (
@@ -104,10 +100,7 @@ pub(super) const OF_THE_PAGE: [(&str, &str); 9] = [
     ),
     (
         word!("Branch"),
-        word!(
-            "Another continuation of the same run, from the moment at which you changed \
-                             something."
-        ),
+        word!("An alternative continuation of the same run, starting where you changed something."),
     ),
 ];
 

@@ -13,7 +13,7 @@ use crate::stage_contract::{AppHandle, Side};
 const LIGHTS: [(usize, &str); 4] = [
     (300, word!("fits a QR code")),
     (2_000, word!("fits a chat")),
-    (4_000, word!("fits a chat for long messages")),
+    (4_000, word!("fits a long chat message")),
     (usize::MAX, word!("fits a file")),
 ];
 
@@ -62,9 +62,9 @@ pub(super) fn draw(app: &AppHandle, fragment: &str) -> Html {
 fn advice(length: usize) -> Html {
     match length {
         0..=2_000 => Html::default(),
-        2_001..=4_000 => html! { <p>{ say!("Some chats cut off links of this length.") }</p> },
+        2_001..=4_000 => html! { <p>{ say!("Some chat apps truncate links this long.") }</p> },
         _ => {
-            html! { <p>{ say!("This link is too long for most chats and mails: share the file instead.") }</p> }
+            html! { <p>{ say!("This link is too long for most chat apps and email: share the file instead.") }</p> }
         }
     }
 }

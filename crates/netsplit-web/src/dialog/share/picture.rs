@@ -72,7 +72,8 @@ impl Component for PictureSection {
         let svg = ctx.props().app.read(|model| render::picture(model, self.what, self.theme));
         html! {
             <>
-                <p>{ say!("A picture of this moment with title, seed, time, digest and link under it. Dropped on this page, the SVG opens the run again.") }</p>
+                <p>{ say!("A picture of this moment, with the title, seed, time, digest and link below it. Drop \
+                           the SVG on this page to reopen the run.") }</p>
                 <div class="row picture-choice">
                     { self.choose_what(ctx) }
                     { self.choose_theme(ctx) }
@@ -172,12 +173,13 @@ impl PictureSection {
             let film = |seconds: &u64| {
                 let seconds = *seconds;
                 let onclick = ctx.link().callback(move |_| PictureMsg::Film(seconds));
-                let words = say!("{seconds} s of play", seconds);
+                let words = say!("{seconds} s video", seconds);
                 html! { <button type="button" class="button framed film-record" {onclick}>{ words }</button> }
             };
             return html! {
                 <>
-                    <p>{ say!("A video of what led to this moment, at the speed of the page. Recording takes as long as the video.") }</p>
+                    <p>{ say!("A video of what led to this moment, at the current playback speed. Recording \
+                               takes as long as the video.") }</p>
                     <div class="row picture-deeds">{ for LENGTHS.iter().map(film) }</div>
                 </>
             };
@@ -188,7 +190,7 @@ impl PictureSection {
         };
         html! {
             <div class="row picture-deeds">
-                <progress max="100" value={percent.to_string()} aria-label={say!("How much of the video is recorded")} />
+                <progress max="100" value={percent.to_string()} aria-label={say!("Recording progress")} />
                 { button(ButtonStyle::Framed, say!("Stop recording"), stop) }
             </div>
         }
@@ -212,7 +214,7 @@ impl PictureSection {
                         .to_owned(),
                 )),
                 Err(NoFilm::Failed) => {
-                    app.send(Msg::Warn(say!("Recording failed. The run is as it was.").to_owned()));
+                    app.send(Msg::Warn(say!("Recording failed. The run is unchanged.").to_owned()));
                 }
             }
             link.send_message(PictureMsg::FilmEnds);

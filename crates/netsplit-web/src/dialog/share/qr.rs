@@ -21,13 +21,13 @@ pub(super) fn draw(fragment: &str) -> Html {
     let view = ["0 0 ", &side.to_string(), " ", &side.to_string()].concat();
     html! {
         <>
-            <p>{ say!("A phone that reads this code opens the same run, paused at this moment.") }</p>
+            <p>{ say!("Scan this code with a phone to open the same run, paused at this moment.") }</p>
             <svg class="qr" viewBox={view} role="img" aria-label={say!("QR code of the link")} shape-rendering="crispEdges">
                 <rect width="100%" height="100%" fill="#ffffff" />
                 <path d={modules(&code)} fill="#000000" />
             </svg>
             if link.chars().count() > DENSE {
-                <p>{ say!("This link is long, so the code is dense: hold the phone near, or print the code large.") }</p>
+                <p>{ say!("This link is long, so the code is dense: hold the phone close, or print the code at a large size.") }</p>
             }
         </>
     }

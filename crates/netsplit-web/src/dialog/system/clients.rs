@@ -38,7 +38,7 @@ pub(super) fn draw(form: &Form, session: &Session) -> Html {
                 { whom(form, id, record) }
                 { retries(form, record.retry_policy(id)) }
                 <div class="row">
-                    { button(ButtonStyle::Framed, say!("Let all clients ask like this"), form.does(move |record| copy_to_all(record, id))) }
+                    { button(ButtonStyle::Framed, say!("Copy to all clients"), form.does(move |record| copy_to_all(record, id))) }
                     { button(ButtonStyle::Framed, say!("Remove this client"), form.does(move |record| record.remove_client(id))) }
                 </div>
             }
@@ -72,7 +72,7 @@ fn whom(form: &Form, id: NodeId, record: &RunRecord) -> Html {
     });
     let mut fields = vec![form.choice(say!("Server to ask first"), &names, selected, set)];
     fields.extend(record.regions().map(|all| regions::place(form, say!("Its own region"), id, all)));
-    group(say!("Whom it asks"), fields)
+    group(say!("Target server"), fields)
 }
 
 fn of_policy<T: 'static>(client: NodeId, set: fn(&mut RetryPolicy, T)) -> Setter<T> {
@@ -93,7 +93,7 @@ fn retries(form: &Form, policy: RetryPolicy) -> Html {
             say!("Timeout, ms"),
             SOME_MILLIS,
             policy.timeout.map(|timeout| timeout.0),
-            say!("the protocol’s"),
+            say!("protocol default"),
             timeout,
         ),
         number(say!("Retries"), Unit(0, 0..=limits::RETRIES), policy.retries.into(), |it, n| {
@@ -105,5 +105,5 @@ fn retries(form: &Form, policy: RetryPolicy) -> Html {
             "The back-off doubles with each retry, and jitter shortens it at random. A retry is a new operation, so a write may take effect twice."
         )),
     ];
-    group(say!("Without an answer"), fields)
+    group(say!("When unanswered"), fields)
 }

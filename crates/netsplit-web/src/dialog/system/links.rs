@@ -52,7 +52,7 @@ pub(super) fn Links(props: &LinksProps) -> Html {
     };
     let fields = vec![
         html! { <div class="system-wide">{ list(say!("Which"), &names, selected, choose) }</div> },
-        number(say!("Delay one way, ms"), MILLIS, draft.delay.as_ref().map(typical), |it, nanos| {
+        number(say!("One-way delay, ms"), MILLIS, draft.delay.as_ref().map(typical), |it, nanos| {
             it.delay = nanos.map(|nanos| delay(nanos, false));
         }),
         number(say!("Loss, %"), PERCENT, draft.loss_ppm.map(u64::from), |it, ppm| {
@@ -62,7 +62,8 @@ pub(super) fn Links(props: &LinksProps) -> Html {
             it.bandwidth = bytes;
         }),
         remark(say!(
-            "For any other group, draw a line or a loop round it on the stage, and choose “Slow these links” in the menu of that wall."
+            "For any other group, draw a line or a loop around it on the stage, and choose “Slow these links” in \
+             that wall's menu."
         )),
     ];
     let wall = props.wall.filter(|_| draft.group == of_wall);

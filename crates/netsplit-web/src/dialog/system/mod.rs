@@ -62,7 +62,7 @@ pub(super) fn System(props: &SystemProps) -> Html {
                 if let Some(versus) = model.versus() {
                     <p class="soft">
                         if versus.only_here() {
-                            { say!("Changes here reach only this run: {name}.", name = model.name(model.in_hand())) }
+                            { say!("Changes here affect only this run: {name}.", name = model.name(model.in_hand())) }
                         } else {
                             { reach(false) }
                         }

@@ -40,7 +40,8 @@ pub(super) fn draw(form: &Form, record: &RunRecord) -> Html {
                 { round_trips(form, regions, PRESETS.iter().find(|preset| is_chosen(preset))) }
                 { members(form, record, regions) }
             } else {
-                { remark(say!("Choose regions to begin with. Servers and clients are spread over them; then you can change names, round trips and who is where.")) }
+                { remark(say!("Choose a set of regions to start with. Servers and clients are spread across \
+                               them; you can then change names, round-trip times and placement.")) }
             }
         </>
     }
@@ -61,7 +62,7 @@ fn outage(form: &Form, regions: &Regions) -> Html {
         }
     });
     let how = remark(say!(
-        "Runs for 30 s with a wall round it from 10 s to 20 s, and shows what became of the requests."
+        "Runs for 30 s with a wall around the region from 10 s to 20 s, and shows what happened to the requests."
     ));
     group(
         say!("What if a region is cut off?"),
@@ -81,7 +82,7 @@ fn round_trips(form: &Form, regions: &Regions, preset: Option<&Preset>) -> Html 
     let mut fields = vec![table];
     fields.extend(preset.map(|preset| html! {
         <p class="soft">
-            { told(preset.source) }{ " " }{ say!("Within a region 2 ms are assumed.") }{ " " }
+            { told(preset.source) }{ " " }{ say!("Within a region, 2 ms is assumed.") }{ " " }
             if !preset.address.is_empty() { <a href={preset.address} target="_blank" rel="noreferrer">{ say!("Source") }</a> }
         </p>
     }));
@@ -136,7 +137,7 @@ fn members(form: &Form, record: &RunRecord, regions: &Regions) -> Html {
     let mut fields: Vec<Html> =
         record.scenario.topology().everyone().map(|id| place(form, &id.to_string(), id, regions)).collect();
     fields.push(remark(say!("You can also drag servers and clients into a region on the stage.")));
-    group(say!("Who is where"), fields)
+    group(say!("Placement"), fields)
 }
 
 /// The drop-down list that moves a participant to a region.

@@ -28,13 +28,13 @@ pub(super) fn draw(form: &Form, session: &Session) -> Html {
             Rc::new(|record, count| record.set_servers(count as u16)),
         ),
         form.number(
-            say!("A sync of the disk, ms"),
+            say!("Disk sync time, ms"),
             MILLIS,
             typical(&record.scenario.disk),
             Rc::new(|record, nanos| record.scenario.disk = delay(nanos, false)),
         ),
         form.number(
-            say!("The run lasts, s"),
+            say!("Run duration, s"),
             Unit(9, 1_000_000..=limits::UNTIL),
             record.scenario.until.0,
             Rc::new(|record, nanos| record.scenario.until.0 = nanos),
@@ -47,8 +47,8 @@ pub(super) fn draw(form: &Form, session: &Session) -> Html {
             Condition::Capacity(Capacity { server, ..record.capacity(None).cloned().unwrap_or(usual) });
         if on { record.set_condition(capacity) } else { record.remove_condition(&capacity) }
     }));
-    let label = server
-        .map_or_else(|| say!("Work takes time").to_owned(), |id| say!("{id} has workers of its own", id));
+    let label =
+        server.map_or_else(|| say!("Work takes time").to_owned(), |id| say!("{id} has its own workers", id));
     html! {
         <>
             { group(say!("Cluster"), size) }
@@ -61,7 +61,7 @@ pub(super) fn draw(form: &Form, session: &Session) -> Html {
                 { workers(form, capacity) }
                 { kinds(form, capacity, session.run().about()) }
             }
-            { remark(say!("A slow disk and a pause for garbage collection are in the menu of each server on the stage.")) }
+            { remark(say!("To simulate a slow disk or a garbage collection pause, use the server's menu on the stage.")) }
         </>
     }
 }
@@ -92,20 +92,20 @@ fn workers(form: &Form, capacity: &Capacity) -> Html {
         number(say!("Workers"), Unit(0, 1..=limits::WORKERS), capacity.workers.into(), |it, n| {
             it.workers = n as u32;
         }),
-        number(say!("Places in the queue"), Unit(0, 0..=limits::QUEUE), capacity.queue.into(), |it, n| {
+        number(say!("Queue capacity"), Unit(0, 0..=limits::QUEUE), capacity.queue.into(), |it, n| {
             it.queue = n as u32;
         }),
-        number(say!("A message takes, ms"), MILLIS, typical(&capacity.time), |it, nanos| {
+        number(say!("Time per message, ms"), MILLIS, typical(&capacity.time), |it, nanos| {
             it.time = delay(nanos, is_random(it));
         }),
         form.choice(
-            say!("That time is"),
+            say!("Distribution"),
             &all_told(&[word!("constant"), word!("exponential")]),
             is_random(capacity).into(),
             spread,
         ),
         remark(say!(
-            "Messages and timers wait in one queue for a free worker. A message that finds it full is lost."
+            "Messages and timers wait in one queue for a free worker. If the queue is full, the message is lost."
         )),
     ];
     group(say!("Workers and queue"), fields)

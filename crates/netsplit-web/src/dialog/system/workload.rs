@@ -107,10 +107,10 @@ pub(super) fn draw(form: &Form, id: NodeId, workload: &Workload, functions: &'st
         Workload::Open { mix, .. } | Workload::Closed { mix, .. } => mix_fields(form, id, mix),
         Workload::Script(operations) => fixed_fields(form, id, operations, functions),
         Workload::Pairs { .. } => {
-            vec![remark(say!("It writes a new key each time, and reads it after the answer."))]
+            vec![remark(say!("The client writes a new key each time and reads it after the answer."))]
         }
     };
-    html! { <>{ group(say!("How often it asks"), pace_fields(form, id, workload)) }{ group(say!("What it asks"), what) }</> }
+    html! { <>{ group(say!("Request rate"), pace_fields(form, id, workload)) }{ group(say!("Operations"), what) }</> }
 }
 
 fn of_workload(id: NodeId, set: impl Fn(&mut Workload, u64) + 'static) -> Setter<u64> {
@@ -147,7 +147,7 @@ fn pace_fields(form: &Form, id: NodeId, workload: &Workload) -> Vec<Html> {
     ));
     if pace.pattern == Pattern::Bursts {
         fields.push(form.number(
-            say!("Mean size of a burst"),
+            say!("Mean burst size"),
             Unit(0, 2..=500),
             pace.burst,
             of_pace(|pace, size| pace.burst = size),
@@ -157,12 +157,15 @@ fn pace_fields(form: &Form, id: NodeId, workload: &Workload) -> Vec<Html> {
         of_workload(id, |it, nanos| start_and_count(it).into_iter().for_each(|(start, _)| start.0 = nanos));
     let set_count =
         of_workload(id, |it, n| start_and_count(it).into_iter().for_each(|(_, count)| *count = n as u32));
-    fields.push(form.number(say!("Begins at, ms"), MOMENT, start.0, set_start));
-    fields.push(form.number(say!("Requests in all"), Unit(0, 0..=limits::COUNT), (*count).into(), set_count));
+    fields.push(form.number(say!("Starts at, ms"), MOMENT, start.0, set_start));
+    fields.push(form.number(say!("Total requests"), Unit(0, 0..=limits::COUNT), (*count).into(), set_count));
     fields.push(remark(if workload.waits_for_answers() {
-        say!("It waits for each answer, pauses, and asks again.")
+        say!("The client waits for each answer, pauses, and repeats.")
     } else {
-        say!("Requests come whether or not earlier ones are answered. A client sends one at a time and keeps the others waiting; add clients for more at once.")
+        say!(
+            "New requests arise whether or not earlier ones have been answered. A client sends one at a time \
+              and queues the rest; add clients for more concurrency."
+        )
     }));
     fields
 }
@@ -189,10 +192,15 @@ fn mix_fields(form: &Form, id: NodeId, mix: &Mix) -> Vec<Html> {
     vec![
         number(say!("Reads, %"), PERCENT, mix.reads_ppm, |mix, ppm| mix.reads_ppm = ppm),
         number(say!("Number of keys"), Unit(0, 1..=limits::KEYS), mix.keys, |mix, keys| mix.keys = keys),
-        number(say!("Skew (Zipf; 0 is even)"), Unit(3, 0..=limits::EXPONENT), skew, |mix, exponent_milli| {
-            mix.choice =
-                if exponent_milli == 0 { KeyChoice::Uniform } else { KeyChoice::Zipf { exponent_milli } };
-        }),
+        number(
+            say!("Zipf skew (0 is uniform)"),
+            Unit(3, 0..=limits::EXPONENT),
+            skew,
+            |mix, exponent_milli| {
+                mix.choice =
+                    if exponent_milli == 0 { KeyChoice::Uniform } else { KeyChoice::Zipf { exponent_milli } };
+            },
+        ),
     ]
 }
 

@@ -22,7 +22,7 @@ pub(super) fn draw(form: &Form, wrong: &[Wrong], edit: &Callback<Edit>) -> Html 
     let text = |field, label, meaning, value: &str| text(field, label, meaning, value, wrong, edit);
     html! {
         <>
-            <div class="staleness-fits" role="group" aria-label={say!("Delays that were published")}>
+            <div class="staleness-fits" role="group" aria-label={say!("Published delays")}>
                 <span class="soft">{ say!("Delays of") }</span>
                 { for (0..FITS.len()).map(|fit| published(form, fit, edit)) }
             </div>
@@ -37,8 +37,8 @@ pub(super) fn draw(form: &Form, wrong: &[Wrong], edit: &Callback<Edit>) -> Html 
                 }) }
             </div>
             <div class="staleness-legs">
-                { text(Field::Offsets, say!("Distance"), say!("of each replica, one way: 0ms, 0ms, 30ms; empty: all are near"), &form.offsets) }
-                { text(Field::Until, say!("t up to"), say!("such as 50ms; empty: as far as the curve rises"), &form.until) }
+                { text(Field::Offsets, say!("Distance"), say!("to each replica, one way: 0ms, 0ms, 30ms; if empty, all are nearby"), &form.offsets) }
+                { text(Field::Until, say!("t up to"), say!("such as 50ms; if empty, until the curve levels off"), &form.until) }
             </div>
         </>
     }

@@ -136,7 +136,8 @@ impl Form {
             texts.filter(|text| !text.is_empty()).map(read).collect::<Result<_, _>>()?;
         if offsets.len() > usize::from(self.replicas) {
             let sentence = say!(
-                "At most one for each of the N = {replicas} replicas, not {count, plural, one {# length} other {# lengths}}.",
+                "Enter at most one distance for each of the N = {replicas} replicas, not {count, plural, one {# \
+                 distance} other {# distances}}.",
                 replicas = self.replicas,
                 count = offsets.len(),
             );
@@ -151,7 +152,7 @@ impl Form {
             return Ok(None);
         }
         match time(text) {
-            Ok(SimDuration::ZERO) => Err((Field::Until, say!("The curve needs some time.").to_owned())),
+            Ok(SimDuration::ZERO) => Err((Field::Until, say!("Enter a duration above zero.").to_owned())),
             read => read.map(Some).map_err(|wrong| (Field::Until, wrong)),
         }
     }
@@ -170,7 +171,7 @@ fn leg_of(text: &str) -> Result<Delay, String> {
 fn time(text: &str) -> Result<SimDuration, String> {
     match typed::delay(text) {
         Ok(Delay::Constant(length)) => Ok(length),
-        Ok(_) => Err(say!("A length of time, such as 30ms.").to_owned()),
+        Ok(_) => Err(say!("Enter a duration, such as 30ms.").to_owned()),
         Err(bad) => Err(sentence(&bad.to_string())),
     }
 }
@@ -229,8 +230,8 @@ mod tests {
         let offsets = form.asked().expect("it can be read").setting.offsets;
         assert_eq!(offsets, [SimDuration::ZERO, SimDuration::from_millis(30)]);
         let told = &wrong(&typed(Field::Offsets, "1ms,1ms,1ms,1ms"))[0].1;
-        assert_eq!(told, "At most one for each of the N = 3 replicas, not 4 lengths.");
-        assert_eq!(wrong(&typed(Field::Offsets, "exp(5ms)"))[0].1, "A length of time, such as 30ms.");
+        assert_eq!(told, "Enter at most one distance for each of the N = 3 replicas, not 4 distances.");
+        assert_eq!(wrong(&typed(Field::Offsets, "exp(5ms)"))[0].1, "Enter a duration, such as 30ms.");
     }
 
     #[test]

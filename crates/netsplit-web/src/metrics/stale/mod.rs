@@ -78,9 +78,9 @@ impl Component for StalenessDialog {
         html! {
             <div class="staleness-study">
                 <div class="staleness-form">
-                    <p>{ say!("A write goes to N replicas and is complete once W of them have acknowledged \
-                               it. A read that begins t later asks all N and takes the first R answers. \
-                               How likely is the read to see the write?") }</p>
+                    <p>{ say!("A write goes to N replicas and is complete once W of them have acknowledged it. A \
+                               read that starts t later queries all N and takes the first R answers. How likely \
+                               is the read to see the write?") }</p>
                     { controls::draw(&self.form, &self.wrong, &edit) }
                 </div>
                 <div class="staleness-results">

@@ -87,7 +87,7 @@ fn trials(points: Option<&Points>, trying: &Callback<bool>) -> Html {
                 { button(ButtonStyle::Framed, say!("Cancel"), set(false)) }
             } else {
                 <button type="button" class="button framed" onclick={set(true)}>
-                    { say!("Try the protocol itself {all} times", all) }
+                    { say!("Run the protocol itself {all} times", all) }
                 </button>
             }
             if let Some(wrong) = points.and_then(Points::wrong) {
@@ -157,7 +157,7 @@ fn papers(study: &Study) -> Html {
     let Some((fit, row)) = TABLES.iter().find_map(of) else { return Html::default() };
     html! {
         <section class="staleness-paper" aria-label={say!("The paper's numbers")}>
-            <h3>{ say!("As printed for {fit} (Bailis et al. 2012)", fit) }</h3>
+            <h3>{ say!("As published for {fit} (Bailis et al. 2012)", fit) }</h3>
             { printed(row, study.sampled()) }
             { note(row) }
         </section>
@@ -178,7 +178,7 @@ fn printed(row: &Row, seen: &TrialResults) -> Html {
     };
     html! {
         <table class="staleness-table">
-            <thead><tr><th scope="col">{ say!("{share} %", share = decimal::format_decimal(999, 1)) }</th><th scope="col">{ say!("printed") }</th><th scope="col">{ say!("here") }</th></tr></thead>
+            <thead><tr><th scope="col">{ say!("{share} %", share = decimal::format_decimal(999, 1)) }</th><th scope="col">{ say!("published") }</th><th scope="col">{ say!("here") }</th></tr></thead>
             <tbody>
                 { line(say!("read"), &read, row.read) }
                 { line(say!("write"), &write, row.write) }
@@ -191,14 +191,14 @@ fn printed(row: &Row, seen: &TrialResults) -> Html {
 fn note(row: &Row) -> Html {
     let words = match row.converged_t {
         Some(converged) => say!(
-            "The printed t lies below {t}, the value that many trials converge to. The paper ran 50,000 \
-             trials at each t, let 50 of them miss the write, and took the first t at which, by chance, no \
-             more than 50 did.",
+            "The published t is below {t}, the value that many trials converge to. The paper ran 50,000 trials \
+             at each t, allowed 50 of them to miss the write, and took the first t at which, by chance, no more \
+             than 50 did.",
             t = millis(SimDuration::from_micros(converged))
         ),
         None => say!(
-            "A printed t of 0 means that at t = 0 none of the 50,000 trials read a stale value, \
-                      or fewer than one in a thousand did."
+            "A published t of 0 means that at t = 0 none of the 50,000 trials read a stale value, or fewer than \
+             one in a thousand did."
         )
         .to_owned(),
     };

@@ -5,7 +5,7 @@
 //! | opening a lesson, and inline controls in its prose | here |
 //! | its steps and their runs | `steps` |
 //! | its predictions | `predictions` |
-//! | its goals: which are met, and the links that prove it | `goals`, [`met`] |
+//! | its goals: which are met, and the links that prove it | `goals`, `met` |
 //! | the user's position and answers | [`learning`] |
 //! | how a lesson's walls are drawn | `wall_lines` |
 //! | its commands and reported results | [`change`] |
@@ -163,8 +163,7 @@ impl Model {
     fn perform(&mut self, action: &LessonAction) -> Effects {
         let wanted = action.interventions(self.session.record(), self.session.run());
         if wanted.is_empty() {
-            return self
-                .show(|ui| ui.tell(say!("There is nothing here that this could be applied to.").to_owned()));
+            return self.show(|ui| ui.tell(say!("There is nothing here to apply this to.").to_owned()));
         }
         let mut effects = Effects::default();
         for what in wanted {

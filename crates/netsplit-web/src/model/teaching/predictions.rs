@@ -62,7 +62,7 @@ impl Model {
         said.right = right;
         let told = match right {
             Some(right) if right == said.choice => say!("Your prediction came true."),
-            Some(_) => say!("It happened differently than you predicted."),
+            Some(_) => say!("The outcome differs from your prediction."),
             None => say!("None of these came true."),
         };
         self.tell_of_here(told.to_owned());

@@ -34,8 +34,7 @@ impl Model {
                 }
                 None => match first_session(learning, step) {
                     Ok(session) => {
-                        said =
-                            say!("It has a run of its own; the one before is kept for when you come back.");
+                        said = say!("It has its own run; the previous run is kept for when you come back.");
                         session
                     }
                     Err(error) => return self.refuse(&error.to_string()),
@@ -176,10 +175,7 @@ impl Model {
             self.tell_stopped(&stopped);
         }
         if another {
-            let told = say!(
-                "The run begins again as the lesson sets it up. Undo brings your own run \
-                             back."
-            );
+            let told = say!("The run restarts with the lesson's setup. Undo brings your own run back.");
             self.tell_of_here(told.to_owned());
         }
     }

@@ -16,7 +16,7 @@ const USES: [Use; 22] = [
     Use {
         names: &["start"],
         example: "fn start() { this.n = 0; }",
-        meaning: word!("Runs when a server starts. What it remembers is in this."),
+        meaning: word!("Runs when a server starts. Its state is stored in this."),
     },
     Use {
         names: &["send"],
@@ -26,99 +26,105 @@ const USES: [Use; 22] = [
     Use {
         names: &["on_"],
         example: "fn on_hello(from, m) { … }",
-        meaning: word!("Runs when that message arrives; m is what it carries."),
+        meaning: word!("Runs when that message arrives; m is its payload."),
     },
     Use {
         names: &["after", "every", "stop"],
         example: "after(100, \"retry\"), stop(\"retry\")",
         meaning: word!(
-            "Starts a timer of 100 ms, anew if it runs, or stops it. every(100, \"retry\") starts it again and again."
+            "Starts a 100 ms timer (restarting it if it is running), or stops it. every(100, \"retry\") starts a \
+             repeating timer."
         ),
     },
-    Use { names: &[], example: "fn on_retry() { … }", meaning: word!("Runs when that timer ends.") },
+    Use { names: &[], example: "fn on_retry() { … }", meaning: word!("Runs when that timer fires.") },
     Use {
         names: &["me", "others", "servers"],
         example: "me, others, servers",
-        meaning: word!("The number of this server, and lists of the others and of all."),
+        meaning: word!("This server's number, a list of the others, and a list of all servers."),
     },
     Use {
         names: &["now", "majority"],
         example: "now, majority",
-        meaning: word!("What its clock reads in ms, and how many servers are more than half."),
+        meaning: word!("This server's clock in ms, and how many servers make a majority."),
     },
     Use {
         names: &["any", "random"],
         example: "any(others), random(1, 6)",
-        meaning: word!("One of a list, and a number, by chance. The seed decides."),
+        meaning: word!("A random list element and a random number. The seed determines both."),
     },
     Use {
         names: &["this.role"],
         example: "this.role = \"leader\"",
-        meaning: word!("What the server is: it gets a shape and a colour."),
+        meaning: word!("The server's role, which gives it a shape and a colour."),
     },
     Use {
         names: &["say"],
         example: "say(\"{node} has {n}.\", me, 3)",
-        meaning: word!("Tells what happened, above the stage and in Events."),
+        meaning: word!("Reports what happened, above the stage and in Events."),
     },
     Use {
         names: &["ON_DISK"],
         example: "const ON_DISK = [\"n\"];",
-        meaning: word!("Names what survives a crash."),
+        meaning: word!("Lists what survives a crash."),
     },
     Use {
         names: &["on_request"],
         example: "fn on_request(r) { … }",
-        meaning: word!("Runs when a client asks: r.op, r.key and r.value say what for."),
+        meaning: word!("Runs when a client request arrives; r.op, r.key and r.value describe it."),
     },
     Use {
         names: &["reply", "redirect", "refuse"],
         example: "reply(r, 7), redirect(r, 1)",
-        meaning: word!("Answers a client, or sends it to another server. refuse(r) says no."),
+        meaning: word!("Answers a client, or redirects it to another server. refuse(r) rejects it."),
     },
     Use {
         names: &["MODEL"],
         example: "const MODEL = \"counter\";",
-        meaning: word!("What clients use: a register if nothing is said, a cas-register or a counter."),
+        meaning: word!(
+            "The data type that clients use: a register (the default), a cas-register or a counter."
+        ),
     },
     Use {
         names: &["never_"],
         example: "fn never_two(nodes) { … }",
         meaning: word!(
-            "True when something is wrong. Looked at after every event. nodes holds what each running server remembers, and its number as id."
+            "True when something is wrong. Checked after every event. nodes holds the state of each running \
+             server, with its number as id."
         ),
     },
     Use {
         names: &["always_"],
         example: "fn always_one(nodes) { … }",
-        meaning: word!("True as long as all is well. Looked at after every event."),
+        meaning: word!("True as long as all is well. Checked after every event."),
     },
     Use {
         names: &["eventually_"],
         example: "fn eventually_one(nodes) { … }",
-        meaning: word!("Must become true again and again: it may be false for at most 5 seconds."),
+        meaning: word!("Must keep becoming true: it may be false for at most 5 seconds."),
     },
     Use {
         names: &[],
         example: "if a > 1 && b != 2 { … } else { … }",
-        meaning: word!("Does one thing or the other. || is “or”, ! is “not”."),
+        meaning: word!("Runs one block or the other. || is “or”, ! is “not”."),
     },
     Use {
         names: &["let"],
         example: "let n = 0; for s in others { n += s; }",
-        meaning: word!("Goes through a list, with a number of its own. 5 % 3 is what remains: 2."),
+        meaning: word!("Declares a variable and loops over a list. 5 % 3 is the remainder: 2."),
     },
     Use {
         names: &["len", "push", "contains"],
         example: "list.len(), list.push(7), list[0]",
         meaning: word!(
-            "How many there are, one more, and the first one. list.contains(7) says whether it is there."
+            "Gets the length, appends an element, gets the first one. list.contains(7) checks whether 7 is in the list."
         ),
     },
     Use {
         names: &["filter", "map", "some", "all"],
         example: "nodes.filter(|n| n.id > 2).len()",
-        meaning: word!("How many of a list are so. some says whether one is, all whether each one is."),
+        meaning: word!(
+            "Counts the elements that match. some checks whether any match, all whether every one does."
+        ),
     },
     Use {
         names: &[],

@@ -46,7 +46,7 @@ fn draw(app: &AppHandle, model: &Model) -> Html {
                 wrong={mistake.as_deref().and_then(code::place_in).map(as_attribute)}
                 mistake={told.clone()}
                 label={say!("Code")}
-                keys={say!("Tab indents. Escape, then Tab, leaves the text.")}
+                keys={say!("Tab indents. Escape, then Tab, leaves the editor.")}
                 completions={functions::completions()}
                 oninput={hears(app, "value", |value| value.as_string().map(Msg::Code))}
                 onselect={hears(app, "line", |line| line.as_f64().map(|line| Msg::ChooseLine(line as usize)))}
@@ -58,7 +58,7 @@ fn draw(app: &AppHandle, model: &Model) -> Html {
                 <p class="code-mistake" role="status">
                     if let Some(told) = told {
                         { told }{ "." }
-                        if draft.is_some() { { " " }{ say!("Meanwhile the last text that works goes on.") } }
+                        if draft.is_some() { { " " }{ say!("Meanwhile, the last working script keeps running.") } }
                     }
                 </p>
                 if !lit.is_empty() { <p class="unseen">{ say!("This event ran these lines: {lines}", lines = lit.replace(',', ", ")) }</p> }
@@ -66,7 +66,7 @@ fn draw(app: &AppHandle, model: &Model) -> Html {
                 { original(app, model, text) }
             </div>
             <details class="code-functions">
-                <summary>{ say!("What a text can use") }</summary>
+                <summary>{ say!("What a script can use") }</summary>
                 { functions::list() }
                 <p>
                     <a href="https://rhai.rs/book/language/" target="_blank" rel="noopener noreferrer">{ say!("The language is Rhai.") }</a>
@@ -114,7 +114,7 @@ fn ran(app: &AppHandle, model: &Model, line: usize, moments: &[Moment]) -> Html 
     html! {
         <p class="code-ran">
             <span>{ words }</span>
-            { go(Icon::StepBack, say!("The event before that ran this line"), moments.iter().rfind(|moment| moment.step < here)) }
+            { go(Icon::StepBack, say!("The previous event that ran this line"), moments.iter().rfind(|moment| moment.step < here)) }
             { go(Icon::StepForward, say!("The next event that ran this line"), moments.iter().find(|moment| moment.step > here)) }
         </p>
     }

@@ -24,11 +24,11 @@ pub(super) fn draw(form: &Form, choose: &Callback<Choice>) -> Html {
                 { text(say!("Speed"), &form.speed, say!("as in the scenario"), |form, typed| form.speed = typed, choose) }
             </div>
             <div class="embed-row">
-                { check(say!("Begin at this moment"), form.here, |form, on| form.here = on, choose) }
-                { check(say!("Run at once"), form.play, |form, on| form.play = on, choose) }
+                { check(say!("Start at this moment"), form.here, |form, on| form.here = on, choose) }
+                { check(say!("Autoplay"), form.play, |form, on| form.play = on, choose) }
                 { check(say!("No link to the full page"), form.alone, |form, on| form.alone = on, choose) }
                 if form.shape == Shape::Frame {
-                    { check(say!("Height fits the content, if the learning platform adjusts frames"), form.tells_height, |form, on| form.tells_height = on, choose) }
+                    { check(say!("Fit the height to the content, if the learning platform resizes frames"), form.tells_height, |form, on| form.tells_height = on, choose) }
                 }
             </div>
             <fieldset>
@@ -40,8 +40,8 @@ pub(super) fn draw(form: &Form, choose: &Callback<Choice>) -> Html {
                 { for LOCKS.iter().map(|(name, lock)| check(lock_name(*lock), form.locks.contains(name), toggled(|form| &mut form.locks, name), choose)) }
             </fieldset>
             <details>
-                <summary>{ say!("Lock or narrow single parameters") }</summary>
-                <p class="soft">{ say!("Without a range a parameter is fixed. Durations are in milliseconds.") }</p>
+                <summary>{ say!("Lock or limit individual parameters") }</summary>
+                <p class="soft">{ say!("A parameter without a range is fixed. Durations are in milliseconds.") }</p>
                 { for (0..form.ranges.len()).map(|index| range(form, index, choose)) }
             </details>
         </div>
@@ -146,7 +146,7 @@ fn text(
 fn shape(shape: Shape) -> &'static str {
     match shape {
         Shape::Frame => say!("a frame"),
-        Shape::Element => say!("an element that loads late"),
+        Shape::Element => say!("a lazily loaded element"),
     }
 }
 
@@ -170,7 +170,7 @@ fn theme(theme: Theme) -> &'static str {
 fn controls(controls: Controls) -> &'static str {
     match controls {
         Controls::Full => say!("all of them"),
-        Controls::Basic => say!("play and steps"),
+        Controls::Basic => say!("play and step"),
         Controls::None => say!("none"),
     }
 }

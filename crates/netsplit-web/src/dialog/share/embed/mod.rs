@@ -50,9 +50,9 @@ impl Component for Embedding {
         };
         html! {
             <>
-                <p>{ say!("Choose what readers see and may touch, and copy the result into the page of your course.") }</p>
+                <p>{ say!("Choose what readers can see and change, then copy the result into your course page.") }</p>
                 { fields::draw(&self.form, &ctx.link().callback(|choice| choice)) }
-                { selectable(say!("What goes into your page"), &markup, 5) }
+                { selectable(say!("Markup for your page"), &markup, 5) }
                 <div class="row">
                     <a class="button framed" href={shown} target="_blank" rel="noopener">{ say!("Try it") }</a>
                     <CopyButton look={ButtonStyle::Primary} words={say!("Copy")} what={copy} done={say!("The markup was copied.")} />
@@ -69,8 +69,8 @@ fn lock_name(lock: Lock) -> &'static str {
         Lock::Params => say!("all parameters"),
         Lock::Flaws => say!("rules to break"),
         Lock::Faults => say!("walls and faults"),
-        Lock::Requests => say!("operations of clients"),
-        Lock::Script => say!("the fault script"),
+        Lock::Requests => say!("client operations"),
+        Lock::Script => say!("the fault schedule"),
         Lock::Scenario => say!("the scenario"),
         Lock::Speed => say!("the speed"),
     }
