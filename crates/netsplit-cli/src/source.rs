@@ -4,7 +4,7 @@ use std::fs::File;
 use std::io::{self, Read, Write};
 use std::path::Path;
 
-use anyhow::{Context, Result, bail};
+use anyhow::{Context, Result, anyhow, bail};
 use netsplit_formats::content::Content;
 use netsplit_formats::history::bad::BYTES;
 use netsplit_formats::trace;
@@ -12,6 +12,8 @@ use netsplit_scenarios::fragment::{Fragment, Source, parse_fragment};
 use netsplit_scenarios::link::{self, Opened};
 use netsplit_scenarios::links_in_text::first_link;
 use netsplit_scenarios::{code, limits, text};
+
+use crate::diagnostics;
 
 /// The resolved input.
 pub(crate) enum ResolvedInput {
@@ -32,7 +34,10 @@ pub(crate) fn open(what: &str, err: &mut dyn Write) -> Result<Opened> {
 
 /// Opens a protocol script, to be run on five servers.
 fn protocol(text: &str) -> Result<Opened> {
-    Ok(link::load_text(&Fragment::default(), &code::document(text, 5))?)
+    link::load_text(&Fragment::default(), &code::document(text, 5)).map_err(|error| {
+        // The user wrote a script, not the document around it.
+        anyhow!(diagnostics::with_source(error.to_string().trim_start_matches("params: "), text))
+    })
 }
 
 /// Like `open`, but also accepts a history file.

@@ -40,27 +40,29 @@ pub fn is_named_so(name: &str) -> bool {
 pub fn document(text: &str, servers: u16) -> String {
     let document = json!({
         "schema": SCHEMA, "title": script::title_of(text), "protocol": script::NAME, "behaviour": registry::behaviour(script::NAME),
-        "nodes": servers, "clients": clients(text), "until": "10s", "params": { "code": text },
+        "nodes": servers, "clients": clients(text, servers), "until": "10s", "params": { "code": text },
     });
     document.to_string()
 }
 
-/// The clients for a script: two that read and update, or none if it does not serve clients.
-fn clients(text: &str) -> Vec<ClientSpec> {
+/// The clients for a script: two that read and update, or none if it does not serve clients. They use
+/// different servers, or a store without any replication would look correct.
+fn clients(text: &str, servers: u16) -> Vec<ClientSpec> {
     let texts = registry::find(script::NAME).and_then(|protocol| protocol.texts);
     let Some(model) = texts.and_then(|texts| (texts.model_of)(text)) else { return Vec::new() };
     let update = if model == Model::Counter.name() { Update::Increment } else { Update::Write };
     let mix = Mix { keys: 2, choice: KeyChoice::Uniform, reads_ppm: 500_000, update };
     let (start, think) = (SimTime::from_millis(500), Delay::Constant(SimDuration::from_millis(300)));
     let workload = Workload::Closed { start, think, mix, count: 100 };
-    vec![ClientSpec { home: None, roaming: false, workload }; 2]
+    let client = |home| ClientSpec { home, roaming: false, workload: workload.clone() };
+    vec![client(None), client((servers > 1).then(|| NodeId::server(1)))]
 }
 
 /// Replaces the script of a scenario. If the scenario has no clients, the first script that serves clients adds some.
 pub fn set(scenario: &mut Scenario, text: &str) {
     let Some(name) = param(scenario) else { return };
     if scenario.clients.is_empty() {
-        scenario.clients = clients(text);
+        scenario.clients = clients(text, scenario.nodes);
     }
     scenario.set_param(name, ParamValue::Name(text.to_owned()));
 }
@@ -94,13 +96,7 @@ pub fn text(scenario: &Scenario) -> Option<Cow<'_, str>> {
 
 /// The error, if any, that results from replacing the record's script with `text`.
 pub fn mistake(record: &RunRecord, text: &str) -> Option<String> {
-    let scenario = &record.scenario;
-    let (protocol, name) = (registry::find(&scenario.protocol)?, param(scenario)?);
-    let mut params = scenario.params.clone();
-    params.insert(name.to_owned(), ParamValue::Name(text.to_owned()));
-    let settings = (protocol.about)().settings(&params, &BTreeSet::new());
-    let checked = settings.and_then(|settings| (protocol.about_with)(&settings, scenario.topology()));
-    checked.err().map(|error| error.to_string()).or_else(|| {
+    compile_error(&record.scenario, text).or_else(|| {
         // A script that stops as soon as it starts does not work either.
         let mut record = record.clone();
         set(&mut record.scenario, text);
@@ -108,13 +104,39 @@ pub fn mistake(record: &RunRecord, text: &str) -> Option<String> {
     })
 }
 
+/// The error that prevents `text` from being the scenario's script, found without running it.
+fn compile_error(scenario: &Scenario, text: &str) -> Option<String> {
+    let (protocol, name) = (registry::find(&scenario.protocol)?, param(scenario)?);
+    let mut params = scenario.params.clone();
+    params.insert(name.to_owned(), ParamValue::Name(text.to_owned()));
+    let settings = (protocol.about)().settings(&params, &BTreeSet::new());
+    let checked = settings.and_then(|settings| (protocol.about_with)(&settings, scenario.topology()));
+    checked.err().map(|error| error.to_string())
+}
+
 /// The line and column of an error (both starting at one), if its message includes them.
 pub use script::place_in;
 
-/// The script error that has stopped a server at the current moment, if any.
+/// The error that has stopped a server at the current moment, or else the first error of the run so far.
 pub fn stopped(run: &dyn Run) -> Option<String> {
     let servers = (0..run.topology().servers).map(|index| run.node(NodeId::server(index)));
-    servers.into_iter().find_map(|view| script::mistake_in(&view).map(str::to_owned))
+    let of_server = servers.into_iter().find_map(|view| script::mistake_in(&view).map(str::to_owned));
+    of_server.or_else(|| script::error_in(run))
+}
+
+/// The warnings about the scenario's script, each starting with its line and column.
+pub fn warnings(scenario: &Scenario) -> Vec<String> {
+    let texts = registry::find(&scenario.protocol).and_then(|protocol| protocol.texts);
+    texts.zip(text(scenario)).map_or_else(Vec::new, |(texts, text)| (texts.warnings_of)(&text))
+}
+
+/// The lines that servers printed in this step, as sentences.
+pub fn printed(run: &dyn Run, step: Step) -> Vec<String> {
+    let notes = run
+        .notes(step)
+        .iter()
+        .filter(|note| run.about().name == script::NAME && note.rule == script::PRINT_RULE);
+    notes.map(|note| run.about().sentence(note)).collect()
 }
 
 /// A short description of how one script differs from another: the differing part of its first line that the

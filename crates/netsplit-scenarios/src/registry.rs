@@ -48,7 +48,7 @@ protocols! {
     lazy quorum_replication::QuorumReplication, "quorum-replication", 2, of_quorums;
     lazy pbft::Pbft, "pbft", 1, |_| Model::CasRegister;
     lazy gossip::Gossip, "gossip", 1, |_| Model::Register;
-    lazy script::Scripted, script::NAME, 1, of_script, Texts { text_of: script::text_of, model_of: script::model_of };
+    lazy script::Scripted, script::NAME, 1, of_script, Texts { text_of: script::text_of, model_of: script::model_of, warnings_of: script::warnings_of };
 }
 
 /// A protocol's metadata, available before its code is loaded.
@@ -81,6 +81,8 @@ pub(crate) struct Texts {
     pub(crate) text_of: fn(&str) -> Cow<'_, str>,
     /// The name of the model that a script offers to clients, if it serves any.
     pub(crate) model_of: fn(&str) -> Option<&'static str>,
+    /// The warnings about a script.
+    pub(crate) warnings_of: fn(&str) -> Vec<String>,
 }
 
 impl Registered {

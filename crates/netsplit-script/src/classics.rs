@@ -1,4 +1,7 @@
-//! Textbook protocols, each a one-page script. To add one, add its file to `classics/`.
+//! Textbook protocols, one script each in `classics/`.
+//!
+//! Links name a classic instead of containing it, so a released file never changes. A new version is a new
+//! file with a revision: `zab@2.rhai` is the classic `zab@2`, and `zab` remains the first version.
 
 use std::borrow::Cow;
 
@@ -7,7 +10,7 @@ type Classic = (&'static str, &'static str);
 
 include!(concat!(env!("OUT_DIR"), "/classics.rs"));
 
-/// The names of all classics.
+/// The names of all classics, in all revisions.
 pub fn names() -> impl Iterator<Item = &'static str> {
     CLASSICS.iter().map(|(name, _)| *name)
 }
@@ -26,9 +29,17 @@ pub fn text(called: &str) -> Option<Cow<'static, str>> {
     })
 }
 
-/// The names of the classics that serve clients.
+/// The name of the latest revision of each classic.
+pub fn latest() -> impl Iterator<Item = &'static str> {
+    let revision =
+        |name: &'static str| name.split_once('@').map_or((name, Ok(1)), |(name, n)| (name, n.parse::<u32>()));
+    let replaces = move |newer, older| matches!((revision(newer), revision(older)), ((one, Ok(new)), (other, Ok(old))) if one == other && new > old);
+    names().filter(move |name| !names().any(|other| replaces(other, name)))
+}
+
+/// The latest revisions of the classics that serve clients.
 pub fn that_answer() -> impl Iterator<Item = &'static str> {
-    CLASSICS.iter().filter(|(_, text)| text.contains("fn on_request(")).map(|(name, _)| *name)
+    latest().filter(|name| text(name).is_some_and(|text| text.contains("fn on_request(")))
 }
 
 #[cfg(test)]
@@ -37,11 +48,12 @@ mod tests {
     use crate::Script;
 
     #[test]
-    fn each_is_a_page_that_can_be_read() {
-        for name in names() {
+    fn the_latest_revisions_have_a_title_short_lines_and_no_warnings() {
+        for name in latest() {
             let text = text(name).expect("it is there");
             let script = Script::new(&text).unwrap_or_else(|mistake| panic!("{name}: {mistake}"));
-            assert!(text.lines().count() <= 120, "{name} is longer than a page");
+            assert_eq!(text.lines().find(|line| line.chars().count() > 80), None, "{name}");
+            assert_eq!(script.warnings(), [], "{name}");
             assert!(!script.names().title.is_empty(), "{name} does not say what it is");
         }
     }

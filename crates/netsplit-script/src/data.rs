@@ -14,7 +14,7 @@ use rhai::{Array, Dynamic, DynamicReadLock, ImmutableString, Map};
 pub struct Data(Dynamic);
 
 /// Maximum size of a value, in bytes. Strings count by their length, everything else as eight bytes.
-const MOST: usize = 65_536;
+pub(crate) const MOST: usize = 65_536;
 
 impl Data {
     /// An empty map, which is a server's initial state.

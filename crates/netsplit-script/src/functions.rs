@@ -1,17 +1,21 @@
 //! The functions and variables available to scripts in addition to Rhai's built-ins.
 
+use std::any::TypeId;
 use std::cell::RefCell;
 use std::collections::BTreeMap;
 use std::rc::Rc;
 
 use netsplit_sim::history::Value;
 use netsplit_sim::id::NodeId;
+use netsplit_sim::note;
 use netsplit_sim::time::SimDuration;
 use netsplit_words::say;
-use rhai::{Array, Dynamic, Engine, EvalAltResult, INT, ImmutableString, Map};
+use rhai::{Array, Dynamic, Engine, INT, ImmutableString, Map};
 
 use crate::data::Data;
+use crate::meter::{self, Meter, RhaiResult};
 use crate::names::Names;
+use crate::property::{Finding, Scene};
 use crate::turn::{Effect, Reply, Turn};
 
 /// The state that these functions share while a handler runs.
@@ -24,26 +28,36 @@ pub(crate) struct Running {
     pub(crate) turn: Option<Turn>,
     pub(crate) effects: Vec<Effect>,
     pub(crate) drew: bool,
+    /// What the handler has printed, as arguments for `{text}`.
+    pub(crate) printed: Vec<u64>,
+    /// What the running property can see.
+    pub(crate) scene: Option<Rc<Scene>>,
+    /// Set when the running property calls `fail`.
+    pub(crate) failure: Option<Finding>,
 }
 
 type Shared = Rc<RefCell<Running>>;
-type RhaiResult<T = ()> = Result<T, Box<EvalAltResult>>;
 
 /// Maximum number of effects per handler call.
 const EFFECTS: usize = 500;
 /// Sending fails while more than this many messages and timers are pending.
 const UNDER_WAY: usize = 20_000;
+/// Sending fails if a message's size times the number of pending messages exceeds this, which bounds their memory.
+const BYTES_UNDER_WAY: usize = 32 << 20;
+/// Maximum number of lines that one handler prints. Further lines are omitted.
+const PRINTED: usize = 20;
 /// Maximum timer duration: one minute, in milliseconds.
 const LONGEST: INT = 60_000;
 
 /// Registers the functions and variables available to a server.
-pub(crate) fn register(engine: &mut Engine, running: &Shared) {
+pub(crate) fn register(engine: &mut Engine, running: &Shared, meter: &Rc<Meter>) {
     sending(engine, running);
     timers(engine, running);
-    chance(engine, running);
+    chance(engine, running, meter);
     saying(engine, running);
+    printing(engine, running);
     answering(engine, running);
-    variables(engine, running);
+    variables(engine, running, meter);
 }
 
 /// The number of a server or a client in scripts: n1 is 1.
@@ -78,6 +92,22 @@ impl Running {
         Ok(())
     }
 
+    /// The index of the sentence that the arguments start with, and its values; `None` if the script does not
+    /// contain it as a literal.
+    fn sentence(&self, arguments: &[&mut Dynamic]) -> RhaiResult<Option<(u16, [i64; 4])>> {
+        let template = arguments[0].to_string();
+        let Some(index) = self.names.sentences.iter().position(|known| *known == template) else {
+            return Ok(None);
+        };
+        let mut values = [0; 4];
+        for ((value, placeholder), argument) in
+            values.iter_mut().zip(template.split('{').skip(1)).zip(&arguments[1..])
+        {
+            *value = placeholder_value(placeholder, argument)?;
+        }
+        Ok(Some((index as u16, values)))
+    }
+
     fn send(&mut self, to: &[INT], name: &str, body: Dynamic) -> RhaiResult {
         if self.turn()?.under_way > UNDER_WAY {
             return Err(say!(
@@ -88,6 +118,15 @@ impl Running {
         }
         let message = position(&self.names.messages, name)?;
         let body = Rc::new(Data::new(body)?);
+        let (pending, bytes) = (self.turn()?.under_way + self.effects.len(), body.size());
+        if pending * bytes > BYTES_UNDER_WAY {
+            return Err(say!(
+                "{pending} messages are in flight, too many to send {bytes} more bytes",
+                pending,
+                bytes
+            )
+            .into());
+        }
         for to in to {
             let to = self.server(*to)?;
             self.want(Effect::Send { to, message, body: Rc::clone(&body) })?;
@@ -155,8 +194,18 @@ fn timers(engine: &mut Engine, running: &Shared) {
     });
 }
 
-/// `random(1, 6)` and `any(list)`.
-fn chance(engine: &mut Engine, running: &Shared) {
+/// `random(1, 6)`, `any(list)` and `list.shuffle()`.
+fn chance(engine: &mut Engine, running: &Shared, meter: &Rc<Meter>) {
+    let (shared, meter) = (Rc::clone(running), Rc::clone(meter));
+    engine.register_fn("shuffle", move |list: &mut Array| -> RhaiResult<Array> {
+        let mut running = shared.borrow_mut();
+        running.drew = true;
+        for last in (0..list.len()).rev() {
+            meter.charge(2 + meter.weigh(&list[last])?)?;
+            list.swap(last, running.turn()?.draw.below(last as u64 + 1) as usize);
+        }
+        Ok(list.clone())
+    });
     let shared = Rc::clone(running);
     engine.register_fn("random", move |low: INT, high: INT| -> RhaiResult<INT> {
         let mut running = shared.borrow_mut();
@@ -178,30 +227,56 @@ fn chance(engine: &mut Engine, running: &Shared) {
     });
 }
 
-/// `say("{node} leads in term {n}.", me, this.term)`.
+/// `say("{node} leads in term {n}.", me, this.term)`, and `fail`, which ends a property with such a sentence.
 fn saying(engine: &mut Engine, running: &Shared) {
-    let say_that = |running: &Shared, text: &str, values: &[INT]| -> RhaiResult {
-        let mut running = running.borrow_mut();
-        let place = running.names.sentences.iter().position(|known| known == text);
-        let sentence = place.and_then(|place| u16::try_from(place).ok()).unwrap_or(0);
-        let mut all = [0; 4];
-        all[..values.len()].copy_from_slice(values);
-        running.want(Effect::Say { sentence, values: all })
+    for values in 0..=4 {
+        let mut types = vec![TypeId::of::<Dynamic>(); 1 + values];
+        types[0] = TypeId::of::<ImmutableString>();
+        let shared = Rc::clone(running);
+        engine.register_raw_fn("say", &types, move |_, arguments| {
+            let mut running = shared.borrow_mut();
+            let unknown = || say!("{function} needs a name in quotation marks here", function = "say");
+            let (sentence, values) = running.sentence(arguments)?.ok_or_else(unknown)?;
+            running.want(Effect::Say { sentence, values })
+        });
+        let shared = Rc::clone(running);
+        engine.register_raw_fn("fail", &types, move |_, arguments| -> RhaiResult {
+            let mut running = shared.borrow_mut();
+            if running.scene.is_none() {
+                return Err(say!("fail can only be used in a property").into());
+            }
+            running.failure = Some(match running.sentence(arguments)? {
+                Some((sentence, values)) => Finding::FailsWith(sentence, values),
+                None => Finding::FailsWithText(note::text(&arguments[0].to_string())),
+            });
+            Err(meter::fatal(say!("fail can only be used in a property")))
+        });
+    }
+}
+
+/// Converts an argument of a sentence to what its placeholder expects.
+fn placeholder_value(placeholder: &str, value: &Dynamic) -> RhaiResult<i64> {
+    if placeholder.starts_with("text}") {
+        return Ok(note::text(&Data::new(value.clone())?.to_string()) as i64);
+    }
+    let not_a_number = |kind| {
+        say!("this placeholder needs a number, not {kind}; {text} takes any value", kind, text = "{text}")
+    };
+    value.as_int().map_err(|kind| not_a_number(kind).into())
+}
+
+/// `print(value)` and `debug(value)`.
+fn printing(engine: &mut Engine, running: &Shared) {
+    let print = |running: &Shared, line: &str| {
+        let printed = &mut running.borrow_mut().printed;
+        if printed.len() < PRINTED {
+            printed.push(note::log_line(line));
+        }
     };
     let shared = Rc::clone(running);
-    engine.register_fn("say", move |text: ImmutableString| say_that(&shared, &text, &[]));
+    engine.on_print(move |line| print(&shared, line));
     let shared = Rc::clone(running);
-    engine.register_fn("say", move |text: ImmutableString, a: INT| say_that(&shared, &text, &[a]));
-    let shared = Rc::clone(running);
-    engine.register_fn("say", move |text: ImmutableString, a: INT, b: INT| say_that(&shared, &text, &[a, b]));
-    let shared = Rc::clone(running);
-    engine.register_fn("say", move |text: ImmutableString, a: INT, b: INT, c: INT| {
-        say_that(&shared, &text, &[a, b, c])
-    });
-    let shared = Rc::clone(running);
-    engine.register_fn("say", move |text: ImmutableString, a: INT, b: INT, c: INT, d: INT| {
-        say_that(&shared, &text, &[a, b, c, d])
-    });
+    engine.on_debug(move |line, _, _| print(&shared, line));
 }
 
 /// `reply(request, value)`, `refuse(request)`, `redirect(request, server)`.
@@ -237,30 +312,41 @@ fn answering(engine: &mut Engine, running: &Shared) {
     });
 }
 
-/// `me`, `servers`, `others`, `majority`, `now`, and the script's constants.
-fn variables(engine: &mut Engine, running: &Shared) {
-    let shared = Rc::clone(running);
-    #[expect(deprecated, reason = "marked so because it may change, and the version is pinned")]
-    engine.on_var(move |name, index, _| {
+/// The script's constants, and the variables of handlers and properties.
+fn variables(engine: &mut Engine, running: &Shared, meter: &Rc<Meter>) {
+    let (shared, meter) = (Rc::clone(running), Rc::clone(meter));
+    #[expect(deprecated, reason = "Rhai marks this as volatile, and its version is pinned")]
+    engine.on_var(move |name, index, context| {
         // A nonzero index refers to one of the function's local variables.
         if index > 0 {
             return Ok(None);
         }
         let running = shared.borrow();
-        if let Some(constant) = running.constants.get(name) {
-            return Ok(Some(constant.clone()));
-        }
-        let Some(turn) = &running.turn else { return Ok(None) };
-        let (me, servers) = (number_of(turn.me), INT::from(turn.servers));
-        let list =
-            |numbers: &mut dyn Iterator<Item = INT>| Dynamic::from_array(numbers.map(Into::into).collect());
-        Ok(match name {
-            "me" => Some(me.into()),
-            "now" => Some(turn.now.into()),
-            "majority" => Some((servers / 2 + 1).into()),
-            "servers" => Some(list(&mut (1..=servers))),
-            "others" => Some(list(&mut (1..=servers).filter(|server| *server != me))),
-            _ => None,
-        })
+        let is_shadowed = running.scene.is_some() && context.scope().contains(name);
+        let value =
+            running.constants.get(name).cloned().or_else(|| running.variable(name).filter(|_| !is_shadowed));
+        value.map(|value| meter.weigh(&value).map(|_| value)).transpose()
     });
+}
+
+impl Running {
+    fn variable(&self, name: &str) -> Option<Dynamic> {
+        let of_turn = self.turn.as_ref().map(|turn| (turn.now, turn.servers));
+        let (now, servers) =
+            of_turn.or_else(|| self.scene.as_ref().map(|scene| (scene.now, scene.servers)))?;
+        let (me, scene) = (self.turn.as_ref().map(|turn| number_of(turn.me)), self.scene.as_ref());
+        let all_but =
+            |one| (1..=INT::from(servers)).filter(|server| Some(*server) != one).collect::<Dynamic>();
+        Some(match name {
+            "now" => now.into(),
+            "majority" => INT::from(servers / 2 + 1).into(),
+            "servers" => all_but(None),
+            "me" => me?.into(),
+            "others" => all_but(Some(me?)),
+            "disks" => scene?.disks.value().clone(),
+            "crashed" => scene?.crashed.value().clone(),
+            "event" => scene?.event.value().clone(),
+            _ => return None,
+        })
+    }
 }

@@ -25,7 +25,9 @@
 //! | a handler's context and effects | [`turn`] |
 //! | properties that must hold always, never or repeatedly | [`property`] |
 //! | the lines that an event executes | [`lines`] |
-//! | errors in a script, with their location | [`mistake`] |
+//! | errors in a script, with their location | [`mistake`], `hints.rs` |
+//! | warnings | `lint.rs` |
+//! | the work limit, and how all work is counted | `meter.rs`, `instrument.rs`, `library/` |
 //! | information available even if the script cannot run | [`text`] |
 //! | textbook protocols | [`classics`] |
 //!
@@ -35,13 +37,18 @@
 
 pub mod classics;
 pub mod data;
-mod equality;
 pub mod functions;
+mod hints;
+mod instrument;
+mod library;
 pub mod lines;
+mod lint;
+mod meter;
 pub mod mistake;
 pub mod names;
 pub mod property;
 pub mod script;
+mod syntax;
 pub mod text;
 pub mod turn;
 

@@ -5,6 +5,9 @@ use std::fmt;
 use netsplit_words::say;
 use rhai::{EvalAltResult, ParseError, Position};
 
+use crate::hints;
+use crate::library::METERED;
+
 /// A compile-time or run-time error in a script.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct ScriptError {
@@ -49,13 +52,9 @@ impl ScriptError {
     pub(crate) fn in_reading(text: &str, error: &ParseError) -> Self {
         let position = error.position();
         let line = position.line().and_then(|line| text.lines().nth(line - 1)).unwrap_or_default();
-        let rest: String = line.chars().skip(position.position().unwrap_or(1) - 1).collect();
-        // Arrow function syntax from other languages.
-        if rest.starts_with("=>") {
-            return Self::at(
-                position,
-                say!("anonymous functions are written |x| x > 1, without =>").to_owned(),
-            );
+        let rest: String = line.chars().skip(position.position().unwrap_or(1).saturating_sub(1)).collect();
+        if let Some(hint) = hints::for_line(line, &rest) {
+            return Self::at(position, hint);
         }
         Self::at(position, plain(&error.err_type().to_string()))
     }
@@ -66,27 +65,37 @@ impl From<Box<EvalAltResult>> for ScriptError {
     fn from(error: Box<EvalAltResult>) -> Self {
         use EvalAltResult as Error;
         let mut error = *error;
+        let mut position = error.position();
         while let Error::ErrorInFunctionCall(_, _, inner, _) = error {
             error = *inner;
+            position = error.position().or_else(position);
         }
-        let position = error.position();
         let what = match &error {
             Error::ErrorParsing(kind, _) => plain(&kind.to_string()),
-            Error::ErrorVariableNotFound(name, _) => say!("{name} is not defined here", name),
-            Error::ErrorFunctionNotFound(name, _) => {
-                say!("there is no function {name}", name = signature(name))
+            Error::ErrorVariableNotFound(name, _) => hints::for_name(name).unwrap_or_else(|| {
+                say!("{name} is not defined here; declare it with let, or use this.{name} for a server's state", name)
+            }),
+            Error::ErrorFunctionNotFound(call, _) => no_such_function(call.trim_start_matches(METERED)),
+            Error::ErrorAssignmentToConstant(name, _) => {
+                say!("{name} cannot be changed; a server's state belongs in this, as in this.{name}", name)
             }
-            Error::ErrorTooManyOperations(_) => {
-                say!("this takes too long; there may be an infinite loop").to_owned()
+            Error::ErrorNonPureMethodCallOnConstant(..) => {
+                say!("a constant cannot be changed; a server's state belongs in this").to_owned()
             }
+            Error::ErrorMismatchDataType(wanted, found, _) if wanted == "string" && found == "i64" => {
+                say!("the keys of a map are strings; write map[n.to_string()] for a number n").to_owned()
+            }
+            Error::ErrorMismatchDataType(wanted, found, _) if wanted == "bool" => {
+                say!("a condition must be true or false, not {kind}; compare it, as in x != ()", kind = signature(found))
+            }
+            Error::ErrorIndexingType(kind, _) if kind.starts_with("()") => unset(),
             Error::ErrorStackOverflow(_) => say!("function calls are nested too deeply").to_owned(),
-            Error::ErrorDataTooLarge(..) => say!("this list or string is too large").to_owned(),
             Error::ErrorUnboundThis(_) => {
                 say!("`this` is only available in a function called as a method, as in this.name()")
                     .to_owned()
             }
             Error::ErrorDotExpr(said, _) if said.contains("getter") => no_such_field(said),
-            Error::ErrorRuntime(said, _) => said.to_string(),
+            Error::ErrorRuntime(said, _) | Error::ErrorTerminated(said, _) => said.to_string(),
             _ => {
                 let mut error = error;
                 error.clear_position();
@@ -99,19 +108,34 @@ impl From<Box<EvalAltResult>> for ScriptError {
 
 /// Turns `Unknown property 'length' - a getter is not registered for type 'array'` into a helpful message.
 fn no_such_field(said: &str) -> String {
-    match said.split('\'').nth(1).unwrap_or_default() {
-        "length" | "size" | "count" => say!("use len() to get the length").to_owned(),
-        name => say!("it has no field {name}", name),
+    let name = said.split('\'').nth(1).unwrap_or_default();
+    if said.ends_with("'()'") {
+        return unset();
     }
+    hints::for_name(name).unwrap_or_else(|| say!("this value has no field {name}", name))
 }
 
-/// Rewrites a signature such as `max (i64, ())` with readable type names.
+/// Explains a call such as `includes (array, i64)` for which no function exists.
+fn no_such_function(call: &str) -> String {
+    let (name, arguments) = call.split_once(" (").unwrap_or((call, ""));
+    hints::for_name(name).unwrap_or_else(|| {
+        let missing = say!("there is no function {name}", name = signature(call));
+        if arguments.contains("()") { format!("{missing}: {}", unset()) } else { missing }
+    })
+}
+
+fn unset() -> String {
+    say!("a value here is (), like a field that was never set; check its name, and set it in start()")
+        .to_owned()
+}
+
+/// Rewrites a signature such as `max (i64, array)` with the type names of the manual.
 fn signature(name: &str) -> String {
     let words = [
         ("i64", "number"),
         ("&str | ImmutableString | String", "string"),
         ("&str", "string"),
-        ("()", "nothing"),
+        ("array", "list"),
     ];
     words.iter().fold(name.to_owned(), |name, (from, to)| name.replace(from, to))
 }

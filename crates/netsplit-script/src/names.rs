@@ -8,8 +8,9 @@ use netsplit_sim::history::Function;
 use netsplit_words::say;
 use rhai::{AST, ASTNode, Dynamic, Expr, FnCallExpr, Position, ScriptFnMetadata, Stmt};
 
+use crate::lint::Usage;
 use crate::mistake::ScriptError;
-use crate::property::{Expected, Property};
+use crate::property::{Expected, FINALLY, Property};
 use crate::text::{comment, line_of, quoted, title_of};
 
 /// Maximum number of names of each kind.
@@ -38,7 +39,7 @@ pub struct Names {
     pub timers: Vec<String>,
     /// Roles of a server, the values of `this.role`.
     pub roles: Vec<String>,
-    /// The templates passed to `say`, with `{node}`, `{n}`, `{key}` and `{value}` as placeholders for the arguments.
+    /// The templates passed to `say`, with `{node}`, `{n}`, `{key}`, `{value}` and `{text}` as placeholders for the arguments.
     pub sentences: Vec<String>,
     /// Fields of a server's state.
     pub fields: Vec<String>,
@@ -58,6 +59,7 @@ impl Names {
         text: &str,
         ast: &AST,
         constants: &BTreeMap<String, Dynamic>,
+        usage: &Usage,
     ) -> Result<Self, ScriptError> {
         let (summary, on_disk) = (comment(text.lines()), constants.get(ON_DISK).map_or_else(Vec::new, texts));
         let (model, functions) = model(text, constants.get(MODEL))?;
@@ -67,16 +69,21 @@ impl Names {
             found.extend(find(path));
             true
         });
+        // A script may have its own `fail`, and ours also takes a computed string.
+        let has_own_fail = ast.iter_functions().any(|function| function.name == "fail");
+        found.retain(|found| found.function != "fail" || !has_own_fail && found.name.is_some());
         // The walk visits functions in arbitrary order.
         found.sort_by_key(|found| (found.at.line(), found.at.position()));
         found.iter().try_for_each(|found| names.take(found))?;
         if let Some(name) = names.on_disk.iter().find(|name| !names.fields.contains(*name)) {
             let what = say!("{list} lists {name}, but this.{name} is never set", list = ON_DISK, name);
-            return Err(ScriptError::at(Position::NONE, what));
+            return Err(ScriptError::at(quoted(text, name), what));
         }
         let functions: Vec<ScriptFnMetadata<'_>> = ast.iter_functions().collect();
         names.check_handlers(text, &functions)?;
         names.properties = functions.iter().filter_map(|function| Property::of(text, function)).collect();
+        // Before this prefix was reserved, scripts could use it for their own functions.
+        names.properties.retain(|it| !(it.function.starts_with(FINALLY) && usage.uses(&it.function)));
         names.properties.sort_by_key(|property| line_of(text, &property.function));
         Ok(names)
     }
@@ -93,7 +100,7 @@ impl Names {
         };
         let list = match found.function {
             "send" => &mut self.messages,
-            "say" => &mut self.sentences,
+            "say" | "fail" => &mut self.sentences,
             "field" => &mut self.fields,
             "role" => &mut self.roles,
             _ => &mut self.timers,
@@ -104,7 +111,8 @@ impl Names {
             }
             list.push(name.clone());
         }
-        if found.function == "say" { check_sentence(name, found.values, found.at) } else { Ok(()) }
+        let is_sentence = matches!(found.function, "say" | "fail");
+        if is_sentence { check_sentence(name, found.values, found.at) } else { Ok(()) }
     }
 
     /// Checks that every message and timer has a handler.
@@ -183,7 +191,7 @@ fn find(path: &[ASTNode<'_>]) -> Option<NameOccurrence> {
 }
 
 fn find_call(call: &FnCallExpr, at: Position) -> Option<NameOccurrence> {
-    let names = [("send", 1), ("after", 1), ("every", 1), ("say", 0)];
+    let names = [("send", 1), ("after", 1), ("every", 1), ("say", 0), ("fail", 0)];
     let (function, place) = names.into_iter().find(|(name, _)| *name == call.name)?;
     let values = call.args.len().saturating_sub(place + 1);
     Some(match call.args.get(place) {
@@ -218,7 +226,7 @@ fn is_role(path: &[ASTNode<'_>]) -> bool {
 }
 
 /// The placeholders that a sentence can use.
-const PLACEHOLDERS: [&str; 4] = ["node", "n", "key", "value"];
+const PLACEHOLDERS: [&str; 5] = ["node", "n", "key", "value", "text"];
 
 fn check_sentence(sentence: &str, values: usize, at: Position) -> Result<(), ScriptError> {
     let named: Vec<&str> =

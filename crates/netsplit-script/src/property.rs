@@ -1,8 +1,12 @@
-//! A script's properties over all servers: functions named `always_…`, `never_…` and `eventually_…`.
+//! A script's properties over all servers: functions named `always_…`, `never_…`, `eventually_…` and
+//! `finally_…`.
 
 use rhai::ScriptFnMetadata;
 
+use crate::data::Data;
 use crate::text::{comment, line_of};
+
+pub(crate) const FINALLY: &str = "finally_";
 
 /// A function over the states of all servers, with its expected result.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -29,15 +33,28 @@ pub enum Expected {
 }
 
 impl Expected {
-    const NAMES: [(&str, Self); 3] =
-        [("always_", Self::Always), ("never_", Self::Never), ("eventually_", Self::Eventually)];
+    const NAMES: [(&str, Self); 4] = [
+        ("always_", Self::Always),
+        ("never_", Self::Never),
+        ("eventually_", Self::Eventually),
+        (FINALLY, Self::Eventually),
+    ];
+
+    /// What is expected of a function with this name, if it is named like a property.
+    pub(crate) fn of(function: &str) -> Option<Self> {
+        Self::NAMES.into_iter().find(|(prefix, _)| function.starts_with(prefix)).map(|(_, expected)| expected)
+    }
 }
 
 impl Property {
+    /// Whether it has to become true only once the faults have ended.
+    pub fn waits_for_faults(&self) -> bool {
+        self.function.starts_with(FINALLY)
+    }
+
     /// The property that a function defines, if its name marks it as one.
     pub(crate) fn of(text: &str, function: &ScriptFnMetadata<'_>) -> Option<Self> {
-        let named = Expected::NAMES.into_iter().find(|(begins, _)| function.name.starts_with(begins));
-        let (_, expected) = named.filter(|_| function.params.len() == 1)?;
+        let expected = Expected::of(function.name).filter(|_| function.params.len() == 1)?;
         let words = function.name.replace('_', " ");
         let title = words[..1].to_uppercase() + &words[1..];
         let lines: Vec<&str> = text.lines().take(line_of(text, function.name)).collect();
@@ -47,4 +64,36 @@ impl Property {
         let meaning = if meaning.is_empty() { [&title, "."].concat() } else { meaning };
         Some(Self { function: function.name.to_owned(), title, meaning, expected })
     }
+}
+
+/// What properties can see after one event. Each field is a variable of the same name.
+#[derive(Clone, Debug, Default)]
+#[non_exhaustive]
+pub struct Scene {
+    /// The states of the running servers, each with its number as `id`.
+    pub nodes: Data,
+    /// The durable fields of every server, each with its `id`.
+    pub disks: Data,
+    /// The same for the crashed servers only.
+    pub crashed: Data,
+    /// What has just happened.
+    pub event: Data,
+    /// The true time, in milliseconds.
+    pub now: i64,
+    /// The number of servers.
+    pub servers: u16,
+}
+
+/// The result of evaluating a property.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub enum Finding {
+    /// The property has its expected value.
+    Holds,
+    /// It has the other value.
+    Fails,
+    /// It called `fail` with one of the script's sentences and the values for its placeholders.
+    FailsWith(u16, [i64; 4]),
+    /// It called `fail` with a computed string, given here as an argument for `{text}`.
+    FailsWithText(u64),
 }

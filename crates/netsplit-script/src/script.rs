@@ -10,21 +10,25 @@ use netsplit_sim::history::{Function, Value};
 use netsplit_sim::id::NodeId;
 use netsplit_sim::limits;
 use netsplit_words::say;
-use rhai::{AST, CallFnOptions, Dynamic, Engine, FuncArgs, INT, Map, Position, Scope};
+use rhai::{AST, CallFnOptions, Dynamic, Engine, FuncArgs, INT, Map, OptimizationLevel, Position, Scope};
 
 use crate::data::Data;
-use crate::equality;
 use crate::functions::{self, Running, number_of};
+use crate::instrument::{self, Markers};
+use crate::library::Library;
 use crate::lines;
+use crate::lint::Usage;
+use crate::meter::{Meter, OPERATION};
 use crate::mistake::ScriptError;
 use crate::names::Names;
-use crate::property::Expected;
-use crate::text::line_of;
+use crate::property::{Expected, Finding, Scene};
+use crate::text::start_of;
 use crate::turn::{Effect, Request, Turn};
 
-/// Maximum number of interpreter operations per handler call: far more than legitimate handlers need, yet
-/// under a tenth of a second.
-const STEPS: u64 = 200_000;
+/// The handler that runs before `start` if the disk is empty.
+const FIRST_BOOT: &str = "first_boot";
+/// The function that runs before the properties and maintains their `this`.
+const REMEMBER: &str = "remember";
 
 /// A protocol written as a script.
 pub struct Script {
@@ -32,9 +36,16 @@ pub struct Script {
     engine: Engine,
     /// A second engine that traces executed lines, created on first use.
     noting: OnceCell<Engine>,
+    /// The functions, compiled with their `markers`.
     ast: AST,
+    markers: Markers,
     names: Rc<Names>,
+    usage: Usage,
+    has_memory: bool,
+    observes: bool,
+    warnings: Vec<ScriptError>,
     running: Rc<RefCell<Running>>,
+    meter: Rc<Meter>,
 }
 
 /// The result of running a handler.
@@ -53,17 +64,65 @@ impl Script {
             let what = say!("a script can have at most {most} characters", most = limits::CODE);
             return Err(ScriptError::at(Position::NONE, what));
         }
-        let running = Rc::new(RefCell::new(Running::default()));
-        let engine = language(&running);
-        let ast = engine.compile(text).map_err(|error| ScriptError::in_reading(text, &error))?;
+        // Code that is copied from slides and web pages is often indented with no-break spaces.
+        let script =
+            Self::compile(text).or_else(|_| Self::compile(&text.replace(['\u{a0}', '\u{202f}'], " ")))?;
+        Ok(Self { text: text.to_owned(), ..script })
+    }
+
+    fn compile(text: &str) -> Result<Self, ScriptError> {
+        let (running, meter) = (Rc::default(), Rc::default());
+        let (mut engine, library) = language(&running, &meter);
+        let written = parse(&mut engine, text, OptimizationLevel::None)?;
+        instrument::check_constants(&written)?;
+        // Names are numbered as they appear after constant folding, and digests depend on their numbers.
+        let folded = parse(&mut engine, text, OptimizationLevel::Simple)?;
+        let (usage, markers) = (Usage::of(&written), Markers::of(text, &written, &library));
+        usage.check_properties(text, &written)?;
+
+        // Markers make expressions deeper.
+        engine.set_optimization_level(OptimizationLevel::None).set_max_expr_depths(144, 96);
+        let marked = markers.apply(text);
+        let ast = engine
+            .compile(&marked)
+            .map_err(|error| markers.locate(ScriptError::in_reading(&marked, &error)))?;
         let mut scope = Scope::new();
-        engine.run_ast_with_scope(&mut scope, &ast)?;
+        engine.run_ast_with_scope(&mut scope, &ast).map_err(|error| markers.locate(error.into()))?;
+        meter.reset();
         let constants: BTreeMap<String, Dynamic> =
             scope.iter().map(|(name, _, value)| (name.to_owned(), value)).collect();
-        let names = Rc::new(Names::of(text, &ast, &constants)?);
+        let names = Rc::new(Names::of(text, &folded, &constants, &usage)?);
         running.replace(Running { names: Rc::clone(&names), constants, ..Running::default() });
-        let ast = ast.clone_functions_only();
-        Ok(Self { text: text.to_owned(), engine, noting: OnceCell::new(), ast, names, running })
+        let has_memory = usage.has_hook(&written, REMEMBER, 1);
+        Ok(Self {
+            text: text.to_owned(),
+            has_memory,
+            observes: has_memory || ["disks", "crashed", "event"].iter().any(|name| usage.uses(name)),
+            engine,
+            noting: OnceCell::new(),
+            ast: ast.clone_functions_only(),
+            markers,
+            warnings: usage.warnings(text, &written, &names),
+            names,
+            usage,
+            running,
+            meter,
+        })
+    }
+
+    /// Places where the script probably does not do what its author meant.
+    pub fn warnings(&self) -> &[ScriptError] {
+        &self.warnings
+    }
+
+    /// Whether properties see more than the states of the running servers, and so need a whole [`Scene`].
+    pub fn observes(&self) -> bool {
+        self.observes
+    }
+
+    /// Takes the lines that the last handler printed, as arguments for `{text}`. Properties cannot print.
+    pub fn take_printed(&self) -> Vec<u64> {
+        std::mem::take(&mut self.running.borrow_mut().printed)
     }
 
     /// The source code.
@@ -74,6 +133,21 @@ impl Script {
     /// The names that the script uses.
     pub fn names(&self) -> &Names {
         &self.names
+    }
+
+    /// Whether the script has a handler for a boot with an empty disk.
+    pub fn has_first_boot(&self) -> bool {
+        self.usage.has_hook(&self.ast, FIRST_BOOT, 0)
+    }
+
+    /// Handles a boot with an empty disk: runs `first_boot`, then `start`, as one step.
+    pub fn first_boot(&self, state: &mut Data, turn: Turn) -> Result<Done, ScriptError> {
+        let mut done = self.handle(FIRST_BOOT, (), state, turn.clone())?;
+        // Continue with the same source of randomness, or `start` would draw the same numbers.
+        let turn = self.running.borrow_mut().turn.take().unwrap_or(turn);
+        let started = self.start(state, turn)?;
+        done.effects.extend(started.effects);
+        Ok(Done { drew: done.drew || started.drew, ..done })
     }
 
     /// Handles the start of a server.
@@ -113,14 +187,60 @@ impl Script {
     /// Whether a property currently holds. `nodes` lists the states of all running servers, each with its
     /// number as `id`.
     pub fn holds(&self, property: usize, nodes: Data) -> Result<bool, ScriptError> {
+        let scene = Rc::new(Scene { nodes, ..Scene::default() });
+        self.check(property, &scene, &Data::map()).map(|finding| finding == Finding::Holds)
+    }
+
+    /// Updates the memory of the properties after an event.
+    pub fn remember(&self, scene: &Rc<Scene>, memory: &mut Rc<Data>) -> Result<(), ScriptError> {
+        if self.has_memory {
+            let mut this = memory.value().clone();
+            let _returned = self.observe(REMEMBER, scene, &mut this).0?;
+            let this =
+                Data::new(this).map_err(|what| ScriptError::at(start_of(&self.text, REMEMBER), what))?;
+            if this != **memory {
+                *memory = Rc::new(this);
+            }
+        }
+        Ok(())
+    }
+
+    /// Evaluates a property. It sees `memory` as `this`, but cannot change it.
+    pub fn check(&self, property: usize, scene: &Rc<Scene>, memory: &Data) -> Result<Finding, ScriptError> {
         let property = &self.names.properties[property];
+        let name = &property.function;
+        let (returned, failure) = self.observe(name, scene, &mut memory.value().clone());
+        if let Some(failure) = failure {
+            return Ok(failure);
+        }
+        let returned = returned?;
+        match returned.as_bool() {
+            Ok(value) if value == (property.expected == Expected::Never) => Ok(Finding::Fails),
+            Ok(_) => Ok(Finding::Holds),
+            // A property that reports through `fail` need not return anything.
+            Err(_) if returned.is_unit() && self.usage.uses("fail") => Ok(Finding::Holds),
+            Err(kind) => {
+                let what = say!("{name} must return true or false, not {kind}", name, kind);
+                Err(ScriptError::at(start_of(&self.text, name), what))
+            }
+        }
+    }
+
+    /// Runs a function that sees a scene. Also returns the finding, if it called `fail`.
+    fn observe(
+        &self,
+        function: &str,
+        scene: &Rc<Scene>,
+        this: &mut Dynamic,
+    ) -> (Result<Dynamic, ScriptError>, Option<Finding>) {
         self.running.borrow_mut().turn = None;
-        let mut nothing = Dynamic::UNIT;
-        let found = self.call(&self.engine, &property.function, (nodes.into_value(),), &mut nothing)?;
-        found.as_bool().map(|found| found != (property.expected == Expected::Never)).map_err(|kind| {
-            let name = &property.function;
-            ScriptError::at(Position::NONE, say!("{name} must return true or false, not {kind}", name, kind))
-        })
+        self.running.borrow_mut().scene = Some(Rc::clone(scene));
+        let returned = self.call(&self.engine, function, (scene.nodes.value().clone(),), this);
+        self.meter.release();
+        let mut running = self.running.borrow_mut();
+        running.scene = None;
+        running.printed.clear();
+        (returned, running.failure.take())
     }
 
     fn handle(
@@ -133,19 +253,19 @@ impl Script {
         self.running.borrow_mut().turn = Some(turn);
         let mut this = std::mem::take(state).into_value();
         let engine = if lines::are_noted() {
-            self.noting.get_or_init(|| lines::noting(language(&self.running)))
+            self.noting.get_or_init(|| lines::noting(language(&self.running, &self.meter).0))
         } else {
             &self.engine
         };
         let ended = self.call(engine, function, arguments, &mut this);
         let mut running = self.running.borrow_mut();
-        running.turn = None;
         let done =
             Done { effects: std::mem::take(&mut running.effects), drew: std::mem::take(&mut running.drew) };
         // Store the state even after an error, so that it can be inspected.
         let kept = Data::new(this).map(|kept| *state = kept);
-        let _what_it_returns = ended?;
-        kept.map_err(|what| self.in_function(function, ScriptError::at(Position::NONE, what)))?;
+        self.meter.release();
+        let _returned = ended?;
+        kept.map_err(|what| ScriptError::at(start_of(&self.text, function), what))?;
         Ok(done)
     }
 
@@ -158,14 +278,14 @@ impl Script {
     ) -> Result<Dynamic, ScriptError> {
         let options = CallFnOptions::new().eval_ast(false).bind_this_ptr(this);
         let ended = engine.call_fn_with_options(options, &mut Scope::new(), &self.ast, function, arguments);
-        ended.map_err(|error| self.in_function(function, error.into()))
-    }
-
-    /// Attributes an error without a position to the function that was running.
-    fn in_function(&self, function: &str, mistake: ScriptError) -> ScriptError {
-        let line =
-            if mistake.line == 0 { line_of(&self.text, function) + 1 } else { usize::from(mistake.line) };
-        ScriptError { line: u16::try_from(line).unwrap_or(0), column: mistake.column.max(1), ..mistake }
+        ended.map_err(|error| {
+            let error = ScriptError::from(error);
+            match self.meter.position.get() {
+                _ if error.line > 0 => self.markers.locate(error),
+                Position::NONE => ScriptError::at(start_of(&self.text, function), error.what),
+                last => self.markers.locate(ScriptError::at(last, error.what)),
+            }
+        })
     }
 }
 
@@ -175,24 +295,36 @@ impl fmt::Debug for Script {
     }
 }
 
-/// A Rhai engine with the server API, and with limits for untrusted scripts.
-fn language(running: &Rc<RefCell<Running>>) -> Engine {
+/// A Rhai engine with the server API. The meter replaces Rhai's size limits, which add up over nested values
+/// and so over all the servers that a property sees.
+fn language(running: &Rc<RefCell<Running>>, meter: &Rc<Meter>) -> (Engine, Library) {
     let mut engine = Engine::new();
+    let shared = Rc::clone(meter);
     engine
-        .set_max_operations(STEPS)
         .set_max_call_levels(24)
         .set_max_expr_depths(48, 32)
         .set_max_functions(200)
         .set_max_variables(200)
-        .set_max_string_size(10_000)
-        .set_max_array_size(5_000)
-        .set_max_map_size(5_000)
         .disable_symbol("eval")
-        .on_print(|_| {})
-        .on_debug(|_, _, _| {});
-    equality::register(&mut engine);
-    functions::register(&mut engine, running);
-    engine
+        .on_progress(move |_| {
+            shared.charge(OPERATION).err().map(|error| ScriptError::from(error).what.into())
+        });
+    let library = Library::register(&mut engine, meter);
+    functions::register(&mut engine, running, meter);
+    (engine, library)
+}
+
+fn parse(engine: &mut Engine, text: &str, level: OptimizationLevel) -> Result<AST, ScriptError> {
+    // Constant folding joins strings before the meter runs.
+    let ast = engine.set_optimization_level(level).set_max_string_size(limits::CODE).compile(text);
+    engine.set_max_string_size(0);
+    ast.map_err(|error| ScriptError::in_reading(text, &error))
+}
+
+impl From<Request> for Data {
+    fn from(request: Request) -> Self {
+        Self::new(asked(request).into()).unwrap_or_default()
+    }
 }
 
 /// A request as scripts see it.
@@ -221,5 +353,9 @@ fn value(value: Value) -> Dynamic {
     }
 }
 
+#[cfg(test)]
+mod error_tests;
+#[cfg(test)]
+mod limit_tests;
 #[cfg(test)]
 mod tests;

@@ -4,13 +4,28 @@ use rhai::Position;
 
 /// The 0-based line on which a function starts.
 pub(crate) fn line_of(text: &str, function: &str) -> usize {
-    text.lines().position(|line| begins(line, function)).unwrap_or(0)
+    text.lines().position(|line| column_of(line, function).is_some()).unwrap_or(0)
 }
 
-fn begins(line: &str, function: &str) -> bool {
-    let rest = line.trim_start().trim_start_matches("private ").strip_prefix("fn ");
-    let rest = rest.and_then(|rest| rest.trim_start().strip_prefix(function));
-    rest.is_some_and(|rest| rest.trim_start().starts_with('('))
+/// The position of a function's name; none for a closure.
+pub(crate) fn start_of(text: &str, function: &str) -> Position {
+    let found = text.lines().enumerate().find_map(|(line, code)| Some((line, column_of(code, function)?)));
+    found.map_or(Position::NONE, position)
+}
+
+/// The 0-based column at which a line defines a function.
+fn column_of(line: &str, function: &str) -> Option<usize> {
+    let code = line.split("//").next().unwrap_or_default();
+    let mut names = code.match_indices("fn ").map(|(at, keyword)| code[at + keyword.len()..].trim_start());
+    let name = names
+        .find(|name| name.strip_prefix(function).is_some_and(|rest| rest.trim_start().starts_with('(')))?;
+    Some(code[..code.len() - name.len()].chars().count())
+}
+
+/// Converts a 0-based line and column.
+fn position((line, column): (usize, usize)) -> Position {
+    let number = |number: usize| u16::try_from(number + 1).unwrap_or(u16::MAX);
+    Position::new(number(line), number(column))
 }
 
 /// The comment at the start of these lines.
@@ -25,8 +40,7 @@ pub(crate) fn comment<'a>(lines: impl Iterator<Item = &'a str>) -> String {
 pub(crate) fn quoted(text: &str, name: &str) -> Position {
     let quoted = format!("\"{name}\"");
     let found = text.lines().enumerate().find_map(|(line, words)| Some((line, words.find(&quoted)?)));
-    let number = |number: usize| u16::try_from(number + 1).unwrap_or(u16::MAX);
-    found.map_or(Position::NONE, |(line, column)| Position::new(number(line), number(column)))
+    found.map_or(Position::NONE, position)
 }
 
 /// A script's title: its leading comment up to the first colon, full stop or bracket.

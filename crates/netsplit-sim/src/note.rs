@@ -1,5 +1,7 @@
 //! Notes: records of the protocol rules that were applied. They cost nothing until they are read.
 
+mod texts;
+
 use crate::id::NodeId;
 
 /// A rule of a protocol that was just applied, with the values it was applied to. The sentence is
@@ -29,4 +31,19 @@ pub fn node(id: NodeId) -> u64 {
 /// A signed integer as a note's argument, for `{int}`.
 pub const fn int(number: i64) -> u64 {
     number as u64
+}
+
+/// A computed string as a note's argument, for `{text}`.
+pub fn text(text: &str) -> u64 {
+    texts::store(text, texts::Kind::Explanation)
+}
+
+/// Like [`text`], for output that may be so frequent that old lines have to be dropped.
+pub fn log_line(text: &str) -> u64 {
+    texts::store(text, texts::Kind::LogLine)
+}
+
+/// The string that [`text`] or [`log_line`] made this argument from, or `…` if it was dropped.
+pub fn text_of(argument: u64) -> String {
+    texts::find(argument).unwrap_or_else(|| "…".to_owned())
 }

@@ -12,6 +12,8 @@ use crate::world::World;
 pub trait Properties<P: Protocol>: Clone + Footprint + 'static {
     /// Creates an observer for a new run.
     fn new(config: &P::Config, topology: Topology) -> Self;
+    /// Checks the world after all participants have booted, before the first event.
+    fn at_start(&mut self, _world: &World<P>, _found: &mut Vec<Violation>) {}
     /// Checks the world after a step that ran at `touched` (`None` if it involved no single participant).
     fn after_step(&mut self, world: &World<P>, touched: Option<NodeId>, found: &mut Vec<Violation>);
 }

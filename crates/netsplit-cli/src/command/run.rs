@@ -9,6 +9,7 @@ use std::time::Duration;
 use anyhow::{Context, Result};
 use netsplit_formats::mermaid::{self, Diagram};
 use netsplit_formats::{ExportError, shiviz, trace};
+use netsplit_scenarios::code;
 use netsplit_scenarios::fingerprint::{Departure, Fingerprint};
 use netsplit_scenarios::link::{Opened, Position};
 use netsplit_scenarios::open::open;
@@ -16,6 +17,7 @@ use netsplit_sim::id::Step;
 use netsplit_sim::run::{Run, Stopped};
 
 use crate::arguments::RunArguments;
+use crate::diagnostics;
 use crate::exit::{self, Exit};
 use crate::expected::{self, Checked};
 use crate::progress::Progress;
@@ -51,6 +53,10 @@ fn once(arguments: &RunArguments, out: &mut dyn Write, err: &mut dyn Write) -> R
     let mut opened = source::open(&arguments.what, err)?;
     if let Some(nodes) = arguments.nodes {
         opened.record.scenario.nodes = nodes;
+        // The clients of a bare script are ours to place.
+        if nodes == 1 && code::is_named_so(&arguments.what) {
+            opened.record.scenario.clients.iter_mut().for_each(|client| client.home = None);
+        }
     }
     let mut target = Target::settle(arguments.seed, arguments.until, &mut opened);
     let mut run = open(&opened.record)?;
@@ -62,6 +68,7 @@ fn once(arguments: &RunArguments, out: &mut dyn Write, err: &mut dyn Write) -> R
     let expected = if target == Target::End { &opened.record.expect[..] } else { &[] };
     let checked = expected::check(&mut *run.fork(), &opened.record.scenario, expected)?;
     drop(progress);
+    diagnostics::report(&opened.record.scenario, &*run, err)?;
     let report = Report { opened: &opened, run: &*run, checked: &checked, departure };
     if arguments.digest {
         report.digest(out)?;

@@ -22,7 +22,10 @@ pub(super) mod rules {
     use crate::kit::client::rules_with_clients;
 
     rules_with_clients! {
-        violation MISTAKE: "{node} stops: its script has an error on line {n}. See the inspector for details.";
+        violation MISTAKE: "{node} stops with an error in {text}.";
+        violation PROPERTY_ERROR: "A property has an error in {text}.";
+        violation FAILED: "{text}";
+        notable PRINT: "{node} prints: {text}";
     }
 
     /// All common rules.
@@ -33,7 +36,7 @@ pub(super) mod rules {
 pub(super) const NO_MISTAKE: Property = Property {
     name: "no-mistake",
     title: word!("Error-free script"),
-    meaning: word!("Every handler ran to completion."),
+    meaning: word!("Every handler and every property ran to completion."),
     headline: false,
     section: "",
 };

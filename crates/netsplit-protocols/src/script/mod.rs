@@ -7,11 +7,12 @@
 //! | a server: its state, and the effects of its handlers | `server.rs` |
 //! | the description, derived from the script's declared names | `about.rs`, `shown.rs` |
 //! | the cache of compiled scripts | `known.rs` |
-//! | conditions that must always or never hold | `properties.rs` |
+//! | checking its properties, and what they see | `properties.rs`, `scene.rs` |
 
 mod about;
 mod known;
 mod properties;
+mod scene;
 mod server;
 mod shown;
 
@@ -28,7 +29,7 @@ pub use netsplit_script::lines;
 pub use netsplit_script::mistake::place_in;
 pub use netsplit_script::text::title_of;
 pub use server::Machine;
-pub use shown::mistake_in;
+pub use shown::{error_in, mistake_in};
 
 /// The source code for a parameter value. A classic is given only by its name and the constants that differ.
 pub fn text_of(code: &str) -> Cow<'_, str> {
@@ -42,6 +43,15 @@ pub fn model_of(code: &str) -> Option<&'static str> {
     let names = script.names();
     (!names.functions.is_empty()).then_some(names.model)
 }
+
+/// The warnings about a script, each with its line and column; none if it does not compile.
+pub fn warnings_of(code: &str) -> Vec<String> {
+    let script = known::understand(&text_of(code)).map(|(script, _)| script);
+    script.iter().flat_map(|script| script.warnings()).map(ToString::to_string).collect()
+}
+
+/// The rule of the notes that hold a script's printed lines.
+pub const PRINT_RULE: u16 = about::rules::PRINT;
 
 /// The protocol's name in documents.
 pub const NAME: &str = "script";

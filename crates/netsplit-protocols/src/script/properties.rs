@@ -1,84 +1,181 @@
-//! The conditions that a script requires to hold always or never, checked after every event.
+//! Checks a script's properties after every event.
 
 use std::rc::Rc;
 
-use netsplit_script::Data;
-use netsplit_script::property::Expected;
+use netsplit_script::property::{Expected, Finding, Property};
+use netsplit_script::{Data, Script, ScriptError};
+use netsplit_sim::note;
+use netsplit_sim::run::Status;
 use netsplit_sim::time::SimTime;
 
 use super::about::rules;
-use super::{Config, Scripted};
+use super::server::arguments;
+use super::{Config, Scripted, scene};
 use crate::kit::prelude::*;
 
 /// Checks the states of all servers.
 #[derive(Clone, Debug, Footprint)]
 pub struct ScriptProperties {
     broken: Broken,
-    /// The time since which each property has been false. A recurring property is violated if it stays false too long.
-    missing: Vec<Option<SimTime>>,
+    /// The progress of each of the script's properties.
+    checks: Vec<Check>,
     /// The state of each server when the properties were last evaluated. Many events change no state, and
     /// evaluation is slow.
-    asked_about: Vec<Option<Rc<Data>>>,
+    states: Vec<Option<Rc<Data>>>,
+    /// The last handler call of each server that the properties have seen.
+    events: Vec<Option<Rc<Data>>>,
+    /// The `this` of the properties; `None` after an error in `remember`.
+    memory: Option<Rc<Data>>,
+    /// The last time at which a server crashed, restarted or was paused, or a wall was up.
+    last_fault: SimTime,
+    /// Whether a server was paused or a wall was up after the last step.
+    is_disturbed: bool,
 }
 
-/// How long a recurring property may stay false.
+#[derive(Clone, Copy, Debug, Default)]
+struct Check {
+    /// Since when the property has been false, and why it is false now.
+    failing: Option<(SimTime, Finding)>,
+    has_held: bool,
+    /// Set after a violation or an error, since only the first is reported.
+    is_over: bool,
+}
+
+impl Footprint for Check {}
+
+/// How long a liveness property may stay false.
 const PATIENCE: SimDuration = SimDuration::from_millis(5_000);
 
 /// The property that every script has.
-const NO_MISTAKE: u16 = 0;
+pub(super) const NO_MISTAKE: u16 = 0;
 
 impl Properties<Scripted> for ScriptProperties {
-    fn new(config: &Config, _topology: Topology) -> Self {
+    fn new(config: &Config, topology: Topology) -> Self {
         Self {
             broken: Broken::default(),
-            missing: vec![None; config.script.names().properties.len()],
-            asked_about: Vec::new(),
+            checks: vec![Check::default(); config.script.names().properties.len()],
+            states: Vec::new(),
+            events: vec![None; usize::from(topology.servers)],
+            memory: Some(Rc::new(Data::map())),
+            last_fault: SimTime::ZERO,
+            is_disturbed: false,
         }
+    }
+
+    fn at_start(&mut self, world: &World<Scripted>, found: &mut Vec<Violation>) {
+        world.topology().servers().for_each(|id| self.after_step(world, Some(id), found));
     }
 
     fn after_step(&mut self, world: &World<Scripted>, touched: Option<NodeId>, found: &mut Vec<Violation>) {
-        let Some(id) = touched.filter(|id| !id.is_client()) else { return };
-        let mut report = self.broken.report(found);
-        if let Some((line, _)) = world.server(id).and_then(|server| server.stopped) {
-            report.violated(NO_MISTAKE, Note::new(rules::MISTAKE, [node(id), u64::from(line)]));
+        let server = touched.filter(|id| !id.is_client());
+        if let Some((id, stopped)) = server.and_then(|id| Some((id, world.server(id)?.error()?))) {
+            let note = Note::new(rules::MISTAKE, [node(id), note::text(&stopped)]);
+            self.broken.report(found).violated(NO_MISTAKE, note);
         }
-        let script = &world.config().script;
-        let names = script.names();
-        if names.properties.is_empty() {
+        if self.checks.iter().all(|check| check.is_over) {
             return;
         }
-        let states = || world.topology().servers().map(|id| world.server(id).map(|server| &server.state));
-        let before = self.asked_about.iter().map(|state| state.as_ref().map(Rc::as_ptr));
-        if !states().map(|state| state.map(Rc::as_ptr)).eq(before) {
-            self.asked_about = states().map(Option::<&_>::cloned).collect();
-            for (place, missing) in self.missing.iter_mut().enumerate() {
-                match script.holds(place, numbered(&self.asked_about)) {
-                    Ok(true) => *missing = None,
-                    Ok(false) => *missing = missing.or(Some(world.now())),
-                    Err(mistake) => {
-                        let note = Note::new(rules::MISTAKE, [node(id), u64::from(mistake.line)]);
-                        report.violated(NO_MISTAKE, note);
-                    }
-                }
-            }
+        self.track_faults(world);
+        // The state of a server that has stopped with an error says nothing about the protocol.
+        if let Some(id) = server.filter(|id| world.server(*id).is_none_or(|it| it.stopped.is_none())) {
+            self.evaluate(world, id, found);
         }
-        for (place, (property, missing)) in (0..).zip(names.properties.iter().zip(&self.missing)) {
-            let is_too_long =
-                |since| property.expected != Expected::Eventually || world.now().since(since) >= PATIENCE;
-            if missing.is_some_and(is_too_long) {
-                let rule = (rules::ALL.len() + names.sentences.len()) as u16 + place;
-                report.violated(NO_MISTAKE + 1 + place, Note::new(rule, [node(id)]));
-            }
-        }
+        self.report(world, server.is_some(), found);
     }
 }
 
-/// The states of all running servers, each with its number.
-fn numbered(states: &[Option<Rc<Data>>]) -> Data {
-    let running = (1..).zip(states).filter_map(|(number, state)| {
-        let mut state = Data::clone(state.as_ref()?);
-        state.set("id", Data::from(number));
-        Some(state)
-    });
-    running.collect()
+impl ScriptProperties {
+    fn track_faults(&mut self, world: &World<Scripted>) {
+        let servers = || world.topology().servers();
+        let was_up = self.states.iter().map(Option::is_some);
+        let is_disturbed = world.is_partitioned() || servers().any(|id| world.status(id) == Status::Paused);
+        if is_disturbed || self.is_disturbed || !servers().map(|id| world.server(id).is_some()).eq(was_up) {
+            self.last_fault = world.now();
+        }
+        self.is_disturbed = is_disturbed;
+    }
+
+    /// Evaluates the properties after a step of this server, unless nothing that they can see has changed.
+    fn evaluate(&mut self, world: &World<Scripted>, id: NodeId, found: &mut Vec<Violation>) {
+        let script = &world.config().script;
+        let states = || world.topology().servers().map(|id| world.server(id).map(|server| &server.state));
+        let before = self.states.iter().map(|state| state.as_ref().map(Rc::as_ptr));
+        if !script.observes() && states().map(|state| state.map(Rc::as_ptr)).eq(before) {
+            return;
+        }
+        self.states = states().map(Option::<&_>::cloned).collect();
+        let scene = Rc::new(scene::of(world, self.event(world, id)));
+        let mut error = |error: ScriptError| {
+            let note = Note::new(rules::PROPERTY_ERROR, [note::text(&error.to_string())]);
+            self.broken.report(found).violated(NO_MISTAKE, note);
+        };
+        if let Some(Err(failed)) = self.memory.as_mut().map(|memory| script.remember(&scene, memory)) {
+            self.memory = None;
+            error(failed);
+        }
+        let Some(memory) = &self.memory else {
+            return self.checks.iter_mut().for_each(|it| it.is_over = true);
+        };
+        for (index, check) in self.checks.iter_mut().enumerate().filter(|(_, check)| !check.is_over) {
+            match script.check(index, &scene, memory) {
+                Ok(Finding::Holds) => (check.failing, check.has_held) = (None, true),
+                Ok(finding) => {
+                    check.failing = Some((check.failing.map_or(world.now(), |(since, _)| since), finding))
+                }
+                Err(failed) => {
+                    check.is_over = true;
+                    error(failed);
+                }
+            }
+        }
+    }
+
+    /// What has happened at this server since the properties last saw it.
+    fn event(&mut self, world: &World<Scripted>, id: NodeId) -> Data {
+        let latest = world.server(id).map(|server| Rc::clone(&server.event));
+        let before = std::mem::replace(&mut self.events[usize::from(id.index())], latest.clone());
+        match (before, latest) {
+            (Some(before), Some(latest)) if Rc::ptr_eq(&before, &latest) => scene::event("none", id),
+            (_, Some(latest)) => Data::clone(&latest),
+            (Some(_), None) => scene::event("crash", id),
+            (None, None) => scene::event("none", id),
+        }
+    }
+
+    fn report(&mut self, world: &World<Scripted>, at_server: bool, found: &mut Vec<Violation>) {
+        let script = &world.config().script;
+        // Servers wake up every second for this check. If none is running, any step has to do.
+        let is_due = at_server || world.topology().servers().all(|id| world.status(id) != Status::Up);
+        let is_last = world.next_event_at().is_none_or(|next| next > world.setup().until);
+        for (index, property) in script.names().properties.iter().enumerate() {
+            let check = self.checks[index];
+            let Some((since, finding)) = check.failing.filter(|_| !check.is_over) else { continue };
+            let is_violated = property.expected != Expected::Eventually
+                || is_due && self.is_overdue(property, since, world.now())
+                // A run may be too short for the whole wait, and a script that does nothing must not pass it.
+                || is_last && at_server && !check.has_held && self.last_fault == SimTime::ZERO && !self.is_disturbed;
+            if is_violated {
+                self.checks[index].is_over = true;
+                self.broken
+                    .report(found)
+                    .violated(NO_MISTAKE + 1 + index as u16, explain(script, index, finding));
+            }
+        }
+    }
+
+    fn is_overdue(&self, property: &Property, since: SimTime, now: SimTime) -> bool {
+        now.since(if property.waits_for_faults() { since.max(self.last_fault) } else { since }) >= PATIENCE
+    }
+}
+
+/// The sentence for a violation: the one given to `fail`, or else the property's comment.
+fn explain(script: &Script, property: usize, finding: Finding) -> Note {
+    let (sentences, first) = (&script.names().sentences, rules::ALL.len() as u16);
+    match finding {
+        Finding::FailsWith(sentence, values) => {
+            Note { rule: first + sentence, args: arguments(&sentences[usize::from(sentence)], values) }
+        }
+        Finding::FailsWithText(text) => Note::new(rules::FAILED, [text]),
+        _ => Note::new(first + (sentences.len() + property) as u16, []),
+    }
 }

@@ -3,14 +3,14 @@
 use std::rc::Rc;
 
 use netsplit_script::functions::index_of;
-use netsplit_script::script::Done;
 use netsplit_script::turn::{Reply, Request};
-use netsplit_script::{Data, Effect, Script, ScriptError, Turn};
+use netsplit_script::{Data, Effect, Script, Turn};
 use netsplit_sim::describe::value_arg;
 use netsplit_sim::history::Value;
-use netsplit_sim::note::int;
+use netsplit_sim::note::{self, int};
 
 use super::about::{self, rules};
+use super::scene::{self, Trigger};
 use super::{Called, Kept, Message, OF_CLIENTS, Scripted};
 use crate::kit::client::Answer;
 use crate::kit::prelude::*;
@@ -27,6 +27,9 @@ pub struct Machine {
     /// The error message.
     #[encode(skip)]
     pub(super) why: Data,
+    /// The last handler call, if the script's properties look at events.
+    #[encode(skip)]
+    pub(super) event: Rc<Data>,
 }
 
 type Context<'a> = ServerContext<'a, Scripted>;
@@ -41,17 +44,14 @@ fn look(ctx: &Context<'_>) -> TimerName {
 
 impl Server<Scripted> for Machine {
     fn boot(ctx: &mut Context<'_>) -> Self {
-        let mut state = Data::map();
-        for (field, value) in &ctx.disk().0 {
-            state.set(&ctx.config.script.names().on_disk[usize::from(*field)], value.clone());
-        }
+        let state = Rc::new(ctx.disk().state(&ctx.config.script));
         let mut machine =
-            Self { state: Rc::new(state), again: BTreeMap::new(), stopped: None, why: Data::default() };
-        machine.run(ctx, Script::start);
+            Self { state, again: BTreeMap::new(), stopped: None, why: Data::default(), event: Rc::default() };
+        machine.run(ctx, &Trigger::Start);
         if ctx.config.script.names().expects_again() {
             ctx.set_timer(look(ctx), LOOKS_EVERY);
         } else if machine.stopped.is_some() {
-            // There might be no further event, in which case the error would never be reported.
+            // Released runs have this event, so their digests need it.
             ctx.set_timer(look(ctx), SimDuration::from_millis(1));
         }
         machine
@@ -60,11 +60,11 @@ impl Server<Scripted> for Machine {
     fn on_message(&mut self, from: NodeId, message: Message, ctx: &mut Context<'_>) {
         match message {
             Message::Own(name, _, body) => {
-                self.run(ctx, |script, state, turn| script.on_message((from, name, &body), state, turn));
+                self.run(ctx, &Trigger::Message { from, name, body: &body });
             }
             Message::Client(ClientMessage::Request(number, operation)) => {
                 let request = Request { client: from, number, operation };
-                self.run(ctx, |script, state, turn| script.on_request(request, state, turn));
+                self.run(ctx, &Trigger::Request(request));
             }
             Message::Client(ClientMessage::Reply(..)) => {}
         }
@@ -81,17 +81,13 @@ impl Server<Scripted> for Machine {
         if let Some(after) = self.again.get(&name).filter(|_| self.stopped.is_none()) {
             ctx.set_timer(timer, *after);
         }
-        self.run(ctx, |script, state, turn| script.on_timer(name, state, turn));
+        self.run(ctx, &Trigger::Timer(name));
     }
 }
 
 impl Machine {
     /// Runs a handler, unless an earlier one has failed, and applies its effects.
-    fn run(
-        &mut self,
-        ctx: &mut Context<'_>,
-        handler: impl FnOnce(&Script, &mut Data, Turn) -> Result<Done, ScriptError>,
-    ) {
+    fn run(&mut self, ctx: &mut Context<'_>, trigger: &Trigger<'_>) {
         if self.stopped.is_some() {
             return;
         }
@@ -104,7 +100,19 @@ impl Machine {
             draw: ctx.next_draw(0),
         };
         let mut state = Data::clone(&self.state);
-        let ended = handler(&ctx.config.script, &mut state, turn);
+        let script = Rc::clone(&ctx.config.script);
+        let ended = match *trigger {
+            Trigger::Start if ctx.disk().0.is_empty() && script.has_first_boot() => {
+                script.first_boot(&mut state, turn)
+            }
+            Trigger::Start => script.start(&mut state, turn),
+            Trigger::Message { from, name, body } => script.on_message((from, name, body), &mut state, turn),
+            Trigger::Timer(name) => script.on_timer(name, &mut state, turn),
+            Trigger::Request(request) => script.on_request(request, &mut state, turn),
+        };
+        for line in script.take_printed() {
+            ctx.note(Note::new(rules::PRINT, [node(ctx.me), line]));
+        }
         if state != *self.state {
             self.state = Rc::new(state);
         }
@@ -113,15 +121,23 @@ impl Machine {
                 if done.drew {
                     let _used = ctx.draw(0);
                 }
+                if script.observes() {
+                    self.event = Rc::new(scene::handled(&script, ctx.me, trigger, &done.effects));
+                }
                 self.keep(ctx);
                 done.effects.into_iter().for_each(|effect| self.carry_out(effect, ctx));
             }
             Err(mistake) => {
-                ctx.note(Note::new(rules::MISTAKE, [node(ctx.me), u64::from(mistake.line)]));
+                ctx.note(Note::new(rules::MISTAKE, [node(ctx.me), note::text(&mistake.to_string())]));
                 self.stopped = Some((mistake.line, mistake.column));
                 self.why = Data::from(mistake.to_string());
             }
         }
+    }
+
+    /// The error that stopped the server, with its line and column.
+    pub(super) fn error(&self) -> Option<String> {
+        self.stopped.map(|_| self.why.to_string())
     }
 
     /// Persists the durable fields that have changed.
@@ -172,7 +188,7 @@ impl Machine {
 }
 
 /// Converts a script's numbers to the arguments that the message's placeholders expect.
-fn arguments(sentence: &str, values: [i64; 4]) -> [u64; 4] {
+pub(super) fn arguments(sentence: &str, values: [i64; 4]) -> [u64; 4] {
     let mut kinds = sentence.split('{').skip(1).map(|rest| rest.split('}').next().unwrap_or(""));
     values.map(|value| match kinds.next() {
         Some("node") => index_of(value).map_or(0, |index| node(NodeId::server(index))),
@@ -182,7 +198,12 @@ fn arguments(sentence: &str, values: [i64; 4]) -> [u64; 4] {
 }
 
 impl Kept {
-    pub(super) fn fields(&self) -> impl Iterator<Item = (u8, &Data)> {
-        self.0.iter().map(|(field, value)| (*field, value))
+    /// The state that a server has when it boots from this disk.
+    pub(super) fn state(&self, script: &Script) -> Data {
+        let mut state = Data::map();
+        for (field, value) in &self.0 {
+            state.set(&script.names().on_disk[usize::from(*field)], value.clone());
+        }
+        state
     }
 }

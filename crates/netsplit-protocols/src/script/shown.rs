@@ -4,9 +4,12 @@
 use netsplit_script::Data;
 use netsplit_script::mistake::place_in;
 use netsplit_sim::describe::{Field, LogCell, LogPanel, Panel, TablePanel};
+use netsplit_sim::note;
+use netsplit_sim::run::Run;
 
-use super::about::CLIENT;
-use super::{Config, Kept, Machine, Message, Scripted};
+use super::about::{CLIENT, rules};
+use super::properties::NO_MISTAKE;
+use super::{Config, Machine, Message, Scripted};
 use crate::kit::prelude::*;
 
 /// The field that holds a server's role.
@@ -38,7 +41,7 @@ impl Describe for Scripted {
         disk: Images<'_, Self>,
         window: Window,
     ) -> NodeView {
-        let state = up.map_or_else(|| on_disk(config, disk.live), |machine| Data::clone(&machine.state));
+        let state = up.map_or_else(|| disk.live.state(&config.script), |machine| Data::clone(&machine.state));
         let names = &config.script.names().fields;
         let known =
             || names.iter().filter(|name| *name != ROLE).filter_map(|name| Some((name, state.get(name)?)));
@@ -106,13 +109,12 @@ pub fn mistake_in(view: &NodeView) -> Option<&str> {
     place_in(&first.value).map(|_| first.value.as_str())
 }
 
-/// The state that remains of a crashed server.
-fn on_disk(config: &Config, disk: &Kept) -> Data {
-    let mut state = Data::map();
-    for (field, value) in disk.fields() {
-        state.set(&config.script.names().on_disk[usize::from(field)], value.clone());
-    }
-    state
+/// The first error in a handler or a property up to the cursor, with its line and column.
+pub fn error_in(run: &dyn Run) -> Option<String> {
+    let mut violations = run.violations().iter().filter(|_| run.about().name == super::NAME);
+    let (_, error) = violations.find(|(_, violation)| violation.property == NO_MISTAKE)?;
+    // The error of a handler follows the name of its server.
+    Some(note::text_of(error.note.args[usize::from(error.note.rule == rules::MISTAKE)]))
 }
 
 /// The field name as a string that lives as long as the description.

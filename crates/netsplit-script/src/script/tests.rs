@@ -7,7 +7,7 @@ use netsplit_sim::time::SimDuration;
 use super::*;
 use crate::turn::Reply;
 
-fn turn(me: u16) -> Turn {
+pub(super) fn turn(me: u16) -> Turn {
     let me = NodeId::server(me);
     Turn {
         me,
@@ -17,6 +17,22 @@ fn turn(me: u16) -> Turn {
         under_way: 0,
         draw: Draw::keyed(7, Stream::Node(me), Purpose::Protocol(0), 0),
     }
+}
+
+/// The error of a `start` handler with this body, which starts on line 2.
+pub(super) fn error_of(body: &str) -> String {
+    let script = Script::new(&format!("fn start() {{\n{body}\n}}"));
+    script.and_then(|script| script.start(&mut Data::map(), turn(0))).expect_err(body).to_string()
+}
+
+/// The value of a block of code.
+pub(super) fn result_of(body: &str) -> String {
+    let (script, mut state) =
+        (Script::new(&format!("fn start() {{ this.result = {{ {body} }}; }}")), Data::map());
+    script
+        .and_then(|script| script.start(&mut state, turn(0)))
+        .unwrap_or_else(|error| panic!("{body}: {error}"));
+    state.get("result").expect("it is set").to_string()
 }
 
 fn mistake(text: &str) -> String {
@@ -165,7 +181,7 @@ fn what_is_wrong_is_said_with_its_place() {
     );
     assert_eq!(
         mistake("fn start() { say(\"{who} is here.\", 1); }"),
-        "line 1, column 18: a sentence can contain {node}, {n}, {key}, {value}, but not {who}"
+        "line 1, column 18: a sentence can contain {node}, {n}, {key}, {value}, {text}, but not {who}"
     );
     assert!(mistake("const ON_DISK = [\"term\"];").contains("this.term is never set"));
     assert!(mistake("fn start() { eval(\"1\"); }").contains("eval"));
@@ -173,14 +189,12 @@ fn what_is_wrong_is_said_with_its_place() {
 }
 
 #[test]
-fn a_mistake_while_running_is_told_and_no_loop_is_endless() {
+fn a_run_time_error_has_its_position_and_reason() {
     let ran = |body: &str| {
         let script = Script::new(&format!("fn start() {{\n  {body}\n}}")).expect("it can be read");
         script.start(&mut Data::map(), turn(0)).map(drop).expect_err("it goes wrong").to_string()
     };
-    assert_eq!(ran("this.x = foo + 1;"), "line 2, column 12: foo is not defined here");
-    assert_eq!(ran("loop { }"), "line 1, column 1: this takes too long; there may be an infinite loop");
-    assert!(ran("let a = [1]; loop { a += a; }").contains("list or string is too large"));
+    assert!(ran("this.x = foo + 1;").starts_with("line 2, column 12: foo is not defined here"));
     assert!(ran("this.f = |x| x + 1;").ends_with("but not a function"));
     let least = "-9223372036854775807 - 1";
     assert!(
@@ -196,16 +210,7 @@ fn a_mistake_while_running_is_told_and_no_loop_is_endless() {
 }
 
 #[test]
-fn habits_of_other_languages_are_answered_with_what_helps() {
-    assert!(mistake("fn never_x(nodes) { nodes.filter(n => n.a) }").ends_with("|x| x > 1, without =>"));
-    let runs = |body: &str| {
-        let script = Script::new(&format!("fn start() {{ {body} }}\nfn own() {{ this.x = 1; }}"))
-            .expect("it can be read");
-        script.start(&mut Data::map(), turn(0)).expect_err("it stops").what
-    };
-    assert_eq!(runs("this.x = servers.length;"), "use len() to get the length");
-    assert_eq!(
-        runs("own();"),
-        "`this` is only available in a function called as a method, as in this.name()"
-    );
+fn a_function_that_uses_this_must_be_called_as_a_method() {
+    let error = error_of("own(); } fn own() { this.x = 1;");
+    assert!(error.ends_with("as in this.name()"), "{error}");
 }

@@ -84,6 +84,7 @@ fn shown_arg(form: &str, arg: u64) -> String {
             None => shown_value(Value::Absent),
             Some(number) => shown_value(Value::Number(number as i64)),
         },
+        "text" => crate::note::text_of(arg),
         "ns" => SimDuration(arg).to_string(),
         _ => unreachable!("unknown placeholder {form}"),
     }

@@ -17,6 +17,7 @@ use std::rc::Rc;
 
 use crate::describe::{About, BadSetting, Describe, Settings, Violation};
 use crate::event::StepReport;
+use crate::history::Moment;
 use crate::id::{NodeId, Step, Topology};
 use crate::intervention::{BadIntervention, Scheduled};
 use crate::property::Properties;
@@ -95,9 +96,11 @@ impl<P: Describe, O: Properties<P>> Execution<P, O> {
         let mut report = StepReport::default();
         let world = World::boot(fixed, edit::initial(&script), &mut report);
         let topology = world.topology();
-        let watch = O::new(world.config(), topology);
+        let (mut watch, mut found) = (O::new(world.config(), topology), Vec::new());
+        watch.at_start(&world, &mut found);
         let about = P::about_of(world.config());
         let mut log = Log::new(about, topology, &report, limits.log_bytes, world.setup().until);
+        log.record_violations(Moment::default(), None, &found);
         for id in topology.servers() {
             log.record_role(id, P::role(world.config_of(id), world.server(id)));
         }
@@ -114,7 +117,7 @@ impl<P: Describe, O: Properties<P>> Execution<P, O> {
             log,
             limits,
             report,
-            found: Vec::new(),
+            found,
         }
     }
 

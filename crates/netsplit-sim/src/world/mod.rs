@@ -318,6 +318,11 @@ impl<P: Protocol> World<P> {
         self.host(id).status
     }
 
+    /// Whether a wall cuts any link.
+    pub fn is_partitioned(&self) -> bool {
+        self.links.walls().values().any(|cuts| !cuts.is_empty())
+    }
+
     /// The number of times a participant has restarted.
     pub fn incarnation(&self, id: NodeId) -> u32 {
         self.host(id).incarnation

@@ -88,11 +88,15 @@ impl Log {
             }
         }
         self.record_rows(about, report, moment);
+        self.record_violations(moment, node, found);
+        true
+    }
+
+    pub(super) fn record_violations(&mut self, moment: Moment, node: Option<NodeId>, found: &[Violation]) {
         for &violation in found {
             self.marks.push(Marked { moment, mark: Mark::Violation, node }, moment.time);
             self.violations.push((moment, violation));
         }
-        true
     }
 
     fn record_rows(&mut self, about: &About, report: &StepReport, moment: Moment) {

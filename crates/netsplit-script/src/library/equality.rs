@@ -1,12 +1,17 @@
 //! Faster `==`, `!=` and `contains` for lists and maps. They give the same results as Rhai's built-ins, which
 //! look up the operator for every item and so dominate the run time of a script that compares logs.
 
-use rhai::{Array, Dynamic, Engine, EvalAltResult, Map, NativeCallContext};
+use std::rc::Rc;
+
+use rhai::{Array, Dynamic, Engine, EvalAltResult, ImmutableString, Map, NativeCallContext};
+
+use crate::meter::Meter;
 
 type Context<'a> = NativeCallContext<'a>;
 type Answer = Result<bool, Box<EvalAltResult>>;
 
-pub(crate) fn register(engine: &mut Engine) {
+/// The operands of `==` were charged when they were read. The receiver of `contains` is charged here.
+pub(super) fn register(engine: &mut Engine, meter: &Rc<Meter>) {
     for (operator, wanted) in [("==", true), ("!=", false)] {
         engine.register_fn(operator, move |ctx: Context<'_>, one: &mut Array, other: Array| -> Answer {
             Ok((one.len() == other.len() && all_equal(&ctx, one.iter().zip(&other))?) == wanted)
@@ -15,8 +20,18 @@ pub(crate) fn register(engine: &mut Engine) {
             Ok((one.keys().eq(other.keys()) && all_equal(&ctx, one.values().zip(other.values()))?) == wanted)
         });
     }
-    engine.register_fn("contains", |ctx: Context<'_>, list: &mut Array, wanted: Dynamic| -> Answer {
+    let shared = Rc::clone(meter);
+    engine.register_fn("contains", move |text: ImmutableString, wanted: ImmutableString| -> Answer {
+        shared.charge(text.len() as u64 / 4).map(|()| text.contains(wanted.as_str()))
+    });
+    let meter = Rc::clone(meter);
+    engine.register_fn("contains", move |ctx: Context<'_>, list: &mut Array, wanted: Dynamic| -> Answer {
+        let each = 2 + meter.weigh(&wanted)?;
         for item in list {
+            meter.charge(each)?;
+            if !item.is_int() {
+                meter.weigh(item)?;
+            }
             if equal(&ctx, item, &wanted)? {
                 return Ok(true);
             }
@@ -51,7 +66,7 @@ mod tests {
     #[test]
     fn answers_are_those_of_the_language() {
         let (plain, mut ours) = (Engine::new(), Engine::new());
-        register(&mut ours);
+        register(&mut ours, &Rc::default());
         let values = [
             "()",
             "0",
