@@ -71,7 +71,7 @@ struct RequestedOperation {
 }
 
 #[derive(Serialize)]
-struct SentMessage {
+pub(super) struct SentMessage {
     message: String,
     r#type: &'static str,
     arrives: u64,
@@ -158,7 +158,7 @@ fn number(value: Value) -> Option<i64> {
     }
 }
 
-fn sent_message(run: &dyn Run, sent: &Sent) -> SentMessage {
+pub(super) fn sent_message(run: &dyn Run, sent: &Sent) -> SentMessage {
     SentMessage {
         message: sent.id.to_string(),
         r#type: type_name(run, sent.kind),

@@ -45,6 +45,8 @@ pub struct Recorded<R> {
     pub time: SimTime,
     /// The digest at the cursor.
     pub digest: Digest,
+    /// The messages sent at boot; `None` if there are none, or if the trace was written before they were listed.
+    pub(super) sent_at_boot: Option<Value>,
     lines: io::Lines<R>,
     line: u64,
 }
@@ -77,6 +79,7 @@ pub fn read<R: BufRead>(input: R) -> Result<Recorded<R>, TraceError> {
         steps: Step(number("steps").ok_or_else(|| bad("`steps` must be a whole number"))?),
         time: SimTime(number("time").ok_or_else(|| bad("`time` must be a whole number of nanoseconds"))?),
         digest: Digest(digest.ok_or_else(|| bad("`digest` must be 16 hex digits in quotes"))?),
+        sent_at_boot: head.get("sent").cloned(),
         lines,
         line: 1,
     })

@@ -5,9 +5,10 @@ use std::io::BufRead;
 use netsplit_scenarios::open::open;
 use netsplit_sim::id::Step;
 use netsplit_sim::run::{Progress, Run};
-use serde_json::Value;
+use serde_json::{Value, json};
 
 use super::difference::{self, Difference};
+use super::head;
 use super::read::{Recorded, TraceError};
 use super::write::Lines;
 use crate::Tell;
@@ -37,7 +38,7 @@ pub fn replay<R: BufRead>(
         goes_on(&*run);
     }
     let mut lines = Lines::behind(&*run, tell)?;
-    let mut found = Replayed::default();
+    let mut found = Replayed { differs: at_boot(&recorded, &*run), ..Replayed::default() };
     while found.differs.is_none() {
         match (recorded.next_line()?, lines.advance()?) {
             (None, None) => break,
@@ -48,6 +49,12 @@ pub fn replay<R: BufRead>(
         found.differs = in_the_whole(&recorded, &*run);
     }
     Ok(found)
+}
+
+/// Compares the messages sent at boot, if the trace lists them.
+fn at_boot<R>(recorded: &Recorded<R>, run: &dyn Run) -> Option<Difference> {
+    let (was, is) = (recorded.sent_at_boot.as_ref()?, head::sent_at_boot(run));
+    difference::in_what_happened(Step(0), &json!({ "sent": was }), &json!({ "sent": is }))
 }
 
 fn compare<R: BufRead>(

@@ -1,5 +1,6 @@
 //! A trace records what happened, matches its schema and replays. A modified trace does not replay.
 
+use std::collections::BTreeSet;
 use std::io::Cursor;
 
 use netsplit_formats::trace::{self, Replayed, TraceError};
@@ -77,6 +78,38 @@ fn every_story_replays_from_its_trace() {
         let found = replayed(&text).expect(name);
         assert_eq!((found.events, found.differs, found.reworded), (run.step().0, None, None), "{name}");
     }
+}
+
+#[test]
+fn every_delivered_message_has_an_earlier_sent_entry() {
+    for (name, record, run) in runs() {
+        let text = text(|out| trace::write(&record, &*run, tell, out).expect("memory takes a trace"));
+        let mut sent = BTreeSet::new();
+        for line in text.lines() {
+            let line: Value = serde_json::from_str(line).expect("a line is JSON");
+            assert!(
+                line["kind"] != "deliver" || sent.contains(&line["message"].to_string()),
+                "{name}: {line}"
+            );
+            sent.extend(
+                line["sent"].as_array().into_iter().flatten().map(|entry| entry["message"].to_string()),
+            );
+        }
+    }
+}
+
+#[test]
+fn messages_sent_at_boot_are_compared_only_if_the_trace_lists_them() {
+    let whole = trace_of("script/bully-election");
+    let (header, events) = whole.split_once('\n').expect("it has events");
+    let mut header: Value = serde_json::from_str(header).expect("a line is JSON");
+    header["sent"][0]["arrives"] = 1.into();
+    let told = difference(&format!("{header}\n{events}"));
+    assert!(told.starts_with("step 0, sent[0].arrives: recorded 1, replayed "), "{told}");
+
+    header.as_object_mut().expect("a line is an object").remove("sent");
+    let older = replayed(&format!("{header}\n{events}")).expect("it is a trace");
+    assert_eq!((older.differs, older.reworded), (None, None));
 }
 
 #[test]
