@@ -98,14 +98,17 @@ fn load_first(fragment: &Fragment) -> Result<Opened, LinkError> {
             None => load_item(fragment, gallery::FIRST, None),
         },
         Source::Gallery { path, revision } => load_item(fragment, path, *revision),
-        Source::Payload(payload) => load_text(fragment, &codec::decode(payload)?),
+        Source::Payload(payload) => {
+            Ok(opened(fragment, RunRecord::from_json(&codec::decode(payload)?)?, None))
+        }
         Source::Address(address) => Err(LinkError::NotFetched(clip(address))),
     }
 }
 
-/// Opens a document that was fetched, pasted or dropped. The fragment supplies the position.
+/// Opens a document that was fetched, pasted or dropped. The fragment supplies the position. A document that
+/// names no version is taken to be written for the current one.
 pub fn load_text(fragment: &Fragment, text: &str) -> Result<Opened, LinkError> {
-    beside(fragment, opened(fragment, RunRecord::from_json(text)?, None))
+    beside(fragment, opened(fragment, RunRecord::from_file(text)?, None))
 }
 
 fn load_item(fragment: &Fragment, path: &str, revision: Option<u32>) -> Result<Opened, LinkError> {

@@ -17,7 +17,7 @@ use crate::limits;
 use crate::registry::{self, Boot, Registered};
 use crate::run_record::{Entry, RunRecord};
 use crate::validate::{self, bad_setting};
-use crate::versions::{self, SCHEMA};
+use crate::versions::{self, ENGINE, SCHEMA};
 use crate::written_form::read_part;
 
 /// Validates a record as untrusted input, without starting a run.
@@ -92,7 +92,26 @@ impl Scenario {
 impl RunRecord {
     /// Parses a document from a file or an unpacked link. Omitted fields take the frozen defaults of its schema.
     pub fn from_json(text: &str) -> Result<Self, OpenError> {
-        let mut document = parse(text)?;
+        Self::from_document(parse(text)?)
+    }
+
+    /// Like `from_json`, but an omitted version means the current one. Links omit versions that equal the frozen
+    /// defaults, whereas saved files name them, so a file without them was written by hand.
+    pub(crate) fn from_file(text: &str) -> Result<Self, OpenError> {
+        let document = parse(text)?;
+        let [omits_engine, omits_behaviour] =
+            ["engine", "behaviour"].map(|name| document.get(name).is_none());
+        let mut record = Self::from_document(document)?;
+        if omits_engine {
+            record.scenario.engine = ENGINE;
+        }
+        if omits_behaviour && let Some(current) = registry::behaviour(&record.scenario.protocol) {
+            record.scenario.behaviour = current;
+        }
+        Ok(record)
+    }
+
+    fn from_document(mut document: Value) -> Result<Self, OpenError> {
         versions::upgrade(&document)?;
         Defaults::frozen().fill(&mut document);
         let record = read_record(&document)?;

@@ -253,6 +253,24 @@ fn a_run_of_another_behaviour_opens_with_a_badge() {
 }
 
 #[test]
+fn a_file_gets_a_badge_only_if_it_names_another_version() {
+    let file = |text: &str| load_text(&Fragment::default(), text).expect("it opens");
+    for text in ["{}", r#"{"schema": 1, "engine": 1}"#, r#"{"protocol": "register", "nodes": 3}"#] {
+        let by_hand = file(text);
+        assert_eq!(by_hand.badge, None, "{text}");
+        assert_eq!(opened(&link_to(&by_hand.record)).expect("it opens").badge, None, "a link to {text}");
+    }
+    assert!(file(r#"{"behaviour": 1}"#).badge.is_some());
+    assert!(file(r#"{"engine": 9}"#).badge.is_some());
+}
+
+#[test]
+fn a_link_that_names_no_version_was_made_with_the_first() {
+    let badge = opened(&sealed("j1", b"{}")).expect("it opens").badge;
+    assert_eq!(badge.map(|badge| badge.made_with), Some((1, 1)));
+}
+
+#[test]
 fn a_replay_that_leaves_the_authors_run_says_between_which_steps() {
     let record = gallery::find("raft/playground").expect("it is there").record().expect("it opens");
     let fingerprint = |seed| {
