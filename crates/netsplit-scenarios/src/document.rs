@@ -5,7 +5,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use netsplit_sim::bounded::{Whole, list, nanoseconds, parsed, signed, text, whole};
+use netsplit_sim::bounded::{Whole, list, nanoseconds, parsed, signed, signed_nanoseconds, text, whole};
 use netsplit_sim::clock::MAX_DRIFT_PPM;
 use netsplit_sim::describe::ParamValue;
 use netsplit_sim::id::{Link, NodeId, Topology};
@@ -191,7 +191,7 @@ pub struct ClockSpec {
     /// The node that owns the clock.
     pub node: NodeId,
     /// How far the clock is ahead, in nanoseconds.
-    #[serde(deserialize_with = "signed::<{ limits::UNTIL as i64 }, _, _>")]
+    #[serde(deserialize_with = "signed_nanoseconds::<{ limits::UNTIL as i64 }, _>")]
     pub offset: i64,
     /// How much too fast the clock runs, in parts per million.
     #[serde(rename = "drift", deserialize_with = "signed::<{ MAX_DRIFT_PPM as i64 }, _, _>")]

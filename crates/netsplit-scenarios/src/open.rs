@@ -18,7 +18,7 @@ use crate::registry::{self, Boot, Registered};
 use crate::run_record::{Entry, RunRecord};
 use crate::validate::{self, bad_setting};
 use crate::versions::{self, ENGINE, SCHEMA};
-use crate::written_form::read_part;
+use crate::written_form::{read_part, resolve_param_times};
 
 /// Validates a record as untrusted input, without starting a run.
 pub fn check(record: &RunRecord) -> Result<(), OpenError> {
@@ -114,7 +114,8 @@ impl RunRecord {
     fn from_document(mut document: Value) -> Result<Self, OpenError> {
         versions::upgrade(&document)?;
         Defaults::frozen().fill(&mut document);
-        let record = read_record(&document)?;
+        let mut record = read_record(&document)?;
+        resolve_param_times(&mut record.scenario);
         validate::validate(&record)?;
         Ok(record)
     }

@@ -159,6 +159,25 @@ fn times_may_be_written_as_people_do() {
     refuses(r#"{"disk": {"constant": "soon"}}"#, "disk.constant must be a whole number of nanoseconds");
 }
 
+#[test]
+fn durations_in_parameters_and_clock_offsets_may_be_written_as_times() {
+    let read = |document: &str| RunRecord::from_json(document).expect("it is valid");
+    for (template, time, nanos) in [
+        (r#"{"params": {"heartbeat_interval": ?}}"#, "0.03s", 30_000_000),
+        (r#"{"protocol": "pbft", "nodes": 4, "params": {"status_interval": ?}}"#, "75ms", 75_000_000),
+        (r#"{"rollouts": [{"nodes": ["n2"], "params": {"heartbeat_interval": ?}}]}"#, "30ms", 30_000_000),
+        (r#"{"clocks": [{"node": "n1", "offset": ?, "drift": 0}]}"#, "-1.5s", -1_500_000_000),
+        (r#"{"script": [{"at": 0, "do": {"clock_offset": {"node": "n1", "by": ?}}}]}"#, "+2ms", 2_000_000),
+    ] {
+        let with = |value: String| read(&template.replace('?', &value));
+        assert_eq!(with(format!("{time:?}")), with(format!("{nanos}")), "{template}");
+    }
+    refuses(r#"{"params": {"heartbeat_interval": "soon"}}"#, "or a time such as 1.5s, not “soon”");
+    refuses(r#"{"params": {"heartbeat_interval": "9h"}}"#, "or a time such as 1.5s, not “9h”");
+    refuses(r#"{"protocol": "pbft", "params": {"checkpoint_interval": "9ns"}}"#, "not “9ns”");
+    refuses(r#"{"clocks": [{"node": "n1", "offset": "-3h", "drift": 0}]}"#, "or a time such as -1.5s");
+}
+
 /// Code can construct records that no document can express. They are rejected with the same message.
 #[test]
 fn a_write_of_nothing_is_refused() {

@@ -180,6 +180,45 @@ impl Visitor<'_> for Nanoseconds {
     }
 }
 
+/// Reads a time from `-MOST` to `MOST`, either in nanoseconds or as a string such as `-1.5s`.
+#[doc(hidden)]
+pub fn signed_nanoseconds<'de, const MOST: i64, D>(from: D) -> Result<i64, D::Error>
+where
+    D: Deserializer<'de>,
+{
+    from.deserialize_any(SignedNanoseconds(Signed(MOST)))
+}
+
+/// A visitor for durations that may be negative.
+struct SignedNanoseconds(Signed);
+
+impl Visitor<'_> for SignedNanoseconds {
+    type Value = i64;
+
+    fn expecting(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        let Self(Signed(most)) = self;
+        write!(f, "a whole number of nanoseconds from -{most} to {most}, or a time such as -1.5s")
+    }
+
+    fn visit_i64<E: Error>(self, number: i64) -> Result<i64, E> {
+        self.0.visit_i64(number).map_err(|_: E| E::invalid_value(Unexpected::Signed(number), &self))
+    }
+
+    fn visit_u64<E: Error>(self, number: u64) -> Result<i64, E> {
+        self.0.visit_u64(number).map_err(|_: E| E::invalid_value(Unexpected::Unsigned(number), &self))
+    }
+
+    fn visit_str<E: Error>(self, text: &str) -> Result<i64, E> {
+        let (sign, magnitude) = match text.strip_prefix('-') {
+            Some(magnitude) => (-1, magnitude),
+            None => (1, text.strip_prefix('+').unwrap_or(text)),
+        };
+        let invalid = || E::invalid_value(Unexpected::Str(text), &self);
+        let duration = magnitude.parse::<SimDuration>().map_err(|_| invalid())?;
+        self.0.visit_u64(duration.0).map(|nanos| sign * nanos).map_err(|_: E| invalid())
+    }
+}
+
 /// Reads a value, using the default if it is null or missing.
 pub fn or_default<'de, T: Default + Deserialize<'de>, D: Deserializer<'de>>(from: D) -> Result<T, D::Error> {
     Option::deserialize(from).map(Option::unwrap_or_default)

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeSet;
 
-use netsplit_sim::bounded::{signed, whole};
+use netsplit_sim::bounded::{signed, signed_nanoseconds, whole};
 use netsplit_sim::clock::MAX_DRIFT_PPM;
 use netsplit_sim::conditions::Condition;
 use netsplit_sim::history::Operation;
@@ -55,7 +55,7 @@ pub(crate) enum WrittenIntervention {
     Resume(NodeId),
     ClockOffset {
         node: NodeId,
-        #[serde(deserialize_with = "signed::<{ limits::UNTIL as i64 }, _, _>")]
+        #[serde(deserialize_with = "signed_nanoseconds::<{ limits::UNTIL as i64 }, _>")]
         by: i64,
     },
     ClockDrift {
