@@ -8,9 +8,11 @@ use netsplit_checkers::verdict::{Consistency, Verdict, Witness};
 use netsplit_checkers::words;
 use netsplit_view::format;
 use netsplit_view::history::words::spoken;
+use netsplit_words::told;
 use serde_json::{Value, json};
 
 use crate::case::Case;
+use crate::exit::Exit;
 
 /// Writes a one-line summary of a history.
 pub(crate) fn head(case: &Case, out: &mut dyn Write) -> io::Result<()> {
@@ -50,6 +52,7 @@ impl CheckedClaim<'_> {
     pub(crate) fn signed(&self) -> String {
         let is_empty = || words::counts(&self.case.account.history).0 == 0;
         let sign = match self.verdict {
+            _ if self.is_vacuous() => '?',
             Verdict::Ok(_) if is_empty() => '…',
             Verdict::Ok(_) => '✓',
             Verdict::Violation(_) => '✗',
@@ -66,7 +69,7 @@ impl CheckedClaim<'_> {
             "history": self.case.title,
             "claim": self.claim.name(),
             "model": self.claim.model().map(Model::name),
-            "verdict": self.verdict.name(),
+            "verdict": if self.is_vacuous() { "unknown" } else { self.verdict.name() },
             "sentence": self.sentence(),
             "answered": answered,
             "unanswered": unanswered,
@@ -80,7 +83,21 @@ impl CheckedClaim<'_> {
         object
     }
 
+    /// The exit status for the verdict.
+    pub(crate) fn exit(&self) -> Exit {
+        if self.is_vacuous() { Exit::NotAsExpected } else { Exit::of_verdict(self.verdict) }
+    }
+
+    /// Whether the claim holds only because every operation went unanswered. A system that is down would
+    /// otherwise pass every check.
+    fn is_vacuous(&self) -> bool {
+        matches!((self.verdict, words::counts(&self.case.account.history)), (Verdict::Ok(_), (0, 1..)))
+    }
+
     fn sentence(&self) -> String {
+        if self.is_vacuous() {
+            return format!("unknown: {}", told(words::NONE_ANSWERED));
+        }
         words::verdict(&self.case.account, self.claim, &self.case.account.history, self.verdict)
     }
 

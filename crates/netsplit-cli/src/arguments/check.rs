@@ -78,5 +78,5 @@ Examples:
   netsplit check '#scenario=raft/minority-leader&step=120' --json
   netsplit export raft/minority-leader --format edn | netsplit check -
 
-Exit codes: 0 no violation, 1 violation, 2 not a history or bad usage, 3 unknown because the search
-exceeded its step budget, or the run did not finish.";
+Exit codes: 0 no violation, 1 violation, 2 not a history or bad usage, 3 unknown because no operation
+was answered or the search exceeded its step budget, or the run did not finish.";

@@ -29,7 +29,7 @@ pub(super) fn check(arguments: &CheckArguments, out: &mut dyn Write, err: &mut d
             true => writeln!(out, "{}", judged.json())?,
             false => judged.write_to(out)?,
         }
-        exit = exit.with(Exit::of_verdict(&verdict));
+        exit = exit.with(judged.exit());
     }
     if !arguments.json {
         case.losses.iter().try_for_each(|told| writeln!(out, "{told}"))?;

@@ -65,6 +65,23 @@ fn a_search_out_of_steps_ends_with_three() {
 }
 
 #[test]
+fn a_history_in_which_nothing_was_answered_ends_with_three() {
+    for text in [
+        "{:process 3, :type :invoke, :f :write, :value 7}\n{:process 3, :type :info, :f :write, :value 7}",
+        "0 :invoke :read nil\n1 :invoke :write 3\n",
+        r#"{"src":"c1","dest":"n1","body":{"type":"write","key":0,"value":4,"msg_id":1}}"#,
+    ] {
+        let called = netsplit_reading(&["check", "-"], text);
+        assert!(
+            called.code == 3 && called.out.contains("? unknown: no operation was answered"),
+            "{called:?}"
+        );
+        let called = netsplit_reading(&["check", "-", "--json"], text);
+        assert_eq!((called.code, json(&called)["verdict"].as_str()), (3, Some("unknown")));
+    }
+}
+
+#[test]
 fn a_file_without_a_history_ends_with_two_and_says_why() {
     for (text, told) in [
         ("", "It is empty."),

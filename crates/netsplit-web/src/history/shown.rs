@@ -116,7 +116,14 @@ impl HistoryPanelData {
             let told = |witness| words::proof(&account, &account.history, witness);
             proof = verdict.witness().map(told).unwrap_or_default();
         }
-        let verdict = chosen.map(|(what, standing)| claims::verdict(&account, what, standing));
+        let verdict = chosen.map(|(what, standing)| {
+            let mut chip = claims::verdict(&account, what, standing);
+            // Unlike a run, a file gets no further answers.
+            if file.is_some() && matches!(standing, Standing::Nothing) {
+                chip.text = format::capital(netsplit_words::told(words::NONE_ANSWERED));
+            }
+            chip
+        });
         let says = match chosen {
             Some((what, Standing::Known(known))) => {
                 format::capital(&words::verdict(&account, what, &account.history, known))
