@@ -35,7 +35,8 @@ a different seed for each student, so a copied answer does not count.
 
 A table may use commas, semicolons or tabs. Its columns may be in any order, and links may be anywhere in an
 answer. Every student is listed once, by the name or id in their row; if there is no link, the reason is given.
-The best attempt at each goal counts.
+Lines above the header, comments and totals are skipped. Rows without a name are listed separately. The best
+attempt at each goal counts.
 
 An answer sheet is checked again: its goals by running their links, its predictions against the lesson.
 

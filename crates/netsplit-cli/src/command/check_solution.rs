@@ -3,7 +3,7 @@
 use std::io::{self, Write};
 use std::path::Path;
 
-use anyhow::{Context, Result};
+use anyhow::{Context, Result, bail};
 use netsplit_scenarios::fragment::parse_fragment;
 use netsplit_scenarios::lesson::solution::{Checked, Report};
 use netsplit_scenarios::lesson::student::Student;
@@ -55,6 +55,9 @@ fn file_of_answers(
 ) -> Result<Exit> {
     let text = source::read(file, None).with_context(|| file.display().to_string())?;
     let paper = handed_in::read(&text);
+    if paper.students.is_empty() && paper.predictions.is_empty() {
+        bail!("{}: it contains no students and no links", file.display());
+    }
     let mut exit = Exit::Fine;
     for student in &paper.students {
         remark(student, err)?;

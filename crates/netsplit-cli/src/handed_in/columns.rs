@@ -1,10 +1,13 @@
 //! Identifies the student in each row of a table, using the header or, if there is none, the column contents.
 
+use std::cmp::Reverse;
 use std::collections::BTreeSet;
 
+use netsplit_scenarios::fragment::{Source, parse_fragment};
 use netsplit_scenarios::links_in_text::{TextSegment, parts};
 
 use super::Submission;
+use super::not_students::{is_comment, is_placeholder, is_total};
 
 /// The information that a column gives about a student.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -82,25 +85,43 @@ fn role(header: &str) -> (Role, bool) {
     let role = WITHIN.iter().find(|(_, words)| words.iter().any(|word| header.contains(word)));
     // A long answer may also contain these words.
     let is_short = header.split(' ').count() <= 3 || header.contains("your ");
-    role.map_or((Other, false), |(role, _)| (*role, is_short))
+    // So may a student's address, or an answer such as “no solution”.
+    let is_data = header.contains('@') || header.starts_with("no ");
+    role.map_or((Other, false), |(role, _)| (*role, is_short && !is_data))
 }
 
 /// Reads a submission from each row; `None` if the input is a list with commas rather than a table.
 pub(super) fn read(table: Vec<Vec<String>>) -> Option<Vec<Submission>> {
-    let rows: Vec<Row> = table.into_iter().map(Row::new).collect();
-    let is_header = |row: &Row| row.cells.iter().filter(|cell| role(cell).1).count() > row.cells.len() / 3;
-    let header = rows.iter().take_while(|row| row.links.is_empty()).position(is_header);
-    let students = &rows[header.map_or(0, |at| at + 1)..];
-    let named = header.map(|at| rows[at].cells.iter().map(|cell| role(cell).0).collect::<Vec<Role>>());
+    let mut rows: Vec<Row> = table.into_iter().map(Row::new).collect();
+    let header = header_position(&rows).and_then(|at| rows.drain(..=at).next_back());
+    rows.retain(|row| {
+        row.may_be_a_student() && header.as_ref().is_none_or(|header| row.cells != header.cells)
+    });
+    let named = header.map(|header| header.cells.iter().map(|cell| role(cell).0).collect::<Vec<Role>>());
     let roles = match named {
         Some(roles) if roles.iter().any(|role| *role != Other) => roles,
-        Some(roles) => guessed(students).unwrap_or(roles),
-        None => guessed(students)?,
+        Some(roles) => guessed(&rows).unwrap_or(roles),
+        None => guessed(&rows)?,
     };
     let of_answers = (0..roles.len()).filter(|column| rows.iter().any(|row| row.has_link_in(*column)));
     let columns = Columns { of_answers: of_answers.collect(), roles };
-    let students = students.iter().filter(|row| header.is_none_or(|at| row.cells != rows[at].cells));
-    Some(students.filter_map(|row| columns.handed_in(row)).collect())
+    Some(rows.iter().filter_map(|row| columns.handed_in(row)).collect())
+}
+
+/// Finds the header above the first submitted run. Titles and lines such as “Course,Databases” contain the same
+/// words, so the best candidate wins, and the first among equals.
+fn header_position(rows: &[Row]) -> Option<usize> {
+    let above = rows.iter().take_while(|row| !row.has_run()).enumerate();
+    let candidates = above.filter_map(|(at, row)| Some((row.header_fit()?, Reverse(at))));
+    candidates.max().map(|(_, Reverse(at))| at)
+}
+
+/// How much a row resembles a header. The greatest wins, and earlier fields count first.
+#[derive(PartialEq, Eq, PartialOrd, Ord)]
+struct HeaderFit {
+    has_several_cells: bool,
+    identifying_columns: usize,
+    known_columns: usize,
 }
 
 /// A row with its links and their columns.
@@ -119,6 +140,33 @@ impl Row {
             }));
         }
         Self { cells, links }
+    }
+
+    /// `None` if this row cannot be a header.
+    fn header_fit(&self) -> Option<HeaderFit> {
+        let roles = self.cells.iter().map(|cell| role(cell));
+        let known: Vec<Role> = roles.filter_map(|(role, is_certain)| is_certain.then_some(role)).collect();
+        let fit = HeaderFit {
+            has_several_cells: self.cells.iter().filter(|cell| !cell.is_empty()).count() > 1,
+            identifying_columns: known.iter().filter(|role| **role != Other).count(),
+            known_columns: known.len(),
+        };
+        let is_enough = fit.known_columns > self.cells.len() / 3 || fit.identifying_columns > 1;
+        (is_enough && self.links.is_empty()).then_some(fit)
+    }
+
+    /// Whether a link in this row is more than the address of a lesson, which a title may give.
+    fn has_run(&self) -> bool {
+        let mut fragments = self.links.iter().filter_map(|(_, link)| link.split_once('#'));
+        fragments
+            .any(|(_, fragment)| !parse_fragment(fragment).is_ok_and(|parsed| parsed.source == Source::Bare))
+    }
+
+    /// A row with a link is always graded, whatever else it says.
+    fn may_be_a_student(&self) -> bool {
+        let Some((first, rest)) = self.cells.split_first() else { return false };
+        let is_remark = is_comment(first) && rest.iter().all(String::is_empty);
+        !self.links.is_empty() || !(is_remark || is_total(self.cells.iter().map(String::as_str)))
     }
 
     fn has_link_in(&self, column: usize) -> bool {
@@ -150,12 +198,12 @@ impl Columns {
         (found != Submission::default()).then_some(found)
     }
 
-    /// The cells with this role, except empty and anonymous ones.
+    /// The cells with this role, except placeholders.
     fn all<'a>(&'a self, row: &'a Row, role: Role) -> impl Iterator<Item = String> + 'a {
         let cells = self.roles.iter().zip(&row.cells).enumerate();
         let cells = cells.filter(move |(column, (its, _))| **its == role && !row.has_link_in(*column));
         let said = cells.map(|(_, (_, cell))| cell.clone());
-        said.filter(|cell| !cell.is_empty() && !cell.to_lowercase().starts_with("anonym"))
+        said.filter(|cell| !is_placeholder(cell))
     }
 
     /// Joins the first and last name. If the columns are “First name” and “Name”, the latter is the last name.
@@ -176,12 +224,7 @@ impl Columns {
 /// Guesses the column roles of a table without a header from its contents.
 fn guessed(rows: &[Row]) -> Option<Vec<Role>> {
     let linked: Vec<&Row> = rows.iter().filter(|row| !row.links.is_empty()).collect();
-    let is_after_words = |row: &&&Row| {
-        let cell = &row.cells[row.links[0].0];
-        !cell.contains('<')
-            && matches!(parts(cell).first(), Some(TextSegment::Words(words)) if words.len() > 2)
-    };
-    if linked.iter().filter(is_after_words).count() * 2 > linked.len() {
+    if linked.iter().filter(|row| is_line_of_a_list(row)).count() * 2 > linked.len() {
         return None;
     }
     let width = rows.iter().map(|row| row.cells.len()).max()?;
@@ -196,6 +239,15 @@ fn guessed(rows: &[Row]) -> Option<Vec<Role>> {
     }
     // If no column identifies a student, the input is a list with commas.
     roles.iter().any(|role| *role != Other).then_some(roles)
+}
+
+/// Whether the words before a row's link belong to a name, as in “Lovelace, Ada https://…”, rather than to an answer.
+fn is_line_of_a_list(row: &Row) -> bool {
+    let Some(&(column, _)) = row.links.first() else { return false };
+    let cell = &row.cells[column];
+    let Some(TextSegment::Words(words)) = parts(cell).into_iter().next() else { return false };
+    let may_be_a_name = column == 0 || column == 1 && words.split_whitespace().count() <= 3;
+    may_be_a_name && words.len() > 2 && !cell.contains('<')
 }
 
 fn guessed_of(rows: &[Row], column: usize) -> Role {

@@ -3,6 +3,7 @@
 use netsplit_scenarios::links_in_text::{TextSegment, parts};
 
 use super::Submission;
+use super::not_students::{is_comment, is_title, is_total};
 
 /// One line of the list.
 #[derive(Default)]
@@ -16,9 +17,14 @@ pub(super) fn read(text: &str) -> Vec<Submission> {
     let rows: Vec<Submission> = lines(text)
         .into_iter()
         .map(row)
-        .filter(|row| !row.name.is_empty() || !row.links.is_empty())
+        .filter(|row| !row.links.is_empty() || names_a_student(row))
+        .skip_while(|row| row.links.is_empty() && is_title(&row.name))
         .collect();
     if rows.iter().all(|row| row.links.is_empty() || row.name.is_empty()) { paired(rows) } else { rows }
+}
+
+fn names_a_student(row: &Submission) -> bool {
+    !row.name.is_empty() && !is_comment(&row.name) && !is_total(row.name.split(',').map(str::trim))
 }
 
 /// Splits the text into lines. A link that was wrapped in an email stays on one line.

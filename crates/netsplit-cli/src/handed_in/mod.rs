@@ -3,6 +3,7 @@
 
 mod columns;
 mod list;
+mod not_students;
 mod sheet;
 mod table;
 
@@ -49,6 +50,7 @@ pub(crate) fn read(text: &str) -> Paper {
     if sheet::is_one(text) {
         return sheet::read(text);
     }
+    let text = not_students::without_leading_comments(text);
     let rows = table::read(text).and_then(columns::read).unwrap_or_else(|| list::read(text));
     Paper { students: together(rows), ..Paper::default() }
 }
@@ -80,14 +82,16 @@ impl Submission {
     }
 }
 
-/// Merges the rows of each student, and disambiguates students with the same name.
+/// Merges the rows of each student, and disambiguates students with the same name. Rows that identify
+/// nobody stay separate.
 fn together(rows: Vec<Submission>) -> Vec<Submission> {
     let mut students: Vec<Submission> = Vec::new();
     let mut places: BTreeMap<String, usize> = BTreeMap::new();
     for row in rows.into_iter().map(Submission::named) {
         let key = if row.key.is_empty() { &row.name } else { &row.key }.to_lowercase();
         let next = students.len();
-        let place = if key.is_empty() { next } else { *places.entry(key).or_insert(next) };
+        let place =
+            if not_students::is_placeholder(&key) { next } else { *places.entry(key).or_insert(next) };
         match students.get_mut(place) {
             Some(student) => student.add(row),
             None => students.push(row),

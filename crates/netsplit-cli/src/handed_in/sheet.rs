@@ -5,9 +5,22 @@ use netsplit_scenarios::links_in_text::{TextSegment, parts};
 
 use super::{Paper, Predicted, Submission};
 
-/// Whether the text is an answer sheet, which starts with a heading.
+/// Whether the text is an answer sheet. A comment above a table looks like a sheet's heading, so a sheet must also
+/// have a prediction, or a link that is laid out as the page does it.
 pub(super) fn is_one(text: &str) -> bool {
-    text.trim_start().starts_with("# ")
+    let has_prediction = || text.split('`').any(|part| predicted(part, None).is_some());
+    let is_sheet_link = |pair: &[TextSegment]| match pair {
+        [TextSegment::Words(above), TextSegment::Link(_)] => ends_in_caption(above),
+        _ => false,
+    };
+    text.trim_start().starts_with("# ") && (has_prediction() || parts(text).windows(2).any(is_sheet_link))
+}
+
+/// Whether the text before a link ends with a met goal or a section heading, and then `<` on a new line.
+fn ends_in_caption(words: &str) -> bool {
+    let mut lines = words.lines().rev().map(str::trim).filter(|line| !line.is_empty());
+    lines.next().is_some_and(|line| line.starts_with('<'))
+        && lines.next().is_some_and(|line| line.starts_with("- [x] ") || line.starts_with("## "))
 }
 
 /// Links that name a goal are solutions; the link to the run at the end is not.

@@ -1,16 +1,50 @@
 //! Parses exported tables, delimited by commas, semicolons or tabs, with optionally quoted cells.
 
+use std::cmp::Reverse;
 use std::collections::BTreeMap;
+
+use netsplit_scenarios::links_in_text::first_link;
+
+/// HTML entities that occur in answers, longest first where one starts with another. Their semicolons are not
+/// delimiters.
+const ENTITIES: [&str; 9] =
+    ["&amp;amp;", "&amp;", "&#38;", "&#x26;", "&lt;", "&gt;", "&quot;", "&#39;", "&nbsp;"];
+
+/// Stands for the semicolon of an entity while a table is split. Decoding a file removes this character.
+const MASK: &str = "\0";
 
 /// The non-empty rows, if this text is a table.
 pub(super) fn read(text: &str) -> Option<Vec<Vec<String>>> {
     // This line declares the delimiter to spreadsheets.
     let text =
         text.strip_prefix("sep=").and_then(|text| text.split_once('\n')).map_or(text, |(_, text)| text);
-    let tables = [b',', b';', b'\t'].map(|between| rows(text, between));
-    let table = tables.into_iter().max_by_key(|rows| usual_width(rows))?;
-    let (alike, _) = usual_width(&table);
-    (alike * 2 > table.len()).then_some(table)
+    let text = ENTITIES
+        .iter()
+        .fold(text.to_owned(), |text, entity| text.replace(*entity, &entity.replace(';', MASK)));
+    let tables = [b',', b';', b'\t'].into_iter().filter_map(|between| {
+        let table = rows(&text, between);
+        Some((fit(&table)?, table))
+    });
+    tables.max_by_key(|(fit, _)| *fit).map(|(_, table)| table)
+}
+
+/// How well a delimiter explains a file. The greatest wins, and earlier fields count first.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+struct Fit {
+    /// The wrong delimiter splits inside quoted cells and leaves their quotes in the text.
+    quotes_left: Reverse<usize>,
+    rows_alike: usize,
+    width: usize,
+}
+
+/// `None` unless most rows have the same width. Rows are counted from the one above the first link, because a title
+/// may have more lines than a small class.
+fn fit(table: &[Vec<String>]) -> Option<Fit> {
+    let first_linked = table.iter().position(|row| row.iter().any(|cell| first_link(cell).is_some()));
+    let body = &table[first_linked.unwrap_or(0).saturating_sub(1)..];
+    let (rows_alike, width) = usual_width(body);
+    let quotes_left = Reverse(table.iter().flatten().map(|cell| cell.matches('"').count()).sum());
+    (rows_alike * 2 > body.len()).then_some(Fit { quotes_left, rows_alike, width })
 }
 
 /// The most common row width above one, as (number of rows, number of cells).
@@ -36,7 +70,7 @@ fn records(text: &str, between: u8, quoting: bool) -> Vec<Vec<String>> {
     reader.has_headers(false).flexible(true).delimiter(between).quoting(quoting).trim(csv::Trim::All);
     // This cannot fail: the input is UTF-8 in memory, and rows may have any length.
     let records = reader.from_reader(text.as_bytes()).into_records().flatten();
-    let bare = |cell: &str| if quoting { cell } else { cell.trim_matches('"') }.to_owned();
+    let bare = |cell: &str| if quoting { cell } else { cell.trim_matches('"') }.replace(MASK, ";");
     let rows = records.map(|record| record.iter().map(bare).collect());
     rows.filter(|row: &Vec<String>| row.iter().any(|cell| !cell.is_empty())).collect()
 }

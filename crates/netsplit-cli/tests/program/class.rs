@@ -3,7 +3,7 @@
 
 use std::fs;
 
-use crate::shell::{file, netsplit};
+use crate::shell::{file, file_with, netsplit};
 use crate::solving::link;
 
 /// Each student with the `met` and `problem` columns, in output order.
@@ -150,6 +150,78 @@ fn lists_as_people_type_them() {
     ] {
         let expected = [["Ada Lovelace", "yes", ""], ["bob", "no", ""], ["carl", "no", problem]];
         expect(&marks("list.txt", list.as_bytes(), &[]), &expected);
+    }
+}
+
+#[test]
+fn lines_above_the_header_are_skipped() {
+    let (good, bad) = (good(), bad());
+    for above in [
+        "# Week 5\n# Exported on Monday\n",
+        "# Week 5\n## Group B\n\n",
+        "#Week 5\n",
+        "Student names\nWeek 5\nWinter term\nRoom 12\nPage 1\n",
+        "Course,Databases\nTeacher name,Grace Hopper\nSaved on March 5, 2026\nRoom 12, second floor\n",
+        "Task: https://example.org/netsplit/#lesson=first-cut\n",
+        "```csv\n",
+    ] {
+        for between in [",", ";", "\t"] {
+            let table = format!("{above}Name{between}Link\nAda{between}{good}\nBob{between}{bad}\n");
+            expect(&marks("titled.csv", table.as_bytes(), &[]), &[["Ada", "yes", ""], ["Bob", "no", ""]]);
+        }
+    }
+}
+
+#[test]
+fn comments_and_totals_are_not_students() {
+    let good = good();
+    for text in [
+        format!("Name,Link\nAda,{good}\nSum Ting,\nTotal,2\n"),
+        format!("Time,Name,Link\n10:48,Ada,{good}\n10:49,Sum Ting,\nGesamt:,2,1\n# End\n"),
+        format!("Ada;{good}\nSum Ting;\nTotal (2 students);\n"),
+        format!("# Week 5\nAda {good}\n# Late\nSum Ting\nTotal: 2\n"),
+        format!("```\nAda {good}\nSum Ting\n```\n"),
+    ] {
+        let expected = [["Ada", "yes", ""], ["Sum Ting", "no", "nothing was submitted"]];
+        expect(&marks("totals.csv", text.as_bytes(), &[]), &expected);
+    }
+}
+
+#[test]
+fn rows_that_identify_nobody_are_not_merged() {
+    let (good, bad) = (good(), bad());
+    for (text, [first, second]) in [
+        (format!("Name,Link\n,{good}\n,{bad}\n"), ["", ""]),
+        (format!("Name,Link\nN/A,{good}\nN/A,{bad}\n"), ["", ""]),
+        (format!("Name,Email,Link\nAda,-,{good}\nBob,-,{bad}\n"), ["Ada", "Bob"]),
+        (format!("Link\n{good}\n{bad}\n"), ["", ""]),
+        (format!("# Week 5\n{good}\n{bad}\n"), ["", ""]),
+        (format!("Anonymous {good}\nAnonymous {bad}\n"), ["Anonymous", "Anonymous"]),
+    ] {
+        expect(&marks("nameless.csv", text.as_bytes(), &[]), &[[first, "yes", ""], [second, "no", ""]]);
+    }
+}
+
+#[test]
+fn punctuation_in_an_answer_is_not_the_delimiter() {
+    let (good, escaped) = (good(), html(&good()));
+    for table in [
+        format!("Ada Lovelace,42,\"<p><a href=\"\"{escaped}\"\">{escaped}</a></p>\"\n"),
+        format!("Ada Lovelace,\"<p style=\"\"top:0;left:0;margin:0\"\">{escaped}</p>\"\n"),
+        format!("Ada Lovelace;\"<p>Cut, wait, heal, done: {escaped}</p>\"\n"),
+        format!("Ada Lovelace;{escaped}\n"),
+        format!("Ada Lovelace {escaped}\n"),
+        format!("Ada Lovelace,42,See {good}\n"),
+    ] {
+        expect(&marks("markup.csv", table.as_bytes(), &[]), &[["Ada Lovelace", "yes", ""]]);
+    }
+}
+
+#[test]
+fn a_file_without_students_is_refused() {
+    for text in ["", "# Week 5\nName,Link\n"] {
+        let called = netsplit(&["check-solution", "--file", &file_with("nobody.csv", text)]);
+        assert!(called.code == 2 && called.err.contains("no students"), "{called:?}");
     }
 }
 
