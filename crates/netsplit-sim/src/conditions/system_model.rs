@@ -55,7 +55,7 @@ impl<'de> Deserialize<'de> for Timing {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Encode, Serialize)]
 #[serde(rename_all = "kebab-case")]
 pub enum Delivery {
-    /// Every message arrives exactly once.
+    /// Every message arrives exactly once, unless its sender crashes while sending it.
     Reliable,
     /// Messages may be lost or duplicated, but one that is sent often enough arrives.
     FairLossy,
@@ -105,7 +105,8 @@ const DUPLICATION: u32 = 20_000;
 const HELD_UP: u32 = 200_000;
 
 impl SystemModel {
-    /// Whether the model rules out this intervention at this time.
+    /// Whether the model rules out this intervention at this time. A run makes one exception: it drops a
+    /// message on a reliable link if the sender crashed at the same instant.
     pub fn rules_out(&self, what: &Intervention, now: SimTime) -> bool {
         let reliable = self.delivery == Some(Delivery::Reliable);
         let bounded = self.bounded_from().is_some_and(|from| from <= now);

@@ -25,6 +25,8 @@ pub(super) struct Host<M> {
     pub(super) status: Status,
     /// The number of restarts so far.
     pub(super) incarnation: u32,
+    /// The time of the last crash. It follows from the trace, so digests leave it out.
+    pub(super) crashed_at: Option<SimTime>,
     pub(super) clock: Clock,
     /// Ordered by name, so that digests need no sorting.
     pub(super) timers: Vec<RunningTimer>,
@@ -40,6 +42,7 @@ impl<M> Default for Host<M> {
         Self {
             status: Status::Up,
             incarnation: 0,
+            crashed_at: None,
             clock: Clock::default(),
             timers: Vec::new(),
             draws: DrawCounts::default(),

@@ -48,7 +48,7 @@ impl<P: Protocol> World<P> {
     }
 
     fn apply(&mut self, what: &Intervention, report: &mut StepReport) -> Applied {
-        if self.links.system_model().rules_out(what, self.now) {
+        if self.links.system_model().rules_out(what, self.now) && !self.is_unsent(what) {
             return Err(NoEffect::OutsideModel);
         }
         match what {
@@ -82,6 +82,12 @@ impl<P: Protocol> World<P> {
         }
     }
 
+    /// Whether this drops a message whose sender crashed at this instant. Such a message never left, so even
+    /// a reliable link does not owe its delivery.
+    fn is_unsent(&self, what: &Intervention) -> bool {
+        matches!(what, Intervention::Drop(id) if self.host(id.link.from).crashed_at == Some(self.now))
+    }
+
     fn set_condition(&mut self, condition: &Condition) {
         match condition {
             Condition::Regions(_) | Condition::Model(_) => {
@@ -104,8 +110,10 @@ impl<P: Protocol> World<P> {
             return Err(NoEffect::AlreadyCrashed);
         }
         self.resumed.retain(|(node, _)| *node != id);
+        let now = self.now;
         let host = self.host_mut(id);
         host.status = Status::Crashed;
+        host.crashed_at = Some(now);
         host.waiting.clear();
         let timers = std::mem::take(&mut host.timers);
         for timer in timers {
