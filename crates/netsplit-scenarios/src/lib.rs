@@ -14,6 +14,7 @@
 //! | editing a record: conditions, participants, regions of real clouds | `conditions`, `participants`, [`region_presets`] |
 //! | each protocol's guarantees, by system model | [`promises`] |
 //! | random faults as entries of the fault schedule | [`profile`] |
+//! | a crash that interrupts a broadcast | `crash_while_sending` |
 //! | expectations about a run | [`expectation`], [`expect`] |
 //! | the client history, for the checkers | [`judge`] |
 //! | lessons, their goals, and links as solutions | [`lesson`] |
@@ -44,6 +45,8 @@ pub mod code;
 mod codec;
 mod conditions;
 pub mod course;
+#[doc(hidden)]
+pub mod crash_while_sending;
 mod defaults;
 pub mod document;
 pub mod error;

@@ -2,6 +2,7 @@
 
 mod alternatives;
 mod common;
+mod crash_while_sending;
 mod documents;
 mod expectations;
 mod fuzz;
