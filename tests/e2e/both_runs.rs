@@ -162,7 +162,7 @@ async fn draw_wall(page: &Page, pane: &str) {
 
 async fn crash_in(page: &Page, pane: &str, id: &str) {
     page.click(&format!("document.querySelector('{pane} [data-grip=\"node:{id}\"][aria-label]')")).await;
-    page.click("named('[role=menuitem]', /^Crash(?!,)/)").await;
+    page.click("named('[role=menuitem]', /^Crash(?!,| while)/)").await;
     page.until(&format!("{id} is down"), &format!("/true/.test({})", crashed_of(id))).await;
 }
 

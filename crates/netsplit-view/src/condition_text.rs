@@ -36,7 +36,13 @@ pub const TIMINGS: Choices<Timing> = [
 
 /// Link assumptions.
 pub const DELIVERIES: Choices<Delivery> = [
-    (Delivery::Reliable, word!("reliable"), word!("Every message arrives exactly once. There are no walls.")),
+    (
+        Delivery::Reliable,
+        word!("reliable"),
+        word!(
+            "Every message arrives exactly once, unless its sender crashes while sending it. There are no walls."
+        ),
+    ),
     (
         Delivery::FairLossy,
         word!("fair-lossy"),
@@ -51,7 +57,11 @@ pub const DELIVERIES: Choices<Delivery> = [
 
 /// Server failure assumptions.
 pub const FAILURES: Choices<Failures> = [
-    (Failures::CrashStop, word!("crash-stop"), word!("A server that has crashed never comes back.")),
+    (
+        Failures::CrashStop,
+        word!("crash-stop"),
+        word!("A server that has crashed never comes back. It may crash while sending."),
+    ),
     (
         Failures::CrashRecovery,
         word!("crash-recovery"),

@@ -1,7 +1,10 @@
 //! Descriptions of interventions.
 
+use std::collections::BTreeSet;
+
+use netsplit_scenarios::crash_while_sending::scheduled_faults;
 use netsplit_sim::history::{Function, Operation};
-use netsplit_sim::id::NodeId;
+use netsplit_sim::id::{MessageId, NodeId};
 use netsplit_sim::intervention::{CrashKind, Intervention};
 use netsplit_sim::network::{LinkChange, LinkGroup, LinkModel};
 use netsplit_sim::run::Run;
@@ -79,6 +82,43 @@ pub fn told(what: &Intervention, run: &dyn Run, moved: bool) -> String {
         }
         Intervention::Set(condition) => condition_text::told(condition, run),
     }
+}
+
+/// Describes the entry at `index` of the run's fault schedule, which may be part of a crash while sending.
+pub(crate) fn told_at(run: &dyn Run, index: usize) -> Option<String> {
+    let script = run.script();
+    let what = &script.get(index)?.what;
+    let fault = match what {
+        Intervention::Crash(..) | Intervention::Drop(_) => {
+            scheduled_faults(script).find(|fault| fault.contains(&index))?
+        }
+        _ => return Some(told(what, run, sentence::wall_stood(script, index))),
+    };
+    Some(match what {
+        Intervention::Drop(id) if index > fault.start => {
+            say!("{from} crashed before its message to {to} left.", from = id.link.from, to = id.link.to)
+        }
+        _ => {
+            let unsent = script.get(fault)?.iter().skip(1).filter_map(|entry| entry.what.message());
+            told_with_unsent(what, unsent, run)
+        }
+    })
+}
+
+/// Like [`told`], but a crash also names the recipients of the messages that it left `unsent`.
+#[doc(hidden)]
+pub fn told_with_unsent(
+    what: &Intervention,
+    unsent: impl Iterator<Item = MessageId>,
+    run: &dyn Run,
+) -> String {
+    let missed: BTreeSet<NodeId> = unsent.map(|id| id.link.to).collect();
+    let sentence = match what {
+        _ if missed.is_empty() => return told(what, run, false),
+        Intervention::Crash(id, CrashKind::KeepWritten) => say!("{id} crashes while sending.", id),
+        _ => told(what, run, false),
+    };
+    say!("{sentence} Its last messages do not reach {who}.", sentence, who = format::names(missed))
 }
 
 /// A group of links: `all links`.

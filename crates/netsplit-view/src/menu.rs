@@ -20,24 +20,24 @@ use crate::scene::Scene;
 use crate::sentence;
 use crate::wall;
 
-/// A menu.
+/// A menu. A page with actions of its own puts their type in `A`.
 #[derive(Clone, Debug, PartialEq)]
-pub struct Menu {
+pub struct Menu<A = Action> {
     /// The menu's subject: `n4`.
     pub title: String,
     /// Groups of items, to be separated by lines.
-    pub groups: Vec<Vec<Item>>,
+    pub groups: Vec<Vec<Item<A>>>,
 }
 
 /// One item.
 #[derive(Clone, Debug, PartialEq)]
-pub struct Item {
+pub struct Item<A = Action> {
     /// The item's text.
     pub label: String,
     /// The shortcut key while the subject has focus; may be empty.
     pub key: &'static str,
     /// The item's action.
-    pub action: Action,
+    pub action: A,
     /// Why the item would have no effect; `None` if it is enabled.
     pub disabled: Option<String>,
 }

@@ -8,7 +8,6 @@ use netsplit_sim::time::SimTime;
 
 use crate::format;
 use crate::intervention_text;
-use crate::sentence::wall_stood;
 
 /// One intervention in the fault schedule.
 #[derive(Clone, Debug, PartialEq)]
@@ -42,7 +41,7 @@ fn line(run: &dyn Run, index: usize) -> Option<ScriptLine> {
         index,
         at: entry.at,
         time: format::time(entry.at),
-        text: intervention_text::told(&entry.what, run, wall_stood(run.script(), index)),
+        text: intervention_text::told_at(run, index)?,
         refused,
         past: index < run.applied(),
         step: applied.map(|applied| applied.moment.step),

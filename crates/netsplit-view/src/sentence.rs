@@ -191,9 +191,7 @@ fn base(run: &dyn Run, event: &Event) -> String {
             }
         }
         EventKind::Intervene { index, refused } => {
-            let Some(scheduled) = run.script().get(index as usize) else { return String::new() };
-            let told =
-                intervention_text::told(&scheduled.what, run, wall_stood(run.script(), index as usize));
+            let Some(told) = intervention_text::told_at(run, index as usize) else { return String::new() };
             refused.map_or(told.clone(), |reason| say!("{told} No effect: {reason}.", told, reason))
         }
     }

@@ -66,6 +66,8 @@ pub enum Msg {
         /// The geometry, for a wall.
         sketch: Option<Sketch>,
     },
+    /// Crashes a server during the broadcast that it has in flight, or else during its next one.
+    CrashWhileSending(NodeId),
     /// Undoes the last change made here.
     Undo,
     /// Redoes the most recently undone change.

@@ -36,7 +36,7 @@ impl Model {
     }
 
     /// The inactive run, brought to the same time, if actions apply to it.
-    fn reached(&mut self) -> Option<&mut Versus> {
+    pub(super) fn reached(&mut self) -> Option<&mut Versus> {
         let now = self.session.run().now();
         let versus = self.versus.as_mut().filter(|versus| !versus.only_here)?;
         versus.catch_up(now);

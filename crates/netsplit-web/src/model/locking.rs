@@ -6,14 +6,13 @@ use netsplit_scenarios::open::open;
 use netsplit_sim::describe::ParamValue;
 use netsplit_sim::id::{NodeId, WallId};
 use netsplit_sim::intervention::Intervention;
-use netsplit_view::menu::{self, Action, Menu};
-use netsplit_view::scene::Scene;
+use netsplit_view::menu::Action;
+use netsplit_view::no_effect::in_vain;
 use netsplit_words::say;
 
 use super::{CompareWith, Model};
 use crate::msg::{Dialog, Msg, Origin, Selection, Tool};
 use crate::options::Lock;
-use crate::stage_contract::Side;
 
 impl Model {
     /// Explains why this action is unavailable, if it is locked or no node can perform it.
@@ -24,7 +23,12 @@ impl Model {
             }
             Msg::Param(name, value) => self.param_locked(name, value),
             Msg::Compare(CompareWith::Param(name, value)) => self.param_locked(name, value),
-            Msg::Intervene { what, .. } if self.rules_out(what) => Some(outside_model()),
+            // The run has the last word: a server that has just crashed may lose messages on reliable links.
+            Msg::Intervene { what, .. }
+                if self.rules_out(what) && in_vain(self.session.run(), what).is_some() =>
+            {
+                Some(outside_model())
+            }
             Msg::Tool(tool) if self.rules_out_tool(*tool) => Some(outside_model()),
             // All of these change the scenario or its fault schedule.
             Msg::SetUp(_)
@@ -49,16 +53,6 @@ impl Model {
     /// Explains why this cannot be changed, if it is locked.
     pub fn closed(&self, lock: Lock) -> Option<&'static str> {
         self.options.locks.closes(lock).then(|| lock.reason())
-    }
-
-    /// The menu for the selection; locked items show the reason.
-    pub fn menu(&self, side: Side, scene: &Scene, of: Selection) -> Option<Menu> {
-        let mut menu = menu::menu(self.side(side).run(), scene, of)?;
-        for item in menu.groups.iter_mut().flatten() {
-            let locked = lock_of_action(&item.action).and_then(|lock| self.closed(lock));
-            item.disabled = locked.map(str::to_owned).or(item.disabled.take());
-        }
-        Some(menu)
     }
 
     /// Explains why a parameter cannot take this value: it is locked, or conflicts with the other parameters.
@@ -90,7 +84,7 @@ fn done_by(tool: Tool) -> Option<Intervention> {
 }
 
 /// The lock that guards a menu item. Viewing is never locked.
-fn lock_of_action(action: &Action) -> Option<Lock> {
+pub(super) fn lock_of_action(action: &Action) -> Option<Lock> {
     match action {
         Action::Intervene { what: Intervention::Request { .. }, .. } | Action::Request { .. } => {
             Some(Lock::Requests)
@@ -116,7 +110,10 @@ fn lock_of(msg: &Msg) -> Option<Lock> {
             Some(Lock::Requests)
         }
         Msg::Tool(Tool::Hand) => None,
-        Msg::Intervene { .. } | Msg::Tool(_) | Msg::OpenDialog(Dialog::Partition(_)) => Some(Lock::Faults),
+        Msg::Intervene { .. }
+        | Msg::CrashWhileSending(_)
+        | Msg::Tool(_)
+        | Msg::OpenDialog(Dialog::Partition(_)) => Some(Lock::Faults),
         Msg::Edit(_) | Msg::OpenDialog(Dialog::WallOfLine(_)) => Some(Lock::Script),
         Msg::Open(_, Origin::Inside)
         | Msg::Servers(_)

@@ -163,6 +163,7 @@ impl Model {
             Msg::Speed(speed) => self.pace(|playback| playback.choose(speed)),
             Msg::SkipQuiet(on) => self.pace(|playback| playback.skip_quiet = on),
             Msg::Still(still) => self.pace(|playback| playback.still = still),
+            Msg::CrashWhileSending(server) => self.crash_while_sending(server),
             Msg::Undo => self.undo(),
             Msg::Redo => self.redo(),
             Msg::Edit(edit) => self.edit(edit),

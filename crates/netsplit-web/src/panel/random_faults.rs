@@ -3,9 +3,12 @@
 
 use std::collections::BTreeSet;
 
+use netsplit_scenarios::crash_while_sending::at_random_broadcasts;
 use netsplit_scenarios::profile::{FaultKind, FaultProfile, Ground, expand};
 use netsplit_scenarios::run_record::Entry;
+use netsplit_sim::intervention::BadIntervention;
 use netsplit_sim::time::SimDuration;
+use netsplit_view::format;
 use netsplit_words::{say, told, word};
 use wasm_bindgen::JsCast;
 use web_sys::{Element, HtmlInputElement, HtmlSelectElement};
@@ -29,6 +32,7 @@ const PART: u64 = 4;
 struct FormValues {
     seed: u64,
     kinds: BTreeSet<FaultKind>,
+    crashes_while_sending: bool,
     of_each: u16,
     seconds: u64,
 }
@@ -45,11 +49,7 @@ pub(super) fn random_faults(app: &AppHandle) -> Html {
             ));
         };
         let entries = sent.read(|model| entries(model.session(), &wanted));
-        sent.send(if entries.is_empty() {
-            Msg::Announce(say!("No fault was added: tick at least one kind.").to_owned())
-        } else {
-            Msg::Edit(ScriptEdit::Add(entries))
-        });
+        sent.send(outcome(entries, &wanted));
     });
     html! {
         <details class="random">
@@ -57,7 +57,13 @@ pub(super) fn random_faults(app: &AppHandle) -> Html {
             <form {onsubmit}>
                 <p class="soft">{ say!("The faults start after the cursor. Each becomes a line of this fault \
                                         schedule, and all of them are over by the end.") }</p>
-                <div class="kinds">{ for FaultKind::ALL.iter().enumerate().map(|(index, kind)| tick(index, *kind)) }</div>
+                <div class="kinds">
+                    <label class="check">
+                        <input type="checkbox" name="sending" checked=true />
+                        { say!("crashes while sending") }
+                    </label>
+                    { for FaultKind::ALL.iter().enumerate().map(|(index, kind)| tick(index, *kind)) }
+                </div>
                 <select class="field" name="amount" aria-label={say!("How many")}>
                     { for AMOUNTS.iter().map(|(name, _)| html! { <option selected={*name == AMOUNTS[0].0}>{ told(name) }</option> }) }
                 </select>
@@ -70,6 +76,21 @@ pub(super) fn random_faults(app: &AppHandle) -> Html {
                 <button type="submit" class="button framed">{ say!("Add them") }</button>
             </form>
         </details>
+    }
+}
+
+/// The message that adds the entries, or says why there are none.
+fn outcome(entries: Result<Vec<Entry>, BadIntervention>, wanted: &FormValues) -> Msg {
+    match entries {
+        Ok(entries) if !entries.is_empty() => Msg::Edit(ScriptEdit::Add(entries)),
+        Ok(_) if wanted.crashes_while_sending => {
+            Msg::Warn(say!("No fault was added: no server broadcasts in that time.").to_owned())
+        }
+        Ok(_) => Msg::Announce(say!("No fault was added: tick at least one kind.").to_owned()),
+        Err(error) => Msg::Warn(say!(
+            "{error}. The fault schedule is unchanged.",
+            error = format::capital(&error.to_string())
+        )),
     }
 }
 
@@ -100,10 +121,11 @@ fn read(form: &Element) -> Option<FormValues> {
         kinds.extend(tick.value().parse::<usize>().ok().and_then(|kind| FaultKind::ALL.get(kind)));
     }
     let of_each = AMOUNTS.get(index("amount")?)?.1;
-    Some(FormValues { seed, kinds, of_each, seconds: *SPANS.get(index("span")?)? })
+    let crashes_while_sending = form.query_selector("input[name=sending]:checked").ok()?.is_some();
+    Some(FormValues { seed, kinds, crashes_while_sending, of_each, seconds: *SPANS.get(index("span")?)? })
 }
 
-fn entries(session: &Session, wanted: &FormValues) -> Vec<Entry> {
+fn entries(session: &Session, wanted: &FormValues) -> Result<Vec<Entry>, BadIntervention> {
     let from = session.run().now();
     let span = SimDuration::from_secs(wanted.seconds);
     let profile = FaultProfile {
@@ -115,5 +137,10 @@ fn entries(session: &Session, wanted: &FormValues) -> Vec<Entry> {
         longest: SimDuration(span.0 / PART),
         heals: true,
     };
-    expand(&profile, &Ground::of(session.record()))
+    let mut entries = expand(&profile, &Ground::of(session.record()));
+    if wanted.crashes_while_sending {
+        let crashes = at_random_broadcasts(session.run(), &entries, &profile)?;
+        entries.extend(crashes);
+    }
+    Ok(entries)
 }

@@ -1,5 +1,6 @@
 //! The fault schedule: past and future interventions in order, each of them editable.
 
+use netsplit_scenarios::crash_while_sending::faults;
 use netsplit_view::intervention_text;
 use netsplit_view::script::{self, ScriptLine};
 use netsplit_words::say;
@@ -15,7 +16,7 @@ use crate::options::Lock;
 use crate::session::Session;
 use crate::stage_contract::AppHandle;
 
-/// One entry as it is displayed.
+/// One fault as it is displayed: an entry, or a crash with its unsent messages.
 struct Line {
     /// Its position in the record.
     index: usize,
@@ -23,6 +24,8 @@ struct Line {
     text: String,
     /// The run's information about the entry; `None` if it is muted.
     known: Option<ScriptLine>,
+    /// Whether a message that the crash should leave unsent was not in flight, as after a change of the seed.
+    is_stale: bool,
 }
 
 /// Renders the fault schedule.
@@ -65,14 +68,23 @@ fn turn(app: &AppHandle, icon: Icon, name: &'static str, keys: &'static str, msg
 fn lines(session: &Session) -> Vec<Line> {
     let run = session.run();
     let mut known = script::script(run).into_iter();
-    let lines = session.record().script.iter().enumerate().map(|(index, entry)| {
-        let known = if entry.muted { None } else { known.next() };
-        let text = known.as_ref().map(|line| line.text.clone());
+    let entries = &session.record().script;
+    let lines = faults(entries).map(|fault| {
+        let (index, entry) = (fault.start, &entries[fault.start]);
+        let rest = &entries[index + 1..fault.end];
+        let (first, drops): (Option<ScriptLine>, Vec<ScriptLine>) = if entry.muted {
+            (None, Vec::new())
+        } else {
+            (known.next(), known.by_ref().take(rest.len()).collect())
+        };
+        let unsent = rest.iter().filter_map(|entry| entry.what.message());
+        let text = first.as_ref().map(|line| line.text.clone());
         Line {
             index,
             time: netsplit_view::format::time(entry.at),
-            text: text.unwrap_or_else(|| intervention_text::told(&entry.what, run, false)),
-            known,
+            text: text.unwrap_or_else(|| intervention_text::told_with_unsent(&entry.what, unsent, run)),
+            known: first,
+            is_stale: drops.iter().any(|line| line.refused.is_some()),
         }
     });
     lines.collect()
@@ -86,7 +98,7 @@ fn entry(app: &AppHandle, model: &Model, line: &Line, open: bool) -> Html {
         <li {class} key={line.index}>
             <button type="button" aria-expanded={if open { "true" } else { "false" }} onclick={turn_line(app, line, open)}>
                 <span class="event-time mono">{ &line.time }</span>
-                <span><span class="line-what">{ &line.text }</span>{ " " }<span class="soft">{ state(known) }</span></span>
+                <span><span class="line-what">{ &line.text }</span>{ " " }<span class="soft">{ state(line) }</span></span>
             </button>
             if open {
                 <fieldset class="lockable" disabled={model.closed(Lock::Script).is_some()}>
@@ -98,11 +110,12 @@ fn entry(app: &AppHandle, model: &Model, line: &Line, open: bool) -> Html {
 }
 
 /// The status of an entry.
-fn state(known: Option<&ScriptLine>) -> String {
-    match known {
+fn state(line: &Line) -> String {
+    match &line.known {
         None => say!("Muted.").to_owned(),
         Some(ScriptLine { refused: Some(reason), .. }) => say!("No effect: {reason}.", reason),
-        Some(line) if !line.past => say!("Still to come.").to_owned(),
+        Some(_) if line.is_stale => say!("In this run, not all of those messages were in flight.").to_owned(),
+        Some(known) if !known.past => say!("Still to come.").to_owned(),
         Some(_) => String::new(),
     }
 }

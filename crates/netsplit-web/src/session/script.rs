@@ -1,5 +1,8 @@
 //! Editing the fault schedule. Edits apply within the current branch, so that the user keeps seeing the same list.
 
+use std::ops::Range;
+
+use netsplit_scenarios::crash_while_sending::faults;
 use netsplit_scenarios::error::OpenError;
 use netsplit_scenarios::run_record::{Entry, RunRecord};
 use netsplit_scenarios::sketch::Sketch;
@@ -9,7 +12,8 @@ use netsplit_sim::time::SimTime;
 use super::Session;
 use super::branch::Place;
 
-/// An edit to the fault schedule; entries are identified by their index in the record.
+/// An edit to the fault schedule; entries are identified by their index in the record. A crash while sending
+/// is moved, muted, deleted and duplicated together with its unsent messages.
 #[derive(Clone, Debug, PartialEq)]
 pub enum ScriptEdit {
     /// Moves an entry to another time, before all events at that instant.
@@ -31,7 +35,8 @@ impl Session {
     /// previous cursor position if it must be restored.
     pub fn edit(&mut self, edit: ScriptEdit) -> Result<(usize, Option<Place>), OpenError> {
         let mut record = self.record().clone();
-        let at = edited(&mut record, edit);
+        let changed = edited(&mut record, edit);
+        let at = fault_at(&record, changed).start;
         if record.script == self.record().script {
             return Ok((at, None));
         }
@@ -47,27 +52,35 @@ impl Session {
     }
 }
 
+/// The entries that form one fault with the entry at `index`; none if there is no such entry.
+fn fault_at(record: &RunRecord, index: usize) -> Range<usize> {
+    faults(&record.script).find(|fault| fault.contains(&index)).unwrap_or(index..index)
+}
+
 /// Edits a record. A missing entry is not an error: the list may have changed since it was displayed.
 fn edited(record: &mut RunRecord, edit: ScriptEdit) -> usize {
     let there = |index: usize| index < record.script.len();
     match edit {
         ScriptEdit::Move(index, at) if there(index) => {
-            let entry = record.script.remove(index);
-            let at = at.min(record.scenario.until);
-            record.insert(Entry { at, rank: 0, ..entry })
+            let (fault, at) = (fault_at(record, index), at.min(record.scenario.until));
+            let moved: Vec<Entry> = record.script.drain(fault).collect();
+            moved.into_iter().fold(0, |_, entry| record.insert(Entry { at, rank: 0, ..entry }))
         }
         ScriptEdit::Mute(index, muted) if there(index) => {
-            record.script[index].muted = muted;
+            let fault = fault_at(record, index);
+            record.script[fault].iter_mut().for_each(|entry| entry.muted = muted);
             index
         }
         ScriptEdit::Delete(index) if there(index) => {
-            record.script.remove(index);
+            let fault = fault_at(record, index);
+            record.script.drain(fault);
             index
         }
         ScriptEdit::Duplicate(index) if there(index) => {
-            let copy = record.script[index].clone();
-            record.script.insert(index + 1, copy);
-            index + 1
+            let fault = fault_at(record, index);
+            let (end, copy) = (fault.end, record.script[fault].to_vec());
+            record.script.splice(end..end, copy);
+            end
         }
         ScriptEdit::Replace(index, what, sketch) if there(index) => {
             let entry = &mut record.script[index];

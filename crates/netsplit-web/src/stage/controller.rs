@@ -24,7 +24,7 @@ use super::grip_name::GripName;
 use super::hand::{Grab, Hand, HandChange, Open};
 use super::tool_click::{self, ClickAction};
 use super::wall_sketch::sketch_of;
-use crate::model::Model;
+use crate::model::{MenuAction, Model};
 use crate::msg::{Dialog, Msg, Panel, Selection, SystemPart, Tool};
 use crate::session::ScriptEdit;
 use crate::stage_contract::{AppHandle, Side};
@@ -244,13 +244,20 @@ impl StageController {
     }
 
     /// The menu for an item. Locked actions show the reason.
-    pub fn menu_of(&self, selection: Selection) -> Option<Menu> {
+    pub fn menu_of(&self, selection: Selection) -> Option<Menu<MenuAction>> {
         self.app.read(|model| model.menu(self.side, &self.scene, selection))
     }
 
     /// Runs a menu item's action.
-    pub fn act(&self, action: Action, at: Point) {
+    pub fn act(&self, action: MenuAction, at: Point) {
         self.close(false);
+        match action {
+            MenuAction::View(action) => self.act_on_view(action, at),
+            MenuAction::CrashWhileSending(server) => self.send(Msg::CrashWhileSending(server)),
+        }
+    }
+
+    fn act_on_view(&self, action: Action, at: Point) {
         match action {
             Action::Intervene { what, sketch } => self.intervene(what, sketch),
             Action::EditLink(link) => self.open(Open::LinkForm(link), at),

@@ -1,7 +1,7 @@
 //! A context menu: arrow keys move, Enter activates, Escape restores the focus, and disabled items show the reason.
 
 use netsplit_view::geometry::Point;
-use netsplit_view::menu::{Action, Item, Menu};
+use netsplit_view::menu::{Item, Menu};
 use wasm_bindgen::JsCast;
 use web_sys::{Element, HtmlElement};
 use yew::prelude::{
@@ -10,16 +10,17 @@ use yew::prelude::{
 };
 
 use super::place::{Anchor, Place};
+use crate::model::MenuAction;
 
 /// The properties of a menu.
 #[derive(Clone, PartialEq, Properties)]
 pub struct MenuProps {
     /// Its items.
-    pub menu: Menu,
+    pub menu: Menu<MenuAction>,
     /// Where it opens.
     pub at: Point,
     /// Called when an item is chosen.
-    pub on_choose: Callback<Action>,
+    pub on_choose: Callback<MenuAction>,
     /// Called to close the menu; `true` restores the focus.
     pub on_close: Callback<bool>,
 }
@@ -45,7 +46,7 @@ pub fn MenuView(props: &MenuProps) -> Html {
     };
     let choose = {
         let on_choose = props.on_choose.clone();
-        Callback::from(move |(event, action): (MouseEvent, Action)| {
+        Callback::from(move |(event, action): (MouseEvent, MenuAction)| {
             if event.detail() == 0 || *pressed.borrow() {
                 on_choose.emit(action);
             }
@@ -69,7 +70,7 @@ pub fn MenuView(props: &MenuProps) -> Html {
     }
 }
 
-fn menu_item(item: &Item, choose: &Callback<(MouseEvent, Action)>) -> Html {
+fn menu_item(item: &Item<MenuAction>, choose: &Callback<(MouseEvent, MenuAction)>) -> Html {
     let onclick = {
         let (choose, action, disabled) = (choose.clone(), item.action.clone(), item.disabled.is_some());
         Callback::from(move |event| {

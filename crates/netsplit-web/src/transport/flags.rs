@@ -1,5 +1,6 @@
-//! The fault schedule on the timeline: one flag per entry, which can be dragged to another time.
+//! The fault schedule on the timeline: one flag per fault, which can be dragged to another time.
 
+use netsplit_scenarios::crash_while_sending::faults;
 use netsplit_sim::time::SimTime;
 use netsplit_view::timeline::Window;
 use wasm_bindgen::JsCast;
@@ -30,8 +31,9 @@ const FIXED: &str = "fixed";
 
 /// Renders the flags of the current branch; `fixed` is the reason why they cannot be moved, if any.
 pub(super) fn flags(session: &Session, window: Window, open: Option<usize>, fixed: Option<&str>) -> Html {
-    let script =
-        session.record().script.iter().enumerate().filter(|(_, entry)| entry.initial_condition().is_none());
+    let entries = &session.record().script;
+    let firsts = faults(entries).map(|fault| (fault.start, &entries[fault.start]));
+    let script = firsts.filter(|(_, entry)| entry.initial_condition().is_none());
     let visible = script.filter(|(_, entry)| window.from <= entry.at && entry.at <= window.to);
     html! {
         <g aria-hidden="true">

@@ -4,7 +4,7 @@ use netsplit_sim::describe::ParamValue;
 use netsplit_sim::id::NodeId;
 use netsplit_view::layout::StageSize;
 use netsplit_view::menu::Item;
-use netsplit_web::model::{Model, cold_start};
+use netsplit_web::model::{MenuAction, Model, cold_start};
 use netsplit_web::msg::{Msg, Selection, Tool};
 use netsplit_web::options::Options;
 use netsplit_web::stage_contract::Side;
@@ -14,7 +14,7 @@ fn page(query: &str, scenario: &str) -> Model {
 }
 
 /// The items of a server's menu.
-fn items(model: &Model, server: u16) -> Vec<Item> {
+fn items(model: &Model, server: u16) -> Vec<Item<MenuAction>> {
     let scene = model.session().scene(StageSize::default());
     let menu = model
         .menu(Side::First, &scene, Selection::Node(NodeId::server(server)))
@@ -33,11 +33,13 @@ fn a_locked_item_of_a_menu_says_who_locked_it_and_looking_stays_possible() {
     let model = page("?lock=faults", "raft/playground");
     assert!(reason(&model, "Crash").is_some_and(|reason| reason.starts_with("Faults are locked")));
     assert!(reason(&model, "Set its clock…").is_some_and(|reason| reason.starts_with("Faults are locked")));
+    assert_eq!(reason(&model, "Crash while sending"), reason(&model, "Crash"));
     assert_eq!(reason(&model, "Inspect"), None);
     assert_eq!(reason(&model, "Send a client operation to n1…"), None);
     let model = page("?lock=requests", "raft/playground");
     assert!(reason(&model, "Send a client operation to n1…").is_some());
     assert_eq!(reason(&model, "Crash"), None);
+    assert_eq!(reason(&model, "Crash while sending"), None);
 }
 
 #[test]
