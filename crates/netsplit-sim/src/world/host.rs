@@ -117,6 +117,8 @@ pub(super) struct DiskState<P: Protocol> {
     pub(super) delay: Option<Rc<Delay>>,
     /// Messages held back until the given number of writes is durable, with the event that sent them.
     pub(super) outbox: VecDeque<(u64, Send<P::Message>, Step)>,
+    /// Whether a crash has ever erased the disk. Only observers read this, so it is not part of the digest.
+    pub(super) was_lost: bool,
 }
 
 impl<P: Protocol> Default for DiskState<P> {
@@ -131,6 +133,7 @@ impl<P: Protocol> Default for DiskState<P> {
             syncs: 0,
             delay: None,
             outbox: VecDeque::new(),
+            was_lost: false,
         }
     }
 }

@@ -121,7 +121,10 @@ impl<P: Protocol> World<P> {
         match kind {
             CrashKind::KeepWritten => disk.sync(disk.issued),
             CrashKind::LoseUnsynced => disk.live = disk.durable.clone(),
-            CrashKind::LoseDisk => (disk.live, disk.durable) = Default::default(),
+            CrashKind::LoseDisk => {
+                (disk.live, disk.durable) = Default::default();
+                disk.was_lost = true;
+            }
         }
         disk.unsynced.clear();
         disk.synced = disk.issued;

@@ -308,6 +308,12 @@ impl<P: Protocol> World<P> {
         &self.server_slot(id).disk.durable
     }
 
+    /// Whether a crash has ever erased this server's disk.
+    #[doc(hidden)]
+    pub fn has_lost_disk(&self, id: NodeId) -> bool {
+        self.server_slot(id).disk.was_lost
+    }
+
     /// A client's in-memory state.
     pub fn client(&self, id: NodeId) -> &P::Client {
         &self.clients[usize::from(id.index())].memory

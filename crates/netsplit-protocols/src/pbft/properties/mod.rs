@@ -60,8 +60,9 @@ impl Properties<Pbft> for PbftProperties {
     }
 }
 
+/// A server that has lost its disk may contradict what it said before, so it is one of the f faulty servers.
 fn is_honest(world: &World<Pbft>, id: NodeId) -> bool {
-    world.config_of(id).behaviour == Behaviour::Honest
+    world.config_of(id).behaviour == Behaviour::Honest && !world.has_lost_disk(id)
 }
 
 /// Honest servers, in order.

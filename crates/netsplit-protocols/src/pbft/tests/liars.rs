@@ -66,3 +66,16 @@ fn a_liar_that_becomes_primary_cannot_make_the_others_forget() {
     assert_eq!((lab.last(), lab.are("primary")), (ok(2), vec![n(3)]));
     assert!(lab.broken().is_empty());
 }
+
+#[test]
+fn a_server_that_lost_its_disk_is_not_held_to_the_rules_for_honest_servers() {
+    let mut lab = plan(4).start();
+    lab.write(1).crash(n(1), CrashKind::KeepWritten);
+    lab.ask(C1, n(3), Operation::write(0, 2)).pass(ms(1_000)).restart(n(1)).pass(ms(500));
+    assert!(lab.view(n(4)) > 0);
+    lab.crash(n(4), CrashKind::LoseDisk).restart(n(4));
+    assert_eq!(lab.view(n(4)), 0);
+    lab.ask(C1, n(2), Operation::write(0, 3)).pass(ms(1_500));
+    assert_eq!(lab.last(), ok(3));
+    assert!(lab.broken().is_empty());
+}
