@@ -3,6 +3,7 @@
 
 use netsplit_scenarios::code;
 use netsplit_scenarios::gallery::gallery;
+use netsplit_scenarios::open::open;
 use netsplit_scenarios::profile::FaultKind::{self, Crash, Cut, Duplication, Loss, OneWayCut, Pause};
 use netsplit_scenarios::promises::{PROMISES, Promise, promises};
 use netsplit_scenarios::registry;
@@ -125,6 +126,44 @@ fn has_happened(maker: &str, run: &dyn Run) -> bool {
         "register/ap" => all_are_served() && replicas_equal(run).is_ok(),
         _ => all_are_served(),
     }
+}
+
+/// Runs a document to its end.
+fn finished(document: &str) -> Box<dyn Run> {
+    let mut run = open(&RunRecord::from_json(document).expect("it is valid")).expect("it opens");
+    run.seek(run.until()).expect("it comes to its end");
+    run
+}
+
+/// Counts the answers that a client of n3 gets while a wall makes these cuts among three servers.
+fn answers_behind(protocol: &str, cuts: &str) -> usize {
+    let run = finished(&format!(
+        r#"{{ "schema": 1, "protocol": "{protocol}", "nodes": 3, "until": "8s",
+            "clients": [{{ "home": "n3", "roaming": true, "workload": {{ "closed": {{
+                "count": 5, "keys": 1, "reads": 0, "start": "3s", "think": {{ "constant": "100ms" }} }} }} }}],
+            "script": [{{ "at": "1s", "do": {{ "wall": {{ "id": 1, "cuts": [{cuts}] }} }} }}] }}"#
+    ));
+    run.history().iter().filter(|row| is_answered(row)).count()
+}
+
+#[test]
+fn a_majority_answers_behind_a_clean_wall_but_need_not_beside_a_server_that_cannot_receive() {
+    for protocol in ["raft", "multi-paxos"] {
+        assert_eq!(answers_behind(protocol, r#""n1>n2,n3,c1", "n2,n3,c1>n1""#), 5, "{protocol}");
+    }
+    assert_eq!(answers_behind("multi-paxos", r#""n1,n2>n3""#), 0);
+}
+
+#[test]
+fn gossip_ends_if_its_origin_restarts_before_telling_anyone() {
+    let run = finished(
+        r#"{ "schema": 1, "protocol": "gossip", "nodes": 6, "until": "3s",
+            "clients": [{ "home": "n2", "workload": { "script": [
+                { "at": "0ms", "op": { "write": { "key": 0, "value": 7 } } }] } }],
+            "script": [{ "at": "45ms", "do": { "crash": "n2" } }, { "at": "60ms", "do": { "restart": "n2" } }] }"#,
+    );
+    let role = |id| run.about().roles[usize::from(run.node(id).role)].name;
+    assert_eq!(run.topology().servers().filter(|id| role(*id) == "susceptible").count(), 5);
 }
 
 #[test]

@@ -200,7 +200,8 @@ static ABOUT: About = About {
             ("promises", "An answer from every server that is up: the latest value it wrote or received."),
             (
                 "does not promise",
-                "That every server learns of a write: with k = 1, one server in five misses it.",
+                "That every server learns of a write: with k = 1, one server in five misses it. A server \
+                 forgets in a crash what it was spreading, so an early crash can keep a write from all others.",
             ),
         ]
     },

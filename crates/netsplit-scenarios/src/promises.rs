@@ -1,7 +1,8 @@
 //! The guarantees of each protocol, and the weakest system model in which each holds.
 //!
 //! A guarantee applies to the protocol as published: with its usual parameters, no flaws, and timeouts that
-//! suit the network.
+//! suit the network. The fair-lossy model allows walls of any shape, so a liveness guarantee says which of them
+//! it assumes away.
 
 use netsplit_sim::conditions::system_model::Delivery::{self, FairLossy, Reliable};
 use netsplit_sim::conditions::system_model::Failures::{self, Byzantine, CrashRecovery, CrashStop};
@@ -40,23 +41,23 @@ pub static PROMISES: &[Promise] = &[
     safety("raft multi-paxos zab register/cp", (Asynchronous, FairLossy, CrashRecovery),
         word!("Clients see all operations in a single order.")),
     liveness("raft multi-paxos", (PartiallySynchronous, FairLossy, CrashRecovery),
-        word!("Requests are answered while a majority can reach each other.")),
+        word!("Clients on the side of a running majority are answered, if walls divide the network cleanly: no link is cut one way only, and no server reaches both sides.")),
     liveness("zab register/cp", (PartiallySynchronous, FairLossy, CrashRecovery),
-        word!("A client that retries is answered while a majority can reach each other.")),
+        word!("A client that retries at a server of a running majority is answered, if walls divide the network cleanly: no link is cut one way only, and no server reaches both sides.")),
     safety("pbft", (Asynchronous, FairLossy, Byzantine),
-        word!("Honest servers execute the same requests in the same order, if fewer than a third lie.")),
+        word!("Honest servers execute the same requests in the same order, if fewer than a third lie or lose their disk.")),
     liveness("pbft", (PartiallySynchronous, FairLossy, Byzantine),
-        word!("Requests are answered while more than two thirds are honest and can reach each other.")),
+        word!("Requests are answered while more than two thirds are honest and exchange messages with each other and with the client.")),
     liveness("register/ap", (Asynchronous, FairLossy, CrashRecovery),
-        word!("Every running server answers, and the replicas eventually converge.")),
+        word!("Every running server answers, and the replicas converge once all are up and no wall stands.")),
     safety("register/ca primary-backup", (Synchronous, Reliable, CrashStop),
         word!("There is at most one primary.")),
     safety("quorum-replication", (Asynchronous, FairLossy, CrashRecovery),
-        word!("With strict quorums and R + W > N, a read overlaps with the last acknowledged write.")),
+        word!("With strict quorums and R + W > N, a read overlaps with the last acknowledged write, unless servers join or leave the ring.")),
     liveness("quorum-replication", (PartiallySynchronous, FairLossy, CrashRecovery),
-        word!("A client that retries is answered while R or W replicas can be reached.")),
+        word!("A client that retries is answered while its server exchanges messages with R or W replicas.")),
     liveness("gossip", (Asynchronous, FairLossy, CrashRecovery),
-        word!("Most servers learn of a write, but not necessarily all.")),
+        word!("Most servers usually learn of a write, unless those that spread it crash or are behind a wall: then it may reach no others.")),
     safety("paxos ben-or two-phase-commit", (Asynchronous, FairLossy, CrashRecovery),
         word!("No two servers decide differently.")),
     liveness("paxos", (PartiallySynchronous, FairLossy, CrashRecovery),

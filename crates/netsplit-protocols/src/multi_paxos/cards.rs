@@ -42,8 +42,10 @@ pub(super) const MODEL_CARD: &[(&str, &str)] = &[
     ("always promises", "One value per entry and linearizable answers, no matter what is cut, slow or down."),
     (
         "promises while a majority is well connected",
-        "A leader is elected and requests are answered. An asynchronous system cannot guarantee this without \
-         such an assumption (Fischer, Lynch and Paterson 1985).",
+        "A leader is elected and requests are answered. Well connected means that these servers all reach each \
+         other, and that any other server that reaches one of them is linked with all, in both directions: a \
+         server that can send but not receive preempts every leader. An asynchronous system cannot guarantee \
+         progress without such an assumption (Fischer, Lynch and Paterson 1985).",
     ),
     (
         "does not promise",

@@ -50,14 +50,16 @@ pub(super) const MODEL_CARD: &[(&str, &str)] = &[
     ),
     (
         "always promises",
-        "A version is dropped only for one that descends from it; a write is acknowledged only once W servers \
-         have it; hints are kept until they are handed off. A write request that the network duplicates is \
-         applied once; it can be applied again only if its server crashes before recording the request on disk.",
+        "With siblings, a version is dropped only for one that descends from it; a write is acknowledged only \
+         once W servers have it; hints are kept until they are handed off. A write request that the network \
+         duplicates is applied once; it can be applied again only if its server crashes before recording the \
+         request on disk.",
     ),
     (
         "promises with a strict quorum and R + W > N",
         "No read misses a write that was acknowledged before the read started: it returns that write or one that \
-         replaced it. Such a store is called regular.",
+         replaced it. Such a store is called regular. This assumes that sync_writes is on, that no server joins \
+         or leaves, and, with last_writer_wins, that clocks agree.",
     ),
     (
         "promises once faults have healed",

@@ -66,7 +66,7 @@ pub(super) const MODEL_CARD: &[(&str, &str)] = &[
     ),
     (
         "promises while a majority is well connected",
-        "A leader is elected and requests are answered. Well linked means that these servers all reach \
+        "A leader is elected and requests are answered. Well connected means that these servers all reach \
          each other, and that any other server that reaches one of them is linked with all, in both \
          directions: otherwise it can depose leader after leader (Howard and Abraham 2020).",
     ),

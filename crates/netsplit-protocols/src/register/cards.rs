@@ -65,8 +65,8 @@ pub(super) const MODEL_CARD: &[(&str, &str)] = &[
     ("clock assumptions", "Nothing, except with lww, which orders writes by the servers' clocks."),
     (
         "cp promises",
-        "Linearizability, always, except for reads from fewer than a majority of replicas. An answer as long as \
-         a majority is up and connected; never on a side without a majority.",
+        "Linearizability, always, except for reads from fewer than a majority of replicas. An answer from any \
+         server that exchanges messages with a majority; never on a side without a majority.",
     ),
     (
         "ap promises",
