@@ -51,6 +51,7 @@ pub mod link_picture;
 pub mod log_table;
 pub mod menu;
 pub mod metrics;
+mod model_conflicts;
 pub mod no_effect;
 pub mod node_picture;
 pub mod outcome;

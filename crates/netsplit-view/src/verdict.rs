@@ -10,6 +10,7 @@ use netsplit_sim::time::SimDuration;
 use netsplit_words::say;
 
 use crate::format;
+use crate::model_conflicts::conflicts;
 use crate::wall;
 
 /// One claim.
@@ -57,6 +58,7 @@ pub fn chips_with<'a>(
     chips.extend(operations(run, counted));
     chips.extend(modified(run, flaws));
     chips.extend(assumptions(run));
+    chips.extend(outside_model(run));
     chips
 }
 
@@ -188,6 +190,22 @@ fn modified<'a>(run: &dyn Run, flaws: impl IntoIterator<Item = &'a str>) -> Opti
         text: say!("modified protocol").to_owned(),
         moment: None,
         meaning: meanings.join(" "),
+        history: false,
+    })
+}
+
+/// Faults that are present although the system model rules them out.
+fn outside_model(run: &dyn Run) -> Option<Chip> {
+    let faults = conflicts(run);
+    (!faults.is_empty()).then(|| Chip {
+        mood: Mood::Note,
+        text: say!("system model violated ({faults})", faults = format::joined(&faults)),
+        moment: None,
+        meaning: say!(
+            "The model prevents new faults of this kind, but does not end those that began before it applied. \
+             Its guarantees do not cover this run."
+        )
+        .to_owned(),
         history: false,
     })
 }

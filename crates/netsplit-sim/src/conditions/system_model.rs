@@ -30,7 +30,7 @@ pub struct SystemModel {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Encode, Serialize)]
 #[serde(rename_all = "kebab-case")]
 pub enum Timing {
-    /// No message takes more than twice its link's median delay, no node pauses, and clocks are accurate.
+    /// No message takes more than twice its link's median delay, no node pauses, and no clock drifts.
     Synchronous,
     /// Synchronous from some time on (Dwork, Lynch and Stockmeyer 1988).
     PartiallySynchronous,
