@@ -127,9 +127,9 @@ fn counts(run: &dyn Run) -> Counts {
     Counts { clients, stale: (stale as u64, reads.len() as u64) }
 }
 
-/// Sets a parameter in the settings.
+/// Sets a parameter whose label has its name in parentheses.
 async fn set(page: &Page, name: &str, value: &str) {
-    page.click(&format!("field(/^{name} /)")).await;
+    page.click(&format!("field(/[(]{name}[)]/i)")).await;
     page.keys(&["Control+a"]).await;
     page.type_text(value).await;
     page.keys(&["Tab"]).await;

@@ -13,6 +13,7 @@
 //! | their topics in course order | [`course`] |
 //! | editing a record: conditions, participants, regions of real clouds | `conditions`, `participants`, [`region_presets`] |
 //! | each protocol's guarantees, by system model | [`promises`] |
+//! | labels of parameters and flaws in forms | `labels` |
 //! | random faults as entries of the fault schedule | [`profile`] |
 //! | expectations about a run | [`expectation`], [`expect`] |
 //! | the client history, for the checkers | [`judge`] |
@@ -53,6 +54,8 @@ pub mod fingerprint;
 pub mod fragment;
 pub mod gallery;
 pub mod judge;
+#[doc(hidden)]
+pub mod labels;
 pub mod lesson;
 pub mod limits;
 pub mod link;

@@ -94,6 +94,8 @@ pub enum Msg {
     Seed(u64),
     /// Restarts the run with another value for a parameter.
     Param(&'static str, ParamValue),
+    /// Restarts the run with other values for several parameters, which need only be valid together.
+    Params(Vec<(&'static str, ParamValue)>),
     /// Reruns with another script, if it has no errors.
     Code(String),
     /// Restarts the run with this many servers.

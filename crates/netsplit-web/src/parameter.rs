@@ -1,6 +1,7 @@
 //! Formats parameters for display, always in the units that the settings use.
 
 use netsplit_scenarios::document::Scenario;
+use netsplit_scenarios::labels::label;
 use netsplit_sim::describe::{Param, ParamKind, ParamValue};
 use netsplit_words::say;
 
@@ -17,6 +18,20 @@ pub fn value(param: &Param, scenario: &Scenario) -> ParamValue {
 /// A parameter with its value: `election_timeout_min = 150 ms`.
 pub fn named(param: &Param, value: &ParamValue) -> String {
     say!("{name} = {value}", name = param.name, value = format_value(&param.kind, value))
+}
+
+/// The same for a list of choices: `Minimum election timeout = 150 ms`.
+pub fn labelled(param: &Param, value: &ParamValue) -> String {
+    say!(
+        "{name} = {value}",
+        name = label(param.name),
+        value = option_label(&format_value(&param.kind, value))
+    )
+}
+
+/// The name of an option as words: `read index`.
+pub fn option_label(name: &str) -> String {
+    name.replace('_', " ")
 }
 
 /// A value with its unit: `150 ms`.

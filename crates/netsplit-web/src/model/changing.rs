@@ -4,7 +4,7 @@ use netsplit_scenarios::code;
 use netsplit_scenarios::document::Scenario;
 use netsplit_scenarios::error::OpenError;
 use netsplit_scenarios::run_record::RunRecord;
-use netsplit_sim::describe::ParamValue;
+use netsplit_sim::describe::{Param, ParamValue};
 use netsplit_sim::id::Step;
 use netsplit_sim::intervention::Intervention;
 use netsplit_view::format;
@@ -158,15 +158,27 @@ impl Model {
         self.begin_again(&|scenario| scenario.seed = seed, &|one, other| one.seed == other.seed, said)
     }
 
-    pub(super) fn set_param(&mut self, name: &'static str, value: ParamValue) -> Effects {
-        let param = self.session.run().about().params.iter().find(|param| param.name == name);
-        let Some(param) = param else { return Effects::default() };
-        let said = say!("The run restarted with {param}.", param = parameter::named(param, &value));
-        self.begin_again(
-            &|scenario| scenario.set_param(name, value.clone()),
-            &|one, other| parameter::value(param, one) == parameter::value(param, other),
-            said,
-        )
+    pub(super) fn set_params(&mut self, values: &[(&'static str, ParamValue)]) -> Effects {
+        let params = self.session.run().about().params;
+        let changes: Vec<(&Param, &ParamValue)> = values
+            .iter()
+            .filter_map(|(name, value)| Some((params.iter().find(|param| param.name == *name)?, value)))
+            .collect();
+        if changes.is_empty() {
+            return Effects::default();
+        }
+        let named: Vec<String> =
+            changes.iter().map(|(param, value)| parameter::named(param, value)).collect();
+        let said = say!("The run restarted with {param}.", param = format::joined(&named));
+        let set = |scenario: &mut Scenario| {
+            for &(param, value) in &changes {
+                scenario.set_param(param.name, value.clone());
+            }
+        };
+        let alike = |one: &Scenario, other: &Scenario| {
+            changes.iter().all(|(param, _)| parameter::value(param, one) == parameter::value(param, other))
+        };
+        self.begin_again(&set, &alike, said)
     }
 
     pub(super) fn set_servers(&mut self, count: u16) -> Effects {

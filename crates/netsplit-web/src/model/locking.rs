@@ -2,7 +2,6 @@
 
 use std::collections::BTreeSet;
 
-use netsplit_scenarios::open::open;
 use netsplit_sim::describe::ParamValue;
 use netsplit_sim::id::{NodeId, WallId};
 use netsplit_sim::intervention::Intervention;
@@ -23,6 +22,7 @@ impl Model {
                 Some(say!("This run has no client to send a request.").to_owned())
             }
             Msg::Param(name, value) => self.param_locked(name, value),
+            Msg::Params(values) => values.iter().find_map(|(name, value)| self.param_locked(name, value)),
             Msg::Compare(CompareWith::Param(name, value)) => self.param_locked(name, value),
             Msg::Intervene { what, .. } if self.rules_out(what) => Some(outside_model()),
             Msg::Tool(tool) if self.rules_out_tool(*tool) => Some(outside_model()),
@@ -59,15 +59,6 @@ impl Model {
             item.disabled = locked.map(str::to_owned).or(item.disabled.take());
         }
         Some(menu)
-    }
-
-    /// Explains why a parameter cannot take this value: it is locked, or conflicts with the other parameters.
-    pub fn refuses(&self, name: &'static str, value: &ParamValue) -> Option<String> {
-        self.param_locked(name, value).or_else(|| {
-            let mut record = self.session.record().clone();
-            record.scenario.set_param(name, value.clone());
-            open(&record).err().map(|error| error.to_string())
-        })
     }
 
     fn param_locked(&self, name: &str, value: &ParamValue) -> Option<String> {

@@ -13,6 +13,7 @@ mod locking;
 mod moving;
 mod notice;
 mod opening;
+pub mod param_form;
 mod predicting;
 mod ran_lines;
 mod setting_up;

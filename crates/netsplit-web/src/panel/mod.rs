@@ -11,6 +11,7 @@ pub(crate) mod inspector;
 mod line_form;
 pub(crate) mod log;
 mod more_faults;
+mod param_fields;
 mod random_faults;
 mod script;
 mod settings;

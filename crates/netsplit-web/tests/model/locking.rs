@@ -1,6 +1,5 @@
 //! An action that would be rejected is disabled and shows the reason.
 
-use netsplit_sim::describe::ParamValue;
 use netsplit_sim::id::NodeId;
 use netsplit_view::layout::StageSize;
 use netsplit_view::menu::Item;
@@ -54,13 +53,4 @@ fn without_clients_nothing_can_be_requested() {
     let without = page("", "raft/first-election");
     assert_eq!(without.session().run().topology().clients, 0);
     assert!(without.locked(&Msg::Tool(Tool::Request)).is_some_and(|reason| reason.contains("no client")));
-}
-
-#[test]
-fn a_setting_that_does_not_go_with_the_others_is_refused_before_it_is_chosen() {
-    let model = page("", "register/cp-minority");
-    let refused = |name, value: &str| model.refuses(name, &ParamValue::Name(value.to_owned()));
-    assert_eq!(refused("design", "cp"), None);
-    let locked = page("?lock=design", "register/cp-minority");
-    assert!(locked.refuses("design", &ParamValue::Name("ap".to_owned())).is_some());
 }

@@ -13,6 +13,7 @@ mod knobs;
 mod lessons;
 mod locking;
 mod memory;
+mod param_form;
 mod setting_up;
 mod stories;
 mod time_machine;

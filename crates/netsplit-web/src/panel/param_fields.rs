@@ -1,0 +1,150 @@
+//! The fields for a protocol's parameters in the settings.
+
+use netsplit_scenarios::labels::label;
+use netsplit_sim::describe::{Param, ParamKind, ParamValue};
+use netsplit_words::say;
+use web_sys::{HtmlInputElement, HtmlSelectElement};
+use yew::prelude::{Callback, Event, Html, TargetCast, html};
+
+use crate::decimal::format_decimal;
+use crate::model::Model;
+use crate::model::param_form::{FieldEntry, ParamForm, range};
+use crate::options::locks::Allowed;
+use crate::parameter::{self, MILLIS};
+use crate::stage_contract::AppHandle;
+
+/// One parameter's field.
+struct Field<'a> {
+    model: &'a Model,
+    param: &'static Param,
+    /// Why the form cannot be applied, if that is shown at this field.
+    problem: Option<&'a str>,
+    enter: Callback<FieldEntry>,
+}
+
+/// Renders a row for each parameter. `keep` receives the entries that are still pending after a change.
+pub(super) fn rows(app: &AppHandle, model: &Model, form: &ParamForm, keep: &Callback<ParamForm>) -> Html {
+    let problem = form.submission(model).err();
+    let row = |param: &'static Param| {
+        let here = problem.as_ref().filter(|problem| problem.param == param.name);
+        let problem = here.map(|problem| problem.sentence.as_str());
+        Field { model, param, problem, enter: on_entry(app, form, param, keep) }.row(form.entry(model, param))
+    };
+    model.session().run().about().params.iter().map(row).collect()
+}
+
+/// A row of the settings. It also shows the name that documents, links and the cards use.
+pub(super) fn setting(name: &'static str, meaning: &'static str, control: Html, remark: Html) -> Html {
+    html! {
+        <label class="setting">
+            <span class="setting-name">{ label(name) }</span>
+            { control }
+            { remark }
+            <span class="setting-meaning soft">{ meaning }{ " " }<code>{ name }</code></span>
+        </label>
+    }
+}
+
+/// Adds an entry to the form, and applies the form if it is then valid.
+fn on_entry(
+    app: &AppHandle,
+    form: &ParamForm,
+    param: &'static Param,
+    keep: &Callback<ParamForm>,
+) -> Callback<FieldEntry> {
+    let (app, form, keep) = (app.clone(), form.clone(), keep.clone());
+    Callback::from(move |entry: FieldEntry| {
+        let mut form = form.clone();
+        app.read(|model| form.enter(model, param, entry));
+        if let Ok(Some(msg)) = app.read(|model| form.submission(model)) {
+            app.send(msg);
+        }
+        keep.emit(form);
+    })
+}
+
+impl Field<'_> {
+    fn row(&self, entry: FieldEntry) -> Html {
+        let control = match (self.param.kind, entry) {
+            // A script has its own panel.
+            (ParamKind::Choice { options: [] }, _) => return Html::default(),
+            (ParamKind::Choice { options }, FieldEntry::Value(ParamValue::Name(name))) => {
+                self.choice(options, &name)
+            }
+            (_, FieldEntry::Value(ParamValue::Switch(on))) => self.switch(on),
+            (ParamKind::Duration { .. }, FieldEntry::Value(ParamValue::Number(nanos))) => {
+                self.number(format_decimal(nanos, MILLIS))
+            }
+            (kind, FieldEntry::Value(value)) => self.number(parameter::format_value(&kind, &value)),
+            (_, FieldEntry::Invalid(typed)) => self.number(typed),
+        };
+        setting(self.param.name, self.param.meaning, control, self.remark())
+    }
+
+    /// The problem at this field, or else the restriction that the page's author has set.
+    fn remark(&self) -> Html {
+        match (self.problem, self.allowed()) {
+            (Some(problem), _) => html! {
+                <span class="setting-meaning setting-problem" role="alert">
+                    { problem }{ " " }{ say!("Your changes apply once this is resolved.") }
+                </span>
+            },
+            (None, Some(allowed)) => html! {
+                <span class="setting-meaning setting-locked">{ allowed.reason(label(self.param.name)) }</span>
+            },
+            (None, None) => Html::default(),
+        }
+    }
+
+    fn allowed(&self) -> Option<&Allowed> {
+        self.model.options().locks.of_param(self.param.name)
+    }
+
+    fn is_locked(&self, value: &ParamValue) -> bool {
+        self.model.options().locks.refuses(self.param, value).is_some()
+    }
+
+    fn number(&self, value: String) -> Html {
+        let (param, enter) = (self.param, self.enter.clone());
+        let onchange = Callback::from(move |event: Event| {
+            if let Some(input) = event.target_dyn_into::<HtmlInputElement>() {
+                enter.emit(FieldEntry::typed(param, &input.value()));
+            }
+        });
+        let unit = if matches!(param.kind, ParamKind::Duration { .. }) { "ms" } else { "" };
+        let is_fixed = self.allowed() == Some(&Allowed::Fixed);
+        html! {
+            <span class="setting-control">
+                <input class="field number" inputmode="decimal" {value} title={range(param)} disabled={is_fixed}
+                    aria-invalid={self.problem.map(|_| "true")} {onchange} />
+                <span class="soft">{ unit }</span>
+            </span>
+        }
+    }
+
+    fn choice(&self, options: &'static [(&'static str, &'static str)], chosen: &str) -> Html {
+        let options = options.iter().map(|&(name, meaning)| {
+            let is_closed = name != chosen && self.is_locked(&ParamValue::Name(name.to_owned()));
+            html! {
+                <option value={name} disabled={is_closed} selected={name == chosen} title={meaning}>
+                    { parameter::option_label(name) }
+                </option>
+            }
+        });
+        let enter = self.enter.clone();
+        let onchange = Callback::from(move |event: Event| {
+            if let Some(select) = event.target_dyn_into::<HtmlSelectElement>() {
+                enter.emit(FieldEntry::Value(ParamValue::Name(select.value())));
+            }
+        });
+        html! { <select class="field" {onchange}>{ for options }</select> }
+    }
+
+    fn switch(&self, on: bool) -> Html {
+        let onchange = self.enter.reform(move |_: Event| FieldEntry::Value(ParamValue::Switch(!on)));
+        let is_closed = self.is_locked(&ParamValue::Switch(!on));
+        html! {
+            <span class="setting-control"><input type="checkbox" checked={on} disabled={is_closed} {onchange} /></span>
+        }
+    }
+}
