@@ -169,6 +169,9 @@ async fn many_seeds_run_beside_a_run_that_goes_on_and_a_seed_far_out_opens() {
         page.until("it can be cancelled", "button(/^Cancel$/)").await;
         page.script("button(/^Cancel$/).click()").await;
         page.until("it stopped", "button(/^Run them$/) && !document.querySelector('progress')").await;
+
+        page.script("location.hash = '#scenario=register/cp-lab&t=100000'").await;
+        page.until("the results go with their scenario", "!document.querySelector('.seeds-spreads')").await;
     })
     .await;
 }

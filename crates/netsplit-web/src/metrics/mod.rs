@@ -12,6 +12,9 @@ mod staleness;
 
 pub use stale::StalenessDialog;
 
+use std::rc::Rc;
+
+use netsplit_scenarios::run_record::RunRecord;
 use netsplit_view::metrics::load::{LoadRow, rows};
 use netsplit_view::metrics::{Measured, Metrics, metrics};
 use netsplit_words::say;
@@ -24,7 +27,7 @@ use crate::model::Model;
 use crate::msg::{Dialog, Msg};
 use crate::stage_contract::{AppHandle, Side};
 
-use seeds::ManySeeds;
+use seeds::{ManySeeds, without_seed};
 
 /// The properties of the metrics panel.
 #[derive(Clone, PartialEq, Properties)]
@@ -40,6 +43,8 @@ pub struct MetricsPanel {
     shown: Metrics,
     /// The server loads of the active run.
     loads: Vec<LoadRow>,
+    /// The active run, for the sweep over many seeds.
+    record: Rc<RunRecord>,
     next_look: f64,
     /// Measures again after a skipped update.
     later: DelayedTask,
@@ -63,6 +68,7 @@ impl Component for MetricsPanel {
         Self {
             loads: loads(&ctx.props().app, &shown),
             shown,
+            record: record_to_sweep(&ctx.props().app),
             next_look: frame::clock() + CALM_MS,
             later: DelayedTask::new(move || link.send_message(Remeasure)),
         }
@@ -89,7 +95,7 @@ impl Component for MetricsPanel {
             <>
                 { load::draw(&self.shown.axis, &self.loads) }
                 { draw(app, &self.shown) }
-                <ManySeeds app={app.clone()} />
+                <ManySeeds app={app.clone()} record={Rc::clone(&self.record)} />
             </>
         }
     }
@@ -101,10 +107,15 @@ impl MetricsPanel {
         let begun = frame::clock();
         let before = std::mem::replace(&mut self.shown, app.read(measure));
         let loads_before = std::mem::replace(&mut self.loads, loads(app, &self.shown));
+        let record_before = std::mem::replace(&mut self.record, record_to_sweep(app));
         let took = frame::clock() - begun;
         self.next_look = begun + CALM_MS.max(took * PART);
-        before != self.shown || loads_before != self.loads
+        before != self.shown || loads_before != self.loads || record_before != self.record
     }
+}
+
+fn record_to_sweep(app: &AppHandle) -> Rc<RunRecord> {
+    app.read(|model| Rc::new(without_seed(model.session().record())))
 }
 
 fn loads(app: &AppHandle, shown: &Metrics) -> Vec<LoadRow> {

@@ -40,6 +40,15 @@ const CALM_MS: f64 = 250.0;
 pub struct SeedsProps {
     /// The model and its messages.
     pub app: AppHandle,
+    /// The run to sweep, without its seed. Results are discarded when it changes.
+    pub record: Rc<RunRecord>,
+}
+
+/// The part of a run that a sweep depends on. Opening one of the sweep's own seeds leaves it unchanged.
+pub(super) fn without_seed(record: &RunRecord) -> RunRecord {
+    let mut record = RunRecord { expect: Vec::new(), ..record.clone() };
+    record.set_seed(0);
+    record
 }
 
 /// The component that runs one scenario over many seeds.
@@ -89,11 +98,16 @@ impl Component for ManySeeds {
     fn update(&mut self, ctx: &Context<Self>, heard: SeedsMsg) -> bool {
         match heard {
             SeedsMsg::Count(count) => self.count = count,
-            SeedsMsg::Begin => self.begin(&ctx.props().app),
+            SeedsMsg::Begin => self.begin(&ctx.props().record),
             SeedsMsg::Cancel => self.work.borrow_mut().runs = false,
             SeedsMsg::Sliced(Again::Yes) if frame::clock() - self.drawn_at < CALM_MS => return false,
             SeedsMsg::Sliced(_) => self.drawn_at = frame::clock(),
         }
+        true
+    }
+
+    fn changed(&mut self, _ctx: &Context<Self>, _old: &SeedsProps) -> bool {
+        *self.work.borrow_mut() = Work::default();
         true
     }
 
@@ -130,9 +144,8 @@ impl Work {
 }
 
 impl ManySeeds {
-    fn begin(&mut self, app: &AppHandle) {
-        let record = app.read(|model| model.session().record().clone());
-        let (sweep, wrong) = match sweep(&record, self.count) {
+    fn begin(&mut self, record: &RunRecord) {
+        let (sweep, wrong) = match sweep(record, self.count) {
             Ok(sweep) => (Some(sweep), None),
             Err(wrong) => (None, Some(wrong)),
         };
@@ -275,6 +288,16 @@ mod tests {
     use super::*;
     use crate::model::cold_start;
     use crate::options::Options;
+
+    #[test]
+    fn a_sweep_applies_to_another_seed_but_not_to_another_scenario() {
+        let mut model = cold_start("", Options::default(), false);
+        let swept = without_seed(model.session().record());
+        model.update(Msg::Seed(77));
+        assert_eq!(without_seed(model.session().record()), swept);
+        model.update(Msg::Open("#scenario=register/cp-lab".to_owned(), crate::msg::Origin::Inside));
+        assert_ne!(without_seed(model.session().record()), swept);
+    }
 
     fn work(count: u64) -> Work {
         let model = cold_start("", Options::default(), false);

@@ -82,6 +82,14 @@ impl Model {
         self.ui.notify(NoticeTone::Bad, text, &[]);
     }
 
+    /// Drops the remarks and errors about a previous run. Offers and warnings about the URL still apply.
+    pub(super) fn drop_notices_before(&mut self, first_id: u32) {
+        let warnings = &self.options.warnings;
+        self.ui.notices.retain(|notice| {
+            notice.id >= first_id || !notice.offers.is_empty() || warnings.contains(&notice.text)
+        });
+    }
+
     /// Tells a user who arrived without a link what to look at.
     pub(super) fn greet(&mut self) {
         self.ui.notify(NoticeTone::Told, first_look(self.session.run()), FIRST_STEPS);

@@ -54,7 +54,7 @@ pub fn cold_start(fragment: &str, options: Options, still: bool) -> Model {
         runs: 0,
         act: Act::default(),
     };
-    for warning in std::mem::take(&mut model.options.warnings) {
+    for warning in model.options.warnings.clone() {
         model.warn(warning);
     }
     if let Err(part) = model.open(fragment, Origin::Start) {

@@ -28,7 +28,13 @@ impl Model {
         let before = self.spot();
         self.begin_act();
         let topology = self.session.run().topology();
+        let (runs, first_notice) = (self.runs, self.ui.next_notice);
         let effects = self.apply(msg);
+        if self.runs != runs {
+            // The answer cites events of the previous run.
+            self.ui.why = None;
+            self.drop_notices_before(first_notice);
+        }
         if self.session.run().topology() != topology {
             // The selected node may no longer exist.
             let is_there = |id| self.session.run().topology().contains(id);

@@ -117,3 +117,15 @@ fn a_step_that_is_not_known_is_answered_by_saying_so() {
     assert_eq!(model.ui().why, None);
     assert_eq!(model.ui().told.1, "This event is no longer stored.");
 }
+
+#[test]
+fn an_answer_and_an_error_go_when_their_run_is_replaced() {
+    for change in [Msg::Seed(99), Msg::Flaw("count-stale-votes", true), Msg::Reset] {
+        let mut model = page();
+        model.update(Msg::Ask(last_election(&model)));
+        model.update(Msg::Warn("That is no seed.".to_owned()));
+        model.update(change);
+        assert_eq!(model.ui().why, None);
+        assert!(model.ui().notices.iter().all(|notice| notice.text != "That is no seed."));
+    }
+}
