@@ -145,7 +145,7 @@ async fn digests(page: &Page) -> String {
 async fn cp_beside_ap(page: &Page) -> Page {
     page.go("?speed=0.2#scenario=register/cp-lab&step=0").await;
     page.click("button(/^Compare$/)").await;
-    page.click("named('dialog button', /^design = ap$/)").await;
+    page.click("named('dialog button', /^Design choice = ap$/)").await;
     page.until("two stages stand side by side", "all('.stage-svg').length === 2").await;
     page.play().await;
     page.until("clients were answered", "moment().time_ns > 0.4e9").await;

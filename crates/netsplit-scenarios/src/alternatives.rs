@@ -1,6 +1,8 @@
 //! Alternative protocols for the clients of a scenario, so that two can be compared: both serve the same
 //! requests, on the same network, under the same faults.
 
+use std::collections::BTreeSet;
+
 use netsplit_protocols::script;
 use netsplit_sim::describe::About;
 use netsplit_sim::history::Function;
@@ -52,7 +54,9 @@ pub fn alternatives(scenario: &Scenario) -> Vec<Alternative> {
             .code
             .is_some_and(|name| crate::code::text(scenario).is_some_and(|text| text == script::text_of(name)))
     };
-    others.chain(texts).filter(|other| !is_this(other)).collect()
+    // A protocol that exists both in Rust and as a script is offered once.
+    let mut titles = BTreeSet::new();
+    others.chain(texts).filter(|other| !is_this(other) && titles.insert(other.title.clone())).collect()
 }
 
 /// The functions that the clients request.

@@ -45,3 +45,9 @@ fn who_asks_for_what_others_do_not_know_is_offered_none_of_them() {
     let counts = record("register/ap-last-ticket");
     assert!(!alternatives(&counts.scenario).iter().any(|other| other.title == "Raft"));
 }
+
+#[test]
+fn a_protocol_that_also_exists_as_a_script_is_offered_once() {
+    let all = alternatives(&record("register/cp-lab").scenario);
+    assert_eq!(all.iter().filter(|other| other.title == "Gossip").count(), 1);
+}

@@ -1,12 +1,12 @@
 //! Choosing a run to compare with: the same run with one change, another scenario, or a branch.
 
-use netsplit_scenarios::alternatives::alternatives;
 use netsplit_scenarios::gallery::{GalleryItem, gallery};
-use netsplit_sim::describe::{Param, ParamKind, ParamValue};
+use netsplit_scenarios::labels::label;
+use netsplit_sim::describe::{ParamKind, ParamValue};
 use netsplit_words::say;
 use wasm_bindgen::JsCast;
 use web_sys::{Element, HtmlInputElement, HtmlSelectElement};
-use yew::prelude::{Callback, Event, Html, SubmitEvent, TargetCast, html};
+use yew::prelude::{Callback, Event, Html, Properties, SubmitEvent, TargetCast, component, html};
 
 use crate::browser;
 use crate::decimal;
@@ -16,8 +16,20 @@ use crate::msg::Msg;
 use crate::parameter;
 use crate::stage_contract::AppHandle;
 
-/// The choices of runs to compare with.
-pub(super) fn compare(app: &AppHandle) -> Html {
+/// The properties of the dialog.
+#[derive(Clone, PartialEq, Properties)]
+pub(super) struct CompareProps {
+    /// The model and its messages.
+    pub app: AppHandle,
+    /// Increases whenever the run is replaced.
+    pub runs: u64,
+}
+
+/// The choices of runs to compare with. They are a component because trying each of them is too slow to repeat
+/// while the run plays.
+#[component]
+pub(super) fn CompareChoices(props: &CompareProps) -> Html {
+    let app = &props.app;
     app.read(|model| {
         html! {
             <div class="compare-choices">
@@ -70,24 +82,19 @@ fn choice(app: &AppHandle, model: &Model, with: CompareWith, name: &str, meaning
 
 /// Alternative values of parameters that choose between designs, each with its meaning.
 fn designs(app: &AppHandle, model: &Model) -> Html {
-    let scenario = model.session().scenario();
-    let params = model.session().run().about().params.iter();
-    let rows = params.filter_map(|param| match param.kind {
-        ParamKind::Choice { options } => Some((param, parameter::value(param, scenario), options)),
-        _ => None,
-    });
-    let rows = rows.flat_map(|(param, now, options)| {
-        let others = options.iter().filter(move |(name, _)| now != ParamValue::Name((*name).to_owned()));
-        others.map(move |(name, meaning)| (param, ParamValue::Name((*name).to_owned()), *meaning))
-    });
-    html! {
-        <ul>
-            { for rows.map(|(param, value, meaning)| {
-                let name = parameter::named(param, &value);
-                choice(app, model, CompareWith::Param(param.name, value), &name, meaning)
-            }) }
-        </ul>
+    let mut rows = Vec::new();
+    for param in model.session().run().about().params {
+        let ParamKind::Choice { options } = param.kind else { continue };
+        let others = model.other_values(param);
+        for &(name, meaning) in options {
+            let value = ParamValue::Name(name.to_owned());
+            if others.contains(&value) {
+                let name = parameter::labelled(param, &value);
+                rows.push(choice(app, model, CompareWith::Param(param.name, value), &name, meaning));
+            }
+        }
     }
+    html! { <ul>{ for rows }</ul> }
 }
 
 /// One entry of a list.
@@ -101,6 +108,9 @@ struct Entry {
 fn list(app: &AppHandle, model: &Model, label: &'static str, groups: Vec<(String, Vec<Entry>)>) -> Html {
     let locked = |with: &CompareWith| model.locked(&Msg::Compare(with.clone()));
     let all = || groups.iter().flat_map(|(_, entries)| entries);
+    if all().next().is_none() {
+        return Html::default();
+    }
     let reason = all()
         .map(|entry| locked(&entry.with))
         .collect::<Option<Vec<_>>>()
@@ -138,29 +148,14 @@ fn list(app: &AppHandle, model: &Model, label: &'static str, groups: Vec<(String
 }
 
 fn params(app: &AppHandle, model: &Model) -> Html {
-    let scenario = model.session().scenario();
     let params = model.session().run().about().params.iter();
-    let entries = params.flat_map(|param| {
-        let now = parameter::value(param, scenario);
-        let others = others(param, &now).into_iter();
-        let others = others.filter(move |value| *value != now && param.kind.allows(value));
-        others.map(|value| Entry {
-            name: parameter::named(param, &value),
+    let entries = params.filter(|param| !matches!(param.kind, ParamKind::Choice { .. })).flat_map(|param| {
+        model.other_values(param).into_iter().map(move |value| Entry {
+            name: parameter::labelled(param, &value),
             with: CompareWith::Param(param.name, value),
         })
     });
     list(app, model, say!("Another parameter…"), vec![(String::new(), entries.collect())])
-}
-
-/// Values worth comparing with: the opposite of a switch, and half and twice a number.
-fn others(param: &Param, now: &ParamValue) -> Vec<ParamValue> {
-    match (param.kind, now) {
-        (ParamKind::Switch { .. }, ParamValue::Switch(on)) => vec![ParamValue::Switch(!on)],
-        (_, ParamValue::Number(number)) => {
-            [number / 2, number.saturating_mul(2)].map(ParamValue::Number).into()
-        }
-        _ => Vec::new(),
-    }
 }
 
 fn flaws(app: &AppHandle, model: &Model) -> Html {
@@ -168,8 +163,8 @@ fn flaws(app: &AppHandle, model: &Model) -> Html {
     let flaws = model.session().run().about().flaws.iter();
     let entries = flaws.map(|flaw| {
         let (name, turned) = (flaw.name, !on.contains(flaw.name));
-        let told =
-            if turned { say!("with {flaw}", flaw = name) } else { say!("without {flaw}", flaw = name) };
+        let flaw = label(name);
+        let told = if turned { say!("with “{flaw}”", flaw) } else { say!("without “{flaw}”", flaw) };
         Entry { name: told, with: CompareWith::Flaw(name, turned) }
     });
     list(app, model, say!("A broken rule…"), vec![(String::new(), entries.collect())])
@@ -205,7 +200,7 @@ fn seed(app: &AppHandle, model: &Model) -> Html {
 
 /// Protocols that serve the same clients under the same faults.
 fn protocols(app: &AppHandle, model: &Model) -> Html {
-    let others = alternatives(model.session().scenario()).into_iter();
+    let others = model.other_protocols().into_iter();
     let entries: Vec<_> =
         others.map(|other| Entry { name: other.title.clone(), with: CompareWith::Protocol(other) }).collect();
     if entries.is_empty() {

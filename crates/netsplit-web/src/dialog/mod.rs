@@ -55,7 +55,7 @@ pub(crate) fn content(app: &AppHandle, dialog: &Dialog) -> Option<Html> {
         Dialog::Gallery => (need(&LESSONS)?.gallery)(app),
         Dialog::Compare => {
             needs::all_protocols().map_err(loading::request).ok()?;
-            compare::compare(app)
+            html! { <compare::CompareChoices app={app.clone()} runs={app.read(Model::runs)} /> }
         }
         Dialog::Share => html! { <Sharing app={app.clone()} revision={app.read(Model::revision)} /> },
         Dialog::Paste => paste::paste(app),

@@ -20,6 +20,7 @@ mod setting_up;
 pub mod teaching;
 mod timeline_window;
 mod update;
+mod variants;
 mod versus;
 mod waiting;
 

@@ -199,7 +199,7 @@ impl Model {
         Effects { link: true, address: Address::Replace, ..Effects::default() }
     }
 
-    fn second(&self, with: CompareWith) -> Result<Session, OpenError> {
+    pub(super) fn second(&self, with: CompareWith) -> Result<Session, OpenError> {
         let varied = |change: &dyn Fn(&mut RunRecord)| self.session.varied(change);
         match with {
             CompareWith::Branch(id) => match self.session.apart(id) {

@@ -1,6 +1,7 @@
 //! Two runs side by side on one clock.
 
 use netsplit_scenarios::gallery::FIRST;
+use netsplit_sim::describe::ParamValue;
 use netsplit_sim::id::NodeId;
 use netsplit_sim::intervention::{CrashKind, Intervention};
 use netsplit_sim::time::SimTime;
@@ -168,4 +169,24 @@ fn a_change_of_the_first_run_is_compared_anew() {
     model.update(Msg::Undo);
     settle(&mut model);
     assert!(parting(&model).event.is_none(), "{}", parting(&model).sentence);
+}
+
+#[test]
+fn a_read_quorum_is_offered_up_to_the_number_of_replicas() {
+    let model = open("#scenario=quorum-replication/lab&step=0");
+    let params = model.session().run().about().params;
+    let offered =
+        |name: &str| model.other_values(params.iter().find(|param| param.name == name).expect(name));
+    assert_eq!(offered("r"), [1, 3].map(ParamValue::Number));
+    assert_eq!(offered("n"), [ParamValue::Number(2)]);
+}
+
+#[test]
+fn a_protocol_that_needs_more_servers_is_not_offered() {
+    let mut model = open("#scenario=script/gossip&step=0");
+    let is_offered = |model: &Model| model.other_protocols().iter().any(|other| other.title == "Dynamo");
+    assert!(is_offered(&model));
+    model.update(Msg::Servers(2));
+    assert_eq!(model.session().run().topology().servers, 2);
+    assert!(!is_offered(&model), "it stores three replicas");
 }
