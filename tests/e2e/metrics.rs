@@ -127,9 +127,9 @@ fn counts(run: &dyn Run) -> Counts {
     Counts { clients, stale: (stale as u64, reads.len() as u64) }
 }
 
-/// Sets a parameter in the settings.
+/// Sets a parameter whose label has its name in parentheses.
 async fn set(page: &Page, name: &str, value: &str) {
-    page.click(&format!("field(/^{name} /)")).await;
+    page.click(&format!("field(/[(]{name}[)]/i)")).await;
     page.keys(&["Control+a"]).await;
     page.type_text(value).await;
     page.keys(&["Tab"]).await;
@@ -169,6 +169,9 @@ async fn many_seeds_run_beside_a_run_that_goes_on_and_a_seed_far_out_opens() {
         page.until("it can be cancelled", "button(/^Cancel$/)").await;
         page.script("button(/^Cancel$/).click()").await;
         page.until("it stopped", "button(/^Run them$/) && !document.querySelector('progress')").await;
+
+        page.script("location.hash = '#scenario=register/cp-lab&t=100000'").await;
+        page.until("the results go with their scenario", "!document.querySelector('.seeds-spreads')").await;
     })
     .await;
 }

@@ -2,7 +2,6 @@
 
 use std::collections::BTreeSet;
 
-use netsplit_scenarios::open::open;
 use netsplit_sim::describe::ParamValue;
 use netsplit_sim::id::{NodeId, WallId};
 use netsplit_sim::intervention::Intervention;
@@ -22,6 +21,7 @@ impl Model {
                 Some(say!("This run has no client to send a request.").to_owned())
             }
             Msg::Param(name, value) => self.param_locked(name, value),
+            Msg::Params(values) => values.iter().find_map(|(name, value)| self.param_locked(name, value)),
             Msg::Compare(CompareWith::Param(name, value)) => self.param_locked(name, value),
             // The run has the last word: a server that has just crashed may lose messages on reliable links.
             Msg::Intervene { what, .. }
@@ -53,15 +53,6 @@ impl Model {
     /// Explains why this cannot be changed, if it is locked.
     pub fn closed(&self, lock: Lock) -> Option<&'static str> {
         self.options.locks.closes(lock).then(|| lock.reason())
-    }
-
-    /// Explains why a parameter cannot take this value: it is locked, or conflicts with the other parameters.
-    pub fn refuses(&self, name: &'static str, value: &ParamValue) -> Option<String> {
-        self.param_locked(name, value).or_else(|| {
-            let mut record = self.session.record().clone();
-            record.scenario.set_param(name, value.clone());
-            open(&record).err().map(|error| error.to_string())
-        })
     }
 
     fn param_locked(&self, name: &str, value: &ParamValue) -> Option<String> {

@@ -15,12 +15,14 @@ mod menu;
 mod moving;
 mod notice;
 mod opening;
+pub mod param_form;
 mod predicting;
 mod ran_lines;
 mod setting_up;
 pub mod teaching;
 mod timeline_window;
 mod update;
+mod variants;
 mod versus;
 mod waiting;
 

@@ -28,7 +28,13 @@ impl Model {
         let before = self.spot();
         self.begin_act();
         let topology = self.session.run().topology();
+        let (runs, first_notice) = (self.runs, self.ui.next_notice);
         let effects = self.apply(msg);
+        if self.runs != runs {
+            // The answer cites events of the previous run.
+            self.ui.why = None;
+            self.drop_notices_before(first_notice);
+        }
         if self.session.run().topology() != topology {
             // The selected node may no longer exist.
             let is_there = |id| self.session.run().topology().contains(id);
@@ -173,7 +179,8 @@ impl Model {
             Msg::DeleteBranch(id) => self.delete_branch(id),
             Msg::Reset => self.reset(),
             Msg::Seed(seed) => self.set_seed(seed),
-            Msg::Param(name, value) => self.set_param(name, value),
+            Msg::Param(name, value) => self.set_params(&[(name, value)]),
+            Msg::Params(values) => self.set_params(&values),
             Msg::Code(text) => self.set_code(text),
             Msg::Servers(count) => self.set_servers(count),
             Msg::SetUp(edit) => self.set_up(&*edit.0),
