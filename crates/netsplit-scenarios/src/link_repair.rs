@@ -8,8 +8,8 @@ use std::borrow::Cow;
 use crate::percent;
 
 /// The recognized item names in a fragment.
-pub(crate) const ITEMS: [&str; 12] =
-    ["scenario", "s", "src", "seed", "t", "step", "h", "vs", "lesson", "goal", "student", "ask"];
+pub(crate) const ITEMS: [&str; 13] =
+    ["scenario", "s", "src", "seed", "t", "step", "h", "vs", "lesson", "goal", "student", "ask", "draft"];
 
 /// Items whose value may itself contain an escaped `&`.
 const FREE: [&str; 2] = ["src=", "student="];

@@ -1,24 +1,25 @@
-//! Warnings about unrecognized items in a link.
+//! Items of a link that do not affect its run, and warnings about unrecognized ones.
 
 use netsplit_words::say;
 
-use crate::error::clip;
+use crate::error::{LinkError, clip};
 use crate::fragment::{Fragment, Source};
 use crate::gallery::nearest_of;
 use crate::link_repair::{ITEMS, is_punctuation};
+use crate::{codec, limits};
 
 /// Maximum number of warnings; more would not help.
 const MOST: usize = 3;
 
 /// The item that selects which answer is shown. It does not affect the run, so it is stored with the unknown items.
 const ASK: &str = "ask";
+/// The item that holds a script that is being edited and cannot run yet, packed like a run.
+const DRAFT: &str = "draft";
 
 impl Fragment {
     /// Removes and returns the question that the link asks about its run.
     pub fn take_question(&mut self) -> Option<String> {
-        let position = self.unknown.iter().position(|(name, _)| name == ASK)?;
-        let question = self.unknown.remove(position).1?;
-        Some(question.trim_end_matches(is_punctuation).to_owned())
+        self.take_item(ASK)
     }
 
     /// Sets the question that the link asks about its run.
@@ -27,10 +28,35 @@ impl Fragment {
         self.unknown.push((ASK.to_owned(), Some(question)));
     }
 
+    /// Removes and unpacks the draft of a script, if the link has one.
+    #[doc(hidden)]
+    pub fn take_draft(&mut self) -> Option<Result<String, LinkError>> {
+        self.take_item(DRAFT).map(|packed| codec::decode(&packed))
+    }
+
+    /// Adds the draft of a script, unless the link would become too long to open.
+    #[doc(hidden)]
+    pub fn attach_draft(&mut self, draft: &str) {
+        self.take_item(DRAFT);
+        self.unknown.push((DRAFT.to_owned(), Some(codec::encode(draft))));
+        if self.to_string().len() > limits::FRAGMENT_BYTES {
+            self.unknown.pop();
+        }
+    }
+
+    fn take_item(&mut self, wanted: &str) -> Option<String> {
+        let position = self.unknown.iter().position(|(name, _)| name == wanted)?;
+        let value = self.unknown.remove(position).1?;
+        Some(value.trim_end_matches(is_punctuation).to_owned())
+    }
+
     /// One warning for each unrecognized item, suggesting the nearest valid name.
     pub fn remarks(&self) -> Vec<String> {
         let means_nothing = |(name, value): &&(String, Option<String>)| {
-            (value.is_some() || self.source != Source::Bare) && !is_of_a_tracker(name) && name != ASK
+            (value.is_some() || self.source != Source::Bare)
+                && !is_of_a_tracker(name)
+                && name != ASK
+                && name != DRAFT
         };
         self.unknown.iter().filter(means_nothing).take(MOST).map(|(name, _)| remark(name)).collect()
     }

@@ -96,6 +96,8 @@ pub enum Msg {
     Param(&'static str, ParamValue),
     /// Reruns with another script, if it has no errors.
     Code(String),
+    /// Shows the draft that a link carries in the editor, without running it.
+    RestoreDraft(String),
     /// Restarts the run with this many servers.
     Servers(u16),
     /// Reruns up to the same moment with other regions, clients or similar settings.

@@ -49,7 +49,8 @@ impl<'a> Broken<'a> {
 
     /// Reassembles a payload. Its checksum marks the end and confirms that it is complete.
     fn take_payload(&mut self) {
-        let is_payload = |name: &str, value: &str| name == "s" || name == "vs" && !value.contains('/');
+        let is_payload =
+            |name: &str, value: &str| name == "s" || name == "draft" || name == "vs" && !value.contains('/');
         let Some(begun) = value_of_last(&self.whole, is_payload) else { return };
         let mut payload = Payload::default();
         payload.push(&begun);

@@ -179,7 +179,8 @@ impl Model {
         self.revision += 1;
         if let Some(mistake) = code::mistake(self.session.record(), &text) {
             self.ui.draft = Some(Draft { text, mistake });
-            return Effects::default();
+            // The link carries the draft, so that a reload does not lose it.
+            return CHANGED;
         }
         self.ui.draft = None;
         let (now, drive) = (self.session.run().now(), self.playback.drive);
@@ -190,6 +191,15 @@ impl Model {
         }
         self.playback.go(drive);
         effects
+    }
+
+    /// A link must replay the same run in every release, so its draft waits even if it has no error here.
+    pub(super) fn restore_draft(&mut self, text: String) -> Effects {
+        let mistake = code::mistake(self.session.record(), &text)
+            .unwrap_or_else(|| say!("this draft has not run yet: edit it to run it").to_owned());
+        self.ui.draft = Some(Draft { text, mistake });
+        self.revision += 1;
+        Effects::default()
     }
 
     pub(super) fn set_flaw(&mut self, name: &'static str, on: bool) -> Effects {

@@ -1,7 +1,7 @@
 //! Opening a fragment or a document as a run. On failure, a notice is shown and the current run is unchanged.
 
 use netsplit_parts::Missing;
-use netsplit_scenarios::error::OpenError;
+use netsplit_scenarios::error::{LinkError, OpenError};
 use netsplit_scenarios::fingerprint::Departure;
 use netsplit_scenarios::fragment::{Fragment, Source, parse_fragment};
 use netsplit_scenarios::link::{self, Opened, Position};
@@ -91,11 +91,16 @@ impl Model {
         }
         needs_of(&fragment)?;
         let question = fragment.take_question();
+        let draft = fragment.take_draft();
         let remarks = fragment.remarks();
         let effects = match fragment.lesson.clone() {
             Some(place) => (LESSONS.get()?.open)(self, &place, fragment, origin),
             None => self.open_run(fragment, origin),
         };
+        // A link that was refused leaves the previous run, to which the draft does not belong.
+        if let Some(draft) = draft.filter(|_| effects.link) {
+            self.open_draft(draft);
+        }
         if let Some(question) = question {
             self.show_answer(&question);
         }
@@ -103,6 +108,16 @@ impl Model {
             self.ui.notify(NoticeTone::Told, remark, &[]);
         }
         Ok(effects)
+    }
+
+    fn open_draft(&mut self, draft: Result<String, LinkError>) {
+        match draft {
+            // Sent as a message, which waits for the part that checks scripts. It has no effects.
+            Ok(text) => {
+                self.apply(Msg::RestoreDraft(text));
+            }
+            Err(error) => self.warn(say!("The run was opened without its draft: {error}.", error)),
+        }
     }
 
     /// Opens the run that a fragment names.

@@ -174,6 +174,7 @@ impl Model {
             Msg::Seed(seed) => self.set_seed(seed),
             Msg::Param(name, value) => self.set_param(name, value),
             Msg::Code(text) => self.set_code(text),
+            Msg::RestoreDraft(text) => self.restore_draft(text),
             Msg::Servers(count) => self.set_servers(count),
             Msg::SetUp(edit) => self.set_up(&*edit.0),
             Msg::Outage(region) => self.show_outage(region),

@@ -133,6 +133,9 @@ impl Model {
         if let Some(question) = self.shown_question() {
             fragment.ask(question.to_string());
         }
+        if let Some(draft) = &self.ui.draft {
+            fragment.attach_draft(&draft.text);
+        }
         fragment.to_string()
     }
 

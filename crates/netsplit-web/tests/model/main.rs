@@ -7,6 +7,7 @@ mod both_runs;
 mod code;
 mod comparing;
 mod diagram;
+mod drafts;
 mod embed;
 mod judging;
 mod knobs;

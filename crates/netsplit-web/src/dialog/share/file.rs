@@ -15,6 +15,9 @@ pub(super) fn draw(app: &AppHandle) -> Html {
             <p>{ say!("The file holds the scenario, the seed and everything that was done to the system. \
                        Drop it on this page, or pass it to the command-line program, to open the same run \
                        again.") }</p>
+            if app.read(|model| model.ui().draft.is_some()) {
+                <p>{ say!("The file has only the last working script, not your draft.") }</p>
+            }
             { button(ButtonStyle::Framed, say!("Download as a file"), save(app)) }
         </>
     }

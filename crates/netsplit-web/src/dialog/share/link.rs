@@ -1,5 +1,6 @@
 //! The link, with indicators for where it fits, and the digest at the cursor.
 
+use netsplit_scenarios::fragment::parse_fragment;
 use netsplit_words::{say, told, word};
 use web_sys::HtmlInputElement;
 use yew::prelude::{Callback, FocusEvent, Html, TargetCast, classes, html};
@@ -39,6 +40,7 @@ pub(super) fn draw(app: &AppHandle, fragment: &str) -> Html {
         <>
             <p>{ say!("Anyone who opens this link sees the same run, event for event, paused at this \
                        moment.") }</p>
+            { draft_note(app, fragment) }
             <div class="share-link">
                 <input class="field mono" readonly=true value={link} aria-label={say!("Link to this run")} onfocus={select} />
                 <CopyButton look={ButtonStyle::Primary} words={say!("Copy link")} {what} done={say!("The link was copied.")} />
@@ -57,6 +59,19 @@ pub(super) fn draw(app: &AppHandle, fragment: &str) -> Html {
             </dl>
         </>
     }
+}
+
+/// Says whether the link includes the script that is being edited, which is not the one that runs.
+fn draft_note(app: &AppHandle, fragment: &str) -> Html {
+    if app.read(|model| model.ui().draft.is_none()) {
+        return Html::default();
+    }
+    let note = if parse_fragment(fragment).is_ok_and(|mut link| link.take_draft().is_some()) {
+        say!("The link runs the last working script, and shows your draft in the editor.")
+    } else {
+        say!("The link has only the last working script: your draft is too long for a link.")
+    };
+    html! { <p>{ note }</p> }
 }
 
 fn advice(length: usize) -> Html {
