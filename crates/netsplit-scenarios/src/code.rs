@@ -125,10 +125,33 @@ pub fn set_apart(text: &str, other: &str) -> Option<String> {
     let shared = mine.char_indices().zip(theirs.chars()).take_while(|((_, one), other)| one == other);
     let differs = shared.last().map_or(0, |((at, _), _)| at);
     let before = mine[..differs].char_indices().rev().nth(CONTEXT).map_or(0, |(at, _)| at);
-    let from = mine[..before]
-        .rfind(|letter: char| !letter.is_alphanumeric() && letter != '_')
-        .map_or(0, |at| at + 1);
-    Some(mine[from..].trim_matches([' ', ';', '{']).to_owned())
+    let from = mine[..before].trim_end_matches(is_in_name).len();
+    Some(mine[from..].trim_matches([' ', ';', '{'])).filter(|part| !part.is_empty()).map(str::to_owned)
+}
+
+/// The functions of a script that have a line which the other script lacks, in order.
+#[doc(hidden)]
+pub fn changed_functions<'a>(text: &'a str, other: &'a str) -> Vec<&'a str> {
+    let own: BTreeSet<&str> = own_lines(text, other).collect();
+    let mut function = None;
+    let mut changed: Vec<&str> = Vec::new();
+    for line in text.lines().map(str::trim) {
+        function = function_begun_by(line).or(function);
+        if own.contains(line) {
+            changed.extend(function);
+        }
+    }
+    changed.dedup();
+    changed
+}
+
+fn function_begun_by(line: &str) -> Option<&str> {
+    let (name, _) = line.trim_start_matches("private ").strip_prefix("fn ")?.split_once('(')?;
+    Some(name.trim())
+}
+
+fn is_in_name(letter: char) -> bool {
+    letter.is_alphanumeric() || letter == '_'
 }
 
 /// Scripts that differ in more lines than this count as unrelated.

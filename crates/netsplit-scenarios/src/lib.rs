@@ -5,7 +5,7 @@
 //! | scenarios, run records and wall geometry | [`document`], [`run_record`], [`sketch`] |
 //! | reading and writing documents | serde's derives, `written_form`, `defaults`, [`versions`], `validate`, [`limits`] |
 //! | starting a live run from a record | [`open`], [`registry`] |
-//! | scripted protocols: reading the source code, and trying other code | [`code`] |
+//! | scripted protocols: reading the source code, and trying other code | [`code`], `own_script` |
 //! | decoding the bytes of any file as text | [`text`] |
 //! | links | [`fragment`], `codec`, [`link`], [`fingerprint`] |
 //! | links that passed through email, chat, a form or a web page | [`links_in_text`], `link_repair` |
@@ -61,6 +61,8 @@ pub mod links_in_text;
 #[doc(hidden)]
 pub mod needs;
 pub mod open;
+#[doc(hidden)]
+pub mod own_script;
 mod participants;
 pub mod percent;
 pub mod profile;

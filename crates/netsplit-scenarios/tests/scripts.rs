@@ -84,6 +84,7 @@ fn texts_are_set_apart_by_what_differs() {
         some(["filter(|o| o > me))", "filter(|o| o < me))"])
     );
     assert_eq!(apart("f();\n‘é’ + 1", "f();"), [Some("‘é’ + 1".to_owned()), None]);
+    assert_eq!(apart("say(a→counter + 1)", "say(a→counter + 2)"), some(["counter + 1)", "counter + 2)"]));
 }
 
 #[test]

@@ -11,13 +11,13 @@ mod undo;
 
 use std::rc::Rc;
 
-use netsplit_scenarios::code;
 use netsplit_scenarios::document::Scenario;
 use netsplit_scenarios::error::OpenError;
 use netsplit_scenarios::link::{Badge, Opened, Position};
 use netsplit_scenarios::open::{check, open_read};
 use netsplit_scenarios::run_record::RunRecord;
 pub use netsplit_scenarios::sketch::Sketch;
+use netsplit_scenarios::{code, own_script};
 use netsplit_sim::id::{NodeId, WallId};
 use netsplit_sim::intervention::{BadIntervention, Intervention};
 use netsplit_sim::run::{Progress, Run, Stopped};
@@ -309,6 +309,7 @@ impl Session {
             Some(text) => {
                 let mut record = RunRecord { expect: Vec::new(), ..(*self.opened).clone() };
                 code::set(&mut record.scenario, &text);
+                own_script::describe(&mut record.scenario, &self.opened.scenario);
                 Rc::new(record)
             }
         }

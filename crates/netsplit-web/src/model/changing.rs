@@ -1,9 +1,9 @@
 //! Changing the run: interventions, the fault schedule, branches, seed, parameters, flaws, reset, and undo.
 
-use netsplit_scenarios::code;
 use netsplit_scenarios::document::Scenario;
 use netsplit_scenarios::error::OpenError;
 use netsplit_scenarios::run_record::RunRecord;
+use netsplit_scenarios::{code, own_script};
 use netsplit_sim::describe::ParamValue;
 use netsplit_sim::id::Step;
 use netsplit_sim::intervention::Intervention;
@@ -226,6 +226,7 @@ impl Model {
         let set_up = |session: &mut Session| {
             let mut record = RunRecord { expect: Vec::new(), ..session.record().clone() };
             set(&mut record.scenario);
+            own_script::describe(&mut record.scenario, &session.opened().scenario);
             session.replace(record)
         };
         if let Err(error) = set_up(&mut self.session) {

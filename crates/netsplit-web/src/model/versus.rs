@@ -7,8 +7,8 @@ use netsplit_parts::Missing;
 use netsplit_scenarios::alternatives::Alternative;
 use netsplit_scenarios::error::OpenError;
 use netsplit_scenarios::link::{self, Position};
-use netsplit_scenarios::needs;
 use netsplit_scenarios::run_record::RunRecord;
+use netsplit_scenarios::{needs, own_script};
 use netsplit_sim::describe::ParamValue;
 use netsplit_sim::run::Progress;
 use netsplit_sim::time::SimTime;
@@ -211,9 +211,10 @@ impl Model {
             },
             CompareWith::Copy => varied(&|_| {}),
             CompareWith::Seed(seed) => varied(&|record| record.scenario.seed = seed),
-            CompareWith::Param(name, value) => {
-                varied(&|record| record.scenario.set_param(name, value.clone()))
-            }
+            CompareWith::Param(name, value) => varied(&|record| {
+                record.scenario.set_param(name, value.clone());
+                own_script::describe(&mut record.scenario, &self.session.opened().scenario);
+            }),
             CompareWith::Flaw(name, on) => varied(&|record| turn_flaw(&mut record.scenario, name, on)),
             CompareWith::Protocol(other) => {
                 let first = other.instead(self.session.record())?;

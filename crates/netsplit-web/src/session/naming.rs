@@ -45,7 +45,20 @@ pub(super) fn by_setup(one: &Scenario, other: &Scenario, about: &About) -> Optio
 fn text_apart(param: &Param, one: &Scenario, other: &Scenario) -> Option<String> {
     let [mine, theirs] = [one, other]
         .map(|scenario| code::text(scenario).filter(|_| code::param(scenario) == Some(param.name)));
-    Some(code::set_apart(&mine?, &theirs?).unwrap_or_else(|| say!("another script").to_owned()))
+    Some(edit_name(&mine?, &theirs?))
+}
+
+/// Names an edit after its line if it is small, and otherwise after the functions that it changed.
+fn edit_name(mine: &str, theirs: &str) -> String {
+    let functions = || {
+        let names = code::changed_functions(mine, theirs).join(", ");
+        (!names.is_empty()).then(|| say!("edited {names}", names))
+    };
+    let removed = || code::set_apart(theirs, mine).map(|what| say!("without: {what}", what));
+    code::set_apart(mine, theirs)
+        .or_else(functions)
+        .or_else(removed)
+        .unwrap_or_else(|| say!("edited script").to_owned())
 }
 
 /// Describes a difference in the fault schedules: the first intervention that only one of them has.

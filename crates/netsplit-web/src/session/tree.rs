@@ -1,5 +1,6 @@
 //! The branches of a session: the list, the current branch, and their shared past.
 
+use netsplit_scenarios::code;
 use netsplit_scenarios::run_record::RunRecord;
 use netsplit_sim::time::SimTime;
 
@@ -138,7 +139,11 @@ impl Branches {
         if branch.id == BranchId(0) {
             return by_setup(&branch.record.scenario, &opened.scenario, branch.run.about());
         }
-        let parent = self.fork_of(branch).and_then(|fork| self.get(fork.from));
+        // Two versions of an edited script are closer to each other than to the script that was opened.
+        let is_edited = |one: &Branch| code::text(&one.record.scenario) != code::text(&opened.scenario);
+        let parent = branch.fork.and_then(|fork| self.get(fork.from));
+        let parent = parent
+            .filter(|parent| self.fork_of(branch).is_some() || (is_edited(branch) && is_edited(parent)));
         set_apart(&branch.record, parent.map_or(opened, |parent| &parent.record), &*branch.run)
     }
 }

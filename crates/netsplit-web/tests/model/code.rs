@@ -3,6 +3,7 @@
 use netsplit_scenarios::code;
 use netsplit_sim::describe::ParamValue;
 use netsplit_sim::id::NodeId;
+use netsplit_sim::intervention::Intervention;
 use netsplit_sim::time::SimTime;
 use netsplit_web::model::{CompareWith, Model, cold_start};
 use netsplit_web::msg::{Msg, Panel};
@@ -109,4 +110,64 @@ fn a_reset_takes_faults_away_and_keeps_the_text() {
     assert_eq!(model.session().run().topology().servers, 5);
     model.update(Msg::Reset);
     assert_eq!((text(&model), model.session().run().topology().servers), (mine, 3));
+}
+
+const TOKEN_RING: &str = "// Token ring: one server
+// at a time holds the token.
+fn start() { this.passes = 0; }";
+
+fn description(model: &Model) -> (&str, &str) {
+    let scenario = model.session().scenario();
+    (scenario.title.as_str(), scenario.summary.as_str())
+}
+
+#[test]
+fn an_own_protocol_has_its_own_title_and_summary_until_the_original_is_back() {
+    let mut model = page("#scenario=script/new-protocol&t=0");
+    let (original, opened) = (text(&model), model.session().scenario().clone());
+    model.update(Msg::Code(original.replace("+= 1", "+= 2")));
+    assert_eq!(description(&model).1, "A protocol of your own: servers greet each other.");
+    model.update(Msg::Code(TOKEN_RING.to_owned()));
+    model.update(Msg::Reset);
+    assert_eq!(description(&model), ("Token ring", "Token ring: one server at a time holds the token."));
+
+    let mut reloaded = page(&model.shared());
+    reloaded.update(Msg::Code("fn start() {}".to_owned()));
+    assert_eq!(description(&reloaded), ("Your protocol", ""));
+    reloaded.update(Msg::Code(format!("// {}\nfn start() {{}}", "très long ".repeat(100))));
+    assert!(description(&page(&reloaded.shared())).0.starts_with("très long"), "the link still opens");
+
+    model.update(Msg::Code(original));
+    assert_eq!(model.session().scenario(), &opened);
+}
+
+#[test]
+fn an_experiment_with_a_classic_keeps_its_story() {
+    let fragment = "#scenario=script/bully-election&t=0";
+    let mut model = page(fragment);
+    model.update(Msg::Code(text(&model) + "\nconst SPARE = 1;"));
+    assert_eq!(description(&model), description(&page(fragment)));
+}
+
+#[test]
+fn an_assignment_keeps_the_title_that_its_author_chose() {
+    let mut model = page("#scenario=script/new-protocol&t=0");
+    let mut assignment = model.session().record().clone();
+    assignment.scenario.title = "Homework 3".to_owned();
+    model.update(Msg::OpenDocument { text: assignment.to_json(), fragment: String::new() });
+    model.update(Msg::Code(TOKEN_RING.to_owned()));
+    assert_eq!(description(&model), ("Homework 3", assignment.scenario.summary.as_str()));
+}
+
+#[test]
+fn branches_are_named_after_what_was_edited_in_them() {
+    let mut model = page("#scenario=script/new-protocol&t=0");
+    let mine = text(&model) + "fn twice(n) {\n    let sum = n;\n    sum += n;\n    sum\n}\n";
+    model.update(Msg::Code(mine.clone()));
+    model.update(Msg::Seek(SimTime::from_millis(1_000)));
+    while model.tick(16.0, &|| 0.0).frames {}
+    model.update(Msg::Intervene { what: Intervention::Pause(NodeId::server(0)), sketch: None });
+    model.update(Msg::Code(mine + "const WAIT = 5;"));
+    let names: Vec<&str> = model.session().branches().iter().map(|branch| branch.name.as_str()).collect();
+    assert_eq!(names, ["edited twice", "const WAIT = 5"]);
 }
