@@ -117,6 +117,21 @@ pub fn set_zoom(percent: u32) {
     }
 }
 
+/// The value that this site has stored under a key, if storage is available.
+pub fn stored(key: &str) -> Option<String> {
+    storage()?.get_item(key).ok().flatten()
+}
+
+/// Stores a value for later visits. Returns whether the browser accepted it.
+pub fn store(key: &str, value: &str) -> bool {
+    storage().is_some_and(|storage| storage.set_item(key, value).is_ok())
+}
+
+/// Sandboxes and privacy settings deny access.
+fn storage() -> Option<web_sys::Storage> {
+    web_sys::window()?.local_storage().ok().flatten()
+}
+
 /// A media query that can be watched for changes.
 pub fn media(query: &str) -> Option<web_sys::MediaQueryList> {
     web_sys::window()?.match_media(query).ok().flatten()

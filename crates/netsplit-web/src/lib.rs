@@ -16,6 +16,7 @@
 //! | lessons | [`lesson`] |
 //! | shared widgets and helpers | [`button`], [`copying`], [`icon`], [`tone`], [`popover`], [`decimal`], [`parameter`], [`delayed_task`] |
 //! | screen reader support | [`text_view`], and the live regions of [`app`] |
+//! | the user's earlier protocols, kept in the browser | [`own_protocols`] |
 //! | opening files and URLs | [`opening`] |
 //! | how a release is split, and how its parts are lazily loaded | `parts`, `loading` |
 //! | state that survives a panic, and browser services | [`panic_hook`], [`offline`], [`browser`] |
@@ -51,6 +52,7 @@ pub mod notices;
 pub mod offline;
 pub mod opening;
 pub mod options;
+pub mod own_protocols;
 pub mod panel;
 pub mod panic_hook;
 pub mod parameter;

@@ -30,7 +30,7 @@ use crate::stage::grip_name::GripName;
 use crate::stage::keys::KeyAction;
 use crate::stage_contract::AppHandle;
 use crate::transport::{Drag, TransportProps};
-use crate::{dialog, panel, picture, seed, spacetime, stage, text_view, transport};
+use crate::{dialog, own_protocols, panel, picture, seed, spacetime, stage, text_view, transport};
 
 /// Draws the content of a panel.
 type Panel = fn(&DetailsProps) -> Html;
@@ -58,6 +58,7 @@ parts! {
     CONTROLS: Controls in controls {
         apply: fn(&mut Model, Msg) -> Result<Effects, Missing> = Model::apply_any,
         fragment: fn(&Model, &Position) -> String = Model::fragment,
+        keep_protocol: fn(&Model, &str) = own_protocols::keep,
         serve_host: fn(&mut App, &Scope<App>) = App::serve_host,
         key: fn(&StageController, KeyAction, Option<GripName>, bool) = StageController::key,
         menu: fn(&StageController) -> Html = stage::overlay::opened,

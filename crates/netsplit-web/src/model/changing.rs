@@ -1,5 +1,7 @@
 //! Changing the run: interventions, the fault schedule, branches, seed, parameters, flaws, reset, and undo.
 
+use std::borrow::Cow;
+
 use netsplit_scenarios::document::Scenario;
 use netsplit_scenarios::error::OpenError;
 use netsplit_scenarios::run_record::RunRecord;
@@ -172,6 +174,12 @@ impl Model {
     pub(super) fn set_servers(&mut self, count: u16) -> Effects {
         let said = say!("The run restarted with {count, plural, one {# server} other {# servers}}.", count);
         self.begin_again(&|scenario| scenario.nodes = count, &|one, other| one.nodes == other.nodes, said)
+    }
+
+    /// The script that the editor shows: the draft, or else the one that runs.
+    pub fn code_in_editor(&self) -> Option<String> {
+        let draft = self.ui.draft.as_ref().map(|draft| draft.text.clone());
+        draft.or_else(|| code::text(self.session.scenario()).map(Cow::into_owned))
     }
 
     /// Runs a new script from the start up to the same time. A script with an error is kept as a draft.

@@ -14,6 +14,7 @@ mod knobs;
 mod lessons;
 mod locking;
 mod memory;
+mod own_protocols;
 mod setting_up;
 mod stories;
 mod time_machine;

@@ -2,6 +2,7 @@
 
 mod card;
 mod entry;
+mod own;
 mod scene;
 mod search;
 mod thumbs;
@@ -18,6 +19,7 @@ use crate::msg::{Dialog, Msg, Origin};
 use crate::stage_contract::AppHandle;
 
 use card::{PICTURE, card, level};
+use own::OwnSection;
 use search::{GallerySearch, Group};
 use thumbs::Thumbs;
 
@@ -85,6 +87,9 @@ impl Component for Gallery {
                 { self.topics(ctx) }
                 <div class="gallery-found" onpointerover={pointed.reform(Event::from)} onfocusin={pointed.reform(Event::from)} onpointerleave={left.reform(Event::from)} onfocusout={left.reform(Event::from)}>
                     <p class="unseen" role="status">{ number(&found) }</p>
+                    if self.search == GallerySearch::default() {
+                        <OwnSection app={app.clone()} />
+                    }
                     if found.is_empty() {
                         <p class="nothing">{ say!("Nothing found. Try another word, such as wall, vote or \
                                                    read.") }</p>
