@@ -1,8 +1,8 @@
-//! Tabs: a single tab stop, with arrow keys to move between them. Selecting the current tab again closes its panel.
+//! Tabs: a single tab stop, with arrow keys to move between them.
 
 use wasm_bindgen::JsCast;
 use web_sys::HtmlElement;
-use yew::prelude::{Callback, Html, KeyboardEvent, html};
+use yew::prelude::{Callback, Html, KeyboardEvent, MouseEvent, html};
 
 use crate::browser;
 use crate::msg::{Msg, Panel};
@@ -31,6 +31,9 @@ pub(super) fn tabs(app: &AppHandle, label: &'static str, panels: &[Panel], shown
 }
 
 fn tab(app: &AppHandle, panel: Panel, chosen: bool, stop: bool) -> Html {
+    // Only the sheet closes on a click on its open tab, because it has no button for that.
+    let toggles = !chosen || app.read(|model| model.ui().compact);
+    let onclick: Callback<MouseEvent> = if toggles { app.sends(Msg::Panel(panel)) } else { Callback::noop() };
     html! {
         <button
             type="button"
@@ -40,7 +43,7 @@ fn tab(app: &AppHandle, panel: Panel, chosen: bool, stop: bool) -> Html {
             aria-selected={if chosen { "true" } else { "false" }}
             aria-controls={chosen.then(|| panel.id())}
             tabindex={if stop { "0" } else { "-1" }}
-            onclick={app.sends(Msg::Panel(panel))}
+            {onclick}
         >
             { panel.title() }
         </button>
