@@ -121,3 +121,33 @@ async fn the_lines_that_an_event_ran_are_lit_and_a_line_leads_to_its_events() {
     })
     .await;
 }
+
+#[tokio::test]
+async fn typed_code_outlives_another_tab_a_reload_and_another_scenario() {
+    tell("code-kept", async |story| {
+        let page = story.open("#scenario=script/new-protocol&t=500000").await;
+        let ends_with = |end: &str| format!("{EDITOR}?.value?.endsWith({end:?})");
+        page.until("the editor is there", &format!("{EDITOR}.shadowRoot")).await;
+        page.tab_to(EDITOR).await;
+        page.keys(&["Control+End", "{", "Enter", "1", "+", ";", "Enter", "}", "-"]).await;
+        let unfinished = ends_with("\n{\n    1+;\n}-");
+        page.until("there is one closing brace", &unfinished).await;
+
+        for tab in ["settings", "code", "code"] {
+            page.click(&format!("document.getElementById('tab-{tab}')")).await;
+        }
+        page.tab_to(EDITOR).await;
+        page.keys(&["Control+z"]).await;
+        page.until("the edit is undone", &format!("!{unfinished}")).await;
+        page.keys(&["Control+y"]).await;
+        page.until("and redone", &unfinished).await;
+
+        page.go("#scenario=raft/playground&t=0").await;
+        page.click("button(/^Raft/)").await;
+        page.click("document.querySelector('.own-protocol .card')").await;
+        page.until("the address has the draft", "location.hash.includes('&draft=')").await;
+        page.client().refresh().await.expect("the page reloads");
+        page.until("the draft is back", &unfinished).await;
+    })
+    .await;
+}

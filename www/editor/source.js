@@ -18,6 +18,7 @@ import { bracketMatching, indentOnInput, indentUnit, syntaxHighlighting } from '
 import { Annotation, EditorState, StateEffect, StateField, Transaction } from '@codemirror/state';
 import { Decoration, EditorView, hoverTooltip, keymap, lineNumbers } from '@codemirror/view';
 import { classHighlighter } from '@lezer/highlight';
+import { closers } from './closers.js';
 import { look } from './look.js';
 import { rhai } from './rhai.js';
 
@@ -126,10 +127,15 @@ const extensions = [
   indentUnit.of('    '),
   indentOnInput(),
   bracketMatching(),
+  closers,
   closeBrackets(),
   autocompletion({ override: [ifNotIn(['comment', 'string'], complete)], icons: false }),
   keymap.of([...closeBracketsKeymap, ...defaultKeymap, ...historyKeymap, indentWithTab]),
 ];
+
+/** The state of the editor that was last in the page. The page makes a new element whenever it shows the panel again.
+ *  @type {EditorState | undefined} */
+let lastState;
 
 class ScriptEditor extends HTMLElement {
   static observedAttributes = ['text', 'lit', 'wrong', 'mistake', 'label', 'keys', 'completions'];
@@ -138,7 +144,7 @@ class ScriptEditor extends HTMLElement {
   // Read aloud with the text box. What a description refers to must be in the same root, and need not be seen.
   #mistake = hidden('mistake');
   #keys = hidden('keys');
-  #state = EditorState.create({ extensions: [extensions, EditorView.updateListener.of((update) => this.#hear(update))] });
+  #state = EditorState.create({ extensions });
   /** There while the element is in a page, since it listens to the window. @type {EditorView | undefined} */
   #view;
 
@@ -159,7 +165,21 @@ class ScriptEditor extends HTMLElement {
   focus() { this.#view?.focus(); }
 
   connectedCallback() {
-    this.#view = new EditorView({ state: this.#state, parent: this.#root, root: this.#root });
+    // With the same text, the undo history and the cursor continue.
+    if (lastState?.doc.eq(this.#state.doc)) this.#state = lastState.update({ effects: tell.of(this.#state.field(told)) }).state;
+    lastState = this.#state;
+    const { head } = this.#state.selection.main;
+    this.#view = new EditorView({
+      state: this.#state,
+      parent: this.#root,
+      root: this.#root,
+      scrollTo: head ? EditorView.scrollIntoView(head, { yMargin: 60 }) : undefined,
+      // Not a listener in the state, which outlives this element.
+      dispatchTransactions: (transactions, view) => {
+        view.update(transactions);
+        this.#hear(view.state, transactions);
+      },
+    });
   }
 
   disconnectedCallback() {
@@ -207,11 +227,13 @@ class ScriptEditor extends HTMLElement {
     else this.#state = this.#state.update(change).state;
   }
 
-  /** @param {import('@codemirror/view').ViewUpdate} update */
-  #hear({ state, startState, docChanged, transactions }) {
+  /** @param {EditorState} state @param {readonly Transaction[]} transactions */
+  #hear(state, transactions) {
+    const startState = this.#state;
     this.#state = state;
+    lastState = state;
     if (transactions.some((one) => one.annotation(byPage))) return;
-    if (docChanged) this.dispatchEvent(new InputEvent('input', { bubbles: true }));
+    if (transactions.some((one) => one.docChanged)) this.dispatchEvent(new InputEvent('input', { bubbles: true }));
     if (lineOf(state) !== lineOf(startState)) this.dispatchEvent(new Event('select', { bubbles: true }));
   }
 }
