@@ -1,9 +1,11 @@
 //! Changing the run: interventions, the fault schedule, branches, seed, parameters, flaws, reset, and undo.
 
-use netsplit_scenarios::code;
+use std::borrow::Cow;
+
 use netsplit_scenarios::document::Scenario;
 use netsplit_scenarios::error::OpenError;
 use netsplit_scenarios::run_record::RunRecord;
+use netsplit_scenarios::{code, own_script};
 use netsplit_sim::describe::{Param, ParamValue};
 use netsplit_sim::id::Step;
 use netsplit_sim::intervention::Intervention;
@@ -186,12 +188,19 @@ impl Model {
         self.begin_again(&|scenario| scenario.nodes = count, &|one, other| one.nodes == other.nodes, said)
     }
 
+    /// The script that the editor shows: the draft, or else the one that runs.
+    pub fn code_in_editor(&self) -> Option<String> {
+        let draft = self.ui.draft.as_ref().map(|draft| draft.text.clone());
+        draft.or_else(|| code::text(self.session.scenario()).map(Cow::into_owned))
+    }
+
     /// Runs a new script from the start up to the same time. A script with an error is kept as a draft.
     pub(super) fn set_code(&mut self, text: String) -> Effects {
         self.revision += 1;
         if let Some(mistake) = code::mistake(self.session.record(), &text) {
             self.ui.draft = Some(Draft { text, mistake });
-            return Effects::default();
+            // The link carries the draft, so that a reload does not lose it.
+            return CHANGED;
         }
         self.ui.draft = None;
         let (now, drive) = (self.session.run().now(), self.playback.drive);
@@ -202,6 +211,15 @@ impl Model {
         }
         self.playback.go(drive);
         effects
+    }
+
+    /// A link must replay the same run in every release, so its draft waits even if it has no error here.
+    pub(super) fn restore_draft(&mut self, text: String) -> Effects {
+        let mistake = code::mistake(self.session.record(), &text)
+            .unwrap_or_else(|| say!("this draft has not run yet: edit it to run it").to_owned());
+        self.ui.draft = Some(Draft { text, mistake });
+        self.revision += 1;
+        Effects::default()
     }
 
     pub(super) fn set_flaw(&mut self, name: &'static str, on: bool) -> Effects {
@@ -228,6 +246,7 @@ impl Model {
         let set_up = |session: &mut Session| {
             let mut record = RunRecord { expect: Vec::new(), ..session.record().clone() };
             set(&mut record.scenario);
+            own_script::describe(&mut record.scenario, &session.opened().scenario);
             session.replace(record)
         };
         if let Err(error) = set_up(&mut self.session) {

@@ -182,6 +182,7 @@ impl Model {
             Msg::Param(name, value) => self.set_params(&[(name, value)]),
             Msg::Params(values) => self.set_params(&values),
             Msg::Code(text) => self.set_code(text),
+            Msg::RestoreDraft(text) => self.restore_draft(text),
             Msg::Servers(count) => self.set_servers(count),
             Msg::SetUp(edit) => self.set_up(&*edit.0),
             Msg::Outage(region) => self.show_outage(region),
