@@ -12,7 +12,7 @@ use netsplit_sim::time::SimTime;
 use crate::geometry::Point;
 use crate::layout::{Sizes, StageSize};
 use crate::scene::Scene;
-use crate::wall;
+use crate::wall_form::WallForm;
 
 /// A message to draw.
 #[derive(Clone, Copy, Debug, PartialEq)]
@@ -86,8 +86,9 @@ impl Flights {
             match &scheduled.what {
                 Intervention::SetWall(id, cuts) => {
                     flights.release(*id);
+                    let form = WallForm::of(scene, *id, cuts);
                     for &link in cuts {
-                        flights.note_cut(scene, *id, link, scheduled.at);
+                        flights.note_cut(*id, link, form.crossing(link, &scene.layout), scheduled.at);
                     }
                 }
                 Intervention::RemoveWall(id) => flights.release(*id),
@@ -99,14 +100,12 @@ impl Flights {
     }
 
     /// Records a cut. The link counts as cut since the first of its walls; messages are lost at the most recent wall.
-    fn note_cut(&mut self, scene: &Scene, id: WallId, link: Link, since: SimTime) {
-        let (a, b) = (scene.layout.at(link.from), scene.layout.at(link.to));
-        let crossing = scene.sketches.get(&id).and_then(|sketch| wall::crossing(sketch, a, b));
+    fn note_cut(&mut self, id: WallId, link: Link, crossing: f64, since: SimTime) {
         let death = self.deaths.entry(link).or_default();
         if death.walls.is_empty() {
             death.since = since;
         }
-        death.at = crossing.unwrap_or(0.5);
+        death.at = crossing;
         death.walls.push(id);
     }
 

@@ -6,7 +6,7 @@
 //! | points, polylines, sides | [`geometry`] |
 //! | node positions | [`layout`] |
 //! | what a drawn wall cuts, where, and how it is moved | [`wall`], [`groups`] |
-//! | nodes, clients, links, walls on the stage | [`scene`], [`stage`], [`node_picture`], [`link_picture`], [`wall_picture`], `placing` |
+//! | nodes, clients, links, walls on the stage | [`scene`], [`stage`], [`node_picture`], [`link_picture`], [`wall_picture`], `wall_form`, `placing` |
 //! | pixels of the stage, outlines, lines | [`board`], [`mod@outline`], [`path_data`], [`wall_lines`] |
 //! | messages on the canvas, and dragging them along their path | [`flights`], [`retiming`] |
 //! | descriptions of events and interventions | [`sentence`], [`intervention_text`], [`script`], [`mod@format`] |
@@ -70,6 +70,8 @@ pub mod store_table;
 pub mod timeline;
 pub mod verdict;
 pub mod wall;
+#[doc(hidden)]
+pub mod wall_form;
 pub mod wall_lines;
 pub mod wall_picture;
 pub mod why;

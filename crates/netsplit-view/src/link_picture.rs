@@ -8,6 +8,7 @@ use netsplit_words::say;
 
 use crate::format;
 use crate::geometry::Point;
+use crate::layout::Layout;
 use crate::scene::Scene;
 
 /// The two directed links of a pair.
@@ -71,9 +72,12 @@ pub fn links(run: &dyn Run, scene: &Scene) -> Vec<LinkPicture> {
 
 fn is_drawn(scene: &Scene, a: NodeId, b: NodeId, forward: LinkState, backward: LinkState) -> bool {
     let told = |state: LinkState| state.changed || state.under_way > 0;
-    let usual =
-        if b.is_client() { scene.layout.home(b) == a } else { scene.layout.topology().servers <= MESH };
-    usual || told(forward) || told(backward)
+    is_usual(&scene.layout, a, b) || told(forward) || told(backward)
+}
+
+/// Returns whether the link between server `a` and participant `b` is drawn even while it is idle.
+pub(crate) fn is_usual(layout: &Layout, a: NodeId, b: NodeId) -> bool {
+    if b.is_client() { layout.home(b) == a } else { layout.topology().servers <= MESH }
 }
 
 /// The link of each in-flight message, in order.

@@ -8,18 +8,20 @@ use netsplit_sim::id::{Link, NodeId, WallId};
 use netsplit_sim::run::{Run, Status};
 use netsplit_words::say;
 
+use crate::board::Board;
 use crate::geometry::{self, Point};
 use crate::groups;
 use crate::placing;
 use crate::scene::Scene;
 use crate::wall::{self, Handle, HandleKind, Side};
+use crate::wall_form::WallForm;
 
 /// An active wall.
 #[derive(Clone, Debug, PartialEq)]
 pub struct WallPicture {
     /// Identifies the wall.
     pub id: WallId,
-    /// The line to draw, from edge to edge or closed; empty for a wall that was not drawn.
+    /// The line to draw, from edge to edge or closed; empty for a wall that is shown only on its links.
     pub path: Vec<Point>,
     /// Whether the line is closed.
     pub closed: bool,
@@ -41,6 +43,16 @@ pub struct WallPicture {
     pub cuts: usize,
 }
 
+impl WallPicture {
+    /// The points that the wall's label is placed beside, in pixels.
+    #[doc(hidden)]
+    pub fn label_anchors(&self, board: &Board) -> Vec<Point> {
+        let anchors =
+            if self.path.is_empty() { std::slice::from_ref(&self.label_at) } else { &self.path[..] };
+        anchors.iter().map(|&at| board.to_px(at)).collect()
+    }
+}
+
 /// A label that describes what a group of servers can do on its own.
 #[derive(Clone, Debug, PartialEq)]
 pub struct SideText {
@@ -56,9 +68,10 @@ pub struct SideText {
 
 /// The walls that are active at the cursor.
 pub fn walls(run: &dyn Run, scene: &Scene) -> Vec<WallPicture> {
-    let pictures = run.walls().into_iter().map(|(id, cuts)| match scene.sketches.get(&id) {
-        Some(sketch) => drawn(run, scene, id, &cuts, sketch),
-        None => undrawn(run, scene, id, &cuts),
+    let pictures = run.walls().into_iter().map(|(id, cuts)| match WallForm::of(scene, id, &cuts) {
+        WallForm::Line(sketch) => drawn(run, scene, id, &cuts, sketch),
+        WallForm::Bars(links) => without_line(run, id, &cuts, middle_of(&links, scene)),
+        WallForm::Label => without_line(run, id, &cuts, middle_of(&cuts, scene)),
     });
     pictures.collect()
 }
@@ -80,8 +93,12 @@ fn drawn(run: &dyn Run, scene: &Scene, id: WallId, cuts: &BTreeSet<Link>, sketch
     }
 }
 
-fn undrawn(run: &dyn Run, scene: &Scene, id: WallId, cuts: &BTreeSet<Link>) -> WallPicture {
+fn middle_of(links: &BTreeSet<Link>, scene: &Scene) -> Point {
     let middle = |link: &Link| scene.layout.at(link.from).towards(scene.layout.at(link.to), 0.5);
+    geometry::centroid(links.iter().map(middle))
+}
+
+fn without_line(run: &dyn Run, id: WallId, cuts: &BTreeSet<Link>, label_at: Point) -> WallPicture {
     let name = wall::name(cuts, run.topology());
     WallPicture {
         id,
@@ -89,7 +106,7 @@ fn undrawn(run: &dyn Run, scene: &Scene, id: WallId, cuts: &BTreeSet<Link>) -> W
         closed: false,
         handles: Vec::new(),
         label: say!("cut: {name}", name),
-        label_at: geometry::centroid(cuts.iter().map(middle)),
+        label_at,
         stops: None,
         name,
         doors: Vec::new(),

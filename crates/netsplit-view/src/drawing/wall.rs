@@ -19,8 +19,11 @@ const BROAD: f64 = 14.4;
 /// The spacing of the hatch strokes along the wall.
 const HATCH: f64 = 9.9;
 
-/// The wall's tinted side.
+/// The wall's tinted side, if it has sides.
 pub fn tint(lines: &WallLines) -> Content {
+    if lines.region.is_empty() {
+        return Content::Nothing;
+    }
     element!("path", "class" = "wall-tint", "d" = svg::path(&lines.region, true)).into()
 }
 

@@ -5,4 +5,5 @@ mod gallery;
 mod panels;
 mod stage;
 mod stories;
+mod wall_forms;
 mod why;

@@ -1,6 +1,6 @@
 //! The layers of the drawing, from links at the bottom to messages on top.
 
-use netsplit_sim::id::{Link as LinkId, NodeId};
+use netsplit_sim::id::{Link as LinkId, NodeId, WallId};
 use netsplit_view::drawing::region;
 use netsplit_view::drawing::wall as drawing;
 use netsplit_view::geometry::Point;
@@ -20,7 +20,7 @@ use super::wall_view::{WallProps, WallState, wall};
 use crate::drawing::{drawn, part};
 use crate::msg::Selection;
 use netsplit_view::path_data as svg;
-use netsplit_view::wall_lines::wall_lines;
+use netsplit_view::wall_lines::{WallLines, wall_lines};
 use netsplit_view::words_place::WordsPlace;
 
 /// The inputs for drawing the layers.
@@ -100,21 +100,20 @@ impl Layers<'_> {
     }
 
     fn wall(&self, picture: &WallPicture) -> Html {
-        let Some(sketch) = self.controller.scene.sketches.get(&picture.id) else { return Html::default() };
         let lifted = self.look.lifted == Some(picture.id);
-        let (lines, name, stance) = match &self.look.ghost {
+        let (pieces, name, stance) = match &self.look.ghost {
             // A wall grabbed with the keyboard remains the same element, so that it keeps the focus.
             Some((lines, name, WallState::Grabbed)) if lifted => {
-                (lines.clone(), name.clone(), WallState::Grabbed)
+                (vec![lines.clone()], name.clone(), WallState::Grabbed)
             }
             _ => {
-                let lines = wall_lines(sketch, &self.controller.scene.layout, &self.controller.board);
-                (lines, picture.name.clone(), if lifted { WallState::Left } else { WallState::Standing })
+                let Some(pieces) = self.pieces(picture.id) else { return Html::default() };
+                (pieces, picture.name.clone(), if lifted { WallState::Left } else { WallState::Standing })
             }
         };
         wall(&WallProps {
             id: Some(picture.id),
-            lines,
+            pieces,
             size: self.controller.board.element,
             name,
             stance,
@@ -123,11 +122,18 @@ impl Layers<'_> {
         })
     }
 
+    /// A wall's bars, or else its line; `None` if it has neither.
+    fn pieces(&self, id: WallId) -> Option<Vec<WallLines>> {
+        let StageController { scene, board, .. } = self.controller;
+        let line = || scene.sketches.get(&id).map(|sketch| vec![wall_lines(sketch, &scene.layout, board)]);
+        self.shown.bars.get(&id).cloned().or_else(line)
+    }
+
     fn ghost(&self) -> Html {
         match &self.look.ghost {
             Some((lines, name, stance @ (WallState::Ghost | WallState::Leaving))) => wall(&WallProps {
                 id: None,
-                lines: lines.clone(),
+                pieces: vec![lines.clone()],
                 size: self.controller.board.element,
                 name: name.clone(),
                 stance: *stance,

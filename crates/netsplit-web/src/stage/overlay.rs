@@ -52,14 +52,7 @@ fn label(controller: &StageController, picture: &WallPicture, place: &mut WordsP
         picture.label.clone()
     };
     let (width, height) = (wall_label::width(&text, flips), 30.0);
-    let at = match sketch {
-        Some(sketch) => {
-            let line: Vec<Point> =
-                wall::drawn_path(sketch).into_iter().map(|p| controller.board.to_px(p)).collect();
-            place.label(&line, width, height)
-        }
-        None => controller.board.to_px(picture.label_at) - Point::new(width / 2.0, height / 2.0),
-    };
+    let at = place.label(&picture.label_anchors(&controller.board), width, height);
     let on_action = {
         let controller = controller.clone();
         Callback::from(move |(wall, action)| do_label(&controller, wall, action, at))

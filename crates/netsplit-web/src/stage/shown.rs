@@ -1,10 +1,10 @@
 //! Everything the stage shows of the run at the cursor, read in one pass.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
 
 use netsplit_sim::history::{Moment, OpRow};
-use netsplit_sim::id::NodeId;
+use netsplit_sim::id::{NodeId, WallId};
 use netsplit_sim::run::Run;
 use netsplit_sim::time::SimTime;
 use netsplit_view::describe_state;
@@ -16,6 +16,8 @@ use netsplit_view::scene::Scene;
 use netsplit_view::sentence::{self, Headline};
 use netsplit_view::stage::{self, LegendItem, LegendKind, StagePicture};
 use netsplit_view::verdict::{self, Chip};
+use netsplit_view::wall_form;
+use netsplit_view::wall_lines::WallLines;
 
 use super::dim::Dim;
 use super::flight_stops::FlightStop;
@@ -30,6 +32,8 @@ pub struct StageSnapshot {
     pub scene: Rc<Scene>,
     /// Nodes, clients, links and walls.
     pub picture: Rc<StagePicture>,
+    /// The bars of the walls that are shown on their links instead of as a line.
+    pub bars: BTreeMap<WallId, Vec<WallLines>>,
     /// The queues of servers whose work takes time.
     pub queues: Vec<Content>,
     /// The headline that describes what is happening.
@@ -70,6 +74,7 @@ impl StageSnapshot {
         roles.extend(picture.nodes.iter().map(|node| node.role.name));
         Self {
             picture: Rc::new(picture),
+            bars: wall_form::bars(run, &scene, board),
             queues: if run.script().is_empty() {
                 Vec::new()
             } else {

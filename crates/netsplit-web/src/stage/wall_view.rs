@@ -32,8 +32,8 @@ pub enum WallState {
 pub struct WallProps {
     /// Identifies the wall; `None` for a new one.
     pub id: Option<WallId>,
-    /// The wall's geometry.
-    pub lines: WallLines,
+    /// The wall's geometry: its line, or a bar on each link that it cuts.
+    pub pieces: Vec<WallLines>,
     /// The size of the stage.
     pub size: StageSize,
     /// `n1, n2 | n3, n4, n5`.
@@ -48,17 +48,7 @@ pub struct WallProps {
 
 /// Renders a wall. The hatching runs across the wall at any orientation.
 pub fn wall(props: &WallProps) -> Html {
-    let lines = &props.lines;
-    let line = svg::path(&lines.line, lines.closed);
-    let drawing = html! {
-        <>
-            { part(drawing::tint(lines)) }
-            <path class="wall-halo" d={line.clone()} />
-            { drawn(drawing::body(lines, props.size)) }
-            <path class="wall-hit" d={line} />
-            { drawn(drawing::arrows(lines)) }
-        </>
-    };
+    let drawing: Html = props.pieces.iter().map(|lines| piece(lines, props.size)).collect();
     match (props.id, props.stance) {
         (Some(id), WallState::Standing | WallState::Grabbed) => standing(props, id, drawing),
         _ => {
@@ -68,17 +58,31 @@ pub fn wall(props: &WallProps) -> Html {
     }
 }
 
+fn piece(lines: &WallLines, size: StageSize) -> Html {
+    let line = svg::path(&lines.line, lines.closed);
+    html! {
+        <>
+            { part(drawing::tint(lines)) }
+            <path class="wall-halo" d={line.clone()} />
+            { drawn(drawing::body(lines, size)) }
+            <path class="wall-hit" d={line} />
+            { drawn(drawing::arrows(lines)) }
+        </>
+    }
+}
+
 fn standing(props: &WallProps, id: WallId, drawing: Html) -> Html {
     let grabbed = props.stance == WallState::Grabbed;
     let class = classes!("wall", stance_class(props.stance), props.selected.then_some("is-selected"));
-    let middle = props.lines.line.first().zip(props.lines.line.last()).map(|(a, b)| a.towards(*b, 0.5).x);
+    let ends = props.pieces.first().and_then(|lines| lines.line.first().zip(lines.line.last()));
+    let middle = ends.map(|(a, b)| a.towards(*b, 0.5).x);
     html! {
         <g key={i64::from(id.0)} {class} data-grip={GripName::Wall(id).to_string()} tabindex={if props.stop { "0" } else { "-1" }}
             role={if grabbed { "slider" } else { "button" }} aria-label={say!("wall {name}", name = props.name)}
             aria-haspopup={(!grabbed).then_some("menu")} aria-valuetext={grabbed.then(|| props.name.clone())}
             aria-valuenow={middle.filter(|_| grabbed).map(svg::num)}>
             { drawing }
-            { for props.lines.handles.iter().map(|&(kind, at)| html! {
+            { for props.pieces.iter().flat_map(|lines| &lines.handles).map(|&(kind, at)| html! {
                 <g class="wall-handle" data-grip={GripName::Handle(id, kind).to_string()} transform={svg::translate(at)}>
                     <title>{ say!("turn the wall") }</title>
                     <circle class="hit" r="15" />

@@ -17,7 +17,8 @@ use crate::node_picture::{ClientPicture, NodePicture};
 use crate::path_data::translate;
 use crate::scene::Scene;
 use crate::stage::{self, StagePicture};
-use crate::wall_lines::wall_lines;
+use crate::wall_form;
+use crate::wall_lines::{WallLines, wall_lines};
 use crate::wall_picture::WallPicture;
 use crate::words_place::WordsPlace;
 
@@ -49,7 +50,8 @@ pub(super) fn draw(markup: &mut Markup, subject: &Subject<'_>, options: &Options
         write(region::areas(regions, &ground.board, options.words));
     }
     ground.picture.links.iter().for_each(|link| write(ground.link(link)));
-    ground.picture.walls.iter().for_each(|wall| write(ground.wall(wall)));
+    let bars = wall_form::bars(subject.run, &ground.scene, &ground.board);
+    ground.picture.walls.iter().for_each(|wall| write(ground.wall(wall, bars.get(&wall.id))));
     ground.picture.nodes.iter().for_each(|node| write(ground.node(node, subject.run)));
     ground.picture.clients.iter().for_each(|client| write(ground.client(client)));
     load::queues(subject.run, &ground.scene.layout, &ground.board).into_iter().for_each(&mut write);
@@ -78,13 +80,17 @@ impl DrawContext {
         element!("g", "class" = [Some("link"), cut, changed]).with(content).into()
     }
 
-    fn wall(&self, picture: &WallPicture) -> Content {
-        let Some(sketch) = self.scene.sketches.get(&picture.id) else { return Content::Nothing };
-        let lines = wall_lines(sketch, &self.scene.layout, &self.board);
-        let body = drawn_wall::body(&lines, self.board.element);
-        let content =
-            vec![drawn_wall::tint(&lines), Content::List(body), Content::List(drawn_wall::arrows(&lines))];
-        element!("g", "class" = "wall").with(content).into()
+    fn wall(&self, picture: &WallPicture, bars: Option<&Vec<WallLines>>) -> Content {
+        let pieces = match (bars, self.scene.sketches.get(&picture.id)) {
+            (Some(bars), _) => bars.clone(),
+            (None, Some(sketch)) => vec![wall_lines(sketch, &self.scene.layout, &self.board)],
+            (None, None) => return Content::Nothing,
+        };
+        let piece = |lines: &WallLines| {
+            let body = drawn_wall::body(lines, self.board.element);
+            [drawn_wall::tint(lines), Content::List(body), Content::List(drawn_wall::arrows(lines))]
+        };
+        element!("g", "class" = "wall").with(pieces.iter().flat_map(piece).collect()).into()
     }
 
     fn node(&self, picture: &NodePicture, run: &dyn Run) -> Content {

@@ -18,12 +18,7 @@ pub(super) fn labels(markup: &mut Markup, ground: &DrawContext, place: &mut Word
     for wall in &ground.picture.walls {
         let words = if wall.stale { say!("cut: {wall}", wall = wall.name) } else { wall.label.clone() };
         let width = measure::width(&words, SIZE, Weight::Plain) + 28.0;
-        let line: Vec<Point> = wall.path.iter().map(|p| ground.board.to_px(*p)).collect();
-        let corner = if line.is_empty() {
-            ground.board.to_px(wall.label_at) - Point::new(width / 2.0, HEIGHT / 2.0)
-        } else {
-            place.label(&line, width, HEIGHT)
-        };
+        let corner = place.label(&wall.label_anchors(&ground.board), width, HEIGHT);
         markup.group(Tag::new("g").at(corner), |markup| {
             let pill = rect(Point::default(), width, HEIGHT).num("rx", HEIGHT / 2.0);
             markup.leaf(pill.fill(theme.colour(Role::Panel)).stroke(theme.colour(Role::Wall), 1.0));
