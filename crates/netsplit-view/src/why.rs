@@ -1,8 +1,9 @@
 //! "Why?" and "why not?": the available questions, and the explanation of an event. An explanation is the
 //! causal chain back to a root and, for a timer, the messages that would have kept it from firing, with the
-//! fate of each.
+//! fate of each. The answer also lists the faults in the event's causal past.
 
 mod asked;
+mod faults;
 mod missed;
 mod queued;
 

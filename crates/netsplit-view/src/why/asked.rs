@@ -8,7 +8,7 @@ use netsplit_words::say;
 
 use crate::inspector::Selection;
 
-use super::{Cause, why};
+use super::{Cause, faults, why};
 
 /// The subject of a question.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -39,7 +39,7 @@ pub struct WhyAnswer {
     pub chain: Vec<Cause>,
     /// Why the chain ends there; empty without a chain.
     pub root: &'static str,
-    /// The answer to a question; empty for an event.
+    /// The answer to a question or, for an event, the faults that could have influenced it.
     pub sentences: Vec<Sentence>,
 }
 
@@ -94,7 +94,8 @@ pub fn told(run: &dyn Run, offer: &Offer) -> Option<WhyAnswer> {
         WhySubject::Event(step) => {
             let why = why(run, step)?;
             let title = say!("Why, at {time}?", time = run.event(step)?.time);
-            Some(WhyAnswer { title, at, chain: why.chain, root: why.root, sentences: Vec::new() })
+            let sentences = faults::before(run, step);
+            Some(WhyAnswer { title, at, chain: why.chain, root: why.root, sentences })
         }
         WhySubject::Absence(ask) => {
             let sentences = run.answer(ask).sentences;
@@ -108,7 +109,8 @@ impl WhyAnswer {
     pub fn in_short(&self) -> String {
         // The first sentence about a timer says when it was started, the second what it missed.
         let missed = self.chain.first().and_then(|event| event.missed.get(1));
-        let answer = match (missed.or(self.sentences.first()), self.chain.get(1)) {
+        let reason = self.sentences.first().filter(|_| self.chain.is_empty());
+        let answer = match (missed.or(reason), self.chain.get(1)) {
             (Some(sentence), _) => sentence.text(),
             (None, Some(cause)) => cause.text.clone(),
             (None, None) => self.root.to_owned(),

@@ -25,7 +25,11 @@ pub struct Story {
 /// Five servers and two clients with workloads, at the start of the run. These tests have their own document,
 /// so that changes to the gallery do not affect them.
 pub fn beginning() -> Story {
-    let record = RunRecord::from_json(include_str!("scenario.json")).expect("it is well-formed");
+    opened(include_str!("scenario.json"))
+}
+
+fn opened(document: &str) -> Story {
+    let record = RunRecord::from_json(document).expect("it is well-formed");
     let homes: Vec<_> = record.scenario.clients.iter().map(|client| client.home).collect();
     let run = open(&record).expect("it opens");
     let layout = Layout::new(run.topology(), &homes);
@@ -48,6 +52,41 @@ pub fn walled_off() -> Story {
     story.raise(sketch, cuts);
     let elections = story.marks(Mark::Election);
     story.go_to(Mark::Election, elections + 1);
+    story
+}
+
+/// n2 votes for whoever asks first, and keeps that vote only in memory.
+const FORGETFUL_VOTER: &str = r#"
+fn start() {
+    this.voted = false;
+    this.role = "follower";
+    this.votes = [me];
+    this.asked = [];
+    if me == 1 { after(10, "stand"); }
+    if me == 3 { after(500, "stand"); }
+}
+fn on_stand() { send(2, "ask", #{}); }
+fn on_ask(from, m) {
+    this.asked.push(from);
+    if !this.voted { this.voted = true; send(from, "vote", #{}); }
+}
+fn on_vote(from, m) { this.votes.push(from); this.role = "leader"; }
+// Two servers lead.
+fn never_two_leaders(nodes) { nodes.filter(|node| node.role == "leader").len() > 1 }
+"#;
+
+/// A script in which n2 votes for n1, crashes, restarts and votes for n3, played until both lead. In between,
+/// n4, which takes no part, crashes and restarts too.
+pub fn two_leaders() -> Story {
+    let faults = r#"[
+        { "at": "200ms", "do": { "crash": "n2" } }, { "at": "300ms", "do": { "restart": "n2" } },
+        { "at": "350ms", "do": { "crash": "n4" } }, { "at": "400ms", "do": { "restart": "n4" } }
+    ]"#;
+    let mut story = opened(&format!(
+        r#"{{ "schema": 1, "protocol": "script", "nodes": 4, "clients": [], "until": "2s",
+              "params": {{ "code": {FORGETFUL_VOTER:?} }}, "script": {faults} }}"#
+    ));
+    story.go_to(Mark::Violation, 1);
     story
 }
 

@@ -9,7 +9,9 @@ use netsplit_sim::id::{NodeId, Step};
 use netsplit_sim::run::Run;
 use netsplit_sim::time::SimTime;
 use netsplit_view::inspector::Selection;
-use netsplit_view::why::{Why, offered, told, why};
+use netsplit_view::why::{Offer, Why, WhySubject, offered, told, why};
+
+use super::stories;
 
 /// A gallery scenario, played to this millisecond.
 pub fn story(path: &str, millis: u64) -> Box<dyn Run> {
@@ -82,6 +84,37 @@ fn causes_are_told_back_to_their_root_and_timers_with_what_they_missed() {
         told_of("raft/split-vote", 400, timer(1)),
     ];
     expect_file!["snapshots/why.txt"].assert_eq(&shown.concat());
+}
+
+/// The faults that the answer about an event lists.
+fn faults(run: &dyn Run, step: Step) -> Vec<String> {
+    let offer = Offer { label: String::new(), asked: WhySubject::Event(step) };
+    told(run, &offer).expect("it is known").sentences.iter().map(Sentence::text).collect()
+}
+
+#[test]
+fn two_leaders_are_explained_by_the_crash_and_the_vote_before_it() {
+    let run = stories::two_leaders().run;
+    let faults = faults(&*run, run.step());
+    assert!(faults[0].starts_with("At 0.200 s: n2"), "{faults:?}");
+    assert!(faults[0].contains("n2 had sent vote to n1 at "), "{faults:?}");
+    assert_eq!(faults[1], "At 0.300 s: n2 restarts.");
+}
+
+#[test]
+fn faults_outside_the_causal_past_are_not_named() {
+    let run = stories::two_leaders().run;
+    let second_vote = run.event(run.step()).and_then(|event| event.cause).expect("a vote was sent");
+    let named = faults(&*run, second_vote);
+    assert!(named.len() == 2 && named.iter().all(|fault| !fault.contains("n4")), "{named:?}");
+    assert!(faults(&*run, last_timer(&*run, NodeId::server(2))).is_empty());
+}
+
+#[test]
+fn the_wall_that_kept_heartbeats_away_is_named_for_an_election() {
+    let run = stories::walled_off().run;
+    let faults = faults(&*run, run.step());
+    assert!(faults.len() == 1 && faults[0].contains("wall"), "{faults:?}");
 }
 
 /// Every question about these subjects, with its answer.

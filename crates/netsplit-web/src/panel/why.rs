@@ -45,17 +45,24 @@ fn question(props: &DetailsProps, offer: &Offer) -> Html {
 }
 
 fn answer(props: &DetailsProps, told: &WhyAnswer) -> Html {
+    let lists_faults = !told.chain.is_empty() && !told.sentences.is_empty();
     html! {
         <section class="answer" aria-label={told.title.clone()}>
             <h3>{ &told.title }</h3>
             <p class="soft">
                 { words(props, &say!("Asked at {time}.", time = told.at.time), Target::Moment(told.at)) }
             </p>
+            if lists_faults {
+                <h4>{ say!("Faults that could have influenced it") }</h4>
+            }
+            { sentences(props, &told.sentences) }
+            if lists_faults {
+                <h4>{ say!("Direct causes") }</h4>
+            }
             if !told.chain.is_empty() {
                 <ol class="causes">{ for told.chain.iter().map(|link| cause(props, link)) }</ol>
                 <p class="soft">{ told.root }</p>
             }
-            { sentences(props, &told.sentences) }
         </section>
     }
 }
