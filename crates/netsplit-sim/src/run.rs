@@ -131,6 +131,11 @@ pub trait Run {
     fn flights(&self, out: &mut Vec<FlightView>);
     /// The content of an in-flight message.
     fn message(&self, id: MessageId) -> Option<MessageView>;
+    /// Whether an in-flight message is one that a Byzantine sender has made up or altered.
+    #[doc(hidden)]
+    fn is_lie(&self, _id: MessageId) -> bool {
+        false
+    }
     /// The active walls and the links that each one cuts.
     fn walls(&self) -> Vec<(WallId, BTreeSet<Link>)>;
     /// Whether any wall cuts the link.

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use netsplit_sim::describe::Tone;
+use netsplit_sim::describe::{Role, Tone};
 use netsplit_sim::event::{Arrival, EventKind, Fate, Loss};
 use netsplit_sim::id::{Link, MessageId, WallId};
 use netsplit_sim::intervention::Intervention;
@@ -25,7 +25,7 @@ pub struct Dot {
     pub heading: f64,
     /// Colour role.
     pub tone: Tone,
-    /// The letter of the message's kind.
+    /// The letter of the message's kind, or `!` for a lie.
     pub letter: char,
     /// The opacity, which goes from 1 to 0 as a lost message fades out.
     pub fade: f64,
@@ -33,6 +33,14 @@ pub struct Dot {
     pub look: DotLook,
     /// The number of messages that the dot represents; more than one on a crowded link.
     pub count: u32,
+}
+
+impl Dot {
+    /// Whether the message is a lie. A lie is drawn in the colour of its liar.
+    #[doc(hidden)]
+    pub const fn is_lie(&self) -> bool {
+        self.letter == Role::LIAR
+    }
 }
 
 /// A dot's style, apart from its colour.
@@ -261,7 +269,7 @@ fn blank(run: &dyn Run, id: MessageId, kind: u8, way: &FlightPath, along: f64) -
         at: way.at(along),
         heading: way.heading,
         tone: kind.map_or(Tone::Plain, |kind| kind.tone),
-        letter: kind.map_or('?', |kind| kind.letter),
+        letter: if run.is_lie(id) { Role::LIAR } else { kind.map_or('?', |kind| kind.letter) },
         fade: 1.0,
         look: if id.copy == 0 { DotLook::Plain } else { DotLook::Duplicate },
         count: 1,

@@ -42,7 +42,11 @@ impl NodePicture {
     /// The short caption under the name, for an outline of this radius. The part in parentheses is dropped if
     /// the caption would be wider than the outline, and the whole caption if it would be illegible.
     pub fn caption(&self, radius: f64) -> Option<&str> {
-        let words = if self.status_text.is_empty() { self.badge.as_str() } else { self.status_text };
+        let words = match self.status_text {
+            "" if self.role.is_liar() => say!("liar"),
+            "" => self.badge.as_str(),
+            status => status,
+        };
         let letter = if radius < 28.0 { 6.0 } else { 6.8 };
         let fits = words.chars().count() as f64 * letter <= radius * 1.84;
         let words = if fits { words } else { words.split(" (").next().unwrap_or(words) };
@@ -61,6 +65,14 @@ pub struct RolePicture {
     pub tone: Tone,
     /// Outline.
     pub shape: Shape,
+}
+
+impl RolePicture {
+    /// Whether a server in this role does not follow the protocol.
+    #[doc(hidden)]
+    pub const fn is_liar(&self) -> bool {
+        self.letter == Role::LIAR
+    }
 }
 
 /// A running timer: draw `left(now)` of a full circle.

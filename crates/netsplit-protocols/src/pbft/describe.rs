@@ -6,17 +6,17 @@ use netsplit_sim::describe::{
     About, Answer, Ask, BadSetting, Describe, Images, MessageView, NodeView, Question, Settings, SideView,
     Subject, Window,
 };
-use netsplit_sim::id::{NodeId, Topology};
+use netsplit_sim::id::{Link, MessageId, NodeId, Topology};
 use netsplit_sim::run::Run;
 use netsplit_sim::world::World;
 use netsplit_words::say;
 
 use super::about::ABOUT;
 use super::client::Client;
-use super::config::Config;
+use super::config::{Behaviour, Config};
 use super::message::Message;
 use super::server::Server;
-use super::{Pbft, questions, views};
+use super::{Pbft, liars, questions, views};
 
 impl Describe for Pbft {
     fn about() -> &'static About {
@@ -47,6 +47,14 @@ impl Describe for Pbft {
 
     fn message(message: &Message) -> MessageView {
         views::message::view(message)
+    }
+
+    fn is_lie(world: &World<Self>, id: MessageId) -> bool {
+        let Link { from, to } = id.link;
+        let behaviour = if from.is_client() { Behaviour::Honest } else { world.config_of(from).behaviour };
+        // Finding a message takes a search, and this is asked for every message in every frame.
+        behaviour != Behaviour::Honest
+            && world.message(id).is_some_and(|message| liars::is_lie(behaviour, to, message))
     }
 
     /// §4: any agreement needs a quorum. Liars are counted, because the other servers cannot identify them.

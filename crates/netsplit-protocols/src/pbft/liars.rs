@@ -22,6 +22,20 @@ fn is_in_second_half(id: NodeId) -> bool {
     id.index() % 2 == 1
 }
 
+/// Returns whether a server with this behaviour sends such a message to `to` only as a lie. An equivocating
+/// server votes for whatever a peer has accepted, so none of its votes is honest.
+pub(super) fn is_lie(behaviour: Behaviour, to: NodeId, message: &Message) -> bool {
+    match (behaviour, message) {
+        (Behaviour::Equivocates, Message::PrePrepare(_) | Message::Prepare(_) | Message::Commit(_))
+        | (Behaviour::LiesToClients, Message::Reply(_)) => true,
+        (Behaviour::Equivocates, Message::ViewChange(_)) => is_in_second_half(to),
+        (Behaviour::Equivocates, Message::NewView(new_view)) => {
+            is_in_second_half(to) && !new_view.proposals.is_empty()
+        }
+        _ => false,
+    }
+}
+
 impl Server {
     /// Returns whether this server is a liar and has handled the message in its own way.
     pub(super) fn lies(&mut self, from: NodeId, message: &Message, ctx: &mut Context<'_>) -> bool {

@@ -162,7 +162,7 @@ messages! { Message;
     HANDOFF: Message::Handoff(_) => "handoff", "handoff", 'H', Info;
     HANDOFF_ACK: Message::HandoffAck(_) => "handoff ack", "taken", 'h', Assent;
     PING: Message::Ping => "ping", "ping", '?', Plain;
-    PONG: Message::Pong => "pong", "pong", '!', Plain;
+    PONG: Message::Pong => "pong", "pong", 'o', Plain;
     GOSSIP: Message::Gossip(_) => "ring", "ring", 'G', Info;
     GOSSIP_ACK: Message::GossipAck(_) => "ring ack", "known", 'g', Assent;
     TREE: Message::Tree(_) => "Merkle tree", "tree", 'M', Info;

@@ -16,7 +16,7 @@ use serde::{Deserialize, Deserializer, Serialize, Serializer};
 
 use crate::bounded::one_of;
 use crate::history::Function;
-use crate::id::{NodeId, Topology};
+use crate::id::{MessageId, NodeId, Topology};
 use crate::note::Note;
 use crate::protocol::{Message as _, Protocol};
 use crate::run::Run;
@@ -158,6 +158,13 @@ pub struct Role {
     pub tone: Tone,
     /// Outline.
     pub shape: Shape,
+}
+
+impl Role {
+    /// The letter of a role that does not follow the protocol. The stage highlights servers with this letter,
+    /// and puts it on their lies.
+    #[doc(hidden)]
+    pub const LIAR: char = '!';
 }
 
 /// A kind of message.
@@ -376,6 +383,11 @@ pub trait Describe: Protocol {
         let kind = message.kind();
         let name = Self::about().spoken().messages[usize::from(kind)].name;
         MessageView { kind, title: name.to_owned(), fields: Vec::new() }
+    }
+    /// Whether a message in flight is one that a Byzantine sender has made up or altered.
+    #[doc(hidden)]
+    fn is_lie(_world: &World<Self>, _id: MessageId) -> bool {
+        false
     }
     /// Describes what these servers can do without the others.
     fn side(config: &Self::Config, topology: Topology, members: &BTreeSet<NodeId>) -> SideView;

@@ -245,6 +245,10 @@ impl<P: Describe, O: Properties<P>> Run for Execution<P, O> {
         self.here.world.message(id).map(P::message)
     }
 
+    fn is_lie(&self, id: MessageId) -> bool {
+        P::is_lie(&self.here.world, id)
+    }
+
     fn walls(&self) -> Vec<(WallId, BTreeSet<Link>)> {
         self.here.world.links().walls().iter().map(|(wall, cuts)| (*wall, cuts.clone())).collect()
     }

@@ -23,6 +23,12 @@ pub const fn state(status: Status) -> Option<&'static str> {
     }
 }
 
+/// The class for a server that does not follow the protocol.
+#[doc(hidden)]
+pub const fn liar(picture: &NodePicture) -> Option<&'static str> {
+    if picture.role.is_liar() { Some("is-liar") } else { None }
+}
+
 /// The server's outline and name.
 pub fn face(picture: &NodePicture, sizes: &Sizes) -> Vec<Content> {
     // The scale is written as an integer number of thousandths.

@@ -2,6 +2,7 @@
 
 mod flights;
 mod gallery;
+mod liars;
 mod panels;
 mod stage;
 mod stories;

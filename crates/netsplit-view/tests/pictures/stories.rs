@@ -2,6 +2,7 @@
 
 use std::collections::BTreeSet;
 
+use netsplit_scenarios::gallery::find;
 use netsplit_scenarios::open::open;
 use netsplit_scenarios::run_record::RunRecord;
 use netsplit_scenarios::sketch::Sketch;
@@ -28,10 +29,18 @@ pub fn beginning() -> Story {
     opened(include_str!("scenario.json"))
 }
 
+/// A scenario of the gallery, at its start.
+pub fn of_gallery(path: &str) -> Story {
+    of_record(&find(path).expect("it is in the gallery").record().expect("it is well-formed"))
+}
+
 fn opened(document: &str) -> Story {
-    let record = RunRecord::from_json(document).expect("it is well-formed");
+    of_record(&RunRecord::from_json(document).expect("it is well-formed"))
+}
+
+fn of_record(record: &RunRecord) -> Story {
     let homes: Vec<_> = record.scenario.clients.iter().map(|client| client.home).collect();
-    let run = open(&record).expect("it opens");
+    let run = open(record).expect("it opens");
     let layout = Layout::new(run.topology(), &homes);
     Story { run, scene: Scene { layout, sketches: Sketches::new(), size: StageSize::default() } }
 }

@@ -147,7 +147,7 @@ impl Brush {
             let fade = dot.fade * if self.dim.is_lit(dot.id) { 1.0 } else { DIM };
             let at = self.board.to_px(dot.at);
             if self.motion == Motion::Glide && dot.count == 1 && dot.look != DotLook::Held {
-                tail(context, at, dot.heading, radius, self.colours.tone(dot.tone), fade);
+                tail(context, at, dot.heading, radius, self.colours.dot(dot).0, fade);
             }
             let dying = dot.look == DotLook::Dying;
             context.set_global_alpha(fade * if dying { 0.45 } else { 1.0 });

@@ -1,6 +1,7 @@
 //! The colours of the canvas, read from the page's tokens once per theme.
 
 use netsplit_sim::describe::Tone;
+use netsplit_view::flights::Dot;
 use netsplit_view::picture::Role;
 use web_sys::{Element, window};
 
@@ -95,6 +96,15 @@ impl Colours {
             Role::Bad => &self.bad,
             Role::BadText => &self.bad_text,
             Role::OnMessage => &self.on_message,
+        }
+    }
+
+    /// The colours of a message's disc and of the letter on it.
+    pub fn dot(&self, dot: &Dot) -> (&str, &str) {
+        if dot.is_lie() {
+            (self.ink.as_str(), self.stage.as_str())
+        } else {
+            (self.tone(dot.tone), self.on_message.as_str())
         }
     }
 

@@ -46,7 +46,7 @@ impl Discs {
         let place = match self.known.iter().position(|(known, _)| *known == kind) {
             Some(place) => place,
             None => {
-                let Some(canvas) = self.drawn(kind, colours) else { return };
+                let Some(canvas) = self.drawn(dot, colours) else { return };
                 self.known.push((kind, canvas));
                 self.known.len() - 1
             }
@@ -69,7 +69,8 @@ impl Discs {
         (2.0 * (self.radius + 5.0) * self.ratio).ceil().clamp(1.0, 1_024.0) as u32
     }
 
-    fn drawn(&self, (letter, tone, look): Kind, colours: &Colours) -> Option<HtmlCanvasElement> {
+    fn drawn(&self, dot: &Dot, colours: &Colours) -> Option<HtmlCanvasElement> {
+        let (fill, on_fill) = colours.dot(dot);
         let canvas = window()?.document()?.create_element("canvas").ok()?;
         let canvas: HtmlCanvasElement = canvas.dyn_into().ok()?;
         canvas.set_width(self.pixels());
@@ -78,12 +79,12 @@ impl Discs {
         let middle = f64::from(self.pixels()) / 2.0;
         // This transformation cannot fail with finite numbers.
         let _ = context.set_transform(self.ratio, 0.0, 0.0, self.ratio, middle, middle);
-        disc(&context, look, self.radius, colours.tone(tone), &colours.stage);
+        disc(&context, dot.look, self.radius, fill, &colours.stage);
         if self.radius >= LEAST_WITH_LETTER {
             set_font(&context, self.radius);
-            context.set_fill_style_str(if is_hollow(look) { &colours.ink } else { &colours.on_message });
+            context.set_fill_style_str(if is_hollow(dot.look) { colours.ink.as_str() } else { on_fill });
             // Drawing a letter or a digit cannot fail.
-            let _ = context.fill_text(letter.encode_utf8(&mut [0; 4]), 0.0, 0.5);
+            let _ = context.fill_text(dot.letter.encode_utf8(&mut [0; 4]), 0.0, 0.5);
         }
         Some(canvas)
     }

@@ -69,6 +69,7 @@ pub fn Node(props: &NodeProps) -> Html {
         "node",
         tone::class(picture.role.tone),
         drawing::state(picture.status),
+        drawing::liar(picture),
         props.selected.then_some("is-selected"),
         props.dim.then_some("is-dim"),
         props.group.map(Group::class),

@@ -13,7 +13,7 @@ use super::DrawContext;
 
 pub(super) fn draw(markup: &mut Markup, ground: &DrawContext, dot: &Dot) {
     let (theme, radius) = (ground.theme, ground.sizes.dot);
-    let colour = theme.tone(dot.tone);
+    let colour = if dot.is_lie() { theme.colour(Role::Ink) } else { theme.tone(dot.tone) };
     let dying = dot.look == DotLook::Dying;
     markup.group(Tag::new("g").at(ground.board.to_px(dot.at)).opacity(dot.fade), |markup| {
         if dot.count == 1 && dot.look != DotLook::Held {
@@ -52,7 +52,8 @@ fn disc(markup: &mut Markup, ground: &DrawContext, dot: &Dot, colour: &str) {
     }
     if radius >= 6.0 {
         let letter = text(Point::new(0.0, radius * 0.38), Anchor::Middle).font(radius * 1.08, Weight::Strong);
-        let ink = theme.colour(if hollow { Role::Ink } else { Role::OnMessage });
+        let on_disc = if dot.is_lie() { Role::Stage } else { Role::OnMessage };
+        let ink = theme.colour(if hollow { Role::Ink } else { on_disc });
         markup.words(letter.fill(ink), dot.letter.encode_utf8(&mut [0; 4]));
     }
 }

@@ -102,7 +102,12 @@ impl DrawContext {
             Content::List(node::round(picture, sizes, left, door)),
             self.words(store::store(&picture.store, sizes.arc + 7.0, sizes.cell)),
         ];
-        let class = [Some("node"), Some(tone_class(picture.role.tone)), node::state(picture.status)];
+        let class = [
+            Some("node"),
+            Some(tone_class(picture.role.tone)),
+            node::state(picture.status),
+            node::liar(picture),
+        ];
         element!("g", "class" = class, "transform" = translate(self.board.to_px(picture.at)))
             .with(content)
             .into()
