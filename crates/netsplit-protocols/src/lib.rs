@@ -21,6 +21,7 @@
 pub mod gossip;
 mod kit;
 pub mod multi_paxos;
+mod papers;
 pub mod pbft;
 pub mod quorum;
 pub mod quorum_replication;

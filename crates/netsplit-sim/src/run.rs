@@ -7,7 +7,7 @@ use thiserror::Error;
 
 use crate::clock::LocalTime;
 use crate::describe::{
-    About, Answer, Ask, Mark, MessageView, NodeView, Question, Replicas, SideView, Subject, TimerView,
+    About, Answer, Ask, Mark, MessageView, NodeView, Paper, Question, Replicas, SideView, Subject, TimerView,
     Violation, Window,
 };
 use crate::encode::Digest;
@@ -26,6 +26,10 @@ use crate::time::SimTime;
 pub trait Run {
     /// The protocol's description.
     fn about(&self) -> &'static About;
+    /// The papers that the sections of the protocol's rules refer to.
+    fn papers(&self) -> &'static [Paper] {
+        &[]
+    }
     /// The servers and clients of the run.
     fn topology(&self) -> Topology;
 

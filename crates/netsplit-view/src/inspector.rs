@@ -2,7 +2,7 @@
 
 use std::collections::BTreeSet;
 
-use netsplit_sim::describe::{Field, NodeView, Panel, TablePanel};
+use netsplit_sim::describe::{Field, NodeView, Panel, Paper, TablePanel};
 use netsplit_sim::event::{Arrival, Fate, Loss};
 use netsplit_sim::id::{Link, MessageId, NodeId, Step, WallId};
 use netsplit_sim::journey::Ending;
@@ -280,7 +280,9 @@ fn event(run: &dyn Run, step: Step) -> Inspector {
     );
     let sent = run.sent(step).len();
     fields.extend((sent > 0).then(|| plain(say!("sent"), messages(sent))));
-    fields.extend((!line.sections.is_empty()).then(|| plain(say!("rules"), line.sections.join(", "))));
+    let cited: Vec<String> =
+        line.sections.iter().map(|section| Paper::cite(run.papers(), section).0).collect();
+    fields.extend((!cited.is_empty()).then(|| plain(say!("rules"), cited.join("; "))));
     Inspector {
         title: say!("What happened").to_owned(),
         subtitle: line.text,

@@ -14,7 +14,7 @@
 //! | client histories and their verdicts | [`mod@history`], [`judging`] |
 //! | latency, availability, staleness, cost | [`metrics`] |
 //! | lessons | [`lesson`] |
-//! | shared widgets and helpers | [`button`], [`copying`], [`icon`], [`tone`], [`popover`], [`decimal`], [`parameter`], [`delayed_task`] |
+//! | shared widgets and helpers | [`button`], [`citation`], [`copying`], [`icon`], [`tone`], [`popover`], [`decimal`], [`parameter`], [`delayed_task`] |
 //! | screen reader support | [`text_view`], and the live regions of [`app`] |
 //! | opening files and URLs | [`opening`] |
 //! | how a release is split, and how its parts are lazily loaded | `parts`, `loading` |
@@ -29,6 +29,7 @@ pub mod address;
 pub mod app;
 pub mod browser;
 pub mod button;
+pub mod citation;
 pub mod copying;
 pub mod decimal;
 pub mod delayed_task;

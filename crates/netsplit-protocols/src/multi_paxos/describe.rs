@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 
 use netsplit_sim::describe::{
     About, Answer, Ask, BadSetting, Describe, Field, Images, LogCell, LogMark, LogPanel, MessageView,
-    NodeView, Panel, Question, Settings, SideView, Subject, Window,
+    NodeView, Panel, Paper, Question, Settings, SideView, Subject, Window,
 };
 use netsplit_sim::id::{NodeId, Topology};
 use netsplit_sim::protocol::Message as _;
@@ -25,6 +25,10 @@ use crate::kit::shown::{field, operation_in_a_cell, shown_operation};
 impl Describe for MultiPaxos {
     fn about() -> &'static About {
         &ABOUT
+    }
+
+    fn papers() -> &'static [Paper] {
+        crate::papers::MULTI_PAXOS
     }
 
     fn configure(settings: &Settings, topology: Topology) -> Result<Config, BadSetting> {

@@ -3,8 +3,8 @@
 use std::collections::BTreeSet;
 
 use netsplit_sim::describe::{
-    About, Answer, Ask, BadSetting, Describe, Images, MessageView, NodeView, Question, Settings, SideView,
-    Subject, Window,
+    About, Answer, Ask, BadSetting, Describe, Images, MessageView, NodeView, Paper, Question, Settings,
+    SideView, Subject, Window,
 };
 use netsplit_sim::id::{NodeId, Topology};
 use netsplit_sim::run::Run;
@@ -22,6 +22,10 @@ use super::{Raft, questions, views};
 impl Describe for Raft {
     fn about() -> &'static About {
         &ABOUT
+    }
+
+    fn papers() -> &'static [Paper] {
+        crate::papers::RAFT
     }
 
     fn configure(settings: &Settings, topology: Topology) -> Result<Config, BadSetting> {

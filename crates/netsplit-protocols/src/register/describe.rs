@@ -3,8 +3,8 @@
 use std::collections::BTreeSet;
 
 use netsplit_sim::describe::{
-    About, Answer, Ask, BadSetting, Describe, Images, MessageView, NodeView, Question, Replicas, Settings,
-    SideView, Subject, Window,
+    About, Answer, Ask, BadSetting, Describe, Images, MessageView, NodeView, Paper, Question, Replicas,
+    Settings, SideView, Subject, Window,
 };
 use netsplit_sim::id::{NodeId, Topology};
 use netsplit_sim::run::Run;
@@ -21,6 +21,10 @@ use super::{Register, questions, views};
 impl Describe for Register {
     fn about() -> &'static About {
         &ABOUT
+    }
+
+    fn papers() -> &'static [Paper] {
+        crate::papers::REGISTER
     }
 
     fn configure(settings: &Settings, topology: Topology) -> Result<Config, BadSetting> {

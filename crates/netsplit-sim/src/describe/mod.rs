@@ -2,6 +2,7 @@
 //! without knowing it.
 
 mod event_sentences;
+mod paper;
 mod question;
 mod sentence;
 mod settings;
@@ -24,6 +25,7 @@ use crate::world::World;
 
 #[doc(hidden)]
 pub use netsplit_words::{argument, names_what_it_gets, takes_nothing};
+pub use paper::Paper;
 pub use question::{Answer, Ask, Phrase, Question, Sentence, Subject, Target};
 pub use sentence::Named;
 pub use settings::{BadSetting, ParamValue, Settings};
@@ -362,6 +364,10 @@ pub trait Describe: Protocol {
     /// The description for a run with these parameters, for protocols whose messages, roles or rules depend on them.
     fn about_of(_config: &Self::Config) -> &'static About {
         Self::about()
+    }
+    /// The papers that the sections of its rules refer to.
+    fn papers() -> &'static [Paper] {
+        &[]
     }
     /// Converts validated settings into the protocol's parameters, rejecting invalid combinations.
     fn configure(settings: &Settings, topology: Topology) -> Result<Self::Config, BadSetting>;

@@ -4,8 +4,8 @@ use std::collections::BTreeSet;
 
 use crate::clock::LocalTime;
 use crate::describe::{
-    About, Answer, Ask, Describe, Images, MessageView, NodeView, Question, Replicas, SideView, Subject,
-    TimerView, Violation, Window,
+    About, Answer, Ask, Describe, Images, MessageView, NodeView, Paper, Question, Replicas, SideView,
+    Subject, TimerView, Violation, Window,
 };
 use crate::encode::Digest;
 use crate::event::{Event, Sent};
@@ -24,6 +24,10 @@ use super::Execution;
 impl<P: Describe, O: Properties<P>> Run for Execution<P, O> {
     fn about(&self) -> &'static About {
         Execution::about(self).spoken()
+    }
+
+    fn papers(&self) -> &'static [Paper] {
+        P::papers()
     }
 
     fn topology(&self) -> Topology {

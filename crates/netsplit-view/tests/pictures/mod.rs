@@ -4,6 +4,7 @@ mod flights;
 mod gallery;
 mod liars;
 mod panels;
+mod papers;
 mod stage;
 mod stories;
 mod wall_forms;

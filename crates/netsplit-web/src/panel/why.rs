@@ -6,6 +6,7 @@ use netsplit_words::say;
 use yew::prelude::{Html, html};
 
 use super::DetailsProps;
+use crate::citation::citation;
 use crate::msg::Msg;
 
 /// Renders the last answer, then the other available questions.
@@ -79,7 +80,7 @@ fn cause(props: &DetailsProps, cause: &Cause) -> Html {
             <p class="cause">
                 { words(props, &cause.time, Target::Moment(cause.moment)) }
                 { " " }{ &cause.text }
-                { section(&cause.sections.join(", ")) }
+                { for cause.sections.iter().map(|cited| section(props, cited)) }
             </p>
             { sentences(props, &cause.missed) }
         </li>
@@ -94,14 +95,15 @@ fn sentences(props: &DetailsProps, told: &[Sentence]) -> Html {
 }
 
 fn sentence(props: &DetailsProps, told: &Sentence) -> Html {
-    html! { <>{ for told.parts.iter().map(|told| part(props, told)) }{ section(told.section) }</> }
+    html! { <>{ for told.parts.iter().map(|told| part(props, told)) }{ section(props, told.section) }</> }
 }
 
-fn section(section: &str) -> Html {
+fn section(props: &DetailsProps, section: &str) -> Html {
     if section.is_empty() {
         return Html::default();
     }
-    html! { <span class="event-section soft">{ " " }{ section }</span> }
+    let papers = props.app.read(|model| model.session().run().papers());
+    html! { <span class="event-section soft">{ " " }{ citation(papers, section) }</span> }
 }
 
 fn part(props: &DetailsProps, part: &Phrase) -> Html {

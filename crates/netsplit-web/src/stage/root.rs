@@ -122,7 +122,7 @@ fn stage(props: &StageProps, layers: &Layers<'_>, is_measured: bool, canvas: Nod
     html! {
         <div ref={controller.root.clone()} class={classes!("stage", shown.dim.blind.then_some("is-blind"))} data-tool={tool_name(props.tool)} onkeydown={on_key(controller)}
             onfocusin={on_focus(controller)} oncontextmenu={on_menu(controller)}>
-            { head(shown.headline.as_ref(), &shown.chips, &on_claim(controller)) }
+            { head(shown.headline.as_ref(), shown.papers, &shown.chips, &on_claim(controller)) }
             <svg class="stage-svg" role="group" aria-label={label}>
                 <rect class="stage-ground" width="100%" height="100%" />
                 { if is_measured { layers.draw() } else { Html::default() } }

@@ -3,6 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
 
+use netsplit_sim::describe::Paper;
 use netsplit_sim::history::{Moment, OpRow};
 use netsplit_sim::id::{NodeId, WallId};
 use netsplit_sim::run::Run;
@@ -38,6 +39,8 @@ pub struct StageSnapshot {
     pub queues: Vec<Content>,
     /// The headline that describes what is happening.
     pub headline: Option<Headline>,
+    /// The papers that the headline may cite.
+    pub papers: &'static [Paper],
     /// The verdict chips.
     pub chips: Vec<Chip>,
     /// Roles and kinds of messages.
@@ -81,6 +84,7 @@ impl StageSnapshot {
                 load::queues(run, &scene.layout, board)
             },
             headline: sentence::headline(run),
+            papers: run.papers(),
             chips: verdict::chips_with(
                 run,
                 session.scenario().flaws.iter().map(String::as_str),

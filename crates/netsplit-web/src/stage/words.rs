@@ -1,5 +1,6 @@
 //! Text around the edge of the stage: the headline, the verdicts and the legend.
 
+use netsplit_sim::describe::Paper;
 use netsplit_sim::history::Moment;
 use netsplit_view::fitting::fitting;
 use netsplit_view::sentence::Headline;
@@ -8,19 +9,25 @@ use netsplit_view::verdict::{Chip, Mood};
 use netsplit_words::say;
 use yew::prelude::{Callback, Html, classes, html};
 
+use crate::citation::citation;
 use crate::model::history_view::HistoryViewChange;
 use crate::msg::Msg;
 use crate::tone;
 
 /// Renders the headline and the claims; `on_claim` navigates to a claim's subject.
-pub fn head(headline: Option<&Headline>, chips: &[Chip], on_claim: &Callback<About>) -> Html {
+pub fn head(
+    headline: Option<&Headline>,
+    papers: &[Paper],
+    chips: &[Chip],
+    on_claim: &Callback<About>,
+) -> Html {
     html! {
         <div class="stage-head">
             <div class="stage-say">
                 if let Some(headline) = headline {
                     <p>{ &headline.text }</p>
                     // A reference to a paper's section is the same in every language.
-                    <small translate="no">{ aside(headline) }</small>
+                    <small translate="no">{ aside(headline, papers) }</small>
                 } else {
                     <p>{ say!("Nothing has happened yet.") }</p>
                 }
@@ -50,10 +57,14 @@ pub fn claimed(about: About) -> Msg {
     }
 }
 
-fn aside(headline: &Headline) -> String {
-    let when = headline.at.to_string();
-    let parts = [headline.detail.as_str(), headline.section, when.as_str()];
-    parts.into_iter().filter(|part| !part.is_empty()).collect::<Vec<_>>().join(" · ")
+fn aside(headline: &Headline, papers: &[Paper]) -> Html {
+    html! {
+        <>
+            if !headline.detail.is_empty() { { &headline.detail }{ " · " } }
+            if !headline.section.is_empty() { { citation(papers, headline.section) }{ " · " } }
+            { headline.at.to_string() }
+        </>
+    }
 }
 
 /// Renders one claim as a list item.

@@ -1,5 +1,6 @@
 //! The text around the edge of the stage: the headline, the claims and the legend.
 
+use netsplit_sim::describe::Paper;
 use netsplit_sim::run::Run;
 use netsplit_words::say;
 
@@ -43,7 +44,8 @@ fn say(markup: &mut Markup, ground: &DrawContext, run: &dyn Run) {
     let (words, aside) = match &headline {
         Some(headline) => {
             let when = headline.at.to_string();
-            let parts = [headline.detail.as_str(), headline.section, when.as_str()];
+            let (section, _) = Paper::cite(run.papers(), headline.section);
+            let parts = [headline.detail.as_str(), section.as_str(), when.as_str()];
             let parts: Vec<&str> = parts.into_iter().filter(|part| !part.is_empty()).collect();
             (headline.text.as_str(), parts.join(" · "))
         }
