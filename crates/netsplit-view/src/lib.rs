@@ -12,7 +12,7 @@
 //! | descriptions of events and interventions | [`sentence`], [`intervention_text`], [`script`], [`mod@format`] |
 //! | claims and the outcome of a run | [`verdict`], [`mod@fitting`], [`outcome`] |
 //! | hints for newcomers | [`mod@first_look`] |
-//! | drawer and side panel | [`log_table`], [`store_table`], [`mod@ring`], [`timeline`], [`inspector`], [`menu`] |
+//! | drawer and side panel | [`log_table`], [`log_markers`], [`store_table`], [`mod@ring`], [`timeline`], [`inspector`], [`menu`] |
 //! | why an event did or did not happen | [`mod@why`] |
 //! | the space-time diagram and causality | [`spacetime`], [`cone`] |
 //! | where two runs diverge | [`divergence`] |
@@ -48,6 +48,7 @@ pub mod inspector;
 pub mod intervention_text;
 pub mod layout;
 pub mod link_picture;
+pub mod log_markers;
 pub mod log_table;
 pub mod menu;
 pub mod metrics;

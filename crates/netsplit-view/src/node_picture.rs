@@ -1,6 +1,6 @@
 //! The view model of a server or client on the stage.
 
-use netsplit_sim::describe::{LogCell, NodeView, Panel, Role, Shape, Tone};
+use netsplit_sim::describe::{LogCell, LogPanel, NodeView, Panel, Role, Shape, Tone};
 use netsplit_sim::history::OpRow;
 use netsplit_sim::id::{NodeId, Step};
 use netsplit_sim::run::{Run, Status};
@@ -9,6 +9,7 @@ use netsplit_words::{say, word};
 
 use crate::format;
 use crate::geometry::Point;
+use crate::layout::Sizes;
 use crate::scene::Scene;
 
 /// A server.
@@ -106,7 +107,7 @@ pub enum StorePicture {
         /// The entries shown.
         cells: Vec<CellPicture>,
     },
-    /// The first rows of a table, and how many more there are.
+    /// The first rows of a table and how many more there are, or a named list as one row.
     Rows {
         /// `x D`.
         rows: Vec<String>,
@@ -175,7 +176,7 @@ pub fn node(run: &dyn Run, scene: &Scene, id: NodeId) -> NodePicture {
     let status = run.status(id);
     let role = role(run, &view);
     let clock = clock(run, id);
-    let store = store(&view, scene.layout.sizes(scene.size).cells);
+    let store = store(&view, scene.layout.sizes(scene.size));
     NodePicture {
         id,
         name: id.to_string(),
@@ -233,8 +234,14 @@ fn timer_arc(run: &dyn Run, id: NodeId) -> Option<TimerArc> {
     })
 }
 
-fn store(view: &NodeView, room: usize) -> StorePicture {
+fn store(view: &NodeView, sizes: Sizes) -> StorePicture {
+    let room = sizes.cells;
     match view.panels.first() {
+        Some(Panel::Log(log)) if log.list_name().is_some() => {
+            let letters = (room as f64 * sizes.cell / ROW_LETTER) as usize;
+            let row = list_row(log, letters);
+            row.map_or(StorePicture::Nothing, |row| StorePicture::Rows { rows: vec![row], more: 0 })
+        }
         Some(Panel::Log(log)) if room > 0 && !log.entries.is_empty() => {
             let shown = log.entries.len().min(room);
             let cells = log.entries[log.entries.len() - shown..].iter().map(cell).collect();
@@ -248,6 +255,22 @@ fn store(view: &NodeView, room: usize) -> StorePicture {
         }
         _ => StorePicture::Nothing,
     }
+}
+
+/// The width of a letter in a row below a server, in pixels.
+pub(crate) const ROW_LETTER: f64 = 6.8;
+
+/// A list's name with as many of its last items as fit: `votes: 1 3 4`, `log: … 8 9`, or else with its length:
+/// `log (9)`. `None` if the list is empty or nothing fits.
+fn list_row(list: &LogPanel, letters: usize) -> Option<String> {
+    let name = list.list_name().filter(|_| list.last > 0)?;
+    let items: Vec<&str> = list.entries.iter().map(|item| item.title.as_str()).collect();
+    // An item takes at least a letter and a space.
+    let tails = (1..=items.len().min(letters / 2)).rev().map(|count| {
+        let earlier = if (count as u64) < list.last { "… " } else { "" };
+        format!("{name}: {earlier}{}", items[items.len() - count..].join(" "))
+    });
+    tails.chain([format!("{name} ({})", list.last)]).find(|row| row.chars().count() <= letters)
 }
 
 /// Converts a log entry to a cell.
@@ -276,7 +299,9 @@ fn accessible(id: NodeId, role: &str, view: &NodeView, status: Status, clock: Op
 
 fn log_words(panel: &Panel) -> Option<String> {
     let Panel::Log(log) = panel else { return None };
-    Some(if log.last == 0 {
+    Some(if let Some(name) = log.list_name() {
+        say!("{name}: {count, plural, one {# item} other {# items}}", name, count = format::grouped(log.last))
+    } else if log.last == 0 {
         say!("empty log").to_owned()
     } else {
         let (count, settled) = (format::grouped(log.last), log.settled);

@@ -3,7 +3,7 @@
 use crate::board::Board;
 use crate::geometry::{self, Point};
 use crate::layout::{Layout, Sizes};
-use crate::node_picture::StorePicture;
+use crate::node_picture::{ROW_LETTER, StorePicture};
 use crate::path_data::{nudge, text_width};
 use crate::stage::StagePicture;
 use crate::wall_picture::SideText;
@@ -247,7 +247,11 @@ fn taken(picture: &StagePicture, board: &Board, sizes: Sizes) -> Vec<Area> {
             StorePicture::Nothing => continue,
             StorePicture::Log { .. } => (sizes.cell * sizes.cells as f64 + 24.0, 24.0),
             StorePicture::Rows { rows, more } => {
-                (56.0, ROW * (rows.len() + usize::from(*more > 0)).max(1) as f64 + 6.0)
+                let letters = rows.iter().map(|row| row.chars().count()).max().unwrap_or(0);
+                (
+                    (letters as f64 * ROW_LETTER).max(56.0),
+                    ROW * (rows.len() + usize::from(*more > 0)).max(1) as f64 + 6.0,
+                )
             }
         };
         taken.push(Area::around(at + Point::new(0.0, sizes.arc + 5.0 + height / 2.0), width, height));

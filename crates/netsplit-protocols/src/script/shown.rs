@@ -135,7 +135,7 @@ fn panel(config: &Config, name: &str, value: &Data, window: Window) -> Option<Pa
             LogCell { index, label, title, epoch: 0, settled: true, durable: true }
         };
         let entries = window.indices(last).map(cell).collect();
-        return Some(Panel::Log(LogPanel { entries, last, settled: last, marks: Vec::new() }));
+        return Some(Panel::Log(LogPanel::list(name, entries, last)));
     }
     let rows = value.names().into_iter().filter_map(|key| {
         let held = value.get(&key)?.to_string();

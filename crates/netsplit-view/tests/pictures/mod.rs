@@ -3,6 +3,7 @@
 mod flights;
 mod gallery;
 mod liars;
+mod logs;
 mod panels;
 mod papers;
 mod stage;

@@ -1,10 +1,12 @@
 //! The log table: entries aligned by index across nodes, with positions marked in place.
 
-use netsplit_view::log_table::{LogRow, LogTable, log_table};
+use netsplit_view::log_markers::LogMarkers;
+use netsplit_view::log_table::{LogRow, LogTable, list_names, list_table};
 use netsplit_view::node_picture::CellPicture;
 use netsplit_words::say;
 use yew::prelude::{Html, classes, html};
 
+use super::log_legend::{legend, marker};
 use super::{DetailsProps, store};
 use crate::button::{ButtonStyle, button};
 use crate::msg::{Choices, Msg, Selection};
@@ -15,16 +17,57 @@ const fn width(last: u64) -> u64 {
     if last < 1_000 { 24 } else { 16 }
 }
 
-/// The log table.
+/// The log table, or one table for each list of a script.
 pub(crate) fn log(props: &DetailsProps) -> Html {
-    let table = props.app.read(|model| {
-        let table = |width: u64| log_table(model.session().run(), props.choices.log_from, width as usize);
-        // One column is enough to learn how long the log is.
-        table(width(table(1).last))
-    });
+    let names = props.app.read(|model| list_names(model.session().run()));
+    if !names.is_empty() {
+        return names.iter().map(|name| list(props, name)).collect();
+    }
+    let table = read_table(props, None);
     if table.rows.is_empty() {
         return store::store(props);
     }
+    let markers = props.app.read(|model| LogMarkers::of(model.session().run()));
+    let caption = say!(
+        "The logs of all servers, aligned by index. An entry with a solid border is known to be committed; one \
+         with a dashed border is not yet."
+    );
+    let rows: Html = table.rows.iter().map(|row| log_row(props, row, &table.columns, &markers)).collect();
+    html! {
+        <>
+            <div class="panel-tools">{ legend(&table, &markers) }{ windows(props, &table) }</div>
+            { frame(&table, caption, rows) }
+        </>
+    }
+}
+
+/// A script's list on all servers. Its items are neither tentative nor final, so they have no border.
+fn list(props: &DetailsProps, name: &str) -> Html {
+    let table = read_table(props, Some(name));
+    let row = |row: &LogRow| {
+        let items = table.columns.iter().zip(&row.cells).map(|(index, cell)| item(*index, cell.as_ref()));
+        line(props, row, items.collect(), Html::default())
+    };
+    let caption = say!("The list {name} of each server.", name);
+    html! {
+        <div class="log-list" key={name.to_owned()}>
+            <div class="panel-tools"><b class="mono">{ name.to_owned() }</b>{ windows(props, &table) }</div>
+            { frame(&table, &caption, table.rows.iter().map(row).collect()) }
+        </div>
+    }
+}
+
+fn read_table(props: &DetailsProps, list: Option<&str>) -> LogTable {
+    props.app.read(|model| {
+        let table =
+            |width: u64| list_table(model.session().run(), list, props.choices.log_from, width as usize);
+        // One column is enough to learn how long the log is.
+        table(width(table(1).last))
+    })
+}
+
+/// The table around the rows, with the indices as its header.
+fn frame(table: &LogTable, caption: &str, rows: Html) -> Html {
     // Separate, fully keyed lists, so that entries keep their elements as they shift.
     let columns: Html = table
         .columns
@@ -32,27 +75,19 @@ pub(crate) fn log(props: &DetailsProps) -> Html {
         .map(|index| html! { <th key={*index} scope="col" class="mono">{ *index }</th> })
         .collect();
     html! {
-        <>
-            <div class="panel-tools">
-                <span class="soft log-legend">{ letters(&table) }</span>
-                { windows(props, &table) }
-            </div>
-            <div class="log-scroll">
-                <table class="log">
-                    <caption class="unseen">{ say!("The logs of all servers, aligned by index. An entry with a \
-                                                    solid border is known to be committed; one with a dashed \
-                                                    border is not yet.") }</caption>
-                    <thead>
-                        <tr>
-                            <th scope="col">{ say!("server") }</th>
-                            { columns }
-                            <th class="log-rest"><span class="unseen">{ say!("after the end") }</span></th>
-                        </tr>
-                    </thead>
-                    <tbody>{ for table.rows.iter().map(|row| line(props, row, &table.columns)) }</tbody>
-                </table>
-            </div>
-        </>
+        <div class="log-scroll">
+            <table class="log">
+                <caption class="unseen">{ caption.to_owned() }</caption>
+                <thead>
+                    <tr>
+                        <th scope="col">{ say!("server") }</th>
+                        { columns }
+                        <th class="log-rest"><span class="unseen">{ say!("after the end") }</span></th>
+                    </tr>
+                </thead>
+                <tbody>{ rows }</tbody>
+            </table>
+        </div>
     }
 }
 
@@ -78,11 +113,22 @@ fn windows(props: &DetailsProps, table: &LogTable) -> Html {
     }
 }
 
-fn line(props: &DetailsProps, row: &LogRow, columns: &[u64]) -> Html {
+/// A server's entries with their markers. A marker outside the columns follows them, with its index.
+fn log_row(props: &DetailsProps, row: &LogRow, columns: &[u64], all: &LogMarkers) -> Html {
+    let own = || all.markers.iter().filter(|one| one.on == row.node);
+    let below =
+        |index: u64| own().filter(|one| one.index == index).map(|one| marker(all, one)).collect::<Html>();
+    let cells =
+        columns.iter().zip(&row.cells).map(|(index, cell)| entry(*index, cell.as_ref(), below(*index)));
+    let outside = own()
+        .filter(|one| !columns.contains(&one.index))
+        .map(|one| html! { <span class="log-outside">{ marker(all, one) }{ " " }{ one.index }</span> });
+    line(props, row, cells.collect(), outside.collect())
+}
+
+fn line(props: &DetailsProps, row: &LogRow, cells: Html, rest: Html) -> Html {
     let selected = props.selection == Some(Selection::Node(row.node));
     let choose = props.app.sends(Msg::Select(Some(Selection::Node(row.node))));
-    let cells = columns.iter().zip(&row.cells).zip(&row.marks);
-    let cells: Html = cells.map(|((index, cell), marks)| entry(*index, cell.as_ref(), marks)).collect();
     html! {
         <tr class={classes!(selected.then_some("selected"), tone::class(row.role.tone))} key={row.node.to_string()}>
             <th scope="row">
@@ -94,23 +140,14 @@ fn line(props: &DetailsProps, row: &LogRow, columns: &[u64]) -> Html {
                 </button>
             </th>
             { cells }
-            <td class="log-rest soft">{ rest(row) }</td>
+            <td class="log-rest soft">{ rest }</td>
         </tr>
     }
 }
 
-fn entry(index: u64, cell: Option<&CellPicture>, marks: &[String]) -> Html {
-    let marks = if marks.is_empty() {
-        Html::default()
-    } else {
-        html! {
-            <span class="log-marks" title={marks.join(", ")}>
-                <span aria-hidden="true">{ short(marks) }</span>
-                <span class="unseen">{ marks.join(", ") }</span>
-            </span>
-        }
-    };
-    let Some(cell) = cell else { return html! { <td key={index}>{ marks }</td> } };
+fn entry(index: u64, cell: Option<&CellPicture>, markers: Html) -> Html {
+    let markers = html! { <span class="log-marks">{ markers }</span> };
+    let Some(cell) = cell else { return html! { <td key={index}>{ markers }</td> } };
     let state = match (cell.settled, cell.durable) {
         (true, _) => "settled",
         (false, true) => "open",
@@ -121,71 +158,12 @@ fn entry(index: u64, cell: Option<&CellPicture>, marks: &[String]) -> Html {
             <span class={classes!("cell", state)} title={cell.title.clone()}>
                 { &cell.label }<span class="epoch">{ &cell.epoch }</span>
             </span>
-            { marks }
+            { markers }
         </td>
     }
 }
 
-/// Abbreviates `commit`, `match n2` and `match n4` to fit one cell: `c m:2,4`. The legend explains the letters.
-fn short(marks: &[String]) -> String {
-    let mut text = String::new();
-    let mut last = "";
-    for mark in marks {
-        let (word, of) = mark.split_once(' ').unwrap_or((mark, ""));
-        let number = of.trim_start_matches(|c: char| c.is_ascii_alphabetic());
-        if word == last && !number.is_empty() {
-            text.push(',');
-        } else {
-            text.push_str(if text.is_empty() { "" } else { " " });
-            text.extend(word.chars().take(1));
-            text.push_str(if number.is_empty() { "" } else { ":" });
-        }
-        text.push_str(number);
-        last = word;
-    }
-    text
-}
-
-/// The legend for the letters under the cells: `Under an entry: c = commit, m:2 = match n2`.
-fn letters(table: &LogTable) -> String {
-    let mut words: Vec<&str> = Vec::new();
-    let mut meanings = Vec::new();
-    for row in &table.rows {
-        for mark in row.marks.iter().flatten().chain(&row.marks_before) {
-            let word = mark.split(' ').next().unwrap_or_default();
-            if !words.contains(&word) {
-                words.push(word);
-                meanings.push([&*short(std::slice::from_ref(mark)), " = ", mark].concat());
-            }
-        }
-    }
-    if meanings.is_empty() {
-        return String::new();
-    }
-    say!("Under an entry: {meanings}", meanings = meanings.join(", "))
-}
-
-/// Describes the marks before the first entry or after the last one shown.
-fn rest(row: &LogRow) -> String {
-    let mut text = String::new();
-    let before = row.marks_before.iter().map(|mark| (mark, 0));
-    for (mark, index) in before.chain(row.marks_after.iter().map(|(mark, index)| (mark, *index))) {
-        text.push_str(if text.is_empty() { "" } else { ", " });
-        text.push_str(mark);
-        text.push_str(": ");
-        text.push_str(&index.to_string());
-    }
-    text
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn marks_of_many_nodes_take_the_room_of_one() {
-        let marks = ["durable", "commit", "match n2", "match n4", "next c1"].map(str::to_owned);
-        assert_eq!(short(&marks), "d c m:2,4 n:1");
-        assert_eq!(short(&[]), "");
-    }
+fn item(index: u64, cell: Option<&CellPicture>) -> Html {
+    let Some(cell) = cell else { return html! { <td key={index}></td> } };
+    html! { <td key={index}><span class="log-item mono" title={cell.title.clone()}>{ &cell.title }</span></td> }
 }

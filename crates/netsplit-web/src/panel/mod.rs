@@ -10,6 +10,7 @@ pub(crate) mod events;
 pub(crate) mod inspector;
 mod line_form;
 pub(crate) mod log;
+mod log_legend;
 mod more_faults;
 mod random_faults;
 mod script;

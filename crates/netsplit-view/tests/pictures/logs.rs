@@ -1,0 +1,42 @@
+//! The markers on logs, and the lists of a script.
+
+use netsplit_scenarios::expect::shown::field;
+use netsplit_sim::describe::Mark;
+use netsplit_sim::id::NodeId;
+use netsplit_view::log_markers::{LogMarkers, MarkerKind};
+use netsplit_view::log_table::{list_names, list_table};
+use netsplit_view::node_picture::{StorePicture, node};
+
+use super::stories;
+
+#[test]
+fn what_a_leader_records_about_a_follower_is_marked_on_the_log_of_the_follower() {
+    let story = stories::first(Mark::Election);
+    let (leader, all) = (story.leader(), LogMarkers::of(&*story.run));
+    let legend: Vec<String> = all.kinds.iter().map(MarkerKind::legend).collect();
+    assert_eq!(legend[..3], ["durable", "commit", "applied"]);
+    assert_eq!(legend[3..], ["next", "match"].map(|name| format!("{name}, according to {leader}")));
+    let matched: Vec<NodeId> = all.markers.iter().filter(|one| one.kind == 4).map(|one| one.on).collect();
+    let followers: Vec<NodeId> = story.run.topology().servers().filter(|id| *id != leader).collect();
+    assert_eq!(matched, followers);
+}
+
+#[test]
+fn every_list_of_a_script_is_shown_under_its_name() {
+    let run = stories::two_leaders().run;
+    assert_eq!(list_names(&*run), ["votes", "asked"]);
+    let asked = list_table(&*run, Some("asked"), None, 8);
+    let items: Vec<&str> = asked.rows[1].cells.iter().flatten().map(|cell| cell.title.as_str()).collect();
+    assert_eq!(items, ["3"]);
+    assert!(asked.rows.iter().all(|row| row.marks_after.is_empty()));
+    assert!(LogMarkers::of(&*run).markers.is_empty());
+}
+
+#[test]
+fn a_list_is_not_drawn_as_final_entries_but_documents_still_read_it_as_a_log() {
+    let story = stories::two_leaders();
+    let n1 = node(&*story.run, &story.scene, NodeId::server(0));
+    assert_eq!(n1.store, StorePicture::Rows { rows: vec!["votes: 1 2".to_owned()], more: 0 });
+    assert!(n1.accessible.ends_with("votes: 2 items"), "{}", n1.accessible);
+    assert_eq!(["log.labels", "log.settled"].map(|name| field(&*story.run, n1.id, name)), ["1 2", "2"]);
+}

@@ -1,0 +1,45 @@
+//! The markers below the entries of a log, and the legend that explains markers and entries.
+
+use netsplit_view::log_markers::{LogMarkers, Marker};
+use netsplit_view::log_table::LogTable;
+use netsplit_words::say;
+use yew::prelude::{Html, classes, html};
+
+/// The shapes of markers, as classes. Further kinds reuse them.
+const SHAPES: [&str; 5] = ["is-square", "is-triangle", "is-diamond", "is-arrow", "is-disc"];
+
+fn shape(kind: usize) -> Html {
+    html! { <i class={classes!("log-marker", SHAPES[kind % SHAPES.len()])} aria-hidden="true"></i> }
+}
+
+/// Renders a marker. It names the server that records it if several do, as an old and a new leader may.
+pub(super) fn marker(all: &LogMarkers, marker: &Marker) -> Html {
+    let Some(kind) = all.kinds.get(marker.kind) else { return Html::default() };
+    let recorder = if kind.recorders.len() > 1 { marker.by.to_string() } else { String::new() };
+    html! {
+        <span title={kind.legend()}>
+            { shape(marker.kind) }<span class="unseen">{ &kind.name }{ " " }</span>{ recorder }
+        </span>
+    }
+}
+
+/// Renders the legend for the markers, and for the abbreviated entries that the table shows.
+pub(super) fn legend(table: &LogTable, markers: &LogMarkers) -> Html {
+    let labels =
+        || table.rows.iter().flat_map(|row| row.cells.iter().flatten()).map(|cell| cell.label.as_str());
+    let key = labels().find_map(|label| label.strip_prefix('?'));
+    let read = key.map(|key| abbreviation(&["?", key].concat(), &say!("read {key}", key)));
+    let no_op = labels().find(|label| *label == "·").map(|label| abbreviation(label, say!("no-op")));
+    let kinds = markers.kinds.iter().enumerate();
+    html! {
+        <ul class="soft log-legend" aria-label={say!("Legend")}>
+            { for kinds.map(|(place, kind)| html! { <li>{ shape(place) }{ kind.legend() }</li> }) }
+            { read.unwrap_or_default() }
+            { no_op.unwrap_or_default() }
+        </ul>
+    }
+}
+
+fn abbreviation(label: &str, meaning: &str) -> Html {
+    html! { <li><b class="mono">{ label.to_owned() }</b>{ " " }{ meaning.to_owned() }</li> }
+}
