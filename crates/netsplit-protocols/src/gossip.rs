@@ -2,6 +2,8 @@
 //! (Demers et al., *Epidemic Algorithms for Replicated Database Maintenance*, 1987, §1.4: push, feedback,
 //! counter).
 
+use netsplit_sim::describe::Paper;
+
 use crate::kit::prelude::*;
 
 /// The protocol.
@@ -214,6 +216,10 @@ static ABOUT: About = About {
 impl Describe for Gossip {
     fn about() -> &'static About {
         &ABOUT
+    }
+
+    fn papers() -> &'static [Paper] {
+        crate::papers::GOSSIP
     }
 
     fn configure(settings: &Settings, topology: Topology) -> Result<Config, BadSetting> {

@@ -29,6 +29,12 @@ pub(crate) const PBFT: &[Paper] = &[Paper::new(
     "https://pmg.csail.mit.edu/papers/osdi99.pdf",
 )];
 
+pub(crate) const GOSSIP: &[Paper] = &[Paper::new(
+    word!("Demers et al. 1987"),
+    "Epidemic Algorithms for Replicated Database Maintenance",
+    "https://doi.org/10.1145/41840.41841",
+)];
+
 pub(crate) const QUORUM_REPLICATION: &[Paper] = &[DYNAMO];
 
 pub(crate) const REGISTER: &[Paper] = &[

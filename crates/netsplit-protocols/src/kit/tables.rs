@@ -95,7 +95,7 @@ kinds_of_rules! {
 
 /// Defines `ROLES`, and their indices in the module `role`.
 macro_rules! roles {
-    ($($name:ident: $called:literal, $letter:literal, $tone:ident, $shape:ident;)*) => {
+    ($($name:ident: $called:literal, $letter:expr, $tone:ident, $shape:ident;)*) => {
         const ROLES: &[netsplit_sim::describe::Role] = &[$(netsplit_sim::describe::Role {
             name: $called,
             letter: $letter,

@@ -1,6 +1,6 @@
 //! The markers on logs, and the lists of a script.
 
-use netsplit_scenarios::expect::shown::field;
+use netsplit_scenarios::expect::field;
 use netsplit_sim::describe::Mark;
 use netsplit_sim::id::NodeId;
 use netsplit_view::log_markers::{LogMarkers, MarkerKind};
