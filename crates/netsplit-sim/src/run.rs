@@ -7,7 +7,7 @@ use thiserror::Error;
 
 use crate::clock::LocalTime;
 use crate::describe::{
-    About, Answer, Ask, Mark, MessageView, NodeView, Question, Replicas, SideView, Subject, TimerView,
+    About, Answer, Ask, Mark, MessageView, NodeView, Paper, Question, Replicas, SideView, Subject, TimerView,
     Violation, Window,
 };
 use crate::encode::Digest;
@@ -26,6 +26,10 @@ use crate::time::SimTime;
 pub trait Run {
     /// The protocol's description.
     fn about(&self) -> &'static About;
+    /// The papers that the sections of the protocol's rules refer to.
+    fn papers(&self) -> &'static [Paper] {
+        &[]
+    }
     /// The servers and clients of the run.
     fn topology(&self) -> Topology;
 
@@ -131,6 +135,11 @@ pub trait Run {
     fn flights(&self, out: &mut Vec<FlightView>);
     /// The content of an in-flight message.
     fn message(&self, id: MessageId) -> Option<MessageView>;
+    /// Whether an in-flight message is one that a Byzantine sender has made up or altered.
+    #[doc(hidden)]
+    fn is_lie(&self, _id: MessageId) -> bool {
+        false
+    }
     /// The active walls and the links that each one cuts.
     fn walls(&self) -> Vec<(WallId, BTreeSet<Link>)>;
     /// Whether any wall cuts the link.

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use netsplit_sim::describe::Tone;
+use netsplit_sim::describe::{Role, Tone};
 use netsplit_sim::event::{Arrival, EventKind, Fate, Loss};
 use netsplit_sim::id::{Link, MessageId, WallId};
 use netsplit_sim::intervention::Intervention;
@@ -12,7 +12,7 @@ use netsplit_sim::time::SimTime;
 use crate::geometry::Point;
 use crate::layout::{Sizes, StageSize};
 use crate::scene::Scene;
-use crate::wall;
+use crate::wall_form::WallForm;
 
 /// A message to draw.
 #[derive(Clone, Copy, Debug, PartialEq)]
@@ -25,7 +25,7 @@ pub struct Dot {
     pub heading: f64,
     /// Colour role.
     pub tone: Tone,
-    /// The letter of the message's kind.
+    /// The letter of the message's kind, or `!` for a lie.
     pub letter: char,
     /// The opacity, which goes from 1 to 0 as a lost message fades out.
     pub fade: f64,
@@ -33,6 +33,14 @@ pub struct Dot {
     pub look: DotLook,
     /// The number of messages that the dot represents; more than one on a crowded link.
     pub count: u32,
+}
+
+impl Dot {
+    /// Whether the message is a lie. A lie is drawn in the colour of its liar.
+    #[doc(hidden)]
+    pub const fn is_lie(&self) -> bool {
+        self.letter == Role::LIAR
+    }
 }
 
 /// A dot's style, apart from its colour.
@@ -86,8 +94,9 @@ impl Flights {
             match &scheduled.what {
                 Intervention::SetWall(id, cuts) => {
                     flights.release(*id);
+                    let form = WallForm::of(scene, *id, cuts);
                     for &link in cuts {
-                        flights.note_cut(scene, *id, link, scheduled.at);
+                        flights.note_cut(*id, link, form.crossing(link, &scene.layout), scheduled.at);
                     }
                 }
                 Intervention::RemoveWall(id) => flights.release(*id),
@@ -99,14 +108,12 @@ impl Flights {
     }
 
     /// Records a cut. The link counts as cut since the first of its walls; messages are lost at the most recent wall.
-    fn note_cut(&mut self, scene: &Scene, id: WallId, link: Link, since: SimTime) {
-        let (a, b) = (scene.layout.at(link.from), scene.layout.at(link.to));
-        let crossing = scene.sketches.get(&id).and_then(|sketch| wall::crossing(sketch, a, b));
+    fn note_cut(&mut self, id: WallId, link: Link, crossing: f64, since: SimTime) {
         let death = self.deaths.entry(link).or_default();
         if death.walls.is_empty() {
             death.since = since;
         }
-        death.at = crossing.unwrap_or(0.5);
+        death.at = crossing;
         death.walls.push(id);
     }
 
@@ -262,7 +269,7 @@ fn blank(run: &dyn Run, id: MessageId, kind: u8, way: &FlightPath, along: f64) -
         at: way.at(along),
         heading: way.heading,
         tone: kind.map_or(Tone::Plain, |kind| kind.tone),
-        letter: kind.map_or('?', |kind| kind.letter),
+        letter: if run.is_lie(id) { Role::LIAR } else { kind.map_or('?', |kind| kind.letter) },
         fade: 1.0,
         look: if id.copy == 0 { DotLook::Plain } else { DotLook::Duplicate },
         count: 1,

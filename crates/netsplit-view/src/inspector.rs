@@ -2,7 +2,7 @@
 
 use std::collections::BTreeSet;
 
-use netsplit_sim::describe::{Field, NodeView, Panel, TablePanel};
+use netsplit_sim::describe::{Field, NodeView, Panel, Paper, TablePanel};
 use netsplit_sim::event::{Arrival, Fate, Loss};
 use netsplit_sim::id::{Link, MessageId, NodeId, Step, WallId};
 use netsplit_sim::journey::Ending;
@@ -214,6 +214,8 @@ fn message(run: &dyn Run, id: MessageId) -> Inspector {
     let view = run.message(id);
     let mut fields =
         vec![plain(say!("sent"), format::time(flight.sent_at)), plain(say!("fate"), fate(flight))];
+    fields
+        .extend(run.is_lie(id).then(|| plain(say!("lie"), say!("Its sender does not follow the protocol."))));
     let content = view.as_ref().map(|view| view.fields.as_slice()).unwrap_or_default();
     fields.extend(content.iter().map(|field| described(field, &BTreeSet::new())));
     Inspector {
@@ -278,7 +280,9 @@ fn event(run: &dyn Run, step: Step) -> Inspector {
     );
     let sent = run.sent(step).len();
     fields.extend((sent > 0).then(|| plain(say!("sent"), messages(sent))));
-    fields.extend((!line.sections.is_empty()).then(|| plain(say!("rules"), line.sections.join(", "))));
+    let cited: Vec<String> =
+        line.sections.iter().map(|section| Paper::cite(run.papers(), section).0).collect();
+    fields.extend((!cited.is_empty()).then(|| plain(say!("rules"), cited.join("; "))));
     Inspector {
         title: say!("What happened").to_owned(),
         subtitle: line.text,

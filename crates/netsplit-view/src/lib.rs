@@ -6,13 +6,13 @@
 //! | points, polylines, sides | [`geometry`] |
 //! | node positions | [`layout`] |
 //! | what a drawn wall cuts, where, and how it is moved | [`wall`], [`groups`] |
-//! | nodes, clients, links, walls on the stage | [`scene`], [`stage`], [`node_picture`], [`link_picture`], [`wall_picture`], `placing` |
+//! | nodes, clients, links, walls on the stage | [`scene`], [`stage`], [`node_picture`], [`link_picture`], [`wall_picture`], `wall_form`, `placing` |
 //! | pixels of the stage, outlines, lines | [`board`], [`mod@outline`], [`path_data`], [`wall_lines`] |
 //! | messages on the canvas, and dragging them along their path | [`flights`], [`retiming`] |
 //! | descriptions of events and interventions | [`sentence`], [`intervention_text`], [`script`], [`mod@format`] |
 //! | claims and the outcome of a run | [`verdict`], [`mod@fitting`], [`outcome`] |
 //! | hints for newcomers | [`mod@first_look`] |
-//! | drawer and side panel | [`log_table`], [`store_table`], [`mod@ring`], [`timeline`], [`inspector`], [`menu`] |
+//! | drawer and side panel | [`log_table`], [`log_markers`], [`store_table`], [`mod@ring`], [`timeline`], [`inspector`], [`menu`] |
 //! | why an event did or did not happen | [`mod@why`] |
 //! | the space-time diagram and causality | [`spacetime`], [`cone`] |
 //! | where two runs diverge | [`divergence`] |
@@ -48,6 +48,7 @@ pub mod inspector;
 pub mod intervention_text;
 pub mod layout;
 pub mod link_picture;
+pub mod log_markers;
 pub mod log_table;
 pub mod menu;
 pub mod metrics;
@@ -71,6 +72,8 @@ pub mod store_table;
 pub mod timeline;
 pub mod verdict;
 pub mod wall;
+#[doc(hidden)]
+pub mod wall_form;
 pub mod wall_lines;
 pub mod wall_picture;
 pub mod why;

@@ -2,6 +2,7 @@
 //! without knowing it.
 
 mod event_sentences;
+mod paper;
 mod question;
 mod sentence;
 mod settings;
@@ -16,7 +17,7 @@ use serde::{Deserialize, Deserializer, Serialize, Serializer};
 
 use crate::bounded::one_of;
 use crate::history::Function;
-use crate::id::{NodeId, Topology};
+use crate::id::{MessageId, NodeId, Topology};
 use crate::note::Note;
 use crate::protocol::{Message as _, Protocol};
 use crate::run::Run;
@@ -24,6 +25,7 @@ use crate::world::World;
 
 #[doc(hidden)]
 pub use netsplit_words::{argument, names_what_it_gets, takes_nothing};
+pub use paper::Paper;
 pub use question::{Answer, Ask, Phrase, Question, Sentence, Subject, Target};
 pub use sentence::Named;
 pub use settings::{BadSetting, ParamValue, Settings};
@@ -158,6 +160,13 @@ pub struct Role {
     pub tone: Tone,
     /// Outline.
     pub shape: Shape,
+}
+
+impl Role {
+    /// The letter of a role that does not follow the protocol. The stage highlights servers with this letter,
+    /// and puts it on their lies.
+    #[doc(hidden)]
+    pub const LIAR: char = '!';
 }
 
 /// A kind of message.
@@ -356,6 +365,10 @@ pub trait Describe: Protocol {
     fn about_of(_config: &Self::Config) -> &'static About {
         Self::about()
     }
+    /// The papers that the sections of its rules refer to.
+    fn papers() -> &'static [Paper] {
+        &[]
+    }
     /// Converts validated settings into the protocol's parameters, rejecting invalid combinations.
     fn configure(settings: &Settings, topology: Topology) -> Result<Self::Config, BadSetting>;
     /// The view of a server, with the log entries in `window`. `server` is `None` while it is crashed, and
@@ -376,6 +389,11 @@ pub trait Describe: Protocol {
         let kind = message.kind();
         let name = Self::about().spoken().messages[usize::from(kind)].name;
         MessageView { kind, title: name.to_owned(), fields: Vec::new() }
+    }
+    /// Whether a message in flight is one that a Byzantine sender has made up or altered.
+    #[doc(hidden)]
+    fn is_lie(_world: &World<Self>, _id: MessageId) -> bool {
+        false
     }
     /// Describes what these servers can do without the others.
     fn side(config: &Self::Config, topology: Topology, members: &BTreeSet<NodeId>) -> SideView;

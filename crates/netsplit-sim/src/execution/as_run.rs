@@ -4,8 +4,8 @@ use std::collections::BTreeSet;
 
 use crate::clock::LocalTime;
 use crate::describe::{
-    About, Answer, Ask, Describe, Images, MessageView, NodeView, Question, Replicas, SideView, Subject,
-    TimerView, Violation, Window,
+    About, Answer, Ask, Describe, Images, MessageView, NodeView, Paper, Question, Replicas, SideView,
+    Subject, TimerView, Violation, Window,
 };
 use crate::encode::Digest;
 use crate::event::{Event, Sent};
@@ -24,6 +24,10 @@ use super::Execution;
 impl<P: Describe, O: Properties<P>> Run for Execution<P, O> {
     fn about(&self) -> &'static About {
         Execution::about(self).spoken()
+    }
+
+    fn papers(&self) -> &'static [Paper] {
+        P::papers()
     }
 
     fn topology(&self) -> Topology {
@@ -243,6 +247,10 @@ impl<P: Describe, O: Properties<P>> Run for Execution<P, O> {
 
     fn message(&self, id: MessageId) -> Option<MessageView> {
         self.here.world.message(id).map(P::message)
+    }
+
+    fn is_lie(&self, id: MessageId) -> bool {
+        P::is_lie(&self.here.world, id)
     }
 
     fn walls(&self) -> Vec<(WallId, BTreeSet<Link>)> {

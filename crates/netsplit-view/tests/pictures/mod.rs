@@ -2,7 +2,11 @@
 
 mod flights;
 mod gallery;
+mod liars;
+mod logs;
 mod panels;
+mod papers;
 mod stage;
 mod stories;
+mod wall_forms;
 mod why;

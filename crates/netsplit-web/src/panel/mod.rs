@@ -10,6 +10,7 @@ pub(crate) mod events;
 pub(crate) mod inspector;
 mod line_form;
 pub(crate) mod log;
+mod log_legend;
 mod more_faults;
 mod param_fields;
 mod random_faults;
