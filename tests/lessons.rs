@@ -1,6 +1,7 @@
 //! Every lesson is valid: its steps open, its moments exist, its controls can be applied, exactly one choice
 //! of each prediction holds, and each goal is unmet by the unmodified run and met by its sample solution.
 
+use netsplit_scenarios::code;
 use netsplit_scenarios::expect::{Tally, missing_now};
 use netsplit_scenarios::fragment::parse_fragment;
 use netsplit_scenarios::lesson::admit::differences;
@@ -342,6 +343,31 @@ fn a_run_counts_for_a_goal_only_if_it_is_the_lessons_run() {
     });
     assert_eq!(crash, ["the action at 1.500 s is not allowed here"], "only walls may be used");
     assert_eq!(said(|record| record.scenario.title = "Mine".to_owned()), Vec::<String>::new());
+}
+
+#[test]
+fn code_counts_if_it_is_the_lessons_apart_from_the_allowed_edit() {
+    let lesson = find("agreement").and_then(LessonItem::lesson).expect("it is there");
+    let (step, goal) = lesson.goal("decide").expect("it has this goal");
+    let ours = lesson.record(step, None).expect("it opens");
+    let own = code::text(&ours.scenario).expect("it is a script").into_owned();
+    let said = |text: &str| {
+        let mut record = ours.clone();
+        code::set(&mut record.scenario, text);
+        differences(&ours, &record, lesson.may(goal))
+    };
+    let edited = |new: &str| own.replace("BACK_OFF = false", new);
+    let respaced = own.replace('\n', " \r\n\r\n");
+    for text in
+        [own.clone(), respaced, edited("BACK_OFF = true"), edited("BACK_OFF=true"), "paxos".to_owned()]
+    {
+        assert_eq!(said(&text), Vec::<String>::new(), "{text}");
+    }
+    assert_eq!(said(&edited("BACK_OFF = 1")), ["its code differs from the lesson’s on line 7"]);
+    assert_eq!(said("paxos PHASE_1=1"), ["its code differs from the lesson’s on line 5"]);
+    let (shortened, _) = own.split_once("fn never_").expect("it has a property");
+    assert_eq!(said(shortened), ["the end of the lesson’s code is missing"]);
+    assert_eq!(said(&format!("{own}\nfn more() {{}}")).len(), 1);
 }
 
 #[test]

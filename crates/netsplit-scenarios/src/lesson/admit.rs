@@ -7,6 +7,7 @@ use netsplit_sim::describe::ParamValue;
 use netsplit_words::say;
 
 use super::allowed_changes::AllowedChanges;
+use crate::code;
 use crate::document::Scenario;
 use crate::run_record::{Entry, RunRecord};
 
@@ -22,6 +23,7 @@ pub fn differences(lesson: &RunRecord, given: &RunRecord, may: &AllowedChanges) 
         found.push(say!("its seed is {given}, but must be {own}", given = theirs.seed, own = ours.seed));
     }
     parameters(ours, theirs, may, &mut found);
+    source_code(ours, theirs, may, &mut found);
     flaws(ours, theirs, may, &mut found);
     surroundings(ours, theirs, &mut found);
     script(&lesson.script, &given.script, may, &mut found);
@@ -33,13 +35,45 @@ fn parameters(ours: &Scenario, theirs: &Scenario, may: &AllowedChanges, found: &
         ours.params.keys().chain(theirs.params.keys().filter(|name| !ours.params.contains_key(*name)));
     let shown =
         |value: Option<&ParamValue>| value.map_or_else(|| say!("its default").to_owned(), ParamValue::shown);
-    for name in names.filter(|name| !may.param(name)) {
+    let code = code::param(ours);
+    for name in names.filter(|name| !may.param(name) && code != Some(name.as_str())) {
         let (our, their) = (ours.params.get(name), theirs.params.get(name));
         if our != their {
             let (given, own) = (shown(their), shown(our));
             found.push(say!("{name} is {given}, but must be {own}", name, given, own));
         }
     }
+}
+
+/// Compares scripts by their source code, so that a classic is the same whether it is named or given in full.
+fn source_code(ours: &Scenario, theirs: &Scenario, may: &AllowedChanges, found: &mut Vec<String>) {
+    if code::param(ours).is_none_or(|name| may.param(name)) {
+        return;
+    }
+    let (own, given) = (code::text(ours).unwrap_or_default(), code::text(theirs).unwrap_or_default());
+    let mut own_lines = nonblank_lines(&own);
+    let changed = nonblank_lines(&given)
+        .find(|(_, line)| own_lines.next().is_none_or(|(_, own)| !is_allowed_line(own, line, may)));
+    match changed {
+        Some((line, _)) => found.push(say!("its code differs from the lesson’s on line {line}", line)),
+        None if own_lines.next().is_some() => {
+            found.push(say!("the end of the lesson’s code is missing").to_owned());
+        }
+        None => {}
+    }
+}
+
+/// The lines that are not blank, trimmed, each with its 1-based number.
+fn nonblank_lines(text: &str) -> impl Iterator<Item = (usize, &str)> {
+    (1..).zip(text.lines().map(str::trim)).filter(|(_, line)| !line.is_empty())
+}
+
+/// Whether a line is the lesson's, with or without an allowed edit. The reader types such a line, so its
+/// spacing is ignored.
+fn is_allowed_line(own: &str, given: &str, may: &AllowedChanges) -> bool {
+    let was_typed = |line: &str| line.replace(' ', "") == given.replace(' ', "");
+    let mut edits = may.edits().filter(|(old, _)| own.contains(*old));
+    own == given || edits.any(|(old, new)| was_typed(own) || was_typed(&own.replace(old, new)))
 }
 
 fn flaws(ours: &Scenario, theirs: &Scenario, may: &AllowedChanges, found: &mut Vec<String>) {

@@ -21,6 +21,8 @@ pub(super) enum Change {
     Param(Option<String>),
     /// This flaw; any if `None`.
     Flaw(Option<String>),
+    /// Replacing the first text by the second in a line of the protocol's script.
+    Edit(String, String),
 }
 
 /// Kinds of interventions.
@@ -58,7 +60,8 @@ const FAULTS: usize = 8;
 
 /// The list of keywords that a lesson may allow, for error messages.
 pub(super) const KNOWN: &str = "faults, walls, crashes, pauses, links, clocks, messages, tampering, timers, requests, \
-                                orders, conditions, script, seed, params, flaws, “param NAME” and “flaw NAME”";
+                                orders, conditions, script, seed, params, flaws, “param NAME”, “flaw NAME” and \
+                                “edit OLD => NEW”";
 
 impl AllowedChanges {
     /// Allows the changes that a lesson's keyword names. Returns whether the keyword is valid.
@@ -103,6 +106,14 @@ impl AllowedChanges {
     pub fn flaw(&self, name: &str) -> bool {
         self.0.contains(&Change::Flaw(None)) || self.0.contains(&Change::Flaw(Some(name.to_owned())))
     }
+
+    /// The edits that a solution may make to the protocol's script, each as the old and the new text.
+    pub(super) fn edits(&self) -> impl Iterator<Item = (&str, &str)> {
+        self.0.iter().filter_map(|change| match change {
+            Change::Edit(old, new) => Some((old.as_str(), new.as_str())),
+            _ => None,
+        })
+    }
 }
 
 fn named(word: &str) -> Option<Change> {
@@ -110,6 +121,12 @@ fn named(word: &str) -> Option<Change> {
     let of = |prefix| word.strip_prefix(prefix).filter(|name: &&str| !name.is_empty()).map(str::to_owned);
     kind.or_else(|| of("param ").map(|name| Change::Param(Some(name))))
         .or_else(|| of("flaw ").map(|name| Change::Flaw(Some(name))))
+        .or_else(|| edit(word))
+}
+
+fn edit(word: &str) -> Option<Change> {
+    let (old, new) = word.strip_prefix("edit ")?.split_once(" => ")?;
+    (!old.is_empty()).then(|| Change::Edit(old.to_owned(), new.to_owned()))
 }
 
 fn kind(what: &Intervention) -> Kind {
