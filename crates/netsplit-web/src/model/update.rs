@@ -128,7 +128,10 @@ impl Model {
             Msg::Select(selection) => self.show(|ui| ui.select(selection)),
             Msg::OpenDialog(dialog) => self.open_dialog(dialog),
             Msg::CloseDialog => self.show(|ui| ui.dialog = None),
-            Msg::Compact(compact) => self.show(|ui| ui.fold(compact)),
+            Msg::Compact(compact) => {
+                let has_lesson = self.shown_panels().has(Panel::Lesson);
+                self.show(|ui| ui.fold(compact, has_lesson))
+            }
             Msg::ShowChosen => {
                 let chosen = self.options.panels.as_ref().and_then(Panels::first);
                 self.show(|ui| ui.unfold(chosen))
@@ -190,7 +193,10 @@ impl Model {
             Msg::Diagram(change) => self.change_diagram(change),
             Msg::History(change) => (ANALYSIS.get()?.change_history)(self, change),
             Msg::Choose(choices) => self.show(|ui| ui.choices = choices),
-            Msg::Panel(panel) => self.show(|ui| ui.toggle(panel)),
+            Msg::Panel(panel) => {
+                let has_lesson = self.shown_panels().has(Panel::Lesson);
+                self.show(|ui| ui.toggle(panel, has_lesson))
+            }
             Msg::Theme(theme) => {
                 self.ui.theme = theme;
                 Effects { theme: true, ..Effects::default() }
@@ -270,10 +276,10 @@ impl Ui {
     }
 
     /// Merges the drawer and the side panel into one sheet, or separates them again. An open lesson stays visible.
-    fn fold(&mut self, compact: bool) {
+    fn fold(&mut self, compact: bool, has_lesson: bool) {
         self.compact = compact;
-        if compact && self.side == Some(Panel::Lesson) {
-            self.sheet = self.sheet.or(self.side);
+        if compact && has_lesson && self.side.is_some() {
+            self.sheet = self.sheet.or(Some(Panel::Lesson));
         }
     }
 
@@ -284,8 +290,11 @@ impl Ui {
         }
     }
 
-    /// Shows a panel where it belongs, or closes it if it is shown.
-    fn toggle(&mut self, panel: Panel) {
+    /// Shows a panel where it belongs, or closes it if it is shown. A lesson in the same place stays open.
+    fn toggle(&mut self, panel: Panel, has_lesson: bool) {
+        if has_lesson && panel != Panel::Lesson && self.shown_beside() == Some(panel) {
+            return self.open(Panel::Lesson);
+        }
         let place = self.place_of(panel);
         *place = if *place == Some(panel) { None } else { Some(panel) };
     }

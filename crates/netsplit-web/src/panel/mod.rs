@@ -169,8 +169,24 @@ fn side(props: &DetailsProps) -> Html {
                 { tabs(&props.app, say!("Side panel"), &props.panels.of(&BESIDE), props.side) }
                 { icon_button(Icon::Close, say!("Close the side panel"), props.app.sends(Msg::Panel(shown))) }
             </div>
-            { content(props, shown) }
+            { side_lesson(props, shown) }
+            if shown != Panel::Lesson { { content(props, shown) } }
         </aside>
+    }
+}
+
+/// An open lesson stays visible above the other side panels, because its text refers to them. It is the same
+/// element whichever tab is selected, so that it keeps its scroll position.
+fn side_lesson(props: &DetailsProps, shown: Panel) -> Html {
+    let lesson = Panel::Lesson;
+    if !props.panels.has(lesson) {
+        return Html::default();
+    }
+    let role = if shown == lesson { "tabpanel" } else { "region" };
+    html! {
+        <div class="panel-content side-lesson" id={lesson.id()} {role} aria-labelledby={lesson.tab_id()} tabindex="0">
+            { view_of(lesson).map(|view| view(props)).unwrap_or_default() }
+        </div>
     }
 }
 

@@ -255,6 +255,29 @@ fn selecting_on_the_stage_does_not_close_the_book() {
 }
 
 #[test]
+fn closing_the_panel_below_a_lesson_leaves_the_lesson() {
+    let mut model = page("#lesson=liars");
+    assert_eq!(model.ui().side, Some(Panel::Inspector));
+    model.update(Msg::Panel(Panel::Inspector));
+    assert_eq!(model.ui().side, Some(Panel::Lesson));
+    model.update(Msg::Panel(Panel::Lesson));
+    assert_eq!(model.ui().side, None);
+}
+
+#[test]
+fn on_a_phone_every_step_opens_on_its_text() {
+    for item in all() {
+        let mut model = opened(&format!("#lesson={}", item.name), "?play=0", true);
+        model.update(Msg::Compact(true));
+        assert_eq!(model.ui().sheet, Some(Panel::Lesson), "{}", item.name);
+        for step in 1..learning(&model).lesson().steps.len() {
+            model.update(Msg::Lesson(LessonChange::Step(step)));
+            assert_eq!(model.ui().sheet, Some(Panel::Lesson), "{}/{}", item.name, step + 1);
+        }
+    }
+}
+
+#[test]
 fn a_students_name_stands_in_links_and_on_the_sheet() {
     let mut model = page("#lesson=first-cut/3&student=ada");
     let text = "n1 cannot know.".to_owned();

@@ -88,7 +88,10 @@ impl Model {
         if let Some(id) = stage.select {
             self.ui.selection = Some(Selection::Node(id));
         }
-        if let Some((_, panel)) = PANELS.iter().find(|(name, _)| stage.show.as_deref() == Some(*name)) {
+        // A phone has room for one panel, and the step's text comes first.
+        let has_room = !self.ui.compact || !self.shown_panels().has(Panel::Lesson);
+        let named = PANELS.iter().find(|(name, _)| stage.show.as_deref() == Some(*name));
+        if let Some((_, panel)) = named.filter(|_| has_room) {
             self.ui.open(*panel);
         }
         let mut effects = match stage.at {
