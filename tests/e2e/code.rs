@@ -47,7 +47,7 @@ async fn one_comparison_changed_by_keys_makes_two_leaders_behind_a_wall_and_the_
 
         // Clicking the verdict seeks to the moment of the violation.
         page.click(
-            "all('button.verdict').find((verdict) => /[Tt]wo leaders violated/.test(verdict.textContent))",
+            "all('button.verdict').find((verdict) => /[Tt]wo leaders” violated/.test(verdict.textContent))",
         )
         .await;
         page.until("the moment is there", "moment().time_ns < 5600000000").await;

@@ -8,6 +8,7 @@ use crate::format;
 use crate::inspector::fate;
 use crate::sentence;
 use crate::stage::StagePicture;
+use crate::verdict::explanation;
 
 /// The text view of the stage.
 #[derive(Clone, Debug, PartialEq)]
@@ -100,7 +101,11 @@ pub fn narration(run: &dyn Run, since: Step) -> Option<Narration> {
     if let Some((_, found)) = run.violations().iter().rev().find(|(moment, _)| moment.step > since) {
         let title =
             run.about().properties.get(usize::from(found.property)).map_or(say!("A property"), |p| p.title);
-        let text = say!("{title} is violated: {how}", title, how = run.about().sentence(&found.note));
+        let note = run.about().sentence(&found.note);
+        let text = match explanation(title, &note) {
+            Some(how) => say!("“{title}” is violated: {how}", title, how),
+            None => say!("“{title}” is violated.", title),
+        };
         return Some(Narration { text, urgent: true });
     }
     let headline = sentence::headline(run).filter(|headline| headline.step > since)?;

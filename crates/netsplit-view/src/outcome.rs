@@ -31,7 +31,7 @@ fn broken(run: &dyn Run) -> Option<String> {
     let (moment, found) = run.violations().first()?;
     let property = run.about().properties.get(usize::from(found.property));
     let title = property.map_or(say!("a property"), |property| property.title);
-    Some(say!("{title} violated at {at}", title, at = moment.time))
+    Some(say!("“{title}” violated at {at}", title, at = moment.time))
 }
 
 /// The servers that believe they hold a leading role. `None` if no server ever had one, because having no

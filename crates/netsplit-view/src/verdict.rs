@@ -75,12 +75,12 @@ fn none_broken(run: &dyn Run) -> Option<Chip> {
     let what = match headline.len() {
         0 => return None,
         1 => say!(
-            "{property}: not violated in {count, plural, one {# event} other {# events}}",
+            "“{property}” not violated in {count, plural, one {# event} other {# events}}",
             property = headline[0].title,
             count
         ),
         many => say!(
-            "{title}'s {many} safety properties: none violated in {count, plural, one {# event} other {# events}}",
+            "{title}: {many} safety properties, none violated in {count, plural, one {# event} other {# events}}",
             title,
             many,
             count
@@ -94,19 +94,25 @@ fn none_broken(run: &dyn Run) -> Option<Chip> {
 fn broken(run: &dyn Run, moment: Moment, found: &Violation) -> Chip {
     let property = run.about().properties.get(usize::from(found.property));
     let title = property.map_or(say!("A property"), |property| property.title);
-    let how = run.about().sentence(&found.note);
+    let (at, note) = (moment.time, run.about().sentence(&found.note));
+    let text = match explanation(title, &note) {
+        Some(how) => say!("“{title}” violated at {at}: {how}", title, at, how = how.trim_end_matches('.')),
+        None => say!("“{title}” violated at {at}", title, at),
+    };
     Chip {
         mood: Mood::Bad,
-        text: say!(
-            "{title} violated at {at}: {how}",
-            title,
-            at = moment.time,
-            how = how.trim_end_matches('.')
-        ),
+        text,
         moment: Some(moment),
         meaning: property.map_or_else(String::new, |property| property.meaning.to_owned()),
         history: false,
     }
+}
+
+/// What the note of a violation adds to the property's title, if anything. The note of a script's property
+/// repeats the title if the property has no comment.
+pub(crate) fn explanation<'a>(title: &str, note: &'a str) -> Option<&'a str> {
+    let after_title = note.strip_prefix(title).and_then(|rest| rest.strip_prefix(['.', ':']));
+    Some(after_title.unwrap_or(note).trim()).filter(|how| !how.is_empty())
 }
 
 /// The status of client operations: one claim each for the first few that have waited long, and the totals.
@@ -262,4 +268,21 @@ fn drift(run: &dyn Run) -> Option<Chip> {
         meaning: format!("{}.", format::capital(banner)),
         history: false,
     })
+}
+
+#[cfg(test)]
+mod tests {
+    use super::explanation;
+
+    #[test]
+    fn an_explanation_does_not_repeat_the_title() {
+        for (note, how) in [
+            ("Always ready.", None),
+            ("Always ready: n2, n3.", Some("n2, n3.")),
+            ("Always ready servers answer.", Some("Always ready servers answer.")),
+            ("n2 is busy.", Some("n2 is busy.")),
+        ] {
+            assert_eq!(explanation("Always ready", note), how, "{note}");
+        }
+    }
 }

@@ -97,7 +97,7 @@ fn until_stops_a_run_earlier_or_lets_it_go_on() {
 fn a_violated_property_ends_with_one() {
     let called = netsplit(&["run", "raft/amnesia-vote"]);
     assert_eq!(called.code, 1, "{called:?}");
-    assert!(called.out.contains("✗ Election safety violated at"), "{}", called.out);
+    assert!(called.out.contains("✗ “Election safety” violated at"), "{}", called.out);
     assert!(called.out.contains("✓ election-safety is violated"), "as the scenario expects: {}", called.out);
     assert_eq!(netsplit(&["run", "raft/amnesia-vote", "--digest"]).code, 1);
 }

@@ -55,8 +55,7 @@ fn count_marks(run: &dyn Run, kind: Mark, node: Option<NodeId>, after: SimTime, 
 /// Counts the running servers whose field `name` shows `is`. With `differ`, counts their distinct values of
 /// that field instead.
 fn count_together(run: &dyn Run, name: &str, is: &str, differ: Option<&str>) -> u32 {
-    let servers = run.topology().servers().filter(|id| run.status(*id) != Status::Crashed);
-    let alike = servers.filter(|id| shows(run, *id, name, is));
+    let alike = servers_showing(run, name, is);
     match differ {
         None => alike.count() as u32,
         Some(other) => {
@@ -66,6 +65,12 @@ fn count_together(run: &dyn Run, name: &str, is: &str, differ: Option<&str>) -> 
             texts.len() as u32
         }
     }
+}
+
+/// The servers that have not crashed and whose field shows this value.
+pub(crate) fn servers_showing(run: &dyn Run, name: &str, is: &str) -> impl Iterator<Item = NodeId> {
+    let servers = run.topology().servers();
+    servers.filter(move |id| run.status(*id) != Status::Crashed && shows(run, *id, name, is))
 }
 
 /// Whether a server's field shows this value. Roles are queried after every event, so they are looked up

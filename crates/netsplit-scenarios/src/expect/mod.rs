@@ -14,7 +14,7 @@ use crate::document::Scenario;
 use crate::expectation::Expectation;
 use crate::open::open;
 use crate::run_record::RunRecord;
-pub(crate) use count::{count_faults, count_now};
+pub(crate) use count::{count_faults, count_now, servers_showing};
 pub(crate) use now::duration;
 pub use now::missing_now;
 pub use shown::{field, log_labels};

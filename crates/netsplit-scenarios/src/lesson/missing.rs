@@ -7,7 +7,7 @@ use netsplit_sim::time::SimTime;
 use netsplit_words::{in_english, say, told};
 
 use crate::document::Scenario;
-use crate::expect::{Tally, count_now, duration, field, missing_now};
+use crate::expect::{Tally, count_now, duration, field, missing_now, servers_showing};
 use crate::expectation::{Answer, Claim, Expectation, ExpectedOutcome};
 
 /// Briefly describes each part of an expectation that does not hold at the cursor: `answers to c1 while the
@@ -24,7 +24,7 @@ pub fn missing(run: &dyn Run, scenario: &Scenario, expectation: &Expectation, ta
     }
 }
 
-/// Describes an unmet count: `servers that are leader at the same time: 1 of 2`.
+/// Describes an unmet count: `servers in the role “leader” (n1): 1 of 2`.
 fn counted(run: &dyn Run, expectation: &Expectation, tally: &Tally) -> Option<String> {
     let (count, least, most) = in_english(|| count_now(run, expectation, tally))?;
     let what = match expectation {
@@ -40,10 +40,7 @@ fn counted(run: &dyn Run, expectation: &Expectation, tally: &Tally) -> Option<St
             let rule = run.about().rules.iter().find(|rule| rule.name == name)?;
             say!("“{rule}”", rule = blanked(rule.sentence))
         }
-        Expectation::Together { name, is, .. } if name == "role" => {
-            say!("servers that are {role} at the same time", role = told_role(run, is))
-        }
-        Expectation::Together { name, is, .. } => say!("servers whose {name} is {is}", name, is),
+        Expectation::Together { name, is, differ, .. } => together(run, name, is, differ.as_deref()),
         Expectation::Ops { client, outcome, after, by, .. } => {
             operations(*client, outcome) + span(*after, *by).as_str()
         }
@@ -59,16 +56,33 @@ fn counted(run: &dyn Run, expectation: &Expectation, tally: &Tally) -> Option<St
     })
 }
 
-/// Describes a failed comparison: `the status of n1 is up, and has to be crashed`.
+/// Describes what a `together` expectation counts, and names the servers that it has found. Scripts choose
+/// their own names for roles and fields, so these are quoted instead of being used as words of the sentence.
+fn together(run: &dyn Run, name: &str, is: &str, differ: Option<&str>) -> String {
+    let mut servers = match name {
+        "role" => say!("servers in the role “{role}”", role = told_role(run, is)),
+        _ => say!("servers whose “{name}” is “{is}”", name, is),
+    };
+    let ids: Vec<String> = in_english(|| servers_showing(run, name, is).map(|id| id.to_string()).collect());
+    if !ids.is_empty() {
+        servers = format!("{servers} ({})", ids.join(", "));
+    }
+    match differ {
+        Some(other) => say!("{servers}, counting each value of “{other}” once", servers, other),
+        None => servers,
+    }
+}
+
+/// Describes a failed comparison: `“status” of n1 is “up”, but must be “crashed”`.
 fn shown(run: &dyn Run, expectation: &Expectation) -> Option<String> {
     Some(match expectation {
         Expectation::Field { node, name, is, .. } if name == "role" => {
             let (found, role) = (field(run, *node, name), told_role(run, is));
-            say!("{node} is {found}, but must be {role}", node, found, role)
+            say!("the role of {node} is “{found}”, but must be “{role}”", node, found, role)
         }
         Expectation::Field { node, name, is, .. } => {
             let found = field(run, *node, name);
-            say!("{name} of {node} is {found}, but must be {is}", name, node, found, is)
+            say!("“{name}” of {node} is “{found}”, but must be “{is}”", name, node, found, is)
         }
         Expectation::Entry { node, label, .. } => say!("{node}'s log does not contain {label}", node, label),
         Expectation::Op { client, n, outcome } => operation(run, *client, *n, outcome),

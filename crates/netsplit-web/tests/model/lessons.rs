@@ -120,6 +120,21 @@ fn a_goal_that_is_not_met_says_what_is_missing() {
 }
 
 #[test]
+fn what_is_missing_quotes_the_names_of_a_script_and_names_the_servers() {
+    let missing = |fragment: &str, action: &str, until: &str| {
+        let mut model = opened(fragment, "", true);
+        for control in [action, until] {
+            ask(&mut model, LessonChange::Do(Control::parse(control).expect("a control")));
+        }
+        learning(&model).goals().missing(0)
+    };
+    let undecided = "servers in the role “knows”: 0 of 3";
+    assert_eq!(missing("#lesson=agreement/3", "clock:n3:+1ms", "play:900ms"), [undecided]);
+    let agreed = "servers in the role “done” (n2, n4), counting each value of “order” once: 1 of 2";
+    assert_eq!(missing("#lesson=liars", "cut:n3|n2", "play:2.6s"), [agreed]);
+}
+
+#[test]
 fn what_was_done_in_a_step_is_still_there_when_one_comes_back() {
     let mut model = page("#lesson=first-cut/2");
     let crash = Intervention::Crash(NodeId::server(4), CrashKind::KeepWritten);
