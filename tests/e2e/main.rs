@@ -25,6 +25,7 @@ mod gallery;
 mod import;
 mod labs;
 mod lesson;
+mod lesson_instructions;
 mod log_table;
 mod look;
 mod metrics;

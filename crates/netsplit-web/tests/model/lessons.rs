@@ -15,7 +15,7 @@ use netsplit_web::model::{Model, cold_start};
 use netsplit_web::msg::{Msg, Origin, Panel, Selection};
 use netsplit_web::options::Options;
 
-fn opened(fragment: &str, query: &str, still: bool) -> Model {
+pub(crate) fn opened(fragment: &str, query: &str, still: bool) -> Model {
     let mut model = cold_start(fragment, Options::parse(query), still);
     settle(&mut model);
     model
@@ -26,7 +26,7 @@ fn page(fragment: &str) -> Model {
 }
 
 /// Runs frames until the cursor stops and no search is in progress.
-fn settle(model: &mut Model) {
+pub(crate) fn settle(model: &mut Model) {
     for _ in 0..200_000 {
         if !model.tick(16.0, &|| 0.0).frames {
             return;
@@ -40,7 +40,7 @@ fn ask(model: &mut Model, change: LessonChange) {
     settle(model);
 }
 
-fn learning(model: &Model) -> &Learning {
+pub(crate) fn learning(model: &Model) -> &Learning {
     model.lesson().expect("a lesson is open")
 }
 
@@ -68,7 +68,7 @@ fn control(model: &Model, words: &str) -> Control {
     found.unwrap_or_else(|| panic!("no control says {words}"))
 }
 
-fn goal_is_met(model: &Model, name: &str) -> bool {
+pub(crate) fn goal_is_met(model: &Model, name: &str) -> bool {
     let place = learning(model).lesson().goals().position(|(_, goal)| goal.name == name).expect("a goal");
     learning(model).goals().states()[place].met.is_some()
 }

@@ -10,6 +10,7 @@ mod diagram;
 mod embed;
 mod judging;
 mod knobs;
+mod lesson_instructions;
 mod lessons;
 mod locking;
 mod memory;
