@@ -15,7 +15,7 @@ use netsplit_web::model::{Model, cold_start};
 use netsplit_web::msg::{Msg, Origin, Panel, Selection};
 use netsplit_web::options::Options;
 
-fn opened(fragment: &str, query: &str, still: bool) -> Model {
+pub(crate) fn opened(fragment: &str, query: &str, still: bool) -> Model {
     let mut model = cold_start(fragment, Options::parse(query), still);
     settle(&mut model);
     model
@@ -26,7 +26,7 @@ fn page(fragment: &str) -> Model {
 }
 
 /// Runs frames until the cursor stops and no search is in progress.
-fn settle(model: &mut Model) {
+pub(crate) fn settle(model: &mut Model) {
     for _ in 0..200_000 {
         if !model.tick(16.0, &|| 0.0).frames {
             return;
@@ -40,7 +40,7 @@ fn ask(model: &mut Model, change: LessonChange) {
     settle(model);
 }
 
-fn learning(model: &Model) -> &Learning {
+pub(crate) fn learning(model: &Model) -> &Learning {
     model.lesson().expect("a lesson is open")
 }
 
@@ -68,7 +68,7 @@ fn control(model: &Model, words: &str) -> Control {
     found.unwrap_or_else(|| panic!("no control says {words}"))
 }
 
-fn goal_is_met(model: &Model, name: &str) -> bool {
+pub(crate) fn goal_is_met(model: &Model, name: &str) -> bool {
     let place = learning(model).lesson().goals().position(|(_, goal)| goal.name == name).expect("a goal");
     learning(model).goals().states()[place].met.is_some()
 }
@@ -117,6 +117,21 @@ fn a_goal_that_is_not_met_says_what_is_missing() {
     ask(&mut model, LessonChange::Do(Control::Play(None)));
     let told = "answers to c1 while the servers are partitioned from 0.400 s to 1.600 s: 0 of 1";
     assert_eq!(missing(&model), [told]);
+}
+
+#[test]
+fn what_is_missing_quotes_the_names_of_a_script_and_names_the_servers() {
+    let missing = |fragment: &str, action: &str, until: &str| {
+        let mut model = opened(fragment, "", true);
+        for control in [action, until] {
+            ask(&mut model, LessonChange::Do(Control::parse(control).expect("a control")));
+        }
+        learning(&model).goals().missing(0)
+    };
+    let undecided = "servers in the role “knows”: 0 of 3";
+    assert_eq!(missing("#lesson=agreement/3", "clock:n3:+1ms", "play:900ms"), [undecided]);
+    let agreed = "servers in the role “done” (n2, n4), counting each value of “order” once: 1 of 2";
+    assert_eq!(missing("#lesson=liars", "cut:n3|n2", "play:2.6s"), [agreed]);
 }
 
 #[test]
@@ -252,6 +267,29 @@ fn selecting_on_the_stage_does_not_close_the_book() {
     let mut model = page("#lesson=first-cut");
     model.update(Msg::Select(Some(Selection::Node(NodeId::server(2)))));
     assert_eq!(model.ui().side, Some(Panel::Lesson));
+}
+
+#[test]
+fn closing_the_panel_below_a_lesson_leaves_the_lesson() {
+    let mut model = page("#lesson=liars");
+    assert_eq!(model.ui().side, Some(Panel::Inspector));
+    model.update(Msg::Panel(Panel::Inspector));
+    assert_eq!(model.ui().side, Some(Panel::Lesson));
+    model.update(Msg::Panel(Panel::Lesson));
+    assert_eq!(model.ui().side, None);
+}
+
+#[test]
+fn on_a_phone_every_step_opens_on_its_text() {
+    for item in all() {
+        let mut model = opened(&format!("#lesson={}", item.name), "?play=0", true);
+        model.update(Msg::Compact(true));
+        assert_eq!(model.ui().sheet, Some(Panel::Lesson), "{}", item.name);
+        for step in 1..learning(&model).lesson().steps.len() {
+            model.update(Msg::Lesson(LessonChange::Step(step)));
+            assert_eq!(model.ui().sheet, Some(Panel::Lesson), "{}/{}", item.name, step + 1);
+        }
+    }
 }
 
 #[test]

@@ -12,6 +12,7 @@ mod drafts;
 mod embed;
 mod judging;
 mod knobs;
+mod lesson_instructions;
 mod lessons;
 mod locking;
 mod memory;
