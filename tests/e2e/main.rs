@@ -40,5 +40,6 @@ mod time;
 mod time_machine;
 #[cfg(feature = "bench")]
 mod tour;
+mod translation;
 mod undo;
 mod words;
