@@ -38,6 +38,24 @@ async fn a_moment_is_the_same_after_any_wandering() {
     .await;
 }
 
+#[tokio::test]
+async fn space_pauses_on_arrival_and_plays_after_a_wall_is_drawn() {
+    tell("space-bar", async |story| {
+        let page = story.open("").await;
+        page.until("it plays", "isPlaying()").await;
+        page.keys(&["Space"]).await;
+        page.until("Space pauses", "!isPlaying()").await;
+
+        let (from, to) = page.stroke_round(&["n4"]).await;
+        page.drag(from, to).await;
+        page.let_go().await;
+        page.until("the wall stands", "walls().length === 1 && !isPlaying()").await;
+        page.keys(&["Space"]).await;
+        page.until("Space plays", "isPlaying()").await;
+    })
+    .await;
+}
+
 /// Presses Home, End and the arrow keys on the timeline; the resulting position depends only on the keys.
 async fn scrub_by_keys(page: &Page) {
     page.tab_to("field(/^Time$/)").await;

@@ -23,6 +23,8 @@ pub(super) const STILL: &str = "(prefers-reduced-motion: reduce)";
 pub(super) const COMPACT: &str = "(max-width: 760px)";
 /// Matches if an iframe has room for an open panel below its stage.
 const TALL: &str = "(min-height: 600px)";
+/// Elements that Space activates or scrolls.
+const USES_SPACE: &str = "button, summary, .panel-content";
 
 /// Keeps the listeners registered for the lifetime of the page.
 pub(super) struct Listeners {
@@ -107,7 +109,7 @@ fn key(app: &AppHandle, event: &KeyboardEvent) {
         (true, true) => None,
         (true, false) => with_control(event),
         (false, true) => anywhere(&event.code()),
-        (false, false) => in_place(event),
+        (false, false) => in_place(event, app.read(|model| model.options().embed)),
     };
     match msg {
         Some(msg) => {
@@ -146,17 +148,19 @@ fn focus(event: &KeyboardEvent) -> Option<Element> {
     event.target().and_then(|target| target.dyn_into().ok())
 }
 
-fn in_place(event: &KeyboardEvent) -> Option<Msg> {
+fn in_place(event: &KeyboardEvent, embedded: bool) -> Option<Msg> {
     let focus = focus(event);
-    if focus.as_ref().is_some_and(|focus| within(focus, "input, textarea, select, dialog")) {
+    let is_in = |selector| focus.as_ref().is_some_and(|focus| within(focus, selector));
+    if is_in("input, textarea, select, dialog") {
         return None;
     }
-    let on_stage = focus.as_ref().is_some_and(|focus| within(focus, ".area-stage"));
+    // Outside the stage, an embedded page leaves the keys to its host, which may turn slides with them.
+    let controls_playback = !embedded || is_in(".area-stage");
     match event.key().as_str() {
         "?" => Some(Msg::OpenDialog(Dialog::Help)),
-        " " if on_stage && !focus.is_some_and(|focus| within(&focus, "button")) => Some(Msg::TogglePlay),
-        "," if on_stage => Some(Msg::StepBack),
-        "." if on_stage => Some(Msg::StepForward),
+        " " if controls_playback && !is_in(USES_SPACE) => Some(Msg::TogglePlay),
+        "," if controls_playback => Some(Msg::StepBack),
+        "." if controls_playback => Some(Msg::StepForward),
         _ => None,
     }
 }

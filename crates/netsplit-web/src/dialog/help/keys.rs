@@ -3,24 +3,23 @@
 use netsplit_words::{say, told, word};
 use yew::prelude::{Html, html};
 
-const ANYWHERE: [(&str, &str); 7] = [
-    ("Alt K", word!("Play or pause")),
+const ANYWHERE: [(&str, &str); 9] = [
+    ("Space, Alt K", word!("Play or pause")),
     ("Alt L", word!("One event forward")),
     ("Alt J", word!("One event back")),
+    (".", word!("One event forward")),
+    (",", word!("One event back")),
     ("Alt R", word!("Reset the run to how it was opened")),
     ("Ctrl Z", word!("Undo the last change")),
     ("Ctrl Y, Ctrl Shift Z", word!("Redo")),
     ("?", word!("Help")),
 ];
-const ON_STAGE: [(&str, &str); 8] = [
+const ON_STAGE: [(&str, &str); 5] = [
     ("Tab", word!("Move from nodes and links to walls and, while paused, to messages")),
     ("← ↑ → ↓", word!("To the next node, link, wall or message")),
     ("Enter", word!("Open its menu")),
     ("G", word!("Grab it: arrows move, Shift for small steps, Enter drops, Esc cancels")),
     ("Delete", word!("Remove a wall")),
-    ("Space", word!("Play or pause")),
-    (",", word!("One event back")),
-    (".", word!("One event forward")),
 ];
 const ON_TIMELINE: [(&str, &str); 4] = [
     ("← →", word!("A little back or forward; less with Shift")),
