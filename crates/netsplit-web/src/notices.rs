@@ -7,18 +7,19 @@ use yew::prelude::{Callback, Html, MouseEvent, classes, html};
 use crate::button::{ButtonStyle, button, icon_button};
 use crate::icon::Icon;
 use crate::loading;
-use crate::model::{Model, Notice, NoticeTone, Offer};
+use crate::model::{Model, Notice, NoticeTone, Offer, Ui};
 use crate::msg::{Dialog, Msg, Origin};
 use crate::offline;
 use crate::parts::CONTROLS;
 use crate::stage_contract::AppHandle;
 
-/// Renders the notices, oldest first.
-pub fn notices(app: &AppHandle, notices: &[Notice]) -> Html {
+/// Renders one notice at a time, because each takes its height from the stage.
+pub fn notices(app: &AppHandle, ui: &Ui) -> Html {
+    let waiting = ui.notices.len().saturating_sub(1);
+    let shown = not_loaded(app).or_else(|| ui.shown_notice().map(|notice| line(app, notice, waiting)));
     html! {
         <section class="notices" aria-label={say!("Notices")}>
-            { not_loaded(app).unwrap_or_default() }
-            { for notices.iter().map(|notice| line(app, notice)) }
+            { shown.unwrap_or_default() }
         </section>
     }
 }
@@ -46,15 +47,19 @@ fn not_loaded(app: &AppHandle) -> Option<Html> {
     })
 }
 
-fn line(app: &AppHandle, notice: &Notice) -> Html {
+/// `waiting` is the number of notices behind this one.
+fn line(app: &AppHandle, notice: &Notice, waiting: usize) -> Html {
     let tone = match notice.tone {
         NoticeTone::Bad => "bad",
         NoticeTone::Told => "told",
     };
     html! {
-        <div key={notice.id} class={classes!("notice", tone)}>
+        <div class={classes!("notice", tone)}>
             <p class="what">{ &notice.text }</p>
             { for notice.offers.iter().map(|offer| offered(app, *offer)) }
+            if waiting > 0 {
+                <span class="soft">{ say!("{waiting, plural, one {# more notice} other {# more notices}}", waiting) }</span>
+            }
             { icon_button(Icon::Close, say!("Dismiss"), app.sends(Msg::Dismiss(notice.id))) }
         </div>
     }

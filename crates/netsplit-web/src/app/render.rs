@@ -46,7 +46,7 @@ impl App {
             <>
                 <div {class} data-loaded={loading::is_complete().then_some("")}>
                     if !embedded { { header(app, model) } }
-                    { notices(app, &ui.notices) }
+                    { notices(app, ui) }
                     if tools {
                         <nav class="area-tools" aria-label={say!("Tools")}><Palette ..stage.clone() /></nav>
                     }

@@ -47,10 +47,16 @@ pub enum Offer {
 /// The actions of the greeting for new users; they also identify that notice.
 const FIRST_STEPS: &[Offer] = &[Offer::FirstLesson];
 
-/// Maximum number of notices shown at once; the oldest are evicted.
+/// Maximum number of notices kept; the oldest are evicted.
 const MOST_NOTICES: usize = 3;
 
 impl Ui {
+    /// The one notice that is shown: the newest, since it answers the user's last action. Dismissing it reveals
+    /// the previous one. The greeting comes last, so that it never hides an error in the address.
+    pub fn shown_notice(&self) -> Option<&Notice> {
+        self.notices.iter().max_by_key(|notice| (notice.offers != FIRST_STEPS, notice.id))
+    }
+
     /// Shows a notice, replacing any with the same text.
     pub(super) fn notify(&mut self, tone: NoticeTone, text: String, offers: &'static [Offer]) {
         self.notices.retain(|notice| notice.text != text && !notice.offers.contains(&Offer::Undo));

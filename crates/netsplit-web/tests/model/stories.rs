@@ -300,6 +300,21 @@ fn a_bad_link_at_the_start_is_told_and_nothing_plays() {
 }
 
 #[test]
+fn notices_are_shown_one_at_a_time_with_the_newest_first_and_the_greeting_last() {
+    let mut model = page("");
+    model.update(Msg::Warn("older".to_owned()));
+    model.update(Msg::Warn("newer".to_owned()));
+    for expected in ["newer", "older"] {
+        let shown = model.ui().shown_notice().expect("a notice is shown").clone();
+        assert_eq!(shown.text, expected);
+        model.update(Msg::Dismiss(shown.id));
+    }
+
+    let model = cold_start("", Options::parse("?theme=pink"), false);
+    assert!(model.ui().shown_notice().is_some_and(|notice| notice.text.contains("theme=pink")));
+}
+
+#[test]
 fn every_bad_option_is_named_and_the_page_is_there() {
     let model = cold_start("", Options::parse("?theme=pink&speed=0"), false);
     let told: Vec<_> = model.ui().notices.iter().map(|notice| notice.text.as_str()).collect();
