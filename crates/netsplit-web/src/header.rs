@@ -1,5 +1,6 @@
 //! The header bar: the current scenario, the seed, and actions on the whole run.
 
+use netsplit_scenarios::code;
 use netsplit_words::say;
 use yew::prelude::{Html, MouseEvent, html};
 
@@ -8,7 +9,7 @@ use crate::icon::Icon;
 use crate::language;
 use crate::loading;
 use crate::model::Model;
-use crate::msg::{Dialog, Msg, Panel, SystemPart};
+use crate::msg::{Dialog, Msg, Origin, Panel, SystemPart};
 use crate::options::{Lock, Theme};
 use crate::seed::seed;
 use crate::stage_contract::AppHandle;
@@ -62,6 +63,9 @@ pub fn header(app: &AppHandle, model: &Model) -> Html {
                     { icon_key(Icon::Redo, say!("Redo"), Some("Control+Y"), app.sends(Msg::Redo)) }
                 }
                 { icon_button(Icon::Help, say!("Help"), app.sends(Msg::OpenDialog(Dialog::Help))) }
+                if locked.is_none() {
+                    <span class="write-protocol">{ write_protocol(app, ButtonStyle::Quiet) }</span>
+                }
                 <span class="widest">
                     { button(ButtonStyle::Quiet, say!("Regions & load"), app.sends(Msg::OpenDialog(Dialog::System(SystemPart::Regions)))) }
                 </span>
@@ -80,6 +84,12 @@ pub fn header(app: &AppHandle, model: &Model) -> Html {
             { button(ButtonStyle::Primary, say!("Share"), app.sends(Msg::OpenDialog(Dialog::Share))) }
         </header>
     }
+}
+
+/// The button that opens a new script in the editor.
+pub(crate) fn write_protocol(app: &AppHandle, style: ButtonStyle) -> Html {
+    let open = Msg::Open(["#scenario=", code::NEW].concat(), Origin::Inside);
+    button(style, say!("Write a protocol"), app.sends(open))
 }
 
 /// Opens this moment in the other language.

@@ -6,7 +6,6 @@ mod scene;
 mod search;
 mod thumbs;
 
-use netsplit_scenarios::code;
 use netsplit_words::{say, told};
 use wasm_bindgen::JsCast;
 use web_sys::{Element, Event, HtmlInputElement};
@@ -14,7 +13,8 @@ use yew::prelude::{Component, Context, Html, InputEvent, Properties, TargetCast,
 
 use crate::browser;
 use crate::button::{ButtonStyle, button};
-use crate::msg::{Dialog, Msg, Origin};
+use crate::header::write_protocol;
+use crate::msg::{Dialog, Msg};
 use crate::stage_contract::AppHandle;
 
 use card::{PICTURE, card, level};
@@ -117,7 +117,7 @@ impl Gallery {
                 <div class="gallery-levels" role="group" aria-label={say!("Difficulty")}>
                     { for LEVELS.into_iter().map(|level| self.level(ctx, level)) }
                 </div>
-                { button(ButtonStyle::Framed, say!("Write a protocol"), app.sends(Msg::Open(["#scenario=", code::NEW].concat(), Origin::Inside))) }
+                { write_protocol(app, ButtonStyle::Framed) }
                 { button(ButtonStyle::Framed, say!("Open a link or a file"), app.sends(Msg::OpenDialog(Dialog::Paste))) }
             </div>
         }
