@@ -41,5 +41,6 @@ mod time;
 mod time_machine;
 #[cfg(feature = "bench")]
 mod tour;
+mod translation;
 mod undo;
 mod words;
