@@ -10,6 +10,7 @@ mod claims_quorums;
 mod claims_raft;
 mod claims_register;
 mod claims_scripts;
+mod classic_bugs;
 mod docs;
 mod goals;
 mod golden;

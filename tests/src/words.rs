@@ -55,9 +55,10 @@ pub fn documents() -> BTreeMap<String, PathBuf> {
 /// Returns the messages that scripted protocols show in their runs. Names of messages and timers are not translated.
 fn sentences_of_texts() -> Vec<String> {
     let items = gallery().iter().filter(|item| is_opened_by(&format!("#scenario={}", item.path)));
-    let texts = items.flat_map(|item| {
-        let record = item.record().expect("a gallery scenario is valid");
-        open(&record).expect("it opens").about().texts()
+    // Links and lessons still open the earlier revisions.
+    let records = items.flat_map(|item| (1..=item.revision).filter_map(|revision| item.record_at(revision)));
+    let texts = records.flat_map(|record| {
+        open(&record.expect("a gallery scenario is valid")).expect("it opens").about().texts()
     });
     let is_sentence = |text: &&str| text.starts_with(|first: char| first.is_uppercase() || first == '{');
     texts.filter(is_sentence).map(str::to_owned).collect()

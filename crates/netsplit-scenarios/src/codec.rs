@@ -1,11 +1,15 @@
 //! Link payloads: `<codec><envelope>.<base64url>.<crc>`, plain (`j`) or deflated (`z`).
 
 use base64ct::{Base64UrlUnpadded, Encoding};
+use crc::{CRC_32_ISO_HDLC, Crc, NoTable};
 use miniz_oxide::deflate::compress_to_vec;
 use miniz_oxide::inflate::{TINFLStatus, decompress_to_vec_with_limit};
 
 use crate::error::{LinkError, clip};
 use crate::limits;
+
+/// CRC-32 as in zip files. Payloads are short, and a table would add to the initial download.
+const CRC: Crc<u32, NoTable> = Crc::<u32, NoTable>::new(&CRC_32_ISO_HDLC);
 
 /// The version of the envelope, which is everything in a payload except the document.
 const ENVELOPE: u32 = 1;
@@ -22,7 +26,7 @@ pub(crate) fn encode(text: &str) -> String {
 
 fn seal(codec: char, bytes: &[u8]) -> String {
     let payload = Base64UrlUnpadded::encode_string(bytes);
-    let crc = crc32fast::hash(payload.as_bytes());
+    let crc = CRC.checksum(payload.as_bytes());
     format!("{codec}{ENVELOPE}.{payload}.{crc:08x}")
 }
 
@@ -72,11 +76,7 @@ fn check_crc(payload: &str, crc: &str) -> Result<(), LinkError> {
     if crc.len() < 8 {
         return Err(LinkError::Truncated);
     }
-    if crc == format!("{:08x}", crc32fast::hash(payload.as_bytes())) {
-        Ok(())
-    } else {
-        Err(LinkError::Corrupt)
-    }
+    if crc == format!("{:08x}", CRC.checksum(payload.as_bytes())) { Ok(()) } else { Err(LinkError::Corrupt) }
 }
 
 fn inflate(bytes: &[u8]) -> Result<Vec<u8>, LinkError> {

@@ -1,6 +1,7 @@
 //! The gallery: the scenarios bundled with the page, which the build script collects from `gallery/`.
 
 use crate::error::OpenError;
+use crate::link::Badge;
 use crate::run_record::RunRecord;
 
 /// A gallery scenario.
@@ -31,6 +32,15 @@ impl GalleryItem {
     /// The scenario's run record.
     pub fn record(&self) -> Result<RunRecord, OpenError> {
         RunRecord::from_json(self.document)
+    }
+
+    /// The oldest revision that today's protocols still replay exactly.
+    pub(crate) fn oldest_current_revision(&self) -> u32 {
+        let is_current = |record: RunRecord| Badge::of(&record).is_none();
+        let mut earlier = 1..self.revision;
+        earlier
+            .find(|old| self.record_at(*old).is_some_and(|it| it.is_ok_and(is_current)))
+            .unwrap_or(self.revision)
     }
 
     /// The run record at this revision; `None` if the revision never existed.

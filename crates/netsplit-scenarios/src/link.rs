@@ -64,7 +64,7 @@ pub struct Badge {
 }
 
 impl Badge {
-    fn of(record: &RunRecord) -> Option<Self> {
+    pub(crate) fn of(record: &RunRecord) -> Option<Self> {
         let made_with = (record.scenario.engine, record.scenario.behaviour);
         let replayed_with = (ENGINE, registry::behaviour(&record.scenario.protocol)?);
         (made_with != replayed_with).then_some(Self { made_with, replayed_with })
@@ -149,9 +149,7 @@ fn asks_for_something(fragment: &Fragment) -> Option<&str> {
 /// that the page was opened with.
 pub fn share(record: &RunRecord, position: &Position, keep: &[(String, Option<String>)]) -> Fragment {
     let (source, seed) = match gallery_name(record) {
-        Some((item, seed)) => {
-            (Source::Gallery { path: item.path.to_owned(), revision: Some(item.revision) }, seed)
-        }
+        Some(named) => named,
         None => (Source::Payload(codec::encode(&record.to_slim_json())), None),
     };
     Fragment {
@@ -174,22 +172,24 @@ pub fn share_pair(
     keep: &[(String, Option<String>)],
 ) -> Fragment {
     let second = match gallery_name(versus) {
-        Some((item, None)) => Source::Gallery { path: item.path.to_owned(), revision: Some(item.revision) },
+        Some((source, None)) => source,
         _ => Source::Payload(codec::encode(&versus.to_slim_json())),
     };
     Fragment { versus: Some(second), ..share(record, position, keep) }
 }
 
 /// The gallery scenario that matches this record, and the record's seed if it differs.
-fn gallery_name(record: &RunRecord) -> Option<(&'static GalleryItem, Option<u64>)> {
+fn gallery_name(record: &RunRecord) -> Option<(Source, Option<u64>)> {
     // Compare titles first: parsing every gallery document would add milliseconds to each share.
-    let mut alike = gallery::gallery().iter().filter(|item| item.title == record.scenario.title);
-    alike.find_map(|item| {
-        let mut original: RunRecord = item.record().ok()?;
+    let alike = gallery::gallery().iter().filter(|item| item.title == record.scenario.title);
+    let mut revisions =
+        alike.flat_map(|item| (1..=item.revision).rev().map(move |revision| (item, revision)));
+    revisions.find_map(|(item, revision)| {
+        let mut original: RunRecord = item.record_at(revision)?.ok()?;
         let seed = record.scenario.seed;
         let other_seed = (seed != original.scenario.seed).then_some(seed);
         original.set_seed(seed);
         (original.scenario == record.scenario && original.script == record.script)
-            .then_some((item, other_seed))
+            .then(|| (Source::Gallery { path: item.path.to_owned(), revision: Some(revision) }, other_seed))
     })
 }

@@ -54,7 +54,7 @@ pub(crate) fn protocols_of_lesson(name: &str) -> Vec<String> {
 }
 
 fn protocol_of_item(path: &str) -> Option<String> {
-    protocol_in(gallery::find(path)?.document)
+    protocol_in(gallery::find(path.split('@').next()?)?.document)
 }
 
 /// A document that names no protocol uses the default one, which is always loaded.

@@ -1,6 +1,7 @@
 //! The integration tests for documents, links and the gallery, as one binary.
 
 mod alternatives;
+mod awkward_calls;
 mod common;
 mod crash_while_sending;
 mod documents;

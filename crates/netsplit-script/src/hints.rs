@@ -7,13 +7,13 @@ use netsplit_words::{say, told, word};
 enum Hint {
     /// The code to write instead.
     Write(&'static str),
-    /// A whole sentence.
-    Say(&'static str),
+    /// An explanation, and an example.
+    Say(&'static str, &'static str),
 }
 
 use Hint::{Say, Write};
 
-const SET: Hint = Say(word!("there are no sets; use a list: if !(x in list) '{' list.push(x); '}'"));
+const SET: Hint = Say(word!("there are no sets, so use a list"), "if !(x in list) { list.push(x); }");
 const TIMER: Hint = Write("after(100, \"name\")");
 
 /// Keywords, variables and functions of other languages.
@@ -65,7 +65,7 @@ const KEYWORDS: [&str; 18] = [
     "pass", "del", "delete", "Set", "Map",
 ];
 
-const QUOTES: Hint = Say(word!("type straight quotation marks (\") instead of curly ones"));
+const QUOTES: Hint = Say(word!("type straight quotation marks instead of curly ones"), "\"leader\"");
 
 /// Punctuation of other languages.
 const SYMBOLS: &[(&str, Hint)] = &[
@@ -87,7 +87,7 @@ impl Hint {
     fn instead_of(self, old: &str) -> String {
         match self {
             Write(new) => say!("write {new} instead of {old}", new, old = old.trim()),
-            Say(sentence) => told(sentence).replace("'{'", "{").replace("'}'", "}"),
+            Say(sentence, example) => format!("{}: {example}", told(sentence)),
         }
     }
 }
@@ -110,10 +110,10 @@ pub(crate) fn for_line(line: &str, rest: &str) -> Option<String> {
     if let Some(word) = words.find(|word| KEYWORDS.contains(word)) {
         return for_name(word);
     }
-    for_shape(&code, rest).map(|sentence| Say(sentence).instead_of(""))
+    for_shape(&code, rest).map(|hint| hint.instead_of(""))
 }
 
-fn for_shape(code: &str, rest: &str) -> Option<&'static str> {
+fn for_shape(code: &str, rest: &str) -> Option<Hint> {
     let is_fraction =
         |bytes: &[u8]| bytes[0].is_ascii_digit() && bytes[1] == b'.' && bytes[2].is_ascii_digit();
     let opens_map = |(at, _): (usize, &str)| {
@@ -121,17 +121,20 @@ fn for_shape(code: &str, rest: &str) -> Option<&'static str> {
         !code[..at].ends_with('#') && key.starts_with(':')
     };
     if code.as_bytes().windows(3).any(is_fraction) {
-        Some(word!("all numbers are integers; for a chance of 0.5, write random(1, 100) <= 50"))
+        Some(Say(word!("all numbers are integers; a probability of 0.5 is written"), "random(1, 100) <= 50"))
     } else if code.match_indices('{').any(opens_map)
         || rest.starts_with(':') && !code.trim_end().ends_with(':')
     {
-        Some(word!("a map starts with #, as in #'{' a: 1 '}'"))
+        Some(Say(word!("a map starts with #"), "#{ a: 1 }"))
     } else if code.trim_end().ends_with(':') {
-        Some(word!("a block goes in braces, without a colon: if a > 1 '{' … '}'"))
+        Some(Say(word!("a block goes in braces, without a colon"), "if a > 1 { … }"))
     } else if code.contains('\'') {
-        Some(word!("a string goes in double quotation marks; single ones hold one character"))
+        Some(Say(word!("a string goes in double quotation marks"), "\"leader\""))
     } else if code.split_once('[').is_some_and(|(_, inside)| inside.contains(" for ")) {
-        Some(word!("there are no list comprehensions; write list.filter(|x| x > 1).map(|x| 2 * x)"))
+        Some(Say(
+            word!("there are no list comprehensions, so use filter and map"),
+            "list.filter(|x| x > 1).map(|x| 2 * x)",
+        ))
     } else {
         None
     }

@@ -106,7 +106,7 @@ impl Marker<'_> {
             Site::Closure(at) => self.insert(*at, 0, CAPTURE),
             Site::Literal(Expr::StringConstant(text, at)) if text.len() > BYTES => self.insert(*at, 0, COPY),
             Site::Literal(Expr::InterpolatedString(_, at) | Expr::CharConstant(_, at)) => {
-                self.insert(*at, 0, COPY)
+                self.insert(*at, 0, COPY);
             }
             Site::Literal(_) | Site::Constant(..) => {}
         }

@@ -151,7 +151,7 @@ impl Visitor<'_> {
             Stmt::FnCall(call, at) => self.call(call, *at),
             Stmt::Block(block) => self.block(block.statements()),
             Stmt::Expr(expr) | Stmt::BreakLoop(Some(expr), ..) | Stmt::Return(Some(expr), ..) => {
-                self.value(expr)
+                self.value(expr);
             }
             _ => {}
         }

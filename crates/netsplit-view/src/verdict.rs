@@ -81,6 +81,17 @@ fn none_broken(run: &dyn Run) -> Option<Chip> {
             property = headline[0].title,
             count
         ),
+        many if headline
+            .iter()
+            .any(|it| it.name.starts_with("finally-") || it.name.starts_with("eventually-")) =>
+        {
+            say!(
+                "{title}: {many} properties, none violated in {count, plural, one {# event} other {# events}}",
+                title,
+                many,
+                count
+            )
+        }
         many => say!(
             "{title}: {many} safety properties, none violated in {count, plural, one {# event} other {# events}}",
             title,

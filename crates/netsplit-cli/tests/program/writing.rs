@@ -31,3 +31,25 @@ fn a_text_has_the_digest_of_its_scenario_and_a_mistake_its_place() {
     assert_eq!(bad.code, 2);
     assert!(bad.err.contains("line 2, column 12"), "{}", bad.err);
 }
+
+#[test]
+fn an_error_is_quoted_with_a_caret_after_the_printed_lines_and_warnings() {
+    let text = "fn start() {\n  print(`I am ${me}`);\n  this.x = this.cuont + 1;\n}\n";
+    let ran = netsplit(&["run", &file_with("fails.rhai", text), "--nodes", "1"]);
+    assert!(ran.err.starts_with("0.000 s n1 prints: I am 1\nwarning: line 3, column 17: "), "{}", ran.err);
+    assert!(ran.err.contains("\nerror: line 3, column 23: "), "{}", ran.err);
+    assert!(
+        ran.err.ends_with(" 3 |   this.x = this.cuont + 1;\n   |                       ^\n"),
+        "{}",
+        ran.err
+    );
+    assert_eq!(ran.code, 1);
+}
+
+#[test]
+fn the_default_clients_expose_a_store_without_replication() {
+    let text = "fn start() { this.store = #{}; }
+        fn on_request(r) { if r.op == \"write\" { this.store[r.key] = r.value; } reply(r, this.store[r.key]); }";
+    let file = file_with("unreplicated.rhai", text);
+    assert_eq!((netsplit(&["check", &file]).code, netsplit(&["run", &file, "--nodes", "1"]).code), (1, 0));
+}

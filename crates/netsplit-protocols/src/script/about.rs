@@ -175,7 +175,8 @@ fn role(name: &str, letters: &mut String) -> Role {
         _ if AGREED.contains(&name) => (Tone::Assent, Shape::Circle),
         _ => (Tone::Plain, Shape::Circle),
     };
-    let letter = letter(name, letters).to_ascii_uppercase();
+    let is_liar = matches!(name, "traitor" | "liar");
+    let letter = if is_liar { Role::LIAR } else { letter(name, letters).to_ascii_uppercase() };
     Role { name: kept(&spaced(name)), letter, tone, shape }
 }
 

@@ -137,3 +137,6 @@ mod tests;
 
 #[cfg(test)]
 mod classics_tests;
+
+#[cfg(test)]
+mod property_tests;

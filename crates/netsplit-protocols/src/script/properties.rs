@@ -9,7 +9,7 @@ use netsplit_sim::run::Status;
 use netsplit_sim::time::SimTime;
 
 use super::about::rules;
-use super::server::arguments;
+use super::server::{LOOKS_EVERY, arguments};
 use super::{Config, Scripted, scene};
 use crate::kit::prelude::*;
 
@@ -22,6 +22,7 @@ pub struct ScriptProperties {
     /// The state of each server when the properties were last evaluated. Many events change no state, and
     /// evaluation is slow.
     states: Vec<Option<Rc<Data>>>,
+    evaluated_at: SimTime,
     /// The last handler call of each server that the properties have seen.
     events: Vec<Option<Rc<Data>>>,
     /// The `this` of the properties; `None` after an error in `remember`.
@@ -55,6 +56,7 @@ impl Properties<Scripted> for ScriptProperties {
             broken: Broken::default(),
             checks: vec![Check::default(); config.script.names().properties.len()],
             states: Vec::new(),
+            evaluated_at: SimTime::ZERO,
             events: vec![None; usize::from(topology.servers)],
             memory: Some(Rc::new(Data::map())),
             last_fault: SimTime::ZERO,
@@ -100,10 +102,13 @@ impl ScriptProperties {
         let script = &world.config().script;
         let states = || world.topology().servers().map(|id| world.server(id).map(|server| &server.state));
         let before = self.states.iter().map(|state| state.as_ref().map(Rc::as_ptr));
-        if !script.observes() && states().map(|state| state.map(Rc::as_ptr)).eq(before) {
+        // A property may read `now`, which changes without any event.
+        let is_recent = world.now().since(self.evaluated_at) < LOOKS_EVERY;
+        if is_recent && !script.observes() && states().map(|state| state.map(Rc::as_ptr)).eq(before) {
             return;
         }
         self.states = states().map(Option::<&_>::cloned).collect();
+        self.evaluated_at = world.now();
         let scene = Rc::new(scene::of(world, self.event(world, id)));
         let mut error = |error: ScriptError| {
             let note = Note::new(rules::PROPERTY_ERROR, [note::text(&error.to_string())]);
@@ -120,7 +125,7 @@ impl ScriptProperties {
             match script.check(index, &scene, memory) {
                 Ok(Finding::Holds) => (check.failing, check.has_held) = (None, true),
                 Ok(finding) => {
-                    check.failing = Some((check.failing.map_or(world.now(), |(since, _)| since), finding))
+                    check.failing = Some((check.failing.map_or(world.now(), |(since, _)| since), finding));
                 }
                 Err(failed) => {
                     check.is_over = true;

@@ -35,7 +35,7 @@ pub struct Machine {
 type Context<'a> = ServerContext<'a, Scripted>;
 
 /// Maximum interval between events if the script has a recurring property.
-const LOOKS_EVERY: SimDuration = SimDuration::from_millis(1_000);
+pub(super) const LOOKS_EVERY: SimDuration = SimDuration::from_millis(1_000);
 
 /// The timer that forces these events.
 fn look(ctx: &Context<'_>) -> TimerName {

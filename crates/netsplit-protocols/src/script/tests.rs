@@ -10,13 +10,17 @@ use super::{Config, Scripted};
 use crate::kit::lab::{self, C1, ms, n, ok};
 use crate::kit::prelude::*;
 
-type Lab = lab::Lab<Scripted, ScriptProperties>;
+pub(super) type Lab = lab::Lab<Scripted, ScriptProperties>;
 
-fn lab(servers: u16, text: &str) -> Lab {
-    lab::Plan::new(servers).param("code", ParamValue::Name(text.to_owned())).start()
+pub(super) fn plan(servers: u16, text: &str) -> lab::Plan<Scripted, ScriptProperties> {
+    lab::Plan::new(servers).param("code", ParamValue::Name(text.to_owned()))
 }
 
-fn field(lab: &Lab, server: u16, name: &str) -> String {
+pub(super) fn lab(servers: u16, text: &str) -> Lab {
+    plan(servers, text).start()
+}
+
+pub(super) fn field(lab: &Lab, server: u16, name: &str) -> String {
     let view = lab.run.node(n(server));
     view.fields.iter().find(|field| field.name == name).map(|field| field.value.clone()).unwrap_or_default()
 }
@@ -97,7 +101,9 @@ fn what_must_never_be_is_found_and_a_mistake_stops_its_server() {
     assert_eq!(lab.broken(), ["never-two-leaders"].into());
     lab.pass(ms(10));
     assert_eq!(lab.broken(), ["never-two-leaders", "no-mistake"].into());
-    assert_eq!(field(&lab, 3, "mistake"), "line 3, column 68: nothing_of_that_name is not defined here");
+    assert!(
+        field(&lab, 3, "mistake").starts_with("line 3, column 68: nothing_of_that_name is not defined here")
+    );
 }
 
 #[test]

@@ -12,7 +12,8 @@ use super::read::params;
 use super::student::Student;
 use super::{LessonError, content};
 use crate::error::LinkError;
-use crate::fragment::parse_fragment;
+use crate::fragment::{Source, parse_fragment};
+use crate::gallery::{self, GalleryItem};
 use crate::link;
 use crate::open;
 use crate::run_record::RunRecord;
@@ -69,7 +70,11 @@ impl Lesson {
             self.steps.iter().take(step + 1).filter_map(|step| step.stage.as_ref()?.setting.as_ref());
         let setting = stages.fold(self.setting.clone(), |before, later| before.with(later));
         let path = setting.scenario.as_deref().unwrap_or_default();
-        let fragment = parse_fragment(&format!("#scenario={path}"))?;
+        let mut fragment = parse_fragment(&format!("#scenario={path}"))?;
+        // A lesson quotes times and code, so a later revision of its scenario must not replace the one it knows.
+        if let Source::Gallery { path, revision: revision @ None } = &mut fragment.source {
+            *revision = gallery::find(path).map(GalleryItem::oldest_current_revision);
+        }
         let mut record = link::load(&fragment)?.record;
         record.expect.clear();
         let own = student.filter(|_| self.personal).map(|student| student.seed(&self.name));

@@ -27,6 +27,8 @@ const DIRECT: [&str; 13] = [
 ];
 /// Functions that touch one item of a list or a map, and at most move the others.
 const ONE_ITEM: [&str; 9] = ["get", "set", "pop", "shift", "insert", "remove", "append", "truncate", "take"];
+/// Functions that change nothing, but that Rhai refuses to call on a constant such as `others`.
+const UNDECLARED_PURE: [&str; 4] = ["get", "extract", "order", "order_desc"];
 /// Functions that cannot give the same result on every machine.
 const REMOVED: [&str; 2] = ["get_fn_metadata_list", "back_trace"];
 /// Functions whose last argument is a value, where the other functions have only positions and lengths.
@@ -106,7 +108,12 @@ fn call(ctx: &NativeCallContext<'_>, arguments: &mut [&mut Dynamic], meter: &Met
         charge_receiver(name, receiver, meter)?;
         clamp_positions(name, receiver, rest);
     }
-    let result = ctx.call_native_fn_raw(name, !arguments.is_empty(), arguments)?;
+    let is_constant = arguments.first().is_some_and(|receiver| receiver.is_read_only());
+    let result = if is_constant && UNDECLARED_PURE.contains(&name) {
+        ctx.call_native_fn(name, Vec::from_iter(arguments.iter().map(|argument| Dynamic::clone(argument))))?
+    } else {
+        ctx.call_native_fn_raw(name, !arguments.is_empty(), arguments)?
+    };
     meter.weigh(&result)?;
     Ok(result)
 }

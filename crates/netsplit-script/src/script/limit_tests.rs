@@ -107,6 +107,14 @@ fn any_comparison_sorts_into_some_order_and_its_errors_are_reported() {
 }
 
 #[test]
+fn a_constant_list_can_be_sliced_and_ordered() {
+    assert_eq!(
+        result_of("[servers.extract(1, 1), others.order_desc(), others.shuffle().len()]"),
+        "[[2], [3, 2], 2]"
+    );
+}
+
+#[test]
 fn a_closure_can_read_the_list_that_it_runs_over() {
     assert_eq!(result_of("let a = [1, 1]; a.all(|x| x == a[0])"), "true");
     assert_eq!(result_of("let m = #{ a: [1, 2], n: 1 }; m.a.filter(|x| x > m.n)"), "[2]");

@@ -21,6 +21,8 @@ pub(crate) fn events(props: &DetailsProps) -> Html {
         let run = model.session().run();
         let lines = event_lines(run, filter, limit);
         let total = count(run, filter);
+        // Booting is not an event, but a script may print in it.
+        let at_start = netsplit_scenarios::code::printed(run, netsplit_sim::id::Step(0));
         let causal = CausalFilter::of(run, &props.diagram, props.selection);
         let lies = |step| causal.as_ref().map(|causal| causal_label(causal, causal.step(run, step)));
         let more = Msg::Choose(Choices { events: limit * 2, ..props.choices });
@@ -37,12 +39,15 @@ pub(crate) fn events(props: &DetailsProps) -> Html {
                     </label>
                     <span class="soft">{ say!("{count, plural, one {# event} other {# events}}", count = format::grouped(total as u64)) }</span>
                 </div>
-                if lines.is_empty() {
+                if lines.is_empty() && at_start.is_empty() {
                     <p class="nothing">{ say!("Nothing of this kind has happened yet.") }</p>
                 }
                 <ol class="events">
                     { for lines.iter().rev().map(|event| line(props, event, event.step == run.step(), lies(event.step))) }
                 </ol>
+                if total == lines.len() && !at_start.is_empty() {
+                    <p class="soft">{ say!("At the start: {lines}", lines = at_start.join(" · ")) }</p>
+                }
                 if total > lines.len() {
                     { button(ButtonStyle::Framed, say!("Show earlier events"), props.app.sends(more)) }
                 }

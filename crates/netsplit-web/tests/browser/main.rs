@@ -1,6 +1,8 @@
 //! The tests that run inside a browser: `wasm-pack test --headless --chrome crates/netsplit-web`.
 #![cfg(target_arch = "wasm32")]
 
+#[path = "../../../netsplit-scenarios/tests/awkward_calls.rs"]
+mod awkward_calls;
 mod golden;
 mod page;
 

@@ -1,6 +1,6 @@
 //! The Code panel: shows the protocol's script for editing, and continues the run with the edited code.
 
-mod functions;
+mod reference;
 
 use std::collections::BTreeSet;
 
@@ -35,6 +35,7 @@ fn draw(app: &AppHandle, model: &Model) -> Html {
         None => code::stopped(session.run()),
     };
     let told = mistake.as_deref().map(format::capital);
+    let warning = code::warnings(session.scenario()).into_iter().next().filter(|_| draft.is_none());
     let lit = list(model.lit_lines());
     html! {
         <div class="code">
@@ -47,7 +48,7 @@ fn draw(app: &AppHandle, model: &Model) -> Html {
                 mistake={told.clone()}
                 label={say!("Code")}
                 keys={say!("Tab indents. Escape, then Tab, leaves the editor.")}
-                completions={functions::completions()}
+                completions={reference::completions()}
                 oninput={hears(app, "value", |value| value.as_string().map(Msg::Code))}
                 onselect={hears(app, "line", |line| line.as_f64().map(|line| Msg::ChooseLine(line as usize)))}
             >
@@ -61,13 +62,14 @@ fn draw(app: &AppHandle, model: &Model) -> Html {
                         if draft.is_some() { { " " }{ say!("Meanwhile, the last working script keeps running.") } }
                     }
                 </p>
+                if let Some(warning) = warning { <p class="code-warning">{ say!("Warning in {warning}.", warning) }</p> }
                 if !lit.is_empty() { <p class="unseen">{ say!("This event ran these lines: {lines}", lines = lit.replace(',', ", ")) }</p> }
                 if let Some((line, moments)) = model.chosen_line().filter(|(_, moments)| !moments.is_empty()) { { ran(app, model, line, moments) } }
                 { original(app, model, text) }
             </div>
             <details class="code-functions">
-                <summary>{ say!("What a script can use") }</summary>
-                { functions::list() }
+                <summary>{ say!("Language reference, with examples") }</summary>
+                { reference::topics(app) }
                 <p>
                     <a href="https://rhai.rs/book/language/" target="_blank" rel="noopener noreferrer">{ say!("The language is Rhai.") }</a>
                 </p>

@@ -1,0 +1,132 @@
+//! What a script's properties can see and state.
+
+use netsplit_sim::intervention::{CrashKind, Intervention};
+use netsplit_sim::run::Run;
+use netsplit_sim::time::SimTime;
+
+use super::error_in;
+use super::tests::{Lab, field, lab};
+use crate::kit::lab::{ms, n};
+
+/// Each violation, with its time in milliseconds.
+fn violations(lab: &Lab) -> Vec<(u64, String)> {
+    let found = lab.run.violations().iter();
+    found.map(|(moment, found)| (moment.time.0 / 1_000_000, lab.run.about().sentence(&found.note))).collect()
+}
+
+#[test]
+fn the_first_state_is_checked_and_a_violation_names_its_servers_and_values() {
+    let text = r#"
+        fn start() { this.value = if me == 3 { "Y" } else { "X" }; }
+        fn always_agreement(nodes) {
+            for node in nodes.filter(|node| node.value != nodes[0].value) {
+                fail("{node} has {text}, but {node} has {text}.", 1, nodes[0].value, node.id, node.value);
+            }
+        }
+        fn never_three(nodes) { fail(`There are ${nodes.len()}.`); }
+    "#;
+    let expected = [(0, "n1 has X, but n3 has Y.".to_owned()), (0, "There are 3.".to_owned())];
+    assert_eq!(violations(&lab(3, text)), expected);
+}
+
+#[test]
+fn properties_see_the_disks_of_crashed_servers() {
+    let text = r#"
+        const ON_DISK = ["vote"];
+        fn first_boot() { this.vote = me; }
+        fn never_a_crashed_vote(nodes) {
+            for disk in crashed { fail("{node} left {n} of {n}.", disk.id, disk.vote, disks.len()); }
+        }
+    "#;
+    let mut lab = lab(3, text);
+    lab.pass(ms(100)).crash(n(2), CrashKind::KeepWritten);
+    assert_eq!(violations(&lab), [(100, "n2 left 2 of 3.".to_owned())]);
+}
+
+#[test]
+fn properties_remember_what_was_sent_also_after_going_back() {
+    let text = r#"
+        fn start() { if me == 1 { every(100, "tell"); } }
+        fn on_tell() { send(others, "news", now); }
+        fn on_news(from, m) {}
+        fn remember(nodes) { this.sent = (this.sent ?? 0) + event.sent.len(); }
+        fn never_five_messages(nodes) { this.sent > 4 }
+    "#;
+    let mut lab = lab(3, text);
+    lab.pass(ms(250)).run.seek(SimTime::from_millis(50)).expect("it goes back");
+    lab.wall(&[n(3)]).pass(ms(1_000));
+    assert_eq!(violations(&lab), [(300, "Never five messages.".to_owned())]);
+}
+
+/// n1 repeats its news until everyone has it.
+const BROADCAST: &str = r#"
+    fn start() { this.knows = me == 1; every(500, "repeat"); }
+    fn on_repeat() { if me == 1 { send(others, "news"); } }
+    fn on_news(from, m) { this.knows = true; }
+    fn finally_all_know(nodes) { nodes.all(|node| node.knows) }
+"#;
+
+#[test]
+fn finally_waits_for_the_faults_to_end() {
+    let mut walled = lab(3, BROADCAST);
+    walled.wall(&[n(3)]).pass(ms(8_000)).heal().pass(ms(8_000));
+    let mut paused = lab(3, BROADCAST);
+    paused.act(Intervention::Pause(n(3))).pass(ms(8_000)).act(Intervention::Resume(n(3))).pass(ms(8_000));
+    assert_eq!([violations(&walled), violations(&paused)], [[], []]);
+
+    let mut once = lab(3, &BROADCAST.replace("every", "after"));
+    once.wall(&[n(3)]).pass(ms(8_000)).heal().pass(ms(8_000));
+    assert_eq!(violations(&once), [(13_000, "Finally all know.".to_owned())]);
+}
+
+#[test]
+fn a_script_that_does_nothing_fails_liveness_even_in_a_short_run() {
+    for name in ["finally_done", "eventually_done"] {
+        let text = format!("fn {name}(nodes) {{ false }}");
+        let mut plan = super::tests::plan(2, &text);
+        plan.setup.until = SimTime::from_millis(2_500);
+        assert_eq!(plan.start().pass(ms(2_500)).broken().len(), 1, "{name}");
+    }
+}
+
+#[test]
+fn a_property_that_depends_on_the_time_is_evaluated_in_a_silent_run() {
+    let mut lab = lab(1, "fn finally_early(nodes) { now < 300 }");
+    assert_eq!(violations(lab.pass(ms(7_000))), [(6_000, "Finally early.".to_owned())]);
+}
+
+#[test]
+fn an_error_in_a_property_is_named_as_one_and_stops_no_server() {
+    let mut lab = lab(2, "fn start() { this.n = 0; }\nfn always_positive(nodes) { 1 / nodes[0].n > 0 }");
+    let error = error_in(&lab.pass(ms(10)).run).expect("it divides by zero");
+    assert!(error.starts_with("line 2, column 31: division by zero"), "{error}");
+    assert_eq!(violations(&lab), [(0, format!("A property has an error in {error}."))]);
+    assert_eq!(field(&lab, 1, "mistake"), "");
+}
+
+#[test]
+fn size_limits_apply_to_each_server_and_not_to_their_sum() {
+    let text = r#"
+        fn start() { this.text = ""; this.text.pad(30000, "x"); this.log = []; this.log.pad(4000, 0); }
+        fn always_fine(nodes) { nodes.all(|node| node.log.len() == 4000) }
+    "#;
+    assert_eq!(violations(&lab(7, text)), []);
+}
+
+#[test]
+fn first_boot_runs_only_with_an_empty_disk() {
+    let text = r#"
+        const ON_DISK = ["boots"];
+        fn first_boot() { this.boots = 0; }
+        fn start() { this.boots += 1; }
+    "#;
+    let mut lab = lab(1, text);
+    lab.pass(ms(50)).crash(n(1), CrashKind::KeepWritten).restart(n(1));
+    assert_eq!(field(&lab, 1, "boots"), "2");
+}
+
+#[test]
+fn print_is_shown_even_if_the_handler_fails_afterwards() {
+    let mut lab = lab(1, r#"fn start() { after(5, "go"); } fn on_go() { print(`at ${now}`); me / 0; }"#);
+    assert_eq!(lab.pass(ms(10)).said("print"), ["n1 prints: at 5"]);
+}
