@@ -33,7 +33,7 @@ fn trial(maker: &str, seed: u64) -> RunRecord {
     let (protocol, fixed) = match maker.split_once('/') {
         Some((protocol, design)) => (protocol, named("design", design)),
         None if registry::about(maker).is_some() => (maker, Vec::new()),
-        None => ("script", named("code", maker)),
+        None => ("script", named("code", &format!("{maker}@2"))),
     };
     let faults = if matches!(maker, "snapshot" | "byzantine-generals") { &FAULTS[1..] } else { FAULTS };
     let mut record = Trials { protocol, fixed: &fixed, faults, names_replicas: false }.trial(seed);

@@ -49,7 +49,7 @@ pub static PROMISES: &[Promise] = &[
     liveness("pbft", (PartiallySynchronous, FairLossy, Byzantine),
         word!("Requests are answered while more than two thirds are honest and exchange messages with each other and with the client.")),
     liveness("register/ap", (Asynchronous, FairLossy, CrashRecovery),
-        word!("Every running server answers, and the replicas converge once all are up and no wall stands.")),
+        word!("Every running server answers, and the replicas converge once all are up and no wall is up.")),
     safety("register/ca primary-backup", (Synchronous, Reliable, CrashStop),
         word!("There is at most one primary.")),
     safety("quorum-replication", (Asynchronous, FairLossy, CrashRecovery),
