@@ -125,7 +125,7 @@ fn a_replaced_leader_of_a_broker_loses_nothing_but_answers_a_stale_read() {
 
 #[test]
 fn two_phase_commit_decides_alike() {
-    bears("two-phase-commit", ANY, keeps_properties);
+    bears("two-phase-commit@2", ANY, keeps_properties);
 }
 
 #[test]
