@@ -130,7 +130,7 @@ fn two_phase_commit_decides_alike() {
 
 #[test]
 fn three_phase_commit_decides_alike_whoever_crashes() {
-    bears("three-phase-commit", &[Crash], keeps_properties);
+    bears("three-phase-commit@2", &[Crash], keeps_properties);
 }
 
 /// The card requires accurate timeouts. These two of 100,000 runs show that timeouts can be wrong even without a wall.
