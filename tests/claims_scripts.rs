@@ -147,7 +147,7 @@ fn three_phase_commit_decides_both_if_messages_take_longer_than_its_timeouts() {
 #[test]
 fn a_saga_books_all_or_nothing_in_the_end() {
     let long = |seed| {
-        let mut record = trial("saga", ANY, seed);
+        let mut record = trial("saga@2", ANY, seed);
         record.scenario.nodes = record.scenario.nodes.max(4);
         record.scenario.until = SimTime::from_millis(10_000);
         record
