@@ -125,12 +125,12 @@ fn a_replaced_leader_of_a_broker_loses_nothing_but_answers_a_stale_read() {
 
 #[test]
 fn two_phase_commit_decides_alike() {
-    bears("two-phase-commit", ANY, keeps_properties);
+    bears("two-phase-commit@2", ANY, keeps_properties);
 }
 
 #[test]
 fn three_phase_commit_decides_alike_whoever_crashes() {
-    bears("three-phase-commit", &[Crash], keeps_properties);
+    bears("three-phase-commit@2", &[Crash], keeps_properties);
 }
 
 /// The card requires accurate timeouts. These two of 100,000 runs show that timeouts can be wrong even without a wall.
@@ -147,7 +147,7 @@ fn three_phase_commit_decides_both_if_messages_take_longer_than_its_timeouts() {
 #[test]
 fn a_saga_books_all_or_nothing_in_the_end() {
     let long = |seed| {
-        let mut record = trial("saga", ANY, seed);
+        let mut record = trial("saga@2", ANY, seed);
         record.scenario.nodes = record.scenario.nodes.max(4);
         record.scenario.until = SimTime::from_millis(10_000);
         record
