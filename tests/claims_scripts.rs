@@ -61,7 +61,7 @@ fn is_one_object(record: &RunRecord, run: &dyn Run) -> Result<(), Broken> {
 
 #[test]
 fn paxos_chooses_one_value() {
-    bears("paxos", ANY, keeps_properties);
+    bears("paxos@2", ANY, keeps_properties);
 }
 
 #[test]
