@@ -66,7 +66,7 @@ fn paxos_chooses_one_value() {
 
 #[test]
 fn ben_or_decides_one_value() {
-    bears("ben-or", ANY, keeps_properties);
+    bears("ben-or@2", ANY, keeps_properties);
 }
 
 #[test]
