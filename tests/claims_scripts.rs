@@ -76,7 +76,7 @@ fn zab_is_linearizable() {
 
 #[test]
 fn loyal_generals_obey_one_order() {
-    bears_when_synchronous("byzantine-generals", &[Reordering], keeps_properties);
+    bears_when_synchronous("byzantine-generals@2", &[Reordering], keeps_properties);
 }
 
 #[test]
