@@ -61,12 +61,12 @@ fn is_one_object(record: &RunRecord, run: &dyn Run) -> Result<(), Broken> {
 
 #[test]
 fn paxos_chooses_one_value() {
-    bears("paxos", ANY, keeps_properties);
+    bears("paxos@2", ANY, keeps_properties);
 }
 
 #[test]
 fn ben_or_decides_one_value() {
-    bears("ben-or", ANY, keeps_properties);
+    bears("ben-or@2", ANY, keeps_properties);
 }
 
 #[test]
@@ -76,7 +76,7 @@ fn zab_is_linearizable() {
 
 #[test]
 fn loyal_generals_obey_one_order() {
-    bears_when_synchronous("byzantine-generals", &[Reordering], keeps_properties);
+    bears_when_synchronous("byzantine-generals@2", &[Reordering], keeps_properties);
 }
 
 #[test]
