@@ -81,7 +81,7 @@ fn loyal_generals_obey_one_order() {
 
 #[test]
 fn the_bully_leads_alone() {
-    bears_when_synchronous("bully-election", &[Crash], keeps_properties);
+    bears_when_synchronous("bully-election@2", &[Crash], keeps_properties);
 }
 
 #[test]

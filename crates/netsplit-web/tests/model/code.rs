@@ -27,7 +27,7 @@ fn leader(model: &Model) -> String {
 
 #[test]
 fn another_text_runs_with_the_same_seed_and_faults_up_to_the_same_moment() {
-    let mut model = page("#scenario=script/bully-election&t=0");
+    let mut model = page("#scenario=script/bully-election@1&t=0");
     assert_eq!(model.ui().side, Some(Panel::Code));
     let (before, original) = (model.session().run().now(), text(&model));
     assert_eq!(leader(&model), "4", "n5 has crashed");
@@ -63,7 +63,7 @@ fn a_text_with_a_mistake_waits_and_the_last_one_goes_on() {
 
 #[test]
 fn an_event_lights_the_lines_that_it_has_run() {
-    let mut model = page("#scenario=script/bully-election&t=0");
+    let mut model = page("#scenario=script/bully-election@1&t=0");
     let text = text(&model);
     let line_of =
         |words: &str| text.lines().position(|line| line.contains(words)).expect("it stands there") + 1;
@@ -83,7 +83,7 @@ fn an_event_lights_the_lines_that_it_has_run() {
 
 #[test]
 fn a_changed_text_runs_beside_the_one_that_it_came_from() {
-    let mut model = page("#scenario=script/bully-election&t=0");
+    let mut model = page("#scenario=script/bully-election@1&t=0");
     let original = text(&model);
     let value = ParamValue::Name(original.clone());
     model.update(Msg::Code(original.replace("BEATS = 60", "BEATS = 90")));
