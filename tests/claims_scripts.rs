@@ -86,7 +86,7 @@ fn the_bully_leads_alone() {
 
 #[test]
 fn the_ring_elects_the_highest() {
-    bears("ring-election", &[Pause, Cut, OneWayCut, Loss, Reordering], keeps_properties);
+    bears("ring-election@2", &[Pause, Cut, OneWayCut, Loss, Reordering], keeps_properties);
 }
 
 #[test]
