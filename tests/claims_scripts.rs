@@ -91,7 +91,7 @@ fn the_ring_elects_the_highest() {
 
 #[test]
 fn fencing_tokens_keep_an_earlier_lease_out() {
-    bears("lease-lock", ANY, keeps_properties);
+    bears("lease-lock@2", ANY, keeps_properties);
 }
 
 #[test]
