@@ -81,17 +81,17 @@ fn loyal_generals_obey_one_order() {
 
 #[test]
 fn the_bully_leads_alone() {
-    bears_when_synchronous("bully-election", &[Crash], keeps_properties);
+    bears_when_synchronous("bully-election@2", &[Crash], keeps_properties);
 }
 
 #[test]
 fn the_ring_elects_the_highest() {
-    bears("ring-election", &[Pause, Cut, OneWayCut, Loss, Reordering], keeps_properties);
+    bears("ring-election@2", &[Pause, Cut, OneWayCut, Loss, Reordering], keeps_properties);
 }
 
 #[test]
 fn fencing_tokens_keep_an_earlier_lease_out() {
-    bears("lease-lock", ANY, keeps_properties);
+    bears("lease-lock@2", ANY, keeps_properties);
 }
 
 #[test]
