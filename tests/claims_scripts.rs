@@ -101,7 +101,7 @@ fn chain_replication_is_linearizable() {
 
 #[test]
 fn primary_backup_is_linearizable() {
-    bears_when_synchronous("primary-backup", &[Crash], is_one_object);
+    bears_when_synchronous("primary-backup@2", &[Crash], is_one_object);
 }
 
 #[test]
