@@ -71,7 +71,7 @@ fn ben_or_decides_one_value() {
 
 #[test]
 fn zab_is_linearizable() {
-    bears("zab", ANY, is_one_object);
+    bears("zab@2", ANY, is_one_object);
 }
 
 #[test]
