@@ -106,12 +106,12 @@ fn primary_backup_is_linearizable() {
 
 #[test]
 fn a_broker_keeps_what_it_acknowledged() {
-    bears("broker-log", ANY, keeps_properties);
+    bears("broker-log@2", ANY, keeps_properties);
 }
 
 #[test]
 fn a_broker_is_linearizable_whoever_crashes() {
-    bears("broker-log", &[Crash], is_one_object);
+    bears("broker-log@2", &[Crash], is_one_object);
 }
 
 /// In this run, one of 100,000, so many messages are lost that a leader is replaced without learning of it.
