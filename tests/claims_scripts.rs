@@ -96,7 +96,7 @@ fn fencing_tokens_keep_an_earlier_lease_out() {
 
 #[test]
 fn chain_replication_is_linearizable() {
-    bears("chain-replication", ANY, is_one_object);
+    bears("chain-replication@2", ANY, is_one_object);
 }
 
 #[test]
