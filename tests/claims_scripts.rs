@@ -71,7 +71,7 @@ fn ben_or_decides_one_value() {
 
 #[test]
 fn zab_is_linearizable() {
-    bears("zab", ANY, is_one_object);
+    bears("zab@2", ANY, is_one_object);
 }
 
 #[test]
@@ -96,7 +96,7 @@ fn fencing_tokens_keep_an_earlier_lease_out() {
 
 #[test]
 fn chain_replication_is_linearizable() {
-    bears("chain-replication", ANY, is_one_object);
+    bears("chain-replication@2", ANY, is_one_object);
 }
 
 #[test]
@@ -106,12 +106,12 @@ fn primary_backup_is_linearizable() {
 
 #[test]
 fn a_broker_keeps_what_it_acknowledged() {
-    bears("broker-log", ANY, keeps_properties);
+    bears("broker-log@2", ANY, keeps_properties);
 }
 
 #[test]
 fn a_broker_is_linearizable_whoever_crashes() {
-    bears("broker-log", &[Crash], is_one_object);
+    bears("broker-log@2", &[Crash], is_one_object);
 }
 
 /// In this run, one of 100,000, so many messages are lost that a leader is replaced without learning of it.
