@@ -7,7 +7,9 @@
 use std::path::{Path, PathBuf};
 use std::{env, fs};
 
+use netsplit_scenarios::fragment::parse_fragment;
 use netsplit_scenarios::gallery::{GalleryItem, gallery};
+use netsplit_scenarios::link;
 use netsplit_scenarios::open::{open, open_unwatched};
 use netsplit_scenarios::run_record::RunRecord;
 use netsplit_seeds::scaled;
@@ -119,5 +121,17 @@ fn observers_cannot_act() {
         let mut run = open_unwatched(&golden.record).expect("a gallery scenario opens");
         golden.check_end(&mut *run);
         assert!(run.violations().is_empty(), "{}: something has checked its properties", golden.path);
+    }
+}
+
+/// Links and lessons name earlier revisions, so this file is never rewritten.
+#[test]
+fn earlier_revisions_keep_their_digests() {
+    for line in include_str!("golden/earlier.txt").lines() {
+        let [name, seed, digest] = line.split(' ').collect::<Vec<_>>()[..] else { panic!("{line}") };
+        let fragment = parse_fragment(&format!("#scenario={name}&seed={seed}")).expect(line);
+        let mut run = open_unwatched(&link::load(&fragment).expect(line).record).expect(line);
+        run.seek(run.until()).expect(line);
+        assert_eq!(run.digest().to_string(), digest, "{name}");
     }
 }
