@@ -74,6 +74,8 @@ fn golden_file() -> PathBuf {
 #[test]
 fn every_scenario_has_its_golden_digest_under_twenty_seeds() {
     let line = |item: &GalleryItem, seed| {
+        // Properties cannot affect a digest, and those of scripts take most of the time.
+        let open = if seed <= scaled(SEEDS) { open } else { open_unwatched };
         let mut run = open(&record(item, seed)).expect("a gallery scenario opens");
         run.seek(run.until()).expect("a gallery scenario runs to its end");
         format!("{} {seed} {}\n", item.path, run.digest())

@@ -247,7 +247,7 @@ fn saying(engine: &mut Engine, running: &Shared) {
             }
             running.failure = Some(match running.sentence(arguments)? {
                 Some((sentence, values)) => Finding::FailsWith(sentence, values),
-                None => Finding::FailsWithText(note::text(&arguments[0].to_string())),
+                None => Finding::FailsWithText(note::text(arguments[0].to_string().trim_end_matches('.'))),
             });
             Err(meter::fatal(say!("fail can only be used in a property")))
         });

@@ -17,9 +17,11 @@ pub(crate) const OPERATION: u64 = 10;
 /// The cost of a map entry, without its value.
 const ENTRY: u64 = 8;
 /// The cost of an item of a list.
-pub(crate) const ITEM: u64 = 3;
+const ITEM: u64 = 3;
 /// The bytes of a string that cost one unit.
 pub(crate) const BYTES: usize = 16;
+/// Maximum length of a list.
+const LENGTH: u64 = 65_536;
 /// Maximum nesting of lists, maps and closures. Copying and printing them is recursive.
 const DEPTH: usize = 100;
 /// Maximum cost of the arguments bound by `curry`. Rhai copies them at every call, where they cannot be counted.
@@ -65,7 +67,7 @@ impl Meter {
         }
         let item = |item: &Dynamic| if item.is_int() { Ok(()) } else { self.weigh_at(item, depth + 1) };
         if let Ok(items) = value.as_array_ref() {
-            self.charge(ENTRY + ITEM * items.len() as u64)?;
+            self.charge_items(items.len() as u64)?;
             items.iter().try_for_each(item)
         } else if let Ok(map) = value.as_map_ref() {
             self.charge(ENTRY + map.keys().map(|key| ENTRY + (key.len() / BYTES) as u64).sum::<u64>())?;
@@ -94,6 +96,14 @@ impl Meter {
             return Err(fatal(say!("this exceeds the size limit of curry; use a closure instead")));
         }
         Ok(())
+    }
+
+    /// Charges for a list of this length, without what its items contain, and checks its limit.
+    pub(crate) fn charge_items(&self, items: u64) -> RhaiResult {
+        if items > LENGTH {
+            return Err(fatal(&say!("a list can have at most {most} items", most = LENGTH)));
+        }
+        self.charge(ENTRY + ITEM * items)
     }
 
     /// Charges for a string of this length, and checks its limit.

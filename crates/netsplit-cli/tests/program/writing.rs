@@ -36,7 +36,7 @@ fn a_text_has_the_digest_of_its_scenario_and_a_mistake_its_place() {
 fn an_error_is_quoted_with_a_caret_after_the_printed_lines_and_warnings() {
     let text = "fn start() {\n  print(`I am ${me}`);\n  this.x = this.cuont + 1;\n}\n";
     let ran = netsplit(&["run", &file_with("fails.rhai", text), "--nodes", "1"]);
-    assert!(ran.err.starts_with("0.000 s n1 prints: I am 1\nwarning: line 3, column 17: "), "{}", ran.err);
+    assert!(ran.err.starts_with("0.000 s n1 prints “I am 1”.\nwarning: line 3, column 17: "), "{}", ran.err);
     assert!(ran.err.contains("\nerror: line 3, column 23: "), "{}", ran.err);
     assert!(
         ran.err.ends_with(" 3 |   this.x = this.cuont + 1;\n   |                       ^\n"),

@@ -24,8 +24,8 @@ pub(super) mod rules {
     rules_with_clients! {
         violation MISTAKE: "{node} stops with an error in {text}.";
         violation PROPERTY_ERROR: "A property has an error in {text}.";
-        violation FAILED: "{text}";
-        notable PRINT: "{node} prints: {text}";
+        violation FAILED: "{text}.";
+        notable PRINT: "{node} prints “{text}”.";
     }
 
     /// All common rules.

@@ -128,5 +128,5 @@ fn first_boot_runs_only_with_an_empty_disk() {
 #[test]
 fn print_is_shown_even_if_the_handler_fails_afterwards() {
     let mut lab = lab(1, r#"fn start() { after(5, "go"); } fn on_go() { print(`at ${now}`); me / 0; }"#);
-    assert_eq!(lab.pass(ms(10)).said("print"), ["n1 prints: at 5"]);
+    assert_eq!(lab.pass(ms(10)).said("print"), ["n1 prints “at 5”."]);
 }

@@ -7,7 +7,7 @@ use std::rc::Rc;
 use netsplit_words::say;
 use rhai::{Array, Blob, Dynamic, Engine, INT, ImmutableString};
 
-use crate::meter::{ITEM, Meter, RhaiResult};
+use crate::meter::{Meter, RhaiResult};
 
 pub(super) fn register(engine: &mut Engine, meter: &Rc<Meter>) {
     // Rhai's versions are registered for these exact types, and only an exact match overrides them.
@@ -47,7 +47,8 @@ fn missing(length: INT, present: usize) -> u64 {
 
 fn pad_list(list: &mut Array, length: INT, item: Dynamic, meter: &Meter) -> RhaiResult {
     let missing = missing(length, list.len());
-    meter.charge(missing.saturating_mul(ITEM + meter.weigh(&item)?))?;
+    meter.charge_items(missing)?;
+    meter.charge(missing * meter.weigh(&item)?)?;
     list.extend(iter::repeat_n(item, missing as usize));
     Ok(())
 }

@@ -12,9 +12,9 @@ fn runaway_scripts_stop_with_the_limit_named() {
     let cases = [
         ("loop { }".to_owned(), WORK),
         ("try { loop { } } catch { }".to_owned(), WORK),
-        ("let a = [1]; loop { a += a; }".to_owned(), WORK),
+        ("let a = [1]; loop { a += a; }".to_owned(), "65536 items"),
         ("let a = [1]; loop { a = [a, a]; }".to_owned(), WORK),
-        ("let a = []; a.pad(5000000000, 0);".to_owned(), WORK),
+        ("let a = []; a.pad(5000000000, 0);".to_owned(), "65536 items"),
         ("let a = []; a.pad(999, 0); a.map(|| a.map(|| a.map(|| 1)));".to_owned(), WORK),
         (in_loop(list, "a.contains(1)"), WORK),
         (in_loop(list, "1 in a"), WORK),

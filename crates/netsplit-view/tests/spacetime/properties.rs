@@ -91,10 +91,16 @@ fn check_arrows(path: &str, run: &dyn Run, picture: &SpaceTime) {
             assert!((arrow.from.y - from).abs() < 1e-9, "{path} {}", arrow.id);
             assert!((arrow.from.x - picture.scale.x_of(arrow.sent)).abs() < 1e-6, "{path} {}", arrow.id);
         }
-        assert_eq!(arrow.end.is_arrival(), (arrow.to.y - to).abs() < 1e-9, "{path} {}", arrow.id);
+        let is_to_itself = arrow.id.link.from == arrow.id.link.to;
+        assert_eq!(
+            arrow.end.is_arrival() || is_to_itself,
+            (arrow.to.y - to).abs() < 1e-9,
+            "{path} {}",
+            arrow.id
+        );
         assert!(arrow.to.x >= arrow.from.x, "{path} {} goes back", arrow.id);
         let points = [arrow.from].into_iter().chain(arrow.bends.iter().copied()).chain([arrow.to]);
-        let way: Vec<f64> = points.map(|point| (point.y - from) / (to - from)).collect();
+        let way: Vec<f64> = points.map(|point| (point.y - from) * (to - from)).collect();
         assert!(way.is_sorted(), "{path} {} turns back: {way:?}", arrow.id);
         if let Some(step) = arrow.arrived {
             let time = run.event(step).expect("it is kept").time;

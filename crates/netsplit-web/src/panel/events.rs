@@ -46,7 +46,7 @@ pub(crate) fn events(props: &DetailsProps) -> Html {
                     { for lines.iter().rev().map(|event| line(props, event, event.step == run.step(), lies(event.step))) }
                 </ol>
                 if total == lines.len() && !at_start.is_empty() {
-                    <p class="soft">{ say!("At the start: {lines}", lines = at_start.join(" · ")) }</p>
+                    <p class="soft">{ say!("At the start: {lines}", lines = at_start.join(" ")) }</p>
                 }
                 if total > lines.len() {
                     { button(ButtonStyle::Framed, say!("Show earlier events"), props.app.sends(more)) }
