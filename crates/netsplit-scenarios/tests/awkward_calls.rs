@@ -1,6 +1,8 @@
 //! Calls every function that a script can use with awkward arguments. No call may panic, hang or exhaust the
 //! memory, and each must give the same result on every machine: the page's browser tests include this file.
 
+use std::collections::BTreeSet;
+
 use netsplit_scenarios::code;
 use netsplit_scenarios::open::open;
 use netsplit_scenarios::run_record::RunRecord;
@@ -8,68 +10,82 @@ use netsplit_sim::encode::Digest;
 use netsplit_sim::id::NodeId;
 use netsplit_sim::random::{Draw, Purpose, Stream};
 
-/// Each function with the number of its parameters. netsplit-script checks that the list is complete.
+/// Each function with the types of its parameters. netsplit-script checks that the list is complete.
 const FUNCTIONS: &str = include_str!("../../netsplit-script/functions.txt");
-/// Operators and other syntax, with `A`, `B` and `C` for the arguments.
-const SYNTAX: &str =
-    "a + B;a - B;a * B;a / B;a % B;a ** B;a << B;a >> B;a == B;a < B;B in a;a += B;a[B];a[B] = C;-a;`${a}`";
-
-const RECEIVERS: [&str; 6] =
-    ["[3, 1, 2]", "[[1], (), \"x\"]", "\"héllo wörld\"", "#{ a: 1 }", "blob(9, 1)", "7"];
-const POSITIONS: [&str; 12] = [
-    "0",
-    "2",
-    "-1",
-    "5000000000",
-    "-5000000000",
-    "4294967297",
-    "MAX",
-    "MIN",
-    "0..MAX",
-    "MIN..=MAX",
-    "3..1",
-    "1..=4294967297",
+/// Operators, which take two numbers and then any two values.
+const OPERATORS: [&str; 13] = ["+", "-", "*", "/", "%", "**", "<<", ">>", "==", "<", "in", "+=", "<<="];
+/// Indexing, with the types of the value, of an index and of an item.
+const INDEXED: [[&str; 3]; 9] = [
+    ["list", "number", "any"],
+    ["map", "string", "any"],
+    ["blob", "number", "number"],
+    ["string", "number", "char"],
+    ["string", "range", "string"],
+    ["string", "range=", "string"],
+    ["number", "number", "any"],
+    ["number", "range", "number"],
+    ["number", "range=", "number"],
 ];
-const OTHERS: [&str; 9] =
-    ["\"\"", "\"l\"", "'l'", "()", "true", "[]", "|x| true", "|x, y| random(-1, 1)", "|x| x.y.z"];
+
+/// Awkward values of each type.
+const VALUES: [(&str, &[&str]); 10] = [
+    ("number", &["0", "2", "-1", "64", "5000000000", "-5000000000", "4294967297", "MAX", "MIN"]),
+    ("string", &["\"\"", "\"l\"", "\"héllo wörld\"", "\"12\""]),
+    ("char", &["'l'", "'é'"]),
+    ("list", &["[]", "[3, 1, 2]", "[[1], (), \"x\"]"]),
+    ("map", &["#{}", "#{ l: 1, b: [2] }"]),
+    ("blob", &["blob()", "blob(9, 200)"]),
+    ("closure", &["|x| true", "|x, y| random(-1, 1)", "|x| x.y.z", "|| this"]),
+    ("range", &["0..MAX", "MIN..MAX", "3..1", "-2..2", "4294967297..4294967299"]),
+    ("range=", &["0..=MAX", "MIN..=MAX", "3..=1", "-2..=2", "1..=4294967297"]),
+    ("bool", &["true", "()"]),
+];
 
 /// One call per server, since an error stops the server.
 const SERVERS: usize = 100;
-/// The argument lists tried per parameter of a function.
-const TRIALS: usize = 12;
+/// The argument lists tried per parameter.
+const TRIALS: usize = 8;
 /// The digest of all results and error messages.
-const RESULTS: &str = "0000000000000000";
+const RESULTS: &str = "c33382c273dcf176";
+
+/// Each piece of code to try, with the types of its variables `a`, `b`, ….
+fn templates() -> Vec<(String, Vec<&'static str>)> {
+    let mut templates = Vec::new();
+    for line in FUNCTIONS.lines() {
+        let (name, types) = line.split_once(' ').unwrap_or((line, ""));
+        let types = Vec::from_iter(types.split_whitespace());
+        // These take the name of a message, a timer or a sentence, which must be a literal.
+        if !["send", "after", "every", "say"].contains(&name) {
+            templates.push((format!("{name}({})", VARIABLES[..types.len()].join(", ")), types));
+        }
+    }
+    for operator in OPERATORS {
+        templates
+            .extend([["number"; 2], ["any"; 2]].map(|types| (format!("a {operator} b"), types.to_vec())));
+    }
+    for types in INDEXED {
+        templates.extend(["a[b]", "a[b] = c"].map(|code| (code.to_owned(), types.to_vec())));
+    }
+    templates
+}
+
+const VARIABLES: [&str; 5] = ["a", "b", "c", "d", "e"];
 
 fn calls() -> Vec<String> {
     let mut draw = Draw::keyed(1, Stream::Node(NodeId::server(0)), Purpose::Protocol(0), 0);
-    let mut argument = |place: usize| {
-        let values = [&RECEIVERS[..], &POSITIONS, &OTHERS];
-        // Mostly the types that functions take, or nearly every call would be a type error.
-        let likely = if place == 0 { [0, 0, 0, 0, 1, 2] } else { [1, 1, 1, 1, 2, 2] };
-        let values = values[likely[draw.below(6) as usize]];
-        values[draw.below(values.len() as u64) as usize]
+    let mut define = |(name, kind): (&&str, &&str)| {
+        let any = &VALUES[draw.below(VALUES.len() as u64) as usize];
+        let (_, values) = VALUES.iter().find(|(known, _)| known == kind).unwrap_or(any);
+        format!("let {name} = {}; ", values[draw.below(values.len() as u64) as usize])
     };
-    let mut calls = Vec::new();
-    for (name, parameters) in FUNCTIONS.lines().filter_map(|line| line.split_once(' ')) {
-        let parameters: usize = parameters.parse().expect("a number");
-        // These take the name of a message, a timer or a sentence, which must be a literal.
-        let trials =
-            if ["send", "after", "every", "say", "fail"].contains(&name) { 0 } else { TRIALS * parameters };
-        for _ in 0..trials {
-            let rest: String = (1..parameters).map(|place| format!(", {}", argument(place))).collect();
-            calls.push(format!("let a = {}; this.r = [{name}(a{rest}), a]", argument(0)));
+    let mut calls = BTreeSet::new();
+    for (code, types) in templates() {
+        for _ in 0..TRIALS * types.len() {
+            let variables: String = VARIABLES.iter().zip(&types).map(&mut define).collect();
+            calls.insert(format!("{variables}let result = {{ {code} }}; this.shown = `${{result}} ${{a}}`"));
         }
     }
-    for syntax in SYNTAX.split(';').flat_map(|syntax| [syntax; 4 * TRIALS]) {
-        let call = syntax.replace('C', "c").replace('B', "b");
-        calls.push(format!(
-            "let a = {}; let b = {}; let c = {}; this.r = {{ {call} }}",
-            argument(0),
-            argument(1),
-            argument(2)
-        ));
-    }
-    calls
+    calls.into_iter().collect()
 }
 
 /// The outcome of each call: the state that it leaves, or its error.
@@ -79,7 +95,7 @@ fn outcomes(calls: &[String]) -> Vec<String> {
         format!("const MAX = {}; const MIN = -MAX - 1; fn start() {{ switch me {{\n{cases}}} }}", i64::MAX);
     let record = RunRecord::from_json(&code::document(&text, calls.len() as u16));
     let run = open(&record.unwrap_or_else(|error| panic!("{error} in {text}"))).expect("it opens");
-    let outcome = |(index, call)| format!("{call}: {:?}", run.node(NodeId::server(index)));
+    let outcome = |(index, call)| format!("{call}: {:?}", run.node(NodeId::server(index)).fields);
     (0..).zip(calls).map(outcome).collect()
 }
 
@@ -90,7 +106,7 @@ fn every_function_survives_awkward_arguments_with_the_same_result_everywhere() {
     let bytes = peak_memory(|| all = calls().chunks(SERVERS).flat_map(outcomes).collect());
     assert!(bytes < 256 << 20, "the calls take {bytes} bytes");
     let succeeded = all.iter().filter(|outcome| !outcome.contains("mistake")).count();
-    assert!(succeeded > all.len() / 10, "only {succeeded} of {} calls reach their function", all.len());
+    assert!(succeeded > all.len() / 2, "only {succeeded} of {} calls reach their function", all.len());
     let digest = Digest::of_bytes(all.concat().as_bytes()).to_string();
     // To find the call that differs, compare this output between the two machines.
     assert_eq!(digest, RESULTS, "\n{}", all.join("\n"));

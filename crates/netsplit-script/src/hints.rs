@@ -14,6 +14,7 @@ enum Hint {
 use Hint::{Say, Write};
 
 const SET: Hint = Say(word!("there are no sets, so use a list"), "if !(x in list) { list.push(x); }");
+const EACH_KEY: Hint = Write("for key in map.keys() { … map[key] … }");
 const TIMER: Hint = Write("after(100, \"name\")");
 
 /// Keywords, variables and functions of other languages.
@@ -47,7 +48,7 @@ const WORDS: &[(&[&str], Hint)] = &[
     (&["length", "size", "count"], Write("len()")),
     (&["indexOf", "index"], Write("index_of")),
     (&["forEach"], Write("for x in list { … }")),
-    (&["items", "entries"], Write("for key in map.keys() { … map[key] … }")),
+    (&["items", "entries"], EACH_KEY),
     (&["enumerate"], Write("for (x, i) in list { … }")),
     (&["range"], Write("0..n")),
     (&["slice"], Write("list.extract(from..to)")),
@@ -74,6 +75,9 @@ const SYMBOLS: &[(&str, Hint)] = &[
     ("„", QUOTES),
     ("‘", QUOTES),
     ("’", QUOTES),
+    ("f\"", Say(word!("there are no f-strings, so use backticks, or the placeholders of say"), "`n${me}`")),
+    (" not in ", Write("!(x in list)")),
+    (".items()", EACH_KEY),
     ("===", Write("==")),
     ("!==", Write("!=")),
     ("++", Write("+= 1")),

@@ -29,6 +29,8 @@ pub(crate) struct Usage {
     fields_read: BTreeMap<String, Position>,
     /// The fields of `this` that are assigned unconditionally.
     resets: Vec<(String, Position)>,
+    /// Where `{}` is assigned, which is a block and not a map.
+    empty_blocks: Vec<Position>,
     /// The strings that an `op` field is compared with.
     operations: Vec<(String, Position)>,
 }
@@ -53,11 +55,21 @@ impl Usage {
     fn add(&mut self, site: &Site<'_>) {
         match site {
             Site::Read { chain, .. } => self.read(chain),
-            Site::Write { chain, always } => self.write(chain, *always),
+            Site::Write { chain, always, value } => {
+                self.write(chain, *always);
+                self.assigned(value);
+            }
+            Site::Constant(_, value) => self.assigned(value),
             Site::Call(call, _) => self.call(call),
             Site::Literal(Expr::StringConstant(text, _)) => self.define(text),
             Site::Literal(Expr::Map(map, _)) => map.1.keys().for_each(|key| self.define(key)),
             _ => {}
+        }
+    }
+
+    fn assigned(&mut self, value: &Expr) {
+        if matches!(value, Expr::Stmt(block) if block.is_empty()) {
+            self.empty_blocks.push(value.position());
         }
     }
 
@@ -116,6 +128,8 @@ impl Usage {
         let mut warnings: Vec<ScriptError> = self.unknown_fields().chain(self.unknown_operations()).collect();
         warnings.extend(self.overwritten_fields(text, ast, names));
         warnings.extend(self.idle_functions(text, ast, names));
+        let not_a_map = || say!("write {new} instead of {old}", new = "#{}", old = "{}");
+        warnings.extend(self.empty_blocks.iter().map(|at| ScriptError::at(*at, not_a_map())));
         warnings.sort_by_key(|warning| (warning.line, warning.column));
         warnings
     }

@@ -83,10 +83,13 @@ impl From<Box<EvalAltResult>> for ScriptError {
                 say!("a constant cannot be changed; a server's state belongs in this").to_owned()
             }
             Error::ErrorMismatchDataType(wanted, found, _) if wanted == "string" && found == "i64" => {
-                say!("the keys of a map are strings; write map[n.to_string()] for a number n").to_owned()
+                number_as_key()
             }
             Error::ErrorMismatchDataType(wanted, found, _) if wanted == "bool" => {
-                say!("a condition must be true or false, not {kind}; compare it, as in x != ()", kind = signature(found))
+                not_a_condition(found)
+            }
+            Error::ErrorFor(_) => {
+                say!("for needs a list or a range; for a map, write for key in map.keys()").to_owned()
             }
             Error::ErrorIndexingType(kind, _) if kind.starts_with("()") => unset(),
             Error::ErrorStackOverflow(_) => say!("function calls are nested too deeply").to_owned(),
@@ -118,10 +121,24 @@ fn no_such_field(said: &str) -> String {
 /// Explains a call such as `includes (array, i64)` for which no function exists.
 fn no_such_function(call: &str) -> String {
     let (name, arguments) = call.split_once(" (").unwrap_or((call, ""));
+    if name == "!" {
+        return not_a_condition(arguments.strip_suffix(')').unwrap_or(arguments));
+    }
+    if arguments.starts_with("map, i64") && ["contains", "get", "set", "remove"].contains(&name) {
+        return number_as_key();
+    }
     hints::for_name(name).unwrap_or_else(|| {
         let missing = say!("there is no function {name}", name = signature(call));
         if arguments.contains("()") { format!("{missing}: {}", unset()) } else { missing }
     })
+}
+
+fn number_as_key() -> String {
+    say!("the keys of a map are strings; write map[n.to_string()] for a number n").to_owned()
+}
+
+fn not_a_condition(kind: &str) -> String {
+    say!("a condition must be true or false, not {kind}; compare it, as in x != ()", kind = signature(kind))
 }
 
 fn unset() -> String {

@@ -117,11 +117,11 @@ impl Names {
 
     /// Checks that every message and timer has a handler.
     fn check_handlers(&mut self, text: &str, functions: &[ScriptFnMetadata<'_>]) -> Result<(), ScriptError> {
-        let arity =
-            |name: &str| functions.iter().find(|function| function.name == name).map(|f| f.params.len());
+        // A message and a timer may share a name, since their handlers differ in their parameters.
+        let has = |name: &str, count| functions.iter().any(|it| it.name == name && it.params.len() == count);
         let need = |name: &str, takes: &str, count: usize| {
             let handler = format!("on_{name}");
-            if arity(&handler) == Some(count) {
+            if has(&handler, count) {
                 return Ok(());
             }
             let what = say!(
@@ -134,7 +134,7 @@ impl Names {
         };
         self.messages.iter().try_for_each(|name| need(name, "from, m", 2))?;
         self.timers.iter().try_for_each(|name| need(name, "", 0))?;
-        if arity("on_request") != Some(1) {
+        if !has("on_request", 1) {
             self.functions = &[];
         }
         Ok(())

@@ -26,7 +26,7 @@ pub(crate) enum Site<'a> {
     /// A chain is evaluated. `passed_to` is set if it is the first argument of a function.
     Read { chain: Chain<'a>, passed_to: Option<&'a FnCallExpr> },
     /// A chain is assigned to. `always` is set for a plain `=` that no condition or loop encloses.
-    Write { chain: Chain<'a>, always: bool },
+    Write { chain: Chain<'a>, always: bool, value: &'a Expr },
     /// A function or an operator is called, other than as a method.
     Call(&'a FnCallExpr, Position),
     /// A closure that captures variables is created.
@@ -144,7 +144,7 @@ impl Visitor<'_> {
             Stmt::Assignment(assignment) => {
                 let (operator, BinaryExpr { lhs, rhs }) = &**assignment;
                 let always = self.depth == 0 && !operator.is_op_assignment();
-                (self.visit)(Site::Write { chain: Chain::of(lhs), always });
+                (self.visit)(Site::Write { chain: Chain::of(lhs), always, value: rhs });
                 self.inside(&Chain::of(lhs));
                 self.value(rhs);
             }

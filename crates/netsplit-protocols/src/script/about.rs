@@ -36,7 +36,7 @@ pub(super) mod rules {
 pub(super) const NO_MISTAKE: Property = Property {
     name: "no-mistake",
     title: word!("Error-free script"),
-    meaning: word!("Every handler and every property ran to completion."),
+    meaning: word!("Handlers and properties must run without errors."),
     headline: false,
     section: "",
 };

@@ -28,6 +28,12 @@ fn habits_from_python_and_javascript_get_the_rhai_form() {
         ("if not true { }", "write ! instead of not"),
         ("if me === 1 { }", "write == instead of ==="),
         ("if others { }", "must be true or false"),
+        ("if 1 not in others { }", "!(x in list)"),
+        ("if !this.vote { }", "compare it"),
+        ("for k, v in this.items() { }", "map.keys()"),
+        ("for k in this { }", "map.keys()"),
+        ("if 1 in this { }", "keys of a map are strings"),
+        ("print(f\"{me}\");", "no f-strings"),
         ("this.n++;", "+= 1"),
         ("this.s = new Set();", "there are no sets"),
         ("this.s = set();", "there are no sets"),
@@ -64,6 +70,13 @@ fn an_error_has_the_column_of_the_script_as_written() {
 }
 
 #[test]
+fn a_message_and_a_timer_can_have_the_same_name() {
+    let text =
+        r#"fn start() { after(1, "beat"); } fn on_beat() { send(others, "beat"); } fn on_beat(from, m) {}"#;
+    assert_eq!(warnings(text), [""; 0]);
+}
+
+#[test]
 fn no_break_spaces_are_spaces() {
     let text = "fn start() {\n\u{a0}\u{a0}this.n\u{a0}= 1;\n}";
     let script = Script::new(text).expect("it compiles");
@@ -87,6 +100,7 @@ fn code_that_cannot_mean_what_it_says_gets_a_warning() {
         ),
         ("const ON_DISK = [\"n\"];\nfn start() { this.n = 0; }", "first_boot"),
         ("fn on_request(r) {\nif r.op == \"get\" { refuse(r); } }", "never get"),
+        ("fn start() {\nthis.m = {}; }", "write #{} instead of {}"),
         ("\nfn on_tikc() { }", "no message or timer is called tikc"),
         ("\nfn on_request(from, r) { }", "fn on_request(r)"),
         ("\nfn oneLeader(nodes) { true }", "never checked"),

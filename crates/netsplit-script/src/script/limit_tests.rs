@@ -1,7 +1,12 @@
 //! No script may hang, crash or exhaust the memory, and the limits leave room for real protocols.
 
+use std::any::TypeId;
+use std::collections::BTreeSet;
+use std::ops::{Range, RangeInclusive};
+
 use super::tests::{error_of, result_of};
 use super::*;
+use crate::library::METERED;
 
 const WORK: &str = "work limit";
 
@@ -123,13 +128,27 @@ fn a_closure_can_read_the_list_that_it_runs_over() {
 /// `awkward_calls.rs` in netsplit-scenarios calls each function in this file.
 #[test]
 fn the_list_of_built_in_functions_is_complete() {
-    let signature =
-        |it: rhai::FuncInfo<'_>| Some(format!("{} {}\n", it.metadata.name, it.metadata.num_params));
+    let types = [
+        (TypeId::of::<INT>(), " number"),
+        (TypeId::of::<rhai::ImmutableString>(), " string"),
+        (TypeId::of::<char>(), " char"),
+        (TypeId::of::<rhai::Array>(), " list"),
+        (TypeId::of::<Map>(), " map"),
+        (TypeId::of::<rhai::Blob>(), " blob"),
+        (TypeId::of::<rhai::FnPtr>(), " closure"),
+        (TypeId::of::<Range<INT>>(), " range"),
+        (TypeId::of::<RangeInclusive<INT>>(), " range="),
+    ];
+    let name_of = |id: &TypeId| types.iter().find(|(known, _)| known == id).map_or(" any", |(_, name)| name);
+    let signature = |function: rhai::FuncInfo<'_>| {
+        let name = function.metadata.name.as_str();
+        let is_named =
+            name.starts_with(char::is_alphabetic) && !name.contains('$') && !name.starts_with(METERED);
+        is_named.then(|| {
+            format!("{name}{}\n", String::from_iter(function.metadata.param_types.iter().map(name_of)))
+        })
+    };
     let (engine, _) = language(&Rc::default(), &Rc::default());
-    let mut all = engine.collect_fn_metadata(None, signature, true);
-    all.retain(|it| {
-        it.starts_with(char::is_alphabetic) && !it.contains('$') && !it.starts_with(crate::library::METERED)
-    });
-    let all: String = std::collections::BTreeSet::from_iter(all).into_iter().collect();
-    expect_test::expect_file!["../../functions.txt"].assert_eq(&all);
+    let all = BTreeSet::from_iter(engine.collect_fn_metadata(None, signature, true));
+    expect_test::expect_file!["../../functions.txt"].assert_eq(&String::from_iter(all));
 }

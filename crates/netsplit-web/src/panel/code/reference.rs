@@ -130,6 +130,18 @@ const VALUES: &[Use] = &[
         ),
     },
     Use {
+        names: &["retain"],
+        example: "list.retain(|x| x != 7), list.remove(0)",
+        meaning: word!("Removes by value, and by position."),
+    },
+    Use {
+        names: &[],
+        example: "let copy = this.list;",
+        meaning: word!(
+            "Assigning or passing a list or a map copies it. To change the state, call this.list.push(7) directly."
+        ),
+    },
+    Use {
         names: &["filter", "map", "some", "all"],
         example: "nodes.filter(|n| n.id > 2).len()",
         meaning: word!(

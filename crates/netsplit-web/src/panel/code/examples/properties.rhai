@@ -24,5 +24,7 @@ fn never_forgotten(nodes) {
     }
 }
 fn finally_all_know(nodes) {
-    nodes.all(|n| n.knows)
+    for n in nodes.filter(|n| !n.knows) {
+        fail("{node} does not know.", n.id);
+    }
 }
