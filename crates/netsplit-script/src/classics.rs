@@ -48,12 +48,19 @@ mod tests {
     use crate::Script;
 
     #[test]
-    fn the_latest_revisions_have_a_title_short_lines_and_no_warnings() {
+    fn no_revision_has_a_warning() {
+        for name in names() {
+            let script = Script::new(&text(name).expect("it is there")).expect(name);
+            assert_eq!(script.warnings(), [], "{name}");
+        }
+    }
+
+    #[test]
+    fn the_latest_revisions_have_a_title_and_short_lines() {
         for name in latest() {
             let text = text(name).expect("it is there");
             let script = Script::new(&text).unwrap_or_else(|mistake| panic!("{name}: {mistake}"));
             assert_eq!(text.lines().find(|line| line.chars().count() > 80), None, "{name}");
-            assert_eq!(script.warnings(), [], "{name}");
             assert!(!script.names().title.is_empty(), "{name} does not say what it is");
         }
     }

@@ -158,10 +158,10 @@ impl Usage {
 
     fn overwritten_fields(&self, text: &str, ast: &AST, names: &Names) -> Vec<ScriptError> {
         let in_start = |at: Position| function_at(text, ast, at) == Some("start");
-        // `this.n = this.n ?? 0` keeps the value.
+        // `this.n = this.n ?? 0` keeps the value, and an earlier `return` may skip the assignment after a restart.
         let is_kept = |name: &str, at: Position| {
-            let line = at.line().and_then(|line| text.lines().nth(line - 1)).unwrap_or_default();
-            line.contains(&format!("= this.{name}"))
+            let mut lines = text.lines().take(at.line().unwrap_or(0)).skip(line_of(text, "start"));
+            lines.any(|line| line.contains("return") || line.contains(&format!("= this.{name}")))
         };
         let resets = self.resets.iter().filter(|(name, at)| names.on_disk.contains(name) && in_start(*at));
         let warn = |(name, at): &(String, Position)| {

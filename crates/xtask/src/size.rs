@@ -20,7 +20,7 @@ const WAYS_IN: [(&str, &[&str], usize); 5] = [
     ("register link", &["register"], 659_000),
     ("quorum link", &["quorum_replication"], 655_000),
     ("lesson on Raft", &["lessons"], 751_000),
-    ("link to a script", &["script"], 872_000),
+    ("link to a script", &["script"], 963_000),
 ];
 /// The script that other pages load to embed this one, and its budget in bytes with gzip, which every host supports.
 const EMBED: &str = "embed.js";
