@@ -29,7 +29,7 @@
 //! assert_eq!(imported.lines[1].called, 3);
 //!
 //! let wrong = history::read("{:process 0, :type :ok, :f :read, :value 1}").unwrap_err();
-//! assert_eq!(wrong.to_string(), "line 1: process 0 completes what it has not invoked");
+//! assert_eq!(wrong.to_string(), "line 1: process 0 completes an operation that it has not invoked");
 //! # Ok::<(), netsplit_formats::history::bad::BadHistory>(())
 //! ```
 
