@@ -120,6 +120,12 @@ async fn edit(page: &Page, old: &str, new: &str) {
         "(() => {{
             const root = {EDITOR}?.shadowRoot;
             const line = root && all('.cm-line', root).find((line) => line.textContent.includes({old:?}));
+            // The editor renders only the lines near its viewport, so scroll to the text as a reader would.
+            if (root && !line) {{
+                const [code, rendered] = [{EDITOR}.value, all('.cm-line', root)];
+                const longest = rendered.map((it) => it.textContent).sort((a, b) => b.length - a.length)[0];
+                rendered.at(code.indexOf(longest) < code.indexOf({old:?}) ? -1 : 0)?.scrollIntoView();
+            }}
             if (!line) return null;
             line.scrollIntoView({{ block: 'center' }});
             // Syntax highlighting splits a line into several text nodes.

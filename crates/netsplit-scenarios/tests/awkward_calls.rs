@@ -15,20 +15,19 @@ const FUNCTIONS: &str = include_str!("../../netsplit-script/functions.txt");
 /// Operators, which take two numbers and then any two values.
 const OPERATORS: [&str; 13] = ["+", "-", "*", "/", "%", "**", "<<", ">>", "==", "<", "in", "+=", "<<="];
 /// Indexing, with the types of the value, of an index and of an item.
-const INDEXED: [[&str; 3]; 9] = [
+const INDEXED: [[&str; 3]; 8] = [
     ["list", "number", "any"],
     ["map", "string", "any"],
     ["blob", "number", "number"],
     ["string", "number", "char"],
-    ["string", "range", "string"],
-    ["string", "range=", "string"],
+    ["string", "slice", "string"],
     ["number", "number", "any"],
     ["number", "range", "number"],
     ["number", "range=", "number"],
 ];
 
 /// Awkward values of each type.
-const VALUES: [(&str, &[&str]); 10] = [
+const VALUES: [(&str, &[&str]); 11] = [
     ("number", &["0", "2", "-1", "64", "5000000000", "-5000000000", "4294967297", "MAX", "MIN"]),
     ("string", &["\"\"", "\"l\"", "\"héllo wörld\"", "\"12\""]),
     ("char", &["'l'", "'é'"]),
@@ -38,6 +37,8 @@ const VALUES: [(&str, &[&str]); 10] = [
     ("closure", &["|x| true", "|x, y| random(-1, 1)", "|x| x.y.z", "|| this"]),
     ("range", &["0..MAX", "MIN..MAX", "3..1", "-2..2", "4294967297..4294967299"]),
     ("range=", &["0..=MAX", "MIN..=MAX", "3..=1", "-2..=2", "1..=4294967297"]),
+    // Rhai's evaluator casts these bounds to `usize` where no function can intervene, so the manual limits them.
+    ("slice", &["0..MAX", "3..1", "-2..2", "0..=2147483646", "3..=1", "-2..=2"]),
     ("bool", &["true", "()"]),
 ];
 

@@ -7,6 +7,7 @@ use rhai::{EvalAltResult, ParseError, Position};
 
 use crate::hints;
 use crate::library::METERED;
+use crate::library::portable::without_hashes;
 
 /// A compile-time or run-time error in a script.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -105,7 +106,7 @@ impl From<Box<EvalAltResult>> for ScriptError {
                 plain(&error.to_string())
             }
         };
-        Self::at(position, what)
+        Self::at(position, without_hashes(&what))
     }
 }
 

@@ -5,6 +5,7 @@
 
 mod equality;
 mod growth;
+pub(crate) mod portable;
 mod sorting;
 
 use std::any::TypeId;
@@ -54,6 +55,7 @@ impl Library {
         markers(engine, meter);
         equality::register(engine, meter);
         growth::register(engine, meter);
+        portable::register(engine);
         sorting::register(engine);
         engine.register_fn("sleep", |_: INT| -> RhaiResult {
             Err(say!(
@@ -115,7 +117,7 @@ fn call(ctx: &NativeCallContext<'_>, arguments: &mut [&mut Dynamic], meter: &Met
         ctx.call_native_fn_raw(name, !arguments.is_empty(), arguments)?
     };
     meter.weigh(&result)?;
-    Ok(result)
+    Ok(if name == "to_json" { portable::without_hashes(&result.to_string()).into() } else { result })
 }
 
 /// A closure in a map takes precedence over a built-in method of the same name.
