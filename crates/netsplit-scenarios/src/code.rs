@@ -1,7 +1,7 @@
 //! Scripted protocols: their source code, the errors in an edited script, and the lines that an event executed.
 
 use std::borrow::Cow;
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 
 use netsplit_checkers::model::Model;
 use netsplit_protocols::script;
@@ -126,8 +126,28 @@ pub fn stopped(run: &dyn Run) -> Option<String> {
 
 /// The warnings about the scenario's script, each starting with its line and column.
 pub fn warnings(scenario: &Scenario) -> Vec<String> {
-    let texts = registry::find(&scenario.protocol).and_then(|protocol| protocol.texts);
-    texts.zip(text(scenario)).map_or_else(Vec::new, |(texts, text)| (texts.warnings_of)(&text))
+    reader(scenario).map_or_else(Vec::new, |(texts, text)| (texts.warnings_of)(&text))
+}
+
+/// The items of a list that the scenario's script defines as a constant. Any other value is a single item.
+pub(crate) fn constant(scenario: &Scenario, name: &str) -> Option<Vec<String>> {
+    reader(scenario).and_then(|(texts, text)| (texts.constant_of)(&text, name))
+}
+
+/// The lines of the statements in each function that the handlers of the scenario's script can reach.
+#[doc(hidden)]
+pub fn statements(scenario: &Scenario) -> BTreeMap<String, BTreeSet<usize>> {
+    reader(scenario).map_or_else(BTreeMap::new, |(texts, text)| (texts.statements_of)(&text))
+}
+
+/// Does the work, and adds the lines that the handlers of any script execute meanwhile.
+#[doc(hidden)]
+pub fn trace<T>(lines: &mut BTreeSet<usize>, work: impl FnOnce() -> T) -> T {
+    script::lines::trace(lines, work)
+}
+
+fn reader(scenario: &Scenario) -> Option<(registry::Texts, Cow<'_, str>)> {
+    registry::find(&scenario.protocol)?.texts.zip(text(scenario))
 }
 
 /// The lines that servers printed in this step, as sentences.

@@ -13,9 +13,11 @@
 //! | their topics in course order | [`course`] |
 //! | editing a record: conditions, participants, regions of real clouds | `conditions`, `participants`, [`region_presets`] |
 //! | each protocol's guarantees, by system model | [`promises`] |
+//! | the faults that a protocol or script tolerates | [`tolerance`] |
 //! | labels of parameters and flaws in forms | `labels` |
 //! | random faults as entries of the fault schedule | [`profile`] |
 //! | a crash that interrupts a broadcast | `crash_while_sending` |
+//! | a fault together with its end | `whole_faults` |
 //! | expectations about a run | [`expectation`], [`expect`] |
 //! | the client history, for the checkers | [`judge`] |
 //! | lessons, their goals, and links as solutions | [`lesson`] |
@@ -79,7 +81,10 @@ pub mod run_record;
 pub mod search;
 pub mod sketch;
 pub mod text;
+pub mod tolerance;
 mod unknown_items;
 mod validate;
 pub mod versions;
+#[doc(hidden)]
+pub mod whole_faults;
 mod written_form;

@@ -92,11 +92,17 @@ pub static PROMISES: &[Promise] = &[
 
 /// The guarantees of a scenario's protocol; empty for a user-written script.
 pub fn promises(scenario: &Scenario) -> Vec<&'static Promise> {
+    let name = maker(scenario);
+    PROMISES.iter().filter(|promise| promise.of.split(' ').any(|maker| maker == name)).collect()
+}
+
+/// The name under which a scenario's protocol appears in [`Promise::of`].
+pub(crate) fn maker(scenario: &Scenario) -> String {
     let param = |name| match scenario.params.get(name) {
         Some(ParamValue::Name(value)) => Some(value.as_str()),
         _ => None,
     };
-    let name = match (code::param(scenario).and_then(param), param("design")) {
+    match (code::param(scenario).and_then(param), param("design")) {
         // The name of a classic may be followed by overrides for its constants.
         (Some(text), _) => text
             .split(|letter: char| !letter.is_alphanumeric() && letter != '-')
@@ -105,6 +111,5 @@ pub fn promises(scenario: &Scenario) -> Vec<&'static Promise> {
             .to_owned(),
         (None, Some(design)) => format!("{}/{design}", scenario.protocol),
         (None, None) => scenario.protocol.clone(),
-    };
-    PROMISES.iter().filter(|promise| promise.of.split(' ').any(|maker| maker == name)).collect()
+    }
 }

@@ -1,6 +1,7 @@
 //! The registry of protocols, one line each. To add a protocol, add its line.
 
 use std::borrow::Cow;
+use std::collections::{BTreeMap, BTreeSet};
 
 use netsplit_checkers::model::Model;
 use netsplit_parts::{AnyPart, LazyPart};
@@ -48,7 +49,7 @@ protocols! {
     lazy quorum_replication::QuorumReplication, "quorum-replication", 2, of_quorums;
     lazy pbft::Pbft, "pbft", 1, |_| Model::CasRegister;
     lazy gossip::Gossip, "gossip", 1, |_| Model::Register;
-    lazy script::Scripted, script::NAME, 1, of_script, Texts { text_of: script::text_of, model_of: script::model_of, warnings_of: script::warnings_of };
+    lazy script::Scripted, script::NAME, 1, of_script, Texts { text_of: script::text_of, model_of: script::model_of, warnings_of: script::warnings_of, constant_of: script::constant_of, statements_of: script::statements_of };
 }
 
 /// A protocol's metadata, available before its code is loaded.
@@ -83,6 +84,10 @@ pub(crate) struct Texts {
     pub(crate) model_of: fn(&str) -> Option<&'static str>,
     /// The warnings about a script.
     pub(crate) warnings_of: fn(&str) -> Vec<String>,
+    /// The items of a script's constant.
+    pub(crate) constant_of: fn(&str, &str) -> Option<Vec<String>>,
+    /// The lines of the statements in each function that a script's handlers can reach.
+    pub(crate) statements_of: fn(&str) -> BTreeMap<String, BTreeSet<usize>>,
 }
 
 impl Registered {
@@ -168,8 +173,6 @@ pub fn protocols() -> impl Iterator<Item = &'static About> {
 
 #[cfg(test)]
 mod tests {
-    use std::collections::BTreeSet;
-
     use super::*;
 
     #[test]

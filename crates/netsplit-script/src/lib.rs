@@ -26,6 +26,7 @@
 //! | properties that must hold always, never or repeatedly | [`property`] |
 //! | the lines that an event executes | [`lines`] |
 //! | errors in a script, with their location | [`mistake`], `hints.rs` |
+//! | what each function can reach | `calls.rs` |
 //! | warnings | `lint.rs` |
 //! | the work limit, and how all work is counted | `meter.rs`, `instrument.rs`, `library/` |
 //! | information available even if the script cannot run | [`text`] |
@@ -35,6 +36,7 @@
 //! a script behaves the same on every machine.
 #![warn(missing_docs)]
 
+mod calls;
 pub mod classics;
 pub mod data;
 pub mod functions;

@@ -1,4 +1,4 @@
-//! Traces which lines of a script execute. Tracing is slow, so it is enabled only for events that the user inspects.
+//! Traces which lines of a script execute. Tracing takes time, so it is enabled only on request.
 
 use std::cell::RefCell;
 use std::collections::BTreeSet;
@@ -13,9 +13,18 @@ thread_local! {
 
 /// The 1-based lines that the handlers of any server execute during `what`.
 pub fn run_by(what: impl FnOnce()) -> BTreeSet<usize> {
-    NOTED.set(Some(BTreeSet::new()));
-    what();
-    NOTED.take().unwrap_or_default()
+    let mut lines = BTreeSet::new();
+    trace(&mut lines, what);
+    lines
+}
+
+/// Does the work, and adds the lines that the handlers of any server execute meanwhile.
+#[doc(hidden)]
+pub fn trace<T>(lines: &mut BTreeSet<usize>, work: impl FnOnce() -> T) -> T {
+    NOTED.set(Some(std::mem::take(lines)));
+    let result = work();
+    *lines = NOTED.take().unwrap_or_default();
+    result
 }
 
 pub(crate) fn are_noted() -> bool {

@@ -23,7 +23,7 @@ const OPERATIONS: [&str; 5] = ["read", "write", "cas", "add", "remove"];
 #[derive(Default)]
 pub(crate) struct Usage {
     /// Functions that are called, and variables that are read.
-    used: BTreeSet<String>,
+    pub(crate) used: BTreeSet<String>,
     /// Strings, map keys and assigned fields: everything that may become the name of a field.
     defined: BTreeMap<String, usize>,
     fields_read: BTreeMap<String, Position>,

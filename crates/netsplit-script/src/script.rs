@@ -1,7 +1,7 @@
 //! Compiles a script and runs its handlers.
 
 use std::cell::{OnceCell, RefCell};
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::fmt;
 use std::rc::Rc;
 
@@ -12,6 +12,7 @@ use netsplit_sim::limits;
 use netsplit_words::say;
 use rhai::{AST, CallFnOptions, Dynamic, Engine, FuncArgs, INT, Map, OptimizationLevel, Position, Scope};
 
+use crate::calls::CallGraph;
 use crate::data::Data;
 use crate::functions::{self, Running, number_of};
 use crate::instrument::{self, Markers};
@@ -41,6 +42,7 @@ pub struct Script {
     markers: Markers,
     names: Rc<Names>,
     usage: Usage,
+    calls: CallGraph,
     has_memory: bool,
     observes: bool,
     warnings: Vec<ScriptError>,
@@ -105,6 +107,7 @@ impl Script {
             warnings: usage.warnings(text, &written, &names),
             names,
             usage,
+            calls: CallGraph::of(&written),
             running,
             meter,
         })
@@ -133,6 +136,20 @@ impl Script {
     /// The names that the script uses.
     pub fn names(&self) -> &Names {
         &self.names
+    }
+
+    /// The items of a list that the script defines as a constant. Any other value is a single item.
+    #[doc(hidden)]
+    pub fn constant(&self, name: &str) -> Option<Vec<String>> {
+        let value = self.running.borrow().constants.get(name)?.clone();
+        let items = value.as_array_ref().map(|items| items.iter().map(ToString::to_string).collect());
+        Some(items.unwrap_or_else(|_| vec![value.to_string()]))
+    }
+
+    /// The lines of the statements in each function that handlers can reach.
+    #[doc(hidden)]
+    pub fn statements(&self) -> BTreeMap<String, BTreeSet<usize>> {
+        self.calls.lines_from(|name| name.starts_with("on_") || name == "start" || name == FIRST_BOOT)
     }
 
     /// Whether the script has a handler for a boot with an empty disk.

@@ -50,6 +50,18 @@ pub fn warnings_of(code: &str) -> Vec<String> {
     script.iter().flat_map(|script| script.warnings()).map(ToString::to_string).collect()
 }
 
+/// The items of a list that a script defines as a constant. Any other value is a single item.
+#[doc(hidden)]
+pub fn constant_of(code: &str, name: &str) -> Option<Vec<String>> {
+    known::understand(&text_of(code)).ok()?.0.constant(name)
+}
+
+/// The lines of the statements in each function that a script's handlers can reach.
+#[doc(hidden)]
+pub fn statements_of(code: &str) -> BTreeMap<String, BTreeSet<usize>> {
+    known::understand(&text_of(code)).map(|(script, _)| script.statements()).unwrap_or_default()
+}
+
 /// The rule of the notes that hold a script's printed lines.
 pub const PRINT_RULE: u16 = about::rules::PRINT;
 

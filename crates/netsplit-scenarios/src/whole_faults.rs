@@ -1,0 +1,49 @@
+//! Groups the entries of a fault schedule into whole faults: a crash with its restart, a wall with its removal.
+
+use netsplit_sim::intervention::Intervention;
+
+use crate::crash_while_sending;
+use crate::run_record::Entry;
+
+/// The positions of the entries of each fault, in the order in which the faults begin. Conditions belong to no
+/// fault. A request or an order counts as one, since a run may depend on it in the same way.
+pub fn whole_faults(script: &[Entry]) -> Vec<Vec<usize>> {
+    let mut faults: Vec<Vec<usize>> = Vec::new();
+    // The indices in `faults` of those that have not ended.
+    let mut open: Vec<usize> = Vec::new();
+    for entries in crash_while_sending::faults(script) {
+        let what = &script[entries.start].what;
+        if let Some(place) = open.iter().position(|fault| ends(what, &script[faults[*fault][0]].what)) {
+            faults[open.remove(place)].extend(entries);
+        } else if what.condition().is_none() {
+            open.push(faults.len());
+            faults.push(entries.collect());
+        }
+    }
+    faults
+}
+
+/// Whether `end` undoes `begin`.
+pub fn ends(end: &Intervention, begin: &Intervention) -> bool {
+    use Intervention::{
+        ChangeLinks, ClockDrift, Crash, Pause, RemoveWall, ResetLink, Restart, Resume, SetDisk, SetLink,
+        SetWall,
+    };
+    match (begin, end) {
+        (Crash(one, _), Restart(other))
+        | (Pause(one), Resume(other))
+        | (ClockDrift(one, _), ClockDrift(other, 0))
+        | (SetDisk(one, Some(_)), SetDisk(other, None)) => one == other,
+        (SetWall(one, _), RemoveWall(other)) => one == other,
+        (SetLink(one, _), ResetLink(other)) => one == other,
+        (ChangeLinks(one), ChangeLinks(other)) => {
+            !one.restores() && other.restores() && one.group == other.group
+        }
+        _ => false,
+    }
+}
+
+/// Whether an intervention is part of a fault, rather than of the scenario's load or conditions.
+pub fn is_fault(what: &Intervention) -> bool {
+    !matches!(what, Intervention::Request { .. } | Intervention::Order(..) | Intervention::Set(_))
+}
