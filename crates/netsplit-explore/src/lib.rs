@@ -1,4 +1,4 @@
-//! Statistics over many runs: bounded staleness and sweeps over seeds.
+//! Many runs: bounded staleness, sweeps over seeds, and the search for failures.
 //!
 //! | concept | module |
 //! |---|---|
@@ -10,6 +10,7 @@
 //! | how often a majority is up | [`renewals`] |
 //! | queues, predicted and measured | [`queueing`] |
 //! | one scenario with many seeds | [`sweep`] |
+//! | searching for a failure, and shrinking it | [`find`] |
 //!
 //! Nothing here feeds back into a run, so floating point is allowed. The arithmetic is still portable, so
 //! that the page and the command line show the same digits:
@@ -31,6 +32,7 @@
 #![warn(missing_docs)]
 
 pub mod curve;
+pub mod find;
 pub mod k_staleness;
 mod normal;
 pub mod pbs;

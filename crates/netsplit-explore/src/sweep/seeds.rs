@@ -39,6 +39,16 @@ pub enum BadSeeds {
 impl Shard {
     /// The shard that contains all seeds.
     pub const WHOLE: Self = Self { index: 0, of: 1 };
+
+    /// The n-th of the numbers 0, 1, 2 … that belong to this shard.
+    pub(crate) fn nth(self, n: u64) -> Option<u64> {
+        n.checked_mul(self.of)?.checked_add(self.index)
+    }
+
+    /// How many of the numbers below `count` belong to this shard.
+    pub(crate) fn share_of(self, count: u64) -> u64 {
+        count.saturating_sub(self.index).div_ceil(self.of)
+    }
 }
 
 impl Seeds {
@@ -58,7 +68,7 @@ impl Seeds {
 
     /// The number of seeds.
     pub fn count(&self) -> u64 {
-        (self.range.end - self.range.start).saturating_sub(self.shard.index).div_ceil(self.shard.of)
+        self.shard.share_of(self.range.end - self.range.start)
     }
 
     /// The n-th seed.

@@ -1,0 +1,56 @@
+//! A run that meets the goal of a search.
+
+use netsplit_scenarios::link::Position;
+use netsplit_scenarios::run_record::RunRecord;
+use netsplit_scenarios::whole_faults::{is_fault, whole_faults};
+use netsplit_sim::time::SimTime;
+use serde::{Deserialize, Serialize};
+
+use super::goal::Goal;
+
+/// A run that meets the goal of a search. It can be serialised, to pass between workers.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[non_exhaustive]
+pub struct Finding {
+    /// The number of the run in its search, starting at zero.
+    pub run: u64,
+    /// An ordinary run, which needs nothing of the search.
+    #[serde(with = "document")]
+    pub record: RunRecord,
+    /// Exactly what happened: a single property, where the search wanted any failure.
+    pub goal: Goal,
+    /// The step at which it happened.
+    pub step: u64,
+    /// The time of that step.
+    pub time: SimTime,
+    /// What happened, in the user's language.
+    pub sentence: String,
+}
+
+impl Finding {
+    /// The number of whole faults in the run.
+    pub fn faults(&self) -> usize {
+        let script = &self.record.script;
+        whole_faults(script).iter().filter(|entries| is_fault(&script[entries[0]].what)).count()
+    }
+
+    /// The moment of the failure, for a link.
+    pub fn position(&self) -> Position {
+        Position { micros: None, step: Some(self.step), fingerprint: None }
+    }
+}
+
+mod document {
+    use serde::de::Error as _;
+    use serde::{Deserialize, Deserializer, Serializer};
+
+    use super::RunRecord;
+
+    pub(super) fn serialize<S: Serializer>(record: &RunRecord, to: S) -> Result<S::Ok, S::Error> {
+        to.serialize_str(&record.to_json())
+    }
+
+    pub(super) fn deserialize<'de, D: Deserializer<'de>>(from: D) -> Result<RunRecord, D::Error> {
+        RunRecord::from_json(&String::deserialize(from)?).map_err(D::Error::custom)
+    }
+}

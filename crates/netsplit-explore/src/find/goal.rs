@@ -1,0 +1,103 @@
+//! What a search looks for.
+
+use netsplit_scenarios::expectation::{Claim, Expectation};
+use netsplit_sim::describe::{About, Tone};
+use netsplit_sim::run::Run;
+use netsplit_words::{say, told};
+use serde::{Deserialize, Serialize};
+
+/// A condition on a run.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "snake_case")]
+#[non_exhaustive]
+pub enum Goal {
+    /// Any property is violated, or the history violates the consistency that the protocol claims.
+    Failure,
+    /// The property with this name is violated.
+    Property(String),
+    /// The clients' history violates this consistency model.
+    Inconsistent(Claim),
+    /// Two running servers lead at the same time.
+    TwoLeaders,
+    /// Several candidates stand in the same round, and none of them wins it.
+    SplitVote,
+    /// A read misses a write that was acknowledged before it began.
+    StaleRead,
+    /// The replicas converge without an acknowledged write.
+    LostWrite,
+    /// No client is answered although the faults have ended.
+    NoProgress,
+    /// An expectation of the scenario format is met.
+    Expectation(Expectation),
+    /// The simulator cannot continue the run. Every search reports this, whatever its goal.
+    Abort,
+}
+
+/// A goal that makes sense for a protocol.
+#[derive(Clone, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct Offer {
+    /// Its name on the command line: `two-leaders`.
+    pub name: String,
+    /// The end of the sentence "Find a run where …".
+    pub label: String,
+    /// The goal.
+    pub goal: Goal,
+}
+
+/// The goals for a run's protocol. The first is the default.
+pub(super) fn offers(run: &dyn Run) -> Vec<Offer> {
+    let about = run.about();
+    let has_role = |tone| about.roles.iter().any(|role| role.tone == tone);
+    let has_clients = run.topology().clients > 0 && !about.functions.is_empty();
+    let not_linearizable = Goal::Inconsistent(Claim("linearizable"));
+    let general = [
+        (true, "failure", say!("a promise is broken"), Goal::Failure),
+        (has_role(Tone::Lead), "two-leaders", say!("two servers lead at once"), Goal::TwoLeaders),
+        (
+            has_role(Tone::Lead) && has_role(Tone::Contend),
+            "split-vote",
+            say!("a vote is split"),
+            Goal::SplitVote,
+        ),
+        (has_clients, "stale-read", say!("a read is stale"), Goal::StaleRead),
+        (has_clients, "lost-write", say!("an acknowledged write is lost"), Goal::LostWrite),
+        (has_clients, "not-linearizable", say!("the history is not linearizable"), not_linearizable),
+        (
+            has_clients,
+            "no-progress",
+            say!("nobody is answered after the faults have ended"),
+            Goal::NoProgress,
+        ),
+    ];
+    let general = general.into_iter().filter(|(applies, ..)| *applies);
+    let general =
+        general.map(|(_, name, label, goal)| Offer { name: name.into(), label: label.into(), goal });
+    let properties = about.properties.iter().map(|property| Offer {
+        name: property.name.to_owned(),
+        label: say!("“{title}” is violated", title = told(property.title)),
+        goal: Goal::Property(property.name.to_owned()),
+    });
+    general.chain(properties).collect()
+}
+
+impl Goal {
+    /// Whether the goal is the absence of progress, which shows only some time after the faults have ended.
+    pub(super) fn is_liveness(&self) -> bool {
+        match self {
+            Self::Property(name) => is_liveness(name),
+            other => *other == Self::NoProgress,
+        }
+    }
+
+    /// Whether some runs must go on for that time.
+    pub(super) fn includes_liveness(&self, about: &About) -> bool {
+        self.is_liveness()
+            || *self == Self::Failure && about.properties.iter().any(|property| is_liveness(property.name))
+    }
+}
+
+/// Whether the property with this name is a liveness property.
+pub(super) fn is_liveness(property: &str) -> bool {
+    property.starts_with("eventually-") || property.starts_with("finally-")
+}

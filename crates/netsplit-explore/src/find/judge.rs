@@ -1,0 +1,244 @@
+//! Decides whether a run meets a goal, and at which step.
+
+use netsplit_checkers::history::History;
+use netsplit_checkers::measures::Stale;
+use netsplit_checkers::search::{Budget, judge_with};
+use netsplit_checkers::verdict::{Consistency, Verdict};
+use netsplit_scenarios::document::Scenario;
+use netsplit_scenarios::expect::{Tally, missing_now};
+use netsplit_scenarios::expectation::{Claim, Expectation};
+use netsplit_scenarios::judge::{history, model, sessions};
+use netsplit_scenarios::whole_faults::is_fault;
+use netsplit_sim::describe::{Tone, Violation};
+use netsplit_sim::event::EventKind;
+use netsplit_sim::history::{Moment, OpRow, Outcome};
+use netsplit_sim::id::NodeId;
+use netsplit_sim::run::{Run, Status};
+use netsplit_sim::time::{SimDuration, SimTime};
+use netsplit_words::say;
+
+use super::goal::{Goal, is_liveness};
+
+/// The time that a system gets to recover from its last fault.
+pub(super) const RECOVERY: SimDuration = SimDuration::from_secs(5);
+/// A liveness violation counts only if the last fault ended at least this long before. A script's own five
+/// seconds may have begun during the faults.
+const GRACE: SimDuration = SimDuration::from_secs(3);
+/// The checker's budget for one history, which is a few milliseconds.
+const BUDGET: Budget = Budget(200_000);
+
+/// A goal that a run has met.
+pub(super) struct Met {
+    pub(super) goal: Goal,
+    pub(super) moment: Moment,
+    pub(super) sentence: String,
+}
+
+/// Watches one run.
+pub(super) struct Judge {
+    goal: Goal,
+    /// The protocol's own claim.
+    consistency: Option<Consistency>,
+    /// Whether the run's faults and length allow liveness to be judged.
+    judges_liveness: bool,
+    /// Whether the checker gave up on the history.
+    pub(super) is_undecided: bool,
+    tally: Tally,
+    /// The round in which each server last stood as a candidate, since the last election.
+    candidacies: Vec<(NodeId, String)>,
+}
+
+impl Judge {
+    pub(super) fn new(goal: Goal, consistency: Option<Consistency>, judges_liveness: bool) -> Self {
+        let (tally, candidacies) = (Tally::default(), Vec::new());
+        Self { goal, consistency, judges_liveness, is_undecided: false, tally, candidacies }
+    }
+
+    /// Checks the goals that a single moment can meet.
+    pub(super) fn after_step(&mut self, run: &dyn Run, scenario: &Scenario) -> Option<Met> {
+        let sentence = match &self.goal {
+            Goal::Failure | Goal::Property(_) => return self.violation(run, |name, _| !is_liveness(name)),
+            Goal::TwoLeaders => {
+                let mut leaders = servers_in(run, Tone::Lead);
+                let (one, other) = leaders.next().zip(leaders.next())?;
+                say!("{one} and {other} both lead.", one, other)
+            }
+            Goal::SplitVote => self.split_vote(run)?,
+            Goal::Expectation(expectation) => {
+                self.tally.count_event(run, run.step());
+                let is_met = is_momentary(expectation, run) && self.is_met(run, scenario, expectation);
+                is_met.then(|| say!("The expectation is met.").to_owned())?
+            }
+            _ => return None,
+        };
+        Some(self.met(here(run), sentence))
+    }
+
+    /// Checks the goals that need the whole run.
+    pub(super) fn at_end(&mut self, run: &dyn Run, scenario: &Scenario) -> Option<Met> {
+        let calm = run.script().iter().rfind(|entry| is_fault(&entry.what)).map_or(SimTime::ZERO, |it| it.at);
+        let stalled =
+            |judge: &Self| judge.violation(run, |_, at| judge.judges_liveness && at >= calm + GRACE);
+        match &self.goal {
+            Goal::Failure => {
+                self.consistency.and_then(|claim| self.inconsistency(run, claim)).or_else(|| stalled(self))
+            }
+            Goal::Property(_) => stalled(self),
+            Goal::Inconsistent(claim) => self.inconsistency(run, claim.of(model(scenario)?)),
+            Goal::StaleRead => {
+                let row = stale_reads(run, &history(run, run.step())?).next()?;
+                let sentence = say!("{client} reads a value that had been overwritten.", client = row.client);
+                Some(self.met(row.returned.as_ref()?.0, sentence))
+            }
+            Goal::LostWrite => self.lost_write(run, scenario, calm),
+            Goal::NoProgress => {
+                let mut late = since(run, calm + RECOVERY).peekable();
+                let is_stuck = late.peek().is_some() && !late.any(is_answered);
+                let sentence =
+                    || say!("No client is answered, {wait} after the last fault.", wait = RECOVERY);
+                is_stuck.then(|| self.met(here(run), sentence()))
+            }
+            Goal::Expectation(expectation) if !has_time(expectation) => {
+                let sentence = || say!("The expectation is met.").to_owned();
+                self.is_met(run, scenario, expectation).then(|| self.met(here(run), sentence()))
+            }
+            _ => None,
+        }
+    }
+
+    fn met(&self, moment: Moment, sentence: String) -> Met {
+        Met { goal: self.goal.clone(), moment, sentence }
+    }
+
+    fn is_met(&self, run: &dyn Run, scenario: &Scenario, expectation: &Expectation) -> bool {
+        missing_now(run, scenario, expectation, &self.tally).is_none()
+    }
+
+    /// The first violation of a wanted property that `counts`, given its name and time.
+    fn violation(&self, run: &dyn Run, counts: impl Fn(&str, SimTime) -> bool) -> Option<Met> {
+        run.violations().iter().find_map(|(moment, Violation { property, note })| {
+            let about = run.about();
+            let property = &about.properties[usize::from(*property)];
+            let is_wanted = !matches!(&self.goal, Goal::Property(name) if name != property.name);
+            (is_wanted && counts(property.name, moment.time)).then(|| Met {
+                goal: Goal::Property(property.name.to_owned()),
+                moment: *moment,
+                sentence: say!(
+                    "“{title}” is violated: {how}",
+                    title = property.title,
+                    how = about.sentence(note)
+                ),
+            })
+        })
+    }
+
+    /// Finds the first response that the claim cannot explain.
+    fn inconsistency(&mut self, run: &dyn Run, claim: Consistency) -> Option<Met> {
+        let sessions = sessions(run);
+        let verdict = |by: Moment| Some(judge_with(claim, &history(run, by.step)?, &sessions, BUDGET));
+        let whole = verdict(here(run));
+        self.is_undecided = matches!(whole, None | Some(Verdict::Unknown(_)));
+        if !matches!(whole, Some(Verdict::Violation(_))) {
+            return None;
+        }
+        let answers = run.history().iter().filter_map(|row| Some((row.returned.as_ref()?.0, row.client)));
+        let mut answers = Vec::from_iter(answers);
+        answers.sort_unstable();
+        let first = answers.partition_point(|(by, _)| !matches!(verdict(*by), Some(Verdict::Violation(_))));
+        let (moment, client) = *answers.get(first).or(answers.last())?;
+        let sentence =
+            say!("With the answer to {client}, the history is not {model}.", client, model = claim.name());
+        Some(Met { goal: Goal::Inconsistent(Claim(claim.name())), moment, sentence })
+    }
+
+    /// A protocol that does not report its replicas has lost a write if reads still miss it after recovery.
+    fn lost_write(&self, run: &dyn Run, scenario: &Scenario, calm: SimTime) -> Option<Met> {
+        let is_lost = if run.replicas().is_empty() {
+            stale_reads(run, &history(run, run.step())?).any(|row| row.invoked.time >= calm + RECOVERY)
+        } else {
+            self.is_met(run, scenario, &Expectation::Lost { at_least: 1 })
+        };
+        is_lost.then(|| self.met(here(run), say!("An acknowledged write is lost.").to_owned()))
+    }
+
+    /// A vote is split if a candidate times out in a round in which another one stood, and nobody has won.
+    fn split_vote(&mut self, run: &dyn Run) -> Option<String> {
+        if servers_in(run, Tone::Lead).next().is_some() {
+            self.candidacies.clear();
+            return None;
+        }
+        let EventKind::Timer { node, .. } = run.event(run.step())?.kind else { return None };
+        servers_in(run, Tone::Contend).find(|candidate| *candidate == node)?;
+        let round = run.node(node).badge;
+        let place = self.candidacies.iter().position(|(candidate, _)| *candidate == node);
+        let lost = place.map(|place| self.candidacies.remove(place).1).filter(|before| *before != round);
+        let rival =
+            self.candidacies.iter().find(|(_, other)| Some(other) == lost.as_ref()).map(|(id, _)| *id);
+        self.candidacies.push((node, round));
+        Some(say!("{one} and {other} split the vote, and {one} tries again.", one = node, other = rival?))
+    }
+}
+
+/// The cursor's last event.
+pub(super) fn here(run: &dyn Run) -> Moment {
+    Moment { step: run.step(), time: run.event(run.step()).map_or(SimTime::ZERO, |event| event.time) }
+}
+
+/// A server's role at the cursor, which must be at the end of what is known.
+pub(super) fn role_of(run: &dyn Run, server: NodeId) -> Option<u16> {
+    run.roles(server).last().map(|(_, role)| *role)
+}
+
+/// The running servers whose role has this tone.
+pub(super) fn servers_in(run: &dyn Run, tone: Tone) -> impl Iterator<Item = NodeId> {
+    let roles = run.about().roles;
+    run.topology().servers().filter(move |id| {
+        run.status(*id) == Status::Up
+            && role_of(run, *id).is_some_and(|role| roles[usize::from(role)].tone == tone)
+    })
+}
+
+fn stale_reads<'a>(run: &'a dyn Run, history: &History) -> impl Iterator<Item = &'a OpRow> + use<'a> {
+    let stale = Stale::reads(history).into_iter().filter(|read| read.versions > 0);
+    stale.filter_map(|stale| run.history().get(stale.read))
+}
+
+fn since(run: &dyn Run, time: SimTime) -> impl Iterator<Item = &OpRow> {
+    run.history().iter().filter(move |row| row.invoked.time >= time)
+}
+
+fn is_answered(row: &OpRow) -> bool {
+    let is_answer =
+        |outcome: &Outcome| *outcome != Outcome::Info && !outcome.is_failure(row.operation.function);
+    row.returned.as_ref().is_some_and(|(_, outcome)| is_answer(outcome))
+}
+
+/// Whether the expectation is about the state at the cursor: at the time that it names, or else at any time.
+fn is_momentary(expectation: &Expectation, run: &dyn Run) -> bool {
+    match expectation {
+        Expectation::All(parts) | Expectation::Any(parts) => parts.iter().any(|part| is_momentary(part, run)),
+        _ => match time_of(expectation) {
+            Some(at) => run.now() <= at && run.next_at().is_none_or(|next| at < next),
+            None => matches!(
+                expectation,
+                Expectation::Together { .. } | Expectation::Field { .. } | Expectation::Entry { .. }
+            ),
+        },
+    }
+}
+
+fn has_time(expectation: &Expectation) -> bool {
+    time_of(expectation).is_some()
+}
+
+/// The time at which an expectation is checked, if it names one.
+pub(super) fn time_of(expectation: &Expectation) -> Option<SimTime> {
+    match expectation {
+        Expectation::Field { at, .. }
+        | Expectation::Entry { at, .. }
+        | Expectation::Together { at, .. }
+        | Expectation::Verdict { at, .. }
+        | Expectation::Replicas { at, .. } => *at,
+        _ => None,
+    }
+}

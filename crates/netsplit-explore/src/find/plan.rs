@@ -1,0 +1,138 @@
+//! The random plan of one run. Each run gets a few types of fault and a few tactics of its own, since a run with
+//! all of them at once reaches few states (swarm testing: Groce et al., ISSTA 2012).
+
+use netsplit_scenarios::tolerance::{FaultType, FaultTypes};
+use netsplit_sim::random::Draw;
+use netsplit_sim::time::{SimDuration, SimTime};
+
+use super::goal::Goal;
+use super::judge::{RECOVERY, time_of};
+use super::random::{Choose, keyed};
+use super::search::Search;
+use super::strike::{Action, Target};
+
+/// The shortest duration of a fault, which is less than any message takes.
+pub(super) const INSTANT: SimDuration = SimDuration::from_micros(100);
+/// The time after [`RECOVERY`] in which late requests are answered and properties are checked once more.
+const LAST_LOOK: SimDuration = SimDuration::from_millis(1_100);
+/// No fault begins later, however long the scenario is.
+const LATEST_START: SimTime = SimTime::from_millis(20_000);
+
+pub(super) struct Plan {
+    /// The seed of the run itself.
+    pub(super) seed: u64,
+    pub(super) servers: u16,
+    /// Faults begin no earlier than this.
+    pub(super) from: SimTime,
+    /// All faults have ended by this time, except for crashes in a model without restarts.
+    pub(super) to: SimTime,
+    pub(super) until: SimTime,
+    pub(super) judges_liveness: bool,
+    /// Whether every client reads once after the recovery.
+    pub(super) probes: bool,
+    /// The faults that the model allows, which the tactics can combine.
+    pub(super) allowed: FaultTypes,
+    /// How many servers may crash for good.
+    pub(super) most_crashed: usize,
+    pub(super) tactics: Vec<Tactic>,
+    /// The source of all later choices.
+    pub(super) draw: Draw,
+}
+
+/// A rule of the form "when a server does one of these things, inject this fault".
+pub(super) struct Tactic {
+    pub(super) action: Action,
+    pub(super) target: Target,
+    /// Selects the cues that the tactic reacts to.
+    pub(super) key: u64,
+    /// It reacts to one cue in this many.
+    pub(super) selectivity: u64,
+    /// It reacts to the n-th occurrence of a cue with probability `eagerness / 4n`, and so prefers rare events.
+    pub(super) eagerness: u64,
+    /// How many more faults it may inject.
+    pub(super) budget: u32,
+    /// The longest time between the cue and the fault.
+    pub(super) lag: SimDuration,
+    /// The typical duration of a fault.
+    pub(super) duration: SimDuration,
+    /// The time after a fault in which it ignores cues.
+    pub(super) rest: SimDuration,
+    pub(super) rests_until: SimTime,
+}
+
+impl Plan {
+    pub(super) fn of(search: &Search, number: u64) -> Self {
+        let mut draw = keyed(search.seed, number);
+        let (scenario, goal) = (&search.base.scenario, &search.goal);
+        let timeouts = |count: u64| SimDuration(search.timeout.0 * count);
+        let is_first = number == 0;
+        // Runs that wait for recovery are several times as long as the others.
+        let for_liveness = search.faults_for_liveness.as_ref();
+        let for_liveness = for_liveness.filter(|_| is_first || goal.is_liveness() || draw.one_in(5));
+        let allowed = for_liveness.unwrap_or(&search.faults).clone();
+
+        let end = scenario.until.min(LATEST_START);
+        let latest = if draw.one_in(16) { end.0 } else { timeouts(6).0.min(end.0) };
+        let from = SimTime(if draw.one_in(3) { 0 } else { draw.below(latest) });
+        let longest = if draw.one_in(16) { RECOVERY + timeouts(16) } else { timeouts(8) };
+        let window = draw.log_uniform(timeouts(1), longest);
+        let to = if is_first { end } else { from + window };
+        let probes = matches!(goal, Goal::NoProgress | Goal::LostWrite);
+        let tail = if for_liveness.is_some() || probes {
+            RECOVERY + LAST_LOOK
+        } else {
+            timeouts(draw.between(1, 4))
+        };
+        let wanted = if let Goal::Expectation(expectation) = goal { time_of(expectation) } else { None };
+
+        let servers = if is_first || draw.one_in(3) { scenario.nodes } else { search.fewest_servers };
+        // Only with accurate timeouts can a minority carry on.
+        let is_synchronous = !search.tolerance.safety.contains(&FaultType::Delay);
+        let actions = Action::all(&allowed, !scenario.clients.is_empty());
+        let count = if is_first { 0 } else { draw.pick([1, 2, 2, 3, 3, 4, 5, 6]) };
+        Self {
+            seed: if is_first { scenario.seed } else { draw.below(1_000_000) },
+            tactics: (0..count)
+                .filter_map(|_| Tactic::drawn(&actions, search.timeout, window, &mut draw))
+                .collect(),
+            until: (if is_first { to.max(SimTime::ZERO + tail) } else { to + tail })
+                .max(wanted.unwrap_or_default()),
+            to: if is_first { SimTime::ZERO } else { to },
+            judges_liveness: for_liveness.is_some(),
+            most_crashed: usize::from(if is_synchronous { servers - 1 } else { (servers - 1) / 2 }),
+            servers,
+            from,
+            probes,
+            allowed,
+            draw,
+        }
+    }
+}
+
+impl Tactic {
+    fn drawn(actions: &[Action], timeout: SimDuration, window: SimDuration, draw: &mut Draw) -> Option<Self> {
+        let sometimes = |draw: &mut Draw| {
+            if draw.one_in(3) { draw.log_uniform(INSTANT, timeout) } else { SimDuration::ZERO }
+        };
+        let shortest = if draw.one_in(2) { INSTANT } else { SimDuration(timeout.0 / 2) };
+        Some(Self {
+            action: draw.any(actions)?,
+            target: draw.pick([
+                Target::Actor,
+                Target::Actor,
+                Target::Actor,
+                Target::Peer,
+                Target::Leader,
+                Target::Any,
+            ]),
+            key: draw.next_u64(),
+            selectivity: draw.pick([1, 3, 6, 6, 12]),
+            eagerness: draw.pick([1, 4, 16, 1_000]),
+            budget: draw.pick([1, 1, 2, 3, 5, 10, 30]),
+            lag: sometimes(draw),
+            duration: draw.log_uniform(shortest, window),
+            rest: sometimes(draw),
+            rests_until: SimTime::ZERO,
+        })
+    }
+}

@@ -1,0 +1,284 @@
+//! The scenario, goal and faults of one search.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use netsplit_scenarios::error::OpenError;
+use netsplit_scenarios::open::{check, open};
+use netsplit_scenarios::run_record::RunRecord;
+use netsplit_scenarios::tolerance::{FaultType, FaultTypes, Tolerance, UnknownName};
+use netsplit_scenarios::whole_faults::is_fault;
+use netsplit_scenarios::{code, limits};
+use netsplit_sim::intervention::{CrashKind, Intervention};
+use netsplit_sim::run::{Progress, Run};
+use netsplit_sim::time::{SimDuration, SimTime};
+use netsplit_words::say;
+use serde::{Deserialize, Serialize};
+use thiserror::Error;
+
+use super::finding::Finding;
+use super::goal::{Goal, Offer, offers};
+use super::judge::Judge;
+use super::nemesis::Nemesis;
+use super::plan::Plan;
+use super::results::Results;
+use super::shrink::Shrink;
+use super::trial::Trial;
+use crate::sweep::Shard;
+
+/// Most failures need only this many servers (Alquraan et al., OSDI 2018).
+const SMALL_CLUSTER: u16 = 3;
+/// The number of steps without faults in which the protocol's timers are measured.
+const SURVEYED_STEPS: u32 = 100;
+
+/// The choices of the user. The defaults look for any failure within the protocol's own model.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[non_exhaustive]
+pub struct Options {
+    /// The name of an [`Offer`], or an expectation in JSON.
+    pub want: Option<String>,
+    /// The faults to inject, instead of those that the protocol tolerates.
+    pub with: Option<FaultTypes>,
+    /// The number of servers. By default, runs have the scenario's number or three.
+    pub nodes: Option<u16>,
+    /// The seed of the search.
+    pub seed: u64,
+}
+
+/// Why a search cannot start.
+#[derive(Clone, Debug, PartialEq, Eq, Error)]
+#[non_exhaustive]
+pub enum FindError {
+    /// The scenario cannot run.
+    #[error(transparent)]
+    Open(#[from] OpenError),
+    /// The script declares something unknown.
+    #[error(transparent)]
+    Declaration(#[from] UnknownName),
+    /// The goal does not exist for this protocol.
+    #[error("{}", say!("there is no goal “{name}” here; choose one of {known}, or give an expectation in JSON", name, known))]
+    UnknownGoal {
+        /// The name that was given.
+        name: String,
+        /// The names that exist.
+        known: String,
+    },
+    /// The goal starts like an expectation, but is not one.
+    #[error("{}", say!("the goal is not a valid expectation: {problem}", problem = _0))]
+    BadExpectation(String),
+    /// The number of servers is out of range.
+    #[error("{}", say!("a run has 1 to {most} servers", most = limits::NODES))]
+    Nodes,
+}
+
+/// A search. It never changes, so threads can share it.
+#[derive(Clone, Debug)]
+pub struct Search {
+    /// The scenario without its faults.
+    pub(super) base: RunRecord,
+    pub(super) goal: Goal,
+    pub(super) tolerance: Tolerance,
+    /// The faults that runs may have.
+    pub(super) faults: FaultTypes,
+    /// The faults of the runs in which liveness is judged; `None` if it never is.
+    pub(super) faults_for_liveness: Option<FaultTypes>,
+    pub(super) fewest_servers: u16,
+    /// The longest timeout of a server, which is the unit for the durations of faults.
+    pub(super) timeout: SimDuration,
+    pub(super) seed: u64,
+    /// For a script, the lines of each function that handlers can reach.
+    pub(super) statements: BTreeMap<String, BTreeSet<usize>>,
+    offers: Vec<Offer>,
+}
+
+impl Search {
+    /// Prepares a search. The record's own faults are dropped; its conditions, requests and orders stay.
+    pub fn new(record: &RunRecord, options: &Options) -> Result<Self, FindError> {
+        let mut base = without_faults(record);
+        if let Some(nodes) = options.nodes {
+            (1..=limits::NODES).contains(&u64::from(nodes)).then_some(()).ok_or(FindError::Nodes)?;
+            base.set_servers(nodes);
+        }
+        let mut run = open(&base)?;
+        let (tolerance, offers) = (Tolerance::of(&base)?, offers(&*run));
+        let goal = options.want.as_deref().map_or(Ok(Goal::Failure), |want| goal(want, &offers, &base))?;
+        let faults = options.with.clone().unwrap_or_else(|| tolerance.safety.clone());
+        // A fault that the user has added to the model applies to liveness too.
+        let suits_liveness =
+            |fault: &FaultType| tolerance.liveness.contains(fault) || !tolerance.safety.contains(fault);
+        let faults_for_liveness = goal.includes_liveness(run.about()).then(|| {
+            faults
+                .iter()
+                .copied()
+                .filter(|it| suits_liveness(it) || options.with.is_some() && goal.is_liveness())
+                .collect()
+        });
+        // A link that becomes fast again reorders messages, unless it is FIFO.
+        base.scenario.network.link.fifo |=
+            faults.contains(&FaultType::Delay) && !faults.contains(&FaultType::Reordering);
+        let can_shrink = options.nodes.is_none() && !tolerance.is_byzantine && runs_on(&base, SMALL_CLUSTER);
+        Ok(Self {
+            fewest_servers: base.scenario.nodes.min(if can_shrink { SMALL_CLUSTER } else { u16::MAX }),
+            timeout: longest_timeout(&mut *run),
+            statements: code::statements(&base.scenario),
+            seed: options.seed,
+            base,
+            goal,
+            tolerance,
+            faults,
+            faults_for_liveness,
+            offers,
+        })
+    }
+
+    /// The goals that make sense for this protocol. The first is the default.
+    pub fn offers(&self) -> &[Offer] {
+        &self.offers
+    }
+
+    /// What the protocol claims.
+    pub fn tolerance(&self) -> &Tolerance {
+        &self.tolerance
+    }
+
+    /// The types of fault that the search injects.
+    pub fn faults(&self) -> &FaultTypes {
+        &self.faults
+    }
+
+    /// Starts the run with this number. The first has no faults.
+    pub fn trial(&self, number: u64) -> Result<Trial, FindError> {
+        let plan = Plan::of(self, number);
+        let mut record = self.base.clone();
+        record.set_servers(plan.servers);
+        (record.scenario.seed, record.scenario.until) = (plan.seed, plan.until);
+        // An intervention discards the rest of the schedule, so the nemesis applies the scenario's own entries.
+        let (initial, later) =
+            record.script.into_iter().partition(|entry| entry.initial_condition().is_some());
+        record.script = initial;
+        let judge = Judge::new(self.goal.clone(), self.tolerance.consistency, plan.judges_liveness);
+        let nemesis = Nemesis::new(plan, &record, later);
+        Ok(Trial::new(number, record, judge, Some(nemesis), !self.statements.is_empty())?)
+    }
+
+    /// Starts a given run, to see whether it meets the goal.
+    pub fn replay(&self, record: RunRecord) -> Result<Trial, FindError> {
+        let is_within = |faults: &FaultTypes| fault_types(&record).is_subset(faults);
+        let judges_liveness = self.faults_for_liveness.as_ref().is_some_and(is_within);
+        let judge = Judge::new(self.goal.clone(), self.tolerance.consistency, judges_liveness);
+        Ok(Trial::new(0, record, judge, None, false)?)
+    }
+
+    /// Starts the run of an earlier finding with this search's code and parameters. `None` if that run no
+    /// longer applies, for example because the script now tolerates fewer faults.
+    pub fn retry(&self, earlier: &Finding) -> Option<Trial> {
+        let (mut record, now) = (earlier.record.clone(), &self.base.scenario);
+        let applies =
+            record.scenario.protocol == now.protocol && fault_types(&record).is_subset(&self.faults);
+        (record.scenario.params, record.scenario.flaws) = (now.params.clone(), now.flaws.clone());
+        (record.scenario.title, record.scenario.rollouts) = (now.title.clone(), now.rollouts.clone());
+        self.replay(record).ok().filter(|_| applies)
+    }
+
+    /// Makes up to this many runs on the calling thread, and stops at the first finding.
+    pub fn run(&self, runs: u64) -> Result<Results, FindError> {
+        let mut results = Results::new(self, runs, Shard::WHOLE);
+        while let Some(number) = results.next_run() {
+            results.add(self.trial(number)?.finish());
+        }
+        Ok(results)
+    }
+
+    /// Starts shrinking a finding.
+    pub fn shrink(&self, finding: Finding) -> Shrink {
+        Shrink::new(finding, self.fewest_servers, self.timeout)
+    }
+
+    /// Says which of the finding's faults the protocol does not claim to tolerate; `None` if it tolerates all.
+    pub fn broken_assumptions(&self, finding: &Finding) -> Option<String> {
+        let tolerated =
+            if finding.goal.is_liveness() { &self.tolerance.liveness } else { &self.tolerance.safety };
+        let faults = labels(&(&fault_types(&finding.record) - tolerated));
+        (!faults.is_empty()).then(|| say!("This run has {faults}, which the protocol assumes away.", faults))
+    }
+}
+
+/// The labels of these types, as a list in a sentence.
+pub(super) fn labels(faults: &FaultTypes) -> String {
+    let labels = Vec::from_iter(faults.iter().map(|fault| fault.label()));
+    match labels.split_last() {
+        Some((last, others)) if !others.is_empty() => {
+            say!("{others} and {last}", others = others.join(", "), last)
+        }
+        _ => labels.concat(),
+    }
+}
+
+fn without_faults(record: &RunRecord) -> RunRecord {
+    let mut base = record.clone();
+    base.script.retain(|entry| !entry.muted && !is_fault(&entry.what));
+    base.expect.clear();
+    // The summary and these moments are about the faults that were dropped.
+    base.scenario.summary.clear();
+    (base.scenario.opens, base.scenario.point) = (SimTime::ZERO, None);
+    base
+}
+
+fn goal(want: &str, offers: &[Offer], base: &RunRecord) -> Result<Goal, FindError> {
+    if want.trim_start().starts_with('{') {
+        let bad = |problem: &dyn ToString| FindError::BadExpectation(problem.to_string());
+        let expectation = serde_json::from_str(want).map_err(|error| bad(&error))?;
+        let mut record = RunRecord { expect: vec![expectation], ..base.clone() };
+        check(&record).map_err(|error| bad(&error))?;
+        return Ok(Goal::Expectation(record.expect.remove(0)));
+    }
+    let offer = offers.iter().find(|offer| offer.name == want.trim().replace(['_', ' '], "-"));
+    offer.map(|offer| offer.goal.clone()).ok_or_else(|| {
+        let known = Vec::from_iter(offers.iter().map(|offer| offer.name.as_str())).join(", ");
+        FindError::UnknownGoal { name: want.to_owned(), known }
+    })
+}
+
+/// Whether the scenario also starts without an error on this many servers.
+fn runs_on(base: &RunRecord, servers: u16) -> bool {
+    let mut smaller = base.clone();
+    smaller.set_servers(servers);
+    open(&smaller).is_ok_and(|run| run.violations().is_empty())
+}
+
+fn longest_timeout(run: &mut dyn Run) -> SimDuration {
+    let mut longest = None;
+    for _ in 0..SURVEYED_STEPS {
+        let timers = run.topology().servers().flat_map(|id| run.timers(id));
+        let own =
+            timers.filter(|it| run.about().timers.get(usize::from(it.timer.0)).is_some_and(|it| it.on_stage));
+        longest = longest.max(own.map(|timer| timer.due_at.since(timer.set_at)).max());
+        if run.step_forward() != Ok(Progress::Arrived) {
+            break;
+        }
+    }
+    let ms = SimDuration::from_millis;
+    longest.unwrap_or(ms(300)).clamp(ms(100), ms(3_000))
+}
+
+/// The types of fault in a record.
+fn fault_types(record: &RunRecord) -> FaultTypes {
+    let faults = netsplit_scenarios::crash_while_sending::faults(&record.script);
+    let types = faults.filter_map(|entries| match &record.script[entries.start].what {
+        Intervention::Crash(_, CrashKind::KeepWritten) => Some(FaultType::Crash),
+        Intervention::Crash(_, CrashKind::LoseUnsynced) | Intervention::SetDisk(..) => {
+            Some(FaultType::PowerLoss)
+        }
+        Intervention::Crash(_, CrashKind::LoseDisk) => Some(FaultType::DiskLoss),
+        Intervention::Restart(_) => Some(FaultType::Restart),
+        Intervention::Pause(_) => Some(FaultType::Pause),
+        Intervention::SetWall(..) => Some(FaultType::Wall),
+        Intervention::Drop(_) => Some(FaultType::Loss),
+        Intervention::Duplicate(_) => Some(FaultType::Duplication),
+        Intervention::ChangeLinks(_) | Intervention::SetLink(..) => Some(FaultType::Delay),
+        Intervention::Retime(..) | Intervention::DeliverNow(_) => Some(FaultType::Reordering),
+        Intervention::FireTimer(..) => Some(FaultType::Timer),
+        Intervention::ClockOffset(..) | Intervention::ClockDrift(..) => Some(FaultType::Clock),
+        _ => None,
+    });
+    types.collect()
+}

@@ -1,0 +1,274 @@
+//! Turns a tactic into the interventions of one fault.
+
+use std::collections::BTreeSet;
+
+use netsplit_scenarios::run_record::RunRecord;
+use netsplit_scenarios::tolerance::{FaultType, FaultTypes};
+use netsplit_sim::describe::Tone;
+use netsplit_sim::event::Fate;
+use netsplit_sim::history::{Function, Operation};
+use netsplit_sim::id::{Link, MessageId, NodeId, Topology, WallId};
+use netsplit_sim::intervention::{CrashKind, Intervention};
+use netsplit_sim::latency::Delay;
+use netsplit_sim::network::{LinkChange, LinkGroup};
+use netsplit_sim::random::Draw;
+use netsplit_sim::run::{Run, Status};
+use netsplit_sim::time::{SimDuration, SimTime};
+
+use super::judge::servers_in;
+use super::plan::Plan;
+use super::random::Choose;
+
+/// What a tactic does.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(super) enum Action {
+    Crash(CrashKind),
+    /// Several servers crash together, as when a rack loses power.
+    CrashMany(CrashKind),
+    Pause,
+    Wall,
+    Drop,
+    Duplicate,
+    SlowLinks,
+    HoldBack,
+    FireTimer,
+    SlowDisk,
+    WrongClock,
+    /// Not a fault: a client asks the target, at a moment that its workload would rarely choose.
+    Request,
+}
+
+/// Each action with the type of fault that it needs. Those that find the most are listed twice.
+const ACTIONS: [(Action, FaultType); 18] = [
+    (Action::Crash(CrashKind::KeepWritten), FaultType::Crash),
+    (Action::Crash(CrashKind::KeepWritten), FaultType::Crash),
+    (Action::CrashMany(CrashKind::KeepWritten), FaultType::Crash),
+    (Action::Crash(CrashKind::LoseUnsynced), FaultType::PowerLoss),
+    (Action::CrashMany(CrashKind::LoseUnsynced), FaultType::PowerLoss),
+    (Action::Crash(CrashKind::LoseDisk), FaultType::DiskLoss),
+    (Action::Pause, FaultType::Pause),
+    (Action::Wall, FaultType::Wall),
+    (Action::Wall, FaultType::Wall),
+    (Action::Drop, FaultType::Loss),
+    (Action::Duplicate, FaultType::Duplication),
+    (Action::SlowLinks, FaultType::Delay),
+    (Action::HoldBack, FaultType::Reordering),
+    (Action::HoldBack, FaultType::Reordering),
+    (Action::FireTimer, FaultType::Timer),
+    (Action::FireTimer, FaultType::Timer),
+    (Action::SlowDisk, FaultType::PowerLoss),
+    (Action::WrongClock, FaultType::Clock),
+];
+
+impl Action {
+    /// The actions that these types of fault allow.
+    pub(super) fn all(allowed: &FaultTypes, has_clients: bool) -> Vec<Self> {
+        let faults =
+            ACTIONS.into_iter().filter(|(_, fault)| allowed.contains(fault)).map(|(action, _)| action);
+        faults.chain([Self::Request; 2].into_iter().filter(|_| has_clients)).collect()
+    }
+}
+
+/// The server that a tactic acts on.
+#[derive(Clone, Copy)]
+pub(super) enum Target {
+    /// The one that gave the cue.
+    Actor,
+    /// The one that the actor has just heard from or sent to.
+    Peer,
+    Leader,
+    Any,
+}
+
+/// The moment that a fault is aimed at.
+pub(super) struct Aim<'a> {
+    pub(super) run: &'a dyn Run,
+    pub(super) actor: NodeId,
+    pub(super) peer: Option<NodeId>,
+    pub(super) start: SimTime,
+    pub(super) end: SimTime,
+}
+
+type Fault = Vec<(SimTime, Intervention)>;
+
+/// What the faults of one run have to know about each other.
+pub(super) struct Striker {
+    walls: u32,
+    requests: i64,
+    crashed_for_good: BTreeSet<NodeId>,
+    is_fifo: bool,
+}
+
+/// The values that requests write start here, above those of the workloads, so that each is unique.
+const FIRST_VALUE: i64 = 900_000;
+
+impl Striker {
+    pub(super) fn new(record: &RunRecord) -> Self {
+        Self {
+            walls: 0,
+            requests: 0,
+            crashed_for_good: BTreeSet::new(),
+            is_fifo: record.scenario.network.link.fifo,
+        }
+    }
+
+    /// The interventions of the plan's tactic at this index; none if it has nothing to act on.
+    pub(super) fn strike(&mut self, tactic: usize, aim: &Aim<'_>, plan: &mut Plan) -> Fault {
+        let (action, server) =
+            (plan.tactics[tactic].action, aim.server(plan.tactics[tactic].target, &mut plan.draw));
+        let draw = &mut plan.draw;
+        match action {
+            Action::Crash(kind) => self.crash(server, kind, aim, plan),
+            Action::CrashMany(kind) => {
+                let all = draw.one_in(2);
+                let servers =
+                    aim.run.topology().servers().filter(|id| *id == server || all || draw.one_in(2));
+                Vec::from_iter(servers).into_iter().flat_map(|id| self.crash(id, kind, aim, plan)).collect()
+            }
+            Action::Pause if aim.run.status(server) == Status::Up => {
+                aim.during(Intervention::Pause(server), Intervention::Resume(server))
+            }
+            Action::Wall => {
+                self.walls += 1;
+                let (wall, cuts) = (WallId(self.walls), cuts(server, aim.run.topology(), draw));
+                aim.during(Intervention::SetWall(wall, cuts), Intervention::RemoveWall(wall))
+            }
+            Action::Drop => aim.on_messages(draw, |id| vec![Intervention::Drop(id)]),
+            Action::Duplicate => {
+                let is_late = !self.is_fifo && plan.allowed.contains(&FaultType::Reordering);
+                let late = |id| is_late.then_some(Intervention::Retime(id, aim.end));
+                aim.on_messages(draw, |id| {
+                    [Intervention::Duplicate(id)].into_iter().chain(late(id)).collect()
+                })
+            }
+            Action::HoldBack if !self.is_fifo => {
+                aim.on_messages(draw, |id| vec![Intervention::Retime(id, aim.end)])
+            }
+            Action::SlowLinks => {
+                let kind = aim.run.sent(aim.run.step()).first().filter(|_| !self.is_fifo && draw.one_in(2));
+                let group =
+                    Some(kind.map_or(LinkGroup::Around([server].into()), |sent| LinkGroup::Kind(sent.kind)));
+                let change = |delay| {
+                    Intervention::ChangeLinks(Box::new(LinkChange {
+                        group: group.clone(),
+                        delay,
+                        ..LinkChange::default()
+                    }))
+                };
+                aim.during(change(Some(aim.delay(draw))), change(None))
+            }
+            Action::SlowDisk => aim.during(
+                Intervention::SetDisk(server, Some(aim.delay(draw))),
+                Intervention::SetDisk(server, None),
+            ),
+            Action::FireTimer => {
+                let timer = draw.any(&aim.run.timers(server));
+                Vec::from_iter(timer.map(|timer| (aim.start, Intervention::FireTimer(server, timer.timer))))
+            }
+            Action::WrongClock if draw.one_in(2) => {
+                let offset = aim.end.since(aim.start).0 as i64 * draw.pick([-1, 1]);
+                vec![(aim.start, Intervention::ClockOffset(server, offset))]
+            }
+            Action::WrongClock => {
+                let drift =
+                    Intervention::ClockDrift(server, draw.pick([-400_000, -100_000, 100_000, 400_000]));
+                aim.during(drift, Intervention::ClockDrift(server, 0))
+            }
+            Action::Request => {
+                Vec::from_iter(self.request(server, aim.run, draw).map(|what| (aim.start, what)))
+            }
+            Action::Pause | Action::HoldBack => Vec::new(),
+        }
+    }
+
+    /// A crash, which loses some of the messages that the server is sending.
+    fn crash(&mut self, server: NodeId, kind: CrashKind, aim: &Aim<'_>, plan: &mut Plan) -> Fault {
+        let restarts = plan.allowed.contains(&FaultType::Restart);
+        let is_one_too_many = !restarts && self.crashed_for_good.len() >= plan.most_crashed;
+        if aim.run.status(server) == Status::Crashed || is_one_too_many {
+            return Vec::new();
+        }
+        self.crashed_for_good.extend((!restarts).then_some(server));
+        let mut fault = vec![(aim.start, Intervention::Crash(server, kind))];
+        if aim.start == aim.run.now() && plan.draw.one_in(2) {
+            let unsent =
+                |id: MessageId| Vec::from_iter((id.link.from == server).then_some(Intervention::Drop(id)));
+            fault.extend(aim.on_messages(&mut plan.draw, unsent));
+        }
+        fault.extend(restarts.then_some((aim.end, Intervention::Restart(server))));
+        fault
+    }
+
+    fn request(&mut self, server: NodeId, run: &dyn Run, draw: &mut Draw) -> Option<Intervention> {
+        let client = draw.any(&Vec::from_iter(run.topology().clients()))?;
+        // Like an earlier operation, so that it suits the object and meets the others on their key.
+        let earlier = draw.any(run.history()).map_or(Operation::read(0), |row| row.operation);
+        let key = earlier.key;
+        self.requests += 1;
+        let operation = match earlier.function {
+            _ if draw.one_in(3) => Operation::read(key),
+            Function::Write | Function::Cas => Operation::write(key, FIRST_VALUE + self.requests),
+            Function::Read | Function::Add | Function::Remove => earlier,
+        };
+        run.about().functions.contains(&operation.function).then_some(Intervention::Request {
+            client,
+            operation,
+            via: Some(server),
+        })
+    }
+}
+
+impl Aim<'_> {
+    fn server(&self, target: Target, draw: &mut Draw) -> NodeId {
+        let wanted = match target {
+            Target::Actor => [Some(self.actor), self.peer],
+            Target::Peer => [self.peer, Some(self.actor)],
+            Target::Leader => [draw.any(&Vec::from_iter(servers_in(self.run, Tone::Lead))), None],
+            Target::Any => [None, None],
+        };
+        let wanted = wanted.into_iter().flatten().find(|id| !id.is_client());
+        wanted.unwrap_or_else(|| any_server(self.run.topology(), draw))
+    }
+
+    fn during(&self, begin: Intervention, end: Intervention) -> Fault {
+        vec![(self.start, begin), (self.end, end)]
+    }
+
+    /// A delay in whole milliseconds, up to the duration of the fault.
+    fn delay(&self, draw: &mut Draw) -> Delay {
+        Delay::Constant(SimDuration::from_millis(
+            draw.between(0, self.end.since(self.start).0 / 1_000_000) + 1,
+        ))
+    }
+
+    /// Acts at once on the messages that were just sent: on all of them, or on a random part.
+    fn on_messages(&self, draw: &mut Draw, act: impl Fn(MessageId) -> Vec<Intervention>) -> Fault {
+        let sent = self.run.sent(self.run.step()).iter().filter(|sent| sent.fate == Fate::Deliver);
+        let all = draw.one_in(3);
+        let chosen = sent.filter(|sent| sent.id.copy == 0 && (all || draw.one_in(2)));
+        chosen.flat_map(|sent| act(sent.id)).map(|what| (self.run.now(), what)).collect()
+    }
+}
+
+fn any_server(topology: Topology, draw: &mut Draw) -> NodeId {
+    NodeId::server(draw.below(u64::from(topology.servers)) as u16)
+}
+
+/// The links that a wall beside this server cuts. Usually it isolates the server from the other servers.
+fn cuts(server: NodeId, topology: Topology, draw: &mut Draw) -> BTreeSet<Link> {
+    let (takes_servers, divides_clients) = (draw.one_in(3), draw.one_in(3));
+    let (mut inside, mut outside) = (vec![server], Vec::new());
+    for id in topology.everyone().filter(|id| *id != server && (divides_clients || !id.is_client())) {
+        let joins = (id.is_client() || takes_servers) && draw.one_in(3);
+        if joins { inside.push(id) } else { outside.push(id) }
+    }
+    if draw.one_in(4) {
+        // A partial partition: the remaining servers reach both sides.
+        outside = Vec::from_iter(draw.any(&outside));
+    }
+    let (outwards, inwards) =
+        draw.pick([(true, true), (true, true), (true, true), (true, false), (false, true)]);
+    let pairs = inside.iter().flat_map(|from| outside.iter().map(|to| Link::new(*from, *to)));
+    let links = pairs.filter(|link| !(link.from.is_client() && link.to.is_client()));
+    links.flat_map(|link| [outwards.then_some(link), inwards.then_some(link.reversed())]).flatten().collect()
+}

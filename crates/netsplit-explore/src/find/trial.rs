@@ -1,0 +1,148 @@
+//! One run of a search, in slices.
+
+use std::any::Any;
+use std::collections::BTreeSet;
+use std::panic::{AssertUnwindSafe, catch_unwind};
+
+use netsplit_scenarios::code;
+use netsplit_scenarios::error::OpenError;
+use netsplit_scenarios::open::open_read;
+use netsplit_scenarios::run_record::{Entry, RunRecord};
+use netsplit_sim::intervention::BadIntervention;
+use netsplit_sim::run::{Progress, Run};
+use netsplit_words::say;
+use serde::{Deserialize, Serialize};
+
+use super::finding::Finding;
+use super::goal::Goal;
+use super::judge::{Judge, Met, here};
+use super::nemesis::Nemesis;
+
+/// A run is cut short after this many steps, so that a storm of messages cannot stall the search.
+const MOST_STEPS: u64 = 200_000;
+
+/// A run under way.
+pub struct Trial {
+    number: u64,
+    /// The scenario. The fault schedule is in `run`.
+    record: RunRecord,
+    run: Box<dyn Run>,
+    judge: Judge,
+    /// `None` in a replay.
+    nemesis: Option<Nemesis>,
+    /// The lines of the script that have run, if they are traced.
+    lines: Option<BTreeSet<usize>>,
+}
+
+/// The result of one run. It can be serialised, to pass between workers.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[non_exhaustive]
+pub struct Outcome {
+    /// The number of the run in its search.
+    pub run: u64,
+    /// Set if the run meets the goal.
+    pub finding: Option<Finding>,
+    /// Whether the run or its history was too long to be judged in full.
+    pub is_undecided: bool,
+    /// The lines of the script that ran.
+    pub lines: BTreeSet<usize>,
+}
+
+/// How a slice of a run ended.
+enum Slice {
+    Underway,
+    Ended(Option<Met>),
+}
+
+impl Trial {
+    pub(super) fn new(
+        number: u64,
+        record: RunRecord,
+        judge: Judge,
+        nemesis: Option<Nemesis>,
+        traces: bool,
+    ) -> Result<Self, OpenError> {
+        let mut lines = traces.then(BTreeSet::new);
+        let run = traced(&mut lines, || open_read(&record))?;
+        Ok(Self { number, record, run, judge, nemesis, lines })
+    }
+
+    /// Takes at most this many steps. Returns the outcome once the run is over.
+    pub fn advance(&mut self, steps: u32) -> Option<Outcome> {
+        let mut lines = self.lines.take();
+        let slice = traced(&mut lines, || match catch_unwind(AssertUnwindSafe(|| self.slice(steps))) {
+            Ok(Ok(slice)) => slice,
+            Ok(Err(error)) => Slice::Ended(Some(self.aborted(&error.to_string()))),
+            Err(panic) => Slice::Ended(Some(self.aborted(message_of(&*panic)))),
+        });
+        self.lines = lines;
+        let Slice::Ended(met) = slice else { return None };
+        Some(self.outcome(met))
+    }
+
+    /// Runs to the end.
+    pub fn finish(mut self) -> Outcome {
+        loop {
+            if let Some(outcome) = self.advance(u32::MAX) {
+                return outcome;
+            }
+        }
+    }
+
+    /// The outcome that this run has if its next step panics. WebAssembly cannot unwind, so a caller there asks
+    /// for this beforehand.
+    pub fn outcome_of_panic(&self, message: &str) -> Outcome {
+        self.outcome(Some(self.aborted(message)))
+    }
+
+    fn slice(&mut self, steps: u32) -> Result<Slice, BadIntervention> {
+        let (run, scenario) = (&mut *self.run, &self.record.scenario);
+        for _ in 0..steps {
+            if let Some(met) = self.judge.after_step(run, scenario) {
+                return Ok(Slice::Ended(Some(met)));
+            }
+            if let Some(nemesis) = &mut self.nemesis
+                && nemesis.act(run)?
+            {
+                continue;
+            }
+            if run.step().0 >= MOST_STEPS {
+                self.judge.is_undecided = true;
+                return Ok(Slice::Ended(None));
+            }
+            if run.step_forward().map_err(BadIntervention::Stopped)? == Progress::Ended {
+                return Ok(Slice::Ended(self.judge.at_end(run, scenario)));
+            }
+        }
+        Ok(Slice::Underway)
+    }
+
+    fn aborted(&self, reason: &str) -> Met {
+        let sentence = say!("The simulator cannot continue this run: {reason}.", reason);
+        Met { goal: Goal::Abort, moment: here(&*self.run), sentence }
+    }
+
+    fn outcome(&self, met: Option<Met>) -> Outcome {
+        let finding = met.map(|Met { goal, moment, sentence }| {
+            let mut record = self.record.clone();
+            record.script = self.run.script().iter().cloned().map(Entry::from).collect();
+            record.scenario.opens = moment.time;
+            Finding { run: self.number, record, goal, step: moment.step.0, time: moment.time, sentence }
+        });
+        let lines = self.lines.clone().unwrap_or_default();
+        Outcome { run: self.number, finding, is_undecided: self.judge.is_undecided, lines }
+    }
+}
+
+/// Does the work and, unless `lines` is `None`, adds the lines of the script that it runs.
+fn traced<T>(lines: &mut Option<BTreeSet<usize>>, work: impl FnOnce() -> T) -> T {
+    match lines {
+        Some(lines) => code::trace(lines, work),
+        None => work(),
+    }
+}
+
+fn message_of(panic: &(dyn Any + Send)) -> &str {
+    let owned = || panic.downcast_ref::<String>().map(String::as_str);
+    panic.downcast_ref::<&str>().copied().or_else(owned).unwrap_or("panic")
+}
