@@ -2,6 +2,7 @@
 
 mod addresses;
 mod arrows;
+mod bugs;
 mod cap;
 mod claims_models;
 mod claims_multi_paxos;
@@ -12,6 +13,7 @@ mod claims_register;
 mod claims_scripts;
 mod classic_bugs;
 mod docs;
+mod find_figures;
 mod goals;
 mod golden;
 mod lessons;

@@ -26,7 +26,7 @@ mod columns;
 mod command;
 pub mod diagnostics;
 mod duration;
-mod exit;
+pub mod exit;
 mod expected;
 mod handed_in;
 mod judged;

@@ -13,6 +13,12 @@
 //   out, because it no longer knows what it has sent.
 // The adversary sends a message as "late", a kind that the scenario delays.
 
+// What a search for failures may assume.
+const LIVE_DESPITE = [
+    "crash", "pause", "wall", "loss",
+    "duplication", "delay", "reordering", "timer",
+];
+
 const COIN = true;
 const ADVERSARY = true;
 const FIRST_VOTES = [0, 0, 0, 1, 1];

@@ -12,6 +12,9 @@
 // - There is one partition, for the key x. A read returns its last record,
 //   once that is committed. Producers are not idempotent.
 
+// What a search for failures may assume.
+const CONSISTENCY = "none";
+
 // When a producer is answered: 0 at once, 1 when the leader has its record,
 // -1 when all brokers in sync have it.
 const ACKS = -1;

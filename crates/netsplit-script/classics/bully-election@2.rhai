@@ -16,6 +16,9 @@
 // halts sent while it was down, so if it restarts just as two elections
 // overlap, it can follow the losing candidate until its next timeout.
 
+// What a search for failures may assume.
+const SAFE_DESPITE = ["crash"];
+
 // The paper's T, in ms. It must be longer than any round trip.
 const ANSWERS_WITHIN = 100;
 // The time between the leader's checks.

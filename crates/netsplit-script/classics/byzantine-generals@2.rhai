@@ -12,6 +12,9 @@
 // - Traitors lie at random. The paper also allows them to collude.
 // - The algorithm runs again in every period, so clocks must be synchronized.
 
+// What a search for failures may assume.
+const SAFE_DESPITE = [];
+
 const M = 1;
 const TRAITORS = [3];
 const COMMANDER = 1;

@@ -13,6 +13,12 @@
 // - A new tail gets its copy in one message, and queries wait until then.
 // - The master is one server; the paper replicates it with Paxos.
 
+// What a search for failures may assume.
+const SAFE_DESPITE = [
+    "crash", "restart", "pause", "wall",
+    "loss", "duplication", "delay", "reordering",
+];
+
 // A server that the master takes for crashed must have stopped. So a server
 // that hears nothing from the master answers nobody.
 const FAIL_STOP = true;

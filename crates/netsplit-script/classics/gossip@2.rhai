@@ -7,6 +7,9 @@
 // Two rules are added: a restarted server spreads all its updates again, and a
 // write is stamped later than the value it replaces, even if the clock is slow.
 
+// What a search for failures may assume.
+const CONSISTENCY = "none";
+
 const INTERVAL = 50;
 const K = 2;
 const ON_DISK = ["store"];

@@ -10,6 +10,9 @@
 // suspicion, and so finds a bound that is not known in advance; here the
 // timeout is fixed. Its servers never restart; here they may.
 
+// What a search for failures may assume.
+const SAFE_DESPITE = ["crash", "restart"];
+
 // The time between heartbeats, in ms.
 const EVERY = 50;
 // The longest silence that raises no suspicion.

@@ -5,6 +5,12 @@
 // total order, which breaks ties by server, is left out. The paper has no
 // restarts: here a server restarts at 0, which violates C1.
 
+// What a search for failures may assume.
+const SAFE_DESPITE = [
+    "crash", "pause", "wall", "loss",
+    "duplication", "delay", "reordering", "timer",
+];
+
 fn start() {
     this.clock = 0;
     every(random(80, 160), "work");

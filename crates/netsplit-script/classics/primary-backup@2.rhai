@@ -9,6 +9,9 @@
 // brings a restarted server up to date. The state is only in memory: if all
 // servers crash, the service ends.
 
+// What a search for failures may assume.
+const SAFE_DESPITE = ["crash"];
+
 const BEAT = 50;
 // Must exceed BEAT by several message delays.
 const SILENCE = 200;

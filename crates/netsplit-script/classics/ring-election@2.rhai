@@ -11,6 +11,13 @@
 // As in the paper, nothing is sent twice and the ring is never repaired: after
 // a crash or a lost message, the election may never end.
 
+// What a search for failures may assume.
+const SAFE_DESPITE = [
+    "crash", "pause", "wall", "loss",
+    "delay", "reordering", "timer",
+];
+const LIVE_DESPITE = ["pause", "delay", "reordering"];
+
 // A server keeps its number for life.
 const ON_DISK = ["number"];
 

@@ -7,6 +7,9 @@
 // a server here keeps only their sum. Only n1 starts a snapshot, and only once.
 // The recorded parts stay at their servers: no message collects them.
 
+// What a search for failures may assume.
+const SAFE_DESPITE = ["pause", "delay", "timer"];
+
 const EACH = 100;
 const SNAPSHOT_AT = 500;
 

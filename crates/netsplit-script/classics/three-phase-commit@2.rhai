@@ -14,6 +14,9 @@
 // The paper's states w and p are the roles "prepared" ("waiting" at n1) and
 // "pre-committed".
 
+// What a search for failures may assume.
+const SAFE_DESPITE = ["crash", "restart"];
+
 // In ms. It must exceed a round trip, including the disk writes.
 const TIMEOUT = 90;
 const COORDINATOR = 1;

@@ -6,6 +6,12 @@
 // none of its entries is higher. The papers have no restarts: here a server
 // restarts with zeros, which violates the clock condition.
 
+// What a search for failures may assume.
+const SAFE_DESPITE = [
+    "crash", "pause", "wall", "loss",
+    "duplication", "delay", "reordering", "timer",
+];
+
 fn start() {
     this.clock = servers.map(|| 0);
     every(random(80, 160), "work");

@@ -1,16 +1,23 @@
-//! The call graph of a script: what each function can reach.
+//! The call graph of a script: what each function can reach, and which variables it may change.
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use rhai::{AST, ASTNode, Stmt};
+use rhai::{AST, ASTNode, Expr, FnCallExpr, Stmt};
 
+use crate::instrument::READ_ONLY;
 use crate::lint::Usage;
+use crate::syntax::{self, Site};
+
+/// Built-in functions that neither change their first argument nor pass it on.
+const INSPECTING: [&str; 7] = ["len", "is_empty", "contains", "get", "keys", "values", "extract"];
 
 /// What the functions of one name contain, without what they call.
 #[derive(Default)]
 struct Body {
     /// The functions and variables that it mentions, and `this`.
     names: BTreeSet<String>,
+    /// The variables that it may change in place. When in doubt, a variable is listed.
+    changed: BTreeSet<String>,
     /// The lines on which its statements start.
     lines: BTreeSet<usize>,
 }
@@ -21,20 +28,33 @@ pub(crate) struct CallGraph(BTreeMap<String, Body>);
 impl CallGraph {
     pub(crate) fn of(ast: &AST) -> Self {
         let names = BTreeSet::from_iter(ast.iter_functions().map(|function| function.name));
-        let body =
-            |wanted: &str| Body::of(&ast.clone_functions_only_filtered(|_, _, _, name, _| name == wanted));
-        Self(names.into_iter().map(|name| (name.to_owned(), body(name))).collect())
+        let defined = ast.iter_functions().map(|function| (function.name, function.params.len())).collect();
+        let body = |wanted: &str| {
+            Body::of(&ast.clone_functions_only_filtered(|_, _, _, name, _| name == wanted), &defined)
+        };
+        Self(names.iter().map(|name| ((*name).to_owned(), body(name))).collect())
     }
 
     /// The lines of the statements in each named function that these functions can reach.
     pub(crate) fn lines_from(&self, is_root: impl Fn(&str) -> bool) -> BTreeMap<String, BTreeSet<usize>> {
         let reached = self.reached(self.0.keys().map(String::as_str).filter(|name| is_root(name)));
-        let named = self.0.iter().filter(|(name, _)| reached.contains(name.as_str()) && !name.contains('$'));
+        let named = self.0.iter().filter(|(name, _)| reached.contains(name.as_str()) && !is_closure(name));
         named.map(|(name, body)| (name.clone(), body.lines.clone())).collect()
     }
 
+    /// Whether a call of this function is sure to leave a parameter, or its `this`, unchanged.
+    pub(crate) fn leaves_unchanged(&self, function: &str, variable: &str) -> bool {
+        // Any closure may be called, and gets the items of a list as its `this`.
+        let closures = self.0.keys().map(String::as_str).filter(|name| is_closure(name));
+        let changes = |names: BTreeSet<&str>, variable: &str| {
+            names.iter().filter_map(|name| self.0.get(*name)).any(|body| body.changed.contains(variable))
+        };
+        !changes(self.reached(closures.clone()), "this")
+            && !changes(self.reached(closures.chain([function])), variable)
+    }
+
     /// These names, and all that their functions mention directly or through calls.
-    pub(crate) fn reached<'a>(&'a self, roots: impl IntoIterator<Item = &'a str>) -> BTreeSet<&'a str> {
+    fn reached<'a>(&'a self, roots: impl IntoIterator<Item = &'a str>) -> BTreeSet<&'a str> {
         let (mut reached, mut pending) = (BTreeSet::new(), Vec::from_iter(roots));
         while let Some(name) = pending.pop() {
             if reached.insert(name) {
@@ -46,7 +66,7 @@ impl CallGraph {
 }
 
 impl Body {
-    fn of(functions: &AST) -> Self {
+    fn of(functions: &AST, defined: &BTreeSet<(&str, usize)>) -> Self {
         let mut lines = BTreeSet::new();
         functions.walk(&mut |path: &[ASTNode<'_>]| {
             if let Some(ASTNode::Stmt(statement)) = path.last()
@@ -56,6 +76,47 @@ impl Body {
             }
             true
         });
-        Self { names: Usage::of(functions).used, lines }
+        let mut changed = BTreeSet::new();
+        syntax::visit(functions, &mut |site| changed.extend(changed_at(&site, defined).map(str::to_owned)));
+        Self { names: Usage::of(functions).used, changed, lines }
     }
+}
+
+fn is_closure(function: &str) -> bool {
+    function.contains('$')
+}
+
+/// The variable that may be changed at this site.
+fn changed_at<'a>(site: &Site<'a>, defined: &BTreeSet<(&str, usize)>) -> Option<&'a str> {
+    let (chain, passed_to) = match site {
+        Site::Write { chain, .. } => return chain.variable(),
+        Site::Read { chain, passed_to } => (chain, passed_to),
+        _ => return None,
+    };
+    let is_harmless = match (chain.calls().next(), passed_to) {
+        // What the script's own method does to `this` is recorded in the body of that method.
+        (Some((call, _)), _) if defined.contains(&(call.name.as_str(), call.args.len())) => {
+            chain.variable() == Some("this")
+        }
+        (Some((call, _)), _) => only_inspects(call, call.args.first()),
+        // Only a built-in function gets a plain variable by reference.
+        (None, Some(call)) if defined.contains(&(call.name.as_str(), call.args.len())) => true,
+        (None, Some(call)) if chain.links.is_empty() && !call.is_operator_call() => {
+            only_inspects(call, call.args.get(1))
+        }
+        (None, _) => true,
+    };
+    chain.variable().filter(|_| !is_harmless)
+}
+
+fn only_inspects(call: &FnCallExpr, argument: Option<&Expr>) -> bool {
+    let is_closure = |argument: &Expr| match argument {
+        Expr::DynamicConstant(value, _) => {
+            value.read_lock::<rhai::FnPtr>().is_some_and(|it| it.is_anonymous())
+        }
+        Expr::Stmt(block) => matches!(block.statements(), [Stmt::Share(_), Stmt::Expr(_)]),
+        _ => false,
+    };
+    let name = call.name.as_str();
+    INSPECTING.contains(&name) || READ_ONLY.contains(&name) && argument.is_some_and(is_closure)
 }

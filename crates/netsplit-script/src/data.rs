@@ -36,6 +36,11 @@ impl Data {
         &self.0
     }
 
+    /// Lends the value to a script that is known to leave it plain data.
+    pub(crate) fn value_mut(&mut self) -> &mut Dynamic {
+        &mut self.0
+    }
+
     /// Unwraps the Rhai value, to pass it to a script.
     pub fn into_value(self) -> Dynamic {
         self.0
@@ -123,11 +128,11 @@ fn flatten(value: &mut Dynamic) -> Result<usize, String> {
     if value.is_unit() || value.is_bool() || value.is_int() || value.is_char() {
         return Ok(8);
     }
-    if let Ok(text) = value.as_immutable_string_ref() {
+    if let Some(text) = value.read_lock::<ImmutableString>() {
         return Ok(text.len());
     }
     let mut size = 8;
-    if let Ok(mut items) = value.as_array_mut() {
+    if let Some(mut items) = value.write_lock::<Array>() {
         for item in items.iter_mut() {
             size += flatten(item)?;
         }
@@ -209,14 +214,18 @@ impl PartialEq for Data {
 }
 
 /// Whether two plain values are indistinguishable to a script. Rhai lets a script set a tag on any value.
-fn equal(one: &Dynamic, other: &Dynamic) -> bool {
+pub(crate) fn equal(one: &Dynamic, other: &Dynamic) -> bool {
     if one.tag() != other.tag() {
         false
     } else if one.is_int() {
         one.as_int() == other.as_int()
-    } else if let Some((one, other)) = both::<ImmutableString>(one, other) {
+    } else if one.is_string()
+        && let Some((one, other)) = both::<ImmutableString>(one, other)
+    {
         one.ptr_eq(&other) || *one == *other
-    } else if let Some((one, other)) = both::<Array>(one, other) {
+    } else if one.is_array()
+        && let Some((one, other)) = both::<Array>(one, other)
+    {
         one.len() == other.len() && one.iter().zip(other.iter()).all(|(one, other)| equal(one, other))
     } else if let Some((one, other)) = both::<Map>(one, other) {
         one.len() == other.len()

@@ -333,7 +333,7 @@ impl Running {
     fn variable(&self, name: &str) -> Option<Dynamic> {
         let of_turn = self.turn.as_ref().map(|turn| (turn.now, turn.servers));
         let (now, servers) =
-            of_turn.or_else(|| self.scene.as_ref().map(|scene| (scene.now, scene.servers)))?;
+            of_turn.or_else(|| self.scene.as_ref().map(|scene| (scene.now, scene.states.len() as u16)))?;
         let (me, scene) = (self.turn.as_ref().map(|turn| number_of(turn.me)), self.scene.as_ref());
         let all_but =
             |one| (1..=INT::from(servers)).filter(|server| Some(*server) != one).collect::<Dynamic>();
@@ -343,8 +343,8 @@ impl Running {
             "servers" => all_but(None),
             "me" => me?.into(),
             "others" => all_but(Some(me?)),
-            "disks" => scene?.disks.value().clone(),
-            "crashed" => scene?.crashed.value().clone(),
+            "disks" => scene?.disks(&self.names.on_disk, false).into_value(),
+            "crashed" => scene?.disks(&self.names.on_disk, true).into_value(),
             "event" => scene?.event.value().clone(),
             _ => return None,
         })

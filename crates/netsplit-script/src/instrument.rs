@@ -24,7 +24,7 @@ use crate::syntax::{self, Chain, Site};
 const COPY: &str = " +";
 const CAPTURE: &str = " -";
 /// Methods that call a closure and leave their receiver unchanged, so that they can work on a copy.
-const READ_ONLY: [&str; 12] = [
+pub(crate) const READ_ONLY: [&str; 12] = [
     "all",
     "some",
     "filter",

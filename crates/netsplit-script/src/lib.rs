@@ -26,7 +26,8 @@
 //! | properties that must hold always, never or repeatedly | [`property`] |
 //! | the lines that an event executes | [`lines`] |
 //! | errors in a script, with their location | [`mistake`], `hints.rs` |
-//! | what each function can reach | `calls.rs` |
+//! | what each function can reach and change | `calls.rs` |
+//! | what is kept between calls, for speed | `interpreter.rs`, `node_list.rs` |
 //! | warnings | `lint.rs` |
 //! | the work limit, and how all work is counted | `meter.rs`, `instrument.rs`, `library/` |
 //! | information available even if the script cannot run | [`text`] |
@@ -42,12 +43,14 @@ pub mod data;
 pub mod functions;
 mod hints;
 mod instrument;
+mod interpreter;
 mod library;
 pub mod lines;
 mod lint;
 mod meter;
 pub mod mistake;
 pub mod names;
+mod node_list;
 pub mod property;
 pub mod script;
 mod syntax;

@@ -4,7 +4,7 @@
 use std::cell::{Cell, RefCell};
 
 use netsplit_words::say;
-use rhai::{Dynamic, EvalAltResult, FnPtr, Position};
+use rhai::{Array, Blob, Dynamic, EvalAltResult, FnPtr, ImmutableString, Map, Position};
 
 use crate::data;
 
@@ -66,10 +66,10 @@ impl Meter {
             )));
         }
         let item = |item: &Dynamic| if item.is_int() { Ok(()) } else { self.weigh_at(item, depth + 1) };
-        if let Ok(items) = value.as_array_ref() {
+        if let Some(items) = value.read_lock::<Array>() {
             self.charge_items(items.len() as u64)?;
             items.iter().try_for_each(item)
-        } else if let Ok(map) = value.as_map_ref() {
+        } else if let Some(map) = value.read_lock::<Map>() {
             self.charge(ENTRY + map.keys().map(|key| ENTRY + (key.len() / BYTES) as u64).sum::<u64>())?;
             map.values().try_for_each(item)
         } else if let Some(bytes) = bytes_in(value) {
@@ -142,8 +142,8 @@ impl Meter {
 
 /// The length of a string or a blob.
 pub(crate) fn bytes_in(value: &Dynamic) -> Option<usize> {
-    let string = value.as_immutable_string_ref().map(|string| string.len());
-    string.or_else(|_| value.as_blob_ref().map(|blob| blob.len())).ok()
+    let string = value.read_lock::<ImmutableString>().map(|string| string.len());
+    string.or_else(|| value.read_lock::<Blob>().map(|blob| blob.len()))
 }
 
 /// An error that a script's `catch` cannot intercept.

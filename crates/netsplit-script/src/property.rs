@@ -1,6 +1,8 @@
 //! A script's properties over all servers: functions named `always_…`, `never_…`, `eventually_…` and
 //! `finally_…`.
 
+use std::rc::Rc;
+
 use rhai::ScriptFnMetadata;
 
 use crate::data::Data;
@@ -66,22 +68,35 @@ impl Property {
     }
 }
 
-/// What properties can see after one event. Each field is a variable of the same name.
+/// What properties can see after one event. It only refers to the data, since most events need little of it.
 #[derive(Clone, Debug, Default)]
 #[non_exhaustive]
 pub struct Scene {
-    /// The states of the running servers, each with its number as `id`.
-    pub nodes: Data,
-    /// The durable fields of every server, each with its `id`.
-    pub disks: Data,
-    /// The same for the crashed servers only.
-    pub crashed: Data,
+    /// The state of each server; `None` while it is down.
+    pub states: Vec<Option<Rc<Data>>>,
+    /// The durable fields of each server, by their index in [`Names::on_disk`](crate::Names::on_disk).
+    pub disks: Vec<Vec<(u8, Rc<Data>)>>,
     /// What has just happened.
-    pub event: Data,
+    pub event: Rc<Data>,
     /// The true time, in milliseconds.
     pub now: i64,
-    /// The number of servers.
-    pub servers: u16,
+}
+
+impl Scene {
+    /// The disks of all servers or only of the crashed ones, each with its `id`.
+    pub(crate) fn disks(&self, names: &[String], only_crashed: bool) -> Data {
+        let servers = (1..).zip(self.disks.iter().zip(&self.states));
+        let disks =
+            servers.filter(|(_, (_, state))| !only_crashed || state.is_none()).map(|(id, (fields, _))| {
+                let mut disk = Data::map();
+                fields
+                    .iter()
+                    .for_each(|(field, value)| disk.set(&names[usize::from(*field)], Data::clone(value)));
+                disk.set("id", Data::from(id));
+                disk
+            });
+        disks.collect()
+    }
 }
 
 /// The result of evaluating a property.

@@ -1,5 +1,7 @@
 //! Compiles a script and runs its handlers.
 
+mod observing;
+
 use std::cell::{OnceCell, RefCell};
 use std::collections::{BTreeMap, BTreeSet};
 use std::fmt;
@@ -10,19 +12,21 @@ use netsplit_sim::history::{Function, Value};
 use netsplit_sim::id::NodeId;
 use netsplit_sim::limits;
 use netsplit_words::say;
-use rhai::{AST, CallFnOptions, Dynamic, Engine, FuncArgs, INT, Map, OptimizationLevel, Position, Scope};
+use rhai::{AST, Dynamic, Engine, FuncArgs, INT, Map, OptimizationLevel, Position, Scope};
 
+use self::observing::Observer;
 use crate::calls::CallGraph;
 use crate::data::Data;
 use crate::functions::{self, Running, number_of};
 use crate::instrument::{self, Markers};
+use crate::interpreter::Interpreter;
 use crate::library::Library;
 use crate::lines;
 use crate::lint::Usage;
 use crate::meter::{Meter, OPERATION};
 use crate::mistake::ScriptError;
 use crate::names::Names;
-use crate::property::{Expected, Finding, Scene};
+use crate::node_list::NodeList;
 use crate::text::start_of;
 use crate::turn::{Effect, Request, Turn};
 
@@ -34,16 +38,19 @@ const REMEMBER: &str = "remember";
 /// A protocol written as a script.
 pub struct Script {
     text: String,
-    engine: Engine,
+    engine: Interpreter,
     /// A second engine that traces executed lines, created on first use.
-    noting: OnceCell<Engine>,
+    noting: OnceCell<Interpreter>,
     /// The functions, compiled with their `markers`.
     ast: AST,
     markers: Markers,
     names: Rc<Names>,
     usage: Usage,
     calls: CallGraph,
-    has_memory: bool,
+    /// How to call `remember`, if the script has it, and each of the properties.
+    remember: Option<Observer>,
+    properties: Vec<Observer>,
+    nodes: RefCell<NodeList>,
     observes: bool,
     warnings: Vec<ScriptError>,
     running: Rc<RefCell<Running>>,
@@ -95,19 +102,23 @@ impl Script {
             scope.iter().map(|(name, _, value)| (name.to_owned(), value)).collect();
         let names = Rc::new(Names::of(text, &folded, &constants, &usage)?);
         running.replace(Running { names: Rc::clone(&names), constants, ..Running::default() });
-        let has_memory = usage.has_hook(&written, REMEMBER, 1);
+        let calls = CallGraph::of(&written);
+        let observer = |function: &str| Observer::of(function, &written, &calls);
+        let remember = usage.has_hook(&written, REMEMBER, 1).then(|| observer(REMEMBER));
         Ok(Self {
             text: text.to_owned(),
-            has_memory,
-            observes: has_memory || ["disks", "crashed", "event"].iter().any(|name| usage.uses(name)),
-            engine,
+            observes: remember.is_some() || ["disks", "crashed", "event"].iter().any(|name| usage.uses(name)),
+            remember,
+            properties: names.properties.iter().map(|property| observer(&property.function)).collect(),
+            nodes: RefCell::default(),
+            engine: Interpreter::new(engine),
             noting: OnceCell::new(),
             ast: ast.clone_functions_only(),
             markers,
             warnings: usage.warnings(text, &written, &names),
             names,
             usage,
-            calls: CallGraph::of(&written),
+            calls,
             running,
             meter,
         })
@@ -118,7 +129,7 @@ impl Script {
         &self.warnings
     }
 
-    /// Whether properties see more than the states of the running servers, and so need a whole [`Scene`].
+    /// Whether properties see more than the states of the running servers, and so need a whole [`Scene`](crate::property::Scene).
     pub fn observes(&self) -> bool {
         self.observes
     }
@@ -201,65 +212,6 @@ impl Script {
         self.handle("on_request", (asked(request),), state, turn)
     }
 
-    /// Whether a property currently holds. `nodes` lists the states of all running servers, each with its
-    /// number as `id`.
-    pub fn holds(&self, property: usize, nodes: Data) -> Result<bool, ScriptError> {
-        let scene = Rc::new(Scene { nodes, ..Scene::default() });
-        self.check(property, &scene, &Data::map()).map(|finding| finding == Finding::Holds)
-    }
-
-    /// Updates the memory of the properties after an event.
-    pub fn remember(&self, scene: &Rc<Scene>, memory: &mut Rc<Data>) -> Result<(), ScriptError> {
-        if self.has_memory {
-            let mut this = memory.value().clone();
-            let _returned = self.observe(REMEMBER, scene, &mut this).0?;
-            let this =
-                Data::new(this).map_err(|what| ScriptError::at(start_of(&self.text, REMEMBER), what))?;
-            if this != **memory {
-                *memory = Rc::new(this);
-            }
-        }
-        Ok(())
-    }
-
-    /// Evaluates a property. It sees `memory` as `this`, but cannot change it.
-    pub fn check(&self, property: usize, scene: &Rc<Scene>, memory: &Data) -> Result<Finding, ScriptError> {
-        let property = &self.names.properties[property];
-        let name = &property.function;
-        let (returned, failure) = self.observe(name, scene, &mut memory.value().clone());
-        if let Some(failure) = failure {
-            return Ok(failure);
-        }
-        let returned = returned?;
-        match returned.as_bool() {
-            Ok(value) if value == (property.expected == Expected::Never) => Ok(Finding::Fails),
-            Ok(_) => Ok(Finding::Holds),
-            // A property that reports through `fail` need not return anything.
-            Err(_) if returned.is_unit() && self.usage.uses("fail") => Ok(Finding::Holds),
-            Err(kind) => {
-                let what = say!("{name} must return true or false, not {kind}", name, kind);
-                Err(ScriptError::at(start_of(&self.text, name), what))
-            }
-        }
-    }
-
-    /// Runs a function that sees a scene. Also returns the finding, if it called `fail`.
-    fn observe(
-        &self,
-        function: &str,
-        scene: &Rc<Scene>,
-        this: &mut Dynamic,
-    ) -> (Result<Dynamic, ScriptError>, Option<Finding>) {
-        self.running.borrow_mut().turn = None;
-        self.running.borrow_mut().scene = Some(Rc::clone(scene));
-        let returned = self.call(&self.engine, function, (scene.nodes.value().clone(),), this);
-        self.meter.release();
-        let mut running = self.running.borrow_mut();
-        running.scene = None;
-        running.printed.clear();
-        (returned, running.failure.take())
-    }
-
     fn handle(
         &self,
         function: &str,
@@ -270,7 +222,8 @@ impl Script {
         self.running.borrow_mut().turn = Some(turn);
         let mut this = std::mem::take(state).into_value();
         let engine = if lines::are_noted() {
-            self.noting.get_or_init(|| lines::noting(language(&self.running, &self.meter).0))
+            self.noting
+                .get_or_init(|| Interpreter::new(lines::noting(language(&self.running, &self.meter).0)))
         } else {
             &self.engine
         };
@@ -288,14 +241,14 @@ impl Script {
 
     fn call(
         &self,
-        engine: &Engine,
+        engine: &Interpreter,
         function: &str,
         arguments: impl FuncArgs,
         this: &mut Dynamic,
     ) -> Result<Dynamic, ScriptError> {
-        let options = CallFnOptions::new().eval_ast(false).bind_this_ptr(this);
-        let ended = engine.call_fn_with_options(options, &mut Scope::new(), &self.ast, function, arguments);
-        ended.map_err(|error| {
+        let mut values = Vec::new();
+        arguments.parse(&mut values);
+        engine.call(&self.ast, function, this, &mut values).map_err(|error| {
             let error = ScriptError::from(error);
             match self.meter.position.get() {
                 _ if error.line > 0 => self.markers.locate(error),
@@ -318,7 +271,8 @@ fn language(running: &Rc<RefCell<Running>>, meter: &Rc<Meter>) -> (Engine, Libra
     let mut engine = Engine::new();
     let shared = Rc::clone(meter);
     engine
-        .set_max_call_levels(24)
+        // The manual promises 24 below the handler.
+        .set_max_call_levels(25)
         .set_max_expr_depths(48, 32)
         .set_max_functions(200)
         .set_max_variables(200)

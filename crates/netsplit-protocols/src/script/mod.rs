@@ -127,13 +127,13 @@ impl protocol::Message for Message {
 
 /// The fields of a server's state that survive a crash, by index in the script's list.
 #[derive(Clone, Debug, Default, Encode, Footprint)]
-pub struct Kept(BTreeMap<u8, Data>);
+pub struct Kept(BTreeMap<u8, Rc<Data>>);
 
 impl protocol::Disk for Kept {
     type Write = (u8, Data);
 
     fn apply(&mut self, (field, value): &Self::Write) {
-        self.0.insert(*field, value.clone());
+        self.0.insert(*field, Rc::new(value.clone()));
     }
 }
 

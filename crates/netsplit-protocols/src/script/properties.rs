@@ -118,7 +118,7 @@ impl ScriptProperties {
             self.memory = None;
             error(failed);
         }
-        let Some(memory) = &self.memory else {
+        let Some(memory) = &mut self.memory else {
             return self.checks.iter_mut().for_each(|it| it.is_over = true);
         };
         for (index, check) in self.checks.iter_mut().enumerate().filter(|(_, check)| !check.is_over) {
@@ -136,14 +136,14 @@ impl ScriptProperties {
     }
 
     /// What has happened at this server since the properties last saw it.
-    fn event(&mut self, world: &World<Scripted>, id: NodeId) -> Data {
+    fn event(&mut self, world: &World<Scripted>, id: NodeId) -> Rc<Data> {
         let latest = world.server(id).map(|server| Rc::clone(&server.event));
         let before = std::mem::replace(&mut self.events[usize::from(id.index())], latest.clone());
         match (before, latest) {
-            (Some(before), Some(latest)) if Rc::ptr_eq(&before, &latest) => scene::event("none", id),
-            (_, Some(latest)) => Data::clone(&latest),
-            (Some(_), None) => scene::event("crash", id),
-            (None, None) => scene::event("none", id),
+            (Some(before), Some(latest)) if Rc::ptr_eq(&before, &latest) => Rc::new(scene::event("none", id)),
+            (_, Some(latest)) => latest,
+            (Some(_), None) => Rc::new(scene::event("crash", id)),
+            (None, None) => Rc::new(scene::event("none", id)),
         }
     }
 

@@ -1,5 +1,7 @@
 //! What a script's properties see: states, disks and the last event, as plain data.
 
+use std::rc::Rc;
+
 use netsplit_script::property::Scene;
 use netsplit_script::turn::Reply;
 use netsplit_script::{Data, Effect, Script};
@@ -9,18 +11,14 @@ use super::Scripted;
 use crate::kit::prelude::*;
 
 /// The scene after an event. Disks are omitted for a script that does not read them.
-pub(super) fn of(world: &World<Scripted>, event: Data) -> Scene {
-    let (script, servers) = (&world.config().script, || world.topology().servers());
-    let state = |id| Some(with_id(Data::clone(&world.server(id)?.state), id));
-    let disk = |id| with_id(world.durable(id).state(script), id);
+pub(super) fn of(world: &World<Scripted>, event: Rc<Data>) -> Scene {
+    let servers = || world.topology().servers();
+    let disk = |id| world.durable(id).0.iter().map(|(field, value)| (*field, Rc::clone(value))).collect();
     let mut scene = Scene::default();
-    scene.nodes = servers().filter_map(state).collect();
+    scene.states = servers().map(|id| Some(Rc::clone(&world.server(id)?.state))).collect();
     scene.now = (world.now().0 / 1_000_000) as i64;
-    scene.servers = world.topology().servers;
-    if script.observes() {
-        scene.disks = servers().map(disk).collect();
-        scene.crashed = servers().filter(|id| world.server(*id).is_none()).map(disk).collect();
-        scene.event = event;
+    if world.config().script.observes() {
+        (scene.disks, scene.event) = (servers().map(disk).collect(), event);
     }
     scene
 }
@@ -71,11 +69,6 @@ fn reply(effect: &Effect) -> Option<Data> {
         Value::Number(value) => Data::from(*value),
     };
     Some(map([("client", number(*client)), ("number", Data::from(i64::from(*serial))), ("value", value)]))
-}
-
-fn with_id(mut state: Data, id: NodeId) -> Data {
-    state.set("id", number(id));
-    state
 }
 
 fn map<const N: usize>(fields: [(&str, Data); N]) -> Data {

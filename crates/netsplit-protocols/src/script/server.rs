@@ -113,7 +113,8 @@ impl Machine {
         for line in script.take_printed() {
             ctx.note(Note::new(rules::PRINT, [node(ctx.me), line]));
         }
-        if state != *self.state {
+        let has_changed = state != *self.state;
+        if has_changed {
             self.state = Rc::new(state);
         }
         match ended {
@@ -124,7 +125,9 @@ impl Machine {
                 if script.observes() {
                     self.event = Rc::new(scene::handled(&script, ctx.me, trigger, &done.effects));
                 }
-                self.keep(ctx);
+                if has_changed {
+                    self.keep(ctx);
+                }
                 done.effects.into_iter().for_each(|effect| self.carry_out(effect, ctx));
             }
             Err(mistake) => {
@@ -202,7 +205,7 @@ impl Kept {
     pub(super) fn state(&self, script: &Script) -> Data {
         let mut state = Data::map();
         for (field, value) in &self.0 {
-            state.set(&script.names().on_disk[usize::from(*field)], value.clone());
+            state.set(&script.names().on_disk[usize::from(*field)], Data::clone(value));
         }
         state
     }

@@ -107,7 +107,7 @@ fn call(ctx: &NativeCallContext<'_>, arguments: &mut [&mut Dynamic], meter: &Met
             let rest: Vec<Dynamic> = rest.iter_mut().map(|argument| argument.take()).collect();
             return method.call_raw(ctx, Some(receiver), rest);
         }
-        charge_receiver(name, receiver, meter)?;
+        charge_receiver(name, receiver, visits_in_place(ctx, name, rest), meter)?;
         clamp_positions(name, receiver, rest);
     }
     let is_constant = arguments.first().is_some_and(|receiver| receiver.is_read_only());
@@ -125,13 +125,31 @@ fn own_method(receiver: &Dynamic, name: &str) -> Option<FnPtr> {
     receiver.as_map_ref().ok()?.get(name).filter(|field| field.is_fnptr())?.clone().try_cast()
 }
 
-fn charge_receiver(name: &str, receiver: &Dynamic, meter: &Meter) -> RhaiResult {
+/// Whether a function of a list copies only the items that it returns. A closure without parameters sees each
+/// item as `this`, which is no copy.
+fn visits_in_place(ctx: &NativeCallContext<'_>, name: &str, arguments: &[&mut Dynamic]) -> bool {
+    let has_no_parameters = |closure: &FnPtr| {
+        ctx.iter_namespaces().any(|it| it.get_script_fn(closure.fn_name(), closure.curry().len()).is_some())
+    };
+    match (name, arguments) {
+        ("extract", _) => true,
+        ("all" | "some" | "map" | "filter" | "find", [closure]) => {
+            closure.read_lock::<FnPtr>().is_some_and(|it| it.is_anonymous() && has_no_parameters(&it))
+        }
+        _ => false,
+    }
+}
+
+fn charge_receiver(name: &str, receiver: &Dynamic, is_in_place: bool, meter: &Meter) -> RhaiResult {
     // Strings are processed character by character.
     meter.charge(4 * OPERATION + meter::bytes_in(receiver).unwrap_or(0) as u64 / 2)?;
     if ONE_ITEM.contains(&name) {
         let moved =
             if matches!(name, "shift" | "insert" | "remove") { receiver.as_array_ref().ok() } else { None };
         return meter.charge(moved.map_or(0, |items| items.len() as u64 / 16));
+    }
+    if is_in_place && let Some(items) = receiver.read_lock::<rhai::Array>() {
+        return meter.charge_items(items.len() as u64);
     }
     // Once for weighing, and once for the function's own pass.
     meter.charge(meter.weigh(receiver)?)

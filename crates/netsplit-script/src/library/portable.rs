@@ -24,6 +24,10 @@ pub(super) fn register(engine: &mut Engine) {
 /// A tag has 16 bits in WebAssembly and 32 bits natively.
 fn set_tag(value: &mut Dynamic, tag: INT) -> RhaiResult {
     let too_large = |_| say!("a tag must be between {least} and {most}", least = i16::MIN, most = i16::MAX);
+    #[cfg_attr(
+        target_pointer_width = "32",
+        expect(clippy::useless_conversion, reason = "it widens natively")
+    )]
     value.set_tag(i16::try_from(tag).map_err(too_large)?.into());
     Ok(())
 }
