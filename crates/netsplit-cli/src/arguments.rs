@@ -4,6 +4,7 @@ mod ask;
 mod check;
 mod check_solution;
 mod export;
+mod find;
 mod pbs;
 mod picture;
 mod queues;
@@ -20,6 +21,7 @@ pub use ask::AskArguments;
 pub use check::CheckArguments;
 pub use check_solution::SolutionArguments;
 pub use export::{ExportArguments, Format};
+pub use find::FindArguments;
 pub use pbs::PbsArguments;
 pub use picture::PictureArguments;
 pub use queues::QueuesArguments;
@@ -61,6 +63,9 @@ pub enum Command {
     /// Run a scenario with many seeds on all cores, one row per seed
     #[command(after_long_help = sweep::HELP)]
     Sweep(SweepArguments),
+    /// Search for a run that breaks a protocol, and shrink it to the faults that matter
+    #[command(after_long_help = find::HELP)]
+    Find(FindArguments),
     /// Report what happens to reads and writes before, during and after a fault, by region or client
     #[command(after_long_help = ask::HELP)]
     Ask(AskArguments),
@@ -130,13 +135,15 @@ Examples:
   netsplit run 'https://example.org/netsplit/#scenario=raft/minority-leader@1&seed=7&step=120' --digest
   netsplit run my-scenario.json --seed 8 --trace trace.jsonl
   netsplit new my-protocol
+  netsplit find my-protocol.rhai --time 30s
   netsplit replay trace.jsonl
   netsplit check history.edn --model cas-register
   netsplit picture raft/minority-leader --out stage.svg
 
 Exit codes:
   0  success
-  1  a protocol property or a consistency claim about a history was violated, expected or not
+  1  a protocol property or a consistency claim about a history was violated, expected or not;
+     or `find` found a run
   2  bad usage: an invalid option, link, file, history or name
   3  the run did not finish (a livelock, too many events), a search was inconclusive, or an
      expectation was not met
@@ -159,7 +166,8 @@ Exit codes: 0 success, 1 property violated, 2 bad usage, 3 run did not finish or
 const NEW_HELP: &str = "\
 Examples:
   netsplit new my-protocol && netsplit run my-protocol.rhai --nodes 5 --watch
-  netsplit sweep my-protocol.rhai --seeds 1..100";
+  netsplit sweep my-protocol.rhai --seeds 1..100
+  netsplit find my-protocol.rhai";
 
 const REPLAY_HELP: &str = "\
 Every event is compared, then the digest. Event descriptions are not part of a run: changed wording is

@@ -17,11 +17,18 @@ pub(crate) fn report(scenario: &Scenario, run: &dyn Run, err: &mut dyn Write) ->
     if text.contains("print") || text.contains("debug") {
         printed(run, err)?;
     }
-    for warning in code::warnings(scenario) {
-        writeln!(err, "warning: {}", with_source(&warning, &text))?;
-    }
+    warnings(scenario, err)?;
     if let Some(error) = code::stopped(run) {
         writeln!(err, "error: {}", with_source(&error, &text))?;
+    }
+    Ok(())
+}
+
+/// Writes the warnings about a script.
+pub(crate) fn warnings(scenario: &Scenario, err: &mut dyn Write) -> Result<()> {
+    let Some(text) = code::text(scenario) else { return Ok(()) };
+    for warning in code::warnings(scenario) {
+        writeln!(err, "warning: {}", with_source(&warning, &text))?;
     }
     Ok(())
 }
@@ -56,6 +63,6 @@ pub(crate) fn with_source(message: &str, text: &str) -> String {
 }
 
 /// A link's script must not send control sequences to the terminal. A tab becomes one column, as in positions.
-fn visible(text: &str) -> String {
+pub(crate) fn visible(text: &str) -> String {
     text.replace(char::is_control, " ")
 }

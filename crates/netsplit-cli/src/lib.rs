@@ -5,8 +5,8 @@
 //! | commands and options | [`arguments`] |
 //! | exit statuses | [`exit`] |
 //! | turning input into a run, a history or solutions | `source`, `target`, `case`, `handed_in`, `marks` |
-//! | running, exporting, replaying, checking, exploring | `command` |
-//! | output | `report`, `judged`, `expected`, `staleness`, `outliers`, `progress`, `row` |
+//! | running, exporting, replaying, checking, exploring | `command`, `parallel_search` |
+//! | output | `report`, `search_report`, `judged`, `expected`, `staleness`, `outliers`, `progress`, `row` |
 //!
 //! Like the page, this crate is independent of any protocol, and it uses the page's wording:
 //!
@@ -32,9 +32,11 @@ mod handed_in;
 mod judged;
 mod marks;
 mod outliers;
+mod parallel_search;
 mod progress;
 mod report;
 mod row;
+mod search_report;
 mod source;
 mod staleness;
 mod target;

@@ -34,6 +34,22 @@ impl Progress {
         self.show(done, of, &text);
     }
 
+    /// Reports the runs of a search and their rate. The bar shows whichever limit is closer.
+    pub(crate) fn searched(&mut self, runs: u64, planned: u64, time_limit: Option<Duration>) {
+        let elapsed = self.begun.elapsed();
+        let of_time = time_limit.map_or(0.0, |limit| elapsed.div_duration_f64(limit));
+        let share = of_time.max(runs as f64 / planned as f64).min(1.0);
+        let rate = format::grouped((runs as f64 / elapsed.as_secs_f64()) as u64);
+        let text = format!("{}, {rate} a second", format::count(runs, "run", "runs"));
+        self.show((share * 1_000.0) as u64, 1_000, &text);
+    }
+
+    /// Reports how many of a finding's faults are left.
+    pub(crate) fn shrinking(&mut self, before: usize, left: usize) {
+        let text = format!("shrinking: {left} of {before} faults left");
+        self.show(before.saturating_sub(left) as u64, before as u64, &text);
+    }
+
     /// A writer that shows how much of a file was written.
     pub(crate) fn writing<'a>(&'a mut self, name: &'a str, inner: &'a mut dyn Write) -> impl Write + 'a {
         Written { progress: self, name, inner, bytes: 0 }

@@ -4,6 +4,7 @@ mod ask;
 mod check;
 mod check_solution;
 mod export;
+mod find;
 mod generate;
 mod list;
 mod new;
@@ -31,6 +32,7 @@ pub(crate) fn run(command: Command, out: &mut dyn Write, err: &mut dyn Write) ->
         Command::Export(arguments) => export::export(&arguments, out, err),
         Command::Picture(arguments) => picture::picture(&arguments, out, err),
         Command::Sweep(arguments) => sweep::run(&arguments, out, err),
+        Command::Find(arguments) => find::find(&arguments, out, err),
         Command::Ask(arguments) => ask::ask(&arguments, out, err),
         Command::Queues(arguments) => queues::queues(&arguments, out),
         Command::Pbs(arguments) => pbs::run(&arguments, out),

@@ -10,7 +10,7 @@ fn printed(words: &[&str]) -> String {
 
 #[test]
 fn help_has_examples_and_the_exit_codes() {
-    for command in ["run", "replay", "check", "export", "picture", ""] {
+    for command in ["run", "replay", "check", "export", "picture", "find", ""] {
         let help = if command.is_empty() { printed(&["--help"]) } else { printed(&[command, "--help"]) };
         assert!(help.contains("Example") && help.contains("Exit codes:"), "{help}");
     }
@@ -29,7 +29,7 @@ fn help_has_examples_and_the_exit_codes() {
 /// The examples in the help work as described when copied.
 #[test]
 fn the_examples_of_the_gallery_work() {
-    for help in ["run", "check", "export", "picture"].map(|command| printed(&[command, "--help"])) {
+    for help in ["run", "check", "export", "picture", "find"].map(|command| printed(&[command, "--help"])) {
         let names = help.split_whitespace().filter(|word| word.starts_with("raft/"));
         for name in names {
             assert!(printed(&["gallery"]).contains(name), "{name}");

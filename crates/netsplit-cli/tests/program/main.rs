@@ -9,6 +9,7 @@ mod drawing;
 mod errors;
 mod exploring;
 mod exporting;
+mod finding;
 mod help;
 mod judging;
 mod replaying;

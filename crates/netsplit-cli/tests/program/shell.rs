@@ -18,6 +18,13 @@ pub fn netsplit(words: &[&str]) -> Called {
     called(Command::new(env!("CARGO_BIN_EXE_netsplit")).args(words).output().expect("the program was built"))
 }
 
+/// Runs the program on this many threads.
+pub fn netsplit_on_threads(words: &[&str], threads: usize) -> Called {
+    let mut command = Command::new(env!("CARGO_BIN_EXE_netsplit"));
+    command.args(words).env("RAYON_NUM_THREADS", threads.to_string());
+    called(command.output().expect("the program was built"))
+}
+
 /// Runs the program with `input` on its standard input.
 pub fn netsplit_reading(words: &[&str], input: &str) -> Called {
     let mut command = Command::new(env!("CARGO_BIN_EXE_netsplit"));

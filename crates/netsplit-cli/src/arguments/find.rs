@@ -1,0 +1,117 @@
+//! Arguments of `netsplit find`.
+
+use std::path::PathBuf;
+use std::time::Duration;
+
+use clap::{Args, value_parser};
+use netsplit_explore::find::FaultTypes;
+use netsplit_explore::sweep::Shard;
+use netsplit_scenarios::tolerance::UnknownName;
+use netsplit_sim::describe::ParamValue;
+use netsplit_sim::time::{NotADuration, SimDuration};
+
+/// The number of runs if neither limit is given.
+const DEFAULT_RUNS: u64 = 10_000;
+
+/// Selects the scenario, the goal, the faults and the limits of a search.
+#[derive(Args, Debug)]
+pub struct FindArguments {
+    /// A script, a link, a scenario file (- for standard input), or a name such as raft/playground
+    pub what: String,
+    /// What to look for, such as two-leaders; by default, any broken property or consistency claim
+    #[arg(long, value_name = "GOAL")]
+    pub want: Option<String>,
+    /// The types of fault to inject, separated by commas, or none; by default, those that the protocol tolerates
+    #[arg(long, value_name = "KINDS", value_parser = fault_types)]
+    pub with: Option<FaultTypes>,
+    /// The number of servers in every run; by default, runs have the scenario's number or three
+    #[arg(long, value_name = "NUMBER")]
+    pub nodes: Option<u16>,
+    /// Switch on one of the protocol's deliberate flaws; may be repeated
+    #[arg(long, value_name = "NAME")]
+    pub flaw: Vec<String>,
+    /// Set one of the protocol's parameters; may be repeated
+    #[arg(long, value_name = "NAME=VALUE", value_parser = setting)]
+    pub set: Vec<(String, ParamValue)>,
+    /// Stop after this many runs, counted over all shards; by default 10,000, or no limit with --time
+    #[arg(long, value_name = "NUMBER", value_parser = value_parser!(u64).range(1..))]
+    pub runs: Option<u64>,
+    /// Start no more runs after this much real time, such as 30s or 5m
+    #[arg(long, value_name = "TIME", value_parser = real_time)]
+    pub time: Option<Duration>,
+    /// The seed of the search; another seed tries other runs
+    #[arg(long, value_name = "NUMBER", default_value_t = 0)]
+    pub seed: u64,
+    /// Make only every n-th run: shard i of n, counted from 0
+    #[arg(long, value_name = "I/N", default_value = "0/1")]
+    pub shard: Shard,
+    /// Write the shrunk run to this file as a scenario, if one is found
+    #[arg(long, value_name = "FILE")]
+    pub out: Option<PathBuf>,
+    /// Print the result as one JSON object
+    #[arg(long)]
+    pub json: bool,
+}
+
+impl FindArguments {
+    /// The number of runs after which the search stops.
+    pub(crate) fn most_runs(&self) -> u64 {
+        self.runs.unwrap_or(if self.time.is_some() { u64::MAX } else { DEFAULT_RUNS })
+    }
+}
+
+fn fault_types(text: &str) -> Result<FaultTypes, UnknownName> {
+    if text.trim() == "none" { Ok(FaultTypes::new()) } else { text.split(',').map(str::parse).collect() }
+}
+
+/// The value's type follows from its form. The protocol checks it when the scenario is opened.
+fn setting(text: &str) -> Result<(String, ParamValue), &'static str> {
+    let (name, value) = text.split_once('=').ok_or("expected NAME=VALUE, such as read_mode=local")?;
+    let nanos = value.parse::<SimDuration>().ok().map(|time| time.0);
+    let number = value.parse::<u64>().ok().or(nanos).map(ParamValue::Number);
+    let switch = value.parse::<bool>().ok().map(ParamValue::Switch);
+    Ok((name.to_owned(), number.or(switch).unwrap_or_else(|| ParamValue::Name(value.to_owned()))))
+}
+
+fn real_time(text: &str) -> Result<Duration, NotADuration> {
+    text.parse::<SimDuration>().map(|time| Duration::from_nanos(time.0))
+}
+
+pub(super) const HELP: &str = "\
+Drops the scenario's own faults and tries many runs with other seeds and faults, on all cores. The first run that
+meets the goal is shrunk until no single fault can be removed. The same seed and number of runs give the same result
+on any machine and any number of cores. RAYON_NUM_THREADS limits the number of threads.
+
+Goals: failure (the default), two-leaders, split-vote, stale-read, lost-write, not-linearizable, no-progress, the name
+of a property, or an expectation in JSON. Not every protocol has every goal.
+
+Fault types: crash, restart, pause, wall, loss, duplication, delay, reordering, timer, power-loss, disk-loss, clock.
+Without restart, a crashed server stays down.
+
+Examples:
+  netsplit find my-protocol.rhai --time 30s --out failure.json
+  netsplit find raft/playground --want two-leaders --with wall
+  netsplit find raft/playground --with crash,restart,disk-loss --nodes 3
+  netsplit find raft/playground --set read_mode=local --want stale-read
+  netsplit find raft/playground --runs 1000000 --shard 3/8 --json
+
+Exit codes: 0 nothing was found, 1 a run was found, 2 bad usage.";
+
+#[cfg(test)]
+mod tests {
+    use netsplit_sim::describe::ParamValue;
+
+    use super::setting;
+
+    #[test]
+    fn the_form_of_a_value_gives_its_type() {
+        for (text, value) in [
+            ("x=3", ParamValue::Number(3)),
+            ("x=2ms", ParamValue::Number(2_000_000)),
+            ("x=false", ParamValue::Switch(false)),
+            ("x=zab FAST=true", ParamValue::Name("zab FAST=true".to_owned())),
+        ] {
+            assert_eq!(setting(text), Ok(("x".to_owned(), value)));
+        }
+    }
+}

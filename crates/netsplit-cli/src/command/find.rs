@@ -1,0 +1,109 @@
+//! `netsplit find`: searches for a run that meets a goal, and shrinks it.
+
+use std::fs;
+use std::io::Write;
+use std::time::Instant;
+
+use anyhow::{Context, Result};
+use netsplit_explore::find::{Finding, Options, Results, Search};
+use netsplit_scenarios::fingerprint::Fingerprint;
+use netsplit_scenarios::link::{self, Position};
+use netsplit_scenarios::open::open;
+use netsplit_scenarios::run_record::RunRecord;
+use netsplit_sim::id::Step;
+
+use crate::arguments::FindArguments;
+use crate::exit::Exit;
+use crate::parallel_search::parallel_search;
+use crate::progress::Progress;
+use crate::search_report::{SearchReport, Shrunk};
+use crate::{diagnostics, report, source};
+
+/// The number of steps between progress reports while shrinking.
+const SLICE: u32 = 20_000;
+
+pub(super) fn find(arguments: &FindArguments, out: &mut dyn Write, err: &mut dyn Write) -> Result<Exit> {
+    let mut opened = source::open(&arguments.what, err)?;
+    opened.record.scenario.flaws.extend(arguments.flaw.iter().cloned());
+    opened.record.scenario.params.extend(arguments.set.iter().cloned());
+    // The expectations were about other runs.
+    opened.record.expect.clear();
+    let search = Search::new(&opened.record, &options(arguments))?;
+    let checked = checked(arguments, &search, &opened.record)?;
+
+    let begun = Instant::now();
+    let results = run_all(arguments, &search)?;
+    let elapsed = begun.elapsed();
+    let shrunk = results.finding().map(|finding| shrink(&search, finding, err)).transpose()?;
+    if shrunk.is_none() {
+        diagnostics::warnings(&opened.record.scenario, err)?;
+    }
+
+    // A file that cannot be written must not cost the result of a long search, nor a closed pipe the file.
+    let saved = save(arguments, shrunk.as_ref());
+    let name = report::name(&opened);
+    let report = SearchReport { name, search: &search, checked, results, elapsed, shrunk };
+    if arguments.json {
+        writeln!(out, "{}", report.json())?;
+    } else {
+        report.write_to(out)?;
+    }
+    saved?;
+    Ok(if report.shrunk.is_some() { Exit::Violated } else { Exit::Fine })
+}
+
+fn options(arguments: &FindArguments) -> Options {
+    let mut options = Options::default();
+    options.want.clone_from(&arguments.want);
+    options.with.clone_from(&arguments.with);
+    (options.nodes, options.seed) = (arguments.nodes, arguments.seed);
+    options
+}
+
+/// The goal that was asked for, or else the protocol's properties and its consistency claim.
+fn checked(arguments: &FindArguments, search: &Search, record: &RunRecord) -> Result<Vec<String>> {
+    let is_default = |want: &str| search.offers().first().is_some_and(|offer| offer.name == want.trim());
+    if let Some(want) = arguments.want.as_deref().filter(|want| !is_default(want)) {
+        return Ok(vec![want.to_owned()]);
+    }
+    let about = open(record)?.about();
+    let has_history = !record.scenario.clients.is_empty() && !about.functions.is_empty();
+    let claim = search.tolerance().consistency.filter(|_| has_history);
+    let properties = about.properties.iter().map(|property| property.name.to_owned());
+    Ok(properties.chain(claim.map(|claim| format!("{} history", claim.name()))).collect())
+}
+
+fn run_all(arguments: &FindArguments, search: &Search) -> Result<Results> {
+    let mut progress = Progress::begin();
+    let results = Results::new(search, arguments.most_runs(), arguments.shard);
+    let show = |results: &Results| progress.searched(results.runs(), results.planned(), arguments.time);
+    Ok(parallel_search(search, results, arguments.time, show)?)
+}
+
+/// Shrinks a finding, and replays the result up to its failure.
+fn shrink(search: &Search, found: &Finding, err: &mut dyn Write) -> Result<Shrunk> {
+    let (begun, mut progress) = (Instant::now(), Progress::begin());
+    let mut shrink = search.shrink(found.clone());
+    while !shrink.advance(SLICE) {
+        progress.shrinking(found.faults(), shrink.best().faults());
+    }
+    drop(progress);
+    let (finding, elapsed) = (shrink.best().clone(), begun.elapsed());
+
+    let mut run = open(&finding.record)?;
+    let fingerprint = Fingerprint::take(&mut *run, Step(finding.step))?;
+    diagnostics::report(&finding.record.scenario, &*run, err)?;
+    let position = Position { fingerprint: Some(fingerprint), ..finding.position() };
+    Ok(Shrunk {
+        link: link::share(&finding.record, &position, &[]).to_string(),
+        digest: fingerprint.digest,
+        faults_before: found.faults(),
+        finding,
+        elapsed,
+    })
+}
+
+fn save(arguments: &FindArguments, shrunk: Option<&Shrunk>) -> Result<()> {
+    let (Some(path), Some(shrunk)) = (&arguments.out, shrunk) else { return Ok(()) };
+    fs::write(path, shrunk.finding.record.to_json()).with_context(|| path.display().to_string())
+}

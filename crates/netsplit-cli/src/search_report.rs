@@ -1,0 +1,138 @@
+//! Prints the result of a search, as text or as JSON.
+
+use std::collections::BTreeSet;
+use std::io::{self, Write};
+use std::time::Duration;
+
+use netsplit_explore::find::{Finding, Goal, Results, Search};
+use netsplit_sim::encode::Digest;
+use netsplit_view::format;
+use serde_json::{Value, json};
+
+use crate::diagnostics::visible;
+
+/// A search that has ended.
+pub(crate) struct SearchReport<'a> {
+    /// The name of the scenario.
+    pub(crate) name: &'a str,
+    pub(crate) search: &'a Search,
+    /// The properties, the consistency claim or the goal that every run was checked for.
+    pub(crate) checked: Vec<String>,
+    pub(crate) results: Results,
+    /// The real time that the runs took, without shrinking.
+    pub(crate) elapsed: Duration,
+    pub(crate) shrunk: Option<Shrunk>,
+}
+
+/// A finding after shrinking.
+pub(crate) struct Shrunk {
+    pub(crate) finding: Finding,
+    pub(crate) faults_before: usize,
+    /// The real time that shrinking took.
+    pub(crate) elapsed: Duration,
+    /// The fragment that opens the run at its failure.
+    pub(crate) link: String,
+    /// The digest at the failure.
+    pub(crate) digest: Digest,
+}
+
+impl SearchReport<'_> {
+    pub(crate) fn write_to(&self, out: &mut dyn Write) -> io::Result<()> {
+        let runs = format::count(self.results.runs(), "run", "runs");
+        writeln!(out, "{}: {runs} in {:.1} s", visible(self.name), self.elapsed.as_secs_f64())?;
+        match &self.shrunk {
+            Some(shrunk) => self.write_finding(shrunk, out),
+            None => self.write_coverage(out),
+        }
+    }
+
+    fn write_finding(&self, shrunk: &Shrunk, out: &mut dyn Write) -> io::Result<()> {
+        let finding = &shrunk.finding;
+        let before = format::count(shrunk.faults_before as u64, "fault", "faults");
+        let servers = format::count(finding.record.scenario.nodes.into(), "server", "servers");
+        writeln!(
+            out,
+            "Found a run with {before}; after shrinking it has {}, on {servers}.\n",
+            finding.faults()
+        )?;
+        writeln!(out, "✗ {:>8}  {}", format::time(finding.time), visible(&finding.sentence))?;
+        if let Some(sentence) = self.search.broken_assumptions(finding) {
+            writeln!(out, "\n! {sentence}")?;
+        }
+        writeln!(out, "\ndigest {} at step {}", shrunk.digest, finding.step)?;
+        writeln!(out, "netsplit run '{}'", shrunk.link)
+    }
+
+    fn write_coverage(&self, out: &mut dyn Write) -> io::Result<()> {
+        writeln!(out, "{}", self.results.summary())?;
+        let checked = if self.checked.is_empty() { "nothing".to_owned() } else { self.checked.join(", ") };
+        writeln!(out, "Checked: {checked}.")?;
+        let lines = self.results.lines_never_run();
+        if !lines.is_empty() {
+            writeln!(out, "Lines that never ran: {}.", ranges(&lines))?;
+        }
+        Ok(())
+    }
+
+    /// The keys are the same with and without a finding.
+    pub(crate) fn json(&self) -> Value {
+        let shrunk = self.shrunk.as_ref();
+        let finding = shrunk.map(|shrunk| &shrunk.finding);
+        json!({
+            "found": shrunk.is_some(),
+            "runs": self.results.runs(),
+            "undecided": self.results.undecided(),
+            "seconds": self.elapsed.as_secs_f64(),
+            "with": self.search.faults(),
+            "checked": self.checked,
+            "never_ran": {
+                "functions": self.results.functions_never_run(),
+                "lines": self.results.lines_never_run(),
+            },
+            "sentence": finding.map_or_else(|| self.results.summary(), |finding| finding.sentence.clone()),
+            "run": finding.map(|finding| finding.run),
+            "goal": finding.map(|finding| self.goal_name(&finding.goal)),
+            "nodes": finding.map(|finding| finding.record.scenario.nodes),
+            "faults_before": shrunk.map(|shrunk| shrunk.faults_before),
+            "faults_after": finding.map(Finding::faults),
+            "shrink_seconds": shrunk.map(|shrunk| shrunk.elapsed.as_secs_f64()),
+            "broken_assumptions": finding.and_then(|finding| self.search.broken_assumptions(finding)),
+            "step": finding.map(|finding| finding.step),
+            "time": finding.map(|finding| finding.time.0),
+            "digest": shrunk.map(|shrunk| shrunk.digest.to_string()),
+            "link": shrunk.map(|shrunk| &shrunk.link),
+        })
+    }
+
+    /// The name of a goal, in the form that `--want` takes.
+    fn goal_name(&self, goal: &Goal) -> Option<String> {
+        match goal {
+            Goal::Inconsistent(claim) => Some(format!("not-{}", claim.0)),
+            Goal::Expectation(_) => Some("expectation".to_owned()),
+            Goal::Abort => Some("abort".to_owned()),
+            _ => {
+                self.search.offers().iter().find(|offer| offer.goal == *goal).map(|offer| offer.name.clone())
+            }
+        }
+    }
+}
+
+/// Writes consecutive numbers as ranges: `3, 7-9`.
+fn ranges(numbers: &BTreeSet<usize>) -> String {
+    let numbers = Vec::from_iter(numbers.iter().copied());
+    let ranges = numbers.chunk_by(|one, next| one + 1 == *next).map(|range| match range {
+        [first, .., last] => format!("{first}-{last}"),
+        single => single.iter().map(usize::to_string).collect(),
+    });
+    ranges.collect::<Vec<String>>().join(", ")
+}
+
+#[cfg(test)]
+mod tests {
+    use super::ranges;
+
+    #[test]
+    fn consecutive_lines_become_a_range() {
+        assert_eq!(ranges(&[3, 7, 8, 9, 11, 12].into()), "3, 7-9, 11-12");
+    }
+}
