@@ -11,6 +11,7 @@
 //! | messages on the canvas, and dragging them along their path | [`flights`], [`retiming`] |
 //! | descriptions of events and interventions | [`sentence`], [`intervention_text`], [`script`], [`mod@format`] |
 //! | claims and the outcome of a run | [`verdict`], [`mod@fitting`], [`outcome`] |
+//! | a failing run in a few sentences | [`mod@story`] |
 //! | hints for newcomers | [`mod@first_look`] |
 //! | drawer and side panel | [`log_table`], [`log_markers`], [`store_table`], [`mod@ring`], [`timeline`], [`inspector`], [`menu`] |
 //! | why an event did or did not happen | [`mod@why`] |
@@ -69,6 +70,7 @@ pub mod sentence;
 pub mod spacetime;
 pub mod stage;
 pub mod store_table;
+pub mod story;
 pub mod timeline;
 pub mod verdict;
 pub mod wall;

@@ -8,5 +8,6 @@ mod panels;
 mod papers;
 mod stage;
 mod stories;
+mod story;
 mod wall_forms;
 mod why;
