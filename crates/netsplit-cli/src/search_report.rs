@@ -7,6 +7,7 @@ use std::time::Duration;
 use netsplit_explore::find::{Finding, Goal, Results, Search};
 use netsplit_sim::encode::Digest;
 use netsplit_view::format;
+use netsplit_view::story::StoryLine;
 use serde_json::{Value, json};
 
 use crate::diagnostics::visible;
@@ -34,6 +35,7 @@ pub(crate) struct Shrunk {
     pub(crate) link: String,
     /// The digest at the failure.
     pub(crate) digest: Digest,
+    pub(crate) story: Vec<StoryLine>,
 }
 
 impl SearchReport<'_> {
@@ -55,6 +57,9 @@ impl SearchReport<'_> {
             "Found a run with {before}; after shrinking it has {}, on {servers}.\n",
             finding.faults()
         )?;
+        for line in &shrunk.story {
+            writeln!(out, "  {:>8}  {}", format::time(line.moment.time), visible(&line.text))?;
+        }
         writeln!(out, "✗ {:>8}  {}", format::time(finding.time), visible(&finding.sentence))?;
         if let Some(sentence) = self.search.broken_assumptions(finding) {
             writeln!(out, "\n! {sentence}")?;
@@ -78,6 +83,9 @@ impl SearchReport<'_> {
     pub(crate) fn json(&self) -> Value {
         let shrunk = self.shrunk.as_ref();
         let finding = shrunk.map(|shrunk| &shrunk.finding);
+        let story = shrunk.into_iter().flat_map(|shrunk| &shrunk.story);
+        let story = story
+            .map(|line| json!({ "step": line.moment.step.0, "time": line.moment.time.0, "text": line.text }));
         json!({
             "found": shrunk.is_some(),
             "runs": self.results.runs(),
@@ -96,6 +104,7 @@ impl SearchReport<'_> {
             "faults_before": shrunk.map(|shrunk| shrunk.faults_before),
             "faults_after": finding.map(Finding::faults),
             "shrink_seconds": shrunk.map(|shrunk| shrunk.elapsed.as_secs_f64()),
+            "story": Vec::from_iter(story),
             "broken_assumptions": finding.and_then(|finding| self.search.broken_assumptions(finding)),
             "step": finding.map(|finding| finding.step),
             "time": finding.map(|finding| finding.time.0),

@@ -11,6 +11,7 @@ use netsplit_scenarios::link::{self, Position};
 use netsplit_scenarios::open::open;
 use netsplit_scenarios::run_record::RunRecord;
 use netsplit_sim::id::Step;
+use netsplit_view::story::story;
 
 use crate::arguments::FindArguments;
 use crate::exit::Exit;
@@ -97,6 +98,7 @@ fn shrink(search: &Search, found: &Finding, err: &mut dyn Write) -> Result<Shrun
     Ok(Shrunk {
         link: link::share(&finding.record, &position, &[]).to_string(),
         digest: fingerprint.digest,
+        story: story(&*run),
         faults_before: found.faults(),
         finding,
         elapsed,

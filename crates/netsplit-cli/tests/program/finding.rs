@@ -83,7 +83,7 @@ fn a_finding_is_told_with_the_assumptions_that_it_breaks() {
     let script = file_with("forgetful-told.rhai", &text);
     let called = netsplit(&["find", &script, "--with", "crash,restart"]);
     assert_eq!(called.code, 1, "{called:?}");
-    for part in ["is violated", "! This run has restarts", "netsplit run '#s="] {
+    for part in ["It restarts", "is violated", "! This run has restarts", "netsplit run '#s="] {
         assert!(called.out.contains(part), "{part} in {}", called.out);
     }
 }
