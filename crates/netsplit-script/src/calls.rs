@@ -120,3 +120,48 @@ fn only_inspects(call: &FnCallExpr, argument: Option<&Expr>) -> bool {
     let name = call.name.as_str();
     INSPECTING.contains(&name) || READ_ONLY.contains(&name) && argument.is_some_and(is_closure)
 }
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    fn leaves_unchanged(text: &str, variable: &str) -> bool {
+        let mut engine = rhai::Engine::new();
+        let ast = engine.set_optimization_level(rhai::OptimizationLevel::None).compile(text).expect(text);
+        CallGraph::of(&ast).leaves_unchanged("f", variable)
+    }
+
+    #[test]
+    fn reading_changes_nothing() {
+        for body in [
+            "nodes.len() > 1 && nodes[0].log.contains(1)",
+            "nodes.all(|| this.term > 0)",
+            "let id = 1; nodes.find(|| this.id == id)",
+            "let mine = nodes.map(|node| node.term); mine.sort()",
+            "for node in nodes { node.term = 1 }",
+            "g(nodes) } fn g(list) { list.clear()",
+        ] {
+            assert!(leaves_unchanged(&format!("fn f(nodes) {{ {body} }}"), "nodes"), "{body}");
+        }
+        assert!(leaves_unchanged("fn f(nodes) { this.g() } fn g() { this.log.len() }", "this"));
+    }
+
+    #[test]
+    fn every_way_to_change_a_value_in_place_is_seen() {
+        for body in [
+            "nodes[0].term = 1",
+            "nodes += [1]",
+            "nodes[0].log.sort()",
+            "reverse(nodes)",
+            "nodes.map(|| this.term = 1)",
+            "nodes.all(|| this.log.pop() == 1)",
+            "[1].map(|x| nodes.clear())",
+            "nodes.g() } fn g() { this.clear()",
+            "nodes.map(g) } fn g() { this.term = 1",
+            "nodes.some(|| this.g()) } fn g() { this.term = 1",
+        ] {
+            assert!(!leaves_unchanged(&format!("fn f(nodes) {{ {body} }}"), "nodes"), "{body}");
+        }
+        assert!(!leaves_unchanged("fn f(nodes) { this.g() } fn g() { this.log.push(1) }", "this"));
+    }
+}
