@@ -30,7 +30,9 @@ impl CallGraph {
         let names = BTreeSet::from_iter(ast.iter_functions().map(|function| function.name));
         let defined = ast.iter_functions().map(|function| (function.name, function.params.len())).collect();
         let body = |wanted: &str| {
-            Body::of(&ast.clone_functions_only_filtered(|_, _, _, name, _| name == wanted), &defined)
+            // In Rhai 1.27, `clone_functions_only_filtered` ignores its filter.
+            let mut functions = ast.clone_functions_only();
+            Body::of(functions.retain_functions(|_, _, name, _| name == wanted), &defined)
         };
         Self(names.iter().map(|name| ((*name).to_owned(), body(name))).collect())
     }
