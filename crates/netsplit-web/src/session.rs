@@ -3,6 +3,7 @@
 mod branch;
 mod budget;
 mod counterpart;
+mod found;
 mod linking;
 mod naming;
 mod script;
@@ -28,6 +29,7 @@ use netsplit_view::layout::StageSize;
 use netsplit_view::scene::{self, Scene, Sketches};
 
 pub use branch::{Branch, BranchId, Fork, Place};
+pub use found::{FoundRun, with_protocol_of};
 pub use linking::end_of_micro;
 pub use naming::side_by_side;
 use netsplit_words::{told, word};

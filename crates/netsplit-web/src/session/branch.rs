@@ -12,6 +12,7 @@ use netsplit_sim::run::{Progress, Run, Stopped};
 use netsplit_sim::time::SimTime;
 use netsplit_view::outcome::{Outcome, outcome};
 
+use super::FoundRun;
 use super::budget::{self, IDLE};
 
 /// Identifies a branch, even after it has been deleted and restored.
@@ -49,6 +50,8 @@ pub struct Branch {
     pub(super) named: bool,
     /// Where it forked from its parent; `None` for a root branch.
     pub fork: Option<Fork>,
+    /// The finding of a search that this branch began as, or was forked from.
+    pub(super) found: Option<Rc<FoundRun>>,
     pub(super) run: Box<dyn Run>,
     /// Shared until one of its owners changes it.
     pub(super) record: Rc<RunRecord>,
@@ -62,7 +65,7 @@ impl Branch {
     /// A root branch, with its run at time zero.
     pub(super) fn new(id: BranchId, name: String, record: Rc<RunRecord>, run: Box<dyn Run>) -> Self {
         let furthest = SimTime::ZERO;
-        Self { id, name, named: false, fork: None, run, record, furthest, outcome: None }
+        Self { id, name, named: false, fork: None, found: None, run, record, furthest, outcome: None }
     }
 
     /// A new branch that shares the past up to the cursor.
@@ -73,6 +76,7 @@ impl Branch {
             name: String::new(),
             named: false,
             fork,
+            found: self.found.clone(),
             run: self.run.fork(),
             record: self.record.clone(),
             furthest: self.run.now(),
