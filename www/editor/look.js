@@ -18,6 +18,7 @@ export const look = `
 .tok-string { color: var(--ok-text) }
 .tok-keyword, .tok-number { color: var(--bad-text) }
 
+.cm-editor .unrun { padding-left: 3px; border-left: 3px dotted var(--edge) }
 .cm-editor .lit { padding-left: 3px; border-left: 3px solid var(--lead); background: color-mix(in srgb, var(--lead) 16%, transparent) }
 .cm-editor .wrong { text-decoration: underline wavy var(--bad); text-decoration-skip-ink: none; text-underline-offset: 3px }
 .cm-editor.cm-focused .cm-matchingBracket { outline: 1px solid var(--edge); background: none }

@@ -3,6 +3,7 @@
 //
 //   text         attribute: the text. Another text is taken over as one step that can be undone.
 //   lit          attribute: the lines that ran, from 1, such as "3,4,9"
+//   unrun        attribute: the lines that a search never ran, in the same form
 //   wrong        attribute: line and column of a mistake, from 1, such as "5:12"; mistake: what it is, in a sentence
 //   label, keys  attributes: the name of the text box, and how the keyboard leaves it
 //   completions  attribute: JSON, a list of { label, detail, info }
@@ -22,7 +23,7 @@ import { closers } from './closers.js';
 import { look } from './look.js';
 import { rhai } from './rhai.js';
 
-/** @typedef {{ lit: string, wrong: string, mistake: string, label: string, completions: string }} Told */
+/** @typedef {{ lit: string, unrun: string, wrong: string, mistake: string, label: string, completions: string }} Told */
 
 // ---- What the page tells ------------------------------------------------------------------------------------
 
@@ -32,7 +33,7 @@ const byPage = Annotation.define();
 const tell = StateEffect.define();
 /** The attributes, as they were told. */
 const told = StateField.define({
-  create: () => /** @type {Told} */ ({ lit: '', wrong: '', mistake: '', label: '', completions: '' }),
+  create: () => /** @type {Told} */ ({ lit: '', unrun: '', wrong: '', mistake: '', label: '', completions: '' }),
   update(value, { effects }) {
     for (const effect of effects) if (effect.is(tell)) value = { ...value, ...effect.value };
     return value;
@@ -51,12 +52,16 @@ const names = EditorView.contentAttributes.compute([told], (state) => {
 // ---- Marks --------------------------------------------------------------------------------------------------
 
 const marks = EditorView.decorations.compute(['doc', told], (state) => {
-  const lines = state.field(told).lit.split(',').map(Number).filter((line) => hasLine(state, line));
-  const lit = lines.map((line) => Decoration.line({ class: 'lit' }).range(state.doc.line(line).from));
   const place = placeOfMistake(state);
   const wrong = place ? [Decoration.mark({ class: 'wrong' }).range(place.from, place.to)] : [];
-  return Decoration.set([...lit, ...wrong], true);
+  return Decoration.set([...markedLines(state, 'unrun'), ...markedLines(state, 'lit'), ...wrong], true);
 });
+
+/** Gives the lines that an attribute lists its name as a class. @param {EditorState} state @param {'lit' | 'unrun'} name */
+function markedLines(state, name) {
+  const lines = state.field(told)[name].split(',').map(Number).filter((line) => hasLine(state, line));
+  return lines.map((line) => Decoration.line({ class: name }).range(state.doc.line(line).from));
+}
 
 const mistake = hoverTooltip(({ state }, at) => {
   const place = placeOfMistake(state);
@@ -122,7 +127,7 @@ const extensions = [
   lineNumbers(),
   EditorView.lineWrapping,
   // What stands under the text in the page lies over its last lines.
-  EditorView.scrollMargins.of(() => ({ bottom: 100 })),
+  EditorView.scrollMargins.of(() => ({ bottom: 140 })),
   history(),
   indentUnit.of('    '),
   indentOnInput(),
@@ -138,7 +143,7 @@ const extensions = [
 let lastState;
 
 class ScriptEditor extends HTMLElement {
-  static observedAttributes = ['text', 'lit', 'wrong', 'mistake', 'label', 'keys', 'completions'];
+  static observedAttributes = ['text', 'lit', 'unrun', 'wrong', 'mistake', 'label', 'keys', 'completions'];
 
   #root = this.attachShadow({ mode: 'open' });
   // Read aloud with the text box. What a description refers to must be in the same root, and need not be seen.
