@@ -21,7 +21,7 @@ const fn view(name: &'static str, address: &'static str, clicks: &'static [&'sta
 }
 
 /// Panels beside and under the stage.
-const PANELS: [View; 9] = [
+const PANELS: [View; 10] = [
     view("the stage", MOMENT, &[]),
     view("space-time", MOMENT, &["named('[role=tab]', /^Space-time$/)"]),
     view("history", "#scenario=register/ap-lab&step=300", &["named('[role=tab]', /^History/)"]),
@@ -31,6 +31,7 @@ const PANELS: [View; 9] = [
     view("why", MOMENT, &["named('[role=tab]', /^Why/)"]),
     view("settings", MOMENT, &["named('[role=tab]', /^Settings$/)"]),
     view("script", MOMENT, &["named('[role=tab]', /^Faults$/)"]),
+    view("find a run", MOMENT, &["button(/^Find a run$/)"]),
 ];
 
 /// Dialogs and other overlays.

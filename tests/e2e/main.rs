@@ -20,6 +20,7 @@ mod embed;
 mod failure;
 #[cfg(feature = "bench")]
 mod figures;
+mod find;
 mod frames;
 mod gallery;
 mod import;

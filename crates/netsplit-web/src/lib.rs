@@ -13,6 +13,7 @@
 //! | events by time and participant | [`spacetime`] |
 //! | client histories and their verdicts | [`mod@history`], [`judging`] |
 //! | latency, availability, staleness, cost | [`metrics`] |
+//! | searching for a run that fails | [`find`] |
 //! | lessons | [`lesson`] |
 //! | shared widgets and helpers | [`button`], [`citation`], [`copying`], [`icon`], [`tone`], [`popover`], [`decimal`], [`parameter`], [`delayed_task`] |
 //! | screen reader support | [`text_view`], and the live regions of [`app`] |
@@ -37,6 +38,7 @@ pub mod delayed_task;
 pub mod dialog;
 pub mod drawing;
 pub mod embed;
+pub mod find;
 pub mod frame;
 pub mod frame_schedule;
 pub mod header;

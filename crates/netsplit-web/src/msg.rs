@@ -21,7 +21,7 @@ use crate::model::history_view::HistoryViewChange;
 use crate::model::teaching::change::LessonChange;
 use crate::model::{CompareWith, Prediction};
 use crate::options::Theme;
-use crate::session::{BranchId, ScriptEdit, Sketch};
+use crate::session::{BranchId, FoundRun, ScriptEdit, Sketch};
 use crate::stage_contract::Side;
 
 /// A request to the model.
@@ -78,6 +78,8 @@ pub enum Msg {
     Line(Option<usize>),
     /// Shows another branch, at the same time.
     ShowBranch(BranchId),
+    /// Shows a run that a search has found, as a branch.
+    ShowFound(Rc<FoundRun>),
     /// Renames a branch.
     RenameBranch(BranchId, String),
     /// Deletes a branch, unless it is the only one.
@@ -322,6 +324,8 @@ pub enum Panel {
     Code,
     /// Side: the fault schedule.
     Script,
+    /// Side: the search for a run, and the story of what it has found.
+    Find,
     /// Side: the available questions, and the last answer.
     Why,
 }

@@ -97,7 +97,7 @@ parts! {
         gallery: fn(&AppHandle) -> Html = dialog::gallery,
     }
 
-    /// Diagrams, charts and the Code panel; import and export of images and files.
+    /// Diagrams, charts, the Code panel and the search; import and export of images and files.
     ANALYSIS: Analysis in analysis {
         space_time: Panel = panel::space_time,
         space_time_tools: fn(&AppHandle) -> Html = spacetime::tools,
@@ -107,6 +107,7 @@ parts! {
         staleness: fn() -> Html = dialog::staleness,
         answers: Panel = panel::answers::answers,
         code: Panel = panel::code::code,
+        find: Panel = crate::find::panel::find,
         svg: fn(&Subject<'_>, What, &Options) -> String = netsplit_view::picture::svg,
         picture_tab: fn(&AppHandle, &str) -> Html = dialog::share::picture_tab,
         trace_tab: fn(&AppHandle) -> Html = dialog::share::trace::draw,

@@ -7,6 +7,7 @@ use std::rc::Rc;
 use netsplit_parts::Missing;
 use yew::prelude::{Callback, Properties};
 
+use crate::find::Searches;
 use crate::model::Model;
 use crate::msg::{Msg, Selection, Tool};
 use crate::parts::CONTROLS;
@@ -21,6 +22,7 @@ struct Shared {
     model: RefCell<Model>,
     painters: RefCell<Vec<Slot>>,
     dispatch: Callback<Msg>,
+    searches: Searches,
 }
 
 struct Slot {
@@ -56,7 +58,12 @@ impl PartialEq for AppHandle {
 impl AppHandle {
     /// Creates a handle to this model; `dispatch` delivers messages to the single place that updates it.
     pub fn new(model: Model, dispatch: Callback<Msg>) -> Self {
-        let shared = Shared { model: RefCell::new(model), painters: RefCell::default(), dispatch };
+        let shared = Shared {
+            model: RefCell::new(model),
+            painters: RefCell::default(),
+            dispatch,
+            searches: Searches::default(),
+        };
         Self { shared: Rc::new(shared) }
     }
 
@@ -80,6 +87,11 @@ impl AppHandle {
     pub(crate) fn fragment(&self) -> Result<String, Missing> {
         let write = CONTROLS.get()?.fragment;
         Ok(self.read(|model| write(model, &model.position())))
+    }
+
+    /// The latest searches for a run.
+    pub(crate) fn searches(&self) -> &Searches {
+        &self.shared.searches
     }
 
     /// Changes the model; for the shell's own update only.

@@ -40,6 +40,10 @@ pub const VIEWS: &[View] = &[
     panel("script", &["byId('tab-script')"]),
     panel("a line of the script", &["byId('tab-script')", "one('.script .line button')"]),
     panel("why", &["byId('tab-why')", "one('.questions button')"]),
+    panel(
+        "find a run",
+        &["byId('tab-script')", "one('#panel-script .lockable > .button')", "one('.find summary')"],
+    ),
     panel("menu of a server", &["grip('node:n1')"]),
     panel("menu of a client", &["grip('node:c1')"]),
     panel("menu of a link", &["grip('link:n1:n5')"]),

@@ -103,6 +103,7 @@ fn lock_of(msg: &Msg) -> Option<Lock> {
         Msg::Tool(Tool::Hand) => None,
         Msg::Intervene { .. }
         | Msg::CrashWhileSending(_)
+        | Msg::ShowFound(_)
         | Msg::Tool(_)
         | Msg::OpenDialog(Dialog::Partition(_)) => Some(Lock::Faults),
         Msg::Edit(_) | Msg::OpenDialog(Dialog::WallOfLine(_)) => Some(Lock::Script),

@@ -7,6 +7,7 @@ pub mod causal_filter;
 mod changing;
 mod crash_while_sending;
 pub mod diagram;
+mod finding;
 pub mod history_view;
 pub mod import;
 mod judging;
@@ -127,6 +128,8 @@ pub struct Ui {
     /// The interrupting announcement, for a property violation.
     pub urgent: (u32, String),
     next_notice: u32,
+    /// Whether *Find a run* has been opened, which gives it a tab.
+    has_opened_find: bool,
     /// See [`waiting`].
     waiting: Vec<(Missing, Msg)>,
 }
@@ -156,6 +159,7 @@ impl Default for Ui {
             told: (0, String::new()),
             urgent: (0, String::new()),
             next_notice: 0,
+            has_opened_find: false,
             waiting: Vec::new(),
         }
     }

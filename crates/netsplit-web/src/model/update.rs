@@ -178,6 +178,7 @@ impl Model {
             Msg::Edit(edit) => self.edit(edit),
             Msg::Line(line) => self.show(|ui| ui.line = line),
             Msg::ShowBranch(id) => self.show_branch(id),
+            Msg::ShowFound(found) => self.show_found(&found),
             Msg::RenameBranch(id, name) => self.rename_branch(id, &name),
             Msg::DeleteBranch(id) => self.delete_branch(id),
             Msg::Reset => self.reset(),
@@ -278,8 +279,8 @@ impl Ui {
     /// Selects, and shows the inspector if there is room for it beside the stage.
     fn select(&mut self, selection: Option<Selection>) {
         self.selection = selection;
-        // Do not interrupt a user who is reading a lesson or a script.
-        if selection.is_some() && !matches!(self.side, Some(Panel::Lesson | Panel::Code)) {
+        // Do not interrupt a user who is reading a lesson, a script or the story of a found run.
+        if selection.is_some() && !matches!(self.side, Some(Panel::Lesson | Panel::Code | Panel::Find)) {
             self.side = Some(Panel::Inspector);
         }
     }
@@ -304,12 +305,14 @@ impl Ui {
         if has_lesson && panel != Panel::Lesson && self.shown_beside() == Some(panel) {
             return self.open(Panel::Lesson);
         }
-        let place = self.place_of(panel);
-        *place = if *place == Some(panel) { None } else { Some(panel) };
+        if self.place_of(panel).take() != Some(panel) {
+            self.open(panel);
+        }
     }
 
     /// Shows a panel where it belongs.
     pub(super) fn open(&mut self, panel: Panel) {
+        self.has_opened_find |= panel == Panel::Find;
         *self.place_of(panel) = Some(panel);
     }
 
@@ -322,9 +325,13 @@ impl Ui {
             | Panel::Metrics
             | Panel::Answers
             | Panel::Events => &mut self.drawer,
-            Panel::Lesson | Panel::Code | Panel::Inspector | Panel::Settings | Panel::Script | Panel::Why => {
-                &mut self.side
-            }
+            Panel::Lesson
+            | Panel::Code
+            | Panel::Inspector
+            | Panel::Settings
+            | Panel::Script
+            | Panel::Find
+            | Panel::Why => &mut self.side,
         }
     }
 }

@@ -15,7 +15,7 @@ pub enum Panels {
 }
 
 /// Every panel with its name in the URL.
-pub const PANELS: [(&str, Panel); 12] = [
+pub const PANELS: [(&str, Panel); 13] = [
     ("spacetime", Panel::Spacetime),
     ("log", Panel::Log),
     ("history", Panel::History),
@@ -28,6 +28,7 @@ pub const PANELS: [(&str, Panel); 12] = [
     ("settings", Panel::Settings),
     ("script", Panel::Script),
     ("code", Panel::Code),
+    ("find", Panel::Find),
 ];
 
 /// Describes the values allowed in the URL.

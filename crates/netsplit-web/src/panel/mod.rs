@@ -83,10 +83,10 @@ impl DetailsProps {
 const BELOW: [Panel; 6] =
     [Panel::Spacetime, Panel::Log, Panel::History, Panel::Metrics, Panel::Answers, Panel::Events];
 /// Panels beside the stage.
-const BESIDE: [Panel; 6] =
-    [Panel::Lesson, Panel::Code, Panel::Inspector, Panel::Why, Panel::Settings, Panel::Script];
+const BESIDE: [Panel; 7] =
+    [Panel::Lesson, Panel::Code, Panel::Inspector, Panel::Why, Panel::Settings, Panel::Script, Panel::Find];
 /// Panels of the sheet.
-const ALL: [Panel; 12] = [
+const ALL: [Panel; 13] = [
     Panel::Lesson,
     Panel::Code,
     Panel::Spacetime,
@@ -99,6 +99,7 @@ const ALL: [Panel; 12] = [
     Panel::Why,
     Panel::Settings,
     Panel::Script,
+    Panel::Find,
 ];
 
 /// The properties for rendering all panels.
@@ -228,6 +229,7 @@ fn view_of(panel: Panel) -> Option<fn(&DetailsProps) -> Html> {
         Panel::Events => need(&CONTROLS)?.events,
         Panel::Lesson => need(&LESSONS)?.panel,
         Panel::Code => need(&ANALYSIS)?.code,
+        Panel::Find => need(&ANALYSIS)?.find,
         Panel::Inspector => need(&CONTROLS)?.inspector,
         Panel::Settings => need(&CONTROLS)?.settings,
         Panel::Why => need(&CONTROLS)?.why,
@@ -283,6 +285,7 @@ impl Panel {
             Self::Settings => say!("Settings"),
             Self::Script => say!("Faults"),
             Self::Code => say!("Code"),
+            Self::Find => say!("Find a run"),
             Self::Why => say!("Why?"),
         }
     }
@@ -301,6 +304,7 @@ impl Panel {
             Self::Settings => "panel-settings",
             Self::Script => "panel-script",
             Self::Code => "panel-code",
+            Self::Find => "panel-find",
             Self::Why => "panel-why",
         }
     }
@@ -319,6 +323,7 @@ impl Panel {
             Self::Settings => "tab-settings",
             Self::Script => "tab-script",
             Self::Code => "tab-code",
+            Self::Find => "tab-find",
             Self::Why => "tab-why",
         }
     }

@@ -8,7 +8,8 @@ use yew::prelude::{Callback, Html, MouseEvent, classes, html};
 
 use super::line_form::line_form;
 use super::{branch_list, more_faults, random_faults};
-use crate::button::icon_key;
+use crate::button::{ButtonStyle, icon_key};
+use crate::find;
 use crate::icon::Icon;
 use crate::model::Model;
 use crate::msg::Msg;
@@ -56,6 +57,7 @@ fn draw(app: &AppHandle, model: &Model) -> Html {
             <fieldset class="lockable" disabled={locked.is_some()}>
                 { more_faults::add(app) }
                 { random_faults::random_faults(app) }
+                { find::opener(app, ButtonStyle::Framed.class()) }
             </fieldset>
         </>
     }

@@ -25,6 +25,7 @@ use super::size::use_size;
 use super::tool_bar::ToolBarProps;
 use super::words::{About, claimed, head, legend};
 use super::{dom, invitation, keys, overlay, region_label, tool_bar, tool_click};
+use crate::find;
 use crate::loading::{need, when_possible};
 use crate::model::Model;
 use crate::msg::{Msg, Tool};
@@ -119,10 +120,11 @@ fn stage(props: &StageProps, layers: &Layers<'_>, is_measured: bool, canvas: Nod
         servers = topology.servers,
         clients = topology.clients,
     );
+    let doubt = if props.embedded { Html::default() } else { find::opener(&props.app, "verdict-doubt") };
     html! {
         <div ref={controller.root.clone()} class={classes!("stage", shown.dim.blind.then_some("is-blind"))} data-tool={tool_name(props.tool)} onkeydown={on_key(controller)}
             onfocusin={on_focus(controller)} oncontextmenu={on_menu(controller)}>
-            { head(shown.headline.as_ref(), shown.papers, &shown.chips, &on_claim(controller)) }
+            { head(shown.headline.as_ref(), shown.papers, &shown.chips, &on_claim(controller), doubt) }
             <svg class="stage-svg" role="group" aria-label={label}>
                 <rect class="stage-ground" width="100%" height="100%" />
                 { if is_measured { layers.draw() } else { Html::default() } }

@@ -14,13 +14,20 @@ use crate::model::history_view::HistoryViewChange;
 use crate::msg::Msg;
 use crate::tone;
 
-/// Renders the headline and the claims; `on_claim` navigates to a claim's subject.
+/// Renders the headline and the claims; `on_claim` navigates to a claim's subject. `doubt` is shown beside the
+/// first claim while that holds.
 pub fn head(
     headline: Option<&Headline>,
     papers: &[Paper],
     chips: &[Chip],
     on_claim: &Callback<About>,
+    doubt: Html,
 ) -> Html {
+    let mut doubt = Some(doubt);
+    let claims = fitting(chips).into_iter().map(|chip| {
+        let doubt = doubt.take().filter(|_| chip.mood == Mood::Good).unwrap_or_default();
+        html! { <li>{ verdict(chip, on_claim) }{ doubt }</li> }
+    });
     html! {
         <div class="stage-head">
             <div class="stage-say">
@@ -33,7 +40,7 @@ pub fn head(
                 }
             </div>
             <ul class="stage-verdicts" aria-label={say!("Verdicts")}>
-                { for fitting(chips).into_iter().map(|chip| claim(chip, on_claim)) }
+                { for claims }
             </ul>
         </div>
     }
@@ -69,6 +76,10 @@ fn aside(headline: &Headline, papers: &[Paper]) -> Html {
 
 /// Renders one claim as a list item.
 pub fn claim(chip: &Chip, on_claim: &Callback<About>) -> Html {
+    html! { <li>{ verdict(chip, on_claim) }</li> }
+}
+
+fn verdict(chip: &Chip, on_claim: &Callback<About>) -> Html {
     let (class, meant) = match chip.mood {
         Mood::Good => ("is-good", say!("holds so far:")),
         Mood::Bad => ("is-bad", say!("violated:")),
@@ -87,15 +98,14 @@ pub fn claim(chip: &Chip, on_claim: &Callback<About>) -> Html {
         (true, moment) => Some(About::History(moment)),
         (false, moment) => moment.map(About::Moment),
     };
-    let inner = match about {
+    match about {
         Some(about) => {
             let go = on_claim.clone();
             let onclick = Callback::from(move |_| go.emit(about));
             html! { <button type="button" class={classes!("verdict", class)} {title} {onclick}>{ words }</button> }
         }
         None => html! { <span class={classes!("verdict", class)} {title}>{ words }</span> },
-    };
-    html! { <li>{ inner }</li> }
+    }
 }
 
 /// Renders the legend: roles and message kinds, plus cells and timers if there are any to explain.

@@ -11,7 +11,7 @@ use crate::msg::{Dialog, Msg};
 use crate::stage_contract::AppHandle;
 
 /// What to try, in this order.
-const FIRST: [&str; 5] = [
+const FIRST: [&str; 6] = [
     word!(
         "Drag the hatched wall onto the cluster: it cuts every link between its two sides. Drag it off, \
          and the links work again."
@@ -25,6 +25,10 @@ const FIRST: [&str; 5] = [
          made is kept."
     ),
     word!("Click a node, a link or a message: a menu shows what you can do with it."),
+    word!(
+        "Doubt a green verdict: “Find a run”, next to it, tries thousands of runs with faults and shows you \
+         one that fails."
+    ),
     word!("Share the run: anyone who opens its link sees the same run, event for event."),
 ];
 

@@ -50,7 +50,7 @@ pub(super) const OF_THE_FIELD: [(&str, &str); 12] = [
 ];
 
 /// Terms specific to this page.
-pub(super) const OF_THE_PAGE: [(&str, &str); 9] = [
+pub(super) const OF_THE_PAGE: [(&str, &str); 10] = [
     (
         word!("Scenario"),
         word!(
@@ -101,6 +101,13 @@ pub(super) const OF_THE_PAGE: [(&str, &str); 9] = [
     (
         word!("Branch"),
         word!("An alternative continuation of the same run, starting where you changed something."),
+    ),
+    (
+        word!("Found run"),
+        word!(
+            "A branch that a search has found, shrunk until no single fault can be removed. A search that finds \
+             nothing is evidence, not proof."
+        ),
     ),
 ];
 

@@ -16,7 +16,7 @@ mod goals;
 pub mod learning;
 mod predictions;
 mod steps;
-pub(super) mod wall_lines;
+pub(crate) mod wall_lines;
 
 use netsplit_parts::Missing;
 use netsplit_scenarios::fragment::{Fragment, Source};
@@ -60,7 +60,7 @@ impl Model {
         let panels = self.options.shown_panels();
         let panels = panels.with(Panel::Lesson, self.lesson.is_some() && wanted(Panel::Lesson));
         let is_text = code::param(self.session.scenario()).is_some();
-        panels.with(Panel::Code, is_text && wanted(Panel::Code))
+        panels.with(Panel::Code, is_text && wanted(Panel::Code)).with(Panel::Find, self.has_find_tab())
     }
 
     /// Opens a lesson, or a run that belongs to one.

@@ -16,6 +16,8 @@ use yew::prelude::{Callback, Html, component, html, use_effect_with};
 use super::DetailsProps;
 use crate::browser;
 use crate::button::{ButtonStyle, button, icon_button};
+use crate::find::code_verdict::{CodeVerdict, use_code_verdict};
+use crate::find::story::found_story;
 use crate::icon::Icon;
 use crate::model::{CompareWith, Model};
 use crate::msg::Msg;
@@ -23,10 +25,16 @@ use crate::stage_contract::AppHandle;
 
 /// The panel.
 pub(crate) fn code(props: &DetailsProps) -> Html {
-    props.app.read(|model| draw(&props.app, model))
+    html! { <CodePanel ..props.clone() /> }
 }
 
-fn draw(app: &AppHandle, model: &Model) -> Html {
+#[component]
+fn CodePanel(props: &DetailsProps) -> Html {
+    let verdict = use_code_verdict(&props.app);
+    props.app.read(|model| draw(&props.app, model, verdict))
+}
+
+fn draw(app: &AppHandle, model: &Model, verdict: CodeVerdict) -> Html {
     let (session, draft) = (model.session(), &model.ui().draft);
     let Some(runs) = code::text(session.scenario()) else { return Html::default() };
     let text = draft.as_ref().map_or(&*runs, |draft| &draft.text);
@@ -36,7 +44,7 @@ fn draw(app: &AppHandle, model: &Model) -> Html {
     };
     let told = mistake.as_deref().map(format::capital);
     let warning = code::warnings(session.scenario()).into_iter().next().filter(|_| draft.is_none());
-    let lit = list(model.lit_lines());
+    let (lit, unrun) = (list(model.lit_lines()), list(Some(&verdict.lines_never_run)));
     html! {
         <div class="code">
             <Editor />
@@ -44,6 +52,7 @@ fn draw(app: &AppHandle, model: &Model) -> Html {
                 translate="no"
                 text={text.to_owned()}
                 lit={lit.clone()}
+                {unrun}
                 wrong={mistake.as_deref().and_then(code::place_in).map(as_attribute)}
                 mistake={told.clone()}
                 label={say!("Code")}
@@ -56,6 +65,8 @@ fn draw(app: &AppHandle, model: &Model) -> Html {
                 <textarea aria-label={say!("Code")} spellcheck="false" rows={text.lines().count().to_string()} value={text.to_owned()} />
             </script-editor>
             <div class="code-state">
+                { verdict.view }
+                if draft.is_none() { { found_story(app, model) } }
                 <p class="code-mistake" role="status">
                     if let Some(told) = told {
                         { told }{ "." }
