@@ -1,6 +1,9 @@
 // Stands in for `fetch` in the scripts that wasm-bindgen and wasm-split generate, which fetch nothing but modules:
 // `cargo xtask build --release` bundles them with esbuild's `--inject`.
 
+/** The workers of a search load the same script. */
+const IS_PAGE = 'document' in globalThis;
+
 /** Resolves when the request before has been sent. */
 let turn = Promise.resolve();
 
@@ -24,14 +27,14 @@ function nextTask() {
  * @returns {Promise<Response>}
  */
 async function fetchModule(address) {
-  if (netsplit.unpack) return netsplit.unpack(String(address));
-  netsplit.requested.push(new URL(address, location.href).href);
+  if (IS_PAGE && netsplit.unpack) return netsplit.unpack(String(address));
+  if (IS_PAGE) netsplit.requested.push(new URL(address, location.href).href);
   // A part has dozens of files. Requesting them in one task would block a slow phone for a quarter of a second.
   turn = turn.then(nextTask);
   await turn;
   const response = await globalThis.fetch(address);
   if (!response.ok) throw new Error(`Could not load ${response.url}: ${response.status}`);
-  if (String(address).endsWith('_bg.wasm')) showProgress(response.clone());
+  if (IS_PAGE && String(address).endsWith('_bg.wasm')) showProgress(response.clone());
   if (response.headers.get('Content-Type') === 'application/wasm') return response;
   // Browsers compile a module while it arrives only if its host says that it is one, which some do not.
   return new Response(response.body, { headers: { 'Content-Type': 'application/wasm' } });

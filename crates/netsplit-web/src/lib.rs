@@ -7,6 +7,7 @@
 //! | the language of the page | [`language`] |
 //! | embedding in another page | [`embed`] |
 //! | real time, long work between frames, and which part is drawn when | [`frame`], [`slices`], [`frame_schedule`] |
+//! | web workers for a search | [`workers`] |
 //! | the root component and its children's data | [`app`] |
 //! | the interface between the shell and the stage | [`stage_contract`], [`stage`] |
 //! | parts of the shell | [`header`], [`seed`], [`notices`], [`transport`], [`panel`], [`dialog`] |
@@ -72,12 +73,16 @@ mod still_picture;
 pub mod text_view;
 pub mod tone;
 pub mod transport;
+pub mod workers;
 
 use yew::{Callback, Renderer};
 
 /// Mounts the page in `#app`, or in the body if there is no such element, once the language is determined and
-/// the parts that its URL needs are loaded.
+/// the parts that its URL needs are loaded. In a web worker, serves searches instead.
 pub fn start() {
+    if web_sys::window().is_none() {
+        return workers::serve::start();
+    }
     panic_hook::catch_panics();
     loading::listen(Callback::from(|()| {
         if let Some(part) = loading::failure() {

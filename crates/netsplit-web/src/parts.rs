@@ -104,6 +104,7 @@ parts! {
         history: Panel = panel::history,
         change_history: fn(&mut Model, HistoryViewChange) -> Effects = Model::change_history,
         metrics: Panel = panel::metrics,
+        search_engine: fn() -> wasm_bindgen::JsValue = crate::workers::serve::engine,
         staleness: fn() -> Html = dialog::staleness,
         answers: Panel = panel::answers::answers,
         code: Panel = panel::code::code,

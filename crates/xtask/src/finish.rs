@@ -1,5 +1,5 @@
 //! Post-processing once all of the page's files exist: size reduction, translation tables, the editor, the
-//! security policy, the single-file page, and offline support.
+//! search worker, the security policy, the single-file page, and offline support.
 
 use std::fs;
 use std::path::Path;
@@ -10,7 +10,7 @@ use crate::bundle::Build;
 use crate::csp::{self, Place};
 use crate::program::Program;
 use crate::workspace::Workspace;
-use crate::{editor, npm_tools, offline, one_file, tables};
+use crate::{editor, npm_tools, offline, one_file, search_worker, tables};
 
 /// Turns the files in this folder into the finished page.
 pub(crate) fn page(workspace: &Workspace, staging: &Path, build: Build) -> Result<()> {
@@ -22,7 +22,9 @@ pub(crate) fn page(workspace: &Workspace, staging: &Path, build: Build) -> Resul
     if build != Build::Development {
         lighten(workspace, staging, &program, build)?;
     }
-    let html = csp::with_policy(&csp::without_comments(&read(&page)?), Place::Folder)?;
+    // Written after `lighten`, which would turn the script into a module and bundle what it imports.
+    let html = search_worker::write(workspace, staging, &program, &read(&page)?)?;
+    let html = csp::with_policy(&csp::without_comments(&html), Place::Folder)?;
     write(&page, &html)?;
     one_file::write(workspace, staging, &program)?;
     offline::write(workspace, staging, csp::is_in_development(&html))

@@ -27,6 +27,7 @@ mod pictures;
 mod program;
 mod python;
 mod rust;
+mod search_worker;
 mod serve;
 mod setup;
 mod shell;

@@ -16,8 +16,8 @@ const WASM_OPT: &str = "node_modules/.bin/wasm-opt";
 const ESBUILD: &str = "node_modules/.bin/esbuild";
 const BIOME: &str = "node_modules/.bin/biome";
 const TSC: &str = "node_modules/.bin/tsc";
-/// The folders of the window scripts and of the worker's scripts, which have different globals.
-const SCRIPTS: [&str; 2] = ["www", "www/offline"];
+/// The folders of the window scripts and of each kind of worker, which have different globals.
+const SCRIPTS: [&str; 3] = ["www", "www/offline", "www/search"];
 /// The oldest supported browsers, as listed in HOSTING.md; syntax that they lack is transpiled.
 const OLDEST: &str = "--target=chrome97,firefox102,safari16";
 const OPTIMISE: [&str; 4] = ["-Oz", "--strip-debug", "--strip-producers", "--strip-target-features"];

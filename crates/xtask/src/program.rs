@@ -14,6 +14,8 @@ const MAIN_END: &str = "_bg.wasm";
 pub(crate) struct Program {
     /// The main module and the modules of the lazily loaded parts.
     pub(crate) modules: Vec<PathBuf>,
+    /// The script's path within the page's folder, with forward slashes and without the extension.
+    pub(crate) stem: String,
     pub(crate) script: PathBuf,
     /// The script's source before a release minifies its identifiers.
     pub(crate) source: String,
@@ -27,6 +29,6 @@ impl Program {
         let script = staging.join(format!("{stem}.js"));
         let source = fs::read_to_string(&script).with_context(|| format!("could not read {stem}.js"))?;
         let modules = names.iter().filter(|name| name.ends_with(".wasm")).map(|name| staging.join(name));
-        Ok(Self { modules: modules.collect(), script, source })
+        Ok(Self { modules: modules.collect(), stem: stem.to_owned(), script, source })
     }
 }

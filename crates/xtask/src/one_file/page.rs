@@ -46,7 +46,9 @@ impl Page {
         for what in ["modulepreload", "preload", "manifest", "apple-touch-icon"] {
             self.remove_each(&format!("<link rel=\"{what}\""), ">");
         }
-        self.remove_each("<meta name=\"editor\"", ">");
+        for what in ["editor", "search-worker"] {
+            self.remove_each(&format!("<meta name=\"{what}\""), ">");
+        }
     }
 
     /// Appends a module as a data block, which the browser does not execute.
@@ -121,7 +123,8 @@ mod tests {
 
     const INDEX: &str = "<head><script src=\"./boot-1.js\"></script>\
         <link rel=\"stylesheet\" href=\"./a-2.css\"/><link rel=\"icon\" href=\"./i.svg\"/>\
-        <script type=\"module\">import './app.js'</script><link rel=\"preload\" href=\"./app.wasm\"></head>\
+        <script type=\"module\">import './app.js'</script><link rel=\"preload\" href=\"./app.wasm\">\
+        <meta name=\"search-worker\" content=\"search-3_late.js\"></head>\
         <body><div id=\"app\"></div></body>";
 
     fn one(read: impl Fn(&str) -> String) -> anyhow::Result<String> {
@@ -142,7 +145,7 @@ mod tests {
         assert!(
             html.starts_with("<head><script>[boot-1.js]</script><style>[a-2.css]</style><link rel=\"icon\"")
         );
-        assert!(!html.contains("app.js") && !html.contains("app.wasm"), "{html}");
+        assert!(!["app.js", "app.wasm", "search-3"].iter().any(|file| html.contains(file)), "{html}");
         let in_order = ["AGFzbQ==", "netsplit-words-de", "start()", "</body>"];
         assert!(in_order.map(|text| html.find(text).unwrap()).is_sorted(), "{html}");
     }

@@ -1,0 +1,93 @@
+//! The search inside a worker. Records, options and outcomes come and go as JSON.
+
+use netsplit_explore::find::{FindError, Options, Search, Trial};
+use netsplit_scenarios::error::OpenError;
+use netsplit_scenarios::run_record::RunRecord;
+use thiserror::Error;
+
+#[derive(Default)]
+pub(super) struct Engine {
+    search: Option<Search>,
+    trial: Option<Trial>,
+}
+
+/// Why a worker gives up. It is written to the browser's console.
+#[derive(Debug, Error)]
+pub(super) enum EngineError {
+    #[error(transparent)]
+    Record(#[from] OpenError),
+    #[error(transparent)]
+    Json(#[from] serde_json::Error),
+    #[error(transparent)]
+    Find(#[from] FindError),
+    #[error("no search is prepared")]
+    NoSearch,
+    #[error("no run has begun")]
+    NoRun,
+}
+
+impl Engine {
+    /// Replaces the search. The record's protocol must be loaded.
+    pub(super) fn prepare(&mut self, record: &str, options: &str) -> Result<(), EngineError> {
+        let options: Options = serde_json::from_str(options)?;
+        *self = Self { search: Some(Search::new(&RunRecord::from_json(record)?, &options)?), trial: None };
+        Ok(())
+    }
+
+    pub(super) fn begin(&mut self, run: u64) -> Result<(), EngineError> {
+        self.trial = Some(self.search.as_ref().ok_or(EngineError::NoSearch)?.trial(run)?);
+        Ok(())
+    }
+
+    /// Takes one step, so that the caller knows which step panics. Returns the outcome once the run is over.
+    pub(super) fn step(&mut self) -> Result<Option<String>, EngineError> {
+        let outcome = self.trial.as_mut().ok_or(EngineError::NoRun)?.advance(1);
+        Ok(outcome.as_ref().map(serde_json::to_string).transpose()?)
+    }
+
+    /// The outcome of the run, given that its next step panics.
+    pub(super) fn outcome_of_panic(&self, reason: &str) -> Result<String, EngineError> {
+        let outcome = self.trial.as_ref().ok_or(EngineError::NoRun)?.outcome_of_panic(reason);
+        Ok(serde_json::to_string(&outcome)?)
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use netsplit_explore::find::{Goal, Outcome};
+    use serde_json::Value;
+
+    use super::*;
+    use crate::workers::message;
+
+    /// Returns the page's search, and an engine that was prepared from the page's message.
+    fn both_sides() -> (Search, Engine) {
+        let record = RunRecord::from_json(r#"{ "schema": 1, "nodes": 3 }"#).unwrap();
+        let mut options = Options::default();
+        options.seed = u64::MAX;
+        let request: Value = serde_json::from_str(&message::search(1, &record, &options, None)).unwrap();
+        let mut engine = Engine::default();
+        engine.prepare(request["record"].as_str().unwrap(), request["options"].as_str().unwrap()).unwrap();
+        (Search::new(&record, &options).unwrap(), engine)
+    }
+
+    #[test]
+    fn a_run_has_the_same_outcome_as_on_the_page() {
+        let (search, mut engine) = both_sides();
+        engine.begin(5).unwrap();
+        let outcome = (0..u32::MAX).find_map(|_| engine.step().unwrap()).unwrap();
+        assert_eq!(serde_json::from_str::<Outcome>(&outcome).unwrap(), search.trial(5).unwrap().finish());
+    }
+
+    #[test]
+    fn a_panic_is_a_finding_at_the_step_before_it() {
+        let (search, mut engine) = both_sides();
+        let mut trial = search.trial(5).unwrap();
+        assert_eq!(trial.advance(10), None);
+        engine.begin(5).unwrap();
+        assert!((0..10).all(|_| engine.step().unwrap().is_none()));
+        let outcome: Outcome = serde_json::from_str(&engine.outcome_of_panic("overflow").unwrap()).unwrap();
+        assert_eq!(outcome, trial.outcome_of_panic("overflow"));
+        assert_eq!(outcome.finding.unwrap().goal, Goal::Abort);
+    }
+}
