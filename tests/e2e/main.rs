@@ -44,3 +44,4 @@ mod tour;
 mod translation;
 mod undo;
 mod words;
+mod workers;

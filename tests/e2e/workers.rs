@@ -1,0 +1,27 @@
+//! The web workers of a search.
+
+use crate::harness::tell;
+
+/// Collects in `window.outcomes` the outcome of each run that a worker finishes.
+const WATCH_WORKERS: &str = "window.outcomes = [];
+    window.Worker = class extends Worker {
+      constructor(script) {
+        super(script);
+        this.addEventListener('message', ({ data }) => {
+          const [, reply] = JSON.parse(data);
+          if (reply.done) outcomes.push(JSON.parse(reply.done));
+        });
+      }
+    };";
+
+#[tokio::test]
+async fn a_worker_loads_a_lazy_protocol_and_makes_runs_of_a_search() {
+    tell("workers-search", async |story| {
+        let page = story.fresh().await;
+        page.go("#scenario=register/cp-lab").await;
+        page.script(WATCH_WORKERS).await;
+        page.click("button(/^Find a run/)").await;
+        page.until("a worker has finished a run", "outcomes.length > 0").await;
+    })
+    .await;
+}
