@@ -45,3 +45,4 @@ mod tour;
 mod translation;
 mod undo;
 mod words;
+mod workers;
