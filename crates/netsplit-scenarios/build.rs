@@ -1,5 +1,5 @@
-//! Finds the gallery and the lessons: every `gallery/<protocol>/<name>.json` and every `lessons/<name>.md`
-//! becomes one entry of a table.
+//! Finds the gallery, the lessons and the exercises: every `gallery/<protocol>/<name>.json`, `lessons/<name>.md`
+//! and `exercises/<name>.json` becomes one entry of a table.
 //!
 //! The page embeds the scenarios without the fields that equal the frozen defaults and, in WebAssembly,
 //! without expectations, which only tests read.
@@ -37,6 +37,8 @@ fn main() {
         translations()
     );
     write("lessons.rs", &tables);
+    println!("cargo:rerun-if-changed={EXERCISES}");
+    write("exercises.rs", &exercises());
     let mut items = read_gallery(Path::new("gallery"));
     sort_as_a_course(&mut items);
     let table: String = items.iter().map(entry).collect();
@@ -51,6 +53,30 @@ fn write(name: &str, code: &str) {
 /// Whether the build is for the page, which omits data that only tests and the command line read.
 fn for_the_page() -> bool {
     env::var("CARGO_CFG_TARGET_ARCH").is_ok_and(|arch| arch == "wasm32")
+}
+
+const EXERCISES: &str = "../../exercises";
+
+/// The list of exercises and their documents, from easy to hard.
+fn exercises() -> String {
+    let mut files = entries(Path::new(EXERCISES));
+    files.retain(|file| file.extension().is_some_and(|ending| ending == "json"));
+    files.sort_by_cached_key(|file| (read_json(file)["level"].as_u64(), file.clone()));
+    let listed: String = files.iter().map(|file| listed_exercise(file)).collect();
+    let documents = Vec::from_iter(files.iter().map(|file| read_json(file).to_string()));
+    format!("static LISTED: &[Listed] = &[\n{listed}];\nstatic DOCUMENTS: &[&str] = &{documents:?};\n")
+}
+
+fn listed_exercise(file: &Path) -> String {
+    let exercise = read_json(file);
+    let name = file.file_stem().and_then(|stem| stem.to_str()).expect("an exercise's file has a plain name");
+    let [title, task] =
+        [&exercise["scenario"]["title"], &exercise["task"]].map(|text| text.as_str().unwrap_or_default());
+    let after_title = task.split_once([':', '.']).map_or(task, |(_, rest)| rest).trim_start();
+    let summary =
+        after_title.lines().flat_map(|line| line.split_inclusive(". ")).next().unwrap_or_default().trim_end();
+    let level = exercise["level"].as_u64().unwrap_or_else(|| panic!("exercises/{name}.json: no level"));
+    format!("Listed {{ name: {name:?}, title: {title:?}, summary: {summary:?}, level: {level} }},\n")
 }
 
 const LESSONS: &str = "../../lessons";

@@ -105,7 +105,7 @@ pub fn mistake(record: &RunRecord, text: &str) -> Option<String> {
 }
 
 /// The error that prevents `text` from being the scenario's script, found without running it.
-fn compile_error(scenario: &Scenario, text: &str) -> Option<String> {
+pub(crate) fn compile_error(scenario: &Scenario, text: &str) -> Option<String> {
     let (protocol, name) = (registry::find(&scenario.protocol)?, param(scenario)?);
     let mut params = scenario.params.clone();
     params.insert(name.to_owned(), ParamValue::Name(text.to_owned()));

@@ -21,6 +21,7 @@
 //! | expectations about a run | [`expectation`], [`expect`] |
 //! | the client history, for the checkers | [`judge`] |
 //! | lessons, their goals, and links as solutions | [`lesson`] |
+//! | programming exercises | [`exercise`] |
 //!
 //! From a link to a run and back:
 //!
@@ -53,6 +54,7 @@ pub mod crash_while_sending;
 mod defaults;
 pub mod document;
 pub mod error;
+pub mod exercise;
 pub mod expect;
 pub mod expectation;
 pub mod fingerprint;

@@ -8,8 +8,10 @@ use std::borrow::Cow;
 use crate::percent;
 
 /// The recognized item names in a fragment.
-pub(crate) const ITEMS: [&str; 13] =
-    ["scenario", "s", "src", "seed", "t", "step", "h", "vs", "lesson", "goal", "student", "ask", "draft"];
+pub(crate) const ITEMS: [&str; 14] = [
+    "scenario", "s", "src", "seed", "t", "step", "h", "vs", "lesson", "goal", "student", "ask", "draft",
+    "exercise",
+];
 
 /// Items whose value may itself contain an escaped `&`.
 const FREE: [&str; 2] = ["src=", "student="];

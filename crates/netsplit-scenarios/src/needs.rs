@@ -57,9 +57,11 @@ fn protocol_of_item(path: &str) -> Option<String> {
     protocol_in(gallery::find(path.split('@').next()?)?.document)
 }
 
-/// A document that names no protocol uses the default one, which is always loaded.
+/// A document that names no protocol uses the default one, which is always loaded. An exercise names it in its
+/// scenario.
 fn protocol_in(document: &str) -> Option<String> {
-    Some(open::parse(document).ok()?.get("protocol")?.as_str()?.to_owned())
+    let document = open::parse(document).ok()?;
+    Some(document.get("scenario").unwrap_or(&document).get("protocol")?.as_str()?.to_owned())
 }
 
 #[cfg(test)]

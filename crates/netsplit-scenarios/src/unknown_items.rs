@@ -15,6 +15,8 @@ const MOST: usize = 3;
 const ASK: &str = "ask";
 /// The item that holds a script that is being edited and cannot run yet, packed like a run.
 const DRAFT: &str = "draft";
+/// The item that holds the exercise whose solution the run is, packed like a run.
+pub(crate) const EXERCISE: &str = "exercise";
 
 impl Fragment {
     /// Removes and returns the question that the link asks about its run.
@@ -44,7 +46,7 @@ impl Fragment {
         }
     }
 
-    fn take_item(&mut self, wanted: &str) -> Option<String> {
+    pub(crate) fn take_item(&mut self, wanted: &str) -> Option<String> {
         let position = self.unknown.iter().position(|(name, _)| name == wanted)?;
         let value = self.unknown.remove(position).1?;
         Some(value.trim_end_matches(is_punctuation).to_owned())
@@ -57,6 +59,7 @@ impl Fragment {
                 && !is_of_a_tracker(name)
                 && name != ASK
                 && name != DRAFT
+                && name != EXERCISE
         };
         self.unknown.iter().filter(means_nothing).take(MOST).map(|(name, _)| remark(name)).collect()
     }

@@ -5,6 +5,7 @@ mod awkward_calls;
 mod common;
 mod crash_while_sending;
 mod documents;
+mod exercises;
 mod expectations;
 mod fuzz;
 mod gallery;
