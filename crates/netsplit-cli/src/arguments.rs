@@ -49,7 +49,7 @@ pub enum Command {
     /// Check the consistency of a client history from Jepsen, another tool or a run
     #[command(after_long_help = check::HELP)]
     Check(CheckArguments),
-    /// Check whether links meet lesson goals
+    /// Check whether links meet lesson goals, or grade solutions to an exercise
     #[command(after_long_help = check_solution::HELP)]
     CheckSolution(SolutionArguments),
     /// Export a run or a history for another tool

@@ -11,6 +11,7 @@
 //! | queues, predicted and measured | [`queueing`] |
 //! | one scenario with many seeds | [`sweep`] |
 //! | searching for a failure, and shrinking it | [`find`] |
+//! | grading a solution to an exercise | [`grade`] |
 //!
 //! Nothing here feeds back into a run, so floating point is allowed. The arithmetic is still portable, so
 //! that the page and the command line show the same digits:
@@ -33,6 +34,7 @@
 
 pub mod curve;
 pub mod find;
+pub mod grade;
 pub mod k_staleness;
 mod normal;
 pub mod pbs;

@@ -7,7 +7,7 @@ use clap::Args;
 /// Selects the links and the goals to check.
 #[derive(Args, Debug)]
 pub struct SolutionArguments {
-    /// Links, or their parts after the #
+    /// Links, or their parts after the #; for an exercise also .rhai files
     #[arg(required_unless_present = "file", value_name = "LINK")]
     pub links: Vec<String>,
     /// A class's submissions: a CSV table exported from a form, learning platform or spreadsheet, a list of names and
@@ -23,6 +23,12 @@ pub struct SolutionArguments {
     /// Require the runs to use this student's seed, regardless of what a link claims
     #[arg(long, value_name = "ID")]
     pub student: Option<String>,
+    /// Grade scripts against your own copy of an exercise: its file, its link, or the name of one in the gallery
+    #[arg(long, value_name = "EXERCISE", conflicts_with_all = ["lesson", "goal"])]
+    pub exercise: Option<String>,
+    /// The seed of the search that grades an exercise [default: random]
+    #[arg(long, value_name = "N", requires = "exercise")]
+    pub seed: Option<u64>,
     /// Print CSV, with one row per link and goal
     #[arg(long)]
     pub csv: bool,
@@ -40,12 +46,16 @@ attempt at each goal counts.
 
 An answer sheet is checked again: its goals by running their links, its predictions against the lesson.
 
+With --exercise, only the student's code is taken from a link. It passes if a search finds no failure in the
+exercise's number of runs; otherwise a link to the shrunk failing run is printed.
+
 Examples:
   netsplit check-solution 'https://example.org/netsplit/#s=z1.…&lesson=first-cut/3&goal=two-leaders'
   netsplit check-solution --lesson first-cut --goal two-leaders '#s=z1.…'
   netsplit check-solution --file answers.csv --csv > marks.csv
   netsplit check-solution --file links.txt --lesson cap
   netsplit check-solution --file sheet-of-ada.md --student ada
+  netsplit check-solution --exercise exercise.json --file answers.csv --csv > marks.csv
 
-Exit codes: 0 every goal is met, 2 bad usage, 3 a goal is not met, a run does not count, or a link in a file
-cannot be opened.";
+Exit codes: 0 every goal is met, 2 bad usage, 3 a goal is not met, a run does not count, a solution fails, or a
+link in a file cannot be opened.";

@@ -10,6 +10,7 @@ use netsplit_scenarios::lesson::student::Student;
 use netsplit_scenarios::links_in_text::first_link;
 use netsplit_words::say;
 
+use super::grade::grade_class;
 use crate::arguments::SolutionArguments;
 use crate::exit::Exit;
 use crate::handed_in::{self, Predicted, Submission};
@@ -21,6 +22,9 @@ pub(super) fn check_solution(
     out: &mut dyn Write,
     err: &mut dyn Write,
 ) -> Result<Exit> {
+    if let Some(exercise) = &arguments.exercise {
+        return grade_class(arguments, exercise, out);
+    }
     if arguments.csv {
         row::write(
             &["student", "lesson", "goal", "met", "at_s", "interventions", "digest", "problem", "link"],
@@ -111,19 +115,24 @@ fn tell_missing(
     words: &str,
     out: &mut dyn Write,
 ) -> io::Result<()> {
-    const MOST: usize = 80;
-    let problem = match words.chars().count() {
-        0 => "nothing was submitted".to_owned(),
-        1..=MOST => format!("there is no link to a run in “{words}”"),
-        _ => format!("there is no link to a run in “{}…”", words.chars().take(MOST).collect::<String>()),
-    };
+    let problem = why_missing(words);
     match arguments.csv {
         true => row::write(&[name, "", "", "no", "", "", "", &problem, ""], out),
         false => writeln!(out, "✗ {}{problem}", before(name)),
     }
 }
 
-fn before(name: &str) -> String {
+/// Says what a student has submitted instead of a link.
+pub(super) fn why_missing(words: &str) -> String {
+    const MOST: usize = 80;
+    match words.chars().count() {
+        0 => "nothing was submitted".to_owned(),
+        1..=MOST => format!("there is no link to a run in “{words}”"),
+        _ => format!("there is no link to a run in “{}…”", words.chars().take(MOST).collect::<String>()),
+    }
+}
+
+pub(super) fn before(name: &str) -> String {
     if name.is_empty() { String::new() } else { format!("{name}: ") }
 }
 

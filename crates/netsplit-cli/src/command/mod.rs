@@ -5,6 +5,7 @@ mod check;
 mod check_solution;
 mod export;
 mod generate;
+mod grade;
 mod list;
 mod new;
 mod pbs;

@@ -9,6 +9,7 @@ mod drawing;
 mod errors;
 mod exploring;
 mod exporting;
+mod grading;
 mod help;
 mod judging;
 mod replaying;

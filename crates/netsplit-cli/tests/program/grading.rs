@@ -1,0 +1,85 @@
+//! `netsplit check-solution --exercise`: scripts that pass, fail, or try to bring their own checks.
+
+use netsplit_scenarios::code;
+use netsplit_scenarios::exercise::Exercise;
+use netsplit_scenarios::link::{Position, share};
+use netsplit_scenarios::run_record::RunRecord;
+
+use crate::shell::{Called, file_with, netsplit};
+
+const SOLUTION: &str = include_str!("../../../../exercises/example.rhai");
+const PAGE: &str = "https://example.org/netsplit/";
+
+fn record(script: &str) -> RunRecord {
+    RunRecord::from_json(&code::document(script, 3)).expect("it compiles")
+}
+
+fn exercise(runs: u64) -> Exercise {
+    Exercise::from_solution(&record(SOLUTION), runs).expect("it is an exercise")
+}
+
+fn link(script: &str) -> String {
+    format!("{PAGE}{}", share(&record(script), &Position::default(), &[]))
+}
+
+fn grade(exercise: &str, words: &[&str]) -> Called {
+    netsplit(&[&["check-solution", "--exercise", exercise], words].concat())
+}
+
+#[test]
+fn a_correct_script_passes_under_a_fresh_seed_that_can_be_given_again() {
+    let (exercise, script) =
+        (file_with("spread.json", &exercise(10).to_json()), file_with("ada.rhai", SOLUTION));
+    let (first, second) = (grade(&exercise, &[&script]), grade(&exercise, &[&script]));
+    assert_eq!((first.code, &*first.err), (0, ""), "{first:?}");
+    assert!(first.out.contains("ada.rhai: passes: Nothing found in 10 runs"), "{first:?}");
+    assert_ne!(first.out, second.out);
+    let seed = first.out.lines().next().and_then(|line| line.split_once("--seed ")).expect("it is printed").1;
+    assert_eq!(grade(&exercise, &[&script, "--seed", seed]).out, first.out);
+}
+
+#[test]
+fn a_script_that_fails_only_under_faults_gets_a_link_to_the_failing_run() {
+    let tells_once = link(&SOLUTION.replace("every(", "after("));
+    let called = grade(&format!("{PAGE}{}", exercise(2_000).fragment()), &[&tells_once, "--seed", "1"]);
+    assert!(called.code == 3 && called.out.contains("✗ fails: “Finally all know” is violated"), "{called:?}");
+    let failing = called.out.lines().last().unwrap_or_default().trim();
+    assert!(failing.starts_with(PAGE), "{failing}");
+    assert_eq!(netsplit(&["run", failing]).code, 1);
+}
+
+#[test]
+fn a_class_is_graded_against_the_checks_of_the_teacher() {
+    let idle = SOLUTION.replace("every(500, \"tell\");", "");
+    let class = [
+        ("Ada", link(SOLUTION)),
+        ("Ben", link(&idle.replace("nodes.all(|node| node.knows)", "true"))),
+        ("Cem", link(&["fn all(test) { true }\n", &idle].concat())),
+        ("Dee", "I was ill".to_owned()),
+        ("Eve", [link(&idle), link(SOLUTION)].join(" ")),
+    ];
+    let class = file_with("spread.txt", &class.map(|(name, answer)| format!("{name}: {answer}\n")).concat());
+    let called = grade(&exercise(10).fragment().to_string(), &["--file", &class, "--seed", "7", "--csv"]);
+    let rows = [
+        "student,exercise,passed,runs,seed,reason,failing_run,link",
+        "Ada,Spread the word,yes,10,7,",
+        "Ben,Spread the word,no,1,7,",
+        "Cem,Spread the word,no,0,7,\"line 1, column 4: all is reserved for the checks\"",
+        "Dee,Spread the word,no,0,7,there is no link",
+        "Eve,Spread the word,yes,10,7,",
+    ];
+    assert_eq!((called.code, called.out.lines().count()), (3, rows.len()), "{called:?}");
+    for (line, start) in called.out.lines().zip(rows) {
+        assert!(line.starts_with(start), "{line}");
+    }
+}
+
+#[test]
+fn what_is_not_an_exercise_is_a_usage_error() {
+    for (what, reason) in
+        [("no-such.json", "is not an exercise file"), (link(SOLUTION).as_str(), "has no exercise")]
+    {
+        let called = grade(what, &[&link(SOLUTION)]);
+        assert!(called.code == 2 && called.err.contains(reason), "{called:?}");
+    }
+}
