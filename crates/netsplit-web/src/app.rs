@@ -229,8 +229,10 @@ impl App {
     fn ask(&mut self, msg: Msg) {
         let dialog = |model: &Model| model.ui().dialog.as_ref().map(std::mem::discriminant);
         let before = self.handle.read(dialog);
-        let old_code =
-            if matches!(msg, Msg::Code(_)) { self.handle.read(Model::code_in_editor) } else { None };
+        let old_code = match (&msg, CONTROLS.get()) {
+            (Msg::Code(_), Ok(controls)) => self.handle.read(controls.code_in_editor),
+            _ => None,
+        };
         let effects = self.handle.write(|model| model.update(msg));
         if let (Some(old_code), Ok(controls)) = (old_code, CONTROLS.get()) {
             self.handle.read(|model| (controls.keep_protocol)(model, &old_code));

@@ -58,6 +58,7 @@ parts! {
     CONTROLS: Controls in controls {
         apply: fn(&mut Model, Msg) -> Result<Effects, Missing> = Model::apply_any,
         fragment: fn(&Model, &Position) -> String = Model::fragment,
+        code_in_editor: fn(&Model) -> Option<String> = Model::code_in_editor,
         keep_protocol: fn(&Model, &str) = own_protocols::keep,
         serve_host: fn(&mut App, &Scope<App>) = App::serve_host,
         key: fn(&StageController, KeyAction, Option<GripName>, bool) = StageController::key,
@@ -107,6 +108,7 @@ parts! {
         staleness: fn() -> Html = dialog::staleness,
         answers: Panel = panel::answers::answers,
         code: Panel = panel::code::code,
+        shipped_exercise: fn(&str) -> Option<&'static str> = netsplit_scenarios::exercise::shipped::document,
         svg: fn(&Subject<'_>, What, &Options) -> String = netsplit_view::picture::svg,
         picture_tab: fn(&AppHandle, &str) -> Html = dialog::share::picture_tab,
         trace_tab: fn(&AppHandle) -> Html = dialog::share::trace::draw,

@@ -9,10 +9,12 @@ mod script;
 mod tree;
 mod undo;
 
+use std::cell::OnceCell;
 use std::rc::Rc;
 
 use netsplit_scenarios::document::Scenario;
 use netsplit_scenarios::error::OpenError;
+use netsplit_scenarios::exercise::{Exercise, ExerciseError};
 use netsplit_scenarios::link::{Badge, Opened, Position};
 use netsplit_scenarios::open::{check, open_read};
 use netsplit_scenarios::run_record::RunRecord;
@@ -43,6 +45,8 @@ pub struct Session {
     opened: Rc<RunRecord>,
     badge: Option<Badge>,
     unknown: Vec<(String, Option<String>)>,
+    /// The exercise in `unknown`. It is read on first use, which keeps that code out of the main module.
+    exercise: OnceCell<Option<Box<Result<Exercise, ExerciseError>>>>,
     layout: Layout,
 }
 
@@ -62,6 +66,7 @@ impl Session {
             opened: record,
             badge: opened.badge,
             unknown,
+            exercise: OnceCell::new(),
             layout,
         })
     }
@@ -100,6 +105,7 @@ impl Session {
             opened: branch.record.clone(),
             badge: self.badge,
             unknown: Vec::new(),
+            exercise: OnceCell::new(),
             layout: self.layout.following(&branch.record),
         })
     }

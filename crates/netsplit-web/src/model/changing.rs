@@ -1,7 +1,5 @@
 //! Changing the run: interventions, the fault schedule, branches, seed, parameters, flaws, reset, and undo.
 
-use std::borrow::Cow;
-
 use netsplit_scenarios::document::Scenario;
 use netsplit_scenarios::error::OpenError;
 use netsplit_scenarios::run_record::RunRecord;
@@ -188,21 +186,25 @@ impl Model {
         self.begin_again(&|scenario| scenario.nodes = count, &|one, other| one.nodes == other.nodes, said)
     }
 
-    /// The script that the editor shows: the draft, or else the one that runs.
+    /// The script that the editor shows: the draft, or else the one that runs, without an exercise's checks.
     pub fn code_in_editor(&self) -> Option<String> {
-        let draft = self.ui.draft.as_ref().map(|draft| draft.text.clone());
-        draft.or_else(|| code::text(self.session.scenario()).map(Cow::into_owned))
+        if let Some(draft) = &self.ui.draft {
+            return Some(draft.text.clone());
+        }
+        let program = code::text(self.session.scenario())?;
+        Some(self.exercise().map_or(&*program, |exercise| exercise.text_in(&program)).to_owned())
     }
 
     /// Runs a new script from the start up to the same time. A script with an error is kept as a draft.
     pub(super) fn set_code(&mut self, text: String) -> Effects {
         self.revision += 1;
-        if let Some(mistake) = code::mistake(self.session.record(), &text) {
+        if let Some(mistake) = self.mistake_in(&text) {
             self.ui.draft = Some(Draft { text, mistake });
             // The link carries the draft, so that a reload does not lose it.
             return CHANGED;
         }
         self.ui.draft = None;
+        let text = self.program_of(&text);
         let (now, drive) = (self.session.run().now(), self.playback.drive);
         let same = |one: &Scenario, other: &Scenario| code::text(one) == code::text(other);
         let effects = self.begin_again(&|scenario| code::set(scenario, &text), &same, String::new());
@@ -215,7 +217,8 @@ impl Model {
 
     /// A link must replay the same run in every release, so its draft waits even if it has no error here.
     pub(super) fn restore_draft(&mut self, text: String) -> Effects {
-        let mistake = code::mistake(self.session.record(), &text)
+        let mistake = self
+            .mistake_in(&text)
             .unwrap_or_else(|| say!("this draft has not run yet: edit it to run it").to_owned());
         self.ui.draft = Some(Draft { text, mistake });
         self.revision += 1;

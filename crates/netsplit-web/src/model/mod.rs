@@ -7,6 +7,7 @@ pub mod causal_filter;
 mod changing;
 mod crash_while_sending;
 pub mod diagram;
+mod exercise;
 pub mod history_view;
 pub mod import;
 mod judging;

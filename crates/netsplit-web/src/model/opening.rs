@@ -2,6 +2,7 @@
 
 use netsplit_parts::Missing;
 use netsplit_scenarios::error::{LinkError, OpenError};
+use netsplit_scenarios::exercise::is_exercise;
 use netsplit_scenarios::fingerprint::Departure;
 use netsplit_scenarios::fragment::{Fragment, Source, parse_fragment};
 use netsplit_scenarios::link::{self, Opened, Position};
@@ -143,6 +144,9 @@ impl Model {
     pub(super) fn open_document(&mut self, text: &str, fragment: &str) -> Result<Effects, Missing> {
         let fragment = parse_fragment(fragment);
         needs::of_document(text)?;
+        if is_exercise(text) {
+            return self.open_exercise(text);
+        }
         fragment.iter().try_for_each(needs::of_fragment)?;
         let opened = fragment.and_then(|fragment| Ok((link::load_text(&fragment, text)?, fragment.unknown)));
         Ok(match opened {

@@ -1,5 +1,6 @@
 //! A session as a link: encoding the cursor position and restoring it.
 
+use netsplit_scenarios::exercise::{Exercise, ExerciseError};
 use netsplit_scenarios::fingerprint::Fingerprint;
 use netsplit_scenarios::link::{self, Position};
 use netsplit_sim::id::Step;
@@ -39,6 +40,11 @@ impl Session {
     /// The link's unrecognised items.
     pub fn unknown(&self) -> &[(String, Option<String>)] {
         &self.unknown
+    }
+
+    /// The link's exercise, if it has one.
+    pub(crate) fn exercise(&self) -> Option<&Result<Exercise, ExerciseError>> {
+        self.exercise.get_or_init(|| Exercise::in_items(&self.unknown).map(Box::new)).as_deref()
     }
 }
 

@@ -10,6 +10,7 @@ mod crash_while_sending;
 mod diagram;
 mod drafts;
 mod embed;
+mod exercises;
 mod judging;
 mod knobs;
 mod lesson_instructions;

@@ -2,6 +2,7 @@
 
 mod card;
 mod entry;
+mod exercises;
 mod own;
 mod scene;
 mod search;
@@ -80,6 +81,11 @@ impl Component for Gallery {
     fn view(&self, ctx: &Context<Self>) -> Html {
         let app = &ctx.props().app;
         let found = self.search.found();
+        let mut sections = Vec::from_iter(found.iter().map(|group| section(app, group)));
+        if self.search == GallerySearch::default() {
+            // After the path for beginners.
+            sections.insert(sections.len().min(1), exercises::section(app));
+        }
         let (pointed, left) = (ctx.link().callback(on), ctx.link().callback(|_| GalleryMsg::On(None)));
         html! {
             <div class="gallery-body">
@@ -94,7 +100,7 @@ impl Component for Gallery {
                         <p class="nothing">{ say!("Nothing found. Try another word, such as wall, vote or \
                                                    read.") }</p>
                     }
-                    { for found.iter().map(|group| section(app, group)) }
+                    { for sections }
                 </div>
             </div>
         }

@@ -37,7 +37,7 @@ fn save(app: &AppHandle) -> Callback<MouseEvent> {
 }
 
 /// Converts the title to a file name.
-fn file_name(title: &str) -> String {
+pub(super) fn file_name(title: &str) -> String {
     let letters =
         title.chars().take(60).map(|c| if c.is_ascii_alphanumeric() { c.to_ascii_lowercase() } else { '-' });
     ["netsplit-", letters.collect::<String>().trim_matches('-'), ".json"].concat()

@@ -40,6 +40,9 @@ pub(super) fn draw(app: &AppHandle, fragment: &str) -> Html {
         <>
             <p>{ say!("Anyone who opens this link sees the same run, event for event, paused at this \
                        moment.") }</p>
+            if app.read(|model| model.exercise().is_some()) {
+                <p>{ say!("This link is your solution: hand it in, or open it to continue your work.") }</p>
+            }
             { draft_note(app, fragment) }
             <div class="share-link">
                 <input class="field mono" readonly=true value={link} aria-label={say!("Link to this run")} onfocus={select} />

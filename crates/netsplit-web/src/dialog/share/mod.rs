@@ -1,6 +1,7 @@
 //! The share dialog: all forms of export, in tabbed sections. Each section has its own file.
 
 mod embed;
+mod exercise;
 mod file;
 mod link;
 mod picture;
@@ -21,6 +22,7 @@ use crate::parts::ANALYSIS;
 use crate::stage_contract::AppHandle;
 
 use embed::Embedding;
+use exercise::ExerciseSection;
 use picture::PictureSection;
 
 /// The content of the dialog. The run is paused while it is open, so that the shared state does not change.
@@ -63,11 +65,25 @@ pub(super) enum Section {
     Trace,
     /// The run as a file.
     File,
+    /// The script as an exercise.
+    Exercise,
 }
 
 /// The sections in tab order.
-const SECTIONS: [Section; 6] =
-    [Section::Link, Section::Qr, Section::Embed, Section::Picture, Section::Trace, Section::File];
+const SECTIONS: &[Section] = &[
+    Section::Link,
+    Section::Qr,
+    Section::Embed,
+    Section::Picture,
+    Section::Trace,
+    Section::File,
+    Section::Exercise,
+];
+
+/// The sections that apply to the run. Only the last may not.
+fn sections(model: &Model) -> &'static [Section] {
+    if exercise::is_offered(model) { SECTIONS } else { &SECTIONS[..SECTIONS.len() - 1] }
+}
 
 impl Section {
     fn title(self) -> &'static str {
@@ -78,6 +94,7 @@ impl Section {
             Self::Picture => say!("Picture"),
             Self::Trace => say!("Trace"),
             Self::File => say!("File"),
+            Self::Exercise => say!("Exercise"),
         }
     }
 
@@ -90,6 +107,7 @@ impl Section {
             Self::Picture => "share-tab-picture",
             Self::Trace => "share-tab-trace",
             Self::File => "share-tab-file",
+            Self::Exercise => "share-tab-exercise",
         }
     }
 
@@ -101,6 +119,9 @@ impl Section {
             Self::Picture => (need(&ANALYSIS)?.picture_tab)(app, fragment),
             Self::Trace => (need(&ANALYSIS)?.trace_tab)(app),
             Self::File => file::draw(app),
+            Self::Exercise => {
+                html! { <ExerciseSection app={app.clone()} revision={app.read(Model::revision)} /> }
+            }
         })
     }
 }
@@ -117,7 +138,11 @@ impl Component for Sharing {
         Self { shown: Section::Link, fragment: ctx.props().app.read(Model::shared) }
     }
 
-    fn update(&mut self, _ctx: &Context<Self>, section: Section) -> bool {
+    fn update(&mut self, ctx: &Context<Self>, section: Section) -> bool {
+        if self.shown == Section::Exercise {
+            // That section adds markers to the script.
+            self.fragment = ctx.props().app.read(Model::shared);
+        }
         self.shown = section;
         true
     }
@@ -126,7 +151,7 @@ impl Component for Sharing {
         let app = &ctx.props().app;
         html! {
             <div class="sharing-sections">
-                { tabs(self.shown, &ctx.link().callback(|section| section)) }
+                { tabs(app.read(sections), self.shown, &ctx.link().callback(|section| section)) }
                 <div class="share" id="share-section" role="tabpanel" aria-labelledby={self.shown.tab_id()}>
                     { self.shown.draw(app, &self.fragment).unwrap_or_else(|| awaited(app)) }
                 </div>
@@ -135,11 +160,11 @@ impl Component for Sharing {
     }
 }
 
-fn tabs(shown: Section, show: &Callback<Section>) -> Html {
+fn tabs(sections: &'static [Section], shown: Section, show: &Callback<Section>) -> Html {
     let onkeydown = {
         let show = show.clone();
         Callback::from(move |event: KeyboardEvent| {
-            if let Some(section) = neighbour(&event.key(), shown) {
+            if let Some(section) = neighbour(sections, &event.key(), shown) {
                 event.prevent_default();
                 show.emit(section);
                 focus(section);
@@ -148,7 +173,7 @@ fn tabs(shown: Section, show: &Callback<Section>) -> Html {
     };
     html! {
         <div class="tabs" role="tablist" aria-label={say!("Ways to share")} {onkeydown}>
-            { for SECTIONS.iter().map(|section| tab(*section, *section == shown, show)) }
+            { for sections.iter().map(|section| tab(*section, *section == shown, show)) }
         </div>
     }
 }
@@ -171,16 +196,16 @@ fn tab(section: Section, chosen: bool, show: &Callback<Section>) -> Html {
 }
 
 /// The section that a key press moves to.
-fn neighbour(key: &str, shown: Section) -> Option<Section> {
-    let at = SECTIONS.iter().position(|section| *section == shown).unwrap_or(0);
+fn neighbour(sections: &[Section], key: &str, shown: Section) -> Option<Section> {
+    let at = sections.iter().position(|section| *section == shown).unwrap_or(0);
     let to = match key {
-        "ArrowRight" => (at + 1) % SECTIONS.len(),
-        "ArrowLeft" => (at + SECTIONS.len() - 1) % SECTIONS.len(),
+        "ArrowRight" => (at + 1) % sections.len(),
+        "ArrowLeft" => (at + sections.len() - 1) % sections.len(),
         "Home" => 0,
-        "End" => SECTIONS.len() - 1,
+        "End" => sections.len() - 1,
         _ => return None,
     };
-    SECTIONS.get(to).copied()
+    sections.get(to).copied()
 }
 
 fn focus(section: Section) {

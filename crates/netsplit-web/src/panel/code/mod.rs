@@ -1,5 +1,6 @@
 //! The Code panel: shows the protocol's script for editing, and continues the run with the edited code.
 
+mod exercise;
 mod reference;
 
 use std::collections::BTreeSet;
@@ -28,8 +29,8 @@ pub(crate) fn code(props: &DetailsProps) -> Html {
 
 fn draw(app: &AppHandle, model: &Model) -> Html {
     let (session, draft) = (model.session(), &model.ui().draft);
-    let Some(runs) = code::text(session.scenario()) else { return Html::default() };
-    let text = draft.as_ref().map_or(&*runs, |draft| &draft.text);
+    let Some(text) = model.code_in_editor() else { return Html::default() };
+    let text = text.as_str();
     let mistake = match draft {
         Some(draft) => Some(draft.mistake.clone()),
         None => code::stopped(session.run()),
@@ -40,6 +41,7 @@ fn draw(app: &AppHandle, model: &Model) -> Html {
     html! {
         <div class="code">
             <Editor />
+            { exercise::task(model) }
             <script-editor
                 translate="no"
                 text={text.to_owned()}
@@ -67,6 +69,7 @@ fn draw(app: &AppHandle, model: &Model) -> Html {
                 if let Some((line, moments)) = model.chosen_line().filter(|(_, moments)| !moments.is_empty()) { { ran(app, model, line, moments) } }
                 { original(app, model, text) }
             </div>
+            { exercise::checks(app, model, text) }
             <details class="code-functions">
                 <summary>{ say!("Language reference, with examples") }</summary>
                 { reference::topics(app) }
@@ -125,8 +128,9 @@ fn ran(app: &AppHandle, model: &Model, line: usize, moments: &[Moment]) -> Html 
 /// Buttons to restore the original script and to compare with it side by side.
 fn original(app: &AppHandle, model: &Model, text: &str) -> Html {
     let opened = &model.session().opened().scenario;
-    let Some((name, original)) =
-        code::param(opened).zip(code::text(opened)).filter(|(_, original)| *original != text)
+    let Some((name, original)) = code::param(opened)
+        .zip(code::text(opened))
+        .filter(|(_, original)| *original != text && model.exercise().is_none())
     else {
         return Html::default();
     };

@@ -1,0 +1,52 @@
+//! The gallery's section of programming exercises.
+
+use netsplit_scenarios::exercise::shipped::{self, Listed};
+use netsplit_view::format;
+use netsplit_words::say;
+use yew::prelude::{Callback, Html, MouseEvent, html};
+
+use super::card::level;
+use crate::loading;
+use crate::msg::Msg;
+use crate::parts::ANALYSIS;
+use crate::stage_contract::AppHandle;
+
+/// The section.
+pub(super) fn section(app: &AppHandle) -> Html {
+    html! {
+        <section class="topic" key="exercises">
+            <h3>{ say!("Programming exercises") }</h3>
+            <ul class="cards">{ for shipped::all().iter().map(|exercise| card(app, exercise)) }</ul>
+        </section>
+    }
+}
+
+/// Like the code that they are about, exercises are in English only.
+fn card(app: &AppHandle, exercise: &Listed) -> Html {
+    let difficulty = exercise.level.div_ceil(3).min(3);
+    html! {
+        <li class="exercise-card">
+            <button type="button" class="card" onclick={opens(app, exercise.name)}>
+                <span class="card-title" lang="en" translate="no">{ exercise.title }</span>
+                <span class="card-text" lang="en" translate="no">{ format::capital(exercise.summary) }</span>
+                <span class="card-foot">
+                    <span class="card-level" data-level={difficulty.to_string()}>{ level(difficulty) }</span>
+                </span>
+            </button>
+        </li>
+    }
+}
+
+/// The documents come with the Code panel, so that a link to a lesson does not wait for them.
+fn opens(app: &AppHandle, name: &'static str) -> Callback<MouseEvent> {
+    let app = app.clone();
+    Callback::from(move |_| {
+        let app = app.clone();
+        loading::when_possible(move || {
+            if let Some(document) = (ANALYSIS.get()?.shipped_exercise)(name) {
+                app.send(Msg::OpenDocument { text: document.to_owned(), fragment: String::new() });
+            }
+            Ok(())
+        });
+    })
+}
