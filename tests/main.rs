@@ -12,6 +12,7 @@ mod claims_register;
 mod claims_scripts;
 mod classic_bugs;
 mod docs;
+mod exercises;
 mod goals;
 mod golden;
 mod lessons;

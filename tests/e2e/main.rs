@@ -17,6 +17,7 @@ mod command_line;
 #[cfg(feature = "long")]
 mod courses;
 mod embed;
+mod exercise;
 mod failure;
 #[cfg(feature = "bench")]
 mod figures;
