@@ -13,6 +13,7 @@ mod claims_register;
 mod claims_scripts;
 mod classic_bugs;
 mod docs;
+mod exercises;
 mod find_figures;
 mod goals;
 mod golden;

@@ -6,6 +6,7 @@ mod check_solution;
 mod export;
 mod find;
 mod generate;
+mod grade;
 mod list;
 mod new;
 mod pbs;
