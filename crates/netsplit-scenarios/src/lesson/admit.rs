@@ -13,6 +13,8 @@ use crate::run_record::{Entry, RunRecord};
 
 /// The disallowed differences from the lesson's run; empty if the run is eligible.
 pub fn differences(lesson: &RunRecord, given: &RunRecord, may: &AllowedChanges) -> Vec<String> {
+    let searched = may.search().then(|| as_searched(lesson, given));
+    let lesson = searched.as_ref().unwrap_or(lesson);
     let (ours, theirs) = (&lesson.scenario, &given.scenario);
     if ours.protocol != theirs.protocol {
         let (given, own) = (&theirs.protocol, &ours.protocol);
@@ -28,6 +30,21 @@ pub fn differences(lesson: &RunRecord, given: &RunRecord, may: &AllowedChanges) 
     surroundings(ours, theirs, &mut found);
     script(&lesson.script, &given.script, may, &mut found);
     found
+}
+
+/// The lesson's run with the given run's values for everything that a search varies or shrinks. The protocol,
+/// its settings and the initial conditions stay the lesson's, so a finding is still about the same system.
+fn as_searched(lesson: &RunRecord, given: &RunRecord) -> RunRecord {
+    let (mut searched, theirs) = (lesson.clone(), &given.scenario);
+    searched.set_servers(theirs.nodes);
+    let ours = &mut searched.scenario;
+    (ours.seed, ours.until) = (theirs.seed, theirs.until);
+    ours.clients.clone_from(&theirs.clients);
+    // A search that may slow links down but not reorder messages makes the links FIFO.
+    ours.network.link.fifo |= theirs.network.link.fifo;
+    let is_kept = |own: &Entry| given.script.iter().any(|entry| !entry.muted && same(own, entry));
+    searched.script.retain(|own| own.initial_condition().is_some() || is_kept(own));
+    searched
 }
 
 fn parameters(ours: &Scenario, theirs: &Scenario, may: &AllowedChanges, found: &mut Vec<String>) {

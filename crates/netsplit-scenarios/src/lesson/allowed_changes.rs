@@ -17,6 +17,8 @@ pub(super) enum Change {
     Script,
     /// The seed.
     Seed,
+    /// What a search changes besides adding interventions.
+    Search,
     /// This parameter; any if `None`.
     Param(Option<String>),
     /// This flaw; any if `None`.
@@ -60,8 +62,8 @@ const FAULTS: usize = 8;
 
 /// The list of keywords that a lesson may allow, for error messages.
 pub(super) const KNOWN: &str = "faults, walls, crashes, pauses, links, clocks, messages, tampering, timers, requests, \
-                                orders, conditions, script, seed, params, flaws, “param NAME”, “flaw NAME” and \
-                                “edit OLD => NEW”";
+                                orders, conditions, script, seed, search, params, flaws, “param NAME”, \
+                                “flaw NAME” and “edit OLD => NEW”";
 
 impl AllowedChanges {
     /// Allows the changes that a lesson's keyword names. Returns whether the keyword is valid.
@@ -73,6 +75,7 @@ impl AllowedChanges {
             }
             "script" => Some(Change::Script),
             "seed" => Some(Change::Seed),
+            "search" => Some(Change::Search),
             "params" => Some(Change::Param(None)),
             "flaws" => Some(Change::Flaw(None)),
             _ => named(word),
@@ -95,6 +98,11 @@ impl AllowedChanges {
     /// Whether a solution may use a different seed.
     pub fn seed(&self) -> bool {
         self.0.contains(&Change::Seed)
+    }
+
+    /// Whether a solution may be a run that a search has found.
+    pub(super) fn search(&self) -> bool {
+        self.0.contains(&Change::Search)
     }
 
     /// Whether a solution may set this parameter.
