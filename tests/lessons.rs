@@ -346,6 +346,32 @@ fn a_run_counts_for_a_goal_only_if_it_is_the_lessons_run() {
 }
 
 #[test]
+fn a_search_may_change_the_size_of_a_run_but_not_its_system() {
+    let lesson = find("one-green-run").and_then(LessonItem::lesson).expect("it is there");
+    let (step, goal) = lesson.goal("outside-the-model").expect("it has this goal");
+    let ours = lesson.record(step, None).expect("it opens");
+    let mut found = ours.clone();
+    found.set_servers(3);
+    (found.scenario.seed, found.scenario.until) = (5, SimTime::from_millis(700));
+    found.scenario.network.link.fifo = true;
+    assert_eq!(differences(&ours, &found, lesson.may(goal)), Vec::<String>::new());
+    assert_eq!(differences(&ours, &found, &Default::default()).len(), 4, "only a goal can allow this");
+
+    // A search drops the scenario's own faults, and shrinking removes clients.
+    let mut busy =
+        link::load(&parse_fragment("#scenario=raft/leader-crash").expect("a link")).expect("it opens").record;
+    busy.scenario.params.clone_from(&ours.scenario.params);
+    assert_eq!(differences(&busy, &found, lesson.may(goal)), Vec::<String>::new());
+
+    found.scenario.flaws.insert("vote-not-persisted".to_owned());
+    found.scenario.network.link.loss_ppm = 1;
+    assert_eq!(
+        differences(&ours, &found, lesson.may(goal)),
+        ["the flaw vote-not-persisted is switched on", "the network settings are different"]
+    );
+}
+
+#[test]
 fn code_counts_if_it_is_the_lessons_apart_from_the_allowed_edit() {
     let lesson = find("agreement").and_then(LessonItem::lesson).expect("it is there");
     let (step, goal) = lesson.goal("decide").expect("it has this goal");

@@ -148,6 +148,7 @@ mod tests {
         ("heartbeat", "elections"),
         ("leader election", "raft/first-election"),
         ("fsync", "raft/amnesia-vote"),
+        ("fuzzing", "one-green-run"),
         ("master slave", "register/ca-blocks"),
         ("byzantine", "raft/forged-term"),
         ("rolling upgrade", "raft/two-rollouts"),

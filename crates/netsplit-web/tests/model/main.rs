@@ -13,6 +13,7 @@ mod embed;
 mod judging;
 mod knobs;
 mod lesson_instructions;
+mod lesson_search;
 mod lessons;
 mod locking;
 mod memory;
