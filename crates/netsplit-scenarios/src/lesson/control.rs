@@ -51,7 +51,7 @@ pub const PANELS: [&str; 9] =
 
 /// All panels that a lesson can show. [`PANELS`] cannot grow, because its length is part of its type.
 pub fn panels() -> Vec<&'static str> {
-    [&PANELS[..], &["answers"]].concat()
+    [&PANELS[..], &["answers", "find"]].concat()
 }
 
 impl Control {
@@ -74,7 +74,8 @@ impl Control {
             "select" => rest.parse().map(Self::Select).map_err(|_| bad("expected n1, c1, etc.")),
             "show" if panels().contains(&rest) => Ok(Self::Show(rest.to_owned())),
             "show" => Err(bad(
-                "expected one of spacetime, log, history, metrics, answers, events, inspector, settings, script, why",
+                "expected one of spacetime, log, history, metrics, answers, events, inspector, settings, script, \
+                 why, find",
             )),
             _ => LessonAction::parse(verb, rest).map(Self::Do).map_err(bad),
         }
