@@ -15,6 +15,7 @@ mod finding;
 mod judging;
 mod knobs;
 mod lesson_instructions;
+mod lesson_search;
 mod lessons;
 mod locking;
 mod memory;
