@@ -15,6 +15,7 @@ mod classic_bugs;
 mod docs;
 mod exercises;
 mod find_figures;
+mod find_nothing;
 mod goals;
 mod golden;
 mod lessons;

@@ -7,7 +7,7 @@
 //! use netsplit_explore::find::{Options, Search};
 //! use netsplit_scenarios::run_record::RunRecord;
 //!
-//! let record = RunRecord::from_json(r#"{ "schema": 1, "protocol": "raft", "nodes": 3, "flaws": ["majority_of_live"] }"#)?;
+//! let record = RunRecord::from_json(r#"{ "schema": 1, "protocol": "raft", "nodes": 3, "flaws": ["majority-of-live"] }"#)?;
 //! let search = Search::new(&record, &Options::default())?;
 //! let results = search.run(1_000)?;
 //! let finding = search.shrink(results.finding().expect("the flaw shows").clone()).finish();
@@ -36,6 +36,9 @@ mod shrink;
 mod simpler;
 mod strike;
 mod trial;
+
+#[cfg(test)]
+mod tests;
 
 pub use finding::Finding;
 pub use goal::{Goal, Offer};

@@ -13,8 +13,8 @@ use crate::model::Model;
 use crate::options::Lock;
 
 /// The number of runs in which a script must hold.
-fn planned_runs() -> u64 {
-    3_000
+fn planned_runs(model: &Model) -> u64 {
+    model.exercise().map_or(3_000, |exercise| exercise.runs())
 }
 
 /// The run to search from; `None` while the code has an error, and where the page allows no search.
@@ -22,12 +22,14 @@ pub fn subject(model: &Model) -> Option<Rc<RunRecord>> {
     (model.allows_search() && model.ui().draft.is_none()).then(|| Rc::new(model.session().search_subject()))
 }
 
-/// Whether the search starts without a click. It does for the user's own code, but not for code that they only
+/// Whether the search starts without a click. It does for the user's own code and in an exercise, but not for code that they only
 /// read: in the gallery, in a lesson or on another site.
 pub fn starts_by_itself(model: &Model) -> bool {
     let (now, opened) = (model.session().scenario(), &model.session().opened().scenario);
     let is_edited = code::text(now) != code::text(opened);
-    is_edited || (model.lesson().is_none() && !model.options().embed && is_own_script(opened))
+    is_edited
+        || model.exercise().is_some()
+        || (model.lesson().is_none() && !model.options().embed && is_own_script(opened))
 }
 
 fn is_own_script(scenario: &Scenario) -> bool {
@@ -40,7 +42,7 @@ fn is_own_script(scenario: &Scenario) -> bool {
 /// The search for any failure of this subject.
 pub fn job(model: &Model, subject: Rc<RunRecord>) -> Job {
     let options = default_options(model, &subject);
-    Job::new(subject, options, planned_runs())
+    Job::new(subject, options, planned_runs(model))
 }
 
 /// Any failure under the faults that the protocol tolerates, within the page's locks.
