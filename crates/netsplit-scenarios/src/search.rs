@@ -56,7 +56,7 @@ mod tests {
     }
 
     /// Queries, each with a result that it must find.
-    const TYPED: [(&str, &str); 96] = [
+    const TYPED: [(&str, &str); 97] = [
         ("two generals", "script/byzantine-generals"),
         ("leader", "raft/first-election"),
         ("kafka", "script/broker-log"),

@@ -4,6 +4,7 @@ use std::rc::Rc;
 
 use netsplit_explore::find::Options;
 use netsplit_scenarios::document::Scenario;
+use netsplit_scenarios::exercise::Exercise;
 use netsplit_scenarios::run_record::RunRecord;
 use netsplit_scenarios::{code, gallery};
 use netsplit_sim::describe::ParamValue;
@@ -14,7 +15,7 @@ use crate::options::Lock;
 
 /// The number of runs in which a script must hold.
 fn planned_runs(model: &Model) -> u64 {
-    model.exercise().map_or(3_000, |exercise| exercise.runs())
+    model.exercise().map_or(3_000, Exercise::runs)
 }
 
 /// The run to search from; `None` while the code has an error, and where the page allows no search.
