@@ -15,6 +15,8 @@
 // the server still has under way. Three seconds after the last crash and the
 // last broadcast, every running server must have delivered each value that a
 // running server has broadcast or delivered.
+//
+// In Events, the values 1 to 26 of clients appear as the letters A to Z.
 
 fn start() {
     this.delivered = [];

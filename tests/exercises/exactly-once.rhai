@@ -9,6 +9,8 @@
 // No server crashes, but servers pause, timers fire early, and walls cut the
 // link for a while. Three seconds after the last fault and the last submission,
 // everything must be delivered.
+//
+// In Events, the values 1 to 26 of clients appear as the letters A to Z.
 
 fn start() {
     this.delivered = [];

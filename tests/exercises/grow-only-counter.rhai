@@ -8,8 +8,7 @@
 //
 // Servers crash, restart and pause, and timers fire early. Walls come and go,
 // and messages are lost, duplicated and reordered. One second after the last
-// fault and the last increment, every server should return the full count. The
-// checks allow three, since clients do not ask all the time.
+// fault and the last increment, every server must return the full count.
 
 // The names of the fields of `this` that survive a crash.
 const ON_DISK = [
@@ -83,12 +82,12 @@ fn on_request(r) {
     }
 }
 
-// For each server, `answers` has what it last returned and `floors` the least
-// that it may return next. `read` is set if the event is a read.
+// For each server, `floors` has the least that it may return, and `lagging` its
+// last read if that missed an increment. `read` is set if the event is a read.
 fn remember(nodes) {
     if this.total == () {
         this.total = 0;
-        this.answers = servers.map(|| ());
+        this.lagging = servers.map(|| ());
         this.floors = servers.map(|| 0);
     }
     this.read = ();
@@ -96,8 +95,8 @@ fn remember(nodes) {
     let i = event.server - 1;
     if event.body.op == "read" {
         let value = event.replies[-1].value ?? 0;
-        this.read = #{ value: value, floor: this.floors[i] };
-        this.answers[i] = value;
+        this.read = #{ value: value, floor: this.floors[i], at: now };
+        this.lagging[i] = if value < this.total { this.read };
         this.floors[i] = value;
     } else if now < 2000 {
         this.total += 1;
@@ -123,11 +122,11 @@ fn never_too_low(nodes) {
 
 // Once the increments have ended, every server returns their number.
 fn finally_converged(nodes) {
-    for (answer, i) in this.answers {
-        if answer != () && answer < this.total {
-            if !nodes.some(|| this.id == i + 1) { continue; }
-            fail("{node} still returns {n} after {n} increments.",
-                i + 1, answer, this.total);
+    for (read, i) in this.lagging {
+        // A server that nobody asks any more may have caught up.
+        if read != () && now - read.at < 1500 {
+            fail("{node} still returns {n} when the count is {n}.",
+                i + 1, read.value, this.total);
         }
     }
 }

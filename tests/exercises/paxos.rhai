@@ -10,6 +10,8 @@
 // servers may stay down for good. Otherwise a message takes up to 25 ms. If a
 // server has been asked to propose and has not crashed since, every running
 // server must have decided three seconds after that and after the last fault.
+//
+// In Events, the values 1 to 26 of clients appear as the letters A to Z.
 
 // The names of the fields of `this` that survive a crash.
 const ON_DISK = [
@@ -80,14 +82,20 @@ fn on_promise(from, m) {
         this.highest = m.accepted;
     }
     if this.promises.len() < majority { return; }
-    send(servers, "accept", #{ ballot: m.ballot, value: this.highest.value });
+    let proposal = #{ ballot: m.ballot, value: this.highest.value };
+    send(others, "accept", proposal);
+    this.on_accept(me, proposal);
 }
 
 fn on_accept(from, proposal) {
     if proposal.ballot < this.promised { return; }
     this.promised = proposal.ballot;
     this.accepted = proposal;
-    send(from, "accepted", proposal);
+    if from == me {
+        this.on_accepted(me, proposal);
+    } else {
+        send(from, "accepted", proposal);
+    }
 }
 
 fn on_accepted(from, m) {

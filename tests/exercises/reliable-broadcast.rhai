@@ -12,6 +12,8 @@
 // and messages are lost, duplicated and reordered. Three seconds after the last
 // fault and the last broadcast, every running server must have delivered each
 // value that a running server has broadcast or delivered.
+//
+// In Events, the values 1 to 26 of clients appear as the letters A to Z.
 
 fn start() {
     this.delivered = [];
@@ -65,7 +67,8 @@ const SAFE_DESPITE = [
     "crash", "pause", "wall", "loss", "duplication", "delay", "reordering",
     "timer",
 ];
-const LIVE_DESPITE = SAFE_DESPITE;
+// Fewer types make it likelier that a run has a sender crash at a bad moment.
+const LIVE_DESPITE = ["crash", "wall", "loss"];
 const MODEL = "register";
 const CONSISTENCY = "none";
 
