@@ -1,6 +1,6 @@
 //! Verdicts as sentences, shared by the page and the terminal. They are worded as claims.
 
-use netsplit_words::{language, say, told, word};
+use netsplit_words::{grouped, say, told, word};
 
 use crate::causal::left;
 use crate::history::{History, Key, Operation, Outcome, Process, Request, Row, Time, Value};
@@ -262,19 +262,6 @@ fn precedes(names: &dyn Names, history: &History, first: Row, then: Row, why: Wh
         ),
         (Why::Causally, _) => say!("{after} could have known about {before}", after, before),
     }
-}
-
-/// Formats a count with thousands separators.
-fn grouped(number: u64) -> String {
-    let digits = number.to_string();
-    let mut out = String::new();
-    for (at, digit) in digits.chars().enumerate() {
-        if at > 0 && (digits.len() - at).is_multiple_of(3) {
-            out.push(language().group);
-        }
-        out.push(digit);
-    }
-    out
 }
 
 fn begun(sentence: &str) -> String {

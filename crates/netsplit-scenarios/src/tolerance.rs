@@ -20,7 +20,8 @@ use crate::run_record::RunRecord;
 use crate::{code, judge};
 
 use FaultType::{
-    Clock, Crash, Delay, DiskLoss, Duplication, Loss, Pause, PowerLoss, Reordering, Restart, Timer, Wall,
+    Clock, Crash, Delay, DiskLoss, Duplication, Halt, Loss, Pause, PowerLoss, Reordering, Restart, Timer,
+    Wall,
 };
 
 /// A type of fault that a protocol may tolerate.
@@ -32,6 +33,8 @@ pub enum FaultType {
     Crash,
     /// A crashed server starts again from its disk.
     Restart,
+    /// A crashed server stays down, although others may restart.
+    Halt,
     /// A server freezes for a while.
     Pause,
     /// Some links are cut for a while.
@@ -55,9 +58,10 @@ pub enum FaultType {
 }
 
 /// Each type with its name and its label, in the order of the enum.
-const TYPES: [(FaultType, &str, &str); 12] = [
+const TYPES: [(FaultType, &str, &str); 13] = [
     (Crash, "crash", word!("crashes")),
     (Restart, "restart", word!("restarts")),
+    (Halt, "halt", word!("crashes for good")),
     (Pause, "pause", word!("pauses")),
     (Wall, "wall", word!("walls")),
     (Loss, "loss", word!("lost messages")),
@@ -209,7 +213,7 @@ fn is_allowed(fault: FaultType, model: (Option<Timing>, Option<Delivery>, Option
         Pause | Delay | Reordering | Timer | Clock => model.0 != Some(Timing::Synchronous),
         Wall | Loss | Duplication => model.1 != Some(Delivery::Reliable),
         Restart | PowerLoss | DiskLoss => model.2 != Some(Failures::CrashStop),
-        Crash => true,
+        Crash | Halt => true,
     }
 }
 

@@ -11,7 +11,7 @@
 // timeout is fixed. Its servers never restart; here they may.
 
 // What a search for failures may assume.
-const SAFE_DESPITE = ["crash", "restart"];
+const SAFE_DESPITE = ["crash", "restart", "halt"];
 
 // The time between heartbeats, in ms.
 const EVERY = 50;

@@ -10,7 +10,7 @@
 // servers crash, the service ends.
 
 // What a search for failures may assume.
-const SAFE_DESPITE = ["crash"];
+const SAFE_DESPITE = ["crash", "restart", "halt"];
 
 const BEAT = 50;
 // Must exceed BEAT by several message delays.

@@ -15,7 +15,7 @@
 // "pre-committed".
 
 // What a search for failures may assume.
-const SAFE_DESPITE = ["crash", "restart"];
+const SAFE_DESPITE = ["crash", "restart", "halt"];
 
 // In ms. It must exceed a round trip, including the disk writes.
 const TIMEOUT = 90;

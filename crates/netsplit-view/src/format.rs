@@ -44,15 +44,7 @@ pub fn count(number: u64, one: &str, many: &str) -> String {
 
 /// A number with the current language's thousands separator.
 pub fn grouped(number: u64) -> String {
-    let digits = number.to_string();
-    let mut text = String::with_capacity(digits.len() + digits.len() / 3);
-    for (place, digit) in digits.chars().enumerate() {
-        if place > 0 && (digits.len() - place).is_multiple_of(3) {
-            text.push(language().group);
-        }
-        text.push(digit);
-    }
-    text
+    netsplit_words::grouped(number)
 }
 
 /// Spells out small numbers for use in sentences: `two`, but `13`.

@@ -58,6 +58,20 @@ macro_rules! say {
     }};
 }
 
+/// A number with the current language's thousands separator.
+#[doc(hidden)]
+pub fn grouped(number: u64) -> String {
+    let digits = number.to_string();
+    let mut text = String::with_capacity(digits.len() + digits.len() / 3);
+    for (place, digit) in digits.chars().enumerate() {
+        if place > 0 && (digits.len() - place).is_multiple_of(3) {
+            text.push(language().group);
+        }
+        text.push(digit);
+    }
+    text
+}
+
 /// Marks a string in a `const` table for translation. Evaluates to the English text; pass it to [`told`]
 /// where it is shown.
 #[macro_export]

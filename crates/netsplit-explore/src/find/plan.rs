@@ -68,7 +68,7 @@ impl Plan {
         let is_first = number == 0;
         // Runs that wait for recovery are several times as long as the others.
         let for_liveness = search.faults_for_liveness.as_ref();
-        let for_liveness = for_liveness.filter(|_| is_first || goal.is_liveness() || draw.one_in(5));
+        let for_liveness = for_liveness.filter(|_| is_first || goal.is_liveness() || draw.one_in(4));
         let allowed = for_liveness.unwrap_or(&search.faults).clone();
 
         let end = scenario.until.min(LATEST_START);
@@ -93,7 +93,7 @@ impl Plan {
         Self {
             seed: if is_first { scenario.seed } else { draw.below(1_000_000) },
             tactics: (0..count)
-                .filter_map(|_| Tactic::drawn(&actions, search.timeout, window, &mut draw))
+                .filter_map(|_| Tactic::drawn(&actions, search.timeout, (from, window), &mut draw))
                 .collect(),
             until: (if is_first { to.max(SimTime::ZERO + tail) } else { to + tail })
                 .max(wanted.unwrap_or_default()),
@@ -110,7 +110,12 @@ impl Plan {
 }
 
 impl Tactic {
-    fn drawn(actions: &[Action], timeout: SimDuration, window: SimDuration, draw: &mut Draw) -> Option<Self> {
+    fn drawn(
+        actions: &[Action],
+        timeout: SimDuration,
+        (from, window): (SimTime, SimDuration),
+        draw: &mut Draw,
+    ) -> Option<Self> {
         let sometimes = |draw: &mut Draw| {
             if draw.one_in(3) { draw.log_uniform(INSTANT, timeout) } else { SimDuration::ZERO }
         };
@@ -132,7 +137,7 @@ impl Tactic {
             lag: sometimes(draw),
             duration: draw.log_uniform(shortest, window),
             rest: sometimes(draw),
-            rests_until: SimTime::ZERO,
+            rests_until: from + SimDuration(if draw.one_in(3) { draw.below(window.0) } else { 0 }),
         })
     }
 }

@@ -2,7 +2,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use netsplit_words::say;
+use netsplit_words::{grouped, say};
 
 use super::finding::Finding;
 use super::search::{Search, labels};
@@ -114,7 +114,7 @@ impl Results {
 
     /// Says what a search without a finding has tried, and what it has not.
     pub fn summary(&self) -> String {
-        let (runs, faults, undecided) = (self.counted, &self.faults, self.undecided);
+        let (runs, faults, undecided) = (grouped(self.counted), &self.faults, self.undecided);
         let mut sentences = vec![if faults.is_empty() {
             say!("Nothing found in {runs, plural, one {# run} other {# runs}} without faults.", runs)
         } else {

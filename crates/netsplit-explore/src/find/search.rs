@@ -11,6 +11,7 @@ use netsplit_scenarios::{code, limits};
 use netsplit_sim::intervention::{CrashKind, Intervention};
 use netsplit_sim::run::{Progress, Run};
 use netsplit_sim::time::{SimDuration, SimTime};
+use netsplit_sim::workload::Workload;
 use netsplit_words::say;
 use serde::{Deserialize, Serialize};
 use thiserror::Error;
@@ -22,6 +23,7 @@ use super::nemesis::Nemesis;
 use super::plan::Plan;
 use super::results::Results;
 use super::shrink::Shrink;
+use super::strike::{Action, is_open_loop, visible_timers};
 use super::trial::Trial;
 use crate::sweep::Shard;
 
@@ -151,6 +153,9 @@ impl Search {
         let mut record = self.base.clone();
         record.set_servers(plan.servers);
         (record.scenario.seed, record.scenario.until) = (plan.seed, plan.until);
+        if plan.tactics.iter().any(|tactic| tactic.action == Action::Request) {
+            add_idle_client(&mut record);
+        }
         // An intervention discards the rest of the schedule, so the nemesis applies the scenario's own entries.
         let (initial, later) =
             record.script.into_iter().partition(|entry| entry.initial_condition().is_some());
@@ -176,7 +181,14 @@ impl Search {
             record.scenario.protocol == now.protocol && fault_types(&record).is_subset(&self.faults);
         (record.scenario.params, record.scenario.flaws) = (now.params.clone(), now.flaws.clone());
         (record.scenario.title, record.scenario.rollouts) = (now.title.clone(), now.rollouts.clone());
-        self.replay(record).ok().filter(|_| applies)
+        // Shrinking may have removed the end of a fault, after which no progress is owed.
+        let judge = Judge::new(self.goal.clone(), self.tolerance.consistency, false);
+        let trial = if earlier.goal.is_liveness() {
+            self.replay(record).ok()
+        } else {
+            Trial::new(0, record, judge, None, false).ok()
+        };
+        trial.filter(|_| applies)
     }
 
     /// Makes up to this many runs on the calling thread, and stops at the first finding.
@@ -223,6 +235,20 @@ fn without_faults(record: &RunRecord) -> RunRecord {
     base
 }
 
+/// Adds a client for the requests of the search, unless one of the scenario's can make them.
+fn add_idle_client(record: &mut RunRecord) {
+    let clients = record.scenario.topology().clients();
+    if clients.clone().count() < limits::CLIENTS && !clients.into_iter().any(|id| is_open_loop(record, id)) {
+        record.add_client();
+        record
+            .scenario
+            .clients
+            .last_mut()
+            .into_iter()
+            .for_each(|it| it.workload = Workload::Script(Vec::new()));
+    }
+}
+
 fn goal(want: &str, offers: &[Offer], base: &RunRecord) -> Result<Goal, FindError> {
     if want.trim_start().starts_with('{') {
         let bad = |problem: &dyn ToString| FindError::BadExpectation(problem.to_string());
@@ -248,9 +274,7 @@ fn runs_on(base: &RunRecord, servers: u16) -> bool {
 fn longest_timeout(run: &mut dyn Run) -> SimDuration {
     let mut longest = None;
     for _ in 0..SURVEYED_STEPS {
-        let timers = run.topology().servers().flat_map(|id| run.timers(id));
-        let own =
-            timers.filter(|it| run.about().timers.get(usize::from(it.timer.0)).is_some_and(|it| it.on_stage));
+        let own = run.topology().servers().flat_map(|id| visible_timers(run, id));
         longest = longest.max(own.map(|timer| timer.due_at.since(timer.set_at)).max());
         if run.step_forward() != Ok(Progress::Arrived) {
             break;

@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 
 use netsplit_scenarios::run_record::RunRecord;
 use netsplit_scenarios::tolerance::{FaultType, FaultTypes};
-use netsplit_sim::describe::Tone;
+use netsplit_sim::describe::{TimerView, Tone};
 use netsplit_sim::event::Fate;
 use netsplit_sim::history::{Function, Operation};
 use netsplit_sim::id::{Link, MessageId, NodeId, Topology, WallId};
@@ -25,6 +25,7 @@ pub(super) enum Action {
     Crash(CrashKind),
     /// Several servers crash together, as when a rack loses power.
     CrashMany(CrashKind),
+    CrashWhileSending,
     Pause,
     Wall,
     Drop,
@@ -39,7 +40,8 @@ pub(super) enum Action {
 }
 
 /// Each action with the type of fault that it needs. Those that find the most are listed twice.
-const ACTIONS: [(Action, FaultType); 18] = [
+const ACTIONS: [(Action, FaultType); 19] = [
+    (Action::CrashWhileSending, FaultType::Crash),
     (Action::Crash(CrashKind::KeepWritten), FaultType::Crash),
     (Action::Crash(CrashKind::KeepWritten), FaultType::Crash),
     (Action::CrashMany(CrashKind::KeepWritten), FaultType::Crash),
@@ -97,6 +99,8 @@ pub(super) struct Striker {
     requests: i64,
     crashed_for_good: BTreeSet<NodeId>,
     is_fifo: bool,
+    /// The clients that can take a request without stalling their workload.
+    clients: Vec<NodeId>,
 }
 
 /// The values that requests write start here, above those of the workloads, so that each is unique.
@@ -108,6 +112,7 @@ impl Striker {
             walls: 0,
             requests: 0,
             crashed_for_good: BTreeSet::new(),
+            clients: record.scenario.topology().clients().filter(|id| is_open_loop(record, *id)).collect(),
             is_fifo: record.scenario.network.link.fifo,
         }
     }
@@ -118,12 +123,33 @@ impl Striker {
             (plan.tactics[tactic].action, aim.server(plan.tactics[tactic].target, &mut plan.draw));
         let draw = &mut plan.draw;
         match action {
-            Action::Crash(kind) => self.crash(server, kind, aim, plan),
+            Action::Crash(kind) => self.crash(server, kind, &[], aim, plan),
+            Action::CrashWhileSending if !aim.actor.is_client() => {
+                let mut unsent = aim.messages();
+                if unsent.len() < 2 {
+                    return Vec::new();
+                }
+                // The hard case is that just one recipient hears the broadcast.
+                let heard = if draw.one_in(2) { 1 } else { draw.below(unsent.len() as u64) };
+                for _ in 0..heard {
+                    unsent.remove(draw.below(unsent.len() as u64) as usize);
+                }
+                self.crash(
+                    aim.actor,
+                    CrashKind::KeepWritten,
+                    &unsent,
+                    &Aim { start: aim.run.now(), ..*aim },
+                    plan,
+                )
+            }
             Action::CrashMany(kind) => {
                 let all = draw.one_in(2);
                 let servers =
                     aim.run.topology().servers().filter(|id| *id == server || all || draw.one_in(2));
-                Vec::from_iter(servers).into_iter().flat_map(|id| self.crash(id, kind, aim, plan)).collect()
+                Vec::from_iter(servers)
+                    .into_iter()
+                    .flat_map(|id| self.crash(id, kind, &[], aim, plan))
+                    .collect()
             }
             Action::Pause if aim.run.status(server) == Status::Up => {
                 aim.during(Intervention::Pause(server), Intervention::Resume(server))
@@ -162,7 +188,7 @@ impl Striker {
                 Intervention::SetDisk(server, None),
             ),
             Action::FireTimer => {
-                let timer = draw.any(&aim.run.timers(server));
+                let timer = draw.any(&visible_timers(aim.run, server));
                 Vec::from_iter(timer.map(|timer| (aim.start, Intervention::FireTimer(server, timer.timer))))
             }
             Action::WrongClock if draw.one_in(2) => {
@@ -177,30 +203,34 @@ impl Striker {
             Action::Request => {
                 Vec::from_iter(self.request(server, aim.run, draw).map(|what| (aim.start, what)))
             }
-            Action::Pause | Action::HoldBack => Vec::new(),
+            Action::CrashWhileSending | Action::Pause | Action::HoldBack => Vec::new(),
         }
     }
 
-    /// A crash, which loses some of the messages that the server is sending.
-    fn crash(&mut self, server: NodeId, kind: CrashKind, aim: &Aim<'_>, plan: &mut Plan) -> Fault {
-        let restarts = plan.allowed.contains(&FaultType::Restart);
-        let is_one_too_many = !restarts && self.crashed_for_good.len() >= plan.most_crashed;
-        if aim.run.status(server) == Status::Crashed || is_one_too_many {
+    /// A crash, before which these messages do not leave.
+    fn crash(
+        &mut self,
+        server: NodeId,
+        kind: CrashKind,
+        unsent: &[MessageId],
+        aim: &Aim<'_>,
+        plan: &mut Plan,
+    ) -> Fault {
+        let can_halt = self.crashed_for_good.len() < plan.most_crashed;
+        let halts = can_halt && plan.allowed.contains(&FaultType::Halt) && plan.draw.one_in(2);
+        let restarts = plan.allowed.contains(&FaultType::Restart) && !halts;
+        if aim.run.status(server) == Status::Crashed || !(restarts || can_halt) {
             return Vec::new();
         }
         self.crashed_for_good.extend((!restarts).then_some(server));
         let mut fault = vec![(aim.start, Intervention::Crash(server, kind))];
-        if aim.start == aim.run.now() && plan.draw.one_in(2) {
-            let unsent =
-                |id: MessageId| Vec::from_iter((id.link.from == server).then_some(Intervention::Drop(id)));
-            fault.extend(aim.on_messages(&mut plan.draw, unsent));
-        }
+        fault.extend(unsent.iter().map(|id| (aim.start, Intervention::Drop(*id))));
         fault.extend(restarts.then_some((aim.end, Intervention::Restart(server))));
         fault
     }
 
     fn request(&mut self, server: NodeId, run: &dyn Run, draw: &mut Draw) -> Option<Intervention> {
-        let client = draw.any(&Vec::from_iter(run.topology().clients()))?;
+        let client = draw.any(&self.clients)?;
         // Like an earlier operation, so that it suits the object and meets the others on their key.
         let earlier = draw.any(run.history()).map_or(Operation::read(0), |row| row.operation);
         let key = earlier.key;
@@ -243,11 +273,33 @@ impl Aim<'_> {
 
     /// Acts at once on the messages that were just sent: on all of them, or on a random part.
     fn on_messages(&self, draw: &mut Draw, act: impl Fn(MessageId) -> Vec<Intervention>) -> Fault {
-        let sent = self.run.sent(self.run.step()).iter().filter(|sent| sent.fate == Fate::Deliver);
         let all = draw.one_in(3);
-        let chosen = sent.filter(|sent| sent.id.copy == 0 && (all || draw.one_in(2)));
-        chosen.flat_map(|sent| act(sent.id)).map(|what| (self.run.now(), what)).collect()
+        let chosen = self.messages().into_iter().filter(|_| all || draw.one_in(2));
+        chosen.flat_map(act).map(|what| (self.run.now(), what)).collect()
     }
+
+    /// The messages that the actor has just put on the network.
+    fn messages(&self) -> Vec<MessageId> {
+        let sent = self
+            .run
+            .sent(self.run.step())
+            .iter()
+            .filter(|sent| sent.fate == Fate::Deliver)
+            .map(|sent| sent.id);
+        sent.filter(|id| id.copy == 0 && id.link.from == self.actor && id.link.to != self.actor).collect()
+    }
+}
+
+/// A closed loop ends for good if its next operation has to queue behind an added request.
+pub(super) fn is_open_loop(record: &RunRecord, client: NodeId) -> bool {
+    !record.scenario.clients[usize::from(client.index())].workload.waits_for_answers()
+}
+
+/// A server's running timers, without those that only serve the simulator or the bookkeeping.
+pub(super) fn visible_timers(run: &dyn Run, server: NodeId) -> Vec<TimerView> {
+    let mut timers = run.timers(server);
+    timers.retain(|it| run.about().timers.get(usize::from(it.timer.0)).is_some_and(|kind| kind.on_stage));
+    timers
 }
 
 fn any_server(topology: Topology, draw: &mut Draw) -> NodeId {
