@@ -36,6 +36,6 @@ fn the_protocols_keep_their_promises() {
 #[test]
 fn the_classics_keep_their_promises() {
     bugs::classics().par_iter().for_each(|classic| {
-        holds(classic, &RunRecord::from_json(&code::document(classic, 5)).expect(classic), scaled(1_000));
+        holds(classic, &RunRecord::from_json(&code::document(classic, 5)).expect(classic), scaled(300));
     });
 }

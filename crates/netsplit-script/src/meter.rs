@@ -34,7 +34,7 @@ pub(crate) struct Meter {
     /// The length of the longest string so far.
     longest: Cell<u64>,
     /// Where work was last charged. Rhai drops the position of an error that cannot be caught.
-    pub(crate) position: Cell<Position>,
+    pub(crate) position: Cell<Option<Position>>,
     /// The variables that this handler's closures have captured.
     captured: RefCell<Vec<Dynamic>>,
 }

@@ -252,8 +252,8 @@ impl Script {
             let error = ScriptError::from(error);
             match self.meter.position.get() {
                 _ if error.line > 0 => self.markers.locate(error),
-                Position::NONE => ScriptError::at(start_of(&self.text, function), error.what),
-                last => self.markers.locate(ScriptError::at(last, error.what)),
+                None | Some(Position::NONE) => ScriptError::at(start_of(&self.text, function), error.what),
+                Some(last) => self.markers.locate(ScriptError::at(last, error.what)),
             }
         })
     }

@@ -10,7 +10,7 @@ use serde_json::{Value, json};
 use crate::shell::{Called, file, file_with, netsplit, netsplit_on_threads};
 
 /// Raft with a flaw that needs faults to show.
-const FLAWED: [&str; 7] = ["find", "raft/playground", "--flaw", "majority_of_live", "--nodes", "3", "--json"];
+const FLAWED: [&str; 7] = ["find", "raft/playground", "--flaw", "majority-of-live", "--nodes", "3", "--json"];
 
 /// It fails after any restart. One handler never runs.
 const FORGETFUL: &str = r#"// Forgetful.

@@ -62,7 +62,7 @@ pub(super) fn offers(run: &dyn Run) -> Vec<Offer> {
         ),
         (has_clients, "stale-read", say!("a read is stale"), Goal::StaleRead),
         (has_clients, "lost-write", say!("an acknowledged write is lost"), Goal::LostWrite),
-        (has_clients, "not-linearizable", say!("the history is not linearizable"), not_linearizable),
+        (has_clients, "not-linearizable", say!("the clients’ history is not linearizable"), not_linearizable),
         (
             has_clients,
             "no-progress",

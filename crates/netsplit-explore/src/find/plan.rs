@@ -90,11 +90,16 @@ impl Plan {
         let is_synchronous = !search.tolerance.safety.contains(&FaultType::Delay);
         let actions = Action::all(&allowed, !scenario.clients.is_empty());
         let count = if is_first { 0 } else { draw.pick([1, 2, 2, 3, 3, 4, 5, 6]) };
+        let drawn =
+            (0..count).filter_map(|_| Tactic::drawn(&actions, search.timeout, (from, window), &mut draw));
+        let mut tactics = Vec::from_iter(drawn);
+        if !is_first && allowed.contains(&FaultType::Delay) && draw.one_in(2) {
+            tactics
+                .push(Tactic::slow_network(draw.log_uniform(SimDuration(search.timeout.0 / 8), timeouts(2))));
+        }
         Self {
             seed: if is_first { scenario.seed } else { draw.below(1_000_000) },
-            tactics: (0..count)
-                .filter_map(|_| Tactic::drawn(&actions, search.timeout, (from, window), &mut draw))
-                .collect(),
+            tactics,
             until: (if is_first { to.max(SimTime::ZERO + tail) } else { to + tail })
                 .max(wanted.unwrap_or_default()),
             to: if is_first { SimTime::ZERO } else { to },
@@ -107,9 +112,41 @@ impl Plan {
             draw,
         }
     }
+
+    /// The n-th variation of this plan: the same tactics with other luck, and with very few faults.
+    pub(super) fn frugal(mut self, n: u64) -> Self {
+        let mut draw = keyed(self.draw.next_u64(), n);
+        self.tactics.retain(|_| !draw.one_in(4));
+        if draw.one_in(2) {
+            self.from = SimTime::ZERO;
+        }
+        for tactic in &mut self.tactics {
+            (tactic.budget, tactic.rests_until) = (tactic.budget.min(draw.pick([1, 1, 2])), SimTime::ZERO);
+            if draw.one_in(2) && tactic.action != Action::SlowNetwork {
+                (tactic.key, tactic.selectivity) = (draw.next_u64(), draw.pick([3, 6]));
+            }
+        }
+        Self { seed: draw.below(1_000_000), draw, ..self }
+    }
 }
 
 impl Tactic {
+    /// Makes messages take up to this long, from the first cue until the faults end.
+    fn slow_network(longest: SimDuration) -> Self {
+        Self {
+            action: Action::SlowNetwork,
+            target: Target::Any,
+            key: 0,
+            selectivity: 1,
+            eagerness: u64::MAX,
+            budget: 1,
+            lag: SimDuration::ZERO,
+            duration: longest,
+            rest: SimDuration::ZERO,
+            rests_until: SimTime::ZERO,
+        }
+    }
+
     fn drawn(
         actions: &[Action],
         timeout: SimDuration,
@@ -120,8 +157,9 @@ impl Tactic {
             if draw.one_in(3) { draw.log_uniform(INSTANT, timeout) } else { SimDuration::ZERO }
         };
         let shortest = if draw.one_in(2) { INSTANT } else { SimDuration(timeout.0 / 2) };
+        let action = draw.any(actions)?;
         Some(Self {
-            action: draw.any(actions)?,
+            action,
             target: draw.pick([
                 Target::Actor,
                 Target::Actor,
@@ -133,7 +171,8 @@ impl Tactic {
             key: draw.next_u64(),
             selectivity: draw.pick([1, 3, 6, 6, 12]),
             eagerness: draw.pick([1, 4, 16, 1_000]),
-            budget: draw.pick([1, 1, 2, 3, 5, 10, 30]),
+            // A restart disturbs so little that it can be tried at every occasion.
+            budget: if action == Action::Bounce { 30 } else { draw.pick([1, 1, 2, 3, 5, 10, 30]) },
             lag: sometimes(draw),
             duration: draw.log_uniform(shortest, window),
             rest: sometimes(draw),

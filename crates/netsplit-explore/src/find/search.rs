@@ -149,7 +149,16 @@ impl Search {
 
     /// Starts the run with this number. The first has no faults.
     pub fn trial(&self, number: u64) -> Result<Trial, FindError> {
-        let plan = Plan::of(self, number);
+        self.start(number, Plan::of(self, number), &self.goal, !self.statements.is_empty())
+    }
+
+    pub(super) fn start(
+        &self,
+        number: u64,
+        plan: Plan,
+        goal: &Goal,
+        traces: bool,
+    ) -> Result<Trial, FindError> {
         let mut record = self.base.clone();
         record.set_servers(plan.servers);
         (record.scenario.seed, record.scenario.until) = (plan.seed, plan.until);
@@ -160,9 +169,9 @@ impl Search {
         let (initial, later) =
             record.script.into_iter().partition(|entry| entry.initial_condition().is_some());
         record.script = initial;
-        let judge = Judge::new(self.goal.clone(), self.tolerance.consistency, plan.judges_liveness);
+        let judge = Judge::new(goal.clone(), self.tolerance.consistency, plan.judges_liveness);
         let nemesis = Nemesis::new(plan, &record, later);
-        Ok(Trial::new(number, record, judge, Some(nemesis), !self.statements.is_empty())?)
+        Ok(Trial::new(number, record, judge, Some(nemesis), traces)?)
     }
 
     /// Starts a given run, to see whether it meets the goal.
@@ -202,7 +211,7 @@ impl Search {
 
     /// Starts shrinking a finding.
     pub fn shrink(&self, finding: Finding) -> Shrink {
-        Shrink::new(finding, self.fewest_servers, self.timeout)
+        Shrink::new(self.clone(), finding)
     }
 
     /// Says which of the finding's faults the protocol does not claim to tolerate; `None` if it tolerates all.

@@ -4,23 +4,16 @@ use netsplit_scenarios::run_record::RunRecord;
 use netsplit_scenarios::whole_faults::{ends, is_fault, whole_faults};
 use netsplit_sim::id::NodeId;
 use netsplit_sim::intervention::{CrashKind, Intervention};
-use netsplit_sim::time::{SimDuration, SimTime};
+use netsplit_sim::time::SimTime;
 use netsplit_sim::workload::Workload;
 
 use super::finding::Finding;
 use super::goal::Goal;
+use super::search::Search;
 
 const MILLISECOND: u64 = 1_000_000;
 /// The multiples that times are rounded to, coarsest first.
 const ROUND: [u64; 3] = [100 * MILLISECOND, 10 * MILLISECOND, MILLISECOND];
-
-/// The limits of simplification.
-#[derive(Clone, Copy)]
-pub(super) struct Room {
-    pub(super) fewest_servers: u16,
-    /// The run goes on for two of these after the failure, since an edit may delay it.
-    pub(super) timeout: SimDuration,
-}
 
 pub(super) enum Edit {
     /// Removes the entries at these positions.
@@ -42,18 +35,19 @@ pub(super) enum Edit {
 
 impl Edit {
     /// All simplifications of a finding, the largest first.
-    pub(super) fn all(finding: &Finding, room: Room) -> Vec<Self> {
+    pub(super) fn all(finding: &Finding, search: &Search) -> Vec<Self> {
         let (record, mut edits) = (&finding.record, Vec::new());
         // Without its requests, or with a fault that never ends, any protocol makes no progress.
         let is_liveness = finding.goal.is_liveness() || finding.goal == Goal::LostWrite;
-        let end = SimTime((finding.time + room.timeout + room.timeout).0.next_multiple_of(ROUND[0]));
+        // The run goes on a little after the failure, since an edit may delay it.
+        let end = SimTime((finding.time + search.timeout + search.timeout).0.next_multiple_of(ROUND[0]));
         edits.extend((end < record.scenario.until).then_some(Self::EndAt(end)));
         edits.extend(removals(finding));
         edits.extend(parts_of_faults(record, is_liveness));
         if finding.goal != Goal::NoProgress {
             edits.extend(record.scenario.topology().clients().rev().flat_map(|id| of_client(record, id)));
         }
-        edits.extend((record.scenario.nodes > room.fewest_servers).then_some(Self::RemoveServer));
+        edits.extend((record.scenario.nodes > search.fewest_servers).then_some(Self::RemoveServer));
         edits.extend(roundings(record));
         edits
     }

@@ -16,7 +16,7 @@ use netsplit_sim::run::{Run, Status};
 use netsplit_sim::time::{SimDuration, SimTime};
 
 use super::judge::servers_in;
-use super::plan::Plan;
+use super::plan::{INSTANT, Plan};
 use super::random::Choose;
 
 /// What a tactic does.
@@ -26,13 +26,19 @@ pub(super) enum Action {
     /// Several servers crash together, as when a rack loses power.
     CrashMany(CrashKind),
     CrashWhileSending,
+    /// A server restarts at once, so that it loses its memory but misses nothing.
+    Bounce,
     Pause,
     Wall,
     Drop,
     Duplicate,
     SlowLinks,
+    /// All links become slow and erratic, which widens every race.
+    SlowNetwork,
     HoldBack,
     FireTimer,
+    /// The timers of several servers expire together, so that they compete.
+    FireTimers,
     SlowDisk,
     WrongClock,
     /// Not a fault: a client asks the target, at a moment that its workload would rarely choose.
@@ -40,7 +46,9 @@ pub(super) enum Action {
 }
 
 /// Each action with the type of fault that it needs. Those that find the most are listed twice.
-const ACTIONS: [(Action, FaultType); 19] = [
+const ACTIONS: [(Action, FaultType); 21] = [
+    (Action::Bounce, FaultType::Restart),
+    (Action::Bounce, FaultType::Restart),
     (Action::CrashWhileSending, FaultType::Crash),
     (Action::Crash(CrashKind::KeepWritten), FaultType::Crash),
     (Action::Crash(CrashKind::KeepWritten), FaultType::Crash),
@@ -57,7 +65,7 @@ const ACTIONS: [(Action, FaultType); 19] = [
     (Action::HoldBack, FaultType::Reordering),
     (Action::HoldBack, FaultType::Reordering),
     (Action::FireTimer, FaultType::Timer),
-    (Action::FireTimer, FaultType::Timer),
+    (Action::FireTimers, FaultType::Timer),
     (Action::SlowDisk, FaultType::PowerLoss),
     (Action::WrongClock, FaultType::Clock),
 ];
@@ -124,32 +132,16 @@ impl Striker {
         let draw = &mut plan.draw;
         match action {
             Action::Crash(kind) => self.crash(server, kind, &[], aim, plan),
-            Action::CrashWhileSending if !aim.actor.is_client() => {
-                let mut unsent = aim.messages();
-                if unsent.len() < 2 {
-                    return Vec::new();
-                }
-                // The hard case is that just one recipient hears the broadcast.
-                let heard = if draw.one_in(2) { 1 } else { draw.below(unsent.len() as u64) };
-                for _ in 0..heard {
-                    unsent.remove(draw.below(unsent.len() as u64) as usize);
-                }
-                self.crash(
-                    aim.actor,
-                    CrashKind::KeepWritten,
-                    &unsent,
-                    &Aim { start: aim.run.now(), ..*aim },
-                    plan,
-                )
-            }
-            Action::CrashMany(kind) => {
-                let all = draw.one_in(2);
-                let servers =
-                    aim.run.topology().servers().filter(|id| *id == server || all || draw.one_in(2));
-                Vec::from_iter(servers)
-                    .into_iter()
-                    .flat_map(|id| self.crash(id, kind, &[], aim, plan))
-                    .collect()
+            Action::CrashWhileSending if !aim.actor.is_client() => self.crash_while_sending(aim, plan),
+            Action::CrashMany(kind) => aim
+                .servers_with(server, draw)
+                .into_iter()
+                .flat_map(|id| self.crash(id, kind, &[], aim, plan))
+                .collect(),
+            Action::Bounce if plan.allowed.contains(&FaultType::Crash) && !aim.actor.is_client() => {
+                let at_once =
+                    Aim { start: aim.run.now(), end: (aim.run.now() + INSTANT).min(plan.to), ..*aim };
+                self.crash(aim.actor, CrashKind::KeepWritten, &[], &at_once, plan)
             }
             Action::Pause if aim.run.status(server) == Status::Up => {
                 aim.during(Intervention::Pause(server), Intervention::Resume(server))
@@ -173,23 +165,24 @@ impl Striker {
             Action::SlowLinks => {
                 let kind = aim.run.sent(aim.run.step()).first().filter(|_| !self.is_fifo && draw.one_in(2));
                 let group =
-                    Some(kind.map_or(LinkGroup::Around([server].into()), |sent| LinkGroup::Kind(sent.kind)));
-                let change = |delay| {
-                    Intervention::ChangeLinks(Box::new(LinkChange {
-                        group: group.clone(),
-                        delay,
-                        ..LinkChange::default()
-                    }))
+                    kind.map_or(LinkGroup::Around([server].into()), |sent| LinkGroup::Kind(sent.kind));
+                aim.slow(Some(group), aim.delay(draw))
+            }
+            Action::SlowNetwork => {
+                let longest = plan.tactics[tactic].duration.0.div_ceil(1_000_000);
+                let delay = Delay::Uniform {
+                    min: SimDuration::from_millis(1),
+                    max: SimDuration::from_millis(longest),
                 };
-                aim.during(change(Some(aim.delay(draw))), change(None))
+                Aim { end: plan.to, ..*aim }.slow(None, delay)
             }
             Action::SlowDisk => aim.during(
                 Intervention::SetDisk(server, Some(aim.delay(draw))),
                 Intervention::SetDisk(server, None),
             ),
-            Action::FireTimer => {
-                let timer = draw.any(&visible_timers(aim.run, server));
-                Vec::from_iter(timer.map(|timer| (aim.start, Intervention::FireTimer(server, timer.timer))))
+            Action::FireTimer => aim.fire_timer(server, draw),
+            Action::FireTimers => {
+                aim.servers_with(server, draw).into_iter().flat_map(|id| aim.fire_timer(id, draw)).collect()
             }
             Action::WrongClock if draw.one_in(2) => {
                 let offset = aim.end.since(aim.start).0 as i64 * draw.pick([-1, 1]);
@@ -203,7 +196,7 @@ impl Striker {
             Action::Request => {
                 Vec::from_iter(self.request(server, aim.run, draw).map(|what| (aim.start, what)))
             }
-            Action::CrashWhileSending | Action::Pause | Action::HoldBack => Vec::new(),
+            Action::CrashWhileSending | Action::Bounce | Action::Pause | Action::HoldBack => Vec::new(),
         }
     }
 
@@ -227,6 +220,19 @@ impl Striker {
         fault.extend(unsent.iter().map(|id| (aim.start, Intervention::Drop(*id))));
         fault.extend(restarts.then_some((aim.end, Intervention::Restart(server))));
         fault
+    }
+
+    fn crash_while_sending(&mut self, aim: &Aim<'_>, plan: &mut Plan) -> Fault {
+        let (mut unsent, draw) = (aim.messages(), &mut plan.draw);
+        if unsent.len() < 2 {
+            return Vec::new();
+        }
+        // The hard case is that just one recipient hears the broadcast.
+        let heard = if draw.one_in(2) { 1 } else { draw.below(unsent.len() as u64) };
+        for _ in 0..heard {
+            unsent.remove(draw.below(unsent.len() as u64) as usize);
+        }
+        self.crash(aim.actor, CrashKind::KeepWritten, &unsent, &Aim { start: aim.run.now(), ..*aim }, plan)
     }
 
     fn request(&mut self, server: NodeId, run: &dyn Run, draw: &mut Draw) -> Option<Intervention> {
@@ -262,6 +268,28 @@ impl Aim<'_> {
 
     fn during(&self, begin: Intervention, end: Intervention) -> Fault {
         vec![(self.start, begin), (self.end, end)]
+    }
+
+    fn slow(&self, group: Option<LinkGroup>, delay: Delay) -> Fault {
+        let change = |delay| {
+            Intervention::ChangeLinks(Box::new(LinkChange {
+                group: group.clone(),
+                delay,
+                ..LinkChange::default()
+            }))
+        };
+        self.during(change(Some(delay)), change(None))
+    }
+
+    fn fire_timer(&self, server: NodeId, draw: &mut Draw) -> Fault {
+        let timer = draw.any(&visible_timers(self.run, server));
+        Vec::from_iter(timer.map(|timer| (self.start, Intervention::FireTimer(server, timer.timer))))
+    }
+
+    /// This server and either all others or a random part of them.
+    fn servers_with(&self, server: NodeId, draw: &mut Draw) -> Vec<NodeId> {
+        let all = draw.one_in(3);
+        self.run.topology().servers().filter(|id| *id == server || all || draw.one_in(2)).collect()
     }
 
     /// A delay in whole milliseconds, up to the duration of the fault.

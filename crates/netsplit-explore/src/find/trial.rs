@@ -95,6 +95,10 @@ impl Trial {
         self.outcome(Some(self.aborted(message)))
     }
 
+    pub(super) fn steps(&self) -> u64 {
+        self.run.step().0
+    }
+
     fn slice(&mut self, steps: u32) -> Result<Slice, BadIntervention> {
         let (run, scenario) = (&mut *self.run, &self.record.scenario);
         for _ in 0..steps {

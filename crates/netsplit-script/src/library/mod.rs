@@ -79,7 +79,7 @@ impl Library {
 fn markers(engine: &mut Engine, meter: &Rc<Meter>) {
     let shared = Rc::clone(meter);
     engine.register_fn("+", move |ctx: NativeCallContext<'_>, copy: Dynamic| {
-        shared.position.set(ctx.call_position());
+        shared.position.set(Some(ctx.call_position()));
         shared.weigh(&copy).map(|_| copy)
     });
     let shared = Rc::clone(meter);
@@ -98,7 +98,7 @@ fn wrap(engine: &mut Engine, name: &str, parameters: usize, meter: &Rc<Meter>) {
 
 fn call(ctx: &NativeCallContext<'_>, arguments: &mut [&mut Dynamic], meter: &Meter) -> RhaiResult<Dynamic> {
     let name = ctx.fn_name().trim_start_matches(METERED);
-    meter.position.set(ctx.call_position());
+    meter.position.set(Some(ctx.call_position()));
     if REMOVED.contains(&name) {
         return Err(say!("there is no function {name}", name).into());
     }

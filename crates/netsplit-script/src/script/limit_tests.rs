@@ -53,6 +53,8 @@ fn runaway_scripts_stop_with_the_limit_named() {
 #[test]
 fn a_limit_is_reported_on_the_line_that_reaches_it() {
     assert!(error_of("let a = [1];\nloop {\na += a;\n}").starts_with("line 4, column 6: "));
+    // An empty loop does nothing that has a position, so the error points to its function.
+    assert!(error_of("loop { }").starts_with("line 1, column 4: "));
 }
 
 #[test]

@@ -39,7 +39,7 @@ fn page(query: &str, fragment: &str) -> Model {
 
 fn flawed_raft() -> Model {
     let mut model = page("", RAFT);
-    model.update(Msg::Flaw("majority_of_live", true));
+    model.update(Msg::Flaw("majority-of-live", true));
     model
 }
 
