@@ -130,3 +130,19 @@ fn print_is_shown_even_if_the_handler_fails_afterwards() {
     let mut lab = lab(1, r#"fn start() { after(5, "go"); } fn on_go() { print(`at ${now}`); me / 0; }"#);
     assert_eq!(lab.pass(ms(10)).said("print"), ["n1 prints “at 5”."]);
 }
+
+#[test]
+fn what_a_property_changes_reaches_neither_the_others_nor_its_next_call() {
+    let text = r#"
+        fn start() { this.log = [me]; every(100, "tick"); }
+        fn on_tick() { this.ticks = now; }
+        fn remember(nodes) { this.calls = []; }
+        fn always_pushing(nodes) { nodes[0].log.push(0); nodes[0].log.len() == 2 }
+        fn always_noting(nodes) { this.calls.push(1); this.calls.len() == 1 }
+        fn always_capturing(nodes) { [0].all(|i| nodes[i].log == [1]) }
+        fn always_untouched(nodes) { nodes.all(|| this.log == [this.id]) && this.calls == [] }
+    "#;
+    let mut lab = lab(3, text);
+    lab.pass(ms(500));
+    assert_eq!(violations(&lab), []);
+}
