@@ -5,5 +5,6 @@
 mod awkward_calls;
 mod golden;
 mod page;
+mod search;
 
 wasm_bindgen_test::wasm_bindgen_test_configure!(run_in_browser);

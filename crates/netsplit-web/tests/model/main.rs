@@ -21,6 +21,8 @@ mod locking;
 mod memory;
 mod own_protocols;
 mod param_form;
+#[path = "../browser/search.rs"]
+mod search_everywhere;
 mod setting_up;
 mod stories;
 mod time_machine;
