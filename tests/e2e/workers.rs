@@ -18,9 +18,10 @@ const WATCH_WORKERS: &str = "window.outcomes = [];
 async fn a_worker_loads_a_lazy_protocol_and_makes_runs_of_a_search() {
     tell("workers-search", async |story| {
         let page = story.fresh().await;
-        page.go("#scenario=register/cp-lab").await;
+        page.go("#scenario=register/cp-lab&step=60").await;
         page.script(WATCH_WORKERS).await;
-        page.click("button(/^Find a run/)").await;
+        page.click("button(/^Find a run$/)").await;
+        page.click("button(/^Search$/)").await;
         page.until("a worker has finished a run", "outcomes.length > 0").await;
     })
     .await;
