@@ -223,6 +223,10 @@ impl Describe for Gossip {
         crate::papers::GOSSIP
     }
 
+    fn most_requests() -> Option<u32> {
+        None
+    }
+
     fn configure(settings: &Settings, topology: Topology) -> Result<Config, BadSetting> {
         Ok(Config::of(settings, topology))
     }

@@ -284,7 +284,8 @@ fn answering(engine: &mut Engine, running: &Shared) {
     let answer = |running: &mut Running, request: &Map, answer: Reply| -> RhaiResult {
         let clients = running.turn()?.clients;
         let number = |name: &str| request.get(name).and_then(|number| number.as_int().ok());
-        let client = number("client").and_then(index_of).filter(|index| *index < clients).map(NodeId::client);
+        let client = number("client").and_then(index_of).filter(|index| *index < 1 << 15).map(NodeId::client);
+        let client = client.filter(|client| client.index() < clients || client.is_user());
         let number = number("number").and_then(|number| u32::try_from(number).ok());
         let Some((client, number)) = client.zip(number) else {
             return Err(say!("this is not a client request").into());

@@ -52,7 +52,8 @@ pub enum EventKind {
         client: NodeId,
         /// The requested operation.
         operation: Operation,
-        /// Whether the operation has to wait because the client was busy.
+        /// Whether the operation has to wait because the client was busy. The request of a user never waits, but
+        /// is shed if too many are in flight.
         waits: bool,
     },
     /// An intervention from the fault schedule was applied.

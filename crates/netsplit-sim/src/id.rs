@@ -16,6 +16,8 @@ pub struct NodeId(u16);
 
 /// The bit that distinguishes a client from a server.
 const CLIENT: u16 = 1 << 15;
+/// The index of the first user. Users are addressed like clients, but are not part of the topology.
+const FIRST_USER: u16 = 1 << 14;
 
 impl NodeId {
     /// The server with this 0-based index.
@@ -31,6 +33,20 @@ impl NodeId {
     /// Whether this participant is a client.
     pub const fn is_client(self) -> bool {
         self.0 & CLIENT != 0
+    }
+
+    /// The user with this 0-based number.
+    pub(crate) const fn user(number: usize) -> Self {
+        Self::client(FIRST_USER + number as u16)
+    }
+
+    /// Whether this is one of the [users](crate::extension::Users) that a client stands for: `u1`, `u2`, …
+    pub const fn is_user(self) -> bool {
+        self.0 >= CLIENT | FIRST_USER
+    }
+
+    pub(crate) fn user_number(self) -> Option<usize> {
+        self.0.checked_sub(CLIENT | FIRST_USER).map(usize::from)
     }
 
     /// The 0-based index among the servers, or among the clients.
@@ -51,6 +67,9 @@ impl NodeId {
 
 impl fmt::Display for NodeId {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        if let Some(number) = self.user_number() {
+            return write!(f, "u{}", number + 1);
+        }
         let letter = if self.is_client() { 'c' } else { 'n' };
         write!(f, "{letter}{}", self.index() + 1)
     }

@@ -8,6 +8,8 @@
 //! | a protocol's self-description | [`describe`], [`property`] |
 //! | links, clocks, clients | [`network`], [`clock`], [`workload`], [`history`] |
 //! | regions, server capacity, retries, system models | [`conditions`], [`load`] |
+//! | load as a rate, fault rules | [`extension`] |
+//! | counts and latencies of requests | [`telemetry`] |
 //! | faults and other interventions | [`intervention`] |
 //! | events and their execution | [`event`], [`world`] |
 //! | the life cycle of a message | [`journey`] |
@@ -30,6 +32,7 @@ pub mod describe;
 pub mod encode;
 pub mod event;
 pub mod execution;
+pub mod extension;
 pub mod footprint;
 pub mod history;
 pub mod id;
@@ -46,6 +49,7 @@ mod queue;
 pub mod random;
 pub mod run;
 pub mod setup;
+pub mod telemetry;
 pub mod time;
 pub mod workload;
 pub mod world;

@@ -36,3 +36,13 @@ pub const WORKERS: u64 = 1_000;
 pub const QUEUE: u64 = 5_000;
 /// Maximum number of retries per operation.
 pub const RETRIES: u64 = 20;
+/// Maximum rate of one client's load, in requests a second.
+pub const RATE: u64 = 100_000;
+/// Maximum number of users in a run, and so of their requests in flight. Further requests are shed.
+pub const USERS: usize = 16_000;
+/// Maximum number of messages that wait at a paused server in a run with a load.
+pub const PAUSED_QUEUE: usize = 50_000;
+/// The number of attempts after which the load stops, for a protocol whose state grows with each.
+pub const LOGGED_REQUESTS: u32 = 250_000;
+/// Maximum number of times that all fault rules together strike in a run.
+pub const STRIKES: usize = 2_000;

@@ -12,6 +12,7 @@ use crate::describe::{
 };
 use crate::encode::Digest;
 use crate::event::{Event, Fate, Sent};
+use crate::extension::Extension;
 use crate::footprint::Footprint;
 use crate::history::{Deferred, Moment, OpRow, Operation};
 use crate::id::{Link, MessageId, NodeId, Step, Topology, WallId};
@@ -19,6 +20,7 @@ use crate::intervention::{BadIntervention, Intervention, NoEffect, Scheduled};
 use crate::load::Load;
 use crate::network::LinkModel;
 use crate::note::Note;
+use crate::telemetry::{InFlight, Telemetry};
 use crate::time::SimTime;
 
 /// A live execution with a cursor. Everything up to the furthest point that the cursor has reached is known:
@@ -32,6 +34,12 @@ pub trait Run {
     }
     /// The servers and clients of the run.
     fn topology(&self) -> Topology;
+
+    /// Its load, fault rules and warm-up.
+    fn extension(&self) -> &Extension {
+        static NONE: Extension = Extension { load: Vec::new(), faults: Vec::new(), warm_up: None };
+        &NONE
+    }
 
     /// The virtual time at the cursor, which may be later than the last event.
     fn now(&self) -> SimTime;
@@ -58,14 +66,19 @@ pub trait Run {
     /// Moves the cursor, forward or backward, to `time`.
     fn seek(&mut self, time: SimTime) -> Result<(), Stopped>;
 
-    /// The fault schedule: all interventions, past and future.
+    /// The fault schedule: all interventions, past and future. Those of a fault rule appear when it strikes.
     fn script(&self) -> &[Scheduled];
+    /// The position in [`Extension::faults`] of the rule that added the entry at `index` of the fault schedule;
+    /// `None` for the schedule's own entries.
+    fn rule_of(&self, _index: usize) -> Option<usize> {
+        None
+    }
     /// The number of interventions before the cursor.
     fn applied(&self) -> usize;
-    /// Applies an intervention at the cursor. Later entries of the fault schedule are removed and returned,
-    /// because they were written for a different future.
+    /// Applies an intervention at the cursor. The schedule's own later entries are removed and returned,
+    /// because they were written for a different future. Fault rules stay.
     fn intervene(&mut self, what: Intervention) -> Result<Vec<Scheduled>, BadIntervention>;
-    /// Replaces the fault schedule. The part of the run that the old and new schedules share stays known; a
+    /// Replaces the schedule's own entries. The part of the run that the old and new schedules share stays known; a
     /// cursor past that point moves back to the latest stored state that both share.
     fn edit(&mut self, script: Vec<Scheduled>) -> Result<(), BadIntervention>;
     /// Creates a run with the same past, fault schedule and cursor. The two runs share the stored past.
@@ -110,6 +123,26 @@ pub trait Run {
     /// The operations queued for their first attempt at a busy client, each with the time it was requested.
     fn backlog(&self, _client: NodeId) -> Vec<(SimTime, Operation)> {
         Vec::new()
+    }
+    /// The first operations of a history that has evicted them, and a step up to which they are complete.
+    fn early_history(&self) -> Option<(Moment, &[OpRow])> {
+        None
+    }
+    /// Counts and latencies of the requests up to the cursor.
+    fn telemetry(&self) -> Telemetry {
+        Telemetry::default()
+    }
+    /// The same up to the furthest point that is known, and the time of that point.
+    fn known_telemetry(&self) -> (SimTime, Telemetry) {
+        (self.now(), self.telemetry())
+    }
+    /// The requests that have arrived and not ended.
+    fn requests_in_flight(&self) -> Vec<InFlight> {
+        Vec::new()
+    }
+    /// The number of requests that a client's users have in flight; `None` if it has no load.
+    fn busy_users(&self, _client: NodeId) -> Option<u32> {
+        None
     }
     /// A server's load; `None` if it has no service time.
     fn load(&self, _server: NodeId) -> Option<Load> {
@@ -173,6 +206,21 @@ impl dyn Run + '_ {
     /// All retained events in order, including those after the cursor.
     pub fn known_events(&self) -> impl DoubleEndedIterator<Item = &Event> {
         self.pages().into_iter().flatten()
+    }
+
+    /// The positions in the fault schedule of its own entries, which no fault rule has added.
+    pub fn own_positions(&self) -> impl Iterator<Item = usize> {
+        (0..self.script().len()).filter(|index| self.rule_of(*index).is_none())
+    }
+
+    /// The schedule's own entries, as [`edit`](Run::edit) takes them and a record stores them.
+    pub fn own_script(&self) -> Vec<Scheduled> {
+        self.own_positions().map(|index| self.script()[index].clone()).collect()
+    }
+
+    /// How many of the schedule's own entries precede position `index`.
+    pub fn own_before(&self, index: usize) -> usize {
+        self.own_positions().take_while(|own| *own < index).count()
     }
 
     /// The first mark after `step`.

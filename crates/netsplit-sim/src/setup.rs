@@ -2,6 +2,7 @@
 
 use std::collections::BTreeMap;
 
+use crate::extension::Extension;
 use crate::id::{Link, NodeId, Topology};
 use crate::latency::Delay;
 use crate::network::{LinkModel, UnderWay};
@@ -39,12 +40,27 @@ pub struct Setup {
 pub struct Configs<P: Protocol> {
     everybody: P::Config,
     own: BTreeMap<NodeId, P::Config>,
+    extension: Extension,
+    /// The number of attempts after which the load stops.
+    most_requests: Option<u32>,
 }
 
 impl<P: Protocol> Configs<P> {
     /// Uses the same parameters for all participants.
     pub fn shared(everybody: P::Config) -> Self {
-        Self { everybody, own: BTreeMap::new() }
+        Self { everybody, own: BTreeMap::new(), extension: Extension::default(), most_requests: None }
+    }
+
+    pub(crate) fn extended(self, extension: Extension, most_requests: Option<u32>) -> Self {
+        Self { extension, most_requests, ..self }
+    }
+
+    pub(crate) fn extension(&self) -> &Extension {
+        &self.extension
+    }
+
+    pub(crate) fn most_requests(&self) -> Option<u32> {
+        self.most_requests
     }
 
     /// Overrides the parameters for one server.

@@ -28,6 +28,10 @@ impl Describe for QuorumReplication {
         crate::papers::QUORUM_REPLICATION
     }
 
+    fn most_requests() -> Option<u32> {
+        None
+    }
+
     fn configure(settings: &Settings, topology: Topology) -> Result<Config, BadSetting> {
         Config::new(settings, topology)
     }

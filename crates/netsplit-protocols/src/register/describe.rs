@@ -27,6 +27,10 @@ impl Describe for Register {
         crate::papers::REGISTER
     }
 
+    fn most_requests() -> Option<u32> {
+        None
+    }
+
     fn configure(settings: &Settings, topology: Topology) -> Result<Config, BadSetting> {
         Config::new(settings, topology)
     }

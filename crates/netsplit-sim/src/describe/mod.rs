@@ -369,6 +369,11 @@ pub trait Describe: Protocol {
     fn papers() -> &'static [Paper] {
         &[]
     }
+    /// The number of attempts after which a [load](crate::extension::Users) stops, so that a log cannot exhaust the
+    /// memory; `None` if the protocol's state does not grow with the number of requests.
+    fn most_requests() -> Option<u32> {
+        Some(crate::limits::LOGGED_REQUESTS)
+    }
     /// Converts validated settings into the protocol's parameters, rejecting invalid combinations.
     fn configure(settings: &Settings, topology: Topology) -> Result<Self::Config, BadSetting>;
     /// The view of a server, with the log entries in `window`. `server` is `None` while it is crashed, and

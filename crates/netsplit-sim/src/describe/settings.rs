@@ -9,6 +9,7 @@ use serde::{Deserialize, Deserializer, Serialize};
 use thiserror::Error;
 
 use crate::bounded::Whole;
+use crate::extension::{self, Extension};
 use crate::id::NodeId;
 use crate::limits;
 
@@ -69,6 +70,7 @@ pub struct Settings {
     flaws: Vec<&'static str>,
     /// The complete parameter sets of the servers that have overrides.
     own: BTreeMap<NodeId, Values>,
+    pub(crate) extension: Extension,
 }
 
 /// The reason why settings were rejected.
@@ -125,11 +127,11 @@ impl About {
         flaws: &BTreeSet<String>,
     ) -> Result<Settings, BadSetting> {
         let mut values: Values = self.params.iter().map(|p| (p.name, p.kind.default())).collect();
-        for (name, value) in params {
+        for (name, value) in params.iter().filter(|(name, _)| *name != extension::PARAMETER) {
             self.set(&mut values, name, value)?;
         }
         let flaws = flaws.iter().map(|name| self.flaw(name)).collect::<Result<_, _>>()?;
-        Ok(Settings { values, flaws, own: BTreeMap::new() })
+        Ok(Settings { values, flaws, own: BTreeMap::new(), extension: Extension::default() })
     }
 
     /// Overrides parameters for some servers, on top of their current values.
@@ -266,8 +268,15 @@ impl Settings {
             values: values.clone(),
             flaws: self.flaws.clone(),
             own: BTreeMap::new(),
+            extension: Extension::default(),
         };
         self.own.iter().map(move |(id, values)| (*id, whole(values)))
+    }
+
+    /// Adds an extension, which the caller has validated.
+    #[doc(hidden)]
+    pub fn extend(&mut self, extension: Extension) {
+        self.extension = extension;
     }
 
     /// Whether a flaw is switched on.

@@ -9,6 +9,7 @@ use crate::describe::{
 };
 use crate::encode::Digest;
 use crate::event::{Event, Sent};
+use crate::extension::Extension;
 use crate::history::{Deferred, Moment, OpRow, Operation};
 use crate::id::{Link, MessageId, NodeId, Step, Topology, WallId};
 use crate::intervention::{BadIntervention, Intervention, Scheduled};
@@ -17,6 +18,7 @@ use crate::network::LinkModel;
 use crate::note::Note;
 use crate::property::Properties;
 use crate::run::{Applied, FlightView, Limits, Marked, Memory, Progress, Run, Status, Stopped, Traffic};
+use crate::telemetry::{InFlight, Telemetry};
 use crate::time::SimTime;
 
 use super::Execution;
@@ -32,6 +34,10 @@ impl<P: Describe, O: Properties<P>> Run for Execution<P, O> {
 
     fn topology(&self) -> Topology {
         self.here.world.topology()
+    }
+
+    fn extension(&self) -> &Extension {
+        self.here.world.extension()
     }
 
     fn now(&self) -> SimTime {
@@ -114,6 +120,10 @@ impl<P: Describe, O: Properties<P>> Run for Execution<P, O> {
 
     fn script(&self) -> &[Scheduled] {
         &self.script
+    }
+
+    fn rule_of(&self, index: usize) -> Option<usize> {
+        self.origins.get(index)?.map(|strike| strike.rule)
     }
 
     fn applied(&self) -> usize {
@@ -210,6 +220,27 @@ impl<P: Describe, O: Properties<P>> Run for Execution<P, O> {
 
     fn backlog(&self, client: NodeId) -> Vec<(SimTime, Operation)> {
         self.here.world.backlog(client)
+    }
+
+    fn early_history(&self) -> Option<(Moment, &[OpRow])> {
+        self.log.early_history()
+    }
+
+    fn telemetry(&self) -> Telemetry {
+        self.here.world.telemetry().clone()
+    }
+
+    fn known_telemetry(&self) -> (SimTime, Telemetry) {
+        let ahead = self.furthest.as_ref().filter(|(time, _)| *time > self.cursor);
+        ahead.cloned().unwrap_or_else(|| (self.cursor, self.telemetry()))
+    }
+
+    fn requests_in_flight(&self) -> Vec<InFlight> {
+        self.here.world.requests_in_flight(self.cursor)
+    }
+
+    fn busy_users(&self, client: NodeId) -> Option<u32> {
+        client.is_client().then(|| self.here.world.busy_users(client))?
     }
 
     fn load(&self, server: NodeId) -> Option<Load> {

@@ -25,19 +25,22 @@ impl<P: Describe, O: Properties<P>> Execution<P, O> {
     /// Applies an intervention now, and returns the later entries that it discarded from the fault schedule.
     pub(super) fn do_now(&mut self, what: Intervention) -> Result<Vec<Scheduled>, BadIntervention> {
         what.check(self.here.world.topology())?;
-        // Initial conditions are never discarded, so apply them first.
-        while self.here.applied < initial(&self.script).len() {
+        // Initial conditions and the entries of fault rules are never discarded, and a replay applies them first.
+        while self.here.applied < initial(&self.script).len() || self.is_rule_due() {
             self.advance().map_err(BadIntervention::Stopped)?;
         }
         let discarded = self.cut_off_future();
-        self.script.push(Scheduled { at: self.cursor, rank: self.rank_now(), what });
+        let place = self.here.applied;
+        self.script.insert(place, Scheduled { at: self.cursor, rank: self.rank_now(), what });
+        self.origins.insert(place, None);
         if initial(&self.script).len() == self.script.len() {
             *self = Self::booted(self.here.world.fixed(), std::mem::take(&mut self.script), self.limits);
         }
         // Apply it immediately, unless its rank makes it wait, exactly as in a replay.
-        while self.here.applied < self.script.len() {
+        while self.here.applied <= place {
             if let Err(stopped) = self.advance() {
-                self.script.pop();
+                self.script.remove(place);
+                self.origins.remove(place);
                 return Err(BadIntervention::Stopped(stopped));
             }
         }
@@ -57,7 +60,13 @@ impl<P: Describe, O: Properties<P>> Execution<P, O> {
         let here = self.here.step();
         self.keyframes.truncate(|state| state.step() <= here);
         self.log.truncate(moment(&self.here), self.here.sent_by_kind());
-        self.script.split_off(self.here.applied)
+        self.furthest = None;
+        let discarded = self.own_entries(self.here.applied);
+        let mut own = self.own_entries(0);
+        own.truncate(own.len() - discarded.len());
+        (self.script, self.origins) = self.with_strikes(own, self.cursor);
+        self.strikes.forget_after(self.cursor);
+        discarded
     }
 
     /// Replaces the fault schedule, retaining all results that the change does not affect.
@@ -68,9 +77,13 @@ impl<P: Describe, O: Properties<P>> Execution<P, O> {
             *self = Self::booted(self.here.world.fixed(), script, self.limits);
             return Ok(());
         }
-        let shared = self.script.iter().zip(&script).take_while(|(old, new)| old == new).count();
-        let differs = [self.script.get(shared), script.get(shared)].into_iter().flatten();
+        let before = self.own_entries(0);
+        let shared = shared_length(&before, &script);
+        let differs = [before.get(shared), script.get(shared)].into_iter().flatten();
         let Some(from) = differs.map(|line| (line.at, line.rank)).min() else { return Ok(()) };
+        let (script, origins) = self.with_strikes(script, from.0);
+        self.strikes.forget_after(from.0);
+        let shared = shared_length(&self.script, &script);
         let holds = |state: &State<P, O>| state.applied <= shared && state.place() <= from;
         self.keyframes.truncate(holds);
         if !holds(&self.here) {
@@ -79,7 +92,7 @@ impl<P: Describe, O: Properties<P>> Execution<P, O> {
             self.cursor = self.here.world.now();
         }
         self.forget_since(from.0);
-        self.script = script;
+        (self.script, self.origins, self.furthest) = (script, origins, None);
         Ok(())
     }
 
@@ -96,6 +109,10 @@ impl<P: Describe, O: Properties<P>> Execution<P, O> {
         }
         self.log.truncate(known, sent_by_kind);
     }
+}
+
+fn shared_length(one: &[Scheduled], other: &[Scheduled]) -> usize {
+    one.iter().zip(other).take_while(|(one, other)| one == other).count()
 }
 
 fn moment<P: Describe, O: Properties<P>>(state: &State<P, O>) -> Moment {

@@ -5,11 +5,13 @@
 //! | booting and stepping forward | this file |
 //! | going back in time | `keyframes.rs` |
 //! | intervening and editing | `edit.rs` |
+//! | faults that repeat or follow the leader | `fault_rules.rs` |
 //! | the log | `log/` |
 //! | the `dyn Run` interface | `as_run.rs` |
 
 mod as_run;
 mod edit;
+mod fault_rules;
 mod keyframes;
 mod log;
 
@@ -23,9 +25,11 @@ use crate::intervention::{BadIntervention, Scheduled};
 use crate::property::Properties;
 use crate::run::{Limits, Run, Stopped, Traffic};
 use crate::setup::{Configs, Setup};
+use crate::telemetry::Telemetry;
 use crate::time::SimTime;
 use crate::world::{Fixed, World};
 
+use fault_rules::{Strike, Strikes};
 use keyframes::{Keyframes, State};
 use log::Log;
 
@@ -59,7 +63,7 @@ pub fn configure<P: Describe>(settings: &Settings, topology: Topology) -> Result
     for (id, own) in settings.rolled_out() {
         configs.give(id, P::configure(&own, topology)?);
     }
-    Ok(configs)
+    Ok(configs.extended(settings.extension.clone(), P::most_requests()))
 }
 
 /// A run of protocol `P`, checked by `O`. Pass `()` to check nothing; the digest is the same.
@@ -70,6 +74,11 @@ pub struct Execution<P: Describe, O: Properties<P>> {
     cursor: SimTime,
     /// Ordered by (time, rank).
     script: Vec<Scheduled>,
+    /// For each entry of `script`, the strike of a fault rule that added it.
+    origins: Vec<Option<Strike>>,
+    strikes: Strikes,
+    /// The furthest time that the cursor has left by going back, with the telemetry up to then.
+    furthest: Option<(SimTime, Telemetry)>,
     keyframes: Keyframes<P, O>,
     /// The next step at which there is, or should be, a keyframe.
     keyframe_due: Step,
@@ -109,8 +118,11 @@ impl<P: Describe, O: Properties<P>> Execution<P, O> {
         here.count(&report);
         let keyframes = Keyframes::new(&here, &limits);
         Self {
+            strikes: Strikes::new(&here.world.extension().faults, here.world.setup().until),
             here,
             cursor: SimTime::ZERO,
+            origins: vec![None; script.len()],
+            furthest: None,
             script,
             keyframe_due: keyframes.due_after(Step(0)),
             keyframes,
@@ -150,15 +162,14 @@ impl<P: Describe, O: Properties<P>> Execution<P, O> {
         let world = &self.here.world;
         let line = self.script.get(self.here.applied).map(|line| line.at.max(world.now()));
         let event = world.next_event_at();
-        let next = match (line, event) {
-            (Some(line), Some(event)) => Some(line.min(event)),
-            (line, event) => line.or(event),
-        };
-        next.filter(|&at| at <= world.setup().until)
+        earlier(earlier(line, event), self.strikes.next_at()).filter(|&at| at <= world.setup().until)
     }
 
     /// Executes the next event or intervention, if there is one.
     fn advance(&mut self) -> Result<(), Stopped> {
+        if let Some(at) = self.strikes.next_at().filter(|at| self.next_time() == Some(*at)) {
+            self.add_strikes(at);
+        }
         let touched = self.step_world()?;
         self.here.count(&self.report);
         let world = &self.here.world;
@@ -177,7 +188,7 @@ impl<P: Describe, O: Properties<P>> Execution<P, O> {
             return self.here.world.step(&mut self.report);
         }
         let line = &self.script[self.here.applied];
-        let index = u32::try_from(self.here.applied).expect("a fault schedule has at most 10,000 entries");
+        let index = u32::try_from(self.here.applied).expect("a fault schedule has a limited length");
         let at = line.at.max(self.here.world.now());
         self.here.applied += 1;
         Ok(self.here.world.intervene(at, index, &line.what, &mut self.report))
@@ -194,11 +205,21 @@ impl<P: Describe, O: Properties<P>> Execution<P, O> {
     fn jump(&mut self, holds: impl Fn(&State<P, O>) -> bool, always: bool) {
         let lacks_past = |step: Step| step.0 > 0 && self.log.event(step).is_none();
         let state = self.keyframes.last(holds, lacks_past);
+        if always && self.furthest.as_ref().is_none_or(|(time, _)| *time < self.cursor) {
+            self.furthest = Some((self.cursor, self.here.world.telemetry().clone()));
+        }
         if always || state.step() > self.here.step() {
             self.here = state.clone();
             self.keyframe_due = self.keyframes.due_after(self.here.step());
         }
         self.cursor = self.here.world.now();
+    }
+}
+
+fn earlier(one: Option<SimTime>, other: Option<SimTime>) -> Option<SimTime> {
+    match (one, other) {
+        (Some(one), Some(other)) => Some(one.min(other)),
+        (one, other) => one.or(other),
     }
 }
 
@@ -208,6 +229,9 @@ impl<P: Describe, O: Properties<P>> Clone for Execution<P, O> {
         Self {
             here: self.here.clone(),
             script: self.script.clone(),
+            origins: self.origins.clone(),
+            strikes: self.strikes.clone(),
+            furthest: self.furthest.clone(),
             keyframes: self.keyframes.clone(),
             log: self.log.clone(),
             report: StepReport::default(),

@@ -26,7 +26,7 @@ impl<P: Protocol> World<P> {
         out.finish()
     }
 
-    /// Encodes flights and requests in id order; timers, syncs and jobs are encoded with their node.
+    /// Encodes flights and requests in id order; timers, syncs, jobs and loads are encoded with their node.
     fn encode_queue(&self, out: &mut Encoder) {
         let mut flights: Vec<&Flight<P::Message>> = Vec::new();
         let mut requests = Vec::new();
@@ -34,7 +34,10 @@ impl<P: Protocol> World<P> {
             match pending {
                 Pending::Flight(flight) => flights.push(flight),
                 Pending::Request { client, request } => requests.push((*client, *request)),
-                Pending::Sync { .. } | Pending::Timer { .. } | Pending::Done { .. } => {}
+                Pending::Sync { .. }
+                | Pending::Timer { .. }
+                | Pending::User { .. }
+                | Pending::Done { .. } => {}
             }
         }
         (flights.len() as u64).encode(out);

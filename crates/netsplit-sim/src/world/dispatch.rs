@@ -4,7 +4,8 @@ use std::rc::Rc;
 
 use crate::encode::Digest;
 use crate::event::{Arrival, Event, EventKind, HistoryChange, StepReport};
-use crate::id::{Link, NodeId, Step, TimerName};
+use crate::id::{NodeId, Step, TimerName};
+use crate::limits;
 use crate::protocol::{Client, Message, Protocol, Server};
 use crate::run::{Status, Stopped};
 use crate::time::SimTime;
@@ -13,10 +14,10 @@ use super::flight::Flight;
 use super::host::Waiting;
 use super::requests::InFlight;
 use super::workers::Workers;
-use super::{LIVELOCK_LIMIT, Pending, World};
+use super::{LIVELOCK_LIMIT, LIVELOCK_LIMIT_WITH_USERS, Pending, World};
 
 impl<P: Protocol> World<P> {
-    /// Handles the next event, if any, and records it in `report`. Returns the node where it occurred.
+    /// Handles the next event, if any, and records it in `report`. Returns the node or user where it occurred.
     pub fn step(&mut self, report: &mut StepReport) -> Result<Option<NodeId>, Stopped> {
         report.clear();
         let Some(at) = self.next_event_at() else { return Ok(None) };
@@ -30,13 +31,16 @@ impl<P: Protocol> World<P> {
         };
         self.fold_event(&kind);
         report.event = Some(Event { step: self.step, time: self.now, kind, cause });
-        Ok(kind.node())
+        Ok(self.acting_user.or(kind.node()))
     }
 
     fn count_event(&mut self, at: SimTime) -> Result<(), Stopped> {
         let events_now = self.events_at(at) + 1;
         if events_now > LIVELOCK_LIMIT {
-            return Err(Stopped::Livelock { at, limit: LIVELOCK_LIMIT });
+            let limit = if self.user_count() > 0 { LIVELOCK_LIMIT_WITH_USERS } else { LIVELOCK_LIMIT };
+            if events_now > limit {
+                return Err(Stopped::Livelock { at, limit });
+            }
         }
         self.advance(at);
         self.events_now = events_now;
@@ -51,6 +55,7 @@ impl<P: Protocol> World<P> {
         }
         self.now = at;
         self.step.0 += 1;
+        self.acting_user = None;
     }
 
     fn handle(&mut self, pending: Pending<P::Message>, report: &mut StepReport) -> (EventKind, Option<Step>) {
@@ -63,8 +68,9 @@ impl<P: Protocol> World<P> {
             Pending::Timer { node, name, cause } => self.timer_due(node, name, cause, report),
             Pending::Request { client, request } => {
                 let waits = self.arrive(client, request, report);
-                (EventKind::Request { client, operation: request.operation, waits }, None)
+                (EventKind::Request { client: self.place(client), operation: request.operation, waits }, None)
             }
+            Pending::User { client } => (self.user_arrives(client, report), None),
             Pending::Done { node, job } => {
                 let done = self.finish_job(node, job);
                 self.handle_now(node, done, report)
@@ -74,9 +80,10 @@ impl<P: Protocol> World<P> {
 
     fn deliver(&mut self, flight: Flight<P::Message>, report: &mut StepReport) -> (EventKind, Option<Step>) {
         let (id, kind, cause) = (flight.id, flight.message.kind(), flight.cause);
+        let [from, to] = flight.ends();
         let arrival = match self.status(id.link.to) {
             Status::Up if self.workers(id.link.to).is_some() => {
-                self.tell_received(id.link, cause, report);
+                self.tell_received(from, to, cause, report);
                 if self.admit(id.link.to, Waiting::Message(flight)) {
                     Arrival::Queued
                 } else {
@@ -84,9 +91,14 @@ impl<P: Protocol> World<P> {
                 }
             }
             Status::Up => {
-                self.tell_received(id.link, cause, report);
-                self.receive(id.link.from, id.link.to, flight.message, report);
+                self.tell_received(from, to, cause, report);
+                self.receive(from, to, flight.message, report);
                 Arrival::Handled
+            }
+            Status::Paused
+                if self.user_count() > 0 && self.host(to).waiting.len() >= limits::PAUSED_QUEUE =>
+            {
+                Arrival::QueueFull
             }
             Status::Paused => {
                 self.host_mut(id.link.to).waiting.push_back(Waiting::Message(flight));
@@ -98,12 +110,12 @@ impl<P: Protocol> World<P> {
     }
 
     /// Reports that a server received a message from a client, if that client has an operation in flight.
-    fn tell_received(&self, link: Link, sent: Step, report: &mut StepReport) {
-        if link.from.is_client() && !link.to.is_client() {
-            let client = &self.clients[usize::from(link.from.index())];
-            if let Some(InFlight { row, .. }) = client.current {
-                report.history.push(HistoryChange::Received { row, sent });
-            }
+    fn tell_received(&self, from: NodeId, to: NodeId, sent: Step, report: &mut StepReport) {
+        if from.is_client()
+            && !to.is_client()
+            && let Some(InFlight { row, .. }) = self.client_slot(from).current
+        {
+            report.history.push(HistoryChange::Received { row, sent });
         }
     }
 
@@ -148,7 +160,7 @@ impl<P: Protocol> World<P> {
         } else {
             self.fire(node, timer, report);
         }
-        (EventKind::Timer { node, timer, waits }, Some(cause))
+        (EventKind::Timer { node: self.place(node), timer, waits }, Some(cause))
     }
 
     fn fire(&mut self, node: NodeId, timer: TimerName, report: &mut StepReport) {
@@ -214,9 +226,10 @@ impl<P: Protocol> World<P> {
         report: &mut StepReport,
     ) -> (EventKind, Option<Step>) {
         match waiting {
-            Waiting::Message(Flight { id, message, cause, .. }) => {
-                let kind = message.kind();
-                self.receive(id.link.from, node, message, report);
+            Waiting::Message(flight) => {
+                let ([from, _], kind) = (flight.ends(), flight.message.kind());
+                let Flight { id, message, cause, .. } = flight;
+                self.receive(from, node, message, report);
                 (EventKind::Deliver { message: id, kind, arrival: Arrival::Handled }, Some(cause))
             }
             Waiting::Timer(timer, cause) => {

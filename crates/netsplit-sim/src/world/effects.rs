@@ -89,8 +89,7 @@ impl<P: Protocol> World<P> {
     /// Starts a timer, or reschedules it if it is already running.
     pub(super) fn start_timer(&mut self, id: NodeId, start: TimerStart) {
         let TimerStart { name, set_at, due_at, cause } = start;
-        let destination = self.fixed.topology.position(id);
-        let key = Key::new(due_at, Class::Timer, destination, 0, u32::from(name.0));
+        let key = self.own_key(id, due_at, Class::Timer, u32::from(name.0));
         let pending = Pending::Timer { node: id, name, cause };
         if let Some(running) = self.host(id).timer(name) {
             let slot = running.slot;
@@ -146,11 +145,16 @@ impl<P: Protocol> World<P> {
         cause: Step,
         report: &mut StepReport,
     ) {
-        let link = Link::new(from, send.to);
+        // A script can make up an address, and no link leads to a user that does not exist.
+        if send.to.user_number().is_some_and(|number| number >= self.user_count()) {
+            return;
+        }
+        let user = [from, send.to].into_iter().find(|id| id.is_user());
+        let link = Link::new(self.place(from), self.place(send.to));
         let (flight, duplicate) = self.links.send(link, send.message, self.now, cause);
-        self.launch(flight, report);
+        self.launch(Flight { user, ..flight }, report);
         if let Some(duplicate) = duplicate {
-            self.launch(duplicate, report);
+            self.launch(Flight { user, ..duplicate }, report);
         }
     }
 

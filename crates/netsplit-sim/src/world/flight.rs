@@ -2,7 +2,7 @@
 
 use crate::encode::{Encode, Encoder};
 use crate::event::{Fate, Sent};
-use crate::id::{MessageId, Step};
+use crate::id::{MessageId, NodeId, Step};
 use crate::protocol::Message;
 use crate::run::FlightView;
 use crate::time::SimTime;
@@ -12,6 +12,8 @@ use crate::time::SimTime;
 pub(super) struct Flight<M> {
     pub(super) id: MessageId,
     pub(super) message: M,
+    /// The user that sent or receives it, at the client's end of the link.
+    pub(super) user: Option<NodeId>,
     pub(super) sent_at: SimTime,
     pub(super) deliver_at: SimTime,
     /// The event that sent it.
@@ -25,6 +27,11 @@ pub(super) struct Flight<M> {
 const WHOLE_WAY: u32 = 1_000_000;
 
 impl<M: Message> Flight<M> {
+    /// The sender and the receiver, as the protocol sees them.
+    pub(super) fn ends(&self) -> [NodeId; 2] {
+        [self.id.link.from, self.id.link.to].map(|id| self.user.filter(|_| id.is_client()).unwrap_or(id))
+    }
+
     /// The flight's view, for display.
     pub(super) fn view(&self) -> FlightView {
         FlightView {
@@ -83,5 +90,8 @@ impl<M: Encode> Encode for Flight<M> {
         self.id.encode(out);
         self.message.encode(out);
         self.deliver_at.encode(out);
+        if let Some(user) = self.user {
+            user.encode(out);
+        }
     }
 }

@@ -40,7 +40,7 @@ impl<M: Footprint> Footprint for Pending<M> {
     fn heap(&self, _: Option<&Self>) -> usize {
         match self {
             Self::Flight(flight) => flight.heap(None),
-            Self::Sync { .. } | Self::Timer { .. } | Self::Request { .. } | Self::Done { .. } => 0,
+            _ => 0,
         }
     }
 }
@@ -64,7 +64,10 @@ impl<P: Protocol> DiskState<P> {
 
 impl<P: Protocol> Footprint for ClientSlot<P> {
     fn heap(&self, other: Option<&Self>) -> usize {
-        self.host.heap(None) + self.memory.heap(other.map(|other| &other.memory)) + self.backlog.heap(None)
+        self.host.heap(None)
+            + self.memory.heap(other.map(|other| &other.memory))
+            + self.backlog.heap(None)
+            + self.pool.heap(None)
     }
 }
 
@@ -113,5 +116,6 @@ impl<P: Protocol> Footprint for World<P> {
             + self.heap_of_servers(other)
             + self.clients.heap(other.map(|other| &other.clients))
             + self.links.heap(other.map(|other| &other.links))
+            + self.telemetry.heap(other.map(|other| &other.telemetry))
     }
 }

@@ -8,15 +8,16 @@ use crate::conditions::retries::RetryPolicy;
 use crate::context::{DrawCounts, Send};
 use crate::encode::{Encode, Encoder};
 use crate::encode_fields;
-use crate::id::{ProcessId, Step, TimerName};
+use crate::id::{NodeId, ProcessId, Step, TimerName};
 use crate::latency::Delay;
 use crate::protocol::{Disk, Protocol};
 use crate::queue::Slot;
 use crate::run::Status;
-use crate::time::SimTime;
+use crate::time::{SimDuration, SimTime};
 
 use super::flight::Flight;
 use super::requests::{InFlight, Request};
+use super::users::Pool;
 use super::workers::Workers;
 
 /// State common to servers and clients. `M` is the protocol's message type.
@@ -152,7 +153,7 @@ impl<P: Protocol> DiskState<P> {
     }
 }
 
-/// A client: its in-memory state and its operations.
+/// A client or user: its in-memory state and its operations.
 pub(super) struct ClientSlot<P: Protocol> {
     pub(super) host: Host<P::Message>,
     pub(super) memory: P::Client,
@@ -166,7 +167,14 @@ pub(super) struct ClientSlot<P: Protocol> {
     pub(super) scheduled: u32,
     /// Number of workload operations that have arrived or are scheduled to.
     pub(super) arrivals: u32,
+    /// A user follows the policy of its client.
     pub(super) policy: RetryPolicy,
+    /// The timeout of its latest attempt. Only observers read this.
+    pub(super) patience: Option<SimDuration>,
+    /// The client itself, or the one that stands for this user.
+    pub(super) place: NodeId,
+    /// `None` unless the client has a load.
+    pub(super) pool: Option<Box<Pool>>,
 }
 
 // Implemented by hand because a derive would require `P: Clone`, and `P` is only a marker type.
@@ -196,7 +204,13 @@ impl<P: Protocol> Clone for DiskState<P> {
 
 impl<P: Protocol> Clone for ClientSlot<P> {
     fn clone(&self) -> Self {
-        Self { host: self.host.clone(), memory: self.memory.clone(), backlog: self.backlog.clone(), ..*self }
+        Self {
+            host: self.host.clone(),
+            memory: self.memory.clone(),
+            backlog: self.backlog.clone(),
+            pool: self.pool.clone(),
+            ..*self
+        }
     }
 }
 
@@ -271,5 +285,8 @@ impl<P: Protocol> Encode for ClientSlot<P> {
         (self.process, self.current).encode(out);
         self.backlog.encode(out);
         (self.scheduled, self.arrivals).encode(out);
+        if let Some(pool) = &self.pool {
+            pool.encode(out);
+        }
     }
 }

@@ -41,6 +41,11 @@ impl<P: Protocol> World<P> {
         report.clear();
         self.advance(at);
         let refused = self.apply(what, report).err();
+        if refused.is_none() && what.starts_fault() {
+            self.telemetry_mut().start_fault(at);
+        } else if refused.is_none() && what.can_end_fault() {
+            self.telemetry_mut().cut(at);
+        }
         self.fold_intervention(what, refused);
         let kind = EventKind::Intervene { index, refused };
         report.event = Some(Event { step: self.step, time: at, kind, cause: None });

@@ -223,7 +223,7 @@ impl<M: Message> Links<M> {
                 state.last_arrival = deliver_at;
             }
             let id = MessageId { link, index, copy };
-            Flight { id, message, sent_at: now, deliver_at, cause, fate, retimed: (now, 0) }
+            Flight { id, message, user: None, sent_at: now, deliver_at, cause, fate, retimed: (now, 0) }
         };
         let twice = model.duplicate_ppm > 0
             && fate == Fate::Deliver

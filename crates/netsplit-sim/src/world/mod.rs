@@ -7,6 +7,7 @@
 //! | event dispatch | `dispatch.rs` |
 //! | applying a handler's effects | `effects.rs` |
 //! | client operations | `requests.rs` |
+//! | clients that stand for many users | `users.rs` |
 //! | service times | `workers.rs` for one server, `work.rs` for its events |
 //! | applying an intervention | `interventions.rs` |
 //! | the digest of the world | `digest.rs` |
@@ -21,6 +22,7 @@ mod host;
 mod interventions;
 mod links;
 mod requests;
+mod users;
 mod work;
 mod workers;
 
@@ -33,12 +35,14 @@ use crate::context::{ClientContext, Effects, Images, ServerContext};
 use crate::describe::TimerView;
 use crate::encode::Digest;
 use crate::event::StepReport;
+use crate::extension::Extension;
 use crate::id::{MessageId, NodeId, ProcessId, Step, TimerName, Topology};
 use crate::intervention::Scheduled;
 use crate::protocol::{Client, Protocol, Server};
 use crate::queue::Queue;
 use crate::run::{FlightView, Status};
 use crate::setup::{Configs, Setup};
+use crate::telemetry::Telemetry;
 use crate::time::SimTime;
 
 use flight::{Flight, by_identity};
@@ -48,6 +52,8 @@ use requests::Request;
 
 /// More events than this at one instant count as a livelock.
 pub const LIVELOCK_LIMIT: u32 = 10_000;
+/// The same in a run with a load, where a resumed server answers all of its users at once.
+const LIVELOCK_LIMIT_WITH_USERS: u32 = 1_000_000;
 
 /// A run of one protocol at one point in virtual time. Clones share each participant until it changes
 /// (copy-on-write), which makes going back in time cheap.
@@ -61,6 +67,7 @@ pub struct World<P: Protocol> {
     /// Items that resumed servers must handle before anything in the queue.
     resumed: VecDeque<(NodeId, Waiting<P::Message>)>,
     servers: Vec<Rc<ServerSlot<P>>>,
+    /// The clients of the topology, then the users.
     clients: Vec<Rc<ClientSlot<P>>>,
     links: Links<P::Message>,
     /// Total number of operations invoked, which is also the next row of the history.
@@ -69,6 +76,9 @@ pub struct World<P: Protocol> {
     processes: u32,
     /// The digest of every step so far.
     trace: Digest,
+    telemetry: Rc<Telemetry>,
+    /// The user whose handler ran in this step.
+    acting_user: Option<NodeId>,
     /// Empty between steps; stored here to reuse its allocations.
     effects: Effects<P>,
 }
@@ -97,6 +107,8 @@ enum Pending<M> {
     Timer { node: NodeId, name: TimerName, cause: Step },
     /// An operation arrives at a client.
     Request { client: NodeId, request: Request },
+    /// The next request of a client's load arrives.
+    User { client: NodeId },
     /// A worker finishes the job with this number.
     Done { node: NodeId, job: u32 },
 }
@@ -120,6 +132,10 @@ impl<P: Protocol> World<P> {
             links.set_condition(condition, &fixed.setup);
         }
         let processes = u32::from(topology.clients);
+        let mut telemetry = Telemetry::default();
+        if let Some(end) = fixed.configs.extension().end_of_warm_up(fixed.setup.until) {
+            telemetry.cut(end);
+        }
         let mut world = Self {
             fixed,
             now: SimTime::ZERO,
@@ -133,6 +149,8 @@ impl<P: Protocol> World<P> {
             rows: 0,
             processes,
             trace: Digest(0),
+            telemetry: Rc::new(telemetry),
+            acting_user: None,
             effects: Effects::default(),
         };
         world.boot_everyone(report);
@@ -151,7 +169,9 @@ impl<P: Protocol> World<P> {
             self.boot_server(id, report);
         }
         for id in self.fixed.topology.clients() {
-            self.boot_client(id, report);
+            self.boot_client(id, id, ProcessId(u32::from(id.index())), report);
+            self.schedule_arrival(id, SimTime::ZERO);
+            self.start_load(id);
         }
     }
 
@@ -171,10 +191,10 @@ impl<P: Protocol> World<P> {
         self.carry_out(id, report);
     }
 
-    fn boot_client(&mut self, id: NodeId, report: &mut StepReport) {
-        let mut host = self.new_host(id);
-        let home = self.fixed.setup.clients[usize::from(id.index())].home.unwrap_or(NodeId::server(0));
-        let process = ProcessId(u32::from(id.index()));
+    /// Starts a client, or one of the users of the client `place`.
+    fn boot_client(&mut self, id: NodeId, place: NodeId, process: ProcessId, report: &mut StepReport) {
+        let mut host = self.new_host(place);
+        let home = self.fixed.setup.clients[usize::from(place.index())].home.unwrap_or(NodeId::server(0));
         let mut ctx = ClientContext::<P> {
             me: id,
             config: self.fixed.configs.everybody(),
@@ -199,10 +219,12 @@ impl<P: Protocol> World<P> {
             scheduled: 0,
             arrivals: 0,
             policy: RetryPolicy::none(id),
+            patience: None,
+            place,
+            pool: None,
         };
         self.clients.push(Rc::new(slot));
         self.carry_out(id, report);
-        self.schedule_arrival(id, SimTime::ZERO);
     }
 
     /// Runs a server's handler, leaving its effects in `self.effects`.
@@ -211,6 +233,8 @@ impl<P: Protocol> World<P> {
         id: NodeId,
         handler: impl FnOnce(Option<&mut P::Server>, &mut ServerContext<'_, P>) -> R,
     ) -> R {
+        // Each user may account for a message and two timers, which are not the protocol's doing.
+        let under_way = self.queue.len().saturating_sub(3 * self.user_count());
         let slot = Rc::make_mut(&mut self.servers[usize::from(id.index())]);
         slot.host.changed_at = self.step;
         let mut ctx = ServerContext::<P> {
@@ -220,7 +244,7 @@ impl<P: Protocol> World<P> {
             process: ProcessId(0),
             configs: &self.fixed.configs,
             now: slot.host.clock.read(self.now),
-            under_way: self.queue.len(),
+            under_way,
             seed: self.fixed.setup.seed,
             draws: &mut slot.host.draws,
             effects: &mut self.effects,
@@ -235,7 +259,9 @@ impl<P: Protocol> World<P> {
         id: NodeId,
         handler: impl FnOnce(&mut P::Client, &mut ClientContext<'_, P>),
     ) {
-        let slot = Rc::make_mut(&mut self.clients[usize::from(id.index())]);
+        self.acting_user = Some(id).filter(|id| id.is_user());
+        let position = self.slot_position(id);
+        let slot = Rc::make_mut(&mut self.clients[position]);
         slot.host.changed_at = self.step;
         let mut ctx = ClientContext::<P> {
             me: id,
@@ -261,6 +287,18 @@ impl<P: Protocol> World<P> {
     /// The setup that the world was created from.
     pub fn setup(&self) -> &Setup {
         &self.fixed.setup
+    }
+
+    pub(crate) fn extension(&self) -> &Extension {
+        self.fixed.configs.extension()
+    }
+
+    pub(crate) fn telemetry(&self) -> &Telemetry {
+        &self.telemetry
+    }
+
+    fn telemetry_mut(&mut self) -> &mut Telemetry {
+        Rc::make_mut(&mut self.telemetry)
     }
 
     /// The default protocol parameters, used by all clients and by servers without an override.
@@ -314,9 +352,9 @@ impl<P: Protocol> World<P> {
         self.server_slot(id).disk.was_lost
     }
 
-    /// A client's in-memory state.
+    /// A client's or user's in-memory state.
     pub fn client(&self, id: NodeId) -> &P::Client {
-        &self.clients[usize::from(id.index())].memory
+        &self.client_slot(id).memory
     }
 
     /// Whether a participant is up, paused or crashed.
@@ -391,17 +429,31 @@ impl<P: Protocol> World<P> {
         &self.servers[usize::from(id.index())]
     }
 
+    /// The position of a client or user in `clients`.
+    fn slot_position(&self, id: NodeId) -> usize {
+        let first_user = usize::from(self.fixed.topology.clients);
+        id.user_number().map_or(usize::from(id.index()), |number| first_user + number)
+    }
+
+    fn client_slot(&self, id: NodeId) -> &ClientSlot<P> {
+        &self.clients[self.slot_position(id)]
+    }
+
+    fn client_slot_mut(&mut self, id: NodeId) -> &mut ClientSlot<P> {
+        let position = self.slot_position(id);
+        Rc::make_mut(&mut self.clients[position])
+    }
+
     fn host(&self, id: NodeId) -> &Host<P::Message> {
-        if id.is_client() { &self.clients[usize::from(id.index())].host } else { &self.server_slot(id).host }
+        if id.is_client() { &self.client_slot(id).host } else { &self.server_slot(id).host }
     }
 
     fn host_mut(&mut self, id: NodeId) -> &mut Host<P::Message> {
-        let index = usize::from(id.index());
         let step = self.step;
         let host = if id.is_client() {
-            &mut Rc::make_mut(&mut self.clients[index]).host
+            &mut self.client_slot_mut(id).host
         } else {
-            &mut Rc::make_mut(&mut self.servers[index]).host
+            &mut Rc::make_mut(&mut self.servers[usize::from(id.index())]).host
         };
         host.changed_at = step;
         host
@@ -418,6 +470,7 @@ impl<P: Protocol> Clone for World<P> {
             servers: self.servers.clone(),
             clients: self.clients.clone(),
             links: self.links.clone(),
+            telemetry: Rc::clone(&self.telemetry),
             effects: Effects::default(),
             ..*self
         }

@@ -1,15 +1,14 @@
 //! Client operations: arrival, invocation and completion.
 
-use std::rc::Rc;
-
 use crate::encode::{Encode, Encoder};
 use crate::encode_fields;
 use crate::event::{HistoryChange, StepReport};
 use crate::history::{Deferred, Operation, Outcome};
 use crate::id::{NodeId, ProcessId, Step};
 use crate::protocol::{Client, Protocol};
-use crate::queue::{Class, Key};
+use crate::queue::Class;
 use crate::random::{Draw, Purpose, Stream};
+use crate::telemetry::{self, Ending, Group};
 use crate::time::SimTime;
 use crate::workload::Arrival;
 
@@ -30,6 +29,8 @@ pub(super) struct Request {
     retried: u32,
     /// The event that invoked the previous attempt.
     retry_of: Option<Step>,
+    /// Whether the telemetry has counted its arrival.
+    has_arrived: bool,
 }
 
 impl Request {
@@ -39,7 +40,7 @@ impl Request {
         from_workload: bool,
         wanted: SimTime,
     ) -> Self {
-        Self { operation, via, from_workload, wanted, retried: 0, retry_of: None }
+        Self { operation, via, from_workload, wanted, retried: 0, retry_of: None, has_arrived: false }
     }
 }
 
@@ -79,24 +80,28 @@ impl<P: Protocol> World<P> {
     }
 
     /// The server that a roaming client contacts for an operation.
-    fn route(&self, id: NodeId, index: u32) -> NodeId {
+    pub(super) fn route(&self, id: NodeId, index: u32) -> NodeId {
         let seed = self.fixed.setup.seed;
         let mut draw = Draw::keyed(seed, Stream::Node(id), Purpose::Route, u64::from(index));
         NodeId::server(draw.below(u64::from(self.fixed.topology.servers)) as u16)
     }
 
     fn schedule_request(&mut self, client: NodeId, at: SimTime, request: Request) {
-        let position = self.fixed.topology.position(client);
-        let slot = self.client_slot_mut(client);
-        let key = Key::new(at, Class::Workload, position, 0, slot.scheduled);
-        slot.scheduled += 1;
+        let key = self.own_key(client, at, Class::Workload, self.client_slot(client).scheduled);
+        self.client_slot_mut(client).scheduled += 1;
         self.queue.push(key, Pending::Request { client, request });
     }
 
     /// Submits an operation to a client, which starts it, or queues it if another is in flight. Returns
     /// whether it was queued.
-    pub(super) fn request(&mut self, client: NodeId, request: Request, report: &mut StepReport) -> bool {
-        let (row, invoked) = (self.rows, self.step);
+    pub(super) fn request(&mut self, client: NodeId, mut request: Request, report: &mut StepReport) -> bool {
+        let (row, invoked, now) = (self.rows, self.step, self.now);
+        let group = self.group(client, &request);
+        if !request.has_arrived {
+            request.has_arrived = true;
+            self.telemetry_mut().arrive(group, now);
+        }
+        let timeout = P::Client::timeout_timer().zip(self.client_slot(group.client).policy.timeout);
         let slot = self.client_slot_mut(client);
         if slot.current.is_some() {
             slot.backlog.push_back(request);
@@ -104,16 +109,20 @@ impl<P: Protocol> World<P> {
         }
         slot.current = Some(InFlight { row, invoked, request });
         let process = slot.process;
-        let timeout = P::Client::timeout_timer().zip(slot.policy.timeout);
         let Request { operation, via, wanted, retry_of, .. } = request;
         self.rows += 1;
-        report.history.push(HistoryChange::Invoked { row, process, client, operation });
+        self.telemetry_mut().attempt(group, now);
+        report.history.push(HistoryChange::Invoked { row, process, client: group.client, operation });
         if wanted < self.now || retry_of.is_some() {
             report.history.push(HistoryChange::Deferred(Deferred { invoked, wanted, retry_of }));
         }
         self.with_client_context(client, |memory, ctx| memory.on_request(operation, via, ctx));
         if let Some((timer, after)) = timeout.filter(|_| self.effects.outcome.is_none()) {
             self.effects.timers.push((timer, Some(after)));
+        }
+        let timeout = self.effects.timers.iter().rfind(|(name, _)| Some(*name) == P::Client::timeout_timer());
+        if let Some((_, Some(after))) = timeout.copied() {
+            self.client_slot_mut(client).patience = Some(after);
         }
         self.carry_out(client, report);
         false
@@ -138,7 +147,19 @@ impl<P: Protocol> World<P> {
             slot.process = fresh;
             self.processes += 1;
         }
-        let retries = outcome.is_failure(ended.request.operation.function) && self.retry(client, &ended);
+        let ending = match outcome {
+            Outcome::Info => Ending::TimedOut,
+            _ if outcome.is_failure(ended.request.operation.function) => Ending::Refused,
+            _ => Ending::Answered,
+        };
+        let retries = ending != Ending::Answered && self.retry(client, &ended);
+        if !retries {
+            let (group, now) = (self.group(client, &ended.request), self.now);
+            self.telemetry_mut().end(group, ended.request.wanted, now, ending);
+            if client.is_user() {
+                self.release_user(client);
+            }
+        }
         report.history.push(HistoryChange::Returned { row: ended.row, outcome });
         if let Some(next) = next {
             // This request has already arrived, so it triggers no further arrival. A retry, however, must
@@ -154,14 +175,17 @@ impl<P: Protocol> World<P> {
     /// Schedules a retry if the client's policy allows one.
     #[cold]
     fn retry(&mut self, client: NodeId, failed: &InFlight) -> bool {
-        let slot = &self.clients[usize::from(client.index())];
+        let (slot, policy) = (self.client_slot(client), self.client_slot(self.place(client)).policy);
         let mut draw = Draw::keyed(
             self.fixed.setup.seed,
             Stream::Node(client),
             Purpose::Backoff,
             u64::from(slot.scheduled),
         );
-        let Some(wait) = slot.policy.wait(failed.request.retried, &mut draw) else { return false };
+        let Some(wait) = policy.wait(failed.request.retried, &mut draw) else { return false };
+        if client.is_user() && !self.spend_retry(client) {
+            return false;
+        }
         let again = Request {
             from_workload: failed.request.from_workload && self.is_closed_loop(client),
             retried: failed.request.retried + 1,
@@ -179,11 +203,32 @@ impl<P: Protocol> World<P> {
         first.map(|request| (request.wanted, request.operation)).collect()
     }
 
-    fn is_closed_loop(&self, client: NodeId) -> bool {
-        self.fixed.setup.clients[usize::from(client.index())].workload.waits_for_answers()
+    /// The requests that have arrived and not ended by `now`, which must not be before the last step.
+    pub(crate) fn requests_in_flight(&self, now: SimTime) -> Vec<telemetry::InFlight> {
+        let in_flight = |slot: &ClientSlot<P>, request: &Request| telemetry::InFlight {
+            group: self.group(slot.place, request),
+            arrived: request.wanted,
+            is_overdue: request.retried == 0 && slot.patience.is_some_and(|it| now > request.wanted + it),
+        };
+        let mut all = Vec::new();
+        for slot in &self.clients {
+            let requests = slot.current.iter().map(|current| &current.request).chain(&slot.backlog);
+            all.extend(requests.map(|request| in_flight(slot, request)));
+        }
+        all.extend(self.queue.iter().filter_map(|(_, pending)| match pending {
+            Pending::Request { client, request } if request.has_arrived => {
+                Some(in_flight(self.client_slot(*client), request))
+            }
+            _ => None,
+        }));
+        all
     }
 
-    pub(super) fn client_slot_mut(&mut self, id: NodeId) -> &mut ClientSlot<P> {
-        Rc::make_mut(&mut self.clients[usize::from(id.index())])
+    fn group(&self, client: NodeId, request: &Request) -> Group {
+        Group { client: self.place(client), is_read: request.operation.is_read() }
+    }
+
+    fn is_closed_loop(&self, client: NodeId) -> bool {
+        self.fixed.setup.clients[usize::from(client.index())].workload.waits_for_answers()
     }
 }

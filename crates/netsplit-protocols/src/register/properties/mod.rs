@@ -6,6 +6,8 @@ mod replicas;
 #[cfg(test)]
 mod tests;
 
+use std::collections::BTreeMap;
+
 use netsplit_sim::describe::Violation;
 use netsplit_sim::footprint::Footprint;
 use netsplit_sim::id::{NodeId, Topology};
@@ -25,8 +27,8 @@ use replicas::Replica;
 pub struct RegisterProperties {
     /// The durable state of each server after its last event.
     replicas: Vec<Replica>,
-    /// The last response that each client received.
-    told: Vec<Option<LastResponse>>,
+    /// The last response that each client or user received.
+    told: BTreeMap<NodeId, LastResponse>,
     /// The latest acknowledged update of each client. Used only with a primary.
     acknowledged: Acknowledged,
     /// The properties found to be violated.
@@ -37,7 +39,7 @@ impl Properties<Register> for RegisterProperties {
     fn new(_config: &Config, topology: Topology) -> Self {
         Self {
             replicas: vec![Replica::default(); usize::from(topology.servers)],
-            told: vec![None; usize::from(topology.clients)],
+            told: BTreeMap::new(),
             acknowledged: Acknowledged::default(),
             broken: Broken::default(),
         }
@@ -47,14 +49,11 @@ impl Properties<Register> for RegisterProperties {
         let Some(id) = touched else { return };
         let mut report = self.broken.report(found);
         if id.is_client() {
-            let told = world.client(id).told;
-            let last = &mut self.told[usize::from(id.index())];
-            if told != *last {
-                *last = told;
-                if let Some(told) = &told {
-                    answers::check(world, told, &mut report);
-                    self.acknowledged.add(world, told, &mut report);
-                }
+            if let Some(told) = world.client(id).told
+                && self.told.insert(id, told) != Some(told)
+            {
+                answers::check(world, &told, &mut report);
+                self.acknowledged.add(world, &told, &mut report);
             }
             return;
         }

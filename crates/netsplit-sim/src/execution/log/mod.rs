@@ -23,6 +23,8 @@ use tail::Tail;
 
 /// Maximum number of operations retained; the limit for marks is twice this. The oldest are evicted first.
 const MOST_ROWS: usize = 131_072;
+/// The number of operations from the start of the run that are kept even then, so that a part can be judged.
+const EARLY_ROWS: usize = 20_000;
 
 /// The log of a run. Branches share the parts that grow continuously until one of them appends.
 #[derive(Clone, Debug)]
@@ -37,6 +39,8 @@ pub(super) struct Log {
     sent_by_kind: Vec<u32>,
     violations: Vec<(Moment, Violation)>,
     history: Tail<OpRow>,
+    /// The first operations and the invocation of the last of them, once `history` has evicted any.
+    early: Option<(Moment, Rc<[OpRow]>)>,
     deferred: Tail<Deferred>,
 }
 
@@ -58,6 +62,7 @@ impl Log {
             sent_by_kind: vec![0; about.messages.len()],
             violations: Vec::new(),
             history: Tail::new(MOST_ROWS, until),
+            early: None,
             deferred: Tail::new(MOST_ROWS, until),
         };
         log.record_rows(about, boot, Moment::default());
@@ -120,6 +125,10 @@ impl Log {
                 if self.history.rows.is_empty() {
                     self.history.forgotten = u64::from(row);
                 }
+                if self.history.forgotten == 0 && self.history.rows.len() == MOST_ROWS {
+                    let early = &self.history.rows[..EARLY_ROWS];
+                    self.early = early.last().map(|last| (last.invoked, early.into()));
+                }
                 let invoked = moment;
                 let row = OpRow { process, client, operation, invoked, received: None, returned: None };
                 self.history.push(row, moment.time);
@@ -168,6 +177,9 @@ impl Log {
             roles.retain(|(moment, _)| moment.step <= known.step);
         }
         self.violations.retain(|(moment, _)| moment.step <= known.step);
+        if let Some((complete, _)) = &mut self.early {
+            *complete = known.min(*complete);
+        }
         self.deferred.retain(|deferred| deferred.invoked <= known.step);
         self.history.retain(|row| row.invoked.step <= known.step);
         for row in Rc::make_mut(&mut self.history.rows) {
@@ -185,6 +197,7 @@ impl Log {
     pub(super) fn report(&self, memory: &mut Memory) {
         memory.log_bytes = self.pages.bytes();
         memory.row_bytes = self.marks.bytes() + self.history.bytes() + self.deferred.bytes();
+        memory.row_bytes += self.early.as_ref().map_or(0, |(_, rows)| size_of_val(&**rows));
         memory.events_forgotten = self.known.step.0 - self.pages.len();
         memory.marks_forgotten = self.marks.forgotten;
         memory.operations_forgotten = self.history.forgotten;
@@ -237,6 +250,11 @@ impl Log {
 
     pub(super) fn deferred_until(&self, step: Step) -> &[Deferred] {
         until(&self.deferred.rows, |deferred| deferred.invoked <= step)
+    }
+
+    pub(super) fn early_history(&self) -> Option<(Moment, &[OpRow])> {
+        let (complete, rows) = self.early.as_ref().filter(|_| self.history.forgotten > 0)?;
+        Some((*complete, until(rows, |row| row.invoked.step <= complete.step)))
     }
 
     pub(super) fn history_until(&self, step: Step) -> &[OpRow] {

@@ -1,0 +1,61 @@
+//! The settings of a run that [`Setup`](crate::setup::Setup) has no fields for. Outsiders construct that struct,
+//! so it cannot grow; this one can.
+
+mod fault_rule;
+mod rate;
+mod users;
+
+use serde::{Deserialize, Deserializer, Serialize};
+
+pub use fault_rule::{Action, FaultRule, Target};
+pub use rate::{BadRate, Rate};
+pub use users::{Ramp, Spike, Users};
+
+use crate::bounded::{list, or_default};
+use crate::id::NodeId;
+use crate::time::{SimDuration, SimTime};
+
+/// The parameter in which a scenario carries its extension. No protocol can declare this name.
+#[doc(hidden)]
+pub const PARAMETER: &str = "(extension)";
+
+/// The longest default warm-up.
+const WARM_UP: SimDuration = SimDuration::from_secs(5);
+
+/// Further settings of a run. In a document, its fields stand beside those of the scenario.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[non_exhaustive]
+pub struct Extension {
+    /// The clients that stand for many users.
+    #[serde(default, deserialize_with = "short_list", skip_serializing_if = "Vec::is_empty")]
+    pub load: Vec<Users>,
+    /// Faults that repeat, or whose target is chosen when they strike.
+    #[serde(default, deserialize_with = "short_list", skip_serializing_if = "Vec::is_empty")]
+    pub faults: Vec<FaultRule>,
+    /// Requests that arrive before this time are not measured.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub warm_up: Option<SimTime>,
+}
+
+impl Extension {
+    /// The users that a client stands for, if it has a load.
+    pub fn users(&self, client: NodeId) -> Option<&Users> {
+        self.load.iter().find(|users| users.client == client)
+    }
+
+    /// The end of the warm-up in a run that ends at `until`. With a load, the default is a tenth of the run, and
+    /// at most five seconds.
+    pub fn end_of_warm_up(&self, until: SimTime) -> Option<SimTime> {
+        self.warm_up.or((!self.load.is_empty()).then_some(SimTime((until.0 / 10).min(WARM_UP.0))))
+    }
+}
+
+fn short_list<'de, T: Deserialize<'de>, D: Deserializer<'de>>(from: D) -> Result<Vec<T>, D::Error> {
+    struct Short<T>(Vec<T>);
+    impl<'de, T: Deserialize<'de>> Deserialize<'de> for Short<T> {
+        fn deserialize<D: Deserializer<'de>>(from: D) -> Result<Self, D::Error> {
+            list::<50, _, _>(from).map(Self)
+        }
+    }
+    or_default(from).map(|all: Option<Short<T>>| all.map_or_else(Vec::new, |Short(all)| all))
+}

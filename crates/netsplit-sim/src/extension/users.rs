@@ -1,0 +1,212 @@
+//! Load as a rate: users who arrive independently and never wait for each other.
+
+use serde::{Deserialize, Deserializer, Serialize};
+
+use super::Rate;
+use crate::bounded::{Whole, or_default};
+use crate::id::NodeId;
+use crate::latency::Delay;
+use crate::limits;
+use crate::random::Draw;
+use crate::time::{SimDuration, SimTime};
+use crate::workload::{KeyChoice, Mix, Update};
+
+/// The users that one client stands for. Their requests are a Poisson process, and each starts at once, on an
+/// instance of the protocol's client of its own. They share the client's links and retry policy.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(deny_unknown_fields)]
+#[non_exhaustive]
+pub struct Users {
+    /// The client that stands for them.
+    pub client: NodeId,
+    /// Their rate, until a ramp or a spike changes it.
+    pub rate: Rate,
+    /// No request arrives before this time.
+    #[serde(default, deserialize_with = "or_default")]
+    pub start: SimTime,
+    /// A gradual change to another rate.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub ramp: Option<Ramp>,
+    /// Another rate for a while.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub spike: Option<Spike>,
+    /// The number of keys.
+    #[serde(default = "usual_keys", deserialize_with = "keys")]
+    pub keys: u32,
+    /// The exponent of Zipf's law for the choice of keys, in thousandths; `None` if all are equally likely.
+    #[serde(rename = "zipf", default, deserialize_with = "zipf", skip_serializing_if = "Option::is_none")]
+    pub zipf_milli: Option<u32>,
+    /// The share of reads, in parts per million.
+    #[serde(rename = "reads", default = "usual_reads", deserialize_with = "reads")]
+    pub reads_ppm: u32,
+    /// The kind of the other requests.
+    #[serde(default, deserialize_with = "or_default")]
+    pub update: Update,
+    /// Retries per request, in parts per million; `None` if only the retry policy limits them.
+    #[serde(rename = "retry_budget", default, deserialize_with = "share")]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub retry_budget_ppm: Option<u32>,
+}
+
+/// A linear change of the rate, which then stays.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(deny_unknown_fields)]
+#[non_exhaustive]
+pub struct Ramp {
+    /// The final rate.
+    pub to: Rate,
+    /// When the change begins.
+    #[serde(default, deserialize_with = "or_default")]
+    pub at: SimTime,
+    /// How long it takes.
+    #[serde(rename = "for")]
+    pub lasts: SimDuration,
+}
+
+/// A period with another rate.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(deny_unknown_fields)]
+#[non_exhaustive]
+pub struct Spike {
+    /// The rate in that period.
+    pub to: Rate,
+    /// When it begins.
+    pub at: SimTime,
+    /// How long it lasts.
+    #[serde(rename = "for")]
+    pub lasts: SimDuration,
+}
+
+impl Ramp {
+    /// A change to the rate `to` that begins `at` this time.
+    pub const fn new(to: Rate, at: SimTime, lasts: SimDuration) -> Self {
+        Self { to, at, lasts }
+    }
+}
+
+impl Spike {
+    /// A period with the rate `to` that begins `at` this time.
+    pub const fn new(to: Rate, at: SimTime, lasts: SimDuration) -> Self {
+        Self { to, at, lasts }
+    }
+}
+
+impl Users {
+    /// A constant rate from the start of the run.
+    pub fn new(client: NodeId, rate: Rate, mix: &Mix) -> Self {
+        let zipf_milli = match mix.choice {
+            KeyChoice::Uniform => None,
+            KeyChoice::Zipf { exponent_milli } => Some(exponent_milli),
+        };
+        Self {
+            client,
+            rate,
+            start: SimTime::ZERO,
+            ramp: None,
+            spike: None,
+            keys: mix.keys,
+            zipf_milli,
+            reads_ppm: mix.reads_ppm,
+            update: mix.update,
+            retry_budget_ppm: None,
+        }
+    }
+
+    /// What they request.
+    pub fn mix(&self) -> Mix {
+        let choice =
+            self.zipf_milli.map_or(KeyChoice::Uniform, |exponent_milli| KeyChoice::Zipf { exponent_milli });
+        Mix { keys: self.keys, choice, reads_ppm: self.reads_ppm, update: self.update }
+    }
+
+    /// Their rate at this time.
+    pub fn rate_at(&self, time: SimTime) -> Rate {
+        match (self.spike, self.ramp) {
+            _ if time < self.start => Rate::default(),
+            (Some(spike), _) if (spike.at..spike.at + spike.lasts).contains(&time) => spike.to,
+            (_, Some(ramp)) if time >= ramp.at + ramp.lasts => ramp.to,
+            (_, Some(ramp)) if time >= ramp.at => {
+                let (whole, done) = (u128::from(ramp.lasts.0), u128::from(time.since(ramp.at).0));
+                let [from, to] = [self.rate, ramp.to].map(|rate| u128::from(rate.thousandths));
+                Rate { thousandths: ((from * (whole - done) + to * done) / whole) as u64 }
+            }
+            _ => self.rate,
+        }
+    }
+
+    /// The first arrival after `time` and before `until`, drawn by thinning (Lewis and Shedler 1979).
+    pub(crate) fn next_arrival(&self, mut time: SimTime, until: SimTime, draw: &mut Draw) -> Option<SimTime> {
+        while time < until {
+            // The rate is linear up to `end`, so its peak is at one of the ends.
+            let end = self.bends().filter(|bend| *bend > time).fold(until, SimTime::min);
+            let peak = self.rate_at(time).max(self.rate_at(SimTime(end.0 - 1))).thousandths;
+            let Some(mean) = 1_000_000_000_000_u64.checked_div(peak).map(SimDuration) else {
+                time = end;
+                continue;
+            };
+            let gap = Delay::ShiftedExponential { min: SimDuration(1), mean }.sample(draw);
+            time = end.min(time + gap);
+            if time < end && draw.below(peak) < self.rate_at(time).thousandths {
+                return Some(time);
+            }
+        }
+        None
+    }
+
+    /// The times at which the rate jumps or changes its slope.
+    fn bends(&self) -> impl Iterator<Item = SimTime> {
+        let ramp = self.ramp.map(|ramp| [ramp.at, ramp.at + ramp.lasts]);
+        let spike = self.spike.map(|spike| [spike.at, spike.at + spike.lasts]);
+        ramp.into_iter().chain(spike).flatten().chain([self.start])
+    }
+}
+
+const fn usual_keys() -> u32 {
+    100
+}
+
+const fn usual_reads() -> u32 {
+    500_000
+}
+
+fn keys<'de, D: Deserializer<'de>>(from: D) -> Result<u32, D::Error> {
+    Ok(Whole { of: "", min: 1, max: limits::KEYS }.read_or_null(from)?.unwrap_or(usual_keys()))
+}
+
+fn zipf<'de, D: Deserializer<'de>>(from: D) -> Result<Option<u32>, D::Error> {
+    Whole { of: "of thousandths ", min: 0, max: limits::EXPONENT }.read_or_null(from)
+}
+
+fn reads<'de, D: Deserializer<'de>>(from: D) -> Result<u32, D::Error> {
+    Ok(share(from)?.unwrap_or(usual_reads()))
+}
+
+fn share<'de, D: Deserializer<'de>>(from: D) -> Result<Option<u32>, D::Error> {
+    Whole { of: "of parts per million ", min: 0, max: limits::PPM }.read_or_null(from)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::random::{Purpose, Stream};
+
+    #[test]
+    fn arrivals_follow_the_start_the_ramp_and_the_spike() {
+        let (rate, at) = (|rate| Rate::new(rate).unwrap(), |seconds| SimTime::from_millis(1_000 * seconds));
+        let mut users = Users::new(NodeId::client(0), rate(1_000.0), &Mix::uniform(1, 0));
+        users.start = at(1);
+        users.ramp = Some(Ramp::new(rate(5_000.0), at(2), SimDuration::from_secs(2)));
+        users.spike = Some(Spike::new(rate(0.0), at(5), SimDuration::from_secs(1)));
+        let mut draw = Draw::keyed(1, Stream::Node(users.client), Purpose::Arrival, 0);
+        let mut each_second = [0.0_f64; 7];
+        let mut time = SimTime::ZERO;
+        while let Some(next) = users.next_arrival(time, at(7), &mut draw) {
+            each_second[(next.0 / 1_000_000_000) as usize] += 1.0;
+            time = next;
+        }
+        let expected = [0.0_f64, 1_000.0, 2_000.0, 4_000.0, 5_000.0, 0.0, 5_000.0];
+        for (found, expected) in each_second.into_iter().zip(expected) {
+            assert!((found - expected).powi(2) <= 16.0 * expected, "{each_second:?}");
+        }
+    }
+}
