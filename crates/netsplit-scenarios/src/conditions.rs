@@ -61,6 +61,9 @@ impl RunRecord {
 
     /// Sets an initial condition, replacing any of the same kind.
     pub fn set_condition(&mut self, condition: Condition) {
+        if let Condition::Regions(regions) = &condition {
+            self.follow_regions(regions);
+        }
         self.remove_condition(&condition);
         let says_nothing = match &condition {
             Condition::Regions(regions) => regions.0.is_empty(),

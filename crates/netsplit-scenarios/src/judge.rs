@@ -8,7 +8,7 @@ use netsplit_checkers::model::Model;
 use netsplit_checkers::session::{Session, Sessions};
 use netsplit_checkers::verdict::Consistency;
 use netsplit_sim::describe::Replicas;
-use netsplit_sim::history::{self, Function, OpRow};
+use netsplit_sim::history::{self, Function, Moment, OpRow};
 use netsplit_sim::id::{NodeId, Step};
 use netsplit_sim::run::Run;
 
@@ -32,13 +32,27 @@ pub fn history(run: &dyn Run, by: Step) -> Option<History> {
     Some(History::new(operations).expect("the kernel runs one operation at a time per client"))
 }
 
+/// The first part of a history that is too long to be retained, and the moment at which it ends. `None` if
+/// [`history()`] has the whole.
+pub fn early_history(run: &dyn Run) -> Option<(History, Moment)> {
+    let (complete, rows) = run.early_history()?;
+    let rows = &rows[..rows.partition_point(|row| row.invoked.step <= run.step())];
+    let end = complete.min(Moment { step: run.step(), time: run.now() });
+    let operations = rows.iter().map(|row| operation(row, end.step)).collect();
+    Some((History::new(operations).expect("the kernel runs one operation at a time per process"), end))
+}
+
 /// Maps each process to its client. A client that gives up on an operation continues as a new process, but
-/// retains its session state.
+/// retains its session state. The users of a load share no session, so each of their processes is its own.
 pub fn sessions(run: &dyn Run) -> Sessions {
-    let client = |row: &OpRow| (Process(row.process.0), Session(u32::from(row.client.index())));
+    let client = |row: &OpRow| {
+        let own =
+            run.extension().users(row.client).map(|_| u32::from(run.topology().clients) + row.process.0);
+        (Process(row.process.0), Session(own.unwrap_or(u32::from(row.client.index()))))
+    };
     // `collect` would first copy and sort one pair per operation.
     let mut sessions = BTreeMap::new();
-    sessions.extend(run.history().iter().map(client));
+    sessions.extend(run.early_history().map_or(run.history(), |(_, rows)| rows).iter().map(client));
     Sessions(sessions)
 }
 

@@ -12,6 +12,8 @@
 //! | scenarios bundled with the page | [`gallery`] |
 //! | their topics in course order | [`course`] |
 //! | editing a record: conditions, participants, regions of real clouds | `conditions`, `participants`, [`region_presets`] |
+//! | load and fault rules in a scenario | `extension` |
+//! | latency, goodput, outage and recovery | [`measure`] |
 //! | each protocol's guarantees, by system model | [`promises`] |
 //! | the faults that a protocol or script tolerates | [`tolerance`] |
 //! | labels of parameters and flaws in forms | `labels` |
@@ -57,6 +59,7 @@ pub mod error;
 pub mod exercise;
 pub mod expect;
 pub mod expectation;
+mod extension;
 pub mod fingerprint;
 pub mod fragment;
 pub mod gallery;
@@ -68,6 +71,7 @@ pub mod limits;
 pub mod link;
 mod link_repair;
 pub mod links_in_text;
+pub mod measure;
 #[doc(hidden)]
 pub mod needs;
 pub mod open;

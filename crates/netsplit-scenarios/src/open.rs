@@ -130,6 +130,7 @@ impl RunRecord {
     /// The document with every field: the scenario's fields and the run's own, in one object.
     fn written(&self) -> Value {
         let mut document = serde_json::to_value(&self.scenario).expect(PLAIN);
+        self.scenario.write_extension(&mut document);
         document["schema"] = SCHEMA.into();
         document["script"] = serde_json::to_value(&self.script).expect(PLAIN);
         document["expect"] = serde_json::to_value(&self.expect).expect(PLAIN);
@@ -158,7 +159,9 @@ struct RunFields {
 }
 
 fn read_record(document: &Value) -> Result<RunRecord, OpenError> {
-    let scenario = read_part(document, Some(&["schema", "script", "expect"])).map_err(of_a_scenario)?;
+    let beside = &["schema", "script", "expect", "load", "faults", "warm_up"];
+    let mut scenario: Scenario = read_part(document, Some(beside)).map_err(of_a_scenario)?;
+    scenario.read_extension(document)?;
     let RunFields { script, expect, .. } = read_part(document, None)?;
     Ok(RunRecord { scenario, script, expect })
 }

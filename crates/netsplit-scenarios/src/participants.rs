@@ -4,6 +4,7 @@ use std::collections::BTreeSet;
 
 use netsplit_sim::conditions::Condition;
 use netsplit_sim::conditions::retries::RetryPolicy;
+use netsplit_sim::extension::Target;
 use netsplit_sim::id::{Link, NodeId};
 use netsplit_sim::intervention::Intervention;
 use netsplit_sim::latency::Delay;
@@ -35,7 +36,8 @@ impl RunRecord {
     pub fn add_client(&mut self) {
         let topology = self.scenario.topology();
         let id = NodeId::client(topology.clients);
-        let last = self.scenario.clients.last().filter(|last| !matches!(last.workload, Workload::Script(_)));
+        let users = topology.clients().last().and_then(|last| self.scenario.extension().users(last).cloned());
+        let last = self.scenario.clients.last().filter(|_| self.last_client_keeps_asking());
         let client = last.cloned().unwrap_or_else(|| {
             let think = Delay::Constant(SimDuration::from_millis(250));
             let workload = Workload::Closed {
@@ -48,10 +50,21 @@ impl RunRecord {
         });
         let home = client.home.unwrap_or(NodeId::server(0));
         self.scenario.clients.push(client);
+        if let Some(mut users) = users {
+            users.client = id;
+            self.set_users(users);
+        }
         self.put_beside(id, home);
         if let Some(before) = topology.clients().last() {
             self.set_condition(Condition::Retries(RetryPolicy { client: id, ..self.retry_policy(before) }));
         }
+    }
+
+    /// Whether the last client has a load or generates its workload.
+    pub(crate) fn last_client_keeps_asking(&self) -> bool {
+        self.scenario.topology().clients().zip(&self.scenario.clients).last().is_some_and(|(id, last)| {
+            !matches!(last.workload, Workload::Script(_)) || self.scenario.extension().users(id).is_some()
+        })
     }
 
     /// Removes a client and all interventions on it. Later clients are renumbered.
@@ -101,6 +114,13 @@ impl RunRecord {
                 sketch.doors.retain_mut(|door| rename_one(door, to));
             }
             rename_in(&mut entry.what, to)
+        });
+        self.change_extension(|extension| {
+            extension.load.retain_mut(|users| rename_one(&mut users.client, to));
+            extension.faults.retain_mut(|rule| match &mut rule.target {
+                Target::Node(id) => rename_one(id, to),
+                _ => true,
+            });
         });
         self.expect.clear();
     }

@@ -4,9 +4,9 @@ use std::collections::BTreeSet;
 
 use netsplit_sim::conditions::Condition;
 use netsplit_sim::conditions::regions::{Region, Regions};
+use netsplit_sim::extension::Rate;
 use netsplit_sim::limits::REGIONS;
 use netsplit_sim::time::SimDuration;
-use netsplit_sim::workload::Workload;
 use netsplit_words::word;
 
 use crate::run_record::RunRecord;
@@ -100,13 +100,15 @@ pub fn add_region(regions: &mut Regions, round_trip: SimDuration) {
 
 impl RunRecord {
     /// Spreads servers and clients evenly over these regions. If clients generate requests continuously, each
-    /// region gets at least one.
+    /// region gets at least one; the total rate of a load stays the same.
     pub fn spread_over(&mut self, regions: Regions) {
         let count = regions.0.len().max(1);
-        let keep_asking =
-            self.scenario.clients.last().is_some_and(|last| !matches!(last.workload, Workload::Script(_)));
+        let (keep_asking, rate) = (self.last_client_keeps_asking(), self.rate());
         while keep_asking && self.scenario.clients.len() < count {
             self.add_client();
+        }
+        if let Some(rate) = Rate::new(rate).ok().filter(|_| self.rate() > rate) {
+            self.set_rate(rate);
         }
         self.set_condition(Condition::Regions(regions));
         let topology = self.scenario.topology();

@@ -162,7 +162,7 @@ pub fn name(cuts: &BTreeSet<Link>, topology: Topology) -> String {
 /// An id for a new wall that no current or former wall of the run has used.
 pub fn next_id(run: &dyn Run, sketches: &Sketches) -> WallId {
     use netsplit_sim::intervention::Intervention;
-    let scripted = run.script().iter().filter_map(|entry| match &entry.what {
+    let scripted = run.own_positions().filter_map(|index| match &run.script()[index].what {
         Intervention::SetWall(id, _) | Intervention::RemoveWall(id) => Some(id.0),
         _ => None,
     });

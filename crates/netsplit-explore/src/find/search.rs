@@ -237,6 +237,7 @@ pub(super) fn labels(faults: &FaultTypes) -> String {
 fn without_faults(record: &RunRecord) -> RunRecord {
     let mut base = record.clone();
     base.script.retain(|entry| !entry.muted && !is_fault(&entry.what));
+    base.change_extension(|extension| extension.faults.clear());
     base.expect.clear();
     // The summary and these moments are about the faults that were dropped.
     base.scenario.summary.clear();

@@ -109,7 +109,7 @@ fn step_before(run: &mut dyn Run, end: SimTime) -> Result<bool, BadIntervention>
 
 /// Adds entries to a run's schedule, after others at the same place, as a record does.
 fn add(run: &mut dyn Run, entries: &[Entry]) -> Result<(), BadIntervention> {
-    let script = run.script().iter().cloned().chain(entries.iter().map(Entry::scheduled)).collect();
+    let script = run.own_script().into_iter().chain(entries.iter().map(Entry::scheduled)).collect();
     run.edit(script)
 }
 

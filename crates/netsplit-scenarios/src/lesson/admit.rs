@@ -48,8 +48,11 @@ fn as_searched(lesson: &RunRecord, given: &RunRecord) -> RunRecord {
 }
 
 fn parameters(ours: &Scenario, theirs: &Scenario, may: &AllowedChanges, found: &mut Vec<String>) {
-    let names =
-        ours.params.keys().chain(theirs.params.keys().filter(|name| !ours.params.contains_key(*name)));
+    if ours.extension() != theirs.extension() {
+        found.push(say!("its load or its repeating faults differ from the lesson’s").to_owned());
+    }
+    let added = theirs.protocol_params().filter(|(name, _)| !ours.params.contains_key(*name));
+    let names = ours.protocol_params().chain(added).map(|(name, _)| name);
     let shown =
         |value: Option<&ParamValue>| value.map_or_else(|| say!("its default").to_owned(), ParamValue::shown);
     let code = code::param(ours);

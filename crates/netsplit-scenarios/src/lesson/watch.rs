@@ -104,7 +104,7 @@ impl Watch {
     /// Switches to a run that differs from some point on. Continues from the current position if that
     /// precedes the difference, and otherwise starts over. Goals that were met stay met.
     pub fn follow(&mut self, run: &dyn Run) -> Result<(), Stopped> {
-        if self.run.script() == run.script() {
+        if self.run.own_script() == run.own_script() {
             return Ok(());
         }
         let passed = self.run.applied();

@@ -1,6 +1,8 @@
 //! Validation that needs the whole document: references to nonexistent participants, parameters that the
 //! protocol does not have, and limits on totals.
 
+mod extension;
+
 use netsplit_sim::conditions::Condition;
 use netsplit_sim::describe::{About, BadSetting, Settings};
 use netsplit_sim::id::{Link, NodeId, Topology};
@@ -23,7 +25,7 @@ pub(crate) fn validate(record: &RunRecord) -> Result<(&'static Registered, Setti
     check_script(record, topology)?;
     check_described(record, (protocol.about)())?;
     check_expectations(&record.expect, topology)?;
-    let settings = settings(scenario, protocol, topology)?;
+    let mut settings = settings(scenario, protocol, topology)?;
     let about = (protocol.about_with)(&settings, topology).map_err(bad_setting)?;
     check_kinds(scenario, about)?;
     for (index, entry) in record.script.iter().enumerate() {
@@ -31,6 +33,7 @@ pub(crate) fn validate(record: &RunRecord) -> Result<(&'static Registered, Setti
             return Err(impossible(format!("script[{index}]"), problem));
         }
     }
+    settings.extend(extension::checked_extension(record, about)?);
     Ok((protocol, settings))
 }
 

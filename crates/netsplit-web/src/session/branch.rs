@@ -175,7 +175,7 @@ impl Branch {
         sketch: Option<Sketch>,
     ) -> Result<(), BadIntervention> {
         self.run.intervene(what)?;
-        Rc::make_mut(&mut self.record).follow(self.run.script(), sketch);
+        Rc::make_mut(&mut self.record).follow(&self.run.own_script(), sketch);
         self.furthest = self.run.now();
         self.outcome = None;
         Ok(())

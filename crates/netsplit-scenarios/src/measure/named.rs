@@ -1,0 +1,207 @@
+//! The measures by name, each a single number: for thresholds, sweeps and output that programs read.
+
+use std::fmt;
+use std::str::FromStr;
+
+use netsplit_checkers::measures::Quantile;
+use netsplit_sim::load::Load;
+use netsplit_words::{say, told, word};
+
+use super::summary::seconds;
+use super::{Measurements, Period, Recovery, Selection, Summary};
+
+/// The unit of a measure's value.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub enum Unit {
+    /// Seconds.
+    Seconds,
+    /// Requests a second.
+    PerSecond,
+    /// A share, from 0 to 1.
+    Share,
+    /// A plain number.
+    Count,
+}
+
+/// What a measure is computed from.
+#[derive(Clone, Copy, Debug)]
+enum Source {
+    Percentile(Quantile),
+    Mean,
+    Requests(fn(&Summary) -> Option<f64>),
+    Outage,
+    Recovery(fn(Recovery) -> Option<f64>),
+    /// The busiest server, over the whole run.
+    Server(fn(&Load, f64) -> Option<f64>),
+    Dropped,
+}
+
+/// A number that a run can be measured by.
+#[derive(Clone, Copy, Debug)]
+pub struct Measure {
+    name: &'static str,
+    title: &'static str,
+    unit: Unit,
+    source: Source,
+}
+
+const fn measure(name: &'static str, title: &'static str, unit: Unit, source: Source) -> Measure {
+    Measure { name, title, unit, source }
+}
+
+impl Measure {
+    /// All measures.
+    pub const ALL: &[Self] = {
+        use Source::{Percentile, Requests, Server};
+        use Unit::{Count, PerSecond, Seconds, Share};
+        &[
+            measure("p50", word!("p50 latency"), Seconds, Percentile(Quantile(500_000))),
+            measure("p95", word!("p95 latency"), Seconds, Percentile(Quantile(950_000))),
+            measure("p99", word!("p99 latency"), Seconds, Percentile(Quantile(990_000))),
+            measure("p99.9", word!("p99.9 latency"), Seconds, Percentile(Quantile(999_000))),
+            measure("mean", word!("mean latency"), Seconds, Source::Mean),
+            measure("offered", word!("offered load"), PerSecond, Requests(Summary::offered)),
+            measure("attempts", word!("attempts with retries"), PerSecond, Requests(Summary::attempted)),
+            measure("goodput", word!("goodput"), PerSecond, Requests(Summary::goodput)),
+            measure("failed", word!("failed requests"), Share, Requests(Summary::failed_share)),
+            measure("outage", word!("length of the outage"), Seconds, Source::Outage),
+            measure("recovery", word!("time to recover"), Seconds, Source::Recovery(time_to_recover)),
+            measure("recovered", word!("runs that recover"), Share, Source::Recovery(has_recovered)),
+            measure("utilisation", word!("utilisation"), Share, Server(utilisation)),
+            measure("queue", word!("mean queue length"), Count, Server(queue_length)),
+            measure("waited", word!("messages that wait"), Share, Server(share_waiting)),
+            measure("wait", word!("mean wait in the queue"), Seconds, Server(mean_wait)),
+            measure("dropped", word!("dropped messages"), Count, Source::Dropped),
+        ]
+    };
+
+    /// Its name on the command line and in links: `p99`.
+    pub fn name(self) -> &'static str {
+        self.name
+    }
+
+    /// Its title in the user's language, in lower case: `p99 latency`.
+    pub fn title(self) -> &'static str {
+        told(self.title)
+    }
+
+    /// The unit of its values.
+    pub fn unit(self) -> Unit {
+        self.unit
+    }
+
+    /// Whether it is a latency of the answered requests, which must be shown with the share that failed.
+    pub fn is_latency(self) -> bool {
+        matches!(self.source, Source::Percentile(_) | Source::Mean)
+    }
+
+    /// Its value, if a summary is enough to compute it. For several runs, pass their merged summaries.
+    pub fn of_summary(self, summary: &Summary) -> Option<f64> {
+        match self.source {
+            Source::Percentile(quantile) => summary.percentile(quantile).map(seconds),
+            Source::Mean => summary.mean().map(seconds),
+            Source::Requests(value) => value(summary),
+            _ => None,
+        }
+    }
+}
+
+impl PartialEq for Measure {
+    fn eq(&self, other: &Self) -> bool {
+        self.name == other.name
+    }
+}
+
+impl Eq for Measure {}
+
+impl Measurements {
+    /// A measure's value; `None` if there is nothing to measure. Outage and recovery are those of the period's
+    /// fault. For the whole run they are the longest outage and the recovery from the last fault. The time to
+    /// recover is infinite if the system has not recovered.
+    pub fn value(&self, measure: Measure, selection: &Selection, period: Period) -> Option<f64> {
+        let fault = match period {
+            Period::Whole => None,
+            Period::Before(fault) | Period::During(fault) | Period::After(fault) => Some(fault),
+        };
+        match measure.source {
+            Source::Outage => {
+                let length = self.outage(selection, fault).map_or(0.0, |outage| seconds(outage.length));
+                (self.summary(selection, Period::Whole).asked() > 0).then_some(length)
+            }
+            Source::Recovery(value) => {
+                value(self.recovery(selection, fault.or(self.faults.len().checked_sub(1))?))
+            }
+            Source::Server(value) => {
+                value(self.loads.iter().max_by_key(|load| load.utilisation_ppm())?, self.now.0 as f64)
+            }
+            Source::Dropped => self.loads.iter().map(|load| load.dropped as f64).reduce(|sum, own| sum + own),
+            _ => measure.of_summary(&self.summary(selection, period)),
+        }
+    }
+
+    /// The same for a threshold: a failed request is infinitely slow, and an outage that is not over is infinitely
+    /// long.
+    pub fn strict_value(&self, measure: Measure, selection: &Selection, period: Period) -> Option<f64> {
+        let summary = self.summary(selection, period);
+        let is_down =
+            || self.outages(&self.normal(selection), selection, None).last().is_some_and(|it| !it.is_over);
+        match measure.source {
+            Source::Percentile(quantile) => summary.percentile_with_failures(quantile),
+            Source::Mean if summary.failed() > 0 => Some(f64::INFINITY),
+            Source::Outage if is_down() => Some(f64::INFINITY),
+            _ => self.value(measure, selection, period),
+        }
+    }
+}
+
+fn time_to_recover(recovery: Recovery) -> Option<f64> {
+    match recovery {
+        Recovery::After(time) | Recovery::Slower(time) => Some(seconds(time)),
+        Recovery::Never => Some(f64::INFINITY),
+        Recovery::Unknown => None,
+    }
+}
+
+fn has_recovered(recovery: Recovery) -> Option<f64> {
+    time_to_recover(recovery).map(|time| f64::from(u8::from(time.is_finite())))
+}
+
+fn utilisation(load: &Load, _: f64) -> Option<f64> {
+    Some(f64::from(load.utilisation_ppm()) / 1e6)
+}
+
+/// Little's law, over a run of this many nanoseconds.
+fn queue_length(load: &Load, nanos: f64) -> Option<f64> {
+    (nanos > 0.0).then(|| load.waited.0 as f64 / nanos)
+}
+
+fn share_waiting(load: &Load, _: f64) -> Option<f64> {
+    (load.begun > 0).then(|| load.delayed as f64 / load.begun as f64)
+}
+
+fn mean_wait(load: &Load, _: f64) -> Option<f64> {
+    (load.begun > 0).then(|| seconds(load.waited) / load.begun as f64)
+}
+
+/// A name that no measure has.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct UnknownMeasure(String);
+
+impl fmt::Display for UnknownMeasure {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        let names = Vec::from_iter(Measure::ALL.iter().map(|measure| measure.name)).join(", ");
+        f.write_str(&say!("there is no measure “{name}”; the measures are {names}", name = self.0, names))
+    }
+}
+
+impl std::error::Error for UnknownMeasure {}
+
+impl FromStr for Measure {
+    type Err = UnknownMeasure;
+
+    fn from_str(name: &str) -> Result<Self, UnknownMeasure> {
+        let found = Self::ALL.iter().find(|measure| measure.name == name);
+        found.copied().ok_or_else(|| UnknownMeasure(crate::error::clip(name)))
+    }
+}

@@ -1,0 +1,148 @@
+//! When requests fared normally again after a fault.
+
+use netsplit_sim::telemetry::InFlight;
+use netsplit_sim::time::{SimDuration, SimTime};
+
+use super::outage::slow;
+use super::{FaultPeriod, Measurements, NEVER, Selection, Summary};
+
+/// The share of bad requests, beyond the normal one, that counts as trouble.
+const TOLERANCE: f64 = 0.05;
+/// A recovery is believed if the good requests after it are less likely than this to be luck.
+const LUCK: f64 = 0.01;
+
+/// How a system came out of a fault. Times count from the end of the fault, or from its start if it has not ended.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub enum Recovery {
+    /// From then on, requests neither failed nor were slow more often than before the first fault.
+    After(SimDuration),
+    /// From then on they did not fail, but they stayed slow.
+    Slower(SimDuration),
+    /// They were still failing at the cursor or at the next fault.
+    Never,
+    /// No request has ended since.
+    Unknown,
+}
+
+/// The ended requests that belong to one interval.
+#[derive(Clone, Copy)]
+struct Outcomes {
+    end: SimTime,
+    all: u64,
+    failed: u64,
+    slow: u64,
+}
+
+impl Measurements {
+    /// How the selected requests recovered from a fault.
+    pub fn recovery(&self, selection: &Selection, fault: usize) -> Recovery {
+        let from = |fault| self.recovery_to(&self.normal(selection), selection, fault);
+        self.faults.get(fault).map_or(Recovery::Unknown, from)
+    }
+
+    pub(super) fn recovery_to(
+        &self,
+        normal: &Summary,
+        selection: &Selection,
+        fault: &FaultPeriod,
+    ) -> Recovery {
+        let origin = fault.to.unwrap_or(fault.from);
+        let next = self.next_fault(origin + SimDuration(1));
+        let outages = self.outages(normal, selection, Some(fault));
+        if outages.last().is_some_and(|last| !last.is_over || last.from + last.length > next) {
+            return Recovery::Never;
+        }
+        let outcomes = self.outcomes(selection, origin, next, slow(normal));
+        if outcomes.is_empty() {
+            return Recovery::Unknown;
+        }
+        let share = normal.failed_share().unwrap_or_default();
+        let answers_again =
+            outages.iter().max_by_key(|it| it.length).map_or(origin, |it| it.from + it.length);
+        let after = |bad: fn(&Outcomes) -> u64| {
+            Some(
+                end_of_trouble(&outcomes, bad, share + TOLERANCE * (1.0 - share))?
+                    .max(answers_again)
+                    .since(origin),
+            )
+        };
+        match (after(|it| it.failed), after(|it| it.failed + it.slow)) {
+            (None, _) => Recovery::Never,
+            (Some(time), None) => Recovery::Slower(time),
+            (Some(one), Some(other)) => Recovery::After(one.max(other)),
+        }
+    }
+
+    /// The intervals between two times in which all requests have ended. In later ones only the quick requests
+    /// have, which would look like a recovery.
+    fn outcomes(
+        &self,
+        selection: &Selection,
+        from: SimTime,
+        to: SimTime,
+        slow: SimDuration,
+    ) -> Vec<Outcomes> {
+        let in_flight = self.in_flight.iter().filter(|request| selection.has(request.group));
+        let (overdue, waiting): (Vec<_>, Vec<_>) = in_flight.partition(|request| request.is_overdue);
+        let belongs = |request: &&InFlight| self.telemetry.belongs_at(request.arrived);
+        let settled = waiting.iter().map(belongs).filter(|at| *at >= from).min().unwrap_or(NEVER);
+        let to = to.min(self.load_stopped().unwrap_or(NEVER));
+        let mut outcomes = Vec::new();
+        for interval in self.telemetry.intervals().filter(|interval| (from..to).contains(&interval.start)) {
+            let (summary, end) = (selection.summary(interval), self.telemetry.end_of(interval.start));
+            let overdue =
+                overdue.iter().map(belongs).filter(|at| (interval.start..end).contains(at)).count() as u64;
+            let (all, failed) = (summary.ended() + overdue, summary.failed() + overdue);
+            if end <= settled && all > 0 {
+                outcomes.push(Outcomes { end, all, failed, slow: summary.latencies.count_above(slow) });
+            }
+        }
+        outcomes
+    }
+}
+
+/// The change point of a CUSUM (Page 1954): the time before which bad requests most exceed the `allowed` share.
+/// Unlike the first good interval, it is not fooled by a few answers before a collapse, and unlike the last bad
+/// one, not by a stray failure. Zero if there was no trouble; `None` if it has not ended.
+fn end_of_trouble(outcomes: &[Outcomes], bad: fn(&Outcomes) -> u64, allowed: f64) -> Option<SimTime> {
+    let (mut all_so_far, mut bad_so_far) = (0, 0);
+    let (mut most, mut trouble) = (0.0, None);
+    for interval in outcomes {
+        all_so_far += interval.all;
+        bad_so_far += bad(interval);
+        let excess = bad_so_far as f64 - allowed * all_so_far as f64;
+        if excess > most {
+            (most, trouble) = (excess, Some((interval.end, all_so_far, bad_so_far)));
+        }
+    }
+    let Some((end, all, bad)) = trouble else { return Some(SimTime::ZERO) };
+    let later = i32::try_from(all_so_far - all).unwrap_or(i32::MAX);
+    ((1.0 - bad as f64 / all as f64).powi(later) < LUCK).then_some(end)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    /// The end of the trouble, in intervals of ten requests with these numbers of failures.
+    fn end(failures: &[u64]) -> Option<u64> {
+        let interval =
+            |(end, failed): (u64, &u64)| Outcomes { end: SimTime(end), all: 10, failed: *failed, slow: 0 };
+        let outcomes = Vec::from_iter((1..).zip(failures).map(interval));
+        end_of_trouble(&outcomes, |it| it.failed, TOLERANCE).map(|end| end.0)
+    }
+
+    #[test]
+    fn trouble_ends_with_its_last_bad_interval_but_not_with_a_stray_failure() {
+        assert_eq!(end(&[0, 0, 0]), Some(0));
+        assert_eq!(end(&[10, 10, 4, 0, 0]), Some(3));
+        assert_eq!(end(&[10, 10, 0, 0, 0, 0, 1, 0]), Some(2));
+    }
+
+    #[test]
+    fn neither_answers_before_a_collapse_nor_a_lucky_last_interval_are_a_recovery() {
+        assert_eq!(end(&[0, 0, 10, 10, 10]), None);
+        assert_eq!(end(&[3, 4, 2, 3, 0]), None);
+    }
+}
