@@ -83,6 +83,7 @@ pub mod profile;
 pub mod promises;
 pub mod region_presets;
 pub mod registry;
+mod request_time;
 pub mod run_record;
 pub mod search;
 pub mod sketch;
