@@ -21,20 +21,23 @@ pub(super) fn faults(run: &dyn Run) -> Vec<FaultPeriod> {
     let took_effect = |index: &usize| run.outcome(*index).is_some_and(|applied| applied.refused.is_none());
     let done =
         Vec::from_iter((0..run.applied()).filter(took_effect).map(|index| (index, &run.script()[index])));
+    // Every fault starts an interval, so this is precise enough to say which came first.
+    let first_request = run.telemetry().intervals().next().map(|interval| interval.start);
     let mut faults: Vec<FaultPeriod> = Vec::new();
     for (place, &(entry, start)) in done.iter().enumerate() {
-        // Links that are changed before anything has happened are part of the system.
-        let is_set_up = start.at == SimTime::ZERO
-            && matches!(start.what, Intervention::ChangeLinks(_) | Intervention::SetLink(..));
         let rule = run.rule_of(entry);
         let is_counted = rule.is_some()
             && faults.last().is_some_and(|last| (last.from, run.rule_of(last.entry)) == (start.at, rule));
-        if !start.what.starts_fault() || is_set_up || is_counted {
+        if !start.what.starts_fault() || is_counted {
             continue;
         }
         let end = done[place + 1..].iter().find(|(_, later)| ends(&later.what, &start.what));
         let to = end.map(|(_, end)| end.at);
-        if to != Some(start.at) {
+        // Links that are changed at the start, or for good before the first request, are part of the system.
+        let is_early = to.is_none() && first_request.is_some_and(|first| start.at <= first);
+        let is_set_up = (start.at == SimTime::ZERO || is_early)
+            && matches!(start.what, Intervention::ChangeLinks(_) | Intervention::SetLink(..));
+        if to != Some(start.at) && !is_set_up {
             faults.push(FaultPeriod { entry, from: start.at, to });
         }
     }
