@@ -27,24 +27,41 @@ async fn three_clicks_answer_what_a_cut_off_region_does_to_writes_and_link_and_t
         page.click("button(/^Cut off Frankfurt$/)").await;
         let by_flags =
             in_the_terminal(&["--nodes", "5", "--regions", "3", "--apart", "80ms", "--cut", "Frankfurt"]);
-        assert!(by_flags.starts_with("Writes while Frankfurt was cut off: p50"), "{by_flags}");
+        assert!(by_flags.starts_with("Writes while Frankfurt was cut off: "), "{by_flags}");
         page.until(
             "the page says the same",
             &format!("moment().time_ns >= 30e9 && {ANSWER} === {by_flags:?}"),
         )
         .await;
 
-        page.click("all('.answers tr')[3].querySelectorAll('button')[1]").await;
+        page.click("named('.answers th button', /^Virginia$/)").await;
         page.until("it is about one region", &format!("/^Writes from Virginia while/.test({ANSWER})")).await;
         page.allow_the_clipboard().await;
         page.click("button(/^Copy with link/)").await;
         page.until("it is copied", "/link were copied/.test(document.body.textContent)").await;
         let copied = page.script_later("navigator.clipboard.readText().then(arguments[0]);").await;
-        let (sentence, link) = copied.as_str().and_then(|text| text.split_once('\n')).expect("two lines");
+        let lines = Vec::from_iter(copied.as_str().unwrap_or_default().lines());
+        let [sentence, _outage, link] = lines[..] else { panic!("three lines: {lines:?}") };
         assert_eq!(in_the_terminal(&[link]), sentence);
         let other = story.fresh().await;
         other.follow(link).await;
         other.until("the link shows the answer", &format!("{ANSWER} === {sentence:?}")).await;
+    })
+    .await;
+}
+
+#[tokio::test]
+async fn a_hundred_seeds_give_the_same_answer_as_in_the_terminal() {
+    tell("answer-over-seeds", async |story| {
+        let link = "#scenario=raft/leader-far-away&t=7000000&ask=writes.during";
+        let page = story.open(link).await;
+        page.until("it has arrived", "moment().time_ns >= 7e9").await;
+        page.click("button(/^Over 100 seeds$/)").await;
+        let expected = in_the_terminal(&[link, "--seeds", "0..100"]);
+        assert!(expected.contains(", over 100 seeds: "), "{expected}");
+        page.until("the page says the same", &format!("{ANSWER} === {expected:?}")).await;
+        page.click("button(/^This run only$/)").await;
+        page.until("it is about one run again", &format!("!/seeds/.test({ANSWER})")).await;
     })
     .await;
 }

@@ -1,7 +1,9 @@
-//! Faults with a duration, from the fault schedule entry that starts one to the entry that ends it.
+//! The words for a run's faults.
 
+use netsplit_scenarios::measure::FaultPeriod;
 use netsplit_sim::conditions::regions::Regions;
-use netsplit_sim::intervention::{Intervention, Scheduled};
+use netsplit_sim::extension::Target;
+use netsplit_sim::intervention::Intervention;
 use netsplit_sim::run::Run;
 use netsplit_sim::time::SimTime;
 use netsplit_words::say;
@@ -18,52 +20,79 @@ pub struct Fault {
     pub from: SimTime,
     /// When it ended, if it has.
     pub to: Option<SimTime>,
+    /// The clause for many seeds, which differ in who leads.
+    pub(super) general_clause: String,
+    /// What the time to recover counts from: `after the pause`.
+    pub(super) since: &'static str,
 }
 
-/// The faults that started up to the cursor.
-pub(super) fn faults(run: &dyn Run, regions: &Regions) -> Vec<Fault> {
-    let took_effect = (0..run.applied())
-        .filter(|index| run.outcome(*index).is_some_and(|applied| applied.refused.is_none()));
-    let done: Vec<&Scheduled> = took_effect.map(|index| &run.script()[index]).collect();
-    let faults = done.iter().enumerate().filter_map(|(index, line)| {
-        let clause = clause(&line.what, run, regions)?;
-        let to = done[index + 1..].iter().find(|later| ends(&later.what, &line.what)).map(|end| end.at);
-        (to != Some(line.at)).then_some(Fault { clause, from: line.at, to })
-    });
-    faults.collect()
+impl Fault {
+    pub(super) fn of(period: &FaultPeriod, run: &dyn Run, regions: &Regions) -> Self {
+        let what = &run.script()[period.entry].what;
+        let rule = run.rule_of(period.entry).and_then(|rule| run.extension().faults.get(rule));
+        let [clause, general_clause] = match rule {
+            Some(rule) => victims(&rule.target, what, run, regions).map(|who| struck(what, &who)),
+            None => [clause(what, run, regions), clause(what, run, regions)],
+        };
+        let since = since(what, period.to.is_some());
+        Self { clause, from: period.from, to: period.to, general_clause, since }
+    }
 }
 
-fn clause(what: &Intervention, run: &dyn Run, regions: &Regions) -> Option<String> {
-    Some(match what {
+/// Whom a rule struck in this run, and whom it strikes with any seed.
+fn victims(target: &Target, what: &Intervention, run: &dyn Run, regions: &Regions) -> [String; 2] {
+    let topology = run.topology();
+    let (server, region) = match what {
+        Intervention::Crash(id, _) | Intervention::Pause(id) => (Some(*id), Some(regions.of(*id))),
+        Intervention::SetWall(_, cuts) => (
+            topology.servers().find(|id| cuts.iter().all(|link| link.from == *id || link.to == *id)),
+            regions::cut_off_by(cuts, regions, topology),
+        ),
+        _ => (None, None),
+    };
+    let (own, general) = match target {
+        Target::Leader => (server.map(|id| say!("the leader {id}", id)), say!("the leader").to_owned()),
+        Target::LeaderRegion => (
+            region.and_then(|position| regions.0.get(position)).map(|region| region.name.clone()),
+            say!("the leader's region").to_owned(),
+        ),
+        named => (None, named.to_string()),
+    };
+    [own.unwrap_or_else(|| general.clone()), general]
+}
+
+/// The clause for one of the three things that rules do.
+fn struck(what: &Intervention, who: &str) -> String {
+    match what {
+        Intervention::Crash(..) => say!("{id} was down", id = who),
+        Intervention::Pause(_) => say!("{id} was paused", id = who),
+        _ => say!("{region} was cut off", region = who),
+    }
+}
+
+fn clause(what: &Intervention, run: &dyn Run, regions: &Regions) -> String {
+    match what {
         Intervention::SetWall(_, cuts) => match regions::cut_off_by(cuts, regions, run.topology()) {
-            Some(position) => say!("{region} was cut off", region = regions.0[position].name),
+            Some(position) => struck(what, &regions.0[position].name),
             None => say!("the wall {wall} was up", wall = wall::name(cuts, run.topology())),
         },
-        Intervention::Crash(id, _) => say!("{id} was down", id),
-        Intervention::Pause(id) => say!("{id} was paused", id),
-        Intervention::SetDisk(id, Some(_)) => say!("{id}'s disk was slow", id),
+        Intervention::Crash(id, _) | Intervention::Pause(id) => struck(what, &id.to_string()),
+        Intervention::SetDisk(id, _) => say!("{id}'s disk was slow", id),
         Intervention::SetLink(link, _) => say!("the link {link} was changed", link),
-        Intervention::ChangeLinks(change) if !change.restores() => {
+        Intervention::ChangeLinks(change) => {
             say!("{group} were changed", group = intervention_text::link_group(change.group.as_ref(), run))
         }
-        _ => return None,
-    })
+        _ => say!("a fault was active").to_owned(),
+    }
 }
 
-fn ends(later: &Intervention, fault: &Intervention) -> bool {
-    use Intervention as I;
-    match (fault, later) {
-        (I::SetWall(one, _), I::SetWall(other, _) | I::RemoveWall(other)) => one == other,
-        (I::Crash(one, _), I::Restart(other))
-        | (I::Pause(one), I::Resume(other) | I::Crash(other, _))
-        | (I::SetDisk(one, _), I::SetDisk(other, _)) => one == other,
-        (I::SetLink(one, _), I::SetLink(other, _) | I::ResetLink(other)) => one == other,
-        (I::SetLink(link, _), I::ChangeLinks(change)) => {
-            change.restores() && change.kind().is_none() && change.covers(*link)
-        }
-        (I::ChangeLinks(one), I::ChangeLinks(other)) => {
-            other.restores() && (other.group.is_none() || one.group == other.group)
-        }
-        _ => false,
+fn since(what: &Intervention, has_ended: bool) -> &'static str {
+    match (what, has_ended) {
+        (Intervention::Crash(..), false) => say!("after the crash"),
+        (Intervention::Crash(..), true) => say!("after the restart"),
+        (Intervention::Pause(_), true) => say!("after the pause"),
+        (Intervention::SetWall(..), true) => say!("after the partition healed"),
+        (_, true) => say!("after the fault ended"),
+        (_, false) => say!("after the fault began"),
     }
 }

@@ -1,27 +1,36 @@
-//! Answers to questions such as “what happened to writes while Frankfurt was cut off?”: latency and
-//! unanswered requests by operation, client and region, before, during and after a fault. The page and the
-//! terminal show the same numbers and text.
+//! Answers to questions such as “what happened to writes while Frankfurt was cut off?”: failures, latency, outage
+//! and recovery by operation, client and region, before, during and after a fault. The page and the terminal show
+//! the same numbers and text.
 //!
-//! A *request* lasts from when its client first wanted to send it until its last attempt ended, so that
-//! neither a busy client nor a retry hides any waiting time. It counts as *during* a fault if any of that
-//! time overlaps the fault.
+//! This module selects requests and finds the words. [`netsplit_scenarios::measure`] defines every number.
 
+mod disruption;
 mod faults;
+mod figures;
 mod question;
-mod requests;
+mod report;
+mod seeds;
+mod sentence;
 
-use netsplit_checkers::measures::{Latencies, Quantile, Span};
+use std::collections::BTreeSet;
+
+use netsplit_checkers::measures::Quantile;
+use netsplit_scenarios::measure::{Measure, Measurements, Period, Selection};
 use netsplit_sim::conditions::regions::Regions;
 use netsplit_sim::id::Topology;
 use netsplit_sim::run::Run;
-use netsplit_sim::time::SimDuration;
+use netsplit_sim::time::SimTime;
 use netsplit_words::say;
 
-use crate::{format, regions};
+use crate::regions;
 
 pub use faults::Fault;
+pub use figures::Figures;
 pub use question::{BadQuestion, Clients, Operations, Phase, Question, Split};
-use requests::{Request, State};
+#[doc(hidden)]
+pub use report::Report;
+#[doc(hidden)]
+pub use seeds::{OverSeeds, SeedError};
 
 /// The median.
 pub const P50: Quantile = Quantile(500_000);
@@ -31,71 +40,26 @@ pub const P99: Quantile = Quantile(990_000);
 /// The data needed to answer questions about a run, up to its cursor.
 #[derive(Clone, Debug)]
 pub struct Answers {
-    requests: Vec<Request>,
+    measurements: Measurements,
     faults: Vec<Fault>,
     regions: Regions,
     topology: Topology,
-}
-
-/// Outcome statistics for a set of requests.
-#[derive(Clone, Debug, Default, PartialEq)]
-pub struct Figures {
-    latencies: Latencies,
-    /// Total number of requests.
-    pub asked: u64,
-    /// Number of requests rejected or abandoned.
-    pub unanswered: u64,
-    /// Number of requests still waiting.
-    pub waiting: u64,
-}
-
-impl Figures {
-    /// Adds the figures of another run.
-    pub fn merge(&mut self, other: &Self) {
-        self.latencies.merge(&other.latencies);
-        self.asked += other.asked;
-        self.unanswered += other.unanswered;
-        self.waiting += other.waiting;
-    }
-
-    /// Formats a percentile: `82 ms`. An unanswered request counts with the time it has waited so far; if
-    /// that affects the result, the text is `≥ 82 ms`.
-    pub fn percentile(&self, quantile: Quantile) -> String {
-        match self.latencies.percentile(quantile) {
-            None => "–".to_owned(),
-            Some(found) => {
-                [if found.at_least { "≥ " } else { "" }, &format::duration(SimDuration(found.span.0))]
-                    .concat()
-            }
-        }
-    }
-
-    /// `12 of 60 unanswered`.
-    pub fn counts(&self) -> String {
-        let [asked, unanswered, waiting] = [self.asked, self.unanswered, self.waiting].map(format::grouped);
-        match (self.unanswered, self.waiting) {
-            (0, 0) => say!("{asked} of {asked} answered", asked),
-            (0, _) => say!("{waiting} of {asked} still waiting", waiting, asked),
-            (_, 0) => say!("{unanswered} of {asked} unanswered", unanswered, asked),
-            _ => say!(
-                "{unanswered} of {asked} unanswered, {waiting} still waiting",
-                unanswered,
-                asked,
-                waiting
-            ),
-        }
-    }
+    now: SimTime,
+    is_at_end: bool,
 }
 
 impl Answers {
     /// Collects the data from a run at its cursor.
     pub fn of(run: &dyn Run) -> Self {
         let regions = regions::of(run).cloned().unwrap_or_default();
+        let measurements = Measurements::of(run);
         Self {
-            requests: requests::requests(run),
-            faults: faults::faults(run, &regions),
+            faults: measurements.faults().iter().map(|period| Fault::of(period, run, &regions)).collect(),
+            measurements,
             regions,
             topology: run.topology(),
+            now: run.now(),
+            is_at_end: run.now() >= run.until(),
         }
     }
 
@@ -159,97 +123,41 @@ impl Answers {
 
     /// The statistics for the requests that a question selects.
     pub fn figures(&self, question: &Question) -> Figures {
-        let mut figures = Figures::default();
-        for request in self.requests.iter().filter(|request| self.is_about(question, request)) {
-            figures.asked += 1;
-            figures.unanswered += u64::from(matches!(request.state, State::Refused | State::GivenUp));
-            figures.waiting += u64::from(request.state == State::Waiting);
-            match request.state {
-                State::Answered => figures.latencies.answered(Span(request.took.0)),
-                State::GivenUp | State::Waiting => figures.latencies.waiting(Span(request.took.0)),
-                State::Refused => {}
-            }
-        }
-        figures
+        let summary = |period| Figures::of(self.measurements.summary(&self.selection(question), period));
+        self.period(question).map(summary).unwrap_or_default()
     }
 
-    fn is_about(&self, question: &Question, request: &Request) -> bool {
-        let by_whom = match question.clients {
-            Clients::All => true,
-            Clients::Region(position) => self.regions.of(request.client) == position,
-            Clients::One(id) => request.client == id,
+    /// [`Measurements::value`] for those requests.
+    #[doc(hidden)]
+    pub fn value(&self, measure: Measure, question: &Question) -> Option<f64> {
+        self.measurements.value(measure, &self.selection(question), self.period(question)?)
+    }
+
+    /// [`Measurements::strict_value`] for those requests.
+    #[doc(hidden)]
+    pub fn strict_value(&self, measure: Measure, question: &Question) -> Option<f64> {
+        self.measurements.strict_value(measure, &self.selection(question), self.period(question)?)
+    }
+
+    fn selection(&self, question: &Question) -> Selection {
+        let reads =
+            (question.operations != Operations::All).then_some(question.operations == Operations::Reads);
+        let clients = match question.clients {
+            Clients::All => None,
+            Clients::Region(position) => Some(self.regions.members(position, self.topology)),
+            Clients::One(id) => Some(BTreeSet::from([id])),
         };
-        let what = question.operations == Operations::All
-            || request.is_read == (question.operations == Operations::Reads);
-        by_whom && what && [Phase::Whole, self.phase_of(question, request)].contains(&question.phase)
+        Selection::new(reads, clients)
     }
 
-    fn phase_of(&self, question: &Question, request: &Request) -> Phase {
-        match self.fault_of(question).map(|fault| &self.faults[fault]) {
-            None => Phase::Whole,
-            Some(fault) if request.wanted + request.took < fault.from => Phase::Before,
-            Some(fault) if fault.to.is_none_or(|to| request.wanted < to) => Phase::During,
-            Some(_) => Phase::After,
-        }
-    }
-
-    /// `Writes while Frankfurt was cut off: p50 82 ms, was 41 ms; 12 of 60 unanswered.`
-    pub fn sentence(&self, question: &Question) -> String {
-        self.sentence_of(&self.nearest(question), &|question| self.figures(question))
-    }
-
-    /// Like `sentence`, but for other figures, such as those of many seeds.
-    pub fn sentence_of(&self, question: &Question, figures: &dyn Fn(&Question) -> Figures) -> String {
-        let (subject, found) = (self.subject(question), figures(question));
-        let before = matches!(question.phase, Phase::During | Phase::After)
-            .then(|| figures(&Question { phase: Phase::Before, ..*question }));
-        let (median, counts) = (found.percentile(P50), found.counts());
-        // The median can hide that some clients got no response at all.
-        let has_all = |clients: &Clients| {
-            figures(&Question { clients: *clients, ..*question }).unanswered == found.unanswered
-        };
-        let is_telling = question.clients == Clients::All && found.unanswered > 1 && found.waiting == 0;
-        let counts =
-            match self.groups(question.split).into_iter().skip(1).find(|some| is_telling && has_all(some)) {
-                Some(some) => say!("{counts}, all of them from {clients}", counts, clients = self.name(some)),
-                None => counts,
-            };
-        match before.filter(|before| before.asked > 0) {
-            _ if found.asked == 0 => say!("{subject}: there were none.", subject),
-            Some(before) => say!(
-                "{subject}: p50 {median}, was {was}; {counts}.",
-                subject,
-                median,
-                was = before.percentile(P50),
-                counts
-            ),
-            None => say!(
-                "{subject}: p50 {median}, p99 {tail}; {counts}.",
-                subject,
-                median,
-                tail = found.percentile(P99),
-                counts
-            ),
-        }
-    }
-
-    fn subject(&self, question: &Question) -> String {
-        let what = match question.clients {
-            Clients::All => question.operations.title().to_owned(),
-            some => say!(
-                "{requests} from {clients}",
-                requests = question.operations.title(),
-                clients = self.name(some)
-            ),
-        };
-        let Some(fault) = self.fault_of(question).map(|fault| &self.faults[fault].clause) else {
-            return what;
-        };
+    /// `None` for a phase of a fault in a run that has none.
+    fn period(&self, question: &Question) -> Option<Period> {
+        let fault = self.fault_of(question);
         match question.phase {
-            Phase::Before => say!("{what} before {fault}", what, fault),
-            Phase::During => say!("{what} while {fault}", what, fault),
-            Phase::After => say!("{what} after the period when {fault}", what, fault),
-            Phase::Whole => what,
+            Phase::Before => fault.map(Period::Before),
+            Phase::During => fault.map(Period::During),
+            Phase::After => fault.map(Period::After),
+            Phase::Whole => Some(Period::Whole),
         }
     }
 }

@@ -55,8 +55,8 @@ fn a_link_carries_the_question_and_gives_the_same_answer() {
     );
     // The leader moves from one round trip away to nearby.
     assert!(
-        sentence(&model)
-            .starts_with("Writes from Virginia while Frankfurt was cut off: p50 84 ms, was 160 ms"),
+        sentence(&model).starts_with("Writes from Virginia while Frankfurt was cut off: ")
+            && sentence(&model).contains("p50 84 ms (was 16"),
         "{}",
         sentence(&model)
     );
@@ -91,7 +91,7 @@ fn all_attempts_are_one_request_that_took_long() {
     };
     send(&mut model, Msg::set_up(move |record| record.set_condition(Condition::Retries(policy))));
     let told = Answers::of(model.session().run()).sentence(&question("all.during.c1"));
-    assert!(told.contains(": p50 12.") && told.ends_with("1 of 1 answered."), "{told}");
+    assert!(told.contains(": 1 of 1 answered; p50 12."), "{told}");
 }
 
 #[test]
@@ -103,7 +103,7 @@ fn what_waits_at_a_busy_client_counts_from_when_it_was_wanted() {
     run.seek(run.until()).expect("it runs");
     assert_eq!(
         Answers::of(&*run).sentence(&question("reads")),
-        "Reads: p50 555 ms, p99 ≥ 910 ms; 2 of 11 still waiting."
+        "Reads: 9 of 11 answered, 2 still in flight; p50 464 ms, p99 828 ms, mean 464 ms."
     );
 }
 

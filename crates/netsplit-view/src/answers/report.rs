@@ -1,0 +1,173 @@
+//! Everything that is shown for a question, for one run or merged over many seeds.
+
+use netsplit_scenarios::measure::Recovery;
+use netsplit_sim::limits;
+use netsplit_sim::time::SimTime;
+use netsplit_words::say;
+
+use super::disruption::{Disruption, Horizon};
+use super::{Answers, Figures, Operations, Phase, Question};
+use crate::format;
+
+/// The figures for each cell of a table.
+#[doc(hidden)]
+#[derive(Clone, Debug, Default, PartialEq)]
+pub struct Report {
+    cells: Vec<Cell>,
+    runs: u64,
+    /// The earliest time at which the load of a run stopped.
+    load_stopped: Option<SimTime>,
+}
+
+#[derive(Clone, Debug, PartialEq)]
+struct Cell {
+    question: Question,
+    figures: Figures,
+    /// Only during the fault and for the whole run. The phases before and after it share the former.
+    disruption: Option<Disruption>,
+}
+
+impl Report {
+    /// Adds the report of another seed, which must be of the same cells.
+    pub fn merge(&mut self, other: Self) {
+        if self.runs == 0 {
+            *self = other;
+            return;
+        }
+        for (own, other) in self.cells.iter_mut().zip(&other.cells) {
+            own.figures.merge(&other.figures);
+            if let (Some(own), Some(other)) = (&mut own.disruption, &other.disruption) {
+                own.merge(other);
+            }
+        }
+        self.runs += other.runs;
+        self.load_stopped = self.load_stopped.into_iter().chain(other.load_stopped).min();
+    }
+
+    /// The number of runs in it.
+    pub fn runs(&self) -> u64 {
+        self.runs
+    }
+
+    /// The figures of a cell; empty for any other question.
+    pub fn figures(&self, question: &Question) -> Figures {
+        self.cell(question).map(|cell| cell.figures.clone()).unwrap_or_default()
+    }
+
+    fn cell(&self, question: &Question) -> Option<&Cell> {
+        self.cells.iter().find(|cell| cell.question == *question)
+    }
+
+    fn disruption(&self, question: &Question) -> Option<&Disruption> {
+        let phase = if question.phase == Phase::Whole { Phase::Whole } else { Phase::During };
+        self.cell(&Question { phase, ..*question })?.disruption.as_ref()
+    }
+}
+
+/// The questions that these methods take must be [valid for the run](Answers::nearest).
+#[doc(hidden)]
+impl Answers {
+    /// A question for each group of clients in each phase.
+    pub fn cells(&self, question: &Question) -> Vec<Question> {
+        let mut groups = self.groups(question.split);
+        if !groups.contains(&question.clients) {
+            groups.push(question.clients);
+        }
+        let phases = |clients| {
+            self.phases(question).iter().map(move |&phase| Question { clients, phase, ..*question })
+        };
+        groups.into_iter().flat_map(phases).collect()
+    }
+
+    /// Measures the cells in this run.
+    pub fn report(&self, cells: &[Question]) -> Report {
+        let cell = |question: &Question| Cell {
+            question: *question,
+            figures: self.figures(question),
+            disruption: matches!(question.phase, Phase::During | Phase::Whole)
+                .then(|| self.disruption(question)),
+        };
+        Report {
+            cells: cells.iter().map(cell).collect(),
+            runs: 1,
+            load_stopped: self.measurements.load_stopped(),
+        }
+    }
+
+    /// The answer: how the requests fared and, if there is something to say, their outage and recovery.
+    pub fn sentences(&self, question: &Question, report: &Report) -> Vec<String> {
+        let mut sentences = vec![self.sentence_over(report.runs, question, &|cell| report.figures(cell))];
+        let Some(disruption) = report.disruption(question) else { return sentences };
+        let kind = match question.operations {
+            Operations::All => say!("Reads and writes"),
+            one => one.title(),
+        };
+        let mut parts = Vec::from_iter(disruption.outage(&self.requests(kind, question.clients)));
+        if let Some(index) = self.recovering_from(question) {
+            parts.extend(disruption.recovery(self.faults[index].since, self.horizon(index)));
+        }
+        if !parts.is_empty() {
+            sentences.push(parts.join(" "));
+        }
+        sentences
+    }
+
+    /// The limits of the simulation that have shaped the figures.
+    pub fn warnings(&self, report: &Report) -> Vec<String> {
+        let shed = report.cells.iter().map(|cell| cell.figures.summary().shed).max().filter(|shed| *shed > 0);
+        let shed = shed.map(|shed| {
+            say!(
+                "Requests that were never sent because a run is limited to {limit} in flight: {shed}. They \
+                 count as failed.",
+                limit = format::grouped(limits::USERS as u64),
+                shed = format::grouped(shed)
+            )
+        });
+        let stopped = report.load_stopped.map(|at| {
+            say!(
+                "The load stopped at {at}, at this protocol's limit of requests. Nothing later is measured.",
+                at
+            )
+        });
+        shed.into_iter().chain(stopped).collect()
+    }
+
+    /// What the figures cover.
+    pub fn notes(&self, report: &Report) -> Vec<String> {
+        let start = self.measurements.start();
+        let warm_up = (SimTime::ZERO < start && start < self.now)
+            .then(|| say!("Requests before {start} are a warm-up and are not measured.", start));
+        let seeds = (report.runs > 1).then(|| {
+            say!(
+                "The requests of {runs} runs up to {now} are pooled. Outage and recovery are medians.",
+                runs = format::grouped(report.runs),
+                now = self.now
+            )
+        });
+        warm_up.into_iter().chain(seeds).collect()
+    }
+
+    fn disruption(&self, question: &Question) -> Disruption {
+        let selection = self.selection(question);
+        let fault = self.fault_of(question).filter(|_| question.phase != Phase::Whole);
+        let recovery = self.recovering_from(question).map(|it| self.measurements.recovery(&selection, it));
+        Disruption::of(self.measurements.outage(&selection, fault), recovery.unwrap_or(Recovery::Unknown))
+    }
+
+    /// The question's fault, or for the whole run the last one, as for the measure `recovery`.
+    fn recovering_from(&self, question: &Question) -> Option<usize> {
+        let fault = question.fault.filter(|_| question.phase != Phase::Whole);
+        self.fault_of(&Question { fault, ..*question })
+    }
+
+    fn horizon(&self, index: usize) -> Horizon {
+        let origin = self.faults[index].to.unwrap_or(self.faults[index].from);
+        if self.faults.last().is_some_and(|last| last.from > origin) {
+            Horizon::NextFault
+        } else if self.is_at_end || self.measurements.load_stopped().is_some() {
+            Horizon::End
+        } else {
+            Horizon::Cursor
+        }
+    }
+}
