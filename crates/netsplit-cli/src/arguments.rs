@@ -4,11 +4,13 @@ mod ask;
 mod check;
 mod check_solution;
 mod export;
+mod fault;
 mod find;
 mod pbs;
 mod picture;
 mod queues;
 mod sweep;
+mod system;
 
 use std::path::PathBuf;
 
@@ -21,11 +23,13 @@ pub use ask::AskArguments;
 pub use check::CheckArguments;
 pub use check_solution::SolutionArguments;
 pub use export::{ExportArguments, Format};
+pub(crate) use fault::PHASE;
 pub use find::FindArguments;
 pub use pbs::PbsArguments;
 pub use picture::PictureArguments;
 pub use queues::QueuesArguments;
 pub use sweep::{SweepArguments, SweepCommand};
+pub use system::SystemArguments;
 
 /// Simulates distributed systems deterministically: the same runs as the web page, in a terminal.
 #[derive(Debug, Parser)]
@@ -68,7 +72,7 @@ pub enum Command {
     Find(FindArguments),
     /// Report what happens to reads and writes before, during and after a fault, by region or client
     #[command(after_long_help = ask::HELP)]
-    Ask(AskArguments),
+    Ask(Box<AskArguments>),
     /// Measure queueing at a server and compare it with the formulas
     #[command(after_long_help = queues::HELP)]
     Queues(QueuesArguments),
@@ -143,7 +147,7 @@ Examples:
 Exit codes:
   0  success
   1  a protocol property or a consistency claim about a history was violated, expected or not;
-     or `find` found a run
+     or `find` found a run; or a requirement of `ask` is not met
   2  bad usage: an invalid option, link, file, history or name
   3  the run did not finish (a livelock, too many events), a search was inconclusive, or an
      expectation was not met

@@ -35,6 +35,7 @@ mod outliers;
 mod parallel_search;
 mod progress;
 mod report;
+mod requirement;
 mod row;
 mod search_report;
 mod source;

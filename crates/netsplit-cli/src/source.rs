@@ -112,9 +112,16 @@ fn elsewhere(what: &str, err: &mut dyn Write) -> Result<Opened> {
     Ok(opened)
 }
 
-/// The question in a link, if `what` is a link that has one.
+/// The question in a link, if `what` is a link that has one or a file with such a link. [`open`] reports the errors.
 pub(crate) fn question(what: &str) -> Option<String> {
-    parse_fragment(&fragment_of(what.trim())?).ok()?.take_question()
+    let path = Path::new(what.trim());
+    let link = if path.is_file() {
+        let text = read(path, Some(limits::DOCUMENT_BYTES)).ok()?;
+        first_link(&text).filter(|_| !matches!(Content::of(&text), Content::Document | Content::Trace))?
+    } else {
+        what.trim().to_owned()
+    };
+    parse_fragment(&fragment_of(&link)?).ok()?.take_question()
 }
 
 /// The fragment, if `what` is a full link or a bare fragment.

@@ -2,22 +2,23 @@
 
 use crate::shell::netsplit;
 
-fn ask(words: &str) -> crate::shell::Called {
+pub fn ask(words: &str) -> crate::shell::Called {
     netsplit(&words.split(' ').collect::<Vec<_>>())
 }
 
 /// The `asked` and `unanswered` counts in the row for these clients and this phase.
 fn counts(out: &str, clients: &str, when: &str) -> (u64, u64) {
     let row = out.lines().find(|line| line.starts_with(clients) && line.contains(when)).expect(out);
-    let last: Vec<u64> = row.split_whitespace().rev().map_while(|word| word.parse().ok()).collect();
-    (last[2], last[1])
+    // Two spaces separate the columns.
+    let cells: Vec<&str> = row.split("  ").map(str::trim).filter(|cell| !cell.is_empty()).collect();
+    (cells[4].parse().expect(row), cells[5].parse().expect(row))
 }
 
 #[test]
 fn a_region_that_is_cut_off_gets_no_answers_and_the_others_do() {
     let one = ask("ask --nodes 5 --regions 3 --apart 80ms --cut frankfurt");
-    assert!(one.code == 0 && one.out.starts_with("Writes while Frankfurt was cut off: p50 "), "{one:?}");
-    assert!(one.out.contains(" unanswered, all of them from Frankfurt.\n"), "{}", one.out);
+    assert!(one.code == 0 && one.out.starts_with("Writes while Frankfurt was cut off: "), "{one:?}");
+    assert!(one.out.contains(" %), all of them from Frankfurt; the answered ones had p50 "), "{}", one.out);
     let (asked, unanswered) = counts(&one.out, "Frankfurt", "during");
     assert!(asked > 5 && unanswered + 1 >= asked, "{}", one.out);
     assert_eq!(counts(&one.out, "Virginia", "during").1, 0);
@@ -40,6 +41,22 @@ fn what_cannot_be_asked_is_refused_with_what_can() {
         ("ask --regions 2 --cut Oregon", "the regions are Frankfurt, Virginia"),
         ("ask raft/leader-crash --fault 9", "this run has"),
         ("ask #scenario=raft/leader-crash&ask=wrotes", "ask=writes"),
+        ("ask --preset aws --apart 500ms", "use --regions 3 instead"),
+        ("ask --apart 500ms", "add --regions 3"),
+        ("ask --regions 1 --apart 500ms", "at least two"),
+        ("ask --regions 3 --cut Frankfurt --until 5s", "raise --until"),
+        ("ask --pause leader --for 1s --every 9s --until 15s", "repeats at 19.000 s"),
+        ("ask --pause leader --every 5s", "shorter --for"),
+        ("ask --at 5s", "need a fault"),
+        ("ask --crash leader-region", "add --regions 3"),
+        ("ask --crash n9", "n9"),
+        ("ask --crash n1 --pause n2", "cannot be used with"),
+        ("ask --workers 2", "add --service-time"),
+        ("ask --rate 0", "nothing to measure"),
+        ("ask --until 1s --when after", "needs a fault"),
+        ("ask --crash n1 --for ever --when after", "has not ended"),
+        ("ask --require p99<50", "a time such as 50ms"),
+        ("ask --csv --link", "cannot be used with"),
         ("queues --utilisation 1", "from 0.01 to 0.99"),
     ] {
         let refused = ask(words);

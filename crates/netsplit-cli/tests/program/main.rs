@@ -13,6 +13,7 @@ mod finding;
 mod grading;
 mod help;
 mod judging;
+mod measuring;
 mod replaying;
 mod running;
 mod saved;

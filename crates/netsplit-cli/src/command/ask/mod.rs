@@ -1,0 +1,147 @@
+//! `netsplit ask`: summarizes how requests fared before, during and after a fault, for people or for programs.
+
+mod data;
+mod measured;
+mod text;
+
+use std::io::Write;
+
+use anyhow::{Result, ensure};
+use netsplit_scenarios::link::{self, Opened, Position};
+use netsplit_scenarios::run_record::RunRecord;
+use netsplit_sim::limits;
+use netsplit_sim::time::SimTime;
+use netsplit_view::answers::{Answers, Phase, Question, Split};
+use netsplit_view::regions::OUTAGE;
+
+use crate::arguments::{AskArguments, PHASE};
+use crate::exit::Exit;
+use crate::requirement::{Checked, Requirement};
+use crate::source;
+use crate::target::Target;
+
+use measured::{Measured, Plan};
+
+/// Everything that is printed.
+struct Answer<'a> {
+    /// The run with the scenario's own seed, which names the faults and the clients.
+    answers: Answers,
+    plan: Plan<'a>,
+    measured: Measured,
+    checked: Vec<(&'a Requirement, Checked)>,
+    until: SimTime,
+    link: String,
+}
+
+pub(super) fn ask(arguments: &AskArguments, out: &mut dyn Write, err: &mut dyn Write) -> Result<Exit> {
+    let mut opened = source::open(&arguments.what, err)?;
+    if opened.versus.is_some() {
+        writeln!(err, "netsplit: this link compares two runs; the answer is for the first")?;
+    }
+    let until = set_up(arguments, &mut opened, err)?;
+    let run = Target::settle(None, until, &mut opened).run(&opened)?;
+    arguments.system.fault.check_struck(&*run)?;
+
+    let answers = Answers::of(&*run);
+    let question = question(arguments, &answers)?;
+    let plan = Plan {
+        question,
+        cells: answers.cells(&question),
+        requirements: &arguments.require,
+        has_all_measures: arguments.json || arguments.csv,
+    };
+    let measured = match &arguments.seeds {
+        Some(seeds) => plan.measure_seeds(&opened.record, seeds, run.now())?,
+        None => plan.measure(opened.record.scenario.seed, &*run),
+    };
+    let checked = arguments.require.iter().zip(&measured.required).map(|(it, seeds)| (it, it.check(seeds)));
+    let checked = Vec::from_iter(checked);
+    let mut link = link::share(&opened.record, &Position::of(&*run), &[]);
+    link.ask(question.to_string());
+    let answer = Answer { answers, plan, measured, checked, until: run.now(), link: link.to_string() };
+
+    if arguments.json {
+        data::json(&answer, out)?;
+    } else if arguments.csv {
+        data::csv(&answer, out, err)?;
+    } else {
+        text::write(&answer, &opened.record, arguments.link, out)?;
+    }
+    conclude(&answer, err)
+}
+
+/// Changes the run as the options say. Returns the time to run to, if they determine one.
+fn set_up(arguments: &AskArguments, opened: &mut Opened, err: &mut dyn Write) -> Result<Option<SimTime>> {
+    let (system, given) = (&arguments.system, opened.record.clone());
+    for warning in system.apply(&mut opened.record)? {
+        writeln!(err, "netsplit: {warning}")?;
+    }
+    if opened.record != given {
+        opened.position = opened.position.by_time();
+    }
+    let mut until = arguments.until;
+    if system.needs_whole_run(&opened.record) {
+        if opened.item.is_some() && given.scenario.extension().load.is_empty() {
+            // Such a scenario is as long as somebody may want to watch it.
+            let last = given.script.last().map_or(SimTime::ZERO, |entry| entry.at);
+            let end = OUTAGE[2].max(last + PHASE).max(system.fault.end_of_run());
+            until = until.or(Some(end.min(SimTime(limits::UNTIL))));
+        }
+        let end = *until.get_or_insert(opened.record.scenario.until);
+        end_at(&mut opened.record, end);
+    }
+    let until = until.or(system.fault.cut.as_ref().map(|_| OUTAGE[2]));
+    system.fault.check_starts_before(until.unwrap_or(SimTime::MAX))?;
+    Ok(until)
+}
+
+/// The default warm-up depends on the end, so the record must have it for its link to give the same figures.
+fn end_at(record: &mut RunRecord, end: SimTime) {
+    let scenario = &mut record.scenario;
+    scenario.until = end;
+    scenario.opens = scenario.opens.min(end);
+    scenario.point = scenario.point.map(|point| point.min(end));
+    record.expect.clear();
+}
+
+/// The question in the link, with command-line options taking precedence.
+fn question(arguments: &AskArguments, answers: &Answers) -> Result<Question> {
+    // A threshold that saw only the last fault would miss trouble at any other time.
+    let is_whole = (arguments.json || !arguments.require.is_empty()) && arguments.fault_number.is_none();
+    let default = if is_whole { "whole" } else { "during" };
+    let words = [
+        Some(default.to_owned()),
+        source::question(&arguments.what),
+        arguments.of.clone(),
+        arguments.when.clone(),
+    ];
+    let mut question: Question = Vec::from_iter(words.into_iter().flatten()).join(".").parse()?;
+    if arguments.by_client {
+        question.split = Split::Client;
+    }
+    let faults = answers.faults().len();
+    if let Some(number) = arguments.fault_number.map(usize::from) {
+        ensure!(number <= faults, "there is no fault {number}: this run has {faults}");
+        question.fault = Some(number - 1);
+    }
+    let nearest = answers.nearest(&question);
+    if let Some(when) = arguments.when.as_ref().filter(|_| nearest.phase != question.phase) {
+        ensure!(faults > 0, "--when {when} needs a fault: add --crash, --pause or --cut");
+        ensure!(
+            question.phase != Phase::After,
+            "the fault has not ended: raise --until, or use --when during"
+        );
+    }
+    Ok(nearest)
+}
+
+fn conclude(answer: &Answer<'_>, err: &mut dyn Write) -> Result<Exit> {
+    if answer.measured.violated {
+        writeln!(err, "netsplit: a property of the protocol was violated; `netsplit sweep` shows which one")?;
+    }
+    let unmet = Vec::from_iter(answer.checked.iter().filter(|(_, checked)| !checked.is_met));
+    for (_, checked) in &unmet {
+        writeln!(err, "netsplit: {}", checked.sentence)?;
+    }
+    Ok(Exit::of_run(answer.measured.violated || !unmet.is_empty(), true))
+}
