@@ -3,6 +3,7 @@
 //!
 //! All of them are computed from a run's [`Telemetry`], so they need no history.
 
+mod breakdown;
 mod faults;
 mod named;
 mod outage;
@@ -19,6 +20,7 @@ use netsplit_sim::run::Run;
 use netsplit_sim::telemetry::{Group, InFlight, Interval, Telemetry};
 use netsplit_sim::time::SimTime;
 
+pub use breakdown::answered_and_failed;
 pub use faults::FaultPeriod;
 pub use named::{Measure, Unit, UnknownMeasure};
 pub use outage::Outage;

@@ -5,6 +5,7 @@ use std::str::FromStr;
 
 use netsplit_checkers::measures::Quantile;
 use netsplit_sim::load::Load;
+use netsplit_sim::time::SimTime;
 use netsplit_words::{say, told, word};
 
 use super::summary::seconds;
@@ -102,6 +103,15 @@ impl Measure {
             Source::Percentile(quantile) => summary.percentile(quantile).map(seconds),
             Source::Mean => summary.mean().map(seconds),
             Source::Requests(value) => value(summary),
+            _ => None,
+        }
+    }
+
+    /// Its value for one server's load up to `now`, if it is a measure of servers.
+    pub fn of_server(self, load: &Load, now: SimTime) -> Option<f64> {
+        match self.source {
+            Source::Server(value) => value(load, now.0 as f64),
+            Source::Dropped => Some(load.dropped as f64),
             _ => None,
         }
     }

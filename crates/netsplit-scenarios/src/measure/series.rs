@@ -1,6 +1,7 @@
 //! Measures over time, for charts.
 
 use netsplit_sim::run::Run;
+use netsplit_sim::telemetry::Telemetry;
 use netsplit_sim::time::{SimDuration, SimTime};
 
 use super::{Selection, Summary};
@@ -11,7 +12,7 @@ use super::{Selection, Summary};
 pub struct Sample {
     /// Its start.
     pub from: SimTime,
-    /// Its requests, without those in flight.
+    /// Its requests. [`series()`] leaves out those in flight.
     pub summary: Summary,
 }
 
@@ -19,6 +20,15 @@ pub struct Sample {
 /// shorter.
 pub fn series(run: &dyn Run, selection: &Selection, most: usize) -> Vec<Sample> {
     let (end, telemetry) = run.known_telemetry();
+    samples(&telemetry, end, selection, most)
+}
+
+pub(super) fn samples(
+    telemetry: &Telemetry,
+    end: SimTime,
+    selection: &Selection,
+    most: usize,
+) -> Vec<Sample> {
     let mut width = telemetry.width().0;
     while end.0.div_ceil(width) > most.max(1) as u64 {
         width *= 2;
