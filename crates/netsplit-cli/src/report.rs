@@ -8,6 +8,7 @@ use netsplit_scenarios::link::Opened;
 use netsplit_scenarios::run_record::RunRecord;
 use netsplit_sim::event::Event;
 use netsplit_sim::run::Run;
+use netsplit_view::history::coverage::early_verdict;
 use netsplit_view::verdict::{self, Mood};
 use netsplit_view::{format, sentence};
 
@@ -53,7 +54,8 @@ impl Report<'_> {
         self.head(out)?;
         writeln!(out)?;
         let flaws = self.opened.record.scenario.flaws.iter().map(String::as_str);
-        for chip in verdict::chips(self.run, flaws) {
+        let early = early_verdict(self.run, &self.opened.record.scenario);
+        for chip in verdict::chips(self.run, flaws).into_iter().chain(early) {
             writeln!(out, "{} {}", letter(chip.mood), chip.text)?;
             if chip.mood != Mood::Good && !chip.meaning.is_empty() {
                 writeln!(out, "  {}", chip.meaning)?;

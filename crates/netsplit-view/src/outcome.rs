@@ -6,7 +6,7 @@ use netsplit_sim::run::{Run, Status};
 use netsplit_words::say;
 
 use crate::format;
-use crate::verdict::Mood;
+use crate::verdict::{Mood, request_counts};
 
 /// The outcome of a run up to its cursor.
 #[derive(Clone, Debug, PartialEq)]
@@ -56,13 +56,17 @@ fn in_charge(run: &dyn Run) -> Option<String> {
 
 /// How many operations were answered.
 fn clients(run: &dyn Run) -> Option<String> {
-    let rows = run.history();
-    let answered = |outcome: &Answer| !matches!(outcome, Answer::Info);
-    let done = rows.iter().filter_map(|row| row.returned_by(run.step())).filter(|(_, of)| answered(of));
-    let done = done.count();
-    let (done, open) = (format::grouped(done as u64), rows.len() - done);
-    (!rows.is_empty()).then(|| match open {
-        0 => say!("{done} answered", done),
-        open => say!("{done} answered, {open} not", done, open = format::grouped(open as u64)),
+    let (done, open) = request_counts(run).unwrap_or_else(|| {
+        let rows = run.history();
+        let answered = |outcome: &Answer| !matches!(outcome, Answer::Info);
+        let done = rows.iter().filter_map(|row| row.returned_by(run.step())).filter(|(_, of)| answered(of));
+        let done = done.count() as u64;
+        (done, rows.len() as u64 - done)
+    });
+    (done + open > 0).then(|| match open {
+        0 => say!("{done} answered", done = format::grouped(done)),
+        open => {
+            say!("{done} answered, {open} not", done = format::grouped(done), open = format::grouped(open))
+        }
     })
 }

@@ -2,6 +2,7 @@
 
 use std::collections::BTreeSet;
 
+use netsplit_scenarios::measure::answered_and_failed;
 use netsplit_sim::describe::{Assumption, Violation};
 use netsplit_sim::history::{Moment, OpRow, Outcome};
 use netsplit_sim::intervention::{CrashKind, Intervention, Scheduled};
@@ -133,15 +134,42 @@ fn operations(run: &dyn Run, counted: bool) -> Vec<Chip> {
     const MOST: usize = 2;
     let rows = run.history();
     let patience = patience(run);
-    let long =
-        |row: &&OpRow| row.returned_by(run.step()).is_none() && run.now().since(row.invoked.time) >= patience;
-    let mut waiting: Vec<Chip> = rows.iter().filter(long).map(|row| self::waiting(run, row)).collect();
+    // Some of a load's many requests are always slow, so none of them gets a claim.
+    let long = |row: &&OpRow| {
+        row.returned_by(run.step()).is_none()
+            && run.now().since(row.invoked.time) >= patience
+            && run.extension().users(row.client).is_none()
+    };
+    let mut waiting: Vec<Chip> =
+        rows.iter().filter(long).take(MOST).map(|row| self::waiting(run, row)).collect();
     let overdue = !waiting.is_empty();
-    waiting.truncate(MOST);
     if !counted {
-        waiting.extend(total(run, rows, overdue));
+        waiting.extend(match request_counts(run) {
+            Some(counts) => total_of_requests(counts, overdue),
+            None => total(run, rows, overdue),
+        });
     }
     waiting
+}
+
+/// The numbers of answered and failed requests, if the history cannot tell them: it has evicted operations, or a
+/// load will make it do so.
+pub(crate) fn request_counts(run: &dyn Run) -> Option<(u64, u64)> {
+    (!run.extension().load.is_empty() || run.early_history().is_some()).then(|| answered_and_failed(run))
+}
+
+fn total_of_requests((answered, failed): (u64, u64), overdue: bool) -> Option<Chip> {
+    (answered + failed > 0).then(|| Chip {
+        mood: if overdue || failed > 0 { Mood::Waiting } else { Mood::Good },
+        text: say!(
+            "{answered} answered, {failed} failed",
+            answered = format::grouped(answered),
+            failed = format::grouped(failed)
+        ),
+        moment: None,
+        meaning: say!("Operations that clients have requested so far.").to_owned(),
+        history: false,
+    })
 }
 
 /// How long an operation may wait before it gets its own claim: a few round trips. Shorter waits are normal.

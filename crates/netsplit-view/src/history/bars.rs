@@ -77,37 +77,27 @@ const LEAST: f64 = 6.0;
 /// The padding between a label and the ends of its interval.
 const PAD: f64 = 6.0;
 
-pub(super) fn bars(account: &Account, look: &Look, scale: Scale, lanes: &[Lane]) -> Vec<BarPicture> {
+/// The bars of these operations, which are in ascending order.
+pub(super) fn bars(
+    account: &Account,
+    look: &Look,
+    scale: Scale,
+    lanes: &[Lane],
+    rows: &[Row],
+) -> Vec<BarPicture> {
     let mut bars = Vec::new();
     for (lane, shown) in lanes.iter().enumerate() {
-        let own = account.operations().iter().enumerate();
+        let own = rows.iter().map(|row| (*row, &account.operations()[*row]));
         let own = own.filter(|(_, operation)| operation.process == shown.process);
-        let seen = own.filter(|(_, operation)| scale.is_in_sight(operation.called, end(account, operation)));
         let first = bars.len();
-        bars.extend(seen.map(|(row, operation)| bar(account, look, scale, (lane, shown.y), row, operation)));
+        bars.extend(own.map(|(row, operation)| bar(account, look, scale, (lane, shown.y), row, operation)));
         place_labels(&mut bars[first..], look.width);
     }
     bars
 }
 
-/// Maximum number of operations drawn individually.
-const MOST: usize = 500;
-
-/// Drops the oldest excess bars, except those in a witness. Returns the number dropped.
-pub(super) fn thin(bars: &mut Vec<BarPicture>) -> usize {
-    let before = bars.len();
-    if before <= MOST {
-        return 0;
-    }
-    let mut rows: Vec<Row> = bars.iter().map(|bar| bar.row).collect();
-    rows.sort_unstable();
-    let first = rows[before - MOST];
-    bars.retain(|bar| bar.row >= first || matches!(bar.part, ViolationRole::Witness | ViolationRole::Stuck));
-    before - bars.len()
-}
-
 /// When an operation ended, or the end of the history if it is open.
-fn end(account: &Account, operation: &Operation) -> Time {
+pub(super) fn end(account: &Account, operation: &Operation) -> Time {
     let ended = operation.returned.as_ref().map(|(at, _)| *at);
     ended.filter(|_| !Standing::of(operation).is_open()).unwrap_or(account.until).max(operation.called)
 }

@@ -10,6 +10,7 @@ use netsplit_sim::run::Run;
 use netsplit_words::{say, told};
 
 use super::account::Account;
+use super::coverage::Coverage;
 use super::losses::Losses;
 use crate::format;
 use crate::verdict::{Chip, Mood};
@@ -37,7 +38,7 @@ pub fn claims(run: &dyn Run, account: &Account, what: Consistency, standing: Sta
     {
         return [healed(account, what, witness)].into_iter().chain(losses).collect();
     }
-    [verdict(account, what, standing)].into_iter().chain(replicas).chain(losses).collect()
+    [Coverage::of(run).verdict(account, what, standing)].into_iter().chain(replicas).chain(losses).collect()
 }
 
 /// The claims for a long history without a violation, given the counts of answered and unanswered operations.

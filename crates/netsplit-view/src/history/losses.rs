@@ -9,6 +9,7 @@ use netsplit_sim::run::Run;
 use netsplit_words::say;
 
 use super::account::Account;
+use super::coverage::Coverage;
 use crate::format;
 use crate::verdict::{Chip, Mood};
 
@@ -30,7 +31,7 @@ impl Losses {
     pub fn of(run: &dyn Run, account: &Account) -> Option<Self> {
         let replicas = run.replicas();
         let agree = !replicas.is_empty() && judge::differing(&replicas).is_empty();
-        if !agree || account.operations().len() > MOST {
+        if !agree || account.operations().len() > MOST || Coverage::of(run).is_partial {
             return None;
         }
         let numbers = |held: &Vec<i64>| held.iter().copied().map(Value::Number).collect::<Vec<_>>();

@@ -4,6 +4,8 @@
 //! | concept | module |
 //! |---|---|
 //! | the input data | [`account`]; for a run, [`run`] |
+//! | the part of a long history that is checked | [`coverage`] |
+//! | which of many operations and users are drawn | `crowd` |
 //! | view settings and the whole view model | here |
 //! | lanes, intervals, faults | [`lanes`], [`bars`], [`bands`] |
 //! | linearization points, states before and after | [`points`], [`states`] |
@@ -17,6 +19,9 @@ pub mod account;
 pub mod bands;
 pub mod bars;
 pub mod claims;
+#[doc(hidden)]
+pub mod coverage;
+mod crowd;
 pub mod lanes;
 pub mod losses;
 pub mod naming;
@@ -143,13 +148,11 @@ pub fn picture(account: &Account, look: &Look) -> HistoryPicture {
     let scale = Scale::new(look);
     let bands = bands::bands(account, look, scale);
     let top = bands::height(&bands);
-    let lanes = lanes::lanes(account, top);
-    let mut bars = bars::bars(account, look, scale, &lanes);
-    let left_out = bars::thin(&mut bars);
-    let mut points = points(account, look, scale, &lanes);
-    if left_out > 0 {
-        points.retain(|point| bars.iter().any(|bar| bar.row == point.row));
-    }
+    let (rows, left_out) = crowd::rows(account, look, scale);
+    let narrowed = crowd::narrowed(account, &rows);
+    let lanes = lanes::lanes(&narrowed, top);
+    let bars = bars::bars(&narrowed, look, scale, &lanes, &rows);
+    let points = points(account, look, scale, &lanes, &rows);
     HistoryPicture {
         left_out,
         points,
@@ -174,7 +177,8 @@ fn ticks(account: &Account, scale: Scale) -> Vec<Tick> {
     places.map(|at| Tick { x: scale.x(Time(at)), label: at.to_string() }).collect()
 }
 
-fn points(account: &Account, look: &Look, scale: Scale, lanes: &[Lane]) -> Vec<Point> {
+/// The points of the drawn operations, `rows`.
+fn points(account: &Account, look: &Look, scale: Scale, lanes: &[Lane], rows: &[Row]) -> Vec<Point> {
     if !look.timed {
         return Vec::new();
     }
@@ -183,7 +187,8 @@ fn points(account: &Account, look: &Look, scale: Scale, lanes: &[Lane]) -> Vec<P
         let lane = lanes::of(account, lanes, row)?;
         Some(Point { row, x: scale.x(at), y: lanes[lane].y })
     };
-    placed.filter_map(point).filter(|point| (0.0..=look.width).contains(&point.x)).collect()
+    let drawn = placed.filter(|(row, _)| rows.binary_search(row).is_ok());
+    drawn.filter_map(point).filter(|point| (0.0..=look.width).contains(&point.x)).collect()
 }
 
 /// The approximate width of a string.

@@ -1,5 +1,7 @@
 //! Linearization points: where in its interval each operation of an order may have taken effect.
 
+use std::collections::BTreeMap;
+
 use netsplit_checkers::history::{History, Outcome, Row, Time};
 
 /// For each operation of an order that respects real time, returns a time within its interval at which it may
@@ -12,17 +14,15 @@ pub fn points(history: &History, order: &[Row], until: Time) -> Vec<(Row, Time)>
 
 /// Splits the order by key, because only the per-key order says anything about real time.
 pub fn by_key(history: &History, order: &[Row]) -> Vec<Vec<Row>> {
-    let mut keys = Vec::new();
+    let mut places = BTreeMap::new();
     let mut orders: Vec<Vec<Row>> = Vec::new();
     for row in order {
         let Some(operation) = history.operations().get(*row) else { continue };
-        match keys.iter().position(|key| *key == operation.key) {
-            Some(at) => orders[at].push(*row),
-            None => {
-                keys.push(operation.key);
-                orders.push(vec![*row]);
-            }
+        let place = *places.entry(operation.key).or_insert(orders.len());
+        if place == orders.len() {
+            orders.push(Vec::new());
         }
+        orders[place].push(*row);
     }
     orders
 }

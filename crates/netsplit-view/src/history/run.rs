@@ -1,5 +1,6 @@
 //! Builds the account of a run up to its cursor.
 
+use std::collections::BTreeSet;
 use std::sync::Arc;
 
 use netsplit_checkers::history::{History, Process, Time};
@@ -8,22 +9,24 @@ use netsplit_sim::run::Run;
 use netsplit_sim::time::SimTime;
 
 use super::account::{Account, Fault, FaultKind, Person};
+use super::coverage::Coverage;
 use super::naming::Naming;
 use crate::format;
 use crate::timeline::{self, BandKind};
 
 impl Account {
     /// The account of a run up to its cursor. `history` has one operation for each row of the run's history,
-    /// or for a prefix of it.
+    /// or for a prefix of it. If the run has evicted operations, it is the early history.
     pub fn of_run(run: &dyn Run, history: Arc<History>) -> Self {
-        let moments = |row: &OpRow| (row.invoked, row.returned_by(run.step()).map(|(moment, _)| moment));
+        let Coverage { rows, end, .. } = Coverage::of(run);
+        let moments = |row: &OpRow| (row.invoked, row.returned_by(end.step).map(|(moment, _)| moment));
         Self {
-            naming: if format::counts(run.history()) { Naming::Count } else { Naming::Run },
-            people: people(run),
-            moments: run.history().iter().take(history.operations().len()).map(moments).collect(),
+            naming: if format::counts(rows) { Naming::Count } else { Naming::Run },
+            people: people(run, rows),
+            moments: rows.iter().take(history.operations().len()).map(moments).collect(),
             history,
             faults: faults(run),
-            until: time(run.now()),
+            until: time(end.time),
         }
     }
 }
@@ -32,17 +35,24 @@ fn time(at: SimTime) -> Time {
     Time(at.0)
 }
 
-/// All clients, including those that have sent no request yet, which get an empty lane.
-fn people(run: &dyn Run) -> Vec<Person> {
-    let clients = run.topology().clients();
-    let mut people: Vec<Person> =
-        clients.map(|id| Person { name: id.to_string(), processes: Vec::new() }).collect();
-    for row in run.history() {
-        let process = Process(row.process.0);
-        if let Some(person) = people.get_mut(usize::from(row.client.index()))
-            && !person.processes.contains(&process)
-        {
-            person.processes.push(process);
+/// All clients, including those that have sent no request yet. The processes of a load do not follow one another,
+/// so each is a person of its own, with the name of its client.
+fn people(run: &dyn Run, rows: &[OpRow]) -> Vec<Person> {
+    let mut of_clients: Vec<Vec<Process>> = vec![Vec::new(); usize::from(run.topology().clients)];
+    let mut seen = BTreeSet::new();
+    for row in rows.iter().filter(|row| seen.insert(row.process.0)) {
+        if let Some(processes) = of_clients.get_mut(usize::from(row.client.index())) {
+            processes.push(Process(row.process.0));
+        }
+    }
+    let mut people = Vec::new();
+    for (id, processes) in run.topology().clients().zip(of_clients) {
+        let name = id.to_string();
+        if run.extension().users(id).is_some() {
+            people
+                .extend(processes.into_iter().map(|own| Person { name: name.clone(), processes: vec![own] }));
+        } else {
+            people.push(Person { name, processes });
         }
     }
     people

@@ -6,6 +6,7 @@ use netsplit_sim::history::OpRow;
 use netsplit_sim::id::{NodeId, Step};
 use netsplit_sim::run::Run;
 
+use super::coverage::Coverage;
 use crate::cone::{Cone, Influence};
 use crate::events_by_time;
 
@@ -21,9 +22,10 @@ pub struct Served {
 
 /// The operation that an event invoked.
 pub fn row(run: &dyn Run, invoked: Step) -> Option<&OpRow> {
-    let rows = run.history();
-    let at = rows.partition_point(|row| row.invoked.step < invoked);
-    rows.get(at).filter(|row| row.invoked.step == invoked)
+    [run.history(), Coverage::of(run).rows].into_iter().find_map(|rows| {
+        let at = rows.partition_point(|row| row.invoked.step < invoked);
+        rows.get(at).filter(|row| row.invoked.step == invoked)
+    })
 }
 
 impl Served {

@@ -9,6 +9,7 @@ use crate::drawing::history as drawn;
 use crate::geometry::Point;
 use crate::history::bars::BarPicture;
 use crate::history::claims::{self, Standing as Claimed};
+use crate::history::coverage::Coverage;
 use crate::history::lanes::Lane;
 use crate::history::{self, HistoryPicture, Look};
 use crate::layout::StageSize;
@@ -53,7 +54,7 @@ impl Drawn {
             Some(verdict) => look.judged(judged.what, verdict),
             None => look,
         };
-        let chip = claims::verdict(&judged.account, judged.what, judged.standing());
+        let chip = Coverage::of(subject.run).verdict(&judged.account, judged.what, judged.standing());
         let broken = matches!(judged.standing(), Claimed::Known(verdict) if verdict.witness().is_some());
         Self { says: says(&judged, chip.text), broken, picture: history::picture(&judged.account, &look) }
     }

@@ -8,6 +8,7 @@ use netsplit_scenarios::judge;
 
 use crate::history::Account;
 use crate::history::claims::{self, Standing};
+use crate::history::coverage::Coverage;
 use crate::verdict::Chip;
 
 use super::Subject;
@@ -24,11 +25,11 @@ pub(super) struct CheckedHistory {
 
 impl CheckedHistory {
     /// Checks the history as the page does, with the same budget. Returns `None` if the protocol stores
-    /// nothing that can be checked, or if operations were evicted.
+    /// nothing that can be checked.
     pub(super) fn of(subject: &Subject<'_>) -> Option<Self> {
         let run = subject.run;
         let what = judge::headline(&subject.record.scenario)?;
-        let account = Account::of_run(run, Arc::new(judge::history(run, run.step())?));
+        let account = Account::of_run(run, Arc::new(Coverage::history(run)?));
         let answered = account.operations().iter().any(|operation| operation.returned.is_some());
         let judged = || search::judge_with(what, &account.history, &judge::sessions(run), Budget::USUAL);
         let verdict = answered.then(judged);

@@ -165,8 +165,12 @@ fn stroke(tone: Tone) -> Stroke {
 }
 
 /// The operations that overlap the window. A client has one operation in flight at a time, so it is enough to
-/// scan back from the end of the window to the first one that completed before the window.
+/// scan back from the end of the window to the first one that completed before the window. The operations of a
+/// load would cover one another in one lane, so only their messages are drawn.
 fn operations(shown: VisibleRun<'_>, scale: &Scale, id: NodeId) -> Vec<OperationBar> {
+    if shown.run.extension().users(id).is_some() {
+        return Vec::new();
+    }
     let history = shown.run.history();
     let begun = history.partition_point(|row| row.invoked.time <= scale.window.to);
     let own = history[..begun].iter().rev().filter(|row| row.client == id);

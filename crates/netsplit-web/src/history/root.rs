@@ -3,6 +3,7 @@
 use std::rc::Rc;
 
 use netsplit_checkers::history::Row;
+use netsplit_sim::time::SimTime;
 use netsplit_view::format;
 use netsplit_view::history::states::Around;
 use netsplit_view::history::words;
@@ -77,12 +78,26 @@ pub fn HistoryPanel(props: &HistoryProps) -> Html {
                 </div>
             </div>
             if let Some(shown) = &shown {
+                { cut_off(app, shown) }
                 { left_out(shown) }
                 { for app.read(remarks).into_iter().map(|remark| html! { <p class="history-tip soft">{ remark }</p> }) }
                 <p class="history-tip">{ tip(shown, (*pointed).or(shown.selected)) }</p>
                 { head::proof(shown) }
             }
         </div>
+    }
+}
+
+/// A note that the history ends before the cursor, with a way to its end.
+fn cut_off(app: &AppHandle, shown: &HistoryPanelData) -> Html {
+    let time = SimTime(shown.account.until.0);
+    html! {
+        if shown.is_partial {
+            <p class="history-tip soft">
+                { say!("The history is too long to keep. Operations after {time} are neither drawn nor checked.", time) }
+                { button(ButtonStyle::Quiet, say!("Go there"), app.sends(Msg::Seek(time))) }
+            </p>
+        }
     }
 }
 

@@ -8,6 +8,7 @@ use netsplit_sim::history::Moment;
 use netsplit_sim::id::Step;
 use netsplit_view::format;
 use netsplit_view::history::claims::{self, Standing};
+use netsplit_view::history::coverage::Coverage;
 use netsplit_view::history::states::{Around, around};
 use netsplit_view::history::{Account, HistoryPicture, Look, picture};
 use netsplit_view::inspector::Selection;
@@ -40,6 +41,8 @@ pub struct HistoryPanelData {
     pub file: Option<String>,
     /// The model of the objects.
     pub objects: Objects,
+    /// Whether this is only the first part of a history that is too long to keep.
+    pub is_partial: bool,
     order: Vec<Row>,
 }
 
@@ -59,6 +62,8 @@ pub struct Claim {
 pub enum Sign {
     /// Nothing wrong so far.
     Holds,
+    /// Nothing wrong in the part that could be checked.
+    HoldsInPart,
     /// Violated.
     Broken,
     /// The check was inconclusive.
@@ -68,10 +73,11 @@ pub enum Sign {
 }
 
 impl Sign {
-    fn of(standing: Standing<'_>) -> Self {
+    fn of(standing: Standing<'_>, is_partial: bool) -> Self {
         match standing {
             Standing::Nothing | Standing::Checking => Self::Open,
             Standing::Known(verdict) if verdict.witness().is_some() => Self::Broken,
+            Standing::Known(verdict) if verdict.name() == "ok" && is_partial => Self::HoldsInPart,
             Standing::Known(verdict) if verdict.name() == "ok" => Self::Holds,
             Standing::Known(_) => Self::Unknown,
         }
@@ -81,6 +87,7 @@ impl Sign {
     pub fn symbol_and_name(self) -> (&'static str, &'static str) {
         match self {
             Self::Holds => ("✓", say!("no violation so far")),
+            Self::HoldsInPart => ("~", say!("no violation in the first part")),
             Self::Broken => ("✗", say!("violated")),
             Self::Unknown => ("?", say!("unknown")),
             Self::Open => ("…", say!("not checked yet")),
@@ -91,6 +98,8 @@ impl Sign {
 /// The source of a history, and the results known for it.
 struct Source<'a> {
     account: Account,
+    /// The part that is checked, unless it is the whole.
+    part: Option<Coverage<'a>>,
     standings: Vec<(Consistency, Standing<'a>)>,
     window: (Time, Time),
     cursor: Option<Time>,
@@ -107,7 +116,7 @@ impl HistoryPanelData {
     }
 
     fn of(source: Source<'_>, wanted: Option<Consistency>, width: f64) -> Self {
-        let Source { account, standings, window, cursor, selected, file, objects } = source;
+        let Source { account, part, standings, window, cursor, selected, file, objects } = source;
         let chosen = standings.iter().find(|(what, _)| Some(*what) == wanted).or(standings.first()).copied();
         let mut look = Look { window, width, cursor, ..Look::default() };
         let mut proof = Vec::new();
@@ -117,7 +126,10 @@ impl HistoryPanelData {
             proof = verdict.witness().map(told).unwrap_or_default();
         }
         let verdict = chosen.map(|(what, standing)| {
-            let mut chip = claims::verdict(&account, what, standing);
+            let mut chip = match &part {
+                Some(part) => part.verdict(&account, what, standing),
+                None => claims::verdict(&account, what, standing),
+            };
             // Unlike a run, a file gets no further answers.
             if file.is_some() && matches!(standing, Standing::Nothing) {
                 chip.text = format::capital(netsplit_words::told(words::NONE_ANSWERED));
@@ -125,14 +137,14 @@ impl HistoryPanelData {
             chip
         });
         let says = match chosen {
-            Some((what, Standing::Known(known))) => {
+            Some((what, Standing::Known(known))) if part.is_none() || known.witness().is_some() => {
                 format::capital(&words::verdict(&account, what, &account.history, known))
             }
             _ => verdict.as_ref().map_or_else(String::new, |chip| chip.text.clone()),
         };
         let claim = |(what, standing): &(Consistency, Standing<'_>)| Claim {
             what: *what,
-            sign: Sign::of(*standing),
+            sign: Sign::of(*standing, part.is_some()),
             chosen: chosen.is_some_and(|(chosen, _)| chosen == *what),
         };
         Self {
@@ -142,6 +154,7 @@ impl HistoryPanelData {
             verdict,
             proof,
             stuck: look.stuck,
+            is_partial: part.is_some(),
             order: look.order,
             account,
             selected,
@@ -164,6 +177,7 @@ impl HistoryPanelData {
 fn of_file(import: &Import) -> Source<'_> {
     Source {
         account: import.account.clone(),
+        part: None,
         standings: import.asked().iter().map(|what| (*what, import.standing(*what))).collect(),
         window: import.window,
         cursor: None,
@@ -181,6 +195,7 @@ fn of_run(model: &Model) -> Option<Source<'_>> {
         model.ui().selection == Some(Selection::Operation(invoked.step))
     };
     Some(Source {
+        part: Some(Coverage::of(run)).filter(|coverage| coverage.is_partial),
         standings: live.asked().iter().map(|what| (*what, live.standing(run, *what))).collect(),
         window: (Time(window.from.0), Time(window.to.0)),
         cursor: Some(Time(run.now().0)),

@@ -4,11 +4,11 @@ use std::sync::Arc;
 
 use netsplit_checkers::verdict::Consistency;
 use netsplit_scenarios::judge;
-use netsplit_sim::history::OpRow;
 use netsplit_sim::id::Step;
 use netsplit_sim::run::Run;
 use netsplit_view::history::Account;
 use netsplit_view::history::claims::{self, Standing};
+use netsplit_view::history::coverage::Coverage;
 use netsplit_view::verdict::Chip;
 
 use super::fingerprint::HistoryFingerprint;
@@ -41,6 +41,7 @@ struct HistorySummary {
     print: HistoryFingerprint,
     asked: usize,
     ended: usize,
+    is_partial: bool,
 }
 
 impl LiveResults {
@@ -68,7 +69,7 @@ impl LiveResults {
     /// The status of a claim at the cursor.
     pub fn standing(&self, run: &dyn Run, what: Consistency) -> Standing<'_> {
         match self.here() {
-            Some(here) => self.judge.standing(what, here, &is_past(run.history(), run.step())),
+            Some(here) => self.judge.standing(what, here, &is_past(run)),
             None => Standing::Nothing,
         }
     }
@@ -88,16 +89,21 @@ impl LiveResults {
     pub fn follow(&mut self, run: &dyn Run, plays: bool, goes_on: &dyn Fn() -> bool) -> Searched {
         self.waited += 1;
         let before = self.incremental.as_ref().map(IncrementalCheck::counts);
+        // Eviction renumbers the rows, which an incremental check cannot follow.
+        let may_extend = plays && run.early_history().is_none();
         self.incremental =
-            self.incremental.take().filter(|_| plays).and_then(|incremental| incremental.follow(run));
+            self.incremental.take().filter(|_| may_extend).and_then(|incremental| incremental.follow(run));
         if let Some(incremental) = &self.incremental {
             return Searched { pending: false, found: before != Some(incremental.counts()) };
         }
         let known = self.here.as_ref().map_or(0, |(seen, _)| seen.asked);
-        let moved = (!plays || self.waited > known / PER_FRAME) && self.come(run);
+        // The verdict must not lag behind what it is said to cover.
+        let is_partial = Coverage::of(run).is_partial;
+        let is_outdated = self.here.as_ref().is_some_and(|(seen, _)| seen.is_partial != is_partial);
+        let moved = (!plays || is_outdated || self.waited > known / PER_FRAME) && self.come(run);
         let Some((_, here)) = &self.here else { return Searched::default() };
-        let searched = self.judge.search(here, &is_past(run.history(), run.step()), goes_on);
-        if plays && !searched.pending && !self.has_tried && here.history.operations().len() >= LONG {
+        let searched = self.judge.search(here, &is_past(run), goes_on);
+        if may_extend && !searched.pending && !self.has_tried && here.history.operations().len() >= LONG {
             self.has_tried = true;
             self.incremental = self.begin_incremental(run, here);
         }
@@ -111,26 +117,28 @@ impl LiveResults {
         IncrementalCheck::after(what, here, verdict, run)
     }
 
-    /// Reads the history up to the cursor, and returns whether it changed.
+    /// Reads the part of the history that can be checked, and returns whether it changed.
     fn come(&mut self, run: &dyn Run) -> bool {
         (self.waited, self.has_tried) = (0, false);
-        let (rows, step) = (run.history(), run.step());
+        let coverage = Coverage::of(run);
+        let (rows, step) = (coverage.rows, coverage.end.step);
         let print = HistoryFingerprint::of(rows, step);
         let ended = rows.iter().filter(|row| row.returned_by(step).is_some()).count();
-        let seen = HistorySummary { print, asked: rows.len(), ended };
+        let seen = HistorySummary { print, asked: rows.len(), ended, is_partial: coverage.is_partial };
         if self.here.as_ref().is_some_and(|(before, _)| *before == seen) {
             return false;
         }
         // Drop the old history first, so that the new one can reuse its memory.
         self.here = None;
-        let history = judge::history(run, step).map(Arc::new);
+        let history = Coverage::history(run).map(Arc::new);
         self.here = history
             .map(|history| (seen, HistoryToCheck { print, step, history, sessions: judge::sessions(run) }));
         true
     }
 }
 
-/// Returns a test for whether the history after some step is a prefix of these rows.
-fn is_past(rows: &[OpRow], cursor: Step) -> impl Fn(Step, HistoryFingerprint) -> bool {
-    move |step, print| step <= cursor && HistoryFingerprint::of(rows, step) == print
+/// Returns a test for whether the history after some step is a prefix of the one that is checked.
+fn is_past(run: &dyn Run) -> impl Fn(Step, HistoryFingerprint) -> bool {
+    let Coverage { rows, end, .. } = Coverage::of(run);
+    move |step, print| step <= end.step && HistoryFingerprint::of(rows, step) == print
 }

@@ -1,0 +1,87 @@
+//! The part of a run's history that can be checked. A long run evicts its older operations but keeps the very
+//! first, and a verdict on those must not pass for one on the whole run.
+
+use std::sync::Arc;
+
+use netsplit_checkers::history::History;
+use netsplit_checkers::search::{self, Budget};
+use netsplit_checkers::verdict::{Consistency, Verdict};
+use netsplit_checkers::words;
+use netsplit_scenarios::document::Scenario;
+use netsplit_scenarios::judge;
+use netsplit_sim::history::{Moment, OpRow};
+use netsplit_sim::run::Run;
+use netsplit_words::say;
+
+use super::Account;
+use super::claims::{self, Standing};
+use crate::format;
+use crate::verdict::{Chip, Mood};
+
+/// The operations that are checked.
+#[derive(Clone, Copy, Debug)]
+#[non_exhaustive]
+pub struct Coverage<'a> {
+    /// The operations, from the first of the run.
+    pub rows: &'a [OpRow],
+    /// The moment up to which they are complete.
+    pub end: Moment,
+    /// Whether that is before the cursor.
+    pub is_partial: bool,
+}
+
+impl<'a> Coverage<'a> {
+    /// The coverage at a run's cursor.
+    pub fn of(run: &'a dyn Run) -> Self {
+        let cursor = Moment { step: run.step(), time: run.now() };
+        match run.early_history() {
+            None => Self { rows: run.history(), end: cursor, is_partial: false },
+            Some((end, rows)) if end.step < cursor.step => Self { rows, end, is_partial: true },
+            Some((_, rows)) => {
+                let rows = &rows[..rows.partition_point(|row| row.invoked.step <= cursor.step)];
+                Self { rows, end: cursor, is_partial: false }
+            }
+        }
+    }
+
+    /// The same operations for the checkers.
+    pub fn history(run: &dyn Run) -> Option<History> {
+        judge::early_history(run).map(|(history, _)| history).or_else(|| judge::history(run, run.step()))
+    }
+
+    /// The verdict, which names the part that it covers unless that is the whole history. A violation in a part is
+    /// a violation in the whole.
+    pub fn verdict(&self, account: &Account, what: Consistency, standing: Standing<'_>) -> Chip {
+        let chip = claims::verdict(account, what, standing);
+        if !self.is_partial || chip.mood == Mood::Bad {
+            return chip;
+        }
+        let (count, time) = (format::grouped(self.rows.len() as u64), self.end.time);
+        let text = match standing {
+            Standing::Known(Verdict::Ok(_)) => say!(
+                "No {noun} violation in the first {count} operations, up to {time}",
+                noun = words::noun(what),
+                count,
+                time
+            ),
+            _ => say!(
+                "{verdict} (the first {count} operations, up to {time})",
+                verdict = chip.text,
+                count,
+                time
+            ),
+        };
+        let meaning =
+            say!("The history is too long to keep, so later operations are not checked.").to_owned();
+        Chip { mood: Mood::Note, text, meaning, ..chip }
+    }
+}
+
+/// Checks the first part of a history that is too long to keep, to completion. `None` for any other history.
+pub fn early_verdict(run: &dyn Run, scenario: &Scenario) -> Option<Chip> {
+    let coverage = Coverage::of(run);
+    let what = judge::headline(scenario).filter(|_| coverage.is_partial)?;
+    let account = Account::of_run(run, Arc::new(Coverage::history(run)?));
+    let verdict = search::judge_with(what, &account.history, &judge::sessions(run), Budget::USUAL);
+    Some(coverage.verdict(&account, what, Standing::Known(&verdict)))
+}
