@@ -4,6 +4,8 @@
 //!
 //! Anything needed only for interaction or screen readers (hit areas, accessible names, focus) is added by the page.
 
+#[doc(hidden)]
+pub mod chart;
 pub mod client;
 pub mod element;
 pub mod history;

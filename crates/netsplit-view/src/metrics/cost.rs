@@ -106,7 +106,7 @@ fn total(run: &Spent<'_>) -> String {
 }
 
 /// Formats a number, with one decimal place if it is below ten.
-fn number(value: f64) -> String {
+pub(super) fn number(value: f64) -> String {
     if value < 9.95 {
         format::decimal(format_args!("{value:.1}"))
     } else {

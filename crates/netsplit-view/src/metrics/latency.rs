@@ -74,7 +74,7 @@ pub struct PercentileMark {
 }
 
 /// Number of histogram bins.
-const BINS: u32 = 36;
+pub(super) const BINS: u32 = 36;
 /// Marks closer than this share a label.
 const NEAR: f64 = 190.0;
 
@@ -149,7 +149,7 @@ fn percentiles(asked: &[ObservedOperation]) -> Vec<Percentile> {
     Quantile::REPORTED.into_iter().filter_map(value).collect()
 }
 
-fn marks(percentiles: &[Percentile], scale: DurationScale) -> Vec<PercentileMark> {
+pub(super) fn marks(percentiles: &[Percentile], scale: DurationScale) -> Vec<PercentileMark> {
     let mut marks: Vec<PercentileMark> = Vec::new();
     for percentile in percentiles {
         let x = scale.x(percentile.value);

@@ -1,10 +1,10 @@
 //! Queue length and utilisation of servers over time.
 
+use netsplit_scenarios::measure::{Measure, Unit};
 use netsplit_sim::id::NodeId;
 use netsplit_sim::load::Load;
 use netsplit_sim::run::Run;
-use netsplit_sim::time::SimDuration;
-use netsplit_words::say;
+use netsplit_sim::time::{SimDuration, SimTime};
 
 use super::over_time::TimeAxis;
 use crate::format;
@@ -48,7 +48,7 @@ pub fn rows(run: &dyn Run, axis: &TimeAxis) -> Vec<LoadRow> {
                 queue: per_mille(period.longest_queue.into(), longest_queue.into()),
             }
         });
-        Some(LoadRow { server, bars: bars.collect(), longest_queue, told: told(&load) })
+        Some(LoadRow { server, bars: bars.collect(), longest_queue, told: told(&load, run.now()) })
     };
     run.topology().servers().filter_map(row).collect()
 }
@@ -62,11 +62,17 @@ pub(crate) fn utilisation(ppm: u32) -> String {
     format::percent((ppm + 5_000) / 10_000 * 10_000)
 }
 
-fn told(load: &Load) -> String {
-    say!(
-        "Busy {share} of the time. Messages waited {wait} on average; {dropped} found the queue full.",
-        share = utilisation(load.utilisation_ppm()),
-        wait = SimDuration(load.waited.0 / load.begun.max(1)),
-        dropped = format::grouped(load.dropped)
-    )
+/// Every measure of a server: `Utilisation 80 %; mean queue length 3.2; …`.
+fn told(load: &Load, now: SimTime) -> String {
+    let told = |measure: &Measure| {
+        let value = measure.of_server(load, now)?;
+        let text = match measure.unit() {
+            Unit::Share => utilisation((value * 1e6).round() as u32),
+            Unit::Seconds => format::duration(SimDuration((value * 1e9).round() as u64)),
+            _ if value.fract() == 0.0 => format::grouped(value as u64),
+            _ => super::cost::number(value),
+        };
+        Some([measure.title(), &text].join(" "))
+    };
+    format::capital(&Vec::from_iter(Measure::ALL.iter().filter_map(told)).join("; ")) + "."
 }

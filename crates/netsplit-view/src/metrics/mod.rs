@@ -3,9 +3,11 @@
 //!
 //! | concept | module |
 //! |---|---|
-//! | client operations | [`asked`] |
-//! | latency distribution and percentiles | [`latency`], [`scale`] |
-//! | responses per second; availability by [`sides`] of the wall | [`over_time`] |
+//! | load, errors and latency over the known part of the run | [`charts`] |
+//! | all figures at the cursor | [`overview`] |
+//! | latency distribution and percentiles | `distribution`, [`latency`], [`scale`] |
+//! | availability by [`sides`] of the wall | `availability`, [`over_time`] |
+//! | client operations, for the figures that are computed from a history | [`asked`] |
 //! | staleness of reads | [`staleness`] |
 //! | messages and bytes per answered operation | [`cost`] |
 //! | queues and utilisation of servers | [`load`] |
@@ -15,17 +17,23 @@
 //! Positions are per-mille of the plot's width or height.
 
 pub mod asked;
+mod availability;
+#[doc(hidden)]
+pub mod charts;
 pub mod cost;
 pub mod curve;
+mod distribution;
 pub mod latency;
 pub mod load;
 pub mod over_time;
+#[doc(hidden)]
+pub mod overview;
 pub mod scale;
 pub mod sides;
 pub mod spread;
 pub mod staleness;
 
-use netsplit_checkers::history::Time;
+use netsplit_checkers::history::{History, Time};
 use netsplit_checkers::measures::Stale;
 use netsplit_scenarios::judge;
 use netsplit_sim::run::Run;
@@ -68,6 +76,9 @@ pub struct Measured<'a> {
 }
 
 /// The metrics of the first run and, optionally, a second one. Walls and their sides come from the first run.
+#[deprecated(
+    note = "counts attempts and needs the whole history; `netsplit_scenarios::measure` does neither"
+)]
 pub fn metrics(first: Measured<'_>, second: Option<Measured<'_>>) -> Metrics {
     let runs: Vec<Measured<'_>> = [first].into_iter().chain(second).collect();
     let asked: Vec<Vec<ObservedOperation>> = runs.iter().map(|one| asked::asked(one.run)).collect();
@@ -79,27 +90,31 @@ pub fn metrics(first: Measured<'_>, second: Option<Measured<'_>>) -> Metrics {
         latency: latency::latency(&series),
         throughput: over_time::throughput(&axis, &series),
         availability: over_time::availability(&axis, &series, &sides::sides(first.run)),
-        staleness: stale(&axis, &runs),
+        staleness: stale(&axis, &runs, |run| judge::history(run, run.step())),
         cost: spent(&series, &runs),
         axis,
     }
 }
 
-fn stale(axis: &TimeAxis, runs: &[Measured<'_>]) -> Option<StalenessPicture> {
-    let reads: Vec<Vec<Read>> = runs.iter().map(|one| reads(one.run)).collect();
+fn stale(
+    axis: &TimeAxis,
+    runs: &[Measured<'_>],
+    history: fn(&dyn Run) -> Option<History>,
+) -> Option<StalenessPicture> {
+    let reads: Vec<Vec<Read>> =
+        runs.iter().map(|one| history(one.run).as_ref().map(reads).unwrap_or_default()).collect();
     let named: Vec<(&str, &[Read])> =
         runs.iter().zip(&reads).map(|(one, reads)| (one.name, &reads[..])).collect();
     staleness::staleness(axis, &named)
 }
 
-/// Every answered read of a known value. Empty if the run has evicted operations, because their writes are unknown.
-fn reads(run: &dyn Run) -> Vec<Read> {
-    let Some(history) = judge::history(run, run.step()) else { return Vec::new() };
+/// Every answered read of a known value.
+fn reads(history: &History) -> Vec<Read> {
     let read = |stale: Stale| {
         let Time(at) = history.operations()[stale.read].called;
         Read { at: SimTime(at), versions: stale.versions, behind: SimDuration(stale.time.0) }
     };
-    Stale::reads(&history).into_iter().map(read).collect()
+    Stale::reads(history).into_iter().map(read).collect()
 }
 
 fn spent(series: &[Series<'_>], runs: &[Measured<'_>]) -> Option<CostPicture> {
@@ -136,6 +151,11 @@ pub struct Series<'a> {
 /// Prefixes the text with the run's name, if it has one.
 fn named(name: &str, text: &str) -> String {
     if name.is_empty() { text.to_owned() } else { [name, ": ", text].concat() }
+}
+
+/// Formats a rate: `7.0 /s`, `5,000 /s`.
+fn per_second(rate: f64) -> String {
+    cost::number(rate) + " /s"
 }
 
 /// Formats a percentage with at most one decimal place: `97.5 %`. It is rounded down, but never to zero.

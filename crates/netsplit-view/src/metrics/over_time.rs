@@ -71,7 +71,7 @@ pub struct AvailabilityPicture {
 }
 
 /// Maximum number of bars.
-const MOST_BARS: u64 = 48;
+pub(super) const MOST_BARS: u64 = 48;
 
 impl TimeAxis {
     /// The axis of a run up to its cursor.
@@ -227,7 +227,7 @@ fn count<'a>(asked: impl Iterator<Item = &'a ObservedOperation>) -> u64 {
 }
 
 /// The nines and the number of requests they are based on.
-fn nines(answered: u64, all: u64) -> String {
+pub(super) fn nines(answered: u64, all: u64) -> String {
     Nines::of(answered, all).map_or_else(|| say!("no requests").to_owned(), |nines| nines.to_string())
 }
 

@@ -13,11 +13,12 @@ use super::measure::MONO;
 use super::{Role, Theme};
 
 /// The page's style sheets for drawings.
-const SHEETS: [&str; 6] = [
+const SHEETS: [&str; 7] = [
     include_str!("../../../../www/components/stage.css"),
     include_str!("../../../../www/components/fault.css"),
     include_str!("../../../../www/components/wall.css"),
     include_str!("../../../../www/components/conditions.css"),
+    include_str!("../../../../www/components/charts.css"),
     include_str!("../../../../www/components/history.css"),
     include_str!("../../../../www/components/metrics.css"),
 ];

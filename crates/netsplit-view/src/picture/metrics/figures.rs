@@ -5,10 +5,10 @@ use netsplit_words::say;
 use crate::drawing::element::element;
 use crate::drawing::{Content, plot};
 use crate::geometry::Point;
-use crate::metrics::Metrics;
 use crate::metrics::cost::CostPicture;
 use crate::metrics::latency::LatencyRow;
 use crate::metrics::over_time::{TimeAxis, TimeRow};
+use crate::metrics::overview::Overview;
 use crate::metrics::staleness::{StalenessPicture, StalenessRow};
 use crate::timeline::Tick;
 
@@ -21,7 +21,6 @@ use super::super::{Role, Theme};
 #[derive(Clone, Copy)]
 pub(super) enum Figure {
     Latency,
-    Throughput,
     Availability,
     Staleness,
     Cost,
@@ -29,13 +28,11 @@ pub(super) enum Figure {
 
 impl Figure {
     /// All figures, in order.
-    pub(super) const ALL: [Self; 5] =
-        [Self::Latency, Self::Throughput, Self::Availability, Self::Staleness, Self::Cost];
+    pub(super) const ALL: [Self; 4] = [Self::Latency, Self::Availability, Self::Staleness, Self::Cost];
 
     fn title(self) -> &'static str {
         match self {
             Self::Latency => say!("Latency"),
-            Self::Throughput => say!("Throughput"),
             Self::Availability => say!("Availability"),
             Self::Staleness => say!("Staleness of reads"),
             Self::Cost => say!("Cost per operation"),
@@ -43,24 +40,21 @@ impl Figure {
     }
 
     /// The message shown when there is nothing to measure yet.
-    fn empty(self) -> &'static str {
+    fn empty(self, found: &Overview) -> &'static str {
         match self {
-            Self::Latency | Self::Availability => say!("No client has sent a request yet."),
-            Self::Throughput | Self::Cost => say!("Nothing has been answered yet."),
+            Self::Latency | Self::Availability => found.no_requests,
+            Self::Cost => say!("Nothing has been answered yet."),
             Self::Staleness => say!("No read has been answered yet."),
         }
     }
 
     /// Draws the figure in a column of this width.
-    pub(super) fn draw(self, markup: &mut Markup, theme: Theme, width: f64, found: &Metrics) {
+    pub(super) fn draw(self, markup: &mut Markup, theme: Theme, width: f64, found: &Overview) {
         let mut column = Column { markup, theme, width, y: 12.0 };
         column.words(self.title(), 13.0, Weight::Strong, Role::Ink);
         let drawn = match self {
             Self::Latency => found.latency.as_ref().and_then(|picture| {
                 picture.rows.first().map(|row| latency(&mut column, row, &picture.ticks))
-            }),
-            Self::Throughput => found.throughput.as_ref().and_then(|picture| {
-                picture.rows.first().map(|row| throughput(&mut column, &found.axis, row, &picture.top))
             }),
             Self::Availability => found.availability.as_ref().map(|picture| {
                 picture.nines.iter().for_each(|nines| column.small(nines));
@@ -72,7 +66,7 @@ impl Figure {
             Self::Cost => found.cost.as_ref().map(|picture| cost(&mut column, picture)),
         };
         if drawn.is_none() {
-            column.small(self.empty());
+            column.small(self.empty(found));
         }
     }
 }
@@ -129,13 +123,6 @@ fn latency(column: &mut Column<'_>, row: &LatencyRow, ticks: &[Tick]) {
     if !row.unanswered.is_empty() {
         column.small(&row.unanswered);
     }
-}
-
-fn throughput(column: &mut Column<'_>, axis: &TimeAxis, row: &TimeRow, top: &str) {
-    let bars = Content::List(plot::requests(&row.bars));
-    let content = vec![plot::walls(axis), bars, plot::edge().into(), plot::top(top.to_owned()).into()];
-    column.plot(74.0, &axis.ticks, content);
-    column.small(&row.note);
 }
 
 fn availability(column: &mut Column<'_>, axis: &TimeAxis, rows: &[TimeRow]) {
