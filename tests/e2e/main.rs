@@ -12,6 +12,7 @@ mod bad_links;
 mod bench;
 mod both_runs;
 mod cap_lab;
+mod charts;
 mod code;
 mod command_line;
 #[cfg(feature = "long")]

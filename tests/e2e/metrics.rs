@@ -2,8 +2,8 @@
 
 use netsplit_checkers::measures::Stale;
 use netsplit_scenarios::fragment::parse_fragment;
+use netsplit_scenarios::measure::{Measurements, Period, Selection};
 use netsplit_scenarios::{judge, link, open};
-use netsplit_sim::history::Outcome;
 use netsplit_sim::id::Step;
 use netsplit_sim::run::Run;
 use serde_json::Value;
@@ -19,7 +19,7 @@ const SIZES: [(u32, u32); 3] = [(1440, 900), (1024, 768), (390, 844)];
 /// Counts taken from the metrics or from a history.
 #[derive(Debug, PartialEq)]
 struct Counts {
-    /// Per client: completed requests, total requests.
+    /// Per client: answered requests, ended requests.
     clients: Vec<(u64, u64)>,
     /// Stale reads, total reads.
     stale: (u64, u64),
@@ -114,13 +114,12 @@ impl Page {
 }
 
 fn counts(run: &dyn Run) -> Counts {
-    let mut clients = vec![(0, 0); usize::from(run.topology().clients)];
-    for row in run.history() {
-        let client = run.topology().clients().position(|id| id == row.client).expect("a client asked");
-        let returned = row.returned_by(run.step()).map(|(_, outcome)| outcome);
-        clients[client].0 += u64::from(matches!(returned, Some(Outcome::Ok(_) | Outcome::Many(_))));
-        clients[client].1 += 1;
-    }
+    let measurements = Measurements::of(run);
+    let of_client = |client| {
+        let summary = measurements.summary(&Selection::new(None, Some([client].into())), Period::Whole);
+        (summary.answered(), summary.ended())
+    };
+    let clients = run.topology().clients().map(of_client).collect();
     let history = judge::history(run, run.step()).expect("all of it is kept");
     let reads = Stale::reads(&history);
     let stale = reads.iter().filter(|read| read.versions > 0).count();

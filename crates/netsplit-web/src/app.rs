@@ -299,7 +299,8 @@ impl App {
     }
 
     fn look_again(&mut self) {
-        let (revision, playing) = self.handle.read(|model| (model.revision(), model.playback().playing()));
-        self.schedule.borrow_mut().look(revision, playing, frame::clock());
+        // A long seek is paced like playback: the parts of the page take turns.
+        let (revision, moves) = self.handle.read(|model| (model.revision(), model.playback().is_moving()));
+        self.schedule.borrow_mut().look(revision, moves, frame::clock());
     }
 }

@@ -39,6 +39,8 @@ pub enum Icon {
     Redo,
     /// Two arrows in opposite directions.
     Compare,
+    /// The four corners of a frame.
+    Fill,
 }
 
 impl Icon {
@@ -66,6 +68,9 @@ impl Icon {
             Self::Undo => "M6.5 2.5v2.3H10a4.3 4.3 0 0 1 0 8.6H5v-1.6h5a2.7 2.7 0 0 0 0-5.4H6.5v2.3L2 5.6z",
             Self::Redo => "M9.5 2.5v2.3H6a4.3 4.3 0 0 0 0 8.6h5v-1.6H6a2.7 2.7 0 0 1 0-5.4h3.5v2.3L14 5.6z",
             Self::Compare => "M10.5 1.5 14 5l-3.5 3.5V5.8H2V4.2h8.5zM5.5 7.5v2.7H14v1.6H5.5v2.7L2 11z",
+            Self::Fill => {
+                "M2 2h5v1.6H3.6V7H2zM9 2h5v5h-1.6V3.6H9zM2 9h1.6v3.4H7V14H2zM12.4 9H14v5H9v-1.6h3.4z"
+            }
             Self::Down => "M3 5.5 8 10.5l5-5 1 1L8 12.6l-6-6z",
         }
     }

@@ -283,6 +283,8 @@ pub struct Choices {
     pub events: usize,
     /// The height of the drawer in pixels, once the user has set it.
     pub height: Option<i32>,
+    /// Whether the drawer or the sheet takes the place of the stage.
+    pub fills: bool,
     /// The question that the Answers panel answers.
     pub question: Question,
 }
@@ -294,6 +296,7 @@ impl Default for Choices {
             filter: Filter::Notable,
             events: 80,
             height: None,
+            fills: false,
             question: Question::default(),
         }
     }

@@ -92,6 +92,11 @@ impl Playback {
         self.drive == Drive::Play
     }
 
+    /// Returns whether the run is playing or seeking.
+    pub fn is_moving(&self) -> bool {
+        self.drive != Drive::Rest
+    }
+
     /// Whether the machine cannot keep up, so that virtual time lags.
     pub fn late(&self) -> bool {
         self.playing() && self.late_frames >= LATE_FRAMES

@@ -12,7 +12,7 @@ use crate::embed::host_session::HostSessionEvent;
 use crate::embed::keyboard_exit::leave;
 use crate::embed::keys::pass_on;
 use crate::loading;
-use crate::msg::{Dialog, Msg, Origin};
+use crate::msg::{Choices, Dialog, Msg, Origin};
 use crate::options::Motion;
 use crate::picture::drop_overlay;
 use crate::stage_contract::AppHandle;
@@ -109,6 +109,7 @@ fn key(app: &AppHandle, event: &KeyboardEvent) {
         (true, true) => None,
         (true, false) => with_control(event),
         (false, true) => anywhere(&event.code()),
+        (false, false) if event.key() == "Escape" => restore(app, event),
         (false, false) => in_place(event, app.read(|model| model.options().embed)),
     };
     match msg {
@@ -118,6 +119,15 @@ fn key(app: &AppHandle, event: &KeyboardEvent) {
         }
         None => pass_on(app, event),
     }
+}
+
+/// Escape brings the stage back if the drawer fills the page, unless it closes a dialog or a popover.
+fn restore(app: &AppHandle, event: &KeyboardEvent) -> Option<Msg> {
+    if focus(event).is_some_and(|focus| within(&focus, "dialog, .popover")) {
+        return None;
+    }
+    let (fills, choices) = app.read(|model| (model.ui().fills_page(), model.ui().choices));
+    fills.then_some(Msg::Choose(Choices { fills: false, ..choices }))
 }
 
 fn anywhere(code: &str) -> Option<Msg> {

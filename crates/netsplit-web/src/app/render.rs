@@ -37,6 +37,7 @@ impl App {
         let class = classes!(
             "app",
             ui.compact.then_some("compact"),
+            ui.fills_page().then_some("fills"),
             embedded.then_some("embedded"),
             (embedded && options.resize).then_some("sized"),
             model.keeps_verdict().then_some("keeps-verdict"),
@@ -94,7 +95,7 @@ impl App {
         TransportProps {
             app: self.handle.clone(),
             revision: self.revisions().transport,
-            playing: playback.playing(),
+            playing: playback.playing() || model.progress_to_end().is_some(),
             speed: playback.pace(),
             skip_quiet: playback.skip_quiet,
             late: playback.late(),

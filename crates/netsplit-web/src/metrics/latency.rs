@@ -2,7 +2,7 @@
 
 use netsplit_view::drawing::plot::distribution;
 use netsplit_view::metrics::latency::{LatencyPicture, LatencyRow};
-use netsplit_words::{say, word};
+use netsplit_words::word;
 use yew::prelude::{Html, classes, html};
 
 use super::plot::{empty, figure, of_run, plot, run_name};
@@ -16,9 +16,9 @@ const HEIGHT: u32 = 74;
 const LOW: u32 = 46;
 
 /// Draws the latency plot.
-pub(super) fn draw(picture: Option<&LatencyPicture>) -> Html {
+pub(super) fn draw(picture: Option<&LatencyPicture>, no_requests: &'static str) -> Html {
     let Some(picture) = picture else {
-        return empty(CLASS, TITLE, say!("No client has sent a request yet."));
+        return empty(CLASS, TITLE, no_requests);
     };
     let height = if picture.rows.len() > 1 { LOW } else { HEIGHT };
     let last = picture.rows.len() - 1;
@@ -43,7 +43,7 @@ fn numbers(row: &LatencyRow) -> Html {
     html! {
         <dl class="percentiles">
             { for row.percentiles.iter().map(|percentile| html! {
-                <div title={percentile.at_least.then_some(say!("This may still grow: an unanswered operation is counted with the time it has waited so far."))}>
+                <div>
                     <dt>{ &percentile.name }</dt>
                     <dd>{ &percentile.text }</dd>
                 </div>

@@ -1,8 +1,8 @@
-//! Throughput and availability over time, with walls in the background.
+//! Availability over time, with walls in the background.
 
 use netsplit_view::drawing::Content;
-use netsplit_view::drawing::plot::{edge, requests, top, walls};
-use netsplit_view::metrics::over_time::{AvailabilityPicture, ThroughputPicture, TimeAxis, TimeRow};
+use netsplit_view::drawing::plot::{requests, walls};
+use netsplit_view::metrics::over_time::{AvailabilityPicture, TimeAxis, TimeRow};
 use netsplit_view::timeline::Tick;
 use netsplit_words::{say, word};
 use yew::prelude::{Html, classes, html};
@@ -10,40 +10,19 @@ use yew::prelude::{Html, classes, html};
 use super::plot::{empty, figure, of_run, plot, run_name};
 use crate::drawing::drawn;
 
-/// The height of a single plot, in pixels.
-const HEIGHT: u32 = 74;
-/// The height of one plot among several.
+/// The height of each plot, in pixels.
 const LOW: u32 = 28;
 
-/// Responses per second.
-pub(super) fn throughput(axis: &TimeAxis, picture: Option<&ThroughputPicture>) -> Html {
-    const CLASS: &str = "metric-throughput";
-    const TITLE: &str = word!("Throughput");
-    let Some(picture) = picture else { return empty(CLASS, TITLE, say!("Nothing has been answered yet.")) };
-    let height = if picture.rows.len() > 1 { LOW + 12 } else { HEIGHT };
-    let last = picture.rows.len() - 1;
-    let rows = picture.rows.iter().enumerate().map(|(index, row)| {
-        let mut content = vec![walls(axis), Content::List(requests(&row.bars))];
-        if index == 0 {
-            content.extend([edge().into(), top(picture.top.clone()).into()]);
-        }
-        html! {
-            <div class={classes!("metric-row", of_run(index))} key={index}>
-                { run_name(index, &row.name) }
-                { plot(height, &say!("Answers over time: {note}", note = row.note), ticks(axis, index == last), drawn(content)) }
-                <p class="soft">{ &row.note }</p>
-            </div>
-        }
-    });
-    figure(CLASS, TITLE, html! { { for rows } })
-}
-
 /// The share of requests that got a response, with a row for each side of the wall.
-pub(super) fn availability(axis: &TimeAxis, picture: Option<&AvailabilityPicture>) -> Html {
+pub(super) fn availability(
+    axis: &TimeAxis,
+    picture: Option<&AvailabilityPicture>,
+    no_requests: &'static str,
+) -> Html {
     const CLASS: &str = "metric-availability";
     const TITLE: &str = word!("Availability");
     let Some(picture) = picture else {
-        return empty(CLASS, TITLE, say!("No client has sent a request yet."));
+        return empty(CLASS, TITLE, no_requests);
     };
     let runs = picture.nines.len();
     let last = picture.rows.len().saturating_sub(1);

@@ -49,8 +49,9 @@ impl Model {
     /// Searches for part of a frame. Returns whether work remains.
     pub(super) fn judge(&mut self, clock: &dyn Fn() -> f64) -> bool {
         let until = clock() + SEARCH_MS;
-        let plays = self.playback.playing();
-        CHECKERS.get().is_ok_and(|checkers| (checkers.search)(self, plays, &|| clock() < until))
+        // During a long seek too, reading the whole history in every frame would take longer than simulating.
+        let moves = self.playback.is_moving();
+        CHECKERS.get().is_ok_and(|checkers| (checkers.search)(self, moves, &|| clock() < until))
     }
 
     /// Like `judge`, but with a budget too small to notice.

@@ -172,6 +172,11 @@ impl Ui {
         if self.compact { self.sheet } else { self.side }
     }
 
+    /// Whether the drawer or the sheet is open and takes the place of the stage.
+    pub fn fills_page(&self) -> bool {
+        self.choices.fills && if self.compact { self.sheet.is_some() } else { self.drawer.is_some() }
+    }
+
     /// Discards state tied to steps of the previously active run. A selected node exists in the other run
     /// too, so it stays selected.
     fn forget_steps(&mut self) {
@@ -263,6 +268,13 @@ impl Model {
                 self.session.run().now()
             }
         }
+    }
+
+    /// How far the cursor has come, in percent, while it is seeking to the end of the run.
+    pub fn progress_to_end(&self) -> Option<u64> {
+        let run = self.session.run();
+        let is_bound = matches!(self.playback.drive, Drive::Go(Place::At(time)) if time >= run.until());
+        is_bound.then(|| run.now().0 * 100 / run.until().0.max(1))
     }
 
     /// The time range that the timeline shows.

@@ -308,12 +308,16 @@ impl Ui {
         if self.place_of(panel).take() != Some(panel) {
             self.open(panel);
         }
+        // A drawer that was closed opens at its usual height.
+        self.choices.fills = self.fills_page();
     }
 
     /// Shows a panel where it belongs.
     pub(super) fn open(&mut self, panel: Panel) {
         self.has_opened_find |= panel == Panel::Find;
         *self.place_of(panel) = Some(panel);
+        // A drawer that fills the page would hide the side panel.
+        self.choices.fills &= self.compact || self.drawer == Some(panel);
     }
 
     fn place_of(&mut self, panel: Panel) -> &mut Option<Panel> {

@@ -6,7 +6,7 @@ use web_sys::{Element, HtmlElement};
 use yew::prelude::{Callback, Html, KeyboardEvent, PointerEvent, html};
 
 use super::tabs::tabs;
-use super::{BELOW, DetailsProps, content};
+use super::{BELOW, DetailsProps, actions, content};
 use crate::browser;
 use crate::button::icon_button;
 use crate::icon::Icon;
@@ -34,7 +34,10 @@ pub(super) fn drawer(props: &DetailsProps) -> Html {
             <div class="panel-head">
                 { head }
                 if shown == Panel::Spacetime { { ANALYSIS.get().map(|analysis| (analysis.space_time_tools)(&props.app)).unwrap_or_default() } }
-                { icon_button(Icon::Close, say!("Close the drawer"), props.app.sends(Msg::Panel(shown))) }
+                <div class="panel-actions">
+                    { actions::buttons(props, shown) }
+                    { icon_button(Icon::Close, say!("Close the drawer"), props.app.sends(Msg::Panel(shown))) }
+                </div>
             </div>
             { content(props, shown) }
         </section>

@@ -2,6 +2,7 @@
 //! description of the state.
 
 mod about;
+mod actions;
 pub(crate) mod answers;
 mod branch_list;
 pub(crate) mod code;
@@ -32,7 +33,7 @@ use crate::history::HistoryPanel;
 use crate::icon::Icon;
 use crate::lesson::panel::LessonPanel;
 use crate::loading::need;
-use crate::metrics::MetricsPanel;
+use crate::metrics::{ChartsPanel, MetricsPanel};
 use crate::model::Model;
 use crate::model::diagram::Diagram;
 use crate::model::history_view::HistoryViewState;
@@ -203,6 +204,7 @@ fn sheet(props: &DetailsProps) -> Html {
                 { icon_button(Icon::Help, say!("Help"), props.app.sends(Msg::OpenDialog(Dialog::Help))) }
             </div>
             if let Some(shown) = shown {
+                { actions::of_sheet(props, shown) }
                 { content(props, shown) }
             }
         </section>
@@ -238,7 +240,12 @@ fn view_of(panel: Panel) -> Option<fn(&DetailsProps) -> Html> {
 }
 
 pub(crate) fn metrics(props: &DetailsProps) -> Html {
-    html! { <MetricsPanel app={props.app.clone()} revision={props.revision} /> }
+    html! {
+        <>
+            <ChartsPanel app={props.app.clone()} revision={props.revision} />
+            <MetricsPanel app={props.app.clone()} revision={props.revision} />
+        </>
+    }
 }
 
 pub(crate) fn lesson(props: &DetailsProps) -> Html {

@@ -4,7 +4,7 @@ mod branches;
 mod cursor;
 mod flags;
 mod pace;
-mod scrub;
+pub(crate) mod scrub;
 pub(crate) mod timeline;
 mod track;
 

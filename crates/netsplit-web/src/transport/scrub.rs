@@ -117,7 +117,7 @@ fn track(event: &UiEvent) -> Option<Element> {
 }
 
 /// Returns the message for a key. Seeks are relative, because several keys may arrive before the cursor has moved.
-fn asked(key: &str, finer: bool, window: Window, furthest: SimTime) -> Option<Msg> {
+pub(crate) fn asked(key: &str, finer: bool, window: Window, furthest: SimTime) -> Option<Msg> {
     let length = window.to.since(window.from).0;
     let step = if finer { length / 1_000 } else { length / 100 }.max(1_000);
     // A window is no longer than a run, which is hours at most.

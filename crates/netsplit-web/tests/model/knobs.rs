@@ -2,7 +2,8 @@
 
 use netsplit_sim::describe::ParamValue;
 use netsplit_sim::time::SimTime;
-use netsplit_view::metrics::{Measured, Metrics, metrics};
+use netsplit_view::metrics::Measured;
+use netsplit_view::metrics::overview::{Overview, overview};
 use netsplit_web::model::{Model, cold_start};
 use netsplit_web::msg::Msg;
 use netsplit_web::options::Options;
@@ -11,7 +12,7 @@ use netsplit_web::options::Options;
 const LAB: &str = "#scenario=quorum-replication/lab";
 
 /// Returns the metrics just before the wall is removed.
-fn walled(model: &mut Model) -> Metrics {
+fn walled(model: &mut Model) -> Overview {
     model.update(Msg::Seek(SimTime::from_millis(4_800)));
     for _ in 0..100_000 {
         if !model.tick(16.0, &|| 0.0).frames {
@@ -19,11 +20,11 @@ fn walled(model: &mut Model) -> Metrics {
         }
     }
     assert_eq!(model.session().run().walls().len(), 1, "the wall stands");
-    metrics(Measured { name: "", run: model.session().run() }, None)
+    overview(Measured { name: "", run: model.session().run() }, None)
 }
 
 /// Returns the text reported for each side and for the reads.
-fn told(metrics: &Metrics) -> (Vec<String>, String) {
+fn told(metrics: &Overview) -> (Vec<String>, String) {
     let sides = metrics.availability.iter().flat_map(|picture| &picture.rows).map(|row| row.note.clone());
     let reads = metrics.staleness.iter().flat_map(|picture| &picture.rows).map(|row| row.told.clone());
     (sides.collect(), reads.collect())

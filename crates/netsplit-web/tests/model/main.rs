@@ -18,6 +18,7 @@ mod lesson_instructions;
 mod lesson_search;
 mod lessons;
 mod locking;
+mod long_load;
 mod memory;
 mod own_protocols;
 mod param_form;

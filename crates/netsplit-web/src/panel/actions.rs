@@ -1,0 +1,63 @@
+//! The buttons of the drawer and the sheet that run to the end and fill the page.
+
+use netsplit_words::say;
+use yew::prelude::{Html, html};
+
+use super::DetailsProps;
+use crate::button::ButtonStyle;
+use crate::icon::Icon;
+use crate::model::Model;
+use crate::msg::{Choices, Msg, Panel};
+use crate::options::Controls;
+
+/// The buttons for the panel that is shown.
+pub(super) fn buttons(props: &DetailsProps, shown: Panel) -> Html {
+    let (can_seek, is_embedded) =
+        props.app.read(|model| (model.options().controls == Controls::Full, model.options().embed));
+    html! {
+        <>
+            if can_seek && measures(shown) { { run_to_end(props) } }
+            // An embedded page has the size that its host gives it, and Escape leaves it.
+            if !is_embedded { { fill(props) } }
+        </>
+    }
+}
+
+/// The tabs of the sheet leave no room beside them, so it has the buttons only where they matter most.
+pub(super) fn of_sheet(props: &DetailsProps, shown: Panel) -> Html {
+    html! { if measures(shown) || props.choices.fills { <div class="panel-actions">{ buttons(props, shown) }</div> } }
+}
+
+/// Whether a panel shows numbers that need a whole run.
+fn measures(panel: Panel) -> bool {
+    matches!(panel, Panel::Metrics | Panel::Answers)
+}
+
+/// One button starts and stops, so that it keeps the focus.
+fn run_to_end(props: &DetailsProps) -> Html {
+    let (words, msg) = match props.app.read(Model::progress_to_end) {
+        Some(percent) => (say!("Stop at {percent} %", percent), Msg::Pause),
+        None => (
+            say!("Run to the end").to_owned(),
+            Msg::Seek(props.app.read(|model| model.session().run().until())),
+        ),
+    };
+    html! { <button type="button" class={ButtonStyle::Framed.class()} onclick={props.app.sends(msg)}>{ words }</button> }
+}
+
+fn fill(props: &DetailsProps) -> Html {
+    let (fills, name) = (props.choices.fills, say!("Fill the page"));
+    let toggle = Msg::Choose(Choices { fills: !fills, ..props.choices });
+    html! {
+        <button
+            type="button"
+            class="button icon"
+            aria-label={name}
+            title={name}
+            aria-pressed={fills.to_string()}
+            onclick={props.app.sends(toggle)}
+        >
+            { Icon::Fill.draw() }
+        </button>
+    }
+}
