@@ -10,6 +10,7 @@
 //! | how often a majority is up | [`renewals`] |
 //! | queues, predicted and measured | [`queueing`] |
 //! | one scenario with many seeds | [`sweep`] |
+//! | one scenario over the values of one or two variables | `study` |
 //! | searching for a failure, and shrinking it | [`find`] |
 //! | grading a solution to an exercise | [`grade`] |
 //!
@@ -40,6 +41,8 @@ mod normal;
 pub mod pbs;
 pub mod queueing;
 pub mod renewals;
+#[doc(hidden)]
+pub mod study;
 pub mod sweep;
 pub mod tally;
 mod transform;

@@ -1,10 +1,12 @@
 //! Formats rows as CSV with a header line, or as JSON lines.
 
 use netsplit_checkers::measures::Quantile;
+use netsplit_scenarios::measure::Measure;
 use serde::{Serialize, Serializer};
 
 use super::plan::Plan;
 use super::row::Row;
+use crate::study::column;
 
 /// The output format of a table.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -20,6 +22,7 @@ pub enum Form {
 #[serde(untagged)]
 enum Cell {
     Number(u64),
+    Fraction(f64),
     Text(String),
     Unknown,
 }
@@ -27,18 +30,31 @@ enum Cell {
 impl Form {
     /// The header that precedes the first row.
     pub fn head(self, plan: &Plan) -> String {
+        self.head_with(plan, &[])
+    }
+
+    /// The same with one more column for each of these measures.
+    #[doc(hidden)]
+    pub fn head_with(self, plan: &Plan, measures: &[Measure]) -> String {
         match self {
-            Self::Csv => columns(plan).join(",") + "\n",
+            Self::Csv => columns(plan, measures).join(",") + "\n",
             Self::JsonLines => String::new(),
         }
     }
 
     /// One row, including its line feed.
     pub fn line(self, plan: &Plan, row: &Row) -> String {
+        self.line_with(plan, row, &[], &[])
+    }
+
+    /// The same with the `values` of these measures.
+    #[doc(hidden)]
+    pub fn line_with(self, plan: &Plan, row: &Row, measures: &[Measure], values: &[Option<f64>]) -> String {
+        let cells = cells(plan, row).into_iter().chain(values.iter().copied().map(Cell::measured));
         match self {
-            Self::Csv => Vec::from_iter(cells(plan, row).into_iter().map(Cell::plain)).join(",") + "\n",
+            Self::Csv => Vec::from_iter(cells.map(Cell::plain)).join(",") + "\n",
             Self::JsonLines => {
-                let object = Object(columns(plan).into_iter().zip(cells(plan, row)).collect());
+                let object = Object(columns(plan, measures).into_iter().zip(cells).collect());
                 serde_json::to_string(&object).expect("every key is a string") + "\n"
             }
         }
@@ -46,9 +62,19 @@ impl Form {
 }
 
 impl Cell {
+    /// JSON has no number for infinity, so it is the text `inf`.
+    fn measured(value: Option<f64>) -> Self {
+        match value {
+            Some(value) if value.is_finite() => Self::Fraction(value),
+            Some(value) => Self::Text(value.to_string()),
+            None => Self::Unknown,
+        }
+    }
+
     fn plain(self) -> String {
         match self {
             Self::Number(number) => number.to_string(),
+            Self::Fraction(number) => number.to_string(),
             Self::Text(text) => text,
             Self::Unknown => String::new(),
         }
@@ -64,8 +90,8 @@ impl Serialize for Object {
     }
 }
 
-/// The names of the columns; times are in nanoseconds.
-fn columns(plan: &Plan) -> Vec<String> {
+/// The names of the columns. A name ends in its unit.
+fn columns(plan: &Plan, measures: &[Measure]) -> Vec<String> {
     let latencies = Quantile::REPORTED.map(|quantile| format!("{}_ns", quantile.name()));
     let before = ["scenario", "seed", "ended", "digest", "events", "violated"].map(str::to_owned);
     let counts = ["ok", "fail", "info", "unanswered", "answered_ppm"].map(str::to_owned);
@@ -73,7 +99,7 @@ fn columns(plan: &Plan) -> Vec<String> {
         ["at_least_from", "reads", "stale_reads", "stalest_versions", "stalest_ns", "messages", "bytes"];
     let verdicts = plan.judged().iter().map(|claim| claim.name().to_owned());
     let columns = before.into_iter().chain(verdicts).chain(counts).chain(latencies);
-    columns.chain(after.map(str::to_owned)).collect()
+    columns.chain(after.map(str::to_owned)).chain(measures.iter().copied().map(column)).collect()
 }
 
 fn cells(plan: &Plan, row: &Row) -> Vec<Cell> {

@@ -7,6 +7,7 @@ use netsplit_checkers::search::{self, Budget, Search};
 use netsplit_checkers::verdict::Consistency;
 use netsplit_scenarios::error::OpenError;
 use netsplit_scenarios::expectation::Answer;
+use netsplit_scenarios::measure::{Measure, Measurements, Period, Selection};
 use netsplit_scenarios::open::open;
 use netsplit_sim::run::{Progress, Run};
 
@@ -20,6 +21,9 @@ pub struct Underway {
     left: Vec<Consistency>,
     budget: Budget,
     stage: Stage,
+    /// What to measure when the run ends, and the results.
+    measures: Vec<Measure>,
+    values: Vec<Option<f64>>,
 }
 
 enum Stage {
@@ -38,15 +42,26 @@ impl Underway {
     /// Boots the run.
     pub fn begin(plan: &Plan, seed: u64) -> Result<Self, OpenError> {
         let stage = Stage::Running(open(&plan.record(seed))?);
-        Ok(Self { seed, left: plan.judged().iter().rev().copied().collect(), budget: plan.budget(), stage })
+        let left = plan.judged().iter().rev().copied().collect();
+        Ok(Self { seed, left, budget: plan.budget(), stage, measures: Vec::new(), values: Vec::new() })
     }
 
     /// Processes one seed to completion.
     pub fn whole(plan: &Plan, seed: u64) -> Result<Row, OpenError> {
-        let mut underway = Self::begin(plan, seed)?;
+        Self::measured(plan, seed, &[]).map(|(row, _)| row)
+    }
+
+    /// Like `whole`, and also returns the values of these measures.
+    #[doc(hidden)]
+    pub fn measured(
+        plan: &Plan,
+        seed: u64,
+        measures: &[Measure],
+    ) -> Result<(Row, Vec<Option<f64>>), OpenError> {
+        let mut underway = Self { measures: measures.to_vec(), ..Self::begin(plan, seed)? };
         loop {
             if let Some(row) = underway.go_on(u32::MAX) {
-                return Ok(row);
+                return Ok((row, underway.values));
             }
         }
     }
@@ -56,6 +71,7 @@ impl Underway {
         match &mut self.stage {
             Stage::Running(run) => {
                 let ended = go_on_running(&mut **run, effort)?;
+                self.values = values(&**run, &self.measures);
                 let (row, history) = Row::of(&**run, self.seed, ended);
                 let history = history.map(Arc::new);
                 self.stage = Stage::Judging(Box::new(PendingCheck { row, history, search: None }));
@@ -64,6 +80,14 @@ impl Underway {
             Stage::Judging(judging) => judging.go_on(&mut self.left, self.budget, effort),
         }
     }
+}
+
+fn values(run: &dyn Run, measures: &[Measure]) -> Vec<Option<f64>> {
+    if measures.is_empty() {
+        return Vec::new();
+    }
+    let measured = Measurements::of(run);
+    measures.iter().map(|measure| measured.value(*measure, &Selection::default(), Period::Whole)).collect()
 }
 
 /// Advances the run. Returns how it ended, if it has.

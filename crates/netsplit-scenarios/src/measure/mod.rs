@@ -4,6 +4,8 @@
 //! All of them are computed from a run's [`Telemetry`], so they need no history.
 
 mod faults;
+#[doc(hidden)]
+pub mod grid;
 mod named;
 mod outage;
 mod recovery;

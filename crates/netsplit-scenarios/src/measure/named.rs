@@ -105,6 +105,20 @@ impl Measure {
             _ => None,
         }
     }
+
+    /// Whether a summary is enough to compute it.
+    pub fn is_of_summary(self) -> bool {
+        self.is_latency() || matches!(self.source, Source::Requests(_))
+    }
+
+    /// Like [`of_summary`](Self::of_summary), for a threshold: a failed request is infinitely slow.
+    pub fn strict_of_summary(self, summary: &Summary) -> Option<f64> {
+        match self.source {
+            Source::Percentile(quantile) => summary.percentile_with_failures(quantile),
+            Source::Mean if summary.failed() > 0 => Some(f64::INFINITY),
+            _ => self.of_summary(summary),
+        }
+    }
 }
 
 impl PartialEq for Measure {
@@ -143,12 +157,10 @@ impl Measurements {
     /// The same for a threshold: a failed request is infinitely slow, and an outage that is not over is infinitely
     /// long.
     pub fn strict_value(&self, measure: Measure, selection: &Selection, period: Period) -> Option<f64> {
-        let summary = self.summary(selection, period);
         let is_down =
             || self.outages(&self.normal(selection), selection, None).last().is_some_and(|it| !it.is_over);
         match measure.source {
-            Source::Percentile(quantile) => summary.percentile_with_failures(quantile),
-            Source::Mean if summary.failed() > 0 => Some(f64::INFINITY),
+            _ if measure.is_latency() => measure.strict_of_summary(&self.summary(selection, period)),
             Source::Outage if is_down() => Some(f64::INFINITY),
             _ => self.value(measure, selection, period),
         }

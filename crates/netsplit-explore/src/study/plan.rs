@@ -1,0 +1,201 @@
+//! The definition of a study: its points, their seeds, and the length of each run.
+
+use netsplit_scenarios::link::{self, Position};
+use netsplit_scenarios::measure::Unit;
+use netsplit_scenarios::measure::grid::GridAxis;
+use netsplit_scenarios::run_record::RunRecord;
+use netsplit_sim::limits;
+use netsplit_sim::time::{SimDuration, SimTime};
+
+use super::edit::Edit;
+use super::{BadStudy, Variable, values};
+use crate::sweep::Seeds;
+
+/// The maximum number of points.
+pub(super) const POINTS: usize = 400;
+/// The maximum number of runs.
+pub(super) const RUNS: u64 = 20_000;
+
+/// A variable and its values.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Axis {
+    variable: Variable,
+    /// At least one, ascending.
+    values: Vec<u64>,
+}
+
+impl Axis {
+    /// Parses the values of one of this many variables. Without text they cover the variable's default range.
+    pub fn parse(variable: Variable, text: Option<&str>, variables: usize) -> Result<Self, BadStudy> {
+        let parts = if variables > 1 { 7 } else { 12 };
+        let variable = variable.written_as(text.unwrap_or_default());
+        let values = match text {
+            Some(text) => values::all(text, variable.unit, parts)?,
+            None => values::spread(variable.range.0, variable.range.1, parts)?,
+        };
+        Ok(Self { variable, values })
+    }
+
+    /// Its variable.
+    pub fn variable(&self) -> &Variable {
+        &self.variable
+    }
+
+    pub(super) fn for_grid(&self) -> GridAxis {
+        let (title, unit) = (self.variable.title.clone(), self.variable.unit);
+        GridAxis {
+            title,
+            unit,
+            values: self.values.iter().map(|value| values::in_unit(*value, unit)).collect(),
+        }
+    }
+}
+
+/// A scenario, and the points at which to run it. Points are numbered row by row.
+#[derive(Clone, Debug)]
+pub struct Plan {
+    record: RunRecord,
+    pub(super) x: Axis,
+    pub(super) y: Option<Axis>,
+    seeds: Seeds,
+}
+
+impl Plan {
+    /// A study over one or two axes. The default length and seeds aim at a result within seconds.
+    pub fn new(
+        record: &RunRecord,
+        axes: Vec<Axis>,
+        length: Option<SimTime>,
+        seeds: Option<Seeds>,
+    ) -> Result<Self, BadStudy> {
+        let mut axes = axes.into_iter();
+        let (Some(x), y, None) = (axes.next(), axes.next(), axes.next()) else {
+            return Err(BadStudy::Variables);
+        };
+        if y.as_ref().is_some_and(|y| y.variable.edit == x.variable.edit) {
+            return Err(BadStudy::Variables);
+        }
+        let mut plan = Self { record: record.clone(), x, y, seeds: Seeds::new(0..1)? };
+        let length = length.unwrap_or_else(|| plan.usual_length());
+        if !(1..=limits::UNTIL).contains(&length.0) {
+            return Err(BadStudy::Length);
+        }
+        set_length(&mut plan.record, length);
+        plan.seeds = match seeds {
+            Some(seeds) => seeds,
+            None => Seeds::new(0..plan.usual_seeds())?,
+        };
+        if plan.points() > POINTS || plan.runs() > RUNS { Err(BadStudy::TooManyRuns) } else { Ok(plan) }
+    }
+
+    /// Until 30 s after the last change. A run with changes and few requests is not shortened, since a recovery may
+    /// take long.
+    fn usual_length(&self) -> SimTime {
+        const ENOUGH: SimDuration = SimDuration::from_secs(30);
+        const FEW: f64 = 5_000.0;
+        let last = last_change(&self.record);
+        if last > SimTime::ZERO && self.requests_per_run() <= FEW {
+            return self.length();
+        }
+        let longest_fault = self.axis_of(&Edit::FaultLength).and_then(|axis| axis.values.last().copied());
+        let end = last.0 + longest_fault.unwrap_or(0);
+        self.length().min(SimTime(end.next_multiple_of(1_000_000_000)) + ENOUGH)
+    }
+
+    fn usual_seeds(&self) -> u64 {
+        /// About so many requests are simulated in a few seconds.
+        const REQUESTS: f64 = 400_000.0;
+        let each_seed = self.requests_per_run() * self.points() as f64;
+        [10_u64, 3].into_iter().find(|seeds| *seeds as f64 * each_seed <= REQUESTS).unwrap_or(1)
+    }
+
+    /// The mean over all points. The rate of clients without a load is not known, and is guessed.
+    fn requests_per_run(&self) -> f64 {
+        const GUESS: f64 = 100.0;
+        let rate = match self.axis_of(&Edit::Rate) {
+            Some(axis) => axis.for_grid().values.iter().sum::<f64>() / axis.values.len() as f64,
+            None if self.record.rate() > 0.0 => self.record.rate(),
+            None => GUESS,
+        };
+        rate * values::in_unit(self.length().0, Unit::Seconds)
+    }
+
+    fn axis_of(&self, edit: &Edit) -> Option<&Axis> {
+        self.axes().find(|axis| axis.variable.edit == *edit)
+    }
+
+    /// The first variable, then the second.
+    pub fn axes(&self) -> impl Iterator<Item = &Axis> {
+        [&self.x].into_iter().chain(&self.y)
+    }
+
+    /// The length of each run.
+    pub fn length(&self) -> SimTime {
+        self.record.scenario.until
+    }
+
+    /// The number of seeds of each point.
+    pub fn seeds(&self) -> u64 {
+        self.seeds.count()
+    }
+
+    /// The number of points.
+    pub fn points(&self) -> usize {
+        self.axes().map(|axis| axis.values.len()).product()
+    }
+
+    /// The number of runs.
+    pub fn runs(&self) -> u64 {
+        self.points() as u64 * self.seeds()
+    }
+
+    /// The point and the seed of the n-th run. All points get their first seed before any gets its second, so that
+    /// the whole picture appears early.
+    pub fn run(&self, n: u64) -> Option<(usize, u64)> {
+        let points = self.points() as u64;
+        Some(((n % points) as usize, self.seeds.nth(n / points)?))
+    }
+
+    /// The run of one point with one seed. It is validated when it is opened.
+    pub fn record(&self, point: usize, seed: u64) -> Result<RunRecord, BadStudy> {
+        let places = [point, point / self.x.values.len()];
+        let edits = self
+            .axes()
+            .zip(places)
+            .map(|(axis, place)| (&axis.variable.edit, axis.values[place % axis.values.len()]));
+        let mut edits = Vec::from_iter(edits);
+        edits.sort_unstable();
+        let mut record = self.record.clone();
+        for (edit, value) in edits {
+            edit.apply(&mut record, value)?;
+        }
+        record.set_seed(seed);
+        Ok(record)
+    }
+
+    /// The fragment of the link that opens that run.
+    pub fn link(&self, point: usize, seed: u64) -> Result<String, BadStudy> {
+        Ok(link::share(&self.record(point, seed)?, &Position::default(), &[]).to_string())
+    }
+}
+
+/// Lets a run end at this time, and removes what applied to its old length.
+pub fn set_length(record: &mut RunRecord, until: SimTime) {
+    let scenario = &mut record.scenario;
+    (scenario.until, scenario.opens, scenario.point) = (until, SimTime::ZERO, None);
+    record.expect.clear();
+}
+
+/// The time of the last change to the system or its load. A fault that repeats counts once.
+fn last_change(record: &RunRecord) -> SimTime {
+    let extension = record.scenario.extension();
+    let mut changes: Vec<SimTime> = record.scheduled().iter().map(|entry| entry.at).collect();
+    changes.extend(extension.faults.iter().map(|rule| rule.at + rule.lasts.unwrap_or_default()));
+    changes.extend(extension.warm_up);
+    for users in &extension.load {
+        changes.push(users.start);
+        changes.extend(users.ramp.map(|ramp| ramp.at + ramp.lasts));
+        changes.extend(users.spike.map(|spike| spike.at + spike.lasts));
+    }
+    changes.into_iter().max().unwrap_or_default()
+}
