@@ -24,6 +24,8 @@ pub mod scale;
 pub mod sides;
 pub mod spread;
 pub mod staleness;
+#[doc(hidden)]
+pub mod study;
 
 use netsplit_checkers::history::Time;
 use netsplit_checkers::measures::Stale;
