@@ -60,7 +60,7 @@ pub enum Command {
     /// Draw a moment of a run as a standalone SVG
     #[command(after_long_help = picture::HELP)]
     Picture(PictureArguments),
-    /// Run a scenario with many seeds on all cores, one row per seed
+    /// Run a scenario with many seeds, or over the values of a variable, on all cores
     #[command(after_long_help = sweep::HELP)]
     Sweep(SweepArguments),
     /// Search for a run that breaks a protocol, and shrink it to the faults that matter

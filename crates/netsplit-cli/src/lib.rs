@@ -39,6 +39,7 @@ mod row;
 mod search_report;
 mod source;
 mod staleness;
+mod study_report;
 mod target;
 
 use std::ffi::OsString;

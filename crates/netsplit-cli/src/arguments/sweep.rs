@@ -5,6 +5,10 @@ use std::path::PathBuf;
 use clap::{Args, Subcommand};
 use netsplit_explore::sweep::{Seeds, Shard};
 use netsplit_scenarios::expectation::Claim;
+use netsplit_scenarios::measure::Measure;
+use netsplit_sim::time::SimTime;
+
+use crate::duration;
 
 /// Selects the scenario, the seeds and the output file.
 #[derive(Args, Debug)]
@@ -16,9 +20,9 @@ pub struct SweepArguments {
     /// A link, a scenario file (- for standard input), or a name such as raft/minority-leader
     #[arg(required = true)]
     pub what: Option<String>,
-    /// The range of seeds (end excluded)
-    #[arg(long, value_name = "RANGE", default_value = "0..1000")]
-    pub seeds: Seeds,
+    /// The range of seeds (end excluded) [default: 0..1000; with --vary, 1 to 10 seeds a point]
+    #[arg(long, value_name = "RANGE")]
+    pub seeds: Option<Seeds>,
     /// Run only every n-th seed: shard i of n, counted from 0
     #[arg(long, value_name = "I/N", default_value = "0/1")]
     pub shard: Shard,
@@ -32,6 +36,24 @@ pub struct SweepArguments {
     /// The maximum number of steps per check, after which the verdict is unknown
     #[arg(long, value_name = "NUMBER", default_value_t = 5_000_000)]
     pub steps: u64,
+    /// A variable and its values, such as rate=100..2000; given twice, a grid
+    #[arg(long, value_name = "NAME[=VALUES]", conflicts_with_all = ["shard", "judge", "steps"])]
+    pub vary: Vec<String>,
+    /// What to measure, such as p99,goodput,recovered [default with --vary: p99]
+    #[arg(long, value_name = "MEASURES", value_delimiter = ',')]
+    pub measure: Vec<Measure>,
+    /// Say between which values the first measure crosses this limit, such as 50ms or 1%
+    #[arg(long, value_name = "VALUE", requires = "vary", conflicts_with_all = ["shard", "judge", "steps"])]
+    pub limit: Option<String>,
+    /// The length of each run, such as 60s
+    #[arg(long, value_name = "TIME", value_parser = duration::parse)]
+    pub until: Option<SimTime>,
+    /// Print the points as CSV instead of a table
+    #[arg(long, requires = "vary", conflicts_with_all = ["json", "out", "shard", "judge", "steps"])]
+    pub csv: bool,
+    /// Print the points as JSON, one object a line
+    #[arg(long, requires = "vary", conflicts_with_all = ["out", "shard", "judge", "steps"])]
+    pub json: bool,
 }
 
 /// The subcommands of `netsplit sweep`.
@@ -71,8 +93,17 @@ pub(super) const HELP: &str = "\
 Writes one row per seed: how the run ended, its digest, which properties were violated, the checkers' verdicts on
 its history, operations by outcome, latencies (in nanoseconds; a pending request counts with its age), staleness of
 reads, messages and bytes. The same seeds give identical output on any machine and with any number of shards.
+--measure appends a column for each measure.
+
+With --vary, it prints one row per point instead. Values are a range (100..2000), a range with a step (1s..10s:3s) or
+a list (3,5,7); without any, a range that suits the scenario. The variables are rate, request-time, workers, queue,
+timeout, retries, backoff, retry-budget, fault-length, nodes, delay, round-trip, loss, the protocol's parameters,
+and any number of the document by its JSON pointer. A sweep has at most 400 points and 20,000 runs. In CSV and JSON,
+a column's name ends in its unit, and each point has a link to its median run.
 
 Examples:
+  netsplit sweep my-scenario.json --vary rate=100..2000 --limit 50ms
+  netsplit sweep my-scenario.json --vary rate --vary fault-length=1s..10s --measure recovered
   netsplit sweep raft/minority-leader --seeds 0..10000 --out leader.csv
   netsplit sweep my-scenario.json --judge linearizable,causal --seeds 0..1000 | head
   netsplit sweep raft/minority-leader --seeds 0..100000 --shard 3/8 --out part-3.csv

@@ -14,6 +14,7 @@ mod picture;
 mod queues;
 mod replay;
 mod run;
+mod study;
 mod sweep;
 
 use std::io::Write;

@@ -4,12 +4,15 @@ use std::fs::{self, File};
 use std::io::{BufWriter, Write};
 use std::path::{Path, PathBuf};
 
-use anyhow::{Context, Result};
+use anyhow::{Context, Result, ensure};
 use netsplit_checkers::search::Budget;
+use netsplit_explore::study::set_length;
 use netsplit_explore::sweep::{self, Ended, Form, Outliers, Plan, Row, Seeds, Underway};
 use netsplit_scenarios::error::OpenError;
+use netsplit_scenarios::measure::Measure;
 use rayon::prelude::{IntoParallelIterator, ParallelIterator};
 
+use super::study;
 use crate::arguments::{SweepArguments, SweepCommand};
 use crate::exit::Exit;
 use crate::outliers;
@@ -22,24 +25,48 @@ const EACH: u64 = 32;
 pub(super) fn run(arguments: &SweepArguments, out: &mut dyn Write, err: &mut dyn Write) -> Result<Exit> {
     match (&arguments.instead, &arguments.what) {
         (Some(SweepCommand::Merge { shards, out: file }), _) => merge(shards, file.as_deref(), out),
-        (None, Some(what)) => swept(what, arguments, out, err),
+        (None, Some(what)) if arguments.vary.is_empty() => swept(what, arguments, out, err),
+        (None, Some(what)) => study::run(what, arguments, &measures(arguments)?, out, err),
         (None, None) => unreachable!("a scenario is required unless a subcommand is given"),
     }
 }
 
+/// The measures that were asked for. A latency never stands without the share that failed.
+fn measures(arguments: &SweepArguments) -> Result<Vec<Measure>> {
+    let mut measures = arguments.measure.clone();
+    for (index, measure) in measures.iter().enumerate() {
+        ensure!(!measures[..index].contains(measure), "--measure names {} twice; remove one", measure.name());
+    }
+    if measures.is_empty() && !arguments.vary.is_empty() {
+        measures.push("p99".parse()?);
+    }
+    let failed: Measure = "failed".parse()?;
+    if measures.iter().copied().any(Measure::is_latency) && !measures.contains(&failed) {
+        measures.push(failed);
+    }
+    Ok(measures)
+}
+
+/// The format that the name of the output file selects.
+pub(super) fn form_of(path: &Path) -> Form {
+    if path.extension().is_some_and(|ending| ending == "csv") { Form::Csv } else { Form::JsonLines }
+}
+
 fn swept(what: &str, arguments: &SweepArguments, out: &mut dyn Write, err: &mut dyn Write) -> Result<Exit> {
-    let opened = source::open(what, err)?;
+    let measures = measures(arguments)?;
+    let mut opened = source::open(what, err)?;
+    if let Some(until) = arguments.until {
+        set_length(&mut opened.record, until);
+    }
     let claims: Vec<_> = arguments.judge.iter().copied().flatten().collect();
     let plan = Plan::new(&opened.record, &claims, Budget(arguments.steps))?;
-    let seeds = arguments.seeds.clone().of_shard(arguments.shard);
+    let seeds = arguments.seeds.clone().unwrap_or(Seeds::new(0..1_000)?).of_shard(arguments.shard);
     let Some(path) = &arguments.out else {
-        return Ok(exit(&rows(&plan, &seeds, Form::Csv, out)?));
+        return Ok(exit(&rows(&plan, &seeds, &measures, Form::Csv, out)?));
     };
     let name = || path.display().to_string();
-    let form =
-        if path.extension().is_some_and(|ending| ending == "csv") { Form::Csv } else { Form::JsonLines };
     let mut file = BufWriter::new(File::create(path).with_context(name)?);
-    let found = rows(&plan, &seeds, form, &mut file).with_context(name)?;
+    let found = rows(&plan, &seeds, &measures, form_of(path), &mut file).with_context(name)?;
     file.flush().with_context(name)?;
     outliers::tell(&plan, seeds.count(), &found.outliers, out)?;
     Ok(exit(&found))
@@ -66,17 +93,23 @@ fn exit(found: &SweepSummary) -> Exit {
 }
 
 /// Writes all rows, in seed order.
-fn rows(plan: &Plan, seeds: &Seeds, form: Form, out: &mut dyn Write) -> Result<SweepSummary> {
+fn rows(
+    plan: &Plan,
+    seeds: &Seeds,
+    measures: &[Measure],
+    form: Form,
+    out: &mut dyn Write,
+) -> Result<SweepSummary> {
     let mut progress = Progress::begin();
     let mut found = SweepSummary::default();
-    out.write_all(form.head(plan).as_bytes())?;
+    out.write_all(form.head_with(plan, measures).as_bytes())?;
     let (count, at_once) = (seeds.count(), EACH * rayon::current_num_threads() as u64);
     for first in (0..count).step_by(at_once as usize) {
         let some = (first..count.min(first + at_once)).into_par_iter();
         // A run cannot move between threads, so it is booted on the thread that runs it.
-        let some = some.filter_map(|n| seeds.nth(n)).map(|seed| Underway::whole(plan, seed));
-        for row in some.collect::<Result<Vec<Row>, OpenError>>()? {
-            out.write_all(form.line(plan, &row).as_bytes())?;
+        let some = some.filter_map(|n| seeds.nth(n)).map(|seed| Underway::measured(plan, seed, measures));
+        for (row, values) in some.collect::<Result<Vec<_>, OpenError>>()? {
+            out.write_all(form.line_with(plan, &row, measures, &values).as_bytes())?;
             found.add(plan, &row);
         }
         progress.counted(count.min(first + at_once), count, "seeds");

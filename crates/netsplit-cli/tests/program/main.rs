@@ -18,4 +18,5 @@ mod running;
 mod saved;
 mod shell;
 mod solving;
+mod varying;
 mod writing;

@@ -1,0 +1,97 @@
+//! `netsplit sweep --vary`: runs one scenario over the values of one or two variables, on all cores.
+
+use std::fs::File;
+use std::io::{BufWriter, Write};
+use std::sync::{Mutex, PoisonError};
+
+use anyhow::{Context, Result, bail};
+use netsplit_explore::study::{Axis, Plan, Results, Trial, Variable, values};
+use netsplit_explore::sweep::Form;
+use netsplit_scenarios::measure::Measure;
+use netsplit_scenarios::measure::grid::{Cell, Grid};
+use netsplit_scenarios::open::open;
+use netsplit_scenarios::run_record::RunRecord;
+use netsplit_view::metrics::study::{crossing, words};
+use rayon::iter::{ParallelBridge, ParallelIterator};
+
+use super::sweep::form_of;
+use crate::arguments::SweepArguments;
+use crate::exit::Exit;
+use crate::progress::Progress;
+use crate::{source, study_report};
+
+pub(super) fn run(
+    what: &str,
+    arguments: &SweepArguments,
+    measures: &[Measure],
+    out: &mut dyn Write,
+    err: &mut dyn Write,
+) -> Result<Exit> {
+    let plan = plan(&source::open(what, err)?.record, arguments)?;
+    let limit = arguments.limit.as_deref().zip(measures.first()).map(|(text, measure)| {
+        values::limit(text, measure.unit()).with_context(|| format!("--limit for {}", measure.name()))
+    });
+    let limit = limit.transpose()?;
+    // The file is created first, so that a bad path does not cost the runs.
+    let file = match &arguments.out {
+        Some(path) => Some((path, File::create(path).with_context(|| path.display().to_string())?)),
+        None => None,
+    };
+    let results = results(&plan);
+    let grids: Vec<Grid> = measures.iter().map(|measure| results.grid(&plan, *measure)).collect();
+    let sentences = sentences(&grids, limit);
+    if grids.iter().flat_map(|grid| &grid.cells).all(|cell| matches!(cell, Cell::Invalid(_))) {
+        bail!("no point can be run. {}", sentences.join(" "));
+    }
+    if let Some((path, file)) = file {
+        let written = study_report::rows(&plan, &grids, form_of(path), &mut BufWriter::new(file));
+        written.with_context(|| path.display().to_string())?;
+    }
+    if arguments.csv || arguments.json {
+        study_report::rows(&plan, &grids, if arguments.csv { Form::Csv } else { Form::JsonLines }, out)?;
+        sentences.iter().try_for_each(|sentence| writeln!(err, "{sentence}"))?;
+    } else {
+        study_report::tables(&plan, &grids, out)?;
+        sentences.iter().try_for_each(|sentence| writeln!(out, "{sentence}"))?;
+    }
+    Ok(Exit::of_run(results.has_violation(), !results.has_livelock()))
+}
+
+fn plan(record: &RunRecord, arguments: &SweepArguments) -> Result<Plan> {
+    let about = open(record)?.about();
+    let mut axes = Vec::new();
+    for text in &arguments.vary {
+        let (name, values) =
+            text.split_once('=').map_or((text.as_str(), None), |(name, values)| (name, Some(values)));
+        let variable = Variable::find(name, record, about)?;
+        axes.push(
+            Axis::parse(variable, values, arguments.vary.len()).with_context(|| format!("--vary {name}"))?,
+        );
+    }
+    Ok(Plan::new(record, axes, arguments.until, arguments.seeds.clone())?)
+}
+
+fn results(plan: &Plan) -> Results {
+    let shared = Mutex::new((Results::new(plan), Progress::begin()));
+    // Runs differ much in length, so each core takes the next one when it is free.
+    (0..plan.runs()).filter_map(|n| plan.run(n)).par_bridge().for_each(|(point, seed)| {
+        let sample = Trial::whole(plan, point, seed);
+        let mut guard = shared.lock().unwrap_or_else(PoisonError::into_inner);
+        let (results, progress) = &mut *guard;
+        results.add(point, sample);
+        progress.counted(results.runs(), plan.runs(), "runs");
+    });
+    shared.into_inner().unwrap_or_else(PoisonError::into_inner).0
+}
+
+/// Where the first measure crosses the limit, then the notes of all measures, each once.
+fn sentences(grids: &[Grid], limit: Option<f64>) -> Vec<String> {
+    let mut sentences =
+        grids.first().zip(limit).map_or_else(Vec::new, |(grid, limit)| crossing::sentences(grid, limit));
+    for note in grids.iter().flat_map(words::notes) {
+        if !sentences.contains(&note) {
+            sentences.push(note);
+        }
+    }
+    sentences
+}
