@@ -38,6 +38,7 @@ mod parts;
 mod pictures;
 mod rest;
 mod spacetime;
+mod sweeps;
 mod system;
 mod time;
 mod time_machine;

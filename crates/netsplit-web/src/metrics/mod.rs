@@ -9,6 +9,7 @@ mod plot;
 mod seeds;
 mod stale;
 mod staleness;
+mod study;
 
 pub use stale::StalenessDialog;
 
@@ -95,6 +96,7 @@ impl Component for MetricsPanel {
             <>
                 { load::draw(&self.shown.axis, &self.loads) }
                 { draw(app, &self.shown) }
+                <study::ParameterSweep app={app.clone()} record={Rc::clone(&self.record)} />
                 <ManySeeds app={app.clone()} record={Rc::clone(&self.record)} />
             </>
         }
