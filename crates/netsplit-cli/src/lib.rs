@@ -40,6 +40,7 @@ mod row;
 mod search_report;
 mod source;
 mod staleness;
+mod study_report;
 mod target;
 
 use std::ffi::OsString;

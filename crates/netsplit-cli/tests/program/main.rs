@@ -19,4 +19,5 @@ mod running;
 mod saved;
 mod shell;
 mod solving;
+mod varying;
 mod writing;

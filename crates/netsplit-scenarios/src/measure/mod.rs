@@ -5,6 +5,8 @@
 
 mod breakdown;
 mod faults;
+#[doc(hidden)]
+pub mod grid;
 mod named;
 mod outage;
 mod recovery;

@@ -32,6 +32,8 @@ pub mod scale;
 pub mod sides;
 pub mod spread;
 pub mod staleness;
+#[doc(hidden)]
+pub mod study;
 
 use netsplit_checkers::history::{History, Time};
 use netsplit_checkers::measures::Stale;

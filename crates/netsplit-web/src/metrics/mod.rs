@@ -10,6 +10,7 @@ mod plot;
 mod seeds;
 mod stale;
 mod staleness;
+mod study;
 mod throttle;
 
 pub use charts::ChartsPanel;
@@ -86,6 +87,7 @@ impl Component for MetricsPanel {
                 { for self.shown.notes.iter().map(|note| html! { <p class="soft metric-note">{ note }</p> }) }
                 { load::draw(&self.shown.axis, &self.loads) }
                 { draw(app, &self.shown) }
+                <study::ParameterSweep app={app.clone()} record={Rc::clone(&self.record)} />
                 <ManySeeds app={app.clone()} record={Rc::clone(&self.record)} />
             </>
         }
