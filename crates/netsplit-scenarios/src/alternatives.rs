@@ -61,21 +61,17 @@ pub fn alternatives(scenario: &Scenario) -> Vec<Alternative> {
 
 /// The functions that the clients request.
 fn asked(scenario: &Scenario) -> Vec<Function> {
-    let mut asked = Vec::new();
+    let mix_of = |update: Update| match update {
+        Update::Write => [Function::Read, Function::Write],
+        Update::Increment | Update::Insert => [Function::Read, Function::Add],
+    };
+    let mut asked = Vec::from_iter(scenario.extension().load.iter().flat_map(|users| mix_of(users.update)));
     for client in &scenario.clients {
         match &client.workload {
             Workload::Script(operations) => {
                 asked.extend(operations.iter().map(|(_, operation)| operation.function));
             }
-            Workload::Open { mix, .. } | Workload::Closed { mix, .. } => {
-                asked.extend([
-                    Function::Read,
-                    match mix.update {
-                        Update::Write => Function::Write,
-                        Update::Increment | Update::Insert => Function::Add,
-                    },
-                ]);
-            }
+            Workload::Open { mix, .. } | Workload::Closed { mix, .. } => asked.extend(mix_of(mix.update)),
             Workload::Pairs { .. } => asked.extend([Function::Read, Function::Write]),
         }
     }
@@ -106,6 +102,11 @@ impl Alternative {
                 *kinds = json!([]);
             }
         }
-        RunRecord::from_json(&document.to_string())
+        let mut other = RunRecord::from_json(&document.to_string())?;
+        // The kinds of messages differ, but a comparison is only fair if a request takes as long as before.
+        if let Some(time) = record.request_time().filter(|time| other.request_time().as_ref() != Some(time)) {
+            other.set_request_time(time);
+        }
+        Ok(other)
     }
 }

@@ -189,6 +189,8 @@ impl Search {
         let applies =
             record.scenario.protocol == now.protocol && fault_types(&record).is_subset(&self.faults);
         (record.scenario.params, record.scenario.flaws) = (now.params.clone(), now.flaws.clone());
+        // The load is stored among the parameters, but belongs to the clients that shrinking has left.
+        record.scenario.set_extension(&earlier.record.scenario.extension());
         (record.scenario.title, record.scenario.rollouts) = (now.title.clone(), now.rollouts.clone());
         // Shrinking may have removed the end of a fault, after which no progress is owed.
         let judge = Judge::new(self.goal.clone(), self.tolerance.consistency, false);

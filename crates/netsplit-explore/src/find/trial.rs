@@ -129,7 +129,7 @@ impl Trial {
     fn outcome(&self, met: Option<Met>) -> Outcome {
         let finding = met.map(|Met { goal, moment, sentence }| {
             let mut record = self.record.clone();
-            record.script = self.run.script().iter().cloned().map(Entry::from).collect();
+            record.script = self.run.own_script().into_iter().map(Entry::from).collect();
             record.scenario.opens = moment.time;
             Finding { run: self.number, record, goal, step: moment.step.0, time: moment.time, sentence }
         });
