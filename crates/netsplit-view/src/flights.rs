@@ -138,7 +138,12 @@ impl Flights {
             let crowd = &self.views[start..start + length];
             let way = FlightPath::new(scene, sizes, link);
             if length > limit {
-                dots.push(self.crowded(run, &way, crowd, now));
+                let counted = self.crowded(run, &way, crowd, now);
+                if !run.extension().load.is_empty() {
+                    let others = sample(crowd, limit).filter(|flight| flight.id != counted.id);
+                    dots.extend(others.map(|flight| self.dot(run, &way, flight, now, motion)));
+                }
+                dots.push(counted);
             } else {
                 dots.extend(crowd.iter().map(|flight| self.dot(run, &way, flight, now, motion)));
             }
@@ -200,6 +205,13 @@ impl Flights {
         let lead = lead.unwrap_or(&crowd[0]);
         Dot { count: crowd.len() as u32, ..blank(run, lead.id, lead.kind, way, CROWD_PLACE) }
     }
+}
+
+/// At most `most` messages of a crowded link, which show the flow of a load. They are chosen by their number on
+/// the link, so a dot stays from frame to frame. When the crowd doubles, every second dot stays.
+fn sample(crowd: &[FlightView], most: usize) -> impl Iterator<Item = &FlightView> {
+    let mask = crowd.len().div_ceil(most).next_power_of_two() as u32 - 1;
+    crowd.iter().filter(move |flight| flight.id.index & mask == 0).take(most)
 }
 
 /// Lost messages are retained only until they would have arrived, so they must fade out by then.

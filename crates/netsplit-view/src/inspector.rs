@@ -9,6 +9,7 @@ use netsplit_sim::journey::Ending;
 use netsplit_sim::run::{FlightView, Run, Status};
 use netsplit_words::{say, told};
 
+use crate::client_group::ClientGroup;
 use crate::cone::Cone;
 use crate::format;
 use crate::history::served;
@@ -89,7 +90,12 @@ pub fn inspect(
 ) -> Inspector {
     match selection {
         None => nothing(run),
-        Some(Selection::Node(id)) if run.topology().contains(id) => node(run, id, before),
+        Some(Selection::Node(id)) if run.topology().contains(id) => {
+            match ClientGroup::of(run, &scene.layout, id) {
+                Some(clients) => group(run, &clients),
+                None => node(run, id, before),
+            }
+        }
         Some(Selection::Link(link)) if is_link(run, link) => self::link(run, link),
         Some(Selection::Message(id)) => message(run, id),
         Some(Selection::Wall(id)) => self::wall(run, scene, id),
@@ -164,6 +170,29 @@ fn node(run: &dyn Run, id: NodeId, before: Option<&NodeView>) -> Inspector {
         fields,
         tables: view.panels.into_iter().filter_map(table).collect(),
     }
+}
+
+/// A group's load and, for a crowd, the last operation of each client.
+fn group(run: &dyn Run, group: &ClientGroup) -> Inspector {
+    let mut inspector = Inspector { title: group.title(), ..Inspector::default() };
+    if let Some((rate, in_flight)) = &group.load {
+        inspector.subtitle = say!("Requests arrive at random and never wait for each other.").to_owned();
+        inspector.fields =
+            vec![plain(say!("request rate"), rate), plain(say!("requests in flight"), in_flight)];
+    }
+    if group.members.len() > 1 {
+        let row = |id: &NodeId| {
+            let last = run.history().iter().rev().find(|row| row.client == *id);
+            let operation = last.map(|row| node_picture::operation_line(run, row, run.step()).0);
+            vec![id.to_string(), operation.unwrap_or_default()]
+        };
+        inspector.tables.push(TablePicture {
+            title: say!("Clients"),
+            columns: vec![say!("who"), say!("last operation")],
+            rows: group.members.iter().map(row).collect(),
+        });
+    }
+    inspector
 }
 
 fn described(field: &Field, changed: &BTreeSet<&'static str>) -> FieldPicture {

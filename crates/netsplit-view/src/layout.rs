@@ -63,6 +63,10 @@ pub struct Layout {
     homes: Vec<Option<NodeId>>,
     moved: BTreeMap<NodeId, Point>,
     regions: Option<Rc<Regions>>,
+    /// For each client, the one that it is drawn as; empty if all are drawn.
+    drawn_as: Vec<NodeId>,
+    /// The clients that have a load.
+    loaded: Vec<NodeId>,
 }
 
 /// The ellipse on which servers are placed.
@@ -70,6 +74,8 @@ const CENTRE: Point = Point::new(500.0, 470.0);
 const RADII: Point = Point::new(270.0, 370.0);
 /// A moved node stays this far inside the stage.
 const EDGE: f64 = 30.0;
+/// With more clients than this, those of each region are drawn as one group.
+const MOST_CLIENTS: u16 = 8;
 
 impl Layout {
     /// Places servers around an ellipse, the first at the top, and clients outside it near their home server.
@@ -77,20 +83,65 @@ impl Layout {
     pub fn new(topology: Topology, homes: &[Option<NodeId>]) -> Self {
         let mut places: Vec<Point> = topology.servers().map(|id| server_place(id, topology)).collect();
         places.extend(clients::places(topology, homes, &places));
-        Self { topology, places, homes: homes.to_vec(), moved: BTreeMap::new(), regions: None }
+        let (drawn_as, loaded) = (Vec::new(), Vec::new());
+        Self {
+            topology,
+            places,
+            homes: homes.to_vec(),
+            moved: BTreeMap::new(),
+            regions: None,
+            drawn_as,
+            loaded,
+        }
     }
 
     /// The initial layout for a record, by region if it has any.
     pub fn of(record: &RunRecord) -> Self {
         let homes: Vec<_> = record.scenario.clients.iter().map(|client| client.home).collect();
         let mut layout = Self::new(record.scenario.topology(), &homes);
+        let topology = layout.topology;
+        layout.loaded = record.scenario.extension().load.iter().map(|users| users.client).collect();
+        if topology.clients > MOST_CLIENTS {
+            let region = |id: NodeId| record.regions().map(|regions| regions.of(id));
+            let first =
+                |id: NodeId| topology.clients().find(|other| region(*other) == region(id)).unwrap_or(id);
+            layout.drawn_as = topology.clients().map(first).collect();
+            // Without regions, the only group stands where a single client would.
+            layout.places = Self::new(Topology { clients: 1, ..topology }, &homes).places;
+        }
         if let Some(regions) = record.regions() {
             layout.regions = Some(Rc::new(regions.clone()));
             if regions.0.len() > 1 {
-                layout.places = regions::places(regions, layout.topology);
+                layout.places = regions::places(regions, topology, |id| layout.drawn_as(id) == id);
             }
         }
         layout
+    }
+
+    /// The participant that this one is drawn as: the first client of its group, or else itself.
+    #[doc(hidden)]
+    pub fn drawn_as(&self, id: NodeId) -> NodeId {
+        self.drawn_as.get(usize::from(id.index())).copied().filter(|_| id.is_client()).unwrap_or(id)
+    }
+
+    /// The participants that are drawn as this one; none if it is drawn as another.
+    #[doc(hidden)]
+    pub fn members(&self, id: NodeId) -> impl Iterator<Item = NodeId> {
+        let may_have_others = id.is_client() && !self.drawn_as.is_empty();
+        let others = if may_have_others { self.topology.clients } else { 0 };
+        let others = (id.index() + 1..others).map(NodeId::client);
+        std::iter::once(id).chain(others).filter(move |member| self.drawn_as(*member) == id)
+    }
+
+    /// Whether this client is drawn as a group: it has a load, or other clients are drawn as it.
+    #[doc(hidden)]
+    pub fn is_group(&self, id: NodeId) -> bool {
+        self.loaded.contains(&id) || self.members(id).count() > 1
+    }
+
+    /// The clients that are drawn.
+    pub(crate) fn drawn_clients(&self) -> impl Iterator<Item = NodeId> {
+        self.topology.clients().filter(|id| self.drawn_as(*id) == *id)
     }
 
     /// The layout for a record that may have changed. Moved nodes stay where they are, unless the default
@@ -110,7 +161,7 @@ impl Layout {
         let mut layout = self.clone();
         if layout.topology.contains(id) {
             let inside = |v: f64| if v.is_finite() { v.clamp(EDGE, 1_000.0 - EDGE) } else { 500.0 };
-            layout.moved.insert(id, Point::new(inside(to.x), inside(to.y)));
+            layout.moved.insert(self.drawn_as(id), Point::new(inside(to.x), inside(to.y)));
         }
         layout
     }
@@ -127,6 +178,7 @@ impl Layout {
 
     /// A participant's position; the centre of the stage for a node that is not in this run.
     pub fn at(&self, id: NodeId) -> Point {
+        let id = self.drawn_as(id);
         let place = || self.places.get(self.topology.position(id)).copied();
         self.moved.get(&id).copied().or_else(place).unwrap_or(CENTRE)
     }

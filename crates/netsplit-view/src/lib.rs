@@ -21,6 +21,7 @@
 //! | latency, availability, staleness, cost | [`metrics`] |
 //! | latency summaries by operation, client, region and fault | [`answers`] |
 //! | regions on the stage, and descriptions of conditions | [`regions`], [`condition_text`] |
+//! | setting up a load and fault rules; clients drawn as a group | `load_setup`, `fault_rules`, `client_group` |
 //! | elements shared by the page and exported images | [`drawing`] |
 //! | standalone SVG export | [`picture`] |
 //! | the text alternative for screen readers | [`describe_state`] |
@@ -32,12 +33,15 @@
 
 pub mod answers;
 pub mod board;
+mod client_group;
 pub mod condition_text;
 pub mod cone;
 pub mod describe_state;
 pub mod divergence;
 pub mod drawing;
 mod events_by_time;
+#[doc(hidden)]
+pub mod fault_rules;
 pub mod first_look;
 pub mod fitting;
 pub mod flights;
@@ -49,6 +53,8 @@ pub mod inspector;
 pub mod intervention_text;
 pub mod layout;
 pub mod link_picture;
+#[doc(hidden)]
+pub mod load_setup;
 pub mod log_markers;
 pub mod log_table;
 pub mod menu;

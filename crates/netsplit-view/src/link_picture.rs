@@ -60,14 +60,32 @@ pub fn links(run: &dyn Run, scene: &Scene) -> Vec<LinkPicture> {
     let mut pictures = Vec::new();
     for (i, &a) in everyone.iter().enumerate().filter(|(_, a)| !a.is_client()) {
         for &b in &everyone[i + 1..] {
-            let [forward, backward] =
-                [Link::new(a, b), Link::new(b, a)].map(|l| state(run, l, typical, &traffic));
-            if is_drawn(scene, a, b, forward, backward) {
-                pictures.push(picture(run, scene, Link::new(a, b), forward, backward));
-            }
+            let pair =
+                |b: NodeId| (b, [Link::new(a, b), Link::new(b, a)].map(|l| state(run, l, typical, &traffic)));
+            pictures.extend(merged(run, scene, a, &Vec::from_iter(scene.layout.members(b).map(pair))));
         }
     }
     pictures
+}
+
+/// One line for the links between a server and the participants that are drawn in one place. It is the first
+/// link with a fault, or else the first one, and counts the messages of all.
+fn merged(
+    run: &dyn Run,
+    scene: &Scene,
+    a: NodeId,
+    pairs: &[(NodeId, [LinkState; 2])],
+) -> Option<LinkPicture> {
+    if !pairs.iter().any(|&(b, [forward, backward])| is_drawn(scene, a, b, forward, backward)) {
+        return None;
+    }
+    let faulty = pairs.iter().find(|(_, both)| both.iter().any(|state| state.cut || state.changed));
+    let &(b, both) = faulty.or(pairs.first())?;
+    let [forward, backward] = [0_usize, 1].map(|way| LinkState {
+        under_way: pairs.iter().map(|(_, states)| states[way].under_way).sum(),
+        ..both[way]
+    });
+    Some(picture(run, scene, Link::new(a, b), forward, backward))
 }
 
 fn is_drawn(scene: &Scene, a: NodeId, b: NodeId, forward: LinkState, backward: LinkState) -> bool {

@@ -7,6 +7,7 @@ use netsplit_sim::run::{Run, Status};
 use netsplit_sim::time::{SimDuration, SimTime};
 use netsplit_words::{say, word};
 
+use crate::client_group::ClientGroup;
 use crate::format;
 use crate::geometry::Point;
 use crate::layout::Sizes;
@@ -145,6 +146,7 @@ pub struct ClientPicture {
     /// The role, shown by shape, letter and colour role.
     pub role: RolePicture,
     /// `x=D … pending`, `x=C ✓ 0.73 s`; empty before the first operation, or if there are too many clients.
+    /// For a group, its size or its load.
     pub operation: String,
     /// The status of that operation.
     pub answer: Answer,
@@ -312,16 +314,31 @@ fn log_words(panel: &Panel) -> Option<String> {
 /// The view model of a client at the run's cursor.
 pub fn client(run: &dyn Run, scene: &Scene, id: NodeId) -> ClientPicture {
     let view = run.node(id);
+    let role = role(run, &view);
+    if let Some(group) = ClientGroup::of(run, &scene.layout, id) {
+        let (name, at, operation) = (group.name(), scene.layout.at(id), group.label());
+        let accessible =
+            if group.load.is_some() { format!("{}, {operation}", group.title()) } else { group.title() };
+        return ClientPicture {
+            id,
+            name,
+            at,
+            role,
+            operation,
+            answer: Answer::Done,
+            asked_at: None,
+            accessible,
+        };
+    }
     let last = run.history().iter().rev().find(|row| row.client == id);
     let (operation, answer) = last.map_or_else(Default::default, |row| operation_line(run, row, run.step()));
-    let role = role(run, &view);
     let accessible = match answer {
         Answer::Idle => say!("{id}, client, no requests yet", id),
         _ => say!("{id}, client, {operation}", id, operation),
     };
     // With more clients, the labels would overlap. The inspector still shows them.
     let room_for = if scene.size.width < crate::words_place::NARROW { 4 } else { 12 };
-    let operation = if run.topology().clients > room_for { String::new() } else { operation };
+    let operation = if scene.layout.drawn_clients().count() > room_for { String::new() } else { operation };
     ClientPicture {
         id,
         name: id.to_string(),

@@ -8,7 +8,7 @@ use netsplit_scenarios::run_record::{Entry, RunRecord};
 use netsplit_scenarios::sketch::{Sketch, WallShape};
 use netsplit_sim::conditions::Condition;
 use netsplit_sim::conditions::regions::Regions;
-use netsplit_sim::id::{Link, NodeId, Topology};
+use netsplit_sim::id::{Link, NodeId, Topology, WallId};
 use netsplit_sim::intervention::Intervention;
 use netsplit_sim::run::Run;
 use netsplit_sim::time::SimTime;
@@ -55,13 +55,14 @@ pub fn at(regions: &Regions, point: Point) -> usize {
     ((point.x / edges(regions, 0).1) as usize).min(regions.0.len().saturating_sub(1))
 }
 
-/// The positions of all participants.
-pub(crate) fn places(regions: &Regions, topology: Topology) -> Vec<Point> {
+/// The positions of all participants. Only those that `is_drawn` accepts take up room.
+pub(crate) fn places(regions: &Regions, topology: Topology, is_drawn: impl Fn(NodeId) -> bool) -> Vec<Point> {
     let place = |id: NodeId| {
         let (left, right) = edges(regions, regions.of(id));
         let alike = || {
             topology
                 .everyone()
+                .filter(|other| is_drawn(*other))
                 .filter(|other| other.is_client() == id.is_client() && regions.of(*other) == regions.of(id))
         };
         let (rank, count) = (alike().filter(|other| *other < id).count() as f64, alike().count() as f64);
@@ -123,17 +124,23 @@ pub fn add_outage(record: &mut RunRecord, position: usize) {
     let topology = record.scenario.topology();
     let [from, to, end] = OUTAGE;
     let (cuts, sketch) = wall_round(regions, position, topology);
-    let before = record.script.iter().find_map(|entry| match &entry.what {
-        Intervention::SetWall(id, cuts) if entry.at == from => {
-            cut_off_by(cuts, regions, topology).map(|_| *id)
-        }
-        _ => None,
-    });
-    let id = before.unwrap_or(Ground::of(record).free_wall);
-    record.script.retain(|entry| !matches!(entry.what, Intervention::SetWall(wall, _) | Intervention::RemoveWall(wall) if wall == id));
+    let id = remove_outage(record).unwrap_or(Ground::of(record).free_wall);
     record.insert(Entry { sketch: Some(sketch), ..Entry::new(from, Intervention::SetWall(id, cuts)) });
     record.insert(Entry::new(to, Intervention::RemoveWall(id)));
     record.scenario.until = record.scenario.until.max(end);
+}
+
+/// Removes the wall that [`add_outage`] has added, if any, and returns its id.
+pub(crate) fn remove_outage(record: &mut RunRecord) -> Option<WallId> {
+    let (regions, topology) = (record.regions()?, record.scenario.topology());
+    let id = record.script.iter().find_map(|entry| match &entry.what {
+        Intervention::SetWall(id, cuts) if entry.at == OUTAGE[0] => {
+            cut_off_by(cuts, regions, topology).map(|_| *id)
+        }
+        _ => None,
+    })?;
+    record.script.retain(|entry| !matches!(entry.what, Intervention::SetWall(wall, _) | Intervention::RemoveWall(wall) if wall == id));
+    Some(id)
 }
 
 /// Updates walls that enclosed a region in `before`, so that they enclose its current members.

@@ -2,12 +2,14 @@
 
 use std::collections::BTreeMap;
 
-use netsplit_scenarios::run_record::Entry;
+use netsplit_scenarios::run_record::{Entry, RunRecord};
 use netsplit_scenarios::sketch::Sketch;
 use netsplit_sim::id::WallId;
 use netsplit_sim::intervention::Intervention;
+use netsplit_sim::run::Run;
 
 use crate::layout::{Layout, StageSize};
+use crate::{fault_rules, regions};
 
 /// The sketches of all walls in the run, including removed walls.
 pub type Sketches = BTreeMap<WallId, Sketch>;
@@ -33,6 +35,20 @@ pub fn sketches_at(script: &[Entry], applied: usize) -> Sketches {
                 Some(sketch) => drop(sketches.insert(id, sketch.clone())),
                 None => drop(sketches.remove(&id)),
             }
+        }
+    }
+    sketches
+}
+
+/// The sketches at the cursor of a record's run, including those of the walls that fault rules have raised
+/// around regions.
+#[doc(hidden)]
+pub fn sketches_of(record: &RunRecord, run: &dyn Run) -> Sketches {
+    let mut sketches = sketches_at(&record.script, run.own_before(run.applied()));
+    let Some(all) = record.regions().filter(|all| all.0.len() > 1) else { return sketches };
+    for (id, cuts) in run.walls().into_iter().filter(|(id, _)| fault_rules::owns_wall(run, *id)) {
+        if let Some(position) = regions::cut_off_by(&cuts, all, run.topology()) {
+            sketches.insert(id, regions::wall_round(all, position, run.topology()).1);
         }
     }
     sketches

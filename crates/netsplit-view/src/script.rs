@@ -33,6 +33,21 @@ pub fn script(run: &dyn Run) -> Vec<ScriptLine> {
     (0..run.script().len()).filter_map(|index| line(run, index)).collect()
 }
 
+/// The entries that no fault rule has added. They match the unmuted entries of the run's record.
+#[doc(hidden)]
+pub fn own(run: &dyn Run) -> Vec<ScriptLine> {
+    run.own_positions().filter_map(|index| line(run, index)).collect()
+}
+
+/// The last entries that fault rules have added and that are before the cursor, in order.
+#[doc(hidden)]
+pub fn of_rules(run: &dyn Run, most: usize) -> Vec<ScriptLine> {
+    let added = (0..run.applied()).rev().filter(|index| run.rule_of(*index).is_some());
+    let mut lines = Vec::from_iter(added.take(most).filter_map(|index| line(run, index)));
+    lines.reverse();
+    lines
+}
+
 fn line(run: &dyn Run, index: usize) -> Option<ScriptLine> {
     let entry = run.script().get(index)?;
     let applied = run.outcome(index);

@@ -184,7 +184,9 @@ fn base(run: &dyn Run, event: &Event) -> String {
         }
         EventKind::Request { client, operation, waits } => {
             let what = intervention_text::asked(&operation);
-            if waits {
+            if waits && run.extension().users(client).is_some() {
+                say!("{client} sheds {what} because too many requests are in flight.", client, what)
+            } else if waits {
                 say!("{client} holds back {what} until its previous operation is answered.", client, what)
             } else {
                 say!("{client} requests {what}.", client, what)

@@ -14,7 +14,7 @@ use crate::wall_picture::{self, SideText, WallPicture};
 pub struct StagePicture {
     /// Servers, in order.
     pub nodes: Vec<NodePicture>,
-    /// Clients, in order.
+    /// Clients, in order. Of those that the layout draws as one group, only the first.
     pub clients: Vec<ClientPicture>,
     /// Links worth drawing, those between servers first.
     pub links: Vec<LinkPicture>,
@@ -27,7 +27,8 @@ pub struct StagePicture {
 /// The stage of a run at its cursor.
 pub fn stage(run: &dyn Run, scene: &Scene) -> StagePicture {
     let nodes = run.topology().servers().map(|id| node_picture::node(run, scene, id));
-    let clients = run.topology().clients().map(|id| node_picture::client(run, scene, id));
+    let drawn = run.topology().clients().filter(|id| scene.layout.drawn_as(*id) == *id);
+    let clients = drawn.map(|id| node_picture::client(run, scene, id));
     round(nodes.collect(), clients.collect(), run, scene)
 }
 
@@ -40,7 +41,7 @@ pub fn stage_after(before: &StagePicture, from: Step, run: &dyn Run, scene: &Sce
         id => node_picture::node(run, scene, id),
     });
     let clients = before.clients.iter().map(|old| match old.id {
-        id if kept(id) => old.clone(),
+        id if kept(id) && !scene.layout.is_group(id) => old.clone(),
         id => node_picture::client(run, scene, id),
     });
     round(nodes.collect(), clients.collect(), run, scene)

@@ -166,7 +166,8 @@ pub fn next_id(run: &dyn Run, sketches: &Sketches) -> WallId {
         Intervention::SetWall(id, _) | Intervention::RemoveWall(id) => Some(id.0),
         _ => None,
     });
-    let taken = scripted.chain(sketches.keys().map(|id| id.0)).max();
+    let drawn = sketches.keys().filter(|id| !crate::fault_rules::owns_wall(run, **id));
+    let taken = scripted.chain(drawn.map(|id| id.0)).max();
     WallId(taken.map_or(0, |id| id.saturating_add(1)))
 }
 

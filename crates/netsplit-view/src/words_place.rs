@@ -210,7 +210,10 @@ fn is_tall(board: &Board) -> bool {
 pub(crate) fn operation_lines<'text>(text: &'text str, board: &Board) -> Vec<&'text str> {
     match text.find(['✓', '✗', '…', '?']).filter(|at| *at > 0 && is_tall(board)) {
         Some(mark) => vec![text[..mark].trim_end(), &text[mark..]],
-        None => vec![text],
+        None => match text.split_once(", ").filter(|_| is_tall(board)) {
+            Some((rate, in_flight)) => vec![rate, in_flight],
+            None => vec![text],
+        },
     }
 }
 

@@ -33,6 +33,26 @@ pub fn face(picture: &ClientPicture, sizes: &Sizes) -> Vec<Content> {
     vec![body.into(), name.words(picture.name.clone()).into()]
 }
 
+/// The outlines behind the face of a client that is drawn as a group.
+#[doc(hidden)]
+pub fn stack(sizes: &Sizes) -> Content {
+    let half = sizes.client;
+    let outline = |shift: f64| {
+        let (x, y, side) = (half * (shift - 1.0), half * (-shift - 1.0), half * 2.0);
+        element!(
+            "rect",
+            "class" = "client-stack",
+            "x" = x,
+            "y" = y,
+            "width" = side,
+            "height" = side,
+            "rx" = half * 0.55
+        )
+        .into()
+    };
+    Content::List(vec![outline(0.32), outline(0.16)])
+}
+
 /// The client's last operation and its status. The label is kept inside the board.
 pub fn operation(picture: &ClientPicture, sizes: &Sizes, board: &Board) -> Content {
     let answer = match picture.answer {

@@ -76,11 +76,16 @@ fn fitted(label: &str, width: f64) -> (String, Fit) {
     const CONDENSED_DIGIT: f64 = 5.0;
     const EPOCH: f64 = 5.0;
     let (room, length) = (width - FRAME, label.chars().count() as f64);
-    // A truncated number would be read as a different number.
+    // A truncated number would be read as a different number, unless it is marked as such.
     if label.len() > 1 && length * DIGIT > room && label.chars().all(|one| one.is_ascii_digit() || one == '…')
     {
         let is_legible = length * CONDENSED_DIGIT <= room - PADDING;
-        return if is_legible { (label.to_owned(), Fit::Condensed) } else { ("…".to_owned(), Fit::Alone) };
+        let shown = if is_legible {
+            label.to_owned()
+        } else {
+            std::iter::once('…').chain(label.chars().next_back()).collect()
+        };
+        return (shown, Fit::Condensed);
     }
     let fit = if length * LETTER + EPOCH <= room { Fit::WithEpoch } else { Fit::Alone };
     (label.chars().take((room / LETTER).max(1.0) as usize).collect(), fit)
@@ -102,9 +107,9 @@ mod tests {
     const LABELS: [&str; 5] = ["7", "17", "175", "…74", "noop"];
 
     #[test]
-    fn a_number_shows_whole_or_not_at_all() {
+    fn a_number_shows_whole_or_as_its_marked_last_digit() {
         assert_eq!(LABELS.map(|label| fitted(label, 20.0).0), ["7", "17", "175", "…74", "no"]);
-        assert_eq!(LABELS.map(|label| fitted(label, 16.0).0), ["7", "17", "…", "…", "no"]);
+        assert_eq!(LABELS.map(|label| fitted(label, 16.0).0), ["7", "17", "…5", "…4", "no"]);
     }
 
     #[test]

@@ -45,7 +45,7 @@ use netsplit_sim::time::{SimDuration, SimTime};
 
 use crate::geometry::Point;
 use crate::layout::{Layout, StageSize};
-use crate::scene::{Scene, sketches_at};
+use crate::scene::{Scene, sketches_of};
 use crate::spacetime::paging;
 use crate::timeline::Window;
 
@@ -92,7 +92,7 @@ impl<'a> Subject<'a> {
 
     /// The stage's scene in a box of this size.
     fn scene(&self, size: StageSize) -> Scene {
-        let sketches = sketches_at(&self.record.script, self.run.applied());
+        let sketches = sketches_of(self.record, self.run);
         Scene { layout: self.layout.clone(), sketches, size }
     }
 }

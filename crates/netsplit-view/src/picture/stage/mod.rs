@@ -116,9 +116,11 @@ impl DrawContext {
     fn client(&self, picture: &ClientPicture) -> Content {
         let at = self.board.to_px(picture.at);
         let words = client::operation(picture, &self.sizes, &self.board);
+        let is_group = self.scene.layout.is_group(picture.id);
+        let stack = if is_group { client::stack(&self.sizes) } else { Content::Nothing };
         let class = [Some("node"), Some("client"), Some(tone_class(picture.role.tone))];
         element!("g", "class" = class, "transform" = translate(at))
-            .with(vec![Content::List(client::face(picture, &self.sizes)), self.words(words)])
+            .with(vec![stack, Content::List(client::face(picture, &self.sizes)), self.words(words)])
             .into()
     }
 }
