@@ -175,7 +175,7 @@ fn every_intervention_of_a_story_has_an_effect() {
         let refused =
             run.past().filter(|event| matches!(event.kind, EventKind::Intervene { refused: Some(_), .. }));
         assert_eq!(refused.count(), 0, "{}", item.path);
-        assert_eq!(run.applied(), record.script.len(), "{}", item.path);
+        assert_eq!(run.own_before(run.applied()), record.script.len(), "{}", item.path);
     }
 }
 
