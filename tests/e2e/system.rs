@@ -25,8 +25,8 @@ async fn three_clicks_answer_what_a_cut_off_region_does_to_writes_and_link_and_t
         page.click("button(/^Regions & load$/)").await;
         page.click("button(/^Three regions, 80 ms apart$/)").await;
         page.click("button(/^Cut off Frankfurt$/)").await;
-        let by_flags =
-            in_the_terminal(&["--nodes", "5", "--regions", "3", "--apart", "80ms", "--cut", "Frankfurt"]);
+        let flags = "--nodes 5 --regions 3 --apart 80ms --rate 90 --until 30s --cut Frankfurt";
+        let by_flags = in_the_terminal(&Vec::from_iter(flags.split(' ')));
         assert!(by_flags.starts_with("Writes while Frankfurt was cut off: p50"), "{by_flags}");
         page.until(
             "the page says the same",
@@ -90,6 +90,63 @@ async fn forms_change_clients_servers_and_links_and_say_what_they_cannot_take() 
             "all('.link-note').filter((note) => /30/.test(note.textContent)).length >= 10",
         )
         .await;
+    })
+    .await;
+}
+
+#[tokio::test]
+async fn a_rate_and_a_repeating_fault_on_the_leader_are_set_by_pointer_and_the_link_replays_them() {
+    tell("load-and-fault-rule", async |story| {
+        let page = story.open("#scenario=raft/playground&t=4000000").await;
+        page.click("button(/^Regions & load$/)").await;
+        page.click("named('dialog button', /^Clients$/)").await;
+        fill(&page, "Requests a second, in total", "40").await;
+        page.until("the run is shorter", "field(/^Run duration/).value === '30'").await;
+        page.keys(&["Escape"]).await;
+        page.until("the stage shows users", "named('[data-grip]', /^c1, users, 20.s, /)").await;
+
+        page.click("named('[role=tab]', /^Faults$/)").await;
+        fill(&page, "at, s", "1").await;
+        fill(&page, "every, s", "2").await;
+        page.click("button(/^Add the rule$/)").await;
+        let refused = "/must be shorter/.test(document.querySelector('.rule-refusal').textContent)";
+        page.until(
+            "it is refused, and the input stays",
+            &format!("{refused} && field(/^every, s/).value === '2'"),
+        )
+        .await;
+        fill(&page, "for, s", "0.5").await;
+        page.click("button(/^Add the rule$/)").await;
+        let rule = "button(/^Crash the leader at 1 s for 0.5 s, every 2 s$/)";
+        page.until("the rule is listed", rule).await;
+        page.until(
+            "it has struck twice",
+            "all('.fault-rules .line').length === 4 && moment().time_ns >= 4e9",
+        )
+        .await;
+
+        let (link, moment) = (page.copy_link().await, page.moment().await);
+        let other = story.fresh().await;
+        other.follow(&link).await;
+        assert_eq!(other.until_step(moment.step).await.digest, moment.digest);
+
+        page.click(rule).await;
+        page.click("button(/^Remove the rule$/)").await;
+        page.until("it is gone", "all('.fault-rules details, .fault-rules .line').length === 0").await;
+    })
+    .await;
+}
+
+#[tokio::test]
+async fn three_clicks_let_the_leaders_region_die() {
+    tell("leader-region-dies", async |story| {
+        let page = story.open("").await;
+        page.click("button(/^Regions & load$/)").await;
+        page.click("button(/^Three regions, 80 ms apart$/)").await;
+        page.click("button(/^The leader.s region dies$/)").await;
+        page.until("there is an answer", &format!("moment().time_ns >= 30e9 && {ANSWER}")).await;
+        page.click("named('[role=tab]', /^Faults$/)").await;
+        page.until("the rule is listed", "button(/^Crash the leader.s region at 10 s for 10 s$/)").await;
     })
     .await;
 }

@@ -16,7 +16,7 @@
 //! | latency, availability, staleness, cost | [`metrics`] |
 //! | searching for a run that fails | [`find`] |
 //! | lessons | [`lesson`] |
-//! | shared widgets and helpers | [`button`], [`citation`], [`copying`], [`icon`], [`tone`], [`popover`], [`decimal`], [`parameter`], [`delayed_task`] |
+//! | shared widgets and helpers | [`button`], [`citation`], [`copying`], [`icon`], [`tone`], [`popover`], [`decimal`], `form`, [`parameter`], [`delayed_task`] |
 //! | screen reader support | [`text_view`], and the live regions of [`app`] |
 //! | the user's earlier protocols, kept in the browser | [`own_protocols`] |
 //! | opening files and URLs | [`opening`] |
@@ -40,6 +40,7 @@ pub mod dialog;
 pub mod drawing;
 pub mod embed;
 pub mod find;
+mod form;
 pub mod frame;
 pub mod frame_schedule;
 pub mod header;

@@ -110,6 +110,8 @@ pub enum Msg {
     SetUp(RecordEdit),
     /// Isolates the region at this index for a while, and shows the outcome.
     Outage(usize),
+    /// Crashes the servers of the leader's region for a while, and shows the outcome.
+    LeaderOutage,
     /// Shows when this line of the script ran.
     ChooseLine(usize),
     /// Restarts the run with a flaw switched on or off.

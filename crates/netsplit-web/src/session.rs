@@ -155,7 +155,7 @@ impl Session {
     /// Whether parameters or flaws differ from those of the run that was opened.
     pub fn modified(&self) -> bool {
         let (now, then) = (self.scenario(), &self.opened.scenario);
-        now.params != then.params || now.flaws != then.flaws
+        now.protocol_params().ne(then.protocol_params()) || now.flaws != then.flaws
     }
 
     /// The positions of all nodes.
@@ -175,7 +175,7 @@ impl Session {
 
     /// The drawings of the walls that are active at the cursor or were active earlier.
     pub fn sketches(&self) -> Sketches {
-        scene::sketches_at(&self.record().script, self.run().applied())
+        scene::sketches_of(self.record(), self.run())
     }
 
     /// Everything besides the run that a stage of this size depends on.

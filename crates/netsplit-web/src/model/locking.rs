@@ -5,6 +5,7 @@ use std::collections::BTreeSet;
 use netsplit_sim::describe::ParamValue;
 use netsplit_sim::id::{NodeId, WallId};
 use netsplit_sim::intervention::Intervention;
+use netsplit_view::fault_rules;
 use netsplit_view::menu::Action;
 use netsplit_view::no_effect::in_vain;
 use netsplit_words::say;
@@ -23,6 +24,9 @@ impl Model {
             Msg::Param(name, value) => self.param_locked(name, value),
             Msg::Params(values) => values.iter().find_map(|(name, value)| self.param_locked(name, value)),
             Msg::Compare(CompareWith::Param(name, value)) => self.param_locked(name, value),
+            Msg::Intervene {
+                what: Intervention::SetWall(wall, _) | Intervention::RemoveWall(wall), ..
+            } if fault_rules::owns_wall(self.session.run(), *wall) => Some(wall_of_rule().to_owned()),
             // The run has the last word: a server that has just crashed may lose messages on reliable links.
             Msg::Intervene { what, .. }
                 if self.rules_out(what) && in_vain(self.session.run(), what).is_some() =>
@@ -33,6 +37,7 @@ impl Model {
             // All of these change the scenario or its fault schedule.
             Msg::SetUp(_)
             | Msg::Outage(_)
+            | Msg::LeaderOutage
             | Msg::OpenDialog(Dialog::System(_))
             | Msg::Compare(CompareWith::Copy) => [Lock::Scenario, Lock::Script, Lock::Faults]
                 .into_iter()
@@ -59,6 +64,11 @@ impl Model {
         let param = self.session.run().about().params.iter().find(|param| param.name == name)?;
         self.options.locks.refuses(param, value)
     }
+}
+
+/// Why the wall of a fault rule cannot be moved or removed.
+pub(super) fn wall_of_rule() -> &'static str {
+    say!("A fault rule has raised this wall. Change or remove the rule in the Faults panel.")
 }
 
 fn outside_model() -> String {

@@ -1,13 +1,14 @@
 //! The page's context menus: the view model's items, the page's own, and the locks on both.
 
-use netsplit_sim::id::NodeId;
+use netsplit_sim::id::{NodeId, WallId};
 use netsplit_sim::intervention::Intervention;
+use netsplit_view::fault_rules;
 use netsplit_view::menu::{self, Action, Item, Menu};
 use netsplit_view::scene::Scene;
 use netsplit_words::say;
 
 use super::Model;
-use super::locking::lock_of_action;
+use super::locking::{lock_of_action, wall_of_rule};
 use crate::msg::Selection;
 use crate::options::Lock;
 use crate::stage_contract::Side;
@@ -31,10 +32,27 @@ impl Model {
                 MenuAction::View(action) => lock_of_action(action),
                 MenuAction::CrashWhileSending(_) => Some(Lock::Faults),
             };
-            let locked = lock.and_then(|lock| self.closed(lock));
+            let of_rule = changed_wall(&item.action)
+                .filter(|wall| fault_rules::owns_wall(self.side(side).run(), *wall));
+            let locked = lock.and_then(|lock| self.closed(lock)).or(of_rule.map(|_| wall_of_rule()));
             item.disabled = locked.map(str::to_owned).or(item.disabled.take());
         }
         Some(menu)
+    }
+}
+
+/// The wall that an action changes or removes.
+fn changed_wall(action: &MenuAction) -> Option<WallId> {
+    match action {
+        MenuAction::View(
+            Action::Intervene {
+                what: Intervention::SetWall(wall, _) | Intervention::RemoveWall(wall), ..
+            }
+            | Action::EditWall(wall)
+            | Action::EditLinksOf(wall)
+            | Action::Grab(Selection::Wall(wall)),
+        ) => Some(*wall),
+        _ => None,
     }
 }
 

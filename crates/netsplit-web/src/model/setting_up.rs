@@ -6,7 +6,7 @@ use netsplit_sim::intervention::Intervention;
 use netsplit_sim::time::SimTime;
 use netsplit_view::answers::Question;
 use netsplit_view::layout::Layout;
-use netsplit_view::{format, regions, wall};
+use netsplit_view::{fault_rules, format, regions, wall};
 use netsplit_words::say;
 
 use super::teaching::wall_lines;
@@ -20,12 +20,12 @@ impl Model {
         self.set_up_and_go(edit, self.bound_for())
     }
 
-    pub(super) fn show_outage(&mut self, region: usize) -> Effects {
+    pub(super) fn show_outage(&mut self, region: Option<usize>) -> Effects {
         self.ui.dialog = None;
         self.ui.open(Panel::Answers);
         let operations = self.ui.choices.question.operations;
         self.ui.choices.question = Question { operations, ..Question::default() };
-        self.set_up_and_go(&|record| regions::add_outage(record, region), regions::OUTAGE[2])
+        self.set_up_and_go(&|record| fault_rules::set_outage(record, region), regions::OUTAGE[2])
     }
 
     fn set_up_and_go(&mut self, edit: &dyn Fn(&mut RunRecord), to: SimTime) -> Effects {

@@ -189,7 +189,8 @@ impl Model {
             Msg::RestoreDraft(text) => self.restore_draft(text),
             Msg::Servers(count) => self.set_servers(count),
             Msg::SetUp(edit) => self.set_up(&*edit.0),
-            Msg::Outage(region) => self.show_outage(region),
+            Msg::Outage(region) => self.show_outage(Some(region)),
+            Msg::LeaderOutage => self.show_outage(None),
             Msg::ChooseLine(line) => self.choose_line(line),
             Msg::Flaw(name, on) => self.set_flaw(name, on),
             Msg::MoveNode(node, to) => self.move_node(node, to),
@@ -264,7 +265,10 @@ impl Model {
         if let Some(into) =
             regions.and_then(|all| Some(regions::at(all, to)).filter(|into| *into != all.of(node)))
         {
-            return self.apply(Msg::set_up(move |record| record.move_into(node, into)));
+            let layout = self.session.layout();
+            let group = Vec::from_iter(layout.members(layout.drawn_as(node)));
+            return self
+                .apply(Msg::set_up(move |record| group.iter().for_each(|id| record.move_into(*id, into))));
         }
         self.session.move_node(node, to);
         if let Some(versus) = self.versus.as_mut().filter(|versus| !versus.only_here) {

@@ -7,6 +7,7 @@ mod branch_list;
 pub(crate) mod code;
 mod drawer;
 pub(crate) mod events;
+mod fault_rules;
 pub(crate) mod inspector;
 mod line_form;
 pub(crate) mod log;

@@ -7,7 +7,7 @@ use netsplit_words::say;
 use yew::prelude::{Callback, Html, MouseEvent, classes, html};
 
 use super::line_form::line_form;
-use super::{branch_list, more_faults, random_faults};
+use super::{branch_list, fault_rules, more_faults, random_faults};
 use crate::button::{ButtonStyle, icon_key};
 use crate::find;
 use crate::icon::Icon;
@@ -50,7 +50,7 @@ fn draw(app: &AppHandle, model: &Model) -> Html {
             if let Some(reason) = locked {
                 <p class="soft setting-locked">{ reason }</p>
             }
-            if lines.is_empty() {
+            if lines.is_empty() && model.session().run().extension().faults.is_empty() {
                 <p class="nothing">{ say!("Nothing yet. Drag a wall onto the stage, or open a node’s menu.") }</p>
             }
             <ol class="script">{ for lines.iter().map(|line| entry(app, model, line, open == Some(line.index))) }</ol>
@@ -59,6 +59,7 @@ fn draw(app: &AppHandle, model: &Model) -> Html {
                 { random_faults::random_faults(app) }
                 { find::opener(app, ButtonStyle::Framed.class()) }
             </fieldset>
+            { fault_rules::section(app, model) }
         </>
     }
 }
@@ -69,7 +70,7 @@ fn turn(app: &AppHandle, icon: Icon, name: &'static str, keys: &'static str, msg
 
 fn lines(session: &Session) -> Vec<Line> {
     let run = session.run();
-    let mut known = script::script(run).into_iter();
+    let mut known = script::own(run).into_iter();
     let entries = &session.record().script;
     let lines = faults(entries).map(|fault| {
         let (index, entry) = (fault.start, &entries[fault.start]);

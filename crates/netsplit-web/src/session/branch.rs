@@ -94,9 +94,11 @@ impl Branch {
         &self.record
     }
 
-    /// Returns whether anything after the cursor is already known or scheduled.
+    /// Returns whether anything after the cursor is already known or scheduled. What fault rules have yet to do
+    /// does not count, since an intervention leaves it in place.
     pub(super) fn has_future(&self) -> bool {
-        self.run.known().step > self.run.step() || self.run.applied() < self.run.script().len()
+        let run = self.run();
+        run.known().step > run.step() || run.own_positions().any(|index| index >= run.applied())
     }
 
     /// The cursor position, for returning to it later.
@@ -232,7 +234,8 @@ impl Branch {
     /// The latest moment that has been viewed or is scheduled.
     pub fn horizon(&self) -> SimTime {
         let scripted = self.run.script().last().map_or(SimTime::ZERO, |last| last.at);
-        self.furthest.max(scripted).min(self.run.until())
+        let rules = self.run.extension().faults.iter().map(|rule| rule.at);
+        rules.fold(self.furthest.max(scripted), SimTime::max).min(self.run.until())
     }
 }
 

@@ -65,8 +65,10 @@ impl Session {
         let mut subject = with_protocol_of(found.map_or(now, |found| &*found.subject), now);
         if subject.scenario.clients.is_empty() {
             subject.scenario.clients.clone_from(&now.scenario.clients);
+            subject.change_extension(|extension| extension.load = now.scenario.extension().load);
         }
         subject.script.retain(|entry| !entry.muted && !is_fault(&entry.what));
+        subject.change_extension(|extension| extension.faults.clear());
         subject.expect.clear();
         subject.scenario.summary.clear();
         subject
@@ -82,14 +84,16 @@ fn as_found(branch: &Branch) -> Option<&Rc<FoundRun>> {
 fn has_same_system(found: &RunRecord, now: &RunRecord) -> bool {
     let (then, scenario) = (&found.scenario, &now.scenario);
     (&then.protocol, then.nodes) == (&scenario.protocol, scenario.nodes)
-        && (then.clients.is_empty() || then.clients == scenario.clients)
+        && (then.clients.is_empty()
+            || (then.clients == scenario.clients && then.extension().load == scenario.extension().load))
         && found.system_model() == now.system_model()
 }
 
 /// The record with the code, parameters and flaws of another. A script also determines the title.
 pub fn with_protocol_of(record: &RunRecord, other: &RunRecord) -> RunRecord {
-    let mut record = record.clone();
+    let (mut record, extension) = (record.clone(), record.scenario.extension());
     record.scenario.params.clone_from(&other.scenario.params);
+    record.scenario.set_extension(&extension);
     record.scenario.flaws.clone_from(&other.scenario.flaws);
     record.scenario.title.clone_from(&other.scenario.title);
     record

@@ -4,9 +4,10 @@ use netsplit_scenarios::code;
 use netsplit_scenarios::document::Scenario;
 use netsplit_scenarios::run_record::RunRecord;
 use netsplit_sim::describe::{About, Param};
+use netsplit_sim::extension::Extension;
 use netsplit_sim::intervention::{Intervention, Scheduled};
 use netsplit_sim::run::Run;
-use netsplit_view::{groups, intervention_text};
+use netsplit_view::{fault_rules, format, groups, intervention_text, load_setup};
 use netsplit_words::say;
 
 use super::Session;
@@ -37,8 +38,33 @@ pub(super) fn by_setup(one: &Scenario, other: &Scenario, about: &About) -> Optio
     });
     let added = one.flaws.difference(&other.flaws).map(|flaw| say!("with the flaw {flaw}", flaw));
     let missing = other.flaws.difference(&one.flaws).map(|flaw| say!("without the flaw {flaw}", flaw));
-    let parts: Vec<String> = seed.into_iter().chain(params).chain(added).chain(missing).collect();
+    let (mine, theirs) = (one.extension(), other.extension());
+    let extension = [load_apart(&mine, &theirs), rule_apart(&mine, &theirs)].into_iter().flatten();
+    let parts: Vec<String> =
+        seed.into_iter().chain(params).chain(added).chain(missing).chain(extension).collect();
     (!parts.is_empty()).then(|| clipped(&parts.join(", ")))
+}
+
+/// Describes a difference in the total rate, or else in the retry budget.
+fn load_apart(one: &Extension, other: &Extension) -> Option<String> {
+    let rate =
+        |of: &Extension| load_setup::rate_text(of.load.iter().map(|users| users.rate.per_second()).sum());
+    let budget = |of: &Extension| of.load.iter().find_map(|users| users.retry_budget_ppm);
+    if rate(one) != rate(other) {
+        return Some(if one.load.is_empty() { say!("without a load").to_owned() } else { rate(one) });
+    }
+    (budget(one) != budget(other)).then(|| match budget(one) {
+        Some(ppm) => say!("retry budget {share}", share = format::percent(ppm)),
+        None => say!("no retry budget").to_owned(),
+    })
+}
+
+/// Describes the first fault rule that only one of them has.
+fn rule_apart(one: &Extension, other: &Extension) -> Option<String> {
+    let only = |has: &Extension, lacks: &Extension| {
+        has.faults.iter().find(|rule| !lacks.faults.contains(rule)).map(fault_rules::sentence)
+    };
+    only(one, other).or_else(|| only(other, one).map(|what| say!("without: {what}", what)))
 }
 
 /// Describes the part of a script that only this scenario has.

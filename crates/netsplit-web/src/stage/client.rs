@@ -23,6 +23,8 @@ pub struct ClientProps {
     pub board: Board,
     /// The element sizes.
     pub sizes: Sizes,
+    /// Whether it stands for many users or clients.
+    pub is_many: bool,
     /// Whether it is selected.
     pub selected: bool,
     /// Its group while a wall is being created.
@@ -52,6 +54,7 @@ pub fn client(props: &ClientProps) -> Html {
                 tabindex={if props.stop { "0" } else { "-1" }} aria-label={named(&picture.accessible, props.dim)}>
                 <circle class="node-halo" r={svg::num(half * 1.45 + 4.0)} />
                 <circle class="node-hit" r={svg::num(half.max(14.0) + 4.0)} />
+                if props.is_many { { part(drawing::stack(sizes)) } }
                 { drawn(drawing::face(picture, sizes)) }
             </g>
             if let Some(group) = props.group {

@@ -227,7 +227,7 @@ impl StageController {
     /// Creates the wall between the clicked nodes and the others.
     pub fn raise_sides(&self) {
         let topology = self.scene.layout.topology();
-        let group = |id: &NodeId| usize::from(!self.hand.side_a.contains(id));
+        let group = |id: &NodeId| usize::from(!self.hand.side_a.contains(&self.scene.layout.drawn_as(*id)));
         let mut groups = std::collections::BTreeMap::new();
         groups.extend(topology.everyone().map(|id| (id, group(&id))));
         let made = netsplit_view::groups::sketch_for_groups(&groups, &self.scene.layout);

@@ -200,14 +200,16 @@ impl Layers<'_> {
     fn client(&self, picture: &netsplit_view::node_picture::ClientPicture) -> Html {
         let id = picture.id;
         let controller = self.controller;
+        let layout = &controller.scene.layout;
         client(&ClientProps {
             picture: picture.clone(),
             board: controller.board,
-            sizes: controller.scene.layout.sizes(controller.scene.size),
-            selected: self.is_selected(id),
+            sizes: layout.sizes(controller.scene.size),
+            is_many: layout.is_group(id),
+            selected: layout.members(id).any(|member| self.is_selected(member)),
             group: self.look.groups.get(&id).copied(),
             stop: self.is_tab(GripName::Node(id)),
-            dim: self.shown.dim.nodes.contains(&id),
+            dim: layout.members(id).all(|member| self.shown.dim.nodes.contains(&member)),
         })
     }
 

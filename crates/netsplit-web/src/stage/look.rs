@@ -106,7 +106,7 @@ fn of_sketch(
 /// The wall defined so far by clicks on nodes, with its line if there is one.
 fn by_clicks(run: &dyn Run, scene: &Scene, side_a: &BTreeSet<NodeId>, board: &Board) -> GesturePreview {
     let everyone = scene.layout.topology().everyone();
-    let group = |id: NodeId| if side_a.contains(&id) { Group::A } else { Group::B };
+    let group = |id: NodeId| if side_a.contains(&scene.layout.drawn_as(id)) { Group::A } else { Group::B };
     let mut groups = BTreeMap::new();
     groups.extend(everyone.map(|id| (id, group(id))));
     let mut numbers = BTreeMap::new();

@@ -17,6 +17,7 @@ mod knobs;
 mod lesson_instructions;
 mod lesson_search;
 mod lessons;
+mod load;
 mod locking;
 mod memory;
 mod own_protocols;

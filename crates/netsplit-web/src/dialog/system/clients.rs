@@ -9,12 +9,13 @@ use netsplit_sim::id::NodeId;
 use netsplit_sim::limits;
 use netsplit_sim::time::SimDuration;
 use netsplit_sim::workload::ClientSpec;
+use netsplit_view::load_setup;
 use netsplit_words::say;
 use yew::prelude::{Html, html};
 
-use super::form::{Form, MILLIS, PERCENT, SOME_MILLIS, Setter, Unit, group, remark};
-use super::{regions, workload};
+use super::{load, regions, workload};
 use crate::button::{ButtonStyle, button, toggle};
+use crate::form::{Form, MILLIS, PERCENT, SOME_MILLIS, Setter, Unit, group, remark};
 use crate::session::Session;
 
 pub(super) fn draw(form: &Form, session: &Session) -> Html {
@@ -26,19 +27,20 @@ pub(super) fn draw(form: &Form, session: &Session) -> Html {
     let chosen =
         form.chosen.filter(|id| id.is_client() && topology.contains(*id)).or(topology.clients().next());
     let (add, show) =
-        (form.does(RunRecord::add_client), form.chooses(Some(NodeId::client(topology.clients))));
+        (form.does(load_setup::add_client), form.chooses(Some(NodeId::client(topology.clients))));
     html! {
         <>
+            { load::total(form, record) }
             <div class="toggles">
                 { for topology.clients().map(|id| toggle(&id.to_string(), Some(id) == chosen, form.chooses(Some(id)))) }
                 { button(ButtonStyle::Quiet, say!("Add a client"), show.reform(move |_| add.emit(()))) }
             </div>
             if let Some(id) = chosen {
-                { workload::draw(form, id, &record.scenario.clients[usize::from(id.index())].workload, functions) }
+                { workload::draw(form, id, record, functions) }
                 { whom(form, id, record) }
-                { retries(form, record.retry_policy(id)) }
+                { retries(form, id, record) }
                 <div class="row">
-                    { button(ButtonStyle::Framed, say!("Copy to all clients"), form.does(move |record| copy_to_all(record, id))) }
+                    { button(ButtonStyle::Framed, say!("Copy to all clients"), form.does(move |record| load_setup::copy_to_all(record, id))) }
                     { button(ButtonStyle::Framed, say!("Remove this client"), form.does(move |record| record.remove_client(id))) }
                 </div>
             }
@@ -49,14 +51,6 @@ pub(super) fn draw(form: &Form, session: &Session) -> Html {
 /// A client of a record. The other run in a comparison may not have it.
 pub(super) fn client(record: &mut RunRecord, id: NodeId) -> Option<&mut ClientSpec> {
     record.scenario.clients.get_mut(usize::from(id.index()))
-}
-
-fn copy_to_all(record: &mut RunRecord, from: NodeId) {
-    let Some(workload) = client(record, from).map(|client| client.workload.clone()) else { return };
-    record.scenario.clients.iter_mut().for_each(|client| client.workload = workload.clone());
-    for client in record.scenario.topology().clients() {
-        record.set_condition(Condition::Retries(RetryPolicy { client, ..record.retry_policy(from) }));
-    }
 }
 
 fn whom(form: &Form, id: NodeId, record: &RunRecord) -> Html {
@@ -83,12 +77,12 @@ fn of_policy<T: 'static>(client: NodeId, set: fn(&mut RetryPolicy, T)) -> Setter
     })
 }
 
-fn retries(form: &Form, policy: RetryPolicy) -> Html {
-    let id = policy.client;
+fn retries(form: &Form, id: NodeId, record: &RunRecord) -> Html {
+    let policy = record.retry_policy(id);
     let timeout =
         form.sets(of_policy(id, |policy, nanos: Option<u64>| policy.timeout = nanos.map(SimDuration)));
     let number = |label, unit, value, set| form.number(label, unit, value, of_policy(id, set));
-    let fields = vec![
+    let mut fields = vec![
         form.optional(
             say!("Timeout, ms"),
             SOME_MILLIS,
@@ -101,9 +95,10 @@ fn retries(form: &Form, policy: RetryPolicy) -> Html {
         }),
         number(say!("Back-off, ms"), MILLIS, policy.backoff.0, |it, nanos| it.backoff.0 = nanos),
         number(say!("Jitter, %"), PERCENT, policy.jitter_ppm.into(), |it, ppm| it.jitter_ppm = ppm as u32),
-        remark(say!(
-            "The back-off doubles with each retry, and jitter shortens it at random. A retry is a new operation, so a write may take effect twice."
-        )),
     ];
+    fields.extend(record.scenario.extension().users(id).map(|users| load::retry_budget(form, users)));
+    fields.push(remark(say!(
+        "The back-off doubles with each retry, and jitter shortens it at random. A retry is a new operation, so a write may take effect twice."
+    )));
     group(say!("When unanswered"), fields)
 }

@@ -10,8 +10,8 @@ use netsplit_view::wall;
 use netsplit_words::say;
 use yew::prelude::{Callback, Html, MouseEvent, Properties, component, html, use_state};
 
-use super::form::{Form, MILLIS, PERCENT, Unit, delay, group, remark, typical};
 use crate::button::{ButtonStyle, button};
+use crate::form::{Form, MILLIS, PERCENT, Unit, delay, group, remark, typical};
 use crate::msg::Msg;
 use crate::session::Session;
 use crate::stage::field::list;

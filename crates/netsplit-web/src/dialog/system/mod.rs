@@ -2,8 +2,8 @@
 //! the shared link.
 
 mod clients;
-mod form;
 mod links;
+mod load;
 mod regions;
 mod servers;
 mod workload;
@@ -14,11 +14,10 @@ use netsplit_words::say;
 use yew::prelude::{Html, Properties, component, html, use_state_eq};
 
 use crate::button::toggle;
+use crate::form::Form;
 use crate::model::reach;
 use crate::msg::{Dialog, Msg, SystemPart};
 use crate::stage_contract::AppHandle;
-
-use form::Form;
 
 /// The properties of the dialog.
 #[derive(Clone, PartialEq, Properties)]
@@ -51,7 +50,7 @@ pub(super) fn System(props: &SystemProps) -> Html {
     app.read(|model| {
         let session = model.session();
         let content = match props.part {
-            SystemPart::Regions => regions::draw(&form, session.record()),
+            SystemPart::Regions => regions::draw(&form, session),
             SystemPart::Clients => clients::draw(&form, session),
             SystemPart::Servers => servers::draw(&form, session),
             SystemPart::Links(wall) => html! { <links::Links form={form.clone()} {wall} /> },

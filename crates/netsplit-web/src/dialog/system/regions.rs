@@ -6,22 +6,29 @@ use netsplit_scenarios::region_presets::{PRESETS, Preset, add_region};
 use netsplit_scenarios::run_record::RunRecord;
 use netsplit_sim::conditions::Condition;
 use netsplit_sim::conditions::regions::Regions;
+use netsplit_sim::extension::Target;
 use netsplit_sim::id::NodeId;
 use netsplit_sim::limits;
 use netsplit_sim::time::SimDuration;
+use netsplit_view::{fault_rules, load_setup};
 use netsplit_words::{say, told};
 use web_sys::HtmlInputElement;
 use yew::prelude::{Event, Html, TargetCast, html};
 
-use super::form::{Form, SOME_MILLIS, group, remark};
 use crate::button::{ButtonStyle, button, icon_button, toggle};
+use crate::form::{Form, SOME_MILLIS, group, remark};
 use crate::icon::Icon;
 use crate::msg::Msg;
+use crate::session::Session;
 
 /// The round-trip time between a new region and the others.
 const APART: SimDuration = SimDuration::from_millis(80);
 
-pub(super) fn draw(form: &Form, record: &RunRecord) -> Html {
+pub(super) fn draw(form: &Form, session: &Session) -> Html {
+    let (record, about) = (session.record(), session.run().about());
+    let spread: fn(&mut RunRecord, Regions) =
+        if about.functions.is_empty() { RunRecord::spread_over } else { load_setup::spread_with_load };
+    let has_leader = fault_rules::targets(record, about).contains(&Target::LeaderRegion);
     let regions = record.regions();
     let is_chosen = |preset: &Preset| regions.is_some_and(|regions| preset.is(regions));
     let none = form.does(|record| record.set_condition(Condition::Regions(Regions::default())));
@@ -29,14 +36,14 @@ pub(super) fn draw(form: &Form, record: &RunRecord) -> Html {
         toggle(
             told(preset.title),
             is_chosen(preset),
-            form.does(|record| record.spread_over(preset.regions())),
+            form.does(move |record| spread(record, preset.regions())),
         )
     };
     html! {
         <>
             <div class="toggles">{ toggle(say!("No regions"), regions.is_none(), none) }{ for PRESETS.iter().map(preset) }</div>
             if let Some(regions) = regions {
-                if regions.0.len() > 1 { { outage(form, regions) } }
+                if regions.0.len() > 1 { { outage(form, regions, has_leader) } }
                 { round_trips(form, regions, PRESETS.iter().find(|preset| is_chosen(preset))) }
                 { members(form, record, regions) }
             } else {
@@ -53,7 +60,7 @@ fn change(record: &mut RunRecord, edit: impl FnOnce(&mut Regions)) {
     record.set_condition(Condition::Regions(regions));
 }
 
-fn outage(form: &Form, regions: &Regions) -> Html {
+fn outage(form: &Form, regions: &Regions, has_leader: bool) -> Html {
     let buttons = regions.0.iter().enumerate().map(|(position, region)| {
         html! {
             <button type="button" class="button primary" onclick={form.app.sends(Msg::Outage(position))}>
@@ -61,12 +68,18 @@ fn outage(form: &Form, regions: &Regions) -> Html {
             </button>
         }
     });
+    let leader = has_leader.then(|| {
+        button(ButtonStyle::Primary, say!("The leader's region dies"), form.app.sends(Msg::LeaderOutage))
+    });
     let how = remark(say!(
-        "Runs for 30 s with a wall around the region from 10 s to 20 s, and shows what happened to the requests."
+        "Runs for 30 s and shows what happened to the requests. From 10 s to 20 s, the region is behind a wall or, if it dies, its servers are down."
     ));
     group(
-        say!("What if a region is cut off?"),
-        vec![html! { <div class="toggles system-outage">{ for buttons }</div> }, how],
+        say!("What if a region fails?"),
+        vec![
+            html! { <div class="toggles system-outage">{ for buttons }{ leader.unwrap_or_default() }</div> },
+            how,
+        ],
     )
 }
 

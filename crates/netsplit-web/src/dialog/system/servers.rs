@@ -3,6 +3,7 @@
 use std::rc::Rc;
 
 use netsplit_scenarios::limits::NODES;
+use netsplit_scenarios::run_record::RunRecord;
 use netsplit_sim::conditions::Condition;
 use netsplit_sim::conditions::capacity::{Capacity, ServiceTime};
 use netsplit_sim::describe::About;
@@ -12,15 +13,28 @@ use netsplit_sim::limits;
 use netsplit_words::{say, word};
 use yew::prelude::{Html, html};
 
-use super::form::{Form, MILLIS, Setter, Unit, all_told, delay, group, remark, typical};
+use super::load;
 use crate::button::toggle;
+use crate::form::{Form, MILLIS, SOME_MILLIS, Setter, Unit, all_told, delay, group, remark, typical};
 use crate::session::Session;
 use crate::stage::field::tick;
 
 pub(super) fn draw(form: &Form, session: &Session) -> Html {
     let (record, topology) = (session.record(), session.run().topology());
     let server = form.chosen.filter(|id| !id.is_client() && topology.contains(*id));
-    let size = vec![
+    let mut size = Vec::new();
+    if !session.run().about().functions.is_empty() {
+        size.push(request_time(form, record));
+    }
+    if record.regions().is_none() {
+        size.push(form.number(
+            say!("Network delay, one way, ms"),
+            SOME_MILLIS,
+            typical(&record.scenario.network.link.delay),
+            Rc::new(|record, nanos| record.scenario.network.link.delay = delay(nanos, false)),
+        ));
+    }
+    size.extend([
         form.number(
             say!("Number of servers"),
             Unit(0, 1..=NODES),
@@ -33,13 +47,8 @@ pub(super) fn draw(form: &Form, session: &Session) -> Html {
             typical(&record.scenario.disk),
             Rc::new(|record, nanos| record.scenario.disk = delay(nanos, false)),
         ),
-        form.number(
-            say!("Run duration, s"),
-            Unit(9, 1_000_000..=limits::UNTIL),
-            record.scenario.until.0,
-            Rc::new(|record, nanos| record.scenario.until.0 = nanos),
-        ),
-    ];
+        load::duration(form, record),
+    ]);
     let switch = form.sets(Rc::new(move |record, on: bool| {
         let usual =
             Capacity { server, workers: 1, queue: 100, time: delay(2_000_000, false), kinds: Vec::new() };
@@ -64,6 +73,19 @@ pub(super) fn draw(form: &Form, session: &Session) -> Html {
             { remark(say!("To simulate a slow disk or a garbage collection pause, use the server's menu on the stage.")) }
         </>
     }
+}
+
+/// The time that a server needs for a client's request. An empty field stands for zero.
+fn request_time(form: &Form, record: &RunRecord) -> Html {
+    let set: Setter<Option<u64>> = Rc::new(|record, nanos| {
+        let before = record.request_time();
+        if nanos.is_some() || before.is_some() {
+            let is_random = before.is_some_and(|time| !matches!(time, Delay::Constant(_)));
+            record.set_request_time(delay(nanos.unwrap_or(0), is_random));
+        }
+    });
+    let shown = record.request_time().as_ref().map(typical).filter(|nanos| *nanos > 0);
+    form.optional(say!("Time per request, ms"), MILLIS, shown, "0", form.sets(set))
 }
 
 fn of_capacity<T>(server: Option<NodeId>, set: impl Fn(&mut Capacity, T) + 'static) -> Setter<T> {

@@ -2,21 +2,24 @@
 
 use std::rc::Rc;
 
+use netsplit_scenarios::run_record::RunRecord;
+use netsplit_sim::extension::Users;
 use netsplit_sim::history::{Function, Operation, Value};
 use netsplit_sim::id::NodeId;
 use netsplit_sim::latency::Delay;
 use netsplit_sim::limits;
 use netsplit_sim::time::{SimDuration, SimTime};
 use netsplit_sim::workload::{KeyChoice, Mix, Workload};
-use netsplit_view::format;
+use netsplit_view::{format, load_setup};
 use netsplit_words::{say, word};
 use yew::prelude::{Html, html};
 
 use super::clients::client;
-use super::form::{
+use super::load::{self, SHAPES, Shape};
+use crate::button::{ButtonStyle, button, icon_button};
+use crate::form::{
     Form, MOMENT, PERCENT, SOME_MILLIS, Setter, Unit, all_told, delay, group, remark, typical,
 };
-use crate::button::{ButtonStyle, button, icon_button};
 use crate::icon::Icon;
 
 /// The arrival pattern of requests.
@@ -102,15 +105,52 @@ impl Pace {
     }
 }
 
-pub(super) fn draw(form: &Form, id: NodeId, workload: &Workload, functions: &'static [Function]) -> Html {
-    let what = match workload {
+pub(super) fn draw(form: &Form, id: NodeId, record: &RunRecord, functions: &'static [Function]) -> Html {
+    let workload = &record.scenario.clients[usize::from(id.index())].workload;
+    let (rate, what) = match record.scenario.extension().users(id) {
+        Some(users) => {
+            let mut rate = vec![pattern(form, id, Shape::of(users) as usize)];
+            rate.extend(load::fields(form, users));
+            (rate, mix_fields(form, id, &users.mix()))
+        }
+        None => (pace_fields(form, id, workload), operation_fields(form, id, workload, functions)),
+    };
+    html! { <>{ group(say!("Request rate"), rate) }{ group(say!("Operations"), what) }</> }
+}
+
+/// The list of patterns: the shapes of a load, then the workloads.
+fn pattern(form: &Form, id: NodeId, selected: usize) -> Html {
+    let names = [all_told(&SHAPES.map(|(_, name)| name)), all_told(&PATTERNS.map(|(_, name)| name))].concat();
+    let set: Setter<u64> = Rc::new(move |record, position| match SHAPES.get(position as usize) {
+        Some((shape, _)) => load::set_shape(record, id, *shape),
+        None => change_pace(record, id, |pace| pace.pattern = PATTERNS[position as usize - SHAPES.len()].0),
+    });
+    form.choice(say!("Pattern"), &names, selected, set)
+}
+
+/// Changes the pace of a client's workload. A client with a load gets a workload with the same mix instead.
+fn change_pace(record: &mut RunRecord, id: NodeId, change: impl FnOnce(&mut Pace)) {
+    let usual = record.scenario.extension().users(id).map_or_else(|| record.usual_mix(), Users::mix);
+    load_setup::remove_load(record, id);
+    let Some(client) = client(record, id) else { return };
+    let mut pace = Pace::of(&client.workload);
+    change(&mut pace);
+    client.workload = pace.workload(&client.workload, usual);
+}
+
+fn operation_fields(
+    form: &Form,
+    id: NodeId,
+    workload: &Workload,
+    functions: &'static [Function],
+) -> Vec<Html> {
+    match workload {
         Workload::Open { mix, .. } | Workload::Closed { mix, .. } => mix_fields(form, id, mix),
         Workload::Script(operations) => fixed_fields(form, id, operations, functions),
         Workload::Pairs { .. } => {
             vec![remark(say!("The client writes a new key each time and reads it after the answer."))]
         }
-    };
-    html! { <>{ group(say!("Request rate"), pace_fields(form, id, workload)) }{ group(say!("Operations"), what) }</> }
+    }
 }
 
 fn of_workload(id: NodeId, set: impl Fn(&mut Workload, u64) + 'static) -> Setter<u64> {
@@ -121,22 +161,10 @@ fn of_workload(id: NodeId, set: impl Fn(&mut Workload, u64) + 'static) -> Setter
 
 fn pace_fields(form: &Form, id: NodeId, workload: &Workload) -> Vec<Html> {
     let of_pace = |set: fn(&mut Pace, u64)| -> Setter<u64> {
-        Rc::new(move |record, value| {
-            let usual = record.usual_mix();
-            let Some(client) = client(record, id) else { return };
-            let mut pace = Pace::of(&client.workload);
-            set(&mut pace, value);
-            client.workload = pace.workload(&client.workload, usual);
-        })
+        Rc::new(move |record, value| change_pace(record, id, |pace| set(pace, value)))
     };
     let pace = Pace::of(workload);
-    let pattern = of_pace(|pace, position| pace.pattern = PATTERNS[position as usize].0);
-    let mut fields = vec![form.choice(
-        say!("Pattern"),
-        &all_told(&PATTERNS.map(|(_, name)| name)),
-        pace.pattern as usize,
-        pattern,
-    )];
+    let mut fields = vec![pattern(form, id, SHAPES.len() + pace.pattern as usize)];
     let mut drawn = workload.clone();
     let Some((start, count)) = start_and_count(&mut drawn) else { return fields };
     fields.push(form.number(
@@ -179,13 +207,25 @@ fn start_and_count(workload: &mut Workload) -> Option<(&mut SimTime, &mut u32)> 
     }
 }
 
+fn change_mix(record: &mut RunRecord, id: NodeId, change: impl Fn(&mut Mix)) {
+    load::change_users(record, id, |users| {
+        let mut mix = users.mix();
+        change(&mut mix);
+        let changed = Users::new(id, users.rate, &mix);
+        (users.keys, users.zipf_milli, users.reads_ppm) =
+            (changed.keys, changed.zipf_milli, changed.reads_ppm);
+    });
+    if let Some(Workload::Open { mix, .. } | Workload::Closed { mix, .. }) =
+        client(record, id).map(|client| &mut client.workload)
+    {
+        change(mix);
+    }
+}
+
 fn mix_fields(form: &Form, id: NodeId, mix: &Mix) -> Vec<Html> {
     let number = |label, unit, value: u32, set: fn(&mut Mix, u32)| {
-        let set = of_workload(id, move |workload, value| {
-            if let Workload::Open { mix, .. } | Workload::Closed { mix, .. } = workload {
-                set(mix, value as u32);
-            }
-        });
+        let set: Setter<u64> =
+            Rc::new(move |record, value| change_mix(record, id, |mix| set(mix, value as u32)));
         form.number(label, unit, value.into(), set)
     };
     let skew = if let KeyChoice::Zipf { exponent_milli } = mix.choice { exponent_milli } else { 0 };
