@@ -30,7 +30,7 @@ fn server(change: impl FnOnce(&mut Value)) -> RunRecord {
 
 fn paused() -> RunRecord {
     server(|document| {
-        document["faults"] = json!([{ "do": "pause", "target": "n1", "at": "20s", "for": "5s" }])
+        document["faults"] = json!([{ "do": "pause", "target": "n1", "at": "20s", "for": "5s" }]);
     })
 }
 

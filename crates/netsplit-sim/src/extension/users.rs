@@ -192,7 +192,8 @@ mod tests {
 
     #[test]
     fn arrivals_follow_the_start_the_ramp_and_the_spike() {
-        let (rate, at) = (|rate| Rate::new(rate).unwrap(), |seconds| SimTime::from_millis(1_000 * seconds));
+        let (rate, at) =
+            (|rate| Rate::new(rate).unwrap(), |seconds: u64| SimTime::from_millis(1_000 * seconds));
         let mut users = Users::new(NodeId::client(0), rate(1_000.0), &Mix::uniform(1, 0));
         users.start = at(1);
         users.ramp = Some(Ramp::new(rate(5_000.0), at(2), SimDuration::from_secs(2)));

@@ -97,7 +97,9 @@ fn RuleForm(props: &RuleFormProps) -> Html {
             <p class="rule-refusal" role="alert">{ (*form.refusal).clone() }</p>
             <div class="line-tools">
                 { button(ButtonStyle::Framed, apply_words, apply) }
-                { (!props.is_new).then(|| button(ButtonStyle::Framed, say!("Remove the rule"), remove)).unwrap_or_default() }
+                if !props.is_new {
+                    { button(ButtonStyle::Framed, say!("Remove the rule"), remove) }
+                }
             </div>
         </div>
     }

@@ -101,7 +101,7 @@ impl Form {
             }
             Edit::Variable(which, name) => self.varied[which] = Varied::named(&name),
             Edit::Pointer(which, text) => {
-                self.varied[which].name = format!("/{}", text.trim_start_matches('/'))
+                self.varied[which].name = format!("/{}", text.trim_start_matches('/'));
             }
             Edit::End(which, end, text) => self.varied[which].ends[end] = Some(text),
             Edit::Limit(text) => self.limit = text,
