@@ -66,7 +66,7 @@ pub enum Command {
     Picture(PictureArguments),
     /// Run a scenario with many seeds, or over the values of a variable, on all cores
     #[command(after_long_help = sweep::HELP)]
-    Sweep(SweepArguments),
+    Sweep(Box<SweepArguments>),
     /// Search for a run that breaks a protocol, and shrink it to the faults that matter
     #[command(after_long_help = find::HELP)]
     Find(FindArguments),

@@ -84,6 +84,14 @@ impl RunRecord {
         }
     }
 
+    /// Sets the end of the run, and adjusts what must not be after it.
+    pub fn set_until(&mut self, until: SimTime) {
+        let scenario = &mut self.scenario;
+        (scenario.until, scenario.opens) = (until, scenario.opens.min(until));
+        scenario.point = scenario.point.filter(|point| *point <= until);
+        self.expect.clear();
+    }
+
     /// Inserts an entry in time order, after others at the same instant, and returns its position.
     pub fn insert(&mut self, entry: Entry) -> usize {
         let after = (entry.at, entry.rank);

@@ -42,14 +42,6 @@ pub fn total_thousandths(record: &RunRecord) -> Option<u64> {
     (loads > 0).then_some(if whole > 0 && whole.abs_diff(exact) < loads { whole } else { exact })
 }
 
-/// Sets the end of the run, and moves the moments that must not be after it.
-pub fn set_duration(record: &mut RunRecord, until: SimTime) {
-    let scenario = &mut record.scenario;
-    scenario.until = until;
-    scenario.opens = scenario.opens.min(until);
-    scenario.point = scenario.point.filter(|point| *point <= until);
-}
-
 /// Makes a change. If it gives the run its first load, the run then lasts 30 s, or as long as its faults need.
 fn with_duration(record: &mut RunRecord, change: impl FnOnce(&mut RunRecord)) {
     let had_load = !record.scenario.extension().load.is_empty();
@@ -58,7 +50,7 @@ fn with_duration(record: &mut RunRecord, change: impl FnOnce(&mut RunRecord)) {
         let rules = record.scenario.extension().faults;
         let faults = record.script.iter().map(|entry| entry.at).chain(rules.iter().map(first_end));
         let until = faults.map(|at| at + AFTERMATH).fold(DURATION, SimTime::max);
-        set_duration(record, until.min(SimTime(limits::UNTIL)));
+        record.set_until(until.min(SimTime(limits::UNTIL)));
     }
 }
 

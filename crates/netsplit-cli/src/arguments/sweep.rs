@@ -8,6 +8,7 @@ use netsplit_scenarios::expectation::Claim;
 use netsplit_scenarios::measure::Measure;
 use netsplit_sim::time::SimTime;
 
+use super::SystemArguments;
 use crate::duration;
 
 /// Selects the scenario, the seeds and the output file.
@@ -20,6 +21,9 @@ pub struct SweepArguments {
     /// A link, a scenario file (- for standard input), or a name such as raft/minority-leader
     #[arg(required = true)]
     pub what: Option<String>,
+    /// Changes to its system.
+    #[command(flatten)]
+    pub system: SystemArguments,
     /// The range of seeds (end excluded) [default: 0..1000; with --vary, 1 to 10 seeds a point]
     #[arg(long, value_name = "RANGE")]
     pub seeds: Option<Seeds>,
@@ -102,7 +106,7 @@ and any number of the document by its JSON pointer. A sweep has at most 400 poin
 a column's name ends in its unit, and each point has a link to its median run.
 
 Examples:
-  netsplit sweep my-scenario.json --vary rate=100..2000 --limit 50ms
+  netsplit sweep raft/playground --service-time 1ms --vary rate=100..2000 --limit 150ms
   netsplit sweep my-scenario.json --vary rate --vary fault-length=1s..10s --measure recovered
   netsplit sweep raft/minority-leader --seeds 0..10000 --out leader.csv
   netsplit sweep my-scenario.json --judge linearizable,causal --seeds 0..1000 | head

@@ -18,16 +18,16 @@ use super::sweep::form_of;
 use crate::arguments::SweepArguments;
 use crate::exit::Exit;
 use crate::progress::Progress;
-use crate::{source, study_report};
+use crate::study_report;
 
 pub(super) fn run(
-    what: &str,
+    record: &RunRecord,
     arguments: &SweepArguments,
     measures: &[Measure],
     out: &mut dyn Write,
     err: &mut dyn Write,
 ) -> Result<Exit> {
-    let plan = plan(&source::open(what, err)?.record, arguments)?;
+    let plan = plan(record, arguments)?;
     let limit = arguments.limit.as_deref().zip(measures.first()).map(|(text, measure)| {
         values::limit(text, measure.unit()).with_context(|| format!("--limit for {}", measure.name()))
     });

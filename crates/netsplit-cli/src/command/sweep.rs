@@ -6,10 +6,11 @@ use std::path::{Path, PathBuf};
 
 use anyhow::{Context, Result, ensure};
 use netsplit_checkers::search::Budget;
-use netsplit_explore::study::set_length;
 use netsplit_explore::sweep::{self, Ended, Form, Outliers, Plan, Row, Seeds, Underway};
 use netsplit_scenarios::error::OpenError;
 use netsplit_scenarios::measure::Measure;
+use netsplit_scenarios::run_record::RunRecord;
+use netsplit_sim::time::SimTime;
 use rayon::prelude::{IntoParallelIterator, ParallelIterator};
 
 use super::study;
@@ -26,9 +27,21 @@ pub(super) fn run(arguments: &SweepArguments, out: &mut dyn Write, err: &mut dyn
     match (&arguments.instead, &arguments.what) {
         (Some(SweepCommand::Merge { shards, out: file }), _) => merge(shards, file.as_deref(), out),
         (None, Some(what)) if arguments.vary.is_empty() => swept(what, arguments, out, err),
-        (None, Some(what)) => study::run(what, arguments, &measures(arguments)?, out, err),
+        (None, Some(what)) => {
+            study::run(&changed(what, arguments, err)?, arguments, &measures(arguments)?, out, err)
+        }
         (None, None) => unreachable!("a scenario is required unless a subcommand is given"),
     }
+}
+
+/// The scenario, with the changes that the options make to its system.
+fn changed(what: &str, arguments: &SweepArguments, err: &mut dyn Write) -> Result<RunRecord> {
+    let mut record = source::open(what, err)?.record;
+    for warning in arguments.system.apply(&mut record)? {
+        writeln!(err, "netsplit: {warning}")?;
+    }
+    arguments.system.fault.check_starts_before(arguments.until.unwrap_or(SimTime::MAX))?;
+    Ok(record)
 }
 
 /// The measures that were asked for. A latency never stands without the share that failed.
@@ -54,12 +67,12 @@ pub(super) fn form_of(path: &Path) -> Form {
 
 fn swept(what: &str, arguments: &SweepArguments, out: &mut dyn Write, err: &mut dyn Write) -> Result<Exit> {
     let measures = measures(arguments)?;
-    let mut opened = source::open(what, err)?;
+    let mut record = changed(what, arguments, err)?;
     if let Some(until) = arguments.until {
-        set_length(&mut opened.record, until);
+        record.set_until(until);
     }
     let claims: Vec<_> = arguments.judge.iter().copied().flatten().collect();
-    let plan = Plan::new(&opened.record, &claims, Budget(arguments.steps))?;
+    let plan = Plan::new(&record, &claims, Budget(arguments.steps))?;
     let seeds = arguments.seeds.clone().unwrap_or(Seeds::new(0..1_000)?).of_shard(arguments.shard);
     let Some(path) = &arguments.out else {
         return Ok(exit(&rows(&plan, &seeds, &measures, Form::Csv, out)?));

@@ -153,6 +153,6 @@ fn seeds_that_run_in_pieces_give_the_text_of_the_terminal() {
         seeds.advance(256).expect("it runs");
     }
     let text = seeds.answers().sentences(&question, seeds.report()).join("\n");
-    assert!(text.contains(" over 5 seeds)"), "{text}");
+    assert!(text.contains(", over 5 seeds: 54 of 54 answered"), "{text}");
     assert!(ask("ask raft/leader-far-away --seeds 0..5 --until 7s").out.starts_with(&text), "{text}");
 }

@@ -21,7 +21,7 @@ pub mod values;
 mod variable;
 
 pub use error::BadStudy;
-pub use plan::{Axis, Plan, set_length};
+pub use plan::{Axis, Plan};
 pub use results::{Results, column, has_range};
 pub use underway::{Sample, Study, Trial};
 pub use variable::Variable;

@@ -80,7 +80,9 @@ impl Plan {
         if !(1..=limits::UNTIL).contains(&length.0) {
             return Err(BadStudy::Length);
         }
-        set_length(&mut plan.record, length);
+        plan.record.set_until(length);
+        // The scenario's own moments say nothing about the run of another point.
+        (plan.record.scenario.opens, plan.record.scenario.point) = (SimTime::ZERO, None);
         plan.seeds = match seeds {
             Some(seeds) => seeds,
             None => Seeds::new(0..plan.usual_seeds())?,
@@ -177,13 +179,6 @@ impl Plan {
     pub fn link(&self, point: usize, seed: u64) -> Result<String, BadStudy> {
         Ok(link::share(&self.record(point, seed)?, &Position::default(), &[]).to_string())
     }
-}
-
-/// Lets a run end at this time, and removes what applied to its old length.
-pub fn set_length(record: &mut RunRecord, until: SimTime) {
-    let scenario = &mut record.scenario;
-    (scenario.until, scenario.opens, scenario.point) = (until, SimTime::ZERO, None);
-    record.expect.clear();
 }
 
 /// The time of the last change to the system or its load. A fault that repeats counts once.

@@ -6,12 +6,15 @@ use netsplit_sim::time::{SimDuration, SimTime};
 
 use super::{FaultPeriod, Measurements, NEVER, Selection, Summary};
 
+const P99: Quantile = Quantile(990_000);
+/// A gap stands out if this many answers normally arrive in it.
+const MISSED_ANSWERS: f64 = 8.0;
 /// No request counts as slow below this.
 const NEVER_SLOW: SimDuration = SimDuration::from_millis(50);
 /// What counts as slow if no request was answered before the first fault.
 const SLOW_WITHOUT_BASELINE: SimDuration = SimDuration::from_secs(1);
 
-/// A period in which requests were waiting and none was answered, for longer than a slow request takes.
+/// A period in which requests were waiting and none was answered, for unusually long.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct Outage {
@@ -33,7 +36,17 @@ struct SharedGap {
 
 /// The latency above which a request is slow: twice the normal p99.
 pub(super) fn slow(normal: &Summary) -> SimDuration {
-    normal.percentile(Quantile(990_000)).map_or(SLOW_WITHOUT_BASELINE, |p99| (p99 + p99).max(NEVER_SLOW))
+    normal.percentile(P99).map_or(SLOW_WITHOUT_BASELINE, |p99| (p99 + p99).max(NEVER_SLOW))
+}
+
+/// The shortest wait that is an outage. Where answers are frequent, a gap stands out before any request is slow.
+fn shortest_outage(normal: &Summary) -> SimDuration {
+    let gap = normal
+        .goodput()
+        .filter(|rate| *rate > 0.0)
+        .map(|rate| SimDuration((MISSED_ANSWERS * 1e9 / rate) as u64));
+    let stands_out = gap.zip(normal.percentile(P99)).map(|(gap, p99)| gap.max(p99).max(NEVER_SLOW));
+    stands_out.into_iter().fold(slow(normal), SimDuration::min)
 }
 
 impl Measurements {
@@ -55,14 +68,11 @@ impl Measurements {
             Some(fault) => (fault.from, self.next_fault(fault.to.unwrap_or(fault.from + SimDuration(1)))),
             None => (self.end_of_warm_up(), NEVER),
         };
+        let shortest = shortest_outage(normal);
         let outage = |gap: SharedGap| {
             let from = gap.asked.max(start);
             let length = gap.to.min(self.end()).since(from);
-            (from < next && length > slow(normal)).then_some(Outage {
-                from,
-                length,
-                is_over: gap.to != NEVER,
-            })
+            (from < next && length > shortest).then_some(Outage { from, length, is_over: gap.to != NEVER })
         };
         self.shared_gaps(selection).into_iter().filter_map(outage).collect()
     }

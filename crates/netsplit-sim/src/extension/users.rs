@@ -207,7 +207,7 @@ mod tests {
         }
         let expected = [0.0_f64, 1_000.0, 2_000.0, 4_000.0, 5_000.0, 0.0, 5_000.0];
         for (found, expected) in each_second.into_iter().zip(expected) {
-            assert!((found - expected).powi(2) <= 16.0 * expected, "{each_second:?}");
+            assert!((found - expected).abs() <= 4.0 * libm::sqrt(expected), "{each_second:?}");
         }
     }
 }

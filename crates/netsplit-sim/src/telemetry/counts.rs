@@ -25,7 +25,7 @@ pub struct Counts {
     pub latencies: Histogram,
     /// Requests that belong to it and whose last attempt was refused.
     pub refused: u64,
-    /// Requests that belong to it and whose last attempt timed out.
+    /// Requests that belong to it and timed out, in their last attempt or while waiting at their client.
     pub timed_out: u64,
     /// Requests that belong to it and were never sent, because too many were in flight.
     pub shed: u64,

@@ -31,6 +31,8 @@ pub(super) struct Request {
     retry_of: Option<Step>,
     /// Whether the telemetry has counted its arrival.
     has_arrived: bool,
+    /// Whether it waited at its client for longer than its timeout. Nobody waits for its answer any more.
+    is_overdue: bool,
 }
 
 impl Request {
@@ -40,7 +42,16 @@ impl Request {
         from_workload: bool,
         wanted: SimTime,
     ) -> Self {
-        Self { operation, via, from_workload, wanted, retried: 0, retry_of: None, has_arrived: false }
+        Self {
+            operation,
+            via,
+            from_workload,
+            wanted,
+            retried: 0,
+            retry_of: None,
+            has_arrived: false,
+            is_overdue: false,
+        }
     }
 }
 
@@ -58,6 +69,14 @@ encode_fields!(Request { operation, via, from_workload });
 impl Encode for InFlight {
     fn encode(&self, out: &mut Encoder) {
         (self.row, self.request.from_workload).encode(out);
+    }
+}
+
+impl<P: Protocol> ClientSlot<P> {
+    /// Whether a request would be overdue if it waited for this client until `now`.
+    fn is_overdue(&self, request: &Request, now: SimTime) -> bool {
+        let is_late = self.patience.is_some_and(|patience| now > request.wanted + patience);
+        request.is_overdue || (request.retried == 0 && is_late)
     }
 }
 
@@ -107,6 +126,7 @@ impl<P: Protocol> World<P> {
             slot.backlog.push_back(request);
             return true;
         }
+        request.is_overdue = slot.is_overdue(&request, now);
         slot.current = Some(InFlight { row, invoked, request });
         let process = slot.process;
         let Request { operation, via, wanted, retry_of, .. } = request;
@@ -155,6 +175,7 @@ impl<P: Protocol> World<P> {
         let retries = ending != Ending::Answered && self.retry(client, &ended);
         if !retries {
             let (group, now) = (self.group(client, &ended.request), self.now);
+            let ending = if ended.request.is_overdue { Ending::TimedOut } else { ending };
             self.telemetry_mut().end(group, ended.request.wanted, now, ending);
             if client.is_user() {
                 self.release_user(client);
@@ -205,19 +226,22 @@ impl<P: Protocol> World<P> {
 
     /// The requests that have arrived and not ended by `now`, which must not be before the last step.
     pub(crate) fn requests_in_flight(&self, now: SimTime) -> Vec<telemetry::InFlight> {
-        let in_flight = |slot: &ClientSlot<P>, request: &Request| telemetry::InFlight {
+        let in_flight = |slot: &ClientSlot<P>, request: &Request, at: SimTime| telemetry::InFlight {
             group: self.group(slot.place, request),
             arrived: request.wanted,
-            is_overdue: request.retried == 0 && slot.patience.is_some_and(|it| now > request.wanted + it),
+            is_overdue: slot.is_overdue(request, at),
         };
         let mut all = Vec::new();
         for slot in &self.clients {
-            let requests = slot.current.iter().map(|current| &current.request).chain(&slot.backlog);
-            all.extend(requests.map(|request| in_flight(slot, request)));
+            // Once an attempt has started, its own timeout applies.
+            all.extend(
+                slot.current.map(|InFlight { request, .. }| in_flight(slot, &request, request.wanted)),
+            );
+            all.extend(slot.backlog.iter().map(|request| in_flight(slot, request, now)));
         }
         all.extend(self.queue.iter().filter_map(|(_, pending)| match pending {
             Pending::Request { client, request } if request.has_arrived => {
-                Some(in_flight(self.client_slot(*client), request))
+                Some(in_flight(self.client_slot(*client), request, now))
             }
             _ => None,
         }));

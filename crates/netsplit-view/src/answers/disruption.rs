@@ -77,10 +77,16 @@ impl Disruption {
         if recovered + self.failing == 0 {
             return Vec::new();
         }
-        let took_time = self.recoveries.iter().any(|time| time.0 > 0);
-        let time = self.spread(&self.recoveries).filter(|_| took_time);
+        let at_once = self.recoveries.iter().filter(|time| time.0 == 0).count() as u64;
+        let time = self.spread(&self.recoveries).filter(|_| at_once < recovered);
         let main = match (self.some_seeds(recovered), time) {
             _ if recovered == 0 && self.runs == 1 => Some(never(horizon).to_owned()),
+            (None, Some(_)) if 2 * at_once >= recovered => Some(say!(
+                "They fared normally {since} {seeds}, and recovered within {time} in the others.",
+                since,
+                seeds = self.some_seeds(at_once).unwrap_or_default(),
+                time = rounded(self.recoveries.iter().copied().fold(SimDuration::ZERO, SimDuration::max))
+            )),
             (None, Some(time)) => Some(say!("They recovered {time} {since}.", time, since)),
             (None, None) => (self.slower == 0).then(|| say!("They fared normally {since}.", since)),
             (Some(seeds), Some(time)) => Some(format!("{}, {time} {since}.", partly(&seeds, horizon))),
@@ -191,6 +197,10 @@ mod tests {
         assert_eq!(
             recovery(&[after(12_300), Recovery::Never, Recovery::Never], Horizon::End),
             "They recovered in 1 of 3 seeds, 12 s after the pause."
+        );
+        assert_eq!(
+            recovery(&[after(0), after(500), after(0)], Horizon::End),
+            "They fared normally after the pause in 2 of 3 seeds, and recovered within 500 ms in the others."
         );
         assert_eq!(
             recovery(&[after(0), Recovery::Slower(SimDuration::ZERO)], Horizon::End),

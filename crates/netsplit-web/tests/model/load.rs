@@ -59,7 +59,7 @@ fn only_the_first_rate_sets_the_length_of_the_run_and_undo_restores_both() {
     let before = model.session().record().clone();
     set_rate(&mut model, 5.0);
     assert_eq!(model.session().run().until(), SimTime::from_millis(30_000));
-    send(&mut model, Msg::set_up(|record| load_setup::set_duration(record, SimTime::from_millis(9_000))));
+    send(&mut model, Msg::set_up(|record| record.set_until(SimTime::from_millis(9_000))));
     set_rate(&mut model, 6.0);
     assert_eq!(model.session().run().until(), SimTime::from_millis(9_000));
     assert!(!model.session().modified(), "a load is no parameter");
@@ -87,7 +87,8 @@ fn copying_a_client_copies_its_load_and_its_target_server() {
 
     send(&mut model, Msg::set_up(move |record| load_setup::give_load(record, first)));
     send(&mut model, Msg::set_up(move |record| load_setup::copy_to_all(record, second)));
-    assert!(model.ui().notices.is_empty() && model.session().run().extension().load.is_empty());
+    assert_eq!(model.session().run().extension().load, []);
+    assert!(model.ui().notices.is_empty(), "{:?}", model.ui().notices);
 }
 
 #[test]

@@ -114,7 +114,7 @@ fn a_copy_beside_the_run_is_set_up_alone() {
     send(&mut model, Msg::set_up(|record| record.spread_over(PRESETS[3].regions())));
     let [far, near] = [Side::First, Side::Second]
         .map(|side| Answers::of(model.side(side).run()).sentence(&question("before.r1")));
-    assert!(far.contains("p50 83 ms") && near.contains("p50 16 ms"), "{far} {near}");
+    assert!(far.contains("p50 83 ms") && near.contains("p50 17 ms"), "{far} {near}");
 }
 
 #[test]

@@ -88,20 +88,12 @@ fn set_up(arguments: &AskArguments, opened: &mut Opened, err: &mut dyn Write) ->
             until = until.or(Some(end.min(SimTime(limits::UNTIL))));
         }
         let end = *until.get_or_insert(opened.record.scenario.until);
-        end_at(&mut opened.record, end);
+        // The default warm-up depends on the end, so the record must have it for its link to give the same figures.
+        opened.record.set_until(end);
     }
     let until = until.or(system.fault.cut.as_ref().map(|_| OUTAGE[2]));
     system.fault.check_starts_before(until.unwrap_or(SimTime::MAX))?;
     Ok(until)
-}
-
-/// The default warm-up depends on the end, so the record must have it for its link to give the same figures.
-fn end_at(record: &mut RunRecord, end: SimTime) {
-    let scenario = &mut record.scenario;
-    scenario.until = end;
-    scenario.opens = scenario.opens.min(end);
-    scenario.point = scenario.point.map(|point| point.min(end));
-    record.expect.clear();
 }
 
 /// The question in the link, with command-line options taking precedence.

@@ -7,6 +7,7 @@ mod shades;
 mod stretches;
 
 use netsplit_scenarios::measure::Sample;
+use netsplit_sim::run::Run;
 use netsplit_sim::time::SimTime;
 use netsplit_words::say;
 
@@ -116,8 +117,16 @@ struct Track<'a> {
 
 /// The charts of the first run and, optionally, a second one; `None` until a request has arrived.
 pub fn charts(first: Measured<'_>, second: Option<Measured<'_>>) -> Option<Charts> {
-    let runs: Vec<Measured<'_>> = [first].into_iter().chain(second).collect();
-    let samples: Vec<Vec<Sample>> = runs.iter().map(|one| stretches::samples(one.run)).collect();
+    charts_of(&Vec::from_iter([first].into_iter().chain(second)), stretches::known)
+}
+
+/// The charts of a run up to its cursor, for a picture, which must not depend on what else has been computed.
+pub(crate) fn charts_so_far(run: &dyn Run) -> Option<Charts> {
+    charts_of(&[Measured { name: "", run }], stretches::past)
+}
+
+fn charts_of(runs: &[Measured<'_>], samples: fn(&dyn Run) -> Vec<Sample>) -> Option<Charts> {
+    let samples: Vec<Vec<Sample>> = runs.iter().map(|one| samples(one.run)).collect();
     if !samples.iter().flatten().any(|sample| sample.summary.offered().is_some_and(|rate| rate > 0.0)) {
         return None;
     }

@@ -1,7 +1,7 @@
 //! How long the stretches of a chart are: short enough to show a fault, and long enough that a low rate is not
 //! mere noise.
 
-use netsplit_scenarios::measure::{Sample, Selection, series};
+use netsplit_scenarios::measure::{Measurements, Sample, Selection, series};
 use netsplit_sim::run::Run;
 
 /// The fewest requests in an average stretch. A Poisson count of 20 varies by 22 %.
@@ -11,8 +11,16 @@ const FEWEST: u64 = 16;
 const MOST: u64 = 160;
 
 /// The known part of a run, in stretches.
-pub(super) fn samples(run: &dyn Run) -> Vec<Sample> {
-    let short = series(run, &Selection::default(), MOST as usize);
+pub(super) fn known(run: &dyn Run) -> Vec<Sample> {
+    joined(series(run, &Selection::default(), MOST as usize))
+}
+
+/// The part up to the cursor.
+pub(super) fn past(run: &dyn Run) -> Vec<Sample> {
+    joined(Measurements::of(run).series(&Selection::default(), MOST as usize))
+}
+
+fn joined(short: Vec<Sample>) -> Vec<Sample> {
     let requests: u64 = short.iter().map(|sample| sample.summary.asked()).sum();
     let wanted = (requests / REQUESTS).clamp(FEWEST, MOST) as usize;
     let each = short.len().div_ceil(wanted).next_power_of_two();

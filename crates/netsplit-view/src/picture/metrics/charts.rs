@@ -6,8 +6,7 @@ use netsplit_words::say;
 use crate::drawing::element::element;
 use crate::drawing::{Content, chart as drawing, plot};
 use crate::geometry::Point;
-use crate::metrics::Measured;
-use crate::metrics::charts::{Chart, charts};
+use crate::metrics::charts::{Chart, charts_so_far};
 
 use super::super::markup::{Anchor, Markup, Tag, text};
 use super::super::measure::{self, Weight};
@@ -25,7 +24,7 @@ pub(super) const HEIGHT: f64 = 3.0 * (HEAD + PLOT) + AXIS;
 
 /// Draws the charts in a column of this width.
 pub(super) fn draw(markup: &mut Markup, theme: Theme, width: f64, run: &dyn Run) {
-    let Some(found) = charts(Measured { name: "", run }, None) else {
+    let Some(found) = charts_so_far(run) else {
         let tag = text(Point::new(0.0, 12.0), Anchor::Start).font(11.5, Weight::Plain);
         markup.words(tag.fill(theme.colour(Role::Soft)), say!("No client has sent a request yet."));
         return;

@@ -71,7 +71,7 @@ pub(super) fn total(form: &Form, record: &RunRecord) -> Html {
 
 /// The length of the run.
 pub(super) fn duration(form: &Form, record: &RunRecord) -> Html {
-    let set: Setter<u64> = Rc::new(|record, nanos| load_setup::set_duration(record, SimTime(nanos)));
+    let set: Setter<u64> = Rc::new(|record, nanos| record.set_until(SimTime(nanos)));
     form.number(say!("Run duration, s"), SOME_SECONDS, record.scenario.until.0, set)
 }
 
