@@ -8,7 +8,6 @@ use std::io::Write;
 
 use anyhow::{Result, ensure};
 use netsplit_scenarios::link::{self, Opened, Position};
-use netsplit_scenarios::run_record::RunRecord;
 use netsplit_sim::limits;
 use netsplit_sim::time::SimTime;
 use netsplit_view::answers::{Answers, Phase, Question, Split};
