@@ -33,6 +33,9 @@ async fn a_drawn_wall_stops_the_minority_and_its_link_replays_everything() {
         page.play().await;
         // While any request is pending, a late write can make the logs differ again.
         page.until("nobody waits", "!people().some((one) => /pending/.test(one.label))").await;
+        // The table is redrawn later than the stage, so it may still agree on shorter logs.
+        let logs = "people().filter((one) => one.id[0] === 'n').map((one) => /(\\d+) entries, \\1 final/.exec(one.label)?.[1])";
+        page.until("all entries are final", &format!("{logs}.every((count, _, all) => count && count === all[0])")).await;
         page.until("all logs agree", LOGS_AGREE).await;
         page.pause().await;
         page.until("they agree where the cursor rests", LOGS_AGREE).await;

@@ -5,11 +5,13 @@ use netsplit_sim::conditions::regions::Regions;
 use netsplit_sim::describe::ParamValue;
 use netsplit_sim::extension::{Extension, PARAMETER, Rate, Target, Users};
 use netsplit_sim::id::NodeId;
+use netsplit_sim::time::SimTime;
 use netsplit_sim::workload::{Mix, Workload};
 use serde_json::Value;
 
 use crate::document::Scenario;
 use crate::error::OpenError;
+use crate::limits;
 use crate::run_record::RunRecord;
 use crate::written_form::read_part;
 
@@ -136,8 +138,19 @@ impl RunRecord {
                 Some(Workload::Open { mix, .. } | Workload::Closed { mix, .. }) => mix.clone(),
                 _ => Mix { keys: KEYS, ..self.usual_mix() },
             };
-            Users::new(client, Rate::default(), &mix)
+            let mut users = Users::new(client, Rate::default(), &mix);
+            users.start = self.after_first_election();
+            users
         })
+    }
+
+    /// When a new load starts. Requests that pile up during the first election can start a retry storm at rates
+    /// that the running system would serve.
+    fn after_first_election(&self) -> SimTime {
+        match self.scenario.params.get("election_timeout_max") {
+            Some(ParamValue::Number(timeout)) => SimTime(3 * timeout).min(SimTime(limits::DURATION)),
+            _ => SimTime::ZERO,
+        }
     }
 
     /// Lets fault rules follow renamed regions, and removes those whose region is gone.

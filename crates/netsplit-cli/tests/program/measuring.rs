@@ -111,6 +111,12 @@ fn rate_and_service_time_give_the_utilisation_and_the_link_gives_the_same_answer
 }
 
 #[test]
+fn the_first_election_does_not_overload_a_leader_that_can_serve_the_rate() {
+    let answer = json(&ask("ask --rate 700 --service-time 1ms --of all --until 10s --json"));
+    assert!(number(&answer, "failed") == 0.0 && number(&answer, "p99") < 0.2, "{answer:#}");
+}
+
+#[test]
 fn a_run_that_is_warming_up_says_so() {
     let link = json(&ask("ask --rate 50 --json"))["link"].as_str().expect("a link").to_owned();
     let out = netsplit(&["ask", &link, "--until", "2s"]).out;

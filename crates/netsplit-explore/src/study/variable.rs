@@ -1,5 +1,6 @@
 //! The numbers of a scenario that a study can vary, each with a range that is worth trying.
 
+use netsplit_scenarios::labels::label;
 use netsplit_scenarios::measure::Unit;
 use netsplit_scenarios::run_record::RunRecord;
 use netsplit_sim::describe::{About, Param, ParamKind, ParamValue};
@@ -205,5 +206,5 @@ fn of_param(param: &Param, record: &RunRecord) -> Option<Variable> {
     };
     let (current, (from, to)) = around(Some(current), (0, if unit == Unit::Seconds { SECOND } else { 10 }));
     let (name, range) = (param.name, (from.max(min), to.min(max)));
-    Some(Variable::new(name, name, unit, Edit::Param(name), (current, range)))
+    Some(Variable::new(name, label(name), unit, Edit::Param(name), (current, range)))
 }

@@ -40,7 +40,11 @@ impl FromStr for Rate {
     type Err = BadRate;
 
     fn from_str(text: &str) -> Result<Self, BadRate> {
-        Self::new(text.trim().trim_end_matches("/s").trim_end().parse().map_err(|_| BadRate)?)
+        // Parsing an `f64` would add 13 kB of tables to the page's first download.
+        let number = text.trim().trim_end_matches("/s").trim_end();
+        let (whole, decimals) = number.split_once('.').unwrap_or((number, ""));
+        let digits = [whole, decimals].concat().parse::<u32>().map_err(|_| BadRate)?;
+        Self::new(decimals.chars().fold(f64::from(digits), |number, _| number / 10.0))
     }
 }
 

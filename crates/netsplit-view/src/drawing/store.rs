@@ -83,7 +83,8 @@ fn fitted(label: &str, width: f64) -> (String, Fit) {
         let shown = if is_legible {
             label.to_owned()
         } else {
-            std::iter::once('…').chain(label.chars().next_back()).collect()
+            // As in ’89. An ellipsis would be too wide.
+            std::iter::once('’').chain(label.chars().next_back()).collect()
         };
         return (shown, Fit::Condensed);
     }
@@ -109,7 +110,7 @@ mod tests {
     #[test]
     fn a_number_shows_whole_or_as_its_marked_last_digit() {
         assert_eq!(LABELS.map(|label| fitted(label, 20.0).0), ["7", "17", "175", "…74", "no"]);
-        assert_eq!(LABELS.map(|label| fitted(label, 16.0).0), ["7", "17", "…5", "…4", "no"]);
+        assert_eq!(LABELS.map(|label| fitted(label, 16.0).0), ["7", "17", "’5", "’4", "no"]);
     }
 
     #[test]

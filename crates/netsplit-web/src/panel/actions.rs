@@ -45,6 +45,11 @@ fn run_to_end(props: &DetailsProps) -> Html {
     html! { <button type="button" class={ButtonStyle::Framed.class()} onclick={props.app.sends(msg)}>{ words }</button> }
 }
 
+/// A panel that fills the page is its main content, since the stage is hidden.
+pub(super) fn role(props: &DetailsProps) -> Option<&'static str> {
+    props.choices.fills.then_some("main")
+}
+
 fn fill(props: &DetailsProps) -> Html {
     let (fills, name) = (props.choices.fills, say!("Fill the page"));
     let toggle = Msg::Choose(Choices { fills: !fills, ..props.choices });

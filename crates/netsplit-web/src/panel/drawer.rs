@@ -29,7 +29,7 @@ pub(super) fn drawer(props: &DetailsProps) -> Html {
         };
     };
     html! {
-        <section class="area-drawer panel open" aria-label={say!("Drawer")}>
+        <section class="area-drawer panel open" role={actions::role(props)} aria-label={say!("Drawer")}>
             { grip(props) }
             <div class="panel-head">
                 { head }

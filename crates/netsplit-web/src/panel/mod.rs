@@ -198,7 +198,11 @@ fn side_lesson(props: &DetailsProps, shown: Panel) -> Html {
 fn sheet(props: &DetailsProps) -> Html {
     let shown = props.there(props.sheet);
     html! {
-        <section class={classes!("area-sheet", "panel", shown.map(|_| "open"))} aria-label={say!("Details")}>
+        <section
+            class={classes!("area-sheet", "panel", shown.map(|_| "open"))}
+            role={actions::role(props)}
+            aria-label={say!("Details")}
+        >
             <div class="panel-head">
                 { tabs(&props.app, say!("Details"), &props.panels.of(&ALL), shown) }
                 // On a phone, the top bar has no space for this button.

@@ -70,6 +70,7 @@ fn only_the_first_rate_sets_the_length_of_the_run_and_undo_restores_both() {
 #[test]
 fn a_preset_has_one_load_in_each_region_and_a_total_reads_as_it_was_typed() {
     let mut model = in_three_regions();
+    seek(&mut model, 1_000);
     let labels = Vec::from_iter(picture(&model).clients.into_iter().map(|client| client.operation));
     assert!(labels.len() == 3 && labels.iter().all(|label| label.starts_with("30/s, ")), "{labels:?}");
     set_rate(&mut model, 100.0);
@@ -88,7 +89,7 @@ fn copying_a_client_copies_its_load_and_its_target_server() {
     send(&mut model, Msg::set_up(move |record| load_setup::give_load(record, first)));
     send(&mut model, Msg::set_up(move |record| load_setup::copy_to_all(record, second)));
     assert_eq!(model.session().run().extension().load, []);
-    assert!(model.ui().notices.is_empty(), "{:?}", model.ui().notices);
+    assert_eq!(model.session().record().scenario.clients[0], model.session().record().scenario.clients[1]);
 }
 
 #[test]

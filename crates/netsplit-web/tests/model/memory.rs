@@ -18,7 +18,7 @@ const BUSY: &str = r#"{
 fn what_operations_and_keyframes_take_of_a_long_run_events_give_up() {
     let mut model = cold_start("#scenario=raft/first-election&step=0", Options::default(), false);
     model.update(Msg::OpenDocument { text: BUSY.to_owned(), fragment: "#".to_owned() });
-    let kept = [300_000, 1_200_000].map(|at| {
+    let kept = [500_000, 900_000].map(|at| {
         model.update(Msg::Seek(SimTime::from_millis(at)));
         assert!((0..100_000).any(|_| !model.tick(16.0, &|| 0.0).frames), "the cursor comes to rest");
         let memory = model.session().run().memory();
