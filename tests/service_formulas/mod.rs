@@ -14,11 +14,9 @@ use netsplit_scenarios::open::open;
 use netsplit_scenarios::run_record::RunRecord;
 use netsplit_sim::id::NodeId;
 use netsplit_sim::run::Run;
-use netsplit_tests::parallel::on_all_cores;
 use serde_json::{Value, json};
 
-/// Measures some rows of the table in a run with this seed.
-type Experiment = fn(u64) -> Vec<Row>;
+use crate::formulas::{Experiment, Row, check};
 
 const EXPERIMENTS: [Experiment; 13] = [
     queues::one_fast_server,
@@ -35,32 +33,6 @@ const EXPERIMENTS: [Experiment; 13] = [
     storage::replay,
     storage::durability,
 ];
-
-/// A formula's value beside its measurement.
-struct Row {
-    what: &'static str,
-    formula: &'static str,
-    expected: f64,
-    measured: f64,
-    /// The standard deviation of one run's measurement.
-    deviation: f64,
-    /// The error that more runs do not reduce.
-    bias: f64,
-}
-
-impl Row {
-    fn new(what: &'static str, formula: &'static str, expected: f64, measured: f64) -> Self {
-        Self { what, formula, expected, measured, deviation: 0.0, bias: 0.0 }
-    }
-
-    fn deviation(self, deviation: f64) -> Self {
-        Self { deviation, ..self }
-    }
-
-    fn bias(self, bias: f64) -> Self {
-        Self { bias, ..self }
-    }
-}
 
 /// The start of a run of these parts. Its links take 1 ns, so latencies are those of the parts.
 fn start(seed: u64, parts: &Value, mut document: Value) -> Box<dyn Run> {
@@ -96,23 +68,5 @@ fn count(run: &dyn Run, server: u16, name: &str) -> f64 {
 
 #[test]
 fn service_maps_agree_with_the_formulas() {
-    let seeds = netsplit_seeds::scaled(20);
-    let mut wrong = Vec::new();
-    println!("{:<52} {:<24} {:>9} {:>9} {:>9}", "", "formula", "expected", "measured", "allowed");
-    for experiment in EXPERIMENTS {
-        let runs = on_all_cores(1..=seeds, experiment);
-        for (index, &Row { what, formula, expected, deviation, bias, .. }) in runs[0].iter().enumerate() {
-            let measured = runs.iter().map(|rows| rows[index].measured).sum::<f64>() / seeds as f64;
-            let allowed = bias + 4.0 * deviation / (seeds as f64).sqrt();
-            println!("{what:<52} {formula:<24} {expected:>9.3} {measured:>9.3}  ± {allowed:>6.3}");
-            let fits = (measured - expected).abs() <= allowed;
-            if !fits {
-                wrong.push(what);
-            }
-        }
-    }
-    println!(
-        "Means of {seeds} runs. Four standard errors are allowed, plus the known bias of an experiment."
-    );
-    assert!(wrong.is_empty(), "these differ from their formulas: {wrong:?}");
+    check(netsplit_seeds::scaled(20), &EXPERIMENTS);
 }

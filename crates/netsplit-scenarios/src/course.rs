@@ -5,12 +5,12 @@ use netsplit_words::word;
 /// The chapters, each with the topics that lessons and scenarios name.
 pub const ALL_CHAPTERS: &[(&str, &[&str])] = &[
     (word!("Basics"), &["Start here", "Basics", "Fallacies"]),
-    (word!("Faults and partitions"), &["Partitions", "One-way walls", "Faults"]),
-    (word!("Time and order"), &["Clocks"]),
+    (word!("Faults and partitions"), &["Partitions", "One-way walls", "Faults", "Failure detection"]),
+    (word!("Time and order"), &["Clocks", "Physical time", "Broadcast"]),
     (word!("Leaders and locks"), &["Elections", "Locks"]),
     (word!("Replication"), &["Replication"]),
     (word!("Quorums"), &["Quorums"]),
-    (word!("Consistency and CAP"), &["CAP", "PACELC", "Reads"]),
+    (word!("Consistency and CAP"), &["CAP", "PACELC", "Reads", "Causality"]),
     (word!("Consensus"), &["Raft", "The commit rule", "Consensus"]),
     (word!("Byzantine faults"), &["Liars"]),
     (word!("Transactions and retries"), &["Transactions", "Clients", "Exactly once"]),
@@ -19,11 +19,12 @@ pub const ALL_CHAPTERS: &[(&str, &[&str])] = &[
         word!("Services under load"),
         &["Services", "Scaling", "Overload", "Queues and storage", "Caches and latency"],
     ),
+    (word!("Peers and batch jobs"), &["Peers", "Blockchains", "Batch jobs"]),
     (word!("Real incidents"), &["Incidents"]),
     (word!("Write your own"), &["Write your own"]),
 ];
 
-/// The chapters without those on services and incidents. Its length is part of its type, so it cannot grow.
+/// The chapters without those on services, peers and incidents. Its length is part of its type, so it cannot grow.
 #[deprecated(note = "use `ALL_CHAPTERS`")]
 pub const CHAPTERS: [(&str, &[&str]); 12] = {
     let [a, b, c, d, e, f, g, h, i, j, k, .., last] = *ALL_CHAPTERS else { unreachable!() };

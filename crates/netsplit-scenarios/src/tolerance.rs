@@ -175,11 +175,13 @@ fn of_map(record: &RunRecord) -> Tolerance {
     Tolerance { liveness: safety.clone(), safety, consistency: None, is_byzantine: false }
 }
 
-/// The first revisions of the classics are frozen, so they cannot declare anything.
+/// The oldest classics are frozen, so they cannot declare anything.
 fn is_self_described(record: &RunRecord) -> bool {
     let is_revised = |code: &str| code.contains('@');
     code::param(&record.scenario).is_some_and(|param| {
-        promises(&record.scenario).is_empty() || name_of(record, param).is_some_and(is_revised)
+        promises(&record.scenario).is_empty()
+            || name_of(record, param).is_some_and(is_revised)
+            || code::constant(&record.scenario, "SAFE_DESPITE").is_some()
     })
 }
 

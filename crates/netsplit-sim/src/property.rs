@@ -1,10 +1,12 @@
 //! Properties: invariants that must hold after every event, checked from outside the protocol.
 
 use crate::describe::Violation;
+use crate::describe::display::Plot;
 use crate::footprint::Footprint;
 use crate::id::{NodeId, Topology};
 use crate::note::Note;
 use crate::protocol::Protocol;
+use crate::time::SimTime;
 use crate::world::World;
 
 /// Observes a world and reports violations. An observer cannot affect the run: it sees `&World`, draws no
@@ -20,6 +22,11 @@ pub trait Properties<P: Protocol>: Clone + Footprint + 'static {
     fn on_notes(&mut self, _world: &World<P>, _notes: &[Note], _found: &mut Vec<Violation>) {}
     /// Checks the world after a step that ran at `touched` (`None` if it involved no single participant).
     fn after_step(&mut self, world: &World<P>, touched: Option<NodeId>, found: &mut Vec<Violation>);
+    /// What it has recorded for a plot, up to the time `now`. Only an observer outlives the crash of a server.
+    #[doc(hidden)]
+    fn plot(&self, _world: &World<P>, _now: SimTime) -> Plot {
+        Plot::default()
+    }
 }
 
 /// Checks nothing.

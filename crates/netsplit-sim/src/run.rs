@@ -8,6 +8,7 @@ use netsplit_words::say;
 use thiserror::Error;
 
 use crate::clock::LocalTime;
+use crate::describe::display::{Annotations, Plot, Presentation};
 use crate::describe::graph::{Activity, Graph, RequestTrace, Sample};
 use crate::describe::{
     About, Answer, Ask, Mark, MessageView, NodeView, Paper, Question, Replicas, SideView, Subject, TimerView,
@@ -188,6 +189,22 @@ pub trait Run {
     fn replicas(&self) -> Replicas;
     /// What these servers can do among themselves.
     fn side(&self, members: &BTreeSet<NodeId>) -> SideView;
+
+    /// How the protocol asks to be displayed, if not in the usual way.
+    #[doc(hidden)]
+    fn presentation(&self) -> Option<Rc<Presentation>> {
+        None
+    }
+    /// What that presentation shows at the cursor.
+    #[doc(hidden)]
+    fn annotations(&self) -> Annotations {
+        Annotations::default()
+    }
+    /// The lines of that presentation's figure, if it is a plot or shows clocks.
+    #[doc(hidden)]
+    fn plot(&self) -> Plot {
+        Plot::default()
+    }
 
     /// The system's structure, if its nodes have names and talk along edges.
     #[doc(hidden)]

@@ -1,6 +1,8 @@
 //! A protocol's self-description: plain values that let a page, a terminal or a document present any protocol
 //! without knowing it.
 
+#[doc(hidden)]
+pub mod display;
 mod event_sentences;
 #[doc(hidden)]
 pub mod graph;
@@ -417,6 +419,16 @@ pub trait Describe: Protocol {
     /// observed.
     fn replicas(_world: &World<Self>) -> Replicas {
         Replicas::new()
+    }
+    /// How the protocol asks to be displayed, if not in the usual way.
+    #[doc(hidden)]
+    fn presentation(_config: &Self::Config) -> Option<Rc<display::Presentation>> {
+        None
+    }
+    /// What that presentation shows at the time `now`, which is not before the last step.
+    #[doc(hidden)]
+    fn annotations(_world: &World<Self>, _now: SimTime) -> display::Annotations {
+        display::Annotations::default()
     }
     /// The system's structure, if its nodes have names and talk along edges.
     #[doc(hidden)]

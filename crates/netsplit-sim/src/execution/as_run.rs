@@ -5,6 +5,7 @@ use std::ops::RangeInclusive;
 use std::rc::Rc;
 
 use crate::clock::LocalTime;
+use crate::describe::display::{Annotations, Plot, Presentation};
 use crate::describe::graph::{Activity, Graph, RequestTrace, Sample};
 use crate::describe::{
     About, Answer, Ask, Describe, Images, MessageView, NodeView, Paper, Question, Replicas, SideView,
@@ -191,6 +192,18 @@ impl<P: Describe, O: Properties<P>> Run for Execution<P, O> {
 
     fn replicas(&self) -> Replicas {
         P::replicas(&self.here.world)
+    }
+
+    fn presentation(&self) -> Option<Rc<Presentation>> {
+        P::presentation(self.here.world.config())
+    }
+
+    fn annotations(&self) -> Annotations {
+        P::annotations(&self.here.world, self.now())
+    }
+
+    fn plot(&self) -> Plot {
+        self.here.watch.plot(&self.here.world, self.now())
     }
 
     fn graph(&self) -> Option<Rc<Graph>> {
