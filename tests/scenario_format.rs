@@ -98,6 +98,7 @@ fn the_schema_and_the_page_have_every_name_that_the_reader_knows() {
         ("/$defs/intervention", r#"{"script": [{"at": 0, "do": {"x": 1}}]}"#),
         ("/$defs/condition", r#"{"script": [{"at": 0, "do": {"set": {"x": 1}}}]}"#),
         ("/$defs/load", r#"{"load": [{"client": "c1", "rate": 1, "x": 1}]}"#),
+        ("/$defs/access", r#"{"access": [{"x": 1}]}"#),
         ("/$defs/faultRule", r#"{"faults": [{"do": "cut", "target": "n1", "at": 1, "x": 1}]}"#),
         ("/$defs/expectation", r#"{"expect": [{"x": 1}]}"#),
     ] {

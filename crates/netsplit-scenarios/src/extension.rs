@@ -22,7 +22,7 @@ const KEYS: u32 = 100;
 const MAP: &str = "(map)";
 
 impl Scenario {
-    /// Its load, fault rules and warm-up.
+    /// Its load, fault rules, warm-up and access links.
     pub fn extension(&self) -> Extension {
         self.stored_extension().unwrap_or_default()
     }

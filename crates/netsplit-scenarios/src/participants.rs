@@ -117,6 +117,7 @@ impl RunRecord {
         });
         self.change_extension(|extension| {
             extension.load.retain_mut(|users| rename_one(&mut users.client, to));
+            extension.access.retain_mut(|access| access.node.as_mut().is_none_or(|id| rename_one(id, to)));
             extension.faults.retain_mut(|rule| match &mut rule.target {
                 Target::Node(id) => rename_one(id, to),
                 _ => true,

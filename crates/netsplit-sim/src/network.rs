@@ -36,7 +36,7 @@ pub struct LinkModel {
     pub bandwidth: Option<u64>,
 }
 
-fn bandwidth<'de, D: Deserializer<'de>>(from: D) -> Result<Option<u64>, D::Error> {
+pub(crate) fn bandwidth<'de, D: Deserializer<'de>>(from: D) -> Result<Option<u64>, D::Error> {
     Whole { of: "of bytes per second, or null, ", min: 1, max: limits::BANDWIDTH }.read_or_null(from)
 }
 

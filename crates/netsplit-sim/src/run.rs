@@ -41,7 +41,8 @@ pub trait Run {
 
     /// Its load, fault rules and warm-up.
     fn extension(&self) -> &Extension {
-        static NONE: Extension = Extension { load: Vec::new(), faults: Vec::new(), warm_up: None, map: None };
+        static NONE: Extension =
+            Extension { load: Vec::new(), faults: Vec::new(), warm_up: None, access: Vec::new(), map: None };
         &NONE
     }
 

@@ -1,4 +1,4 @@
-//! Validation of a scenario's load and fault rules.
+//! Validation of a scenario's load, fault rules and access links.
 
 use netsplit_sim::describe::{About, Tone};
 use netsplit_sim::extension::{Action, Extension, FaultRule, Target, Users};
@@ -32,6 +32,10 @@ pub(super) fn checked_extension(record: &RunRecord, about: &About) -> Result<Ext
             continue;
         };
         return Err(impossible(place, problem));
+    }
+    for (index, access) in extension.access.iter().enumerate() {
+        let place = format!("access[{index}].node");
+        access.node.map_or(Ok(()), |node| check_node(&place, node, scenario.topology()))?;
     }
     let (mut strikes, mut cuts) = (0, 0);
     for (index, rule) in extension.faults.iter().enumerate() {

@@ -1,12 +1,14 @@
 //! The settings of a run that [`Setup`](crate::setup::Setup) has no fields for. Outsiders construct that struct,
 //! so it cannot grow; this one can.
 
+mod access;
 mod fault_rule;
 mod rate;
 mod users;
 
 use serde::{Deserialize, Deserializer, Serialize};
 
+pub use access::Access;
 pub use fault_rule::{Action, FaultRule, Target};
 pub use rate::{BadRate, Rate};
 pub use users::{Daily, Ramp, Spike, Users};
@@ -35,6 +37,9 @@ pub struct Extension {
     /// Requests that arrive before this time are not measured.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub warm_up: Option<SimTime>,
+    /// The bandwidth that all links of a node share.
+    #[serde(default, deserialize_with = "short_list", skip_serializing_if = "Vec::is_empty")]
+    pub access: Vec<Access>,
     /// A service map as JSON text. Only the protocol that runs it reads it, so other runs need none of its code.
     #[doc(hidden)]
     #[serde(default, rename = "(map)", skip_serializing_if = "Option::is_none")]

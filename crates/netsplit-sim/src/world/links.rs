@@ -1,5 +1,6 @@
 //! Links, the walls that cut them, and their effect on messages.
 
+mod access;
 mod conditions;
 
 use std::collections::{BTreeMap, BTreeSet};
@@ -9,6 +10,7 @@ use crate::conditions::Condition;
 use crate::conditions::system_model::SystemModel;
 use crate::encode::{Encode, Encoder};
 use crate::event::{Fate, Loss};
+use crate::extension::Access;
 use crate::footprint::Footprint;
 use crate::id::{Link, MessageId, Step, Topology, WallId};
 use crate::latency::Delay;
@@ -19,6 +21,7 @@ use crate::setup::Setup;
 use crate::time::{SimDuration, SimTime};
 
 use super::flight::Flight;
+use access::{AccessLinks, transmit};
 use conditions::LinkConditions;
 
 /// All directed links, all walls, and the messages that have no pending event.
@@ -39,6 +42,8 @@ pub(crate) struct Links<M> {
     copies: u32,
     /// `None` in most runs.
     conditions: Option<Rc<LinkConditions>>,
+    /// `None` in most runs.
+    access: Option<Rc<AccessLinks>>,
 }
 
 #[derive(Clone)]
@@ -59,7 +64,7 @@ struct LinkState {
 const FIRST_COPY_BY_HAND: u32 = 2;
 
 impl<M: Message> Links<M> {
-    pub(super) fn new(topology: Topology, setup: &Setup) -> Self {
+    pub(super) fn new(topology: Topology, setup: &Setup, access: &[Access]) -> Self {
         let walls = Rc::new(BTreeMap::new());
         let states = Rc::new(LinkState::all(topology, setup));
         let legs = legs(&setup.kinds);
@@ -73,6 +78,7 @@ impl<M: Message> Links<M> {
             lost: Vec::new(),
             copies: 0,
             conditions: None,
+            access: AccessLinks::new(access, topology).map(Rc::new),
         }
     }
 
@@ -200,7 +206,12 @@ impl<M: Message> Links<M> {
         state.sent += 1;
         let draw = |purpose| Draw::keyed(seed, Stream::Link(link), purpose, u64::from(index));
 
-        let departure = state.departure(&model, now, message.wire_size());
+        let size = message.wire_size();
+        let mut departure = transmit(&mut state.free_at, model.bandwidth, now, size);
+        if let Some(access) = &mut self.access {
+            departure =
+                departure.max(Rc::make_mut(access).carry(self.topology, link, state.cuts > 0, now, size));
+        }
         let wait = reordering(&model, &draw);
         let fate = if state.cuts > 0 {
             Fate::Lost(Loss::Cut)
@@ -286,14 +297,6 @@ impl LinkState {
         }
         states
     }
-
-    /// The time when the last byte is sent: immediately, or as the bandwidth allows.
-    fn departure(&mut self, model: &LinkModel, now: SimTime, size: u32) -> SimTime {
-        let Some(bytes_per_second) = model.bandwidth else { return now };
-        let takes = u64::from(size) * 1_000_000_000 / bytes_per_second.max(1);
-        self.free_at = self.free_at.max(now) + SimDuration(takes);
-        self.free_at
-    }
 }
 
 impl Encode for LinkState {
@@ -312,6 +315,8 @@ impl<M: Message> Encode for Links<M> {
         self.walls.encode(out);
         self.held.encode(out);
         self.copies.encode(out);
+        // Runs without limits keep their released digests.
+        self.access.iter().for_each(|access| access.encode(out));
     }
 }
 

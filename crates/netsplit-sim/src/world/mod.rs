@@ -127,7 +127,7 @@ impl<P: Protocol> World<P> {
     /// Like `with`, but first applies the conditions in `initial` to the links, because booting already sends messages.
     pub(crate) fn boot(fixed: Rc<Fixed<P>>, initial: &[Scheduled], report: &mut StepReport) -> Self {
         let topology = fixed.topology;
-        let mut links = Links::new(topology, &fixed.setup);
+        let mut links = Links::new(topology, &fixed.setup, &fixed.configs.extension().access);
         for condition in initial.iter().filter_map(Scheduled::initial_condition) {
             links.set_condition(condition, &fixed.setup);
         }
