@@ -1,5 +1,6 @@
 //! The native cross-crate tests, as one binary.
 
+mod access_links;
 mod addresses;
 mod arrows;
 mod bugs;
@@ -33,6 +34,7 @@ mod quorums;
 mod released;
 mod safety;
 mod scenario_format;
+mod script_display;
 mod service_formulas;
 mod time_and_spreading;
 mod travel;

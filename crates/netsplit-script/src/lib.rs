@@ -28,6 +28,7 @@
 //! | errors in a script, with their location | [`mistake`], `hints.rs` |
 //! | what each function can reach and change | `calls.rs` |
 //! | what is kept between calls, for speed | `interpreter.rs`, `node_list.rs` |
+//! | what a script asks the stage to show | `show.rs` |
 //! | warnings | `lint.rs` |
 //! | the work limit, and how all work is counted | `meter.rs`, `instrument.rs`, `library/` |
 //! | information available even if the script cannot run | [`text`] |
@@ -53,6 +54,8 @@ pub mod names;
 mod node_list;
 pub mod property;
 pub mod script;
+#[doc(hidden)]
+pub mod show;
 mod syntax;
 pub mod text;
 pub mod turn;

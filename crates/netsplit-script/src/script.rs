@@ -27,7 +27,8 @@ use crate::meter::{Meter, OPERATION};
 use crate::mistake::ScriptError;
 use crate::names::Names;
 use crate::node_list::NodeList;
-use crate::text::start_of;
+use crate::show::{SHOW, Show};
+use crate::text::{first, start_of};
 use crate::turn::{Effect, Request, Turn};
 
 /// The handler that runs before `start` if the disk is empty.
@@ -52,6 +53,7 @@ pub struct Script {
     properties: Vec<Observer>,
     nodes: RefCell<NodeList>,
     observes: bool,
+    show: Option<Show>,
     warnings: Vec<ScriptError>,
     running: Rc<RefCell<Running>>,
     meter: Rc<Meter>,
@@ -101,6 +103,14 @@ impl Script {
         let constants: BTreeMap<String, Dynamic> =
             scope.iter().map(|(name, _, value)| (name.to_owned(), value)).collect();
         let names = Rc::new(Names::of(text, &folded, &constants, &usage)?);
+        let mut warnings = usage.warnings(text, &written, &names);
+        // A script that reads the constant had a use of its own for it before the name was reserved.
+        let entries = constants.get(SHOW).filter(|_| !usage.uses(SHOW)).and_then(|it| it.as_map_ref().ok());
+        let show = entries.map(|entries| {
+            let (show, remarks) = Show::read(&entries, &names.fields);
+            warnings.extend(remarks.into_iter().map(|what| ScriptError::at(first(text, "const SHOW"), what)));
+            show
+        });
         running.replace(Running { names: Rc::clone(&names), constants, ..Running::default() });
         let calls = CallGraph::of(&written);
         let observer = |function: &str| Observer::of(function, &written, &calls);
@@ -115,7 +125,8 @@ impl Script {
             noting: OnceCell::new(),
             ast: ast.clone_functions_only(),
             markers,
-            warnings: usage.warnings(text, &written, &names),
+            show,
+            warnings,
             names,
             usage,
             calls,
@@ -147,6 +158,12 @@ impl Script {
     /// The names that the script uses.
     pub fn names(&self) -> &Names {
         &self.names
+    }
+
+    /// What the script asks the stage to show.
+    #[doc(hidden)]
+    pub fn show(&self) -> Option<&Show> {
+        self.show.as_ref()
     }
 
     /// The items of a list that the script defines as a constant. Any other value is a single item.

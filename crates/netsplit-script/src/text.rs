@@ -38,8 +38,12 @@ pub(crate) fn comment<'a>(lines: impl Iterator<Item = &'a str>) -> String {
 
 /// The position of the first occurrence of a name in quotation marks.
 pub(crate) fn quoted(text: &str, name: &str) -> Position {
-    let quoted = format!("\"{name}\"");
-    let found = text.lines().enumerate().find_map(|(line, words)| Some((line, words.find(&quoted)?)));
+    first(text, &format!("\"{name}\""))
+}
+
+/// The position of the first occurrence of some code.
+pub(crate) fn first(text: &str, code: &str) -> Position {
+    let found = text.lines().enumerate().find_map(|(line, words)| Some((line, words.find(code)?)));
     found.map_or(Position::NONE, position)
 }
 

@@ -24,7 +24,7 @@ pub trait Properties<P: Protocol>: Clone + Footprint + 'static {
     fn after_step(&mut self, world: &World<P>, touched: Option<NodeId>, found: &mut Vec<Violation>);
     /// What it has recorded for a plot, up to the time `now`. Only an observer outlives the crash of a server.
     #[doc(hidden)]
-    fn plot(&self, _world: &World<P>, _now: SimTime) -> Plot {
+    fn plot(&self, _now: SimTime) -> Plot {
         Plot::default()
     }
 }

@@ -90,7 +90,13 @@ impl Config {
     pub(super) fn of(settings: &Settings) -> Result<Self, BadSetting> {
         let code = settings.choice("code");
         let (script, described) = known::understand(&text_of(code)).map_err(BadSetting::Combination)?;
-        Ok(Self { script, described, client_timeout: SimDuration(settings.number("client_timeout")) })
+        let presentation = script.show().map(|show| show.presentation.clone().into());
+        Ok(Self {
+            script,
+            described,
+            presentation,
+            client_timeout: SimDuration(settings.number("client_timeout")),
+        })
     }
 }
 

@@ -6,11 +6,14 @@
 //! | the protocol, its messages and its disk | here |
 //! | a server: its state, and the effects of its handlers | `server.rs` |
 //! | the description, derived from the script's declared names | `about.rs`, `shown.rs` |
+//! | what its `SHOW` asks for | `annotations.rs`, `plot.rs` |
 //! | the cache of compiled scripts | `known.rs` |
 //! | checking its properties, and what they see | `properties.rs`, `scene.rs` |
 
 mod about;
+mod annotations;
 mod known;
+mod plot;
 mod properties;
 mod scene;
 mod server;
@@ -20,6 +23,7 @@ use std::borrow::Cow;
 use std::rc::Rc;
 
 use netsplit_script::{Data, Script, classics};
+use netsplit_sim::describe::display::Presentation;
 use netsplit_sim::protocol;
 
 use crate::kit::prelude::*;
@@ -87,6 +91,7 @@ pub struct Config {
     pub script: Rc<Script>,
     /// The description of the script's declared names.
     described: &'static about::Description,
+    presentation: Option<Rc<Presentation>>,
     client_timeout: SimDuration,
 }
 

@@ -4,11 +4,13 @@ use std::rc::Rc;
 
 use netsplit_script::property::{Expected, Finding, Property};
 use netsplit_script::{Data, Script, ScriptError};
+use netsplit_sim::describe::display::Plot;
 use netsplit_sim::note;
 use netsplit_sim::run::Status;
 use netsplit_sim::time::SimTime;
 
 use super::about::rules;
+use super::plot::Recorder;
 use super::server::{LOOKS_EVERY, arguments};
 use super::{Config, Scripted, scene};
 use crate::kit::prelude::*;
@@ -31,6 +33,7 @@ pub struct ScriptProperties {
     last_fault: SimTime,
     /// Whether a server was paused or a wall was up after the last step.
     is_disturbed: bool,
+    recorder: Recorder,
 }
 
 #[derive(Clone, Copy, Debug, Default)]
@@ -61,6 +64,7 @@ impl Properties<Scripted> for ScriptProperties {
             memory: Some(Rc::new(Data::map())),
             last_fault: SimTime::ZERO,
             is_disturbed: false,
+            recorder: Recorder::new(config.script.show(), topology),
         }
     }
 
@@ -69,6 +73,7 @@ impl Properties<Scripted> for ScriptProperties {
     }
 
     fn after_step(&mut self, world: &World<Scripted>, touched: Option<NodeId>, found: &mut Vec<Violation>) {
+        self.recorder.after_step(world, touched);
         let server = touched.filter(|id| !id.is_client());
         if let Some((id, stopped)) = server.and_then(|id| Some((id, world.server(id)?.error()?))) {
             let note = Note::new(rules::MISTAKE, [node(id), note::text(&stopped)]);
@@ -83,6 +88,10 @@ impl Properties<Scripted> for ScriptProperties {
             self.evaluate(world, id, found);
         }
         self.report(world, server.is_some(), found);
+    }
+
+    fn plot(&self, now: SimTime) -> Plot {
+        self.recorder.plot(now)
     }
 }
 

@@ -1,15 +1,19 @@
 //! The view of a server that runs a script: its state by field name, the first short field as its badge, and
 //! its lists next to those of the other servers.
 
+use std::rc::Rc;
+
 use netsplit_script::Data;
 use netsplit_script::mistake::place_in;
+use netsplit_sim::describe::display::{Annotations, Presentation};
 use netsplit_sim::describe::{Field, LogCell, LogPanel, Panel, TablePanel};
 use netsplit_sim::note;
 use netsplit_sim::run::Run;
+use netsplit_sim::time::SimTime;
 
 use super::about::{CLIENT, rules};
 use super::properties::NO_MISTAKE;
-use super::{Config, Machine, Message, Scripted};
+use super::{Config, Machine, Message, Scripted, annotations};
 use crate::kit::prelude::*;
 
 /// The field that holds a server's role.
@@ -81,6 +85,14 @@ impl Describe for Scripted {
         let role = server.state.get(ROLE).and_then(|role| role.text());
         let place = role.and_then(|role| names.iter().position(|name| *name == role));
         CLIENT + 1 + place.unwrap_or(names.len()) as u16
+    }
+
+    fn presentation(config: &Config) -> Option<Rc<Presentation>> {
+        config.presentation.clone()
+    }
+
+    fn annotations(world: &World<Self>, now: SimTime) -> Annotations {
+        annotations::at(world, now)
     }
 
     fn client(_config: &Config, _id: NodeId, client: &Client) -> NodeView {

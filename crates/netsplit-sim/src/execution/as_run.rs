@@ -203,7 +203,7 @@ impl<P: Describe, O: Properties<P>> Run for Execution<P, O> {
     }
 
     fn plot(&self) -> Plot {
-        self.here.watch.plot(&self.here.world, self.now())
+        self.here.watch.plot(self.now())
     }
 
     fn graph(&self) -> Option<Rc<Graph>> {

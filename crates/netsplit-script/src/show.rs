@@ -1,0 +1,233 @@
+//! The constant `SHOW`, with which a script asks for names, a layout, arrows, labels and a figure.
+//!
+//! It never affects a run, so an entry that makes no sense is left out with a warning.
+
+use netsplit_sim::describe::display::{Arrangement, Figure, Presentation};
+use netsplit_words::say;
+use rhai::{Dynamic, Map};
+
+/// The name of the constant.
+pub(crate) const SHOW: &str = "SHOW";
+const ENTRIES: [&str; 11] = [
+    "names",
+    "layout",
+    "children",
+    "arrows",
+    "label",
+    "plot",
+    "total",
+    "clock",
+    "uncertainty",
+    "blocks",
+    "tip",
+];
+/// The entries that each ask for a figure.
+const FIGURES: [&str; 4] = ["plot", "total", "clock", "blocks"];
+/// Maximum number of characters in a server's name.
+const NAME: usize = 16;
+
+/// What a script wants to show. The strings name fields of a server's state.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct Show {
+    /// The part that is constant during a run.
+    pub presentation: Presentation,
+    /// The fields that point to other servers, the most important first.
+    pub arrows: Vec<String>,
+    /// The field that is written beside a server.
+    pub label: Option<String>,
+    /// The field that the figure shows.
+    pub figure: Option<String>,
+    /// The uncertainty of a clock.
+    pub uncertainty: Option<String>,
+    /// The id of the last block of a server's chain.
+    pub tip: Option<String>,
+}
+
+impl Show {
+    /// Reads the constant of a script that has these fields. Also returns the warnings about it.
+    pub(crate) fn read(entries: &Map, fields: &[String]) -> (Self, Vec<String>) {
+        let mut reader = Reader { entries, fields, warnings: Vec::new() };
+        reader.check_entries();
+        let (figure, field) = FIGURES.into_iter().find_map(|entry| reader.figure(entry)).unzip();
+        let label = reader.field("label");
+        let presentation = Presentation {
+            names: reader.names(),
+            arrangement: reader.arrangement(),
+            figure,
+            has_labels: label.is_some(),
+        };
+        let show = Self {
+            presentation,
+            arrows: reader.fields("arrows"),
+            label,
+            figure: field,
+            uncertainty: reader.field("uncertainty"),
+            tip: reader.field("tip"),
+        };
+        (show, reader.warnings)
+    }
+}
+
+struct Reader<'a> {
+    entries: &'a Map,
+    fields: &'a [String],
+    warnings: Vec<String>,
+}
+
+impl Reader<'_> {
+    fn check_entries(&mut self) {
+        let has = |entry: &str| self.entries.contains_key(entry);
+        for entry in self.entries.keys().filter(|entry| !ENTRIES.contains(&entry.as_str())) {
+            let known = ENTRIES.join(", ");
+            self.warnings.push(say!(
+                "SHOW has no entry {entry}; its entries are {known}",
+                entry = entry.as_str(),
+                known
+            ));
+        }
+        if FIGURES.into_iter().filter(|entry| has(entry)).count() > 1 {
+            self.warnings.push(say!("SHOW can have only one of {known}", known = FIGURES.join(", ")));
+        }
+        for (entry, other) in [("children", "layout"), ("uncertainty", "clock"), ("tip", "blocks")] {
+            if has(entry) && !has(other) {
+                self.warnings.push(say!("SHOW.{entry} has no effect without SHOW.{other}", entry, other));
+            }
+        }
+    }
+
+    fn figure(&mut self, entry: &str) -> Option<(Figure, String)> {
+        let field = self.field(entry)?;
+        let figure = match entry {
+            "plot" => Figure::Plot(field.replace('_', " ")),
+            "total" => Figure::Total(field.replace('_', " ")),
+            "clock" => Figure::Clocks,
+            _ => Figure::Blocks,
+        };
+        Some((figure, field))
+    }
+
+    fn field(&mut self, entry: &str) -> Option<String> {
+        let value = self.entries.get(entry)?;
+        self.existing(entry, value)
+    }
+
+    fn fields(&mut self, entry: &str) -> Vec<String> {
+        self.items(entry).iter().filter_map(|value| self.existing(entry, value)).collect()
+    }
+
+    fn existing(&mut self, entry: &str, value: &Dynamic) -> Option<String> {
+        let name = value.to_string();
+        if self.fields.contains(&name) {
+            return Some(name);
+        }
+        self.warnings.push(say!("SHOW.{entry} must name a field, but this.{name} is never set", entry, name));
+        None
+    }
+
+    /// The items of a list. Any other value is a single item.
+    fn items(&self, entry: &str) -> Vec<Dynamic> {
+        let Some(value) = self.entries.get(entry) else { return Vec::new() };
+        value.as_array_ref().map_or_else(|_| vec![value.clone()], |items| items.to_vec())
+    }
+
+    fn names(&mut self) -> Vec<String> {
+        let names = Vec::from_iter(self.items("names").iter().map(|name| name.to_string().trim().to_owned()));
+        let is_good = |(place, name): (usize, &String)| {
+            (1..=NAME).contains(&name.chars().count())
+                && !name.contains(char::is_control)
+                && !names[..place].contains(name)
+        };
+        if names.iter().enumerate().all(is_good) {
+            return names;
+        }
+        self.warnings.push(say!(
+            "the names in SHOW must differ, and have 1 to {most} characters on one line",
+            most = NAME
+        ));
+        Vec::new()
+    }
+
+    fn arrangement(&mut self) -> Arrangement {
+        match self.entries.get("layout").map(ToString::to_string).as_deref() {
+            None => Arrangement::Usual,
+            Some("ring") => Arrangement::Ring,
+            Some("tree") => Arrangement::Tree { children: self.children() },
+            Some(name) => {
+                let (constant, known) = ("SHOW.layout", "ring, tree");
+                self.warnings.push(say!(
+                    "{constant} must be one of {known}, not {name}",
+                    constant,
+                    known,
+                    name
+                ));
+                Arrangement::Usual
+            }
+        }
+    }
+
+    fn children(&mut self) -> u16 {
+        match self.entries.get("children").map(Dynamic::as_int) {
+            None => 2,
+            Some(Ok(count @ 1..)) => u16::try_from(count).unwrap_or(u16::MAX),
+            Some(_) => {
+                self.warnings.push(say!("SHOW.children must be a number of at least 1").to_owned());
+                2
+            }
+        }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::Script;
+
+    fn script(show: &str) -> Script {
+        Script::new(&format!("\nconst SHOW = {show};\nfn start() {{ this.next = 1; this.round_trip = 2; }}"))
+            .expect(show)
+    }
+
+    #[test]
+    fn entries_are_read_and_a_single_value_counts_as_a_list() {
+        let script = script(r#"#{ names: "Ada", layout: "tree", arrows: "next", plot: "round_trip" }"#);
+        let show = script.show().expect("it has the constant");
+        let expected = Presentation {
+            names: vec!["Ada".to_owned()],
+            arrangement: Arrangement::Tree { children: 2 },
+            figure: Some(Figure::Plot("round trip".to_owned())),
+            has_labels: false,
+        };
+        assert_eq!((&show.presentation, &show.arrows[..]), (&expected, &["next".to_owned()][..]));
+        assert_eq!(script.warnings(), []);
+    }
+
+    #[test]
+    fn an_entry_that_makes_no_sense_is_left_out_with_a_warning() {
+        for (show, expected) in [
+            (r#"#{ name: ["Ada"] }"#, "SHOW has no entry name; its entries are names, layout"),
+            (r#"#{ names: ["Ada", "Ada"] }"#, "must differ"),
+            (r#"#{ names: ["seventeen letters"] }"#, "1 to 16 characters"),
+            (r#"#{ names: ["a\nb"] }"#, "on one line"),
+            (r#"#{ layout: "star" }"#, "SHOW.layout must be one of ring, tree, not star"),
+            (r#"#{ plot: "rtt" }"#, "this.rtt is never set"),
+            (r#"#{ arrows: [7] }"#, "this.7 is never set"),
+            ("#{ children: 3 }", "SHOW.children has no effect without SHOW.layout"),
+        ] {
+            let script = script(show);
+            let [warning] = script.warnings() else { panic!("{show}: {:?}", script.warnings()) };
+            assert!(warning.what.contains(expected) && warning.line == 2, "{show}: {warning}");
+            assert_eq!(script.show(), Some(&Show::default()), "{show}");
+        }
+        for show in [r#"#{ plot: "next", clock: "next" }"#, r#"#{ layout: "tree", children: 0 }"#] {
+            assert_eq!(script(show).warnings().len(), 1, "{show}");
+        }
+    }
+
+    #[test]
+    fn a_script_may_have_a_constant_of_that_name_for_its_own_use() {
+        for text in ["const SHOW = true;", "const SHOW = #{ a: 1 }; fn start() { this.a = SHOW.a; }"] {
+            let script = Script::new(text).expect(text);
+            assert_eq!((script.show(), script.warnings()), (None, &[][..]), "{text}");
+        }
+    }
+}
