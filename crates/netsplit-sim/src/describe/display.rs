@@ -36,6 +36,8 @@ pub enum Arrangement {
 pub enum Figure {
     /// A number over time, with its name: a [`Plot`].
     Plot(String),
+    /// The sum of a number over the running servers, with its name: a [`Plot`] with one line.
+    Total(String),
     /// Each clock's difference from true time, with its uncertainty: a [`Plot`] in microseconds.
     Clocks,
     /// [Blocks](Annotations::blocks), each linked to its parent.
