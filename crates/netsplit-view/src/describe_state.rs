@@ -65,6 +65,7 @@ pub fn describe_state(run: &dyn Run, stage: &StagePicture) -> StateText {
             .sides
             .iter()
             .map(|side| format!("{}: {}", format::names(side.members.iter().copied()), side.text))
+            .map(|text| graph::named(run, text))
             .collect(),
         more_messages: flights.len().saturating_sub(MOST_MESSAGES),
         messages,

@@ -1,16 +1,20 @@
 //! The positions and sizes of servers and clients.
 
+mod clients;
+
 use std::collections::BTreeMap;
 use std::f64::consts::{FRAC_PI_2, PI, TAU};
 use std::rc::Rc;
 
 use netsplit_scenarios::run_record::RunRecord;
 use netsplit_sim::conditions::regions::Regions;
-use netsplit_sim::id::{NodeId, Topology};
+use netsplit_sim::id::{Link, NodeId, Topology};
 
+use crate::display::Plan;
 use crate::geometry::Point;
 use crate::graph::Diagram;
 use crate::regions;
+use crate::words_place::Area;
 
 /// The stage in pixels.
 #[derive(Clone, Copy, Debug, PartialEq)]
@@ -77,6 +81,7 @@ pub struct Layout {
     /// The clients that have a load.
     loaded: Vec<NodeId>,
     diagram: Option<Rc<Diagram>>,
+    plan: Option<Rc<Plan>>,
 }
 
 /// The ellipse on which servers are placed.
@@ -103,6 +108,7 @@ impl Layout {
             drawn_as,
             loaded,
             diagram: None,
+            plan: None,
         }
     }
 
@@ -140,6 +146,41 @@ impl Layout {
     #[doc(hidden)]
     pub fn diagram(&self) -> Option<&Diagram> {
         self.diagram.as_deref()
+    }
+
+    /// The positions before anybody was moved: the servers, then the clients that are drawn.
+    pub(crate) fn places(&self) -> &[Point] {
+        &self.places
+    }
+
+    pub(crate) fn set_places(&mut self, places: Vec<Point>) {
+        self.places = places;
+    }
+
+    /// The plan, in the layout of a scene whose run has a presentation.
+    pub(crate) fn plan(&self) -> Option<&Plan> {
+        self.plan.as_deref()
+    }
+
+    pub(crate) fn set_plan(&mut self, plan: Rc<Plan>) {
+        self.plan = Some(plan);
+    }
+
+    /// The areas of a presentation's labels and figure, in pixels from the corner of the board's box.
+    #[doc(hidden)]
+    pub fn reserved(&self) -> &[Area] {
+        self.plan().map(|plan| plan.reserved.as_slice()).unwrap_or_default()
+    }
+
+    /// Whether an arrow, a ring or a tree stands for this link, so that it shows only if there is something to see.
+    #[doc(hidden)]
+    pub fn is_implied(&self, link: Link) -> bool {
+        match &self.diagram {
+            Some(diagram) => !diagram.is_inside_card(link),
+            None => {
+                self.plan().is_some_and(Plan::has_shape) && !link.from.is_client() && !link.to.is_client()
+            }
+        }
     }
 
     /// The participant that this one is drawn as: the first client of its group, or else itself.
@@ -218,6 +259,9 @@ impl Layout {
         if let Some(diagram) = &self.diagram {
             return diagram.sizes;
         }
+        if let Some(plan) = &self.plan {
+            return plan.sizes;
+        }
         let servers = f64::from(self.topology.servers.max(1));
         let (rx, ry) = (RADII.x * stage.width / 1_000.0, RADII.y * stage.height / 1_000.0);
         // The approximate distance between neighbours on the innermost ring, at their closest.
@@ -269,57 +313,6 @@ fn rings(servers: u16) -> u16 {
 /// The size of a ring relative to the outermost.
 fn ring(number: u16) -> f64 {
     1.0 - 0.22 * f64::from(number)
-}
-
-/// Client placement.
-mod clients {
-    use super::{CENTRE, NodeId, Point, Topology};
-
-    /// The vertical spacing that a client's name and operation need.
-    const STEP: f64 = 190.0;
-    /// The spacing between columns of clients.
-    const COLUMN: f64 = 48.0;
-
-    /// Places clients in columns left and right of the ellipse, level with their home servers, then spreads
-    /// them out so that none overlap.
-    pub(super) fn places(topology: Topology, homes: &[Option<NodeId>], servers: &[Point]) -> Vec<Point> {
-        let home = |client: NodeId| {
-            let named = homes.get(usize::from(client.index())).copied().flatten();
-            let index = usize::from(named.map_or(0, NodeId::index));
-            servers.get(index).copied().unwrap_or(CENTRE)
-        };
-        let wanted: Vec<Point> = topology.clients().map(home).collect();
-        let mut sides: [Vec<usize>; 2] = [Vec::new(), Vec::new()];
-        for (client, at) in wanted.iter().enumerate() {
-            let right =
-                if (at.x - CENTRE.x).abs() < 1.0 { sides[0].len() > sides[1].len() } else { at.x > CENTRE.x };
-            sides[usize::from(right)].push(client);
-        }
-        let mut places = wanted.clone();
-        for (side, members) in sides.iter_mut().enumerate() {
-            members.sort_by(|&a, &b| wanted[a].y.total_cmp(&wanted[b].y));
-            spread(members, side == 1, &wanted, &mut places);
-        }
-        places
-    }
-
-    /// Stacks the clients of one side vertically. If there are too many, they alternate between up to four
-    /// columns, so that their squares do not touch.
-    fn spread(members: &[usize], right: bool, wanted: &[Point], places: &mut [Point]) {
-        let (top, bottom) = (150.0, 850.0);
-        let count = members.len() as f64;
-        let step = STEP.min((bottom - top) / (count - 1.0).max(1.0));
-        let columns = if members.len() > 6 { members.len().div_ceil(7).min(4) } else { 1 };
-        let middle = members.iter().map(|&m| wanted[m].y).sum::<f64>() / count.max(1.0);
-        let span = step * (count - 1.0).max(0.0);
-        let start = (middle - span / 2.0).min(bottom - span).max(top);
-        for (row, &member) in members.iter().enumerate() {
-            let outside = if columns == 1 { 75.0 } else { 30.0 };
-            let inward = outside + COLUMN * (row % columns) as f64;
-            places[member] =
-                Point::new(if right { 1_000.0 - inward } else { inward }, start + step * row as f64);
-        }
-    }
 }
 
 #[cfg(test)]

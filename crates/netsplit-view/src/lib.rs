@@ -6,6 +6,7 @@
 //! | points, polylines, sides | [`geometry`] |
 //! | node positions | [`layout`] |
 //! | a run with a graph as cards and arrows, and the names of its nodes | `graph` |
+//! | the names, ring or tree, arrows, labels and figure that a protocol asks for | `display` |
 //! | what a drawn wall cuts, where, and how it is moved | [`wall`], [`groups`] |
 //! | nodes, clients, links, walls on the stage | [`scene`], [`stage`], [`node_picture`], [`link_picture`], [`wall_picture`], `wall_form`, `placing` |
 //! | pixels of the stage, outlines, lines | [`board`], [`mod@outline`], [`path_data`], [`wall_lines`] |
@@ -40,6 +41,8 @@ mod client_group;
 pub mod condition_text;
 pub mod cone;
 pub mod describe_state;
+#[doc(hidden)]
+pub mod display;
 pub mod divergence;
 pub mod drawing;
 mod events_by_time;

@@ -4,11 +4,11 @@ use netsplit_sim::describe::{About, MessageKind, Role, Tone};
 use netsplit_sim::id::{NodeId, Step};
 use netsplit_sim::run::Run;
 
-use crate::graph;
 use crate::link_picture::{self, LinkPicture};
 use crate::node_picture::{self, ClientPicture, NodePicture};
 use crate::scene::Scene;
 use crate::wall_picture::{self, SideText, WallPicture};
+use crate::{display, graph};
 
 /// The view model of the stage.
 #[derive(Clone, Debug, PartialEq)]
@@ -39,8 +39,8 @@ pub fn stage(run: &dyn Run, scene: &Scene) -> StagePicture {
 /// Updates `before`, the stage at step `from`, after the same run has advanced with the same scene. Unchanged
 /// participants are reused, because describing a long log is slow.
 pub fn stage_after(before: &StagePicture, from: Step, run: &dyn Run, scene: &Scene) -> StagePicture {
-    if let Some(picture) = graph::picture(run, scene) {
-        return picture;
+    if scene.layout.diagram().is_some() || scene.layout.plan().is_some() {
+        return stage(run, scene);
     }
     let kept = |id: NodeId| run.changed_at(id) <= from;
     let nodes = before.nodes.iter().map(|old| match old.id {
@@ -58,7 +58,9 @@ pub fn stage_after(before: &StagePicture, from: Step, run: &dyn Run, scene: &Sce
 fn round(nodes: Vec<NodePicture>, clients: Vec<ClientPicture>, run: &dyn Run, scene: &Scene) -> StagePicture {
     let links = link_picture::links(run, scene);
     let (walls, sides) = (wall_picture::walls(run, scene), wall_picture::sides(run, scene));
-    StagePicture { nodes, clients, links, walls, sides }
+    let mut picture = StagePicture { nodes, clients, links, walls, sides };
+    display::annotate(run, scene, &mut picture);
+    picture
 }
 
 /// One entry of the legend.

@@ -104,6 +104,9 @@ impl<'board> WordsPlace<'board> {
             width: board.size.width,
             height: NAMES,
         }));
+        taken.extend(
+            layout.reserved().iter().map(|area| Area { corner: board.origin + area.corner, ..*area }),
+        );
         Self::among(taken, board).with_sides(sides, walls)
     }
 

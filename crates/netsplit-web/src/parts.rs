@@ -13,6 +13,7 @@ use netsplit_scenarios::lesson::content::LessonPlace;
 use netsplit_scenarios::link::Position;
 use netsplit_scenarios::needs;
 use netsplit_sim::run::Run;
+use netsplit_view::display::DISPLAYS;
 use netsplit_view::graph::GRAPHS;
 use netsplit_view::picture::{Options, Subject, What};
 use netsplit_view::verdict::Chip;
@@ -50,7 +51,7 @@ macro_rules! parts {
 
         /// All parts, in the order in which they are preloaded when none is needed immediately.
         pub(crate) fn all() -> impl Iterator<Item = &'static dyn AnyPart> {
-            [$(&$part as &dyn AnyPart),*].into_iter().chain(needs::parts()).chain([&GRAPHS as &dyn AnyPart])
+            [$(&$part as &dyn AnyPart),*].into_iter().chain(needs::parts()).chain([&GRAPHS as &dyn AnyPart, &DISPLAYS])
         }
     };
 }

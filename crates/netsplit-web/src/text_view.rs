@@ -1,6 +1,7 @@
 //! A text alternative to the stage: tables and lists that are always in the document.
 
 use netsplit_view::describe_state::describe_state;
+use netsplit_view::display::figure_sentence;
 use netsplit_view::layout::StageSize;
 use netsplit_view::sentence::{Filter, event_lines};
 use netsplit_view::stage::stage;
@@ -41,6 +42,7 @@ fn of_run(session: &Session, id: &'static str, title: &str) -> Html {
             <h2 {id}>{ title }</h2>
             <p>{ state.heading }</p>
             { list(say!("Participants"), state.nodes.into_iter().map(|(_, text)| text).collect()) }
+            { list(say!("The figure"), Vec::from_iter(figure_sentence(session.run()))) }
             { list(say!("Links that differ"), state.links) }
             { list(say!("Walls"), state.walls.into_iter().map(|(_, text)| text).collect()) }
             { list(say!("What each side can do"), state.sides) }

@@ -40,9 +40,14 @@ pub fn face(picture: &NodePicture, sizes: &Sizes) -> Vec<Content> {
         "transform" = ["scale(", &scale, "e-3)"].concat(),
     );
     let y = if picture.caption(sizes.node).is_some() { "0" } else { baseline(sizes) };
-    let small = if sizes.node < 18.0 { Some("is-small") } else { None };
+    let small = has_small_name(&picture.name, sizes.node).then_some("is-small");
     let name = element!("text", "class" = [Some("node-name"), small], "y" = y);
     vec![body.into(), name.words(picture.name.clone()).into()]
+}
+
+/// Whether a name is set in the smaller font, in an outline of this radius.
+pub(crate) fn has_small_name(name: &str, radius: f64) -> bool {
+    radius < 18.0 || svg::text_width(name, 15.0) > 2.0 * radius - 1.0
 }
 
 /// The baseline that centers a name in its outline.

@@ -59,6 +59,11 @@ pub(super) fn fit(run: &dyn Run, scene: &mut Scene) {
         })
     });
     scene.layout.set_diagram(diagram);
+    refit_walls(run, scene);
+}
+
+/// Gives each wall a line that separates the same nodes in the scene's layout.
+pub(crate) fn refit_walls(run: &dyn Run, scene: &mut Scene) {
     for (id, cuts) in run.walls() {
         let places = run.topology().everyone().map(|node| scene.layout.at(node)).collect();
         let key = (places, scene.sketches.remove(&id), cuts);

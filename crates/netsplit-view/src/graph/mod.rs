@@ -16,7 +16,7 @@ mod draw;
 mod fit;
 mod grid;
 mod members;
-mod names;
+pub(crate) mod names;
 mod packing;
 mod picking;
 #[cfg(test)]
@@ -28,6 +28,7 @@ use netsplit_sim::describe::graph::Graph;
 use netsplit_sim::run::Run;
 
 use crate::board::Board;
+use crate::display;
 use crate::scene::Scene;
 use crate::stage::StagePicture;
 
@@ -35,6 +36,7 @@ pub use area::Area;
 pub use card::Card;
 pub use diagram::{Diagram, at_of, point_of};
 pub use draw::Drawing;
+pub(crate) use fit::refit_walls;
 
 /// The entries to the code for graphs.
 pub struct Graphs {
@@ -49,11 +51,12 @@ pub static GRAPHS: LazyPart<Graphs> = lazy!(
     graphs: Graphs = Graphs { fit: fit::fit, picture: members::picture, draw: draw::draw, named: names::named }
 );
 
-/// The scene with the run's diagram in its layout, if the run has a graph.
+/// The scene with the run's diagram in its layout, if the run has a graph, or with the plan of its presentation.
 pub fn fitted(run: &dyn Run, mut scene: Scene) -> Scene {
     if let Ok(graphs) = GRAPHS.get() {
         (graphs.fit)(run, &mut scene);
     }
+    display::fit(run, &mut scene);
     scene
 }
 
@@ -67,7 +70,8 @@ pub fn drawing(run: &dyn Run, scene: &Scene, board: &Board) -> Option<Drawing> {
     Some((GRAPHS.get().ok()?.draw)(run, scene.layout.diagram()?, board))
 }
 
-/// A text for readers, with the graph's names in place of `n1` and `c1`. Applying it twice changes nothing more.
+/// A text for readers, with the names of the graph or the presentation in place of `n1` and `c1`. Applying it
+/// twice changes nothing more.
 pub fn named(run: &dyn Run, mut text: String) -> String {
     rename(run, &mut text);
     text
@@ -78,4 +82,5 @@ pub fn rename(run: &dyn Run, text: &mut String) {
     if let (Some(graph), Ok(graphs)) = (run.graph(), GRAPHS.get()) {
         *text = (graphs.named)(&graph, text);
     }
+    display::rename(run, text);
 }

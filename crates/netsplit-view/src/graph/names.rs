@@ -22,14 +22,14 @@ pub(super) fn named(graph: &Graph, text: &str) -> String {
 }
 
 /// An author may call a part `n1`. An invisible word joiner keeps that name from being taken for an id later.
-fn protected(name: &str) -> String {
+pub(crate) fn protected(name: &str) -> String {
     replaced(name, &|_, rest| Some(([rest.get(..1)?, "\u{2060}"].concat(), 1)))
 }
 
 /// Given an id and the text from there on, returns what to write and how many bytes that replaces.
 type Replace<'a> = &'a dyn Fn(NodeId, &str) -> Option<(String, usize)>;
 
-fn replaced(text: &str, replace: Replace<'_>) -> String {
+pub(crate) fn replaced(text: &str, replace: Replace<'_>) -> String {
     let mut result = String::with_capacity(text.len());
     let mut rest = text;
     while let Some(start) = rest.find(char::is_alphanumeric) {
@@ -47,6 +47,6 @@ fn replaced(text: &str, replace: Replace<'_>) -> String {
 }
 
 /// The letters and digits at the start of a text.
-fn word(text: &str) -> &str {
+pub(crate) fn word(text: &str) -> &str {
     text.split(|letter: char| !letter.is_alphanumeric()).next().unwrap_or_default()
 }

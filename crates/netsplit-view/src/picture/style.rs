@@ -13,7 +13,7 @@ use super::measure::MONO;
 use super::{Role, Theme};
 
 /// The page's style sheets for drawings.
-const SHEETS: [&str; 8] = [
+const SHEETS: [&str; 9] = [
     include_str!("../../../../www/components/stage.css"),
     include_str!("../../../../www/components/fault.css"),
     include_str!("../../../../www/components/wall.css"),
@@ -22,6 +22,7 @@ const SHEETS: [&str; 8] = [
     include_str!("../../../../www/components/history.css"),
     include_str!("../../../../www/components/metrics.css"),
     include_str!("../../../../www/components/graph.css"),
+    include_str!("../../../../www/components/display.css"),
 ];
 
 /// The properties that SVG also accepts as attributes.

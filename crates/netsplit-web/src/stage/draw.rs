@@ -41,10 +41,11 @@ impl Layers<'_> {
         html! {
             <>
                 { self.regions() }
-                { self.graph() }
+                { self.structure() }
                 <g>{ self.links(false) }</g>
                 <g>{ for self.shown.picture.walls.iter().map(|wall| self.wall(wall)) }</g>
                 { self.ghost() }
+                { self.labels_and_figure() }
                 { self.queues() }
                 <g>{ for self.shown.picture.nodes.iter().map(|node| self.node(node)) }</g>
                 <g>{ for self.shown.picture.clients.iter().map(|client| self.client(client)) }</g>
@@ -60,24 +61,34 @@ impl Layers<'_> {
         regions.map_or_else(Html::default, |all| part(region::areas(all, &self.controller.board, false)))
     }
 
-    /// The cards and arrows, over the links between cards.
-    fn graph(&self) -> Html {
-        let Some(graph) = &self.shown.graph else { return Html::default() };
+    /// The cards and arrows, or the ring or tree, over the links that they stand for.
+    fn structure(&self) -> Html {
+        let content = match (&self.shown.graph, &self.shown.display) {
+            (Some(graph), _) => &graph.content,
+            (None, Some(display)) => &display.lines,
+            (None, None) => return Html::default(),
+        };
         html! {
             <>
                 <g class="outer-links">{ self.links(true) }</g>
-                { part(graph.content.clone()) }
+                { part(content.clone()) }
             </>
         }
     }
 
-    /// The links between cards, or all others.
-    fn links(&self, between_cards: bool) -> Html {
-        let diagram = self.controller.scene.layout.diagram();
-        let links = self.shown.picture.links.iter().filter(|link| {
-            diagram.is_some_and(|diagram| !diagram.is_inside_card(LinkId::new(link.a, link.b)))
-                == between_cards
-        });
+    fn labels_and_figure(&self) -> Html {
+        self.shown.display.as_ref().map_or_else(Html::default, |display| part(display.words.clone()))
+    }
+
+    /// The links that the structure stands for, or all others.
+    fn links(&self, implied: bool) -> Html {
+        let layout = &self.controller.scene.layout;
+        let links = self
+            .shown
+            .picture
+            .links
+            .iter()
+            .filter(|link| layout.is_implied(LinkId::new(link.a, link.b)) == implied);
         links.map(|link| self.link(link)).collect()
     }
 

@@ -22,7 +22,8 @@ const ROOM: (f64, f64) = (190.0, 200.0);
 pub fn free_corner(layout: &Layout, board: &Board) -> Option<Corner> {
     let width = ROOM.0.min(board.element.width * 0.4);
     let places = layout.topology().everyone().map(|id| board.to_px(layout.at(id)));
-    let beside = places.filter(|at| at.x < width).collect::<Vec<_>>();
+    let reserved = layout.reserved().iter().map(|area| board.origin + area.corner);
+    let beside = places.chain(reserved).filter(|at| at.x < width).collect::<Vec<_>>();
     if beside.iter().all(|at| at.y > ROOM.1) {
         Some(Corner::Upper)
     } else if beside.iter().all(|at| at.y < board.element.height - ROOM.1) {

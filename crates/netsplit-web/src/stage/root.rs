@@ -4,8 +4,9 @@ use std::cell::RefCell;
 use std::collections::BTreeSet;
 use std::rc::Rc;
 
+use netsplit_parts::Missing;
+use netsplit_view::display::missing_part;
 use netsplit_view::flights::Motion;
-use netsplit_view::graph::GRAPHS;
 use netsplit_words::say;
 use web_sys::{FocusEvent, HtmlCanvasElement, KeyboardEvent};
 use yew::prelude::{
@@ -39,7 +40,7 @@ use netsplit_view::board::Board;
 #[component]
 pub fn Stage(props: &StageProps) -> Html {
     let (root, canvas) = (use_node_ref(), use_node_ref());
-    let has_code = use_graph_code(props.app.read(|model| model.side(props.side).run().graph().is_some()));
+    let has_code = use_drawing_code(props.app.read(|model| missing_part(model.side(props.side).run())));
     let size = use_size(&root).filter(|_| has_code);
     let (width, height) = size.unwrap_or((1_044.0, 582.0));
     let board = Board::new(width, height);
@@ -80,17 +81,16 @@ pub fn Stage(props: &StageProps) -> Html {
     stage(props, &layers, size.is_some(), canvas)
 }
 
-/// Returns whether the run can be drawn. If it has a graph, this loads the code for graphs and renders again.
+/// Returns whether the run can be drawn. If that needs a missing part, this loads it and renders again.
 #[hook]
-fn use_graph_code(has_graph: bool) -> bool {
-    let has_code = !has_graph || GRAPHS.get().is_ok();
+fn use_drawing_code(missing: Option<Missing>) -> bool {
     let update = use_force_update();
-    use_effect_with(has_code, move |has_code| {
-        if !*has_code {
-            when_possible(move || GRAPHS.get().map(|_| update.force_update()));
+    use_effect_with(missing, move |missing| {
+        if let Some(Missing(part)) = *missing {
+            when_possible(move || part.missing().map_or(Ok(()), Err).map(|()| update.force_update()));
         }
     });
-    has_code
+    missing.is_none()
 }
 
 /// Returns the brush, which paints every frame once it has a canvas and is updated whenever the content changes.
@@ -135,12 +135,14 @@ fn stage(props: &StageProps, layers: &Layers<'_>, is_measured: bool, canvas: Nod
         servers = topology.servers,
         clients = topology.clients,
     );
+    // A crowd of servers is drawn like the members of a card.
+    let is_small = shown.graph.is_some() || shown.scene.layout.sizes(shown.scene.size).is_tight();
     let doubt = if props.embedded { Html::default() } else { find::opener(&props.app, "verdict-doubt") };
     html! {
         <div ref={controller.root.clone()} class={classes!("stage", shown.dim.blind.then_some("is-blind"))} data-tool={tool_name(props.tool)} onkeydown={on_key(controller)}
             onfocusin={on_focus(controller)} oncontextmenu={on_menu(controller)}>
             { head(shown.headline.as_ref(), shown.papers, &shown.chips, &on_claim(controller), doubt) }
-            <svg class={classes!("stage-svg", shown.graph.is_some().then_some("has-graph"))} role="group" aria-label={label}>
+            <svg class={classes!("stage-svg", is_small.then_some("has-graph"))} role="group" aria-label={label}>
                 <rect class="stage-ground" width="100%" height="100%" />
                 { if is_measured { layers.draw() } else { Html::default() } }
             </svg>

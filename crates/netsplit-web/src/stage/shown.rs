@@ -9,6 +9,7 @@ use netsplit_sim::id::{NodeId, WallId};
 use netsplit_sim::run::Run;
 use netsplit_sim::time::SimTime;
 use netsplit_view::describe_state;
+use netsplit_view::display;
 use netsplit_view::drawing::{Content, load};
 use netsplit_view::flights::{Dot, Flights, Motion};
 use netsplit_view::geometry::Point;
@@ -24,6 +25,7 @@ use netsplit_view::wall_lines::WallLines;
 use super::dim::Dim;
 use super::flight_stops::FlightStop;
 use crate::model::Model;
+use crate::msg::Selection;
 use crate::stage_contract::Side;
 use netsplit_view::board::Board;
 
@@ -40,6 +42,8 @@ pub struct StageSnapshot {
     pub queues: Vec<Content>,
     /// The cards and arrows of a run that has a graph.
     pub graph: Option<Drawing>,
+    /// The ring or tree, arrows, labels and figure of a run that has a presentation.
+    pub display: Option<display::Drawing>,
     /// The headline that describes what is happening.
     pub headline: Option<Headline>,
     /// The papers that the headline may cite.
@@ -81,6 +85,10 @@ impl StageSnapshot {
         let flaws = session.scenario().flaws.iter().map(String::as_str);
         let mut chips = verdict::chips_with(run, flaws, model.judged(side));
         chips.iter_mut().for_each(|chip| graph::rename(run, &mut chip.text));
+        let selected = match model.ui().selection {
+            Some(Selection::Node(id)) if !id.is_client() => Some(id),
+            _ => None,
+        };
         Self {
             picture: Rc::new(picture),
             bars: wall_form::bars(run, &scene, board),
@@ -90,6 +98,7 @@ impl StageSnapshot {
                 load::queues(run, &scene.layout, board)
             },
             graph: graph::drawing(run, &scene, board),
+            display: display::drawing(run, &scene, board, selected),
             headline: sentence::headline(run),
             papers: run.papers(),
             chips,

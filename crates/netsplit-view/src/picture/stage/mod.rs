@@ -8,6 +8,7 @@ use netsplit_sim::id::Link;
 use netsplit_sim::run::Run;
 
 use crate::board::Board;
+use crate::display;
 use crate::drawing::element::element;
 use crate::drawing::{Content, client, link, load, node, region, store, tone_class, wall as drawn_wall};
 use crate::flights::{Flights, Motion};
@@ -43,8 +44,8 @@ struct DrawContext {
 pub(super) fn draw(markup: &mut Markup, subject: &Subject<'_>, options: &Options) {
     let ground = ground(subject, options);
     let drawing = graph::drawing(subject.run, &ground.scene, &ground.board);
-    let writer =
-        Writer::new(options.theme, if drawing.is_some() { "stage-svg has-graph" } else { "stage-svg" });
+    let is_small = drawing.is_some() || ground.sizes.is_tight();
+    let writer = Writer::new(options.theme, if is_small { "stage-svg has-graph" } else { "stage-svg" });
     let mut write = |content: Content| {
         if let Content::Element(element) = content {
             writer.write(markup, &element);
@@ -53,24 +54,25 @@ pub(super) fn draw(markup: &mut Markup, subject: &Subject<'_>, options: &Options
     if let Some(regions) = ground.scene.layout.regions() {
         write(region::areas(regions, &ground.board, options.words));
     }
-    let (outer, inner): (Vec<&LinkPicture>, Vec<&LinkPicture>) =
-        ground.picture.links.iter().partition(|link| {
-            ground
-                .scene
-                .layout
-                .diagram()
-                .is_some_and(|diagram| !diagram.is_inside_card(Link::new(link.a, link.b)))
-        });
-    // Between cards, the arrow stands for the links that have no fault.
+    let (outer, inner): (Vec<&LinkPicture>, Vec<&LinkPicture>) = ground
+        .picture
+        .links
+        .iter()
+        .partition(|link| ground.scene.layout.is_implied(Link::new(link.a, link.b)));
+    // An arrow, a ring or a tree stands for the links that have no fault.
     outer
         .into_iter()
         .filter(|link| link::state(link) != [None, None])
         .for_each(|link| write(ground.link(link)));
     let (cards, standby) = drawing.map_or((Content::Nothing, Vec::new()), |all| (all.content, all.standby));
     write(cards);
+    let (lines, texts) = display::drawing(subject.run, &ground.scene, &ground.board, None)
+        .map_or((Content::Nothing, Content::Nothing), |all| (all.lines, all.words));
+    write(lines);
     inner.into_iter().for_each(|link| write(ground.link(link)));
     let bars = wall_form::bars(subject.run, &ground.scene, &ground.board);
     ground.picture.walls.iter().for_each(|wall| write(ground.wall(wall, bars.get(&wall.id))));
+    write(texts);
     ground
         .picture
         .nodes

@@ -4,7 +4,7 @@ use netsplit_scenarios::open::open;
 use netsplit_scenarios::run_record::RunRecord;
 use netsplit_sim::run::Run;
 use netsplit_sim::time::{SimDuration, SimTime};
-use netsplit_view::graph::GRAPHS;
+use netsplit_view::display::missing_part;
 use netsplit_view::picture::{Options, Subject, Theme, What};
 
 use super::entry::Entry;
@@ -27,8 +27,8 @@ impl Scene {
         let svg = ANALYSIS.get().ok()?.svg;
         let record = entry.record()?;
         let mut run = open(&record).ok()?;
-        if run.graph().is_some() {
-            GRAPHS.get().ok()?;
+        if missing_part(&*run).is_some() {
+            return None;
         }
         let from = telling(&record, &*run);
         run.seek(from).ok()?;
