@@ -10,6 +10,8 @@ use std::{env, fs};
 
 use serde_json::{Value, json};
 
+#[path = "build/course_plan.rs"]
+mod course_plan;
 #[path = "src/defaults.rs"]
 mod defaults;
 #[path = "src/lesson/markdown/mod.rs"]
@@ -39,6 +41,7 @@ fn main() {
     write("lessons.rs", &tables);
     println!("cargo:rerun-if-changed={EXERCISES}");
     write("exercises.rs", &exercises());
+    write("course_plan.rs", &course_plan::table());
     let mut items = read_gallery(Path::new("gallery"));
     sort_as_a_course(&mut items);
     write("gallery.rs", &gallery(&items));

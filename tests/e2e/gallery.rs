@@ -91,6 +91,29 @@ async fn the_same_seed_gives_the_same_run_another_seed_another_and_reset_the_fir
     .await;
 }
 
+#[tokio::test]
+async fn the_course_remembers_what_was_opened_after_a_reload() {
+    tell("the-course", async |story| {
+        let page = story.open("").await;
+        page.click("button(/^Raft/)").await;
+        page.until("it is the first week", "button(/^Week 1 of 13 Next: What is a distributed/)").await;
+        page.click("button(/^Start the course$/)").await;
+        page.until("its first lesson is open", "!dialog(/./) && /lesson=what-is-a-/.test(location.hash)")
+            .await;
+
+        page.go("?again").await;
+        page.click("button(/^Raft/)").await;
+        page.until("the course can be continued", "button(/^Continue the course$/)").await;
+        page.click("button(/^Week 1 of 13 Next: The first cut/)").await;
+        let mark = "field(/^Opened: What is a distributed/)";
+        page.until("the first lesson is marked", &format!("{mark}?.checked")).await;
+        page.picture("the-course").await;
+        page.click(mark).await;
+        page.until("nothing is marked", "button(/^Start the course$/)").await;
+    })
+    .await;
+}
+
 /// Returns the digest forty events after the start.
 async fn forward(page: &Page) -> String {
     page.keys(&["Alt+l"; 40]).await;

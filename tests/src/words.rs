@@ -6,6 +6,7 @@ use std::path::{Path, PathBuf};
 
 use netsplit_scenarios::code::is_opened_by;
 use netsplit_scenarios::course::card;
+use netsplit_scenarios::course_plan::weeks;
 use netsplit_scenarios::gallery::gallery;
 use netsplit_scenarios::open::open;
 use netsplit_scenarios::registry::protocols;
@@ -48,7 +49,7 @@ pub fn messages() -> BTreeMap<String, PathBuf> {
     found
 }
 
-/// Returns the descriptive text of the gallery's documents and the protocols' tables.
+/// Returns the descriptive text of the gallery's documents, the course plan and the protocols' tables.
 pub fn documents() -> BTreeMap<String, PathBuf> {
     let items = gallery()
         .iter()
@@ -58,6 +59,8 @@ pub fn documents() -> BTreeMap<String, PathBuf> {
         let texts = about.texts().into_iter().filter(|text| text.chars().any(char::is_alphabetic));
         found.extend(texts.map(|text| (text.to_owned(), PathBuf::from(about.name))));
     }
+    let plan = weeks().iter().flat_map(|week| [week.title, week.aims]);
+    found.extend(plan.map(|text| (text.to_owned(), PathBuf::from("courses/plan.md"))));
     found.extend(sentences_of_texts().into_iter().map(|text| (text, PathBuf::from("classics"))));
     found
 }

@@ -11,6 +11,7 @@
 //! | links that passed through email, chat, a form or a web page | [`links_in_text`], `link_repair` |
 //! | scenarios bundled with the page | [`gallery`] |
 //! | their topics in course order | [`course`] |
+//! | a course, week by week | `course_plan` |
 //! | editing a record: conditions, participants, regions of real clouds | `conditions`, `participants`, [`region_presets`] |
 //! | load and fault rules in a scenario | `extension` |
 //! | service maps in a scenario | `service_map` |
@@ -52,6 +53,8 @@ pub mod code;
 mod codec;
 mod conditions;
 pub mod course;
+#[doc(hidden)]
+pub mod course_plan;
 #[doc(hidden)]
 pub mod crash_while_sending;
 mod defaults;

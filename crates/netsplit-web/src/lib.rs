@@ -19,7 +19,7 @@
 //! | lessons | [`lesson`] |
 //! | shared widgets and helpers | [`button`], [`citation`], [`copying`], [`icon`], [`tone`], [`popover`], [`decimal`], `form`, [`parameter`], [`delayed_task`] |
 //! | screen reader support | [`text_view`], and the live regions of [`app`] |
-//! | the user's earlier protocols, kept in the browser | [`own_protocols`] |
+//! | the user's earlier protocols and place in the course, kept in the browser | [`own_protocols`], [`course_progress`] |
 //! | opening files and URLs | [`opening`] |
 //! | how a release is split, and how its parts are lazily loaded | `parts`, `loading` |
 //! | state that survives a panic, and browser services | [`panic_hook`], [`offline`], [`browser`] |
@@ -35,6 +35,7 @@ pub mod browser;
 pub mod button;
 pub mod citation;
 pub mod copying;
+pub mod course_progress;
 pub mod decimal;
 pub mod delayed_task;
 pub mod dialog;

@@ -6,6 +6,7 @@ mod asking;
 mod both_runs;
 mod code;
 mod comparing;
+mod course_progress;
 mod crash_while_sending;
 mod diagram;
 mod drafts;

@@ -37,16 +37,18 @@ fn card(app: &AppHandle, exercise: &Listed) -> Html {
     }
 }
 
-/// The documents come with the Code panel, so that a link to a lesson does not wait for them.
 fn opens(app: &AppHandle, name: &'static str) -> Callback<MouseEvent> {
     let app = app.clone();
-    Callback::from(move |_| {
-        let app = app.clone();
-        loading::when_possible(move || {
-            if let Some(document) = (ANALYSIS.get()?.shipped_exercise)(name) {
-                app.send(Msg::OpenDocument { text: document.to_owned(), fragment: String::new() });
-            }
-            Ok(())
-        });
-    })
+    Callback::from(move |_| open(&app, name))
+}
+
+/// Opens an exercise. The documents come with the Code panel, so that a link to a lesson does not wait for them.
+pub(super) fn open(app: &AppHandle, name: &'static str) {
+    let app = app.clone();
+    loading::when_possible(move || {
+        if let Some(document) = (ANALYSIS.get()?.shipped_exercise)(name) {
+            app.send(Msg::OpenDocument { text: document.to_owned(), fragment: String::new() });
+        }
+        Ok(())
+    });
 }

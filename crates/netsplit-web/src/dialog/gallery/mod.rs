@@ -1,6 +1,7 @@
 //! Choosing a lesson or a scenario by topic, difficulty or keyword, with thumbnails of the actual runs.
 
 mod card;
+mod course;
 mod entry;
 mod exercises;
 mod own;
@@ -20,6 +21,7 @@ use crate::msg::{Dialog, Msg};
 use crate::stage_contract::AppHandle;
 
 use card::{PICTURE, card, level};
+use course::CourseSection;
 use own::OwnSection;
 use search::{GallerySearch, Group};
 use thumbs::Thumbs;
@@ -95,6 +97,7 @@ impl Component for Gallery {
                     <p class="unseen" role="status">{ number(&found) }</p>
                     if self.search == GallerySearch::default() {
                         <OwnSection app={app.clone()} />
+                        <CourseSection app={app.clone()} />
                     }
                     if found.is_empty() {
                         <p class="nothing">{ say!("Nothing found. Try another word, such as wall, vote or \

@@ -1,0 +1,38 @@
+//! Reads the weeks of `courses/plan.md` into a table. `courses/README.md` describes the format.
+
+use std::fs;
+
+const PLAN: &str = "../../courses/plan.md";
+
+/// The code of the table.
+pub fn table() -> String {
+    println!("cargo:rerun-if-changed={PLAN}");
+    println!("cargo:rerun-if-changed=build/course_plan.rs");
+    let text = fs::read_to_string(PLAN).unwrap_or_else(|error| panic!("{PLAN}: {error}"));
+    let weeks: String =
+        (1..).zip(text.split("\n## ").skip(1)).map(|(number, text)| week(number, text)).collect();
+    format!("static WEEKS: &[Week] = &[\n{weeks}];\n")
+}
+
+fn week(number: u32, text: &str) -> String {
+    let mut lines = text.lines().map(str::trim).filter(|line| !line.is_empty());
+    let heading = format!("Week {number}: ");
+    let title = lines.next().and_then(|line| line.strip_prefix(&heading));
+    let title = title.unwrap_or_else(|| panic!("{PLAN}: expected the heading `## {heading}…`"));
+    let (lists, aims): (Vec<&str>, Vec<&str>) = lines.partition(|line| line.starts_with("- "));
+    let aims = aims.join(" ");
+    let items: String = lists.into_iter().map(items).collect();
+    format!("Week {{ title: {title:?}, aims: {aims:?}, items: &[{items}] }},\n")
+}
+
+/// The items of one line, whose names stand between backticks.
+fn items(line: &str) -> String {
+    let (kind, names) = match line.split_once(':') {
+        Some(("- Lessons", names)) => ("Lesson", names),
+        Some(("- Scenarios", names)) => ("Scenario", names),
+        Some(("- Exercise", names)) => ("Exercise", names),
+        _ => panic!("{PLAN}: expected `Lessons:`, `Scenarios:` or `Exercise:` in: {line}"),
+    };
+    let item = |name: &str| format!("Item {{ kind: Kind::{kind}, name: {name:?} }}, ");
+    names.split('`').skip(1).step_by(2).map(item).collect()
+}

@@ -1,0 +1,75 @@
+//! The user's place in the course plan.
+
+use netsplit_scenarios::course_plan::{self, Item, Kind};
+use netsplit_web::course_progress::{CourseProgress, is_offered};
+use netsplit_web::model::cold_start;
+use netsplit_web::options::Options;
+
+/// The progress after opening these items, with a round trip through storage.
+fn after(items: &[Item]) -> CourseProgress {
+    let mut progress = CourseProgress::default();
+    for item in items {
+        progress.set(*item, true);
+    }
+    CourseProgress::from_json(&progress.to_json())
+}
+
+fn week(index: usize) -> &'static [Item] {
+    course_plan::weeks()[index].items
+}
+
+#[test]
+fn continuing_visits_every_item_in_order_and_then_ends() {
+    let mut progress = CourseProgress::default();
+    for (index, item) in course_plan::items() {
+        assert_eq!(progress.upcoming(), Some((index, item)));
+        progress.set(item, true);
+    }
+    assert_eq!(progress.upcoming(), None);
+}
+
+#[test]
+fn someone_who_joins_in_week_five_continues_there() {
+    assert_eq!(after(&week(4)[..1]).upcoming(), Some((4, week(4)[1])));
+    assert_eq!(after(week(4)).upcoming(), Some((5, week(5)[0])));
+}
+
+#[test]
+fn skipped_items_come_after_the_last_week() {
+    assert_eq!(after(week(12)).upcoming(), Some((0, week(0)[0])));
+}
+
+#[test]
+fn unmarking_the_latest_item_offers_it_again() {
+    let mut progress = after(&week(0)[..2]);
+    progress.set(week(0)[1], false);
+    assert_eq!(progress.upcoming(), Some((0, week(0)[1])));
+}
+
+#[test]
+fn a_lesson_does_not_count_for_the_exercise_of_the_same_name() {
+    let progress = CourseProgress::from_json(r#"["lesson=exactly-once"]"#);
+    let namesakes = week(0).iter().filter(|item| item.name == "exactly-once");
+    let marks = Vec::from_iter(namesakes.map(|item| (item.kind, progress.has(*item))));
+    assert_eq!(marks, [(Kind::Lesson, true), (Kind::Exercise, false)]);
+}
+
+#[test]
+fn stored_garbage_counts_as_no_progress() {
+    for json in ["", "null", "{}", "[1, 2]", "[\"lesson=first-cut\"", "[\"<b>\", \"lesson=\"]"] {
+        assert!(CourseProgress::from_json(json).is_empty(), "{json}");
+    }
+}
+
+#[test]
+fn unknown_and_repeated_items_are_dropped_and_the_others_kept() {
+    let progress = CourseProgress::from_json(r#"["lesson=first-cut", "lesson=gone", "lesson=first-cut"]"#);
+    assert_eq!(progress.to_json(), r#"["lesson=first-cut"]"#);
+}
+
+#[test]
+fn an_embedded_page_does_not_offer_the_course() {
+    let page = |query: &str| cold_start("", Options::parse(query), false);
+    assert!(is_offered(&page("")));
+    assert!(!is_offered(&page("?embed=1")));
+}
