@@ -32,7 +32,7 @@ fn sources() -> Vec<Source> {
     let files = entries.map(|entry| entry.expect("an entry can be read").path());
     let solutions = files.filter(|file| code::is_named_so(&file.to_string_lossy()));
     let mut sources = Vec::from_iter(solutions.map(|file| Source::read(&file)));
-    sources.sort_by_key(|source| source.settings["level"].as_integer());
+    sources.sort_by_key(|source| (source.settings["level"].as_integer(), source.name.clone()));
     sources
 }
 
@@ -83,9 +83,9 @@ fn the_files_are_made_from_the_reference_solutions() {
 }
 
 #[test]
-fn all_eight_are_shipped_from_easy_to_hard() {
+fn all_thirteen_are_shipped_from_easy_to_hard() {
     let sources = sources();
-    assert_eq!((sources.len(), shipped::all().len()), (8, 8));
+    assert_eq!((sources.len(), shipped::all().len()), (13, 13));
     for (listed, source) in shipped::all().iter().zip(sources) {
         assert_eq!((listed.name, listed.title), (&*source.name, source.exercise.title()));
         assert!(!listed.summary.is_empty(), "{}", listed.name);

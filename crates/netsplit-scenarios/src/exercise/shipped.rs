@@ -12,7 +12,7 @@ pub struct Listed {
     pub title: &'static str,
     /// The first sentence of its task.
     pub summary: &'static str,
-    /// Its position in the course, starting at one.
+    /// Its position from easy to hard, starting at one. Exercises may share a position.
     pub level: u8,
 }
 
