@@ -39,7 +39,7 @@ const ARROWS: &[(&str, Option<&[&str]>)] = &[
     ("netsplit-parts", Some(&[])),
     ("netsplit-sim", Some(&["netsplit-derive", "netsplit-words"])),
     ("netsplit-checkers", Some(&["netsplit-words"])),
-    ("netsplit-script", Some(&["netsplit-sim", "netsplit-words"])),
+    ("netsplit-script", Some(&["netsplit-sim", "netsplit-parts", "netsplit-words"])),
     ("netsplit-map", Some(&["netsplit-sim", "netsplit-words"])),
     ("netsplit-protocols", Some(&["netsplit-sim", "netsplit-map", "netsplit-script", "netsplit-words"])),
     (

@@ -8,6 +8,7 @@ use netsplit_scenarios::profile::FaultKind::{self, Crash, Cut, Duplication, Loss
 use netsplit_scenarios::promises::{PROMISES, Promise, promises};
 use netsplit_scenarios::registry;
 use netsplit_scenarios::run_record::RunRecord;
+use netsplit_script::classics;
 use netsplit_seeds::scaled;
 use netsplit_sim::conditions::Condition;
 use netsplit_sim::conditions::capacity::Capacity;
@@ -33,7 +34,7 @@ fn trial(maker: &str, seed: u64) -> RunRecord {
     let (protocol, fixed) = match maker.split_once('/') {
         Some((protocol, design)) => (protocol, named("design", design)),
         None if registry::about(maker).is_some() => (maker, Vec::new()),
-        None => ("script", named("code", &format!("{maker}@2"))),
+        None => ("script", named("code", latest(maker))),
     };
     let faults = if matches!(maker, "snapshot" | "byzantine-generals") { &FAULTS[1..] } else { FAULTS };
     let mut record = Trials { protocol, fixed: &fixed, faults, names_replicas: false }.trial(seed);
@@ -47,6 +48,11 @@ fn trial(maker: &str, seed: u64) -> RunRecord {
     scenario.network.link.fifo = maker == "snapshot";
     scenario.until = SimTime::from_millis(5_000);
     record
+}
+
+/// The latest revision of a classic.
+fn latest(classic: &str) -> &'static str {
+    classics::latest().find(|name| name.split('@').next() == Some(classic)).expect(classic)
 }
 
 /// Like `trial`, but in the weakest model in which the promise holds.
@@ -125,6 +131,11 @@ fn has_happened(maker: &str, run: &dyn Run) -> bool {
             .map(|id| field(*id, "suspects"))
             .all(|suspects| down.iter().all(|id| suspects.contains(&(id.index() + 1).to_string()))),
         "register/ap" => all_are_served() && replicas_equal(run).is_ok(),
+        // A classic without clients states its liveness as properties.
+        _ if run.about().functions.is_empty() => {
+            run.about().properties.iter().any(|property| property.name.starts_with("finally-"))
+                && properties_hold(run).is_ok()
+        }
         _ => all_are_served(),
     }
 }

@@ -2,13 +2,13 @@
 //! and `exercises/<name>.json` becomes one entry of a table.
 //!
 //! The page embeds the scenarios without the fields that equal the frozen defaults and, in WebAssembly,
-//! without expectations, which only tests read. Service maps have tables of their own, which load lazily.
+//! without expectations, which only tests read. A scenario loads with its protocol.
 
 use std::collections::BTreeMap;
 use std::path::{Path, PathBuf};
 use std::{env, fs};
 
-use serde_json::{Value, json};
+use serde_json::Value;
 
 #[path = "build/course_plan.rs"]
 mod course_plan;
@@ -33,11 +33,7 @@ fn main() {
     println!("cargo:rerun-if-changed=src/defaults.rs");
     println!("cargo:rerun-if-changed=src/lesson/markdown");
     println!("cargo:rerun-if-changed={LESSONS}");
-    let tables = format!(
-        "static LESSONS: &[LessonItem] = &[\n{}];\nstatic TRANSLATIONS: &[Translation] = &[\n{}];\n",
-        lessons(),
-        translations()
-    );
+    let tables = format!("static LESSONS: &[LessonItem] = &[\n{}];\n{}", lessons(), translations());
     write("lessons.rs", &tables);
     println!("cargo:rerun-if-changed={EXERCISES}");
     write("exercises.rs", &exercises());
@@ -48,16 +44,27 @@ fn main() {
 }
 
 fn gallery(items: &[Item]) -> String {
-    let maps = Vec::from_iter(items.iter().filter(|item| item.document.get("map").is_some()));
-    let position = |item: &Item| maps.iter().position(|map| map.path == item.path);
-    let table: String = items.iter().map(|item| entry(item, position(item))).collect();
-    let documents = Vec::from_iter(maps.iter().map(|item| embedded(&item.document)));
-    let summaries = Vec::from_iter(maps.iter().map(|item| text(item, "summary")));
+    let (mut table, mut documents) = (String::new(), BTreeMap::<String, Vec<String>>::new());
+    for (position, item) in items.iter().enumerate() {
+        let of_protocol = documents.entry(protocol(item)).or_default();
+        table += &entry(item, position, of_protocol.len());
+        of_protocol.extend(item.earlier.iter().chain([&item.document]).map(embedded));
+    }
+    let arm = |(protocol, documents)| format!("b{protocol:?} => &{documents:?},\n");
+    let arms: String = documents.iter().map(arm).collect();
+    let summaries = Vec::from_iter(items.iter().map(|item| text(item, "summary")));
     format!(
         "static ITEMS: &[GalleryItem] = &[\n{table}];\n\
-         pub(crate) const MAP_DOCUMENTS: &[&str] = &{documents:?};\n\
-         static MAP_SUMMARIES: &[&str] = &{summaries:?};\n"
+         static SUMMARIES: &[&str] = &{summaries:?};\n\
+         /// The documents of a protocol. Call it only in constants, or all of them are linked into the caller's part.\n\
+         pub(crate) const fn documents(protocol: &str) -> &'static [&'static str] {{\n\
+         match protocol.as_bytes() {{\n{arms}_ => &[],\n}}\n}}\n"
     )
+}
+
+/// A scenario is in the folder of its protocol.
+fn protocol(item: &Item) -> String {
+    item.path.split('/').next().unwrap_or_default().to_owned()
 }
 
 fn write(name: &str, code: &str) {
@@ -117,20 +124,22 @@ fn lessons() -> String {
 /// The translated lessons, in one folder per language: `lessons/de/first-cut.md`.
 fn translations() -> String {
     let folders = entries(Path::new(LESSONS)).into_iter().filter(|path| path.is_dir());
-    folders
-        .flat_map(|folder| entries(&folder))
-        .filter(|file| is_lesson(file))
-        .map(|file| translation(&file))
-        .collect()
+    let files = folders.flat_map(|folder| entries(&folder)).filter(|file| is_lesson(file));
+    let (table, documents): (String, Vec<String>) = files.map(|file| translation(&file)).unzip();
+    format!(
+        "static TRANSLATIONS: &[Translation] = &[\n{table}];\nconst TRANSLATED_DOCUMENTS: &[&str] = &{documents:?};\n"
+    )
 }
 
-fn translation(file: &Path) -> String {
+/// A translation's entry in the table, and its document.
+fn translation(file: &Path) -> (String, String) {
     let language = file.parent().and_then(Path::file_name).and_then(|name| name.to_str()).expect("a folder");
     let lesson = read_lesson(file);
-    let (name, document) = (lesson["name"].as_str().unwrap_or_default(), lesson.to_string());
+    let name = lesson["name"].as_str().unwrap_or_default();
     let card = ["title", "summary"].map(|field| lesson[field].as_str().unwrap_or_default());
-    format!(
-        "Translation {{ language: {language:?}, name: {name:?}, card: {card:?}, document: {document:?} }},\n"
+    (
+        format!("Translation {{ language: {language:?}, name: {name:?}, card: {card:?} }},\n"),
+        lesson.to_string(),
     )
 }
 
@@ -242,20 +251,15 @@ fn shortened(document: &Value) -> Value {
     short
 }
 
-/// `map` is the item's position among the service maps.
-fn entry(item: &Item, map: Option<usize>) -> String {
-    let (summary, document) = match map {
-        Some(_) => (String::new(), json!({ "protocol": item.document["protocol"] }).to_string()),
-        None => (text(item, "summary"), embedded(&item.document)),
-    };
-    let earlier: String = item.earlier.iter().map(|document| format!("{:?}, ", embedded(document))).collect();
+fn entry(item: &Item, position: usize, first: usize) -> String {
     format!(
-        "GalleryItem {{ path: {:?}, revision: {}, title: {:?}, summary: {summary:?}, topic: {:?}, level: {}, document: {document:?}, map: {map:?}, earlier: &[{earlier}] }},\n",
+        "GalleryItem {{ path: {:?}, revision: {}, title: {:?}, topic: {:?}, level: {}, protocol: {:?}, position: {position}, first: {first} }},\n",
         item.path,
         item.earlier.len() + 1,
         text(item, "title"),
         text(item, "topic"),
         level_of(item),
+        protocol(item),
     )
 }
 

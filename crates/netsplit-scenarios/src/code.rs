@@ -82,7 +82,7 @@ fn param_of(protocol: &str) -> Option<&'static str> {
 pub fn is_opened_by(fragment: &str) -> bool {
     let Ok(fragment) = parse_fragment(fragment) else { return false };
     let of_lesson = fragment.lesson.iter().flat_map(|place| needs::protocols_of_lesson(&place.name));
-    needs::protocols_of(&fragment).chain(of_lesson).any(|protocol| param_of(&protocol).is_some())
+    needs::protocols_of(&fragment).chain(of_lesson).any(|named| param_of(&named.protocol).is_some())
 }
 
 /// The source code of the scenario's script.

@@ -1,5 +1,9 @@
 //! The gallery: the scenarios bundled with the page, which the build script collects from `gallery/`.
 
+use std::borrow::Cow;
+
+use serde_json::json;
+
 use crate::error::OpenError;
 use crate::link::Badge;
 use crate::registry;
@@ -18,24 +22,31 @@ pub struct GalleryItem {
     pub topic: &'static str,
     /// Difficulty, from 1 (introductory) to 3.
     pub level: u8,
-    summary: &'static str,
-    pub(crate) document: &'static str,
-    /// For a service map, its position in `MAP_DOCUMENTS` and `MAP_SUMMARIES`, which only lazily loaded parts reach.
-    /// Its `summary` is then empty, and its `document` names only the protocol.
-    map: Option<usize>,
-    /// The documents of earlier revisions, starting at revision 1, for links that name them.
-    earlier: &'static [&'static str],
+    pub(crate) protocol: &'static str,
+    /// Its position in `SUMMARIES`, which only lazily loaded parts reach.
+    position: usize,
+    /// The position of its first revision among its protocol's [`documents`]. The later ones follow it.
+    first: usize,
 }
 
 impl GalleryItem {
     /// A summary of at most three sentences.
     pub fn summary(&self) -> &'static str {
-        self.map.map_or(self.summary, |position| MAP_SUMMARIES[position])
+        SUMMARIES[self.position]
     }
 
     /// The scenario's run record.
     pub fn record(&self) -> Result<RunRecord, OpenError> {
-        RunRecord::from_json(self.map.and_then(registry::map_document).unwrap_or(self.document))
+        RunRecord::from_json(&self.document(self.revision))
+    }
+
+    /// The document of a revision that exists. Until its protocol is loaded, the document names only that, and
+    /// does not open.
+    pub(crate) fn document(&self, revision: u32) -> Cow<'static, str> {
+        match registry::find(self.protocol) {
+            Some(protocol) => protocol.documents[self.first + revision as usize - 1].into(),
+            None => json!({ "protocol": self.protocol }).to_string().into(),
+        }
     }
 
     /// The oldest revision that today's protocols still replay exactly.
@@ -49,11 +60,7 @@ impl GalleryItem {
 
     /// The run record at this revision; `None` if the revision never existed.
     pub fn record_at(&self, revision: u32) -> Option<Result<RunRecord, OpenError>> {
-        if revision == self.revision {
-            return Some(self.record());
-        }
-        let document = self.earlier.get(revision.checked_sub(1)? as usize)?;
-        Some(RunRecord::from_json(document))
+        (1..=self.revision).contains(&revision).then(|| RunRecord::from_json(&self.document(revision)))
     }
 }
 

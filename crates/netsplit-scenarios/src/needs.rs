@@ -4,13 +4,22 @@
 //! Unreadable input needs no protocol: opening it reports the error.
 
 use netsplit_parts::{AnyPart, Missing};
+use netsplit_protocols::script::LAZY_CLASSICS;
+use netsplit_words::Language;
+use serde_json::Value;
 
 use crate::fragment::{Fragment, Source};
 use crate::{codec, gallery, lesson, open, registry};
 
-/// The lazily loaded part of each protocol.
+/// The lazily loaded part of each protocol, and that of the classics.
 pub fn parts() -> impl Iterator<Item = &'static dyn AnyPart> {
-    registry::names().filter_map(registry::part)
+    registry::names().filter_map(registry::part).chain([&LAZY_CLASSICS as &dyn AnyPart])
+}
+
+/// The part that holds the lessons in other languages than English.
+#[doc(hidden)]
+pub fn translations() -> &'static dyn AnyPart {
+    &lesson::TRANSLATED
 }
 
 /// Checks that all protocols are loaded, for code that may use any of them.
@@ -28,19 +37,36 @@ pub fn of_document(document: &str) -> Result<(), Missing> {
     loaded(|| protocol_in(document))
 }
 
-/// Checks that the protocols of all steps of a lesson are loaded.
+/// Checks that a lesson is loaded in the reader's language, with the protocols of all its steps.
 pub fn of_lesson(name: &str) -> Result<(), Missing> {
+    if netsplit_words::language() != Language::ENGLISH {
+        lesson::TRANSLATED.get()?;
+    }
     loaded(|| protocols_of_lesson(name))
 }
 
-/// Finding the names means parsing documents twice, so it is skipped once all protocols are loaded.
-fn loaded<Names: IntoIterator<Item = String>>(names: impl FnOnce() -> Names) -> Result<(), Missing> {
-    all_protocols().or_else(|_| {
-        names().into_iter().find_map(|name| registry::part(&name)?.missing()).map_or(Ok(()), Err)
-    })
+/// The protocol that a document names.
+pub(crate) struct Named {
+    pub(crate) protocol: String,
+    /// Its script, or the name of a classic.
+    code: Option<String>,
 }
 
-pub(crate) fn protocols_of(fragment: &Fragment) -> impl Iterator<Item = String> {
+impl Named {
+    fn missing(&self) -> Option<Missing> {
+        registry::part(&self.protocol)?.missing().or_else(|| {
+            let is_lazy = registry::find(&self.protocol)?.texts?.is_lazy;
+            LAZY_CLASSICS.missing().filter(|_| self.code.as_deref().is_some_and(is_lazy))
+        })
+    }
+}
+
+/// Finding the names means parsing documents twice, so it is skipped once all protocols are loaded.
+fn loaded<Names: IntoIterator<Item = Named>>(names: impl FnOnce() -> Names) -> Result<(), Missing> {
+    all_protocols().or_else(|_| names().into_iter().find_map(|named| named.missing()).map_or(Ok(()), Err))
+}
+
+pub(crate) fn protocols_of(fragment: &Fragment) -> impl Iterator<Item = Named> {
     [&fragment.source].into_iter().chain(&fragment.versus).filter_map(|source| match source {
         Source::Gallery { path, .. } => protocol_of_item(path),
         Source::Payload(payload) => protocol_in(&codec::decode(payload).ok()?),
@@ -48,20 +74,23 @@ pub(crate) fn protocols_of(fragment: &Fragment) -> impl Iterator<Item = String> 
     })
 }
 
-pub(crate) fn protocols_of_lesson(name: &str) -> Vec<String> {
-    let lesson = lesson::find(name).and_then(lesson::LessonItem::lesson);
+pub(crate) fn protocols_of_lesson(name: &str) -> Vec<Named> {
+    let lesson = lesson::find(name).and_then(lesson::LessonItem::english);
     lesson.map(|lesson| lesson.scenarios().filter_map(protocol_of_item).collect()).unwrap_or_default()
 }
 
-fn protocol_of_item(path: &str) -> Option<String> {
-    protocol_in(gallery::find(path.split('@').next()?)?.document)
+fn protocol_of_item(path: &str) -> Option<Named> {
+    let item = gallery::find(path.split('@').next()?)?;
+    protocol_in(&item.document(item.revision))
 }
 
 /// A document that names no protocol uses the default one, which is always loaded. An exercise names it in its
 /// scenario.
-fn protocol_in(document: &str) -> Option<String> {
+fn protocol_in(document: &str) -> Option<Named> {
     let document = open::parse(document).ok()?;
-    Some(document.get("scenario").unwrap_or(&document).get("protocol")?.as_str()?.to_owned())
+    let scenario = document.get("scenario").unwrap_or(&document);
+    let text = |value: &Value| value.as_str().map(str::to_owned);
+    Some(Named { protocol: text(&scenario["protocol"])?, code: text(&scenario["params"]["code"]) })
 }
 
 #[cfg(test)]
@@ -71,7 +100,7 @@ mod tests {
     use crate::fragment::parse_fragment;
 
     fn named_by(fragment: &str) -> Vec<String> {
-        protocols_of(&parse_fragment(fragment).unwrap()).collect()
+        protocols_of(&parse_fragment(fragment).unwrap()).map(|named| named.protocol).collect()
     }
 
     #[test]
@@ -86,6 +115,6 @@ mod tests {
         {
             assert_eq!(named_by(fragment), [""; 0], "{fragment}");
         }
-        assert_eq!(protocols_of_lesson("no-such"), [""; 0]);
+        assert!(protocols_of_lesson("no-such").is_empty());
     }
 }

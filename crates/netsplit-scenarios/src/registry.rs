@@ -14,7 +14,7 @@ use netsplit_sim::run::Run;
 use netsplit_sim::setup::Setup;
 
 use crate::document::Scenario;
-use crate::gallery::MAP_DOCUMENTS;
+use crate::gallery;
 use crate::service_map::{self, Outline};
 
 /// Builds [`PROTOCOLS`]. Each line gives: whether a release build of the page loads the protocol lazily; its
@@ -25,7 +25,7 @@ macro_rules! protocols {
         /// The protocols, in the order in which the page offers them.
         static PROTOCOLS: &[Line] = &[$({
             static CODE: LazyPart<Registered> = netsplit_parts::$loading!(
-                $module: Registered = Registered::of::<$module::$protocol>($module::boot, $model) $(.$with($reader))?
+                $module: Registered = Registered::of::<$module::$protocol>($module::boot, $model, gallery::documents($name)) $(.$with($reader))?
             );
             Line { name: $name, behaviour: $behaviour, code: &CODE }
         }),*];
@@ -51,7 +51,7 @@ protocols! {
     lazy quorum_replication::QuorumReplication, "quorum-replication", 2, of_quorums;
     lazy pbft::Pbft, "pbft", 1, |_| Model::CasRegister;
     lazy gossip::Gossip, "gossip", 1, |_| Model::Register;
-    lazy script::Scripted, script::NAME, 1, of_script, with_texts(Texts { text_of: script::text_of, model_of: script::model_of, warnings_of: script::warnings_of, constant_of: script::constant_of, statements_of: script::statements_of });
+    lazy script::Scripted, script::NAME, 1, of_script, with_texts(Texts { text_of: script::text_of, model_of: script::model_of, warnings_of: script::warnings_of, constant_of: script::constant_of, statements_of: script::statements_of, is_lazy: script::is_lazy });
     lazy services::Services, services::NAME, 1, |_| Model::Register, with_outline(service_map::outline);
 }
 
@@ -78,7 +78,7 @@ pub(crate) struct Registered {
     /// Set for the protocol that runs a service map.
     pub(crate) outline: Option<ReadOutline>,
     /// The gallery's documents that load with this protocol.
-    documents: &'static [&'static str],
+    pub(crate) documents: &'static [&'static str],
 }
 
 /// Functions that read scripts. Calling them directly would link the classics and the interpreter into the
@@ -95,10 +95,16 @@ pub(crate) struct Texts {
     pub(crate) constant_of: fn(&str, &str) -> Option<Vec<String>>,
     /// The lines of the statements in each function that a script's handlers can reach.
     pub(crate) statements_of: fn(&str) -> BTreeMap<String, BTreeSet<usize>>,
+    /// Whether a parameter value names a classic that loads on demand.
+    pub(crate) is_lazy: fn(&str) -> bool,
 }
 
 impl Registered {
-    const fn of<P: Describe>(boot: Boot, model: fn(&Settings) -> Model) -> Self {
+    const fn of<P: Describe>(
+        boot: Boot,
+        model: fn(&Settings) -> Model,
+        documents: &'static [&'static str],
+    ) -> Self {
         Self {
             about: P::about,
             about_with: about_with::<P>,
@@ -106,7 +112,7 @@ impl Registered {
             boot,
             texts: None,
             outline: None,
-            documents: &[],
+            documents,
         }
     }
 
@@ -115,7 +121,7 @@ impl Registered {
     }
 
     const fn with_outline(self, outline: ReadOutline) -> Self {
-        Self { outline: Some(outline), documents: MAP_DOCUMENTS, ..self }
+        Self { outline: Some(outline), ..self }
     }
 }
 
@@ -159,11 +165,6 @@ fn line(name: &str) -> Option<&'static Line> {
 /// The protocol with this name, if it exists and is loaded; see [`needs`](crate::needs).
 pub(crate) fn find(name: &str) -> Option<&'static Registered> {
     line(name)?.code.get().ok()
-}
-
-/// The document of one of the gallery's service maps, if their protocol is loaded.
-pub(crate) fn map_document(position: usize) -> Option<&'static str> {
-    find(services::NAME)?.documents.get(position).copied()
 }
 
 /// The names of all protocols, loaded or not.

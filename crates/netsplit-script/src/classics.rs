@@ -5,8 +5,32 @@
 
 use std::borrow::Cow;
 
+use netsplit_parts::{LazyPart, lazy};
+
 /// A name and its source code.
-type Classic = (&'static str, &'static str);
+type Classic = (&'static str, Text);
+
+#[derive(Clone, Copy)]
+enum Text {
+    Eager(&'static str),
+    /// A position in [`LAZY`].
+    Lazy(usize),
+}
+
+/// The source code of the classics that a release of the page loads on demand.
+#[doc(hidden)]
+pub static LAZY: LazyPart<&[&str]> = lazy!(classics: &'static [&'static str] = LAZY_TEXTS);
+
+fn find(called: &str) -> Option<Text> {
+    let name = called.split_whitespace().next()?;
+    CLASSICS.iter().find(|(known, _)| *known == name).map(|(_, text)| *text)
+}
+
+/// Whether this names a classic whose source code is in [`LAZY`].
+#[doc(hidden)]
+pub fn is_lazy(called: &str) -> bool {
+    matches!(find(called), Some(Text::Lazy(_)))
+}
 
 include!(concat!(env!("OUT_DIR"), "/classics.rs"));
 
@@ -17,10 +41,11 @@ pub fn names() -> impl Iterator<Item = &'static str> {
 
 /// The source code of a classic: `lease-lock`, or `lease-lock FENCED=false` to override constants.
 pub fn text(called: &str) -> Option<Cow<'static, str>> {
-    let mut words = called.split_whitespace();
-    let name = words.next()?;
-    let (_, text) = CLASSICS.iter().find(|(known, _)| *known == name)?;
-    words.try_fold(Cow::Borrowed(*text), |text, change| {
+    let text = match find(called)? {
+        Text::Eager(text) => text,
+        Text::Lazy(position) => LAZY.get().ok()?[position],
+    };
+    called.split_whitespace().skip(1).try_fold(Cow::Borrowed(text), |text, change| {
         let (constant, value) = change.split_once('=')?;
         let begin = ["\nconst ", constant, " = "].concat();
         let from = text.find(&begin)? + begin.len();

@@ -29,6 +29,8 @@ use netsplit_sim::protocol;
 use crate::kit::prelude::*;
 
 pub use netsplit_script::classics::that_answer;
+#[doc(hidden)]
+pub use netsplit_script::classics::{LAZY as LAZY_CLASSICS, is_lazy};
 pub use netsplit_script::lines;
 pub use netsplit_script::mistake::place_in;
 pub use netsplit_script::text::title_of;

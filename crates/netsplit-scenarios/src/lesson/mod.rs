@@ -23,6 +23,7 @@ pub mod stage;
 pub mod student;
 pub mod watch;
 
+use netsplit_parts::{LazyPart, lazy};
 use thiserror::Error;
 
 use crate::error::OpenError;
@@ -53,8 +54,11 @@ struct Translation {
     name: &'static str,
     /// Its title and its summary.
     card: [&'static str; 2],
-    document: &'static str,
 }
+
+/// The documents of `TRANSLATIONS`, in their order. Readers of English do not wait for them.
+pub(crate) static TRANSLATED: LazyPart<&[&str]> =
+    lazy!(translations: &'static [&'static str] = TRANSLATED_DOCUMENTS);
 
 include!(concat!(env!("OUT_DIR"), "/lessons.rs"));
 
@@ -115,10 +119,9 @@ impl LessonItem {
 
     /// The lesson in another language, if that translation exists.
     pub fn lesson_in(&self, language: &str) -> Option<Result<Lesson, LessonError>> {
-        let mut known = TRANSLATIONS.iter().filter(|known| known.name == self.name);
-        known
-            .find(|known| known.language == language)
-            .map(|known| Lesson::from_json(self.name, known.document))
+        let position =
+            TRANSLATIONS.iter().position(|known| (known.name, known.language) == (self.name, language))?;
+        Some(Lesson::from_json(self.name, TRANSLATED.get().ok()?[position]))
     }
 
     /// The JSON that the build generated for the lesson, for comparing translations.
