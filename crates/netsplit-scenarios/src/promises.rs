@@ -90,6 +90,14 @@ pub static PROMISES: &[Promise] = &[
         word!("A snapshot accounts for all the money if links preserve order and no server crashes.")),
     safety("services", (Asynchronous, FairLossy, CrashRecovery),
         word!("A request is charged at most once if every call that can repeat it has an idempotency key.")),
+    safety("broadcast", (Asynchronous, FairLossy, CrashStop),
+        word!("Each message is delivered at most once, and in the chosen order.")),
+    liveness("broadcast", (Asynchronous, Reliable, CrashStop),
+        word!("All running servers deliver the same messages, except with best effort. Total order stops if its sequencer crashes.")),
+    safety("mutex-coordinator mutex-token-ring ricart-agrawala", (Asynchronous, Reliable, CrashStop),
+        word!("At most one server is in the critical section.")),
+    liveness("mutex-coordinator mutex-token-ring ricart-agrawala", (Asynchronous, Reliable, CrashStop),
+        word!("Every server that waits enters the critical section, if no server crashes.")),
 ];
 
 /// The guarantees of a scenario's protocol; empty for a user-written script.
