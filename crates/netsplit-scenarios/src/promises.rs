@@ -90,6 +90,12 @@ pub static PROMISES: &[Promise] = &[
         word!("A snapshot accounts for all the money if links preserve order and no server crashes.")),
     safety("services", (Asynchronous, FairLossy, CrashRecovery),
         word!("A request is charged at most once if every call that can repeat it has an idempotency key.")),
+    safety("clock-sync", (Asynchronous, FairLossy, CrashRecovery),
+        word!("A corrected clock is wrong by no more than its bound, if the source is right and no clock jumps or drifts more than assumed.")),
+    safety("hybrid-clock", (Asynchronous, FairLossy, CrashStop),
+        word!("If a happened before b, a has the smaller timestamp, whatever the physical clocks do.")),
+    safety("truetime", (Asynchronous, FairLossy, CrashRecovery),
+        word!("With commit wait, a later transaction never gets an earlier timestamp, if every clock is within its uncertainty.")),
 ];
 
 /// The guarantees of a scenario's protocol; empty for a user-written script.
