@@ -98,6 +98,12 @@ pub static PROMISES: &[Promise] = &[
         word!("At most one server is in the critical section.")),
     liveness("mutex-coordinator mutex-token-ring ricart-agrawala", (Asynchronous, Reliable, CrashStop),
         word!("Every server that waits enters the critical section, if no server crashes.")),
+    safety("clock-sync", (Asynchronous, FairLossy, CrashRecovery),
+        word!("A corrected clock is wrong by no more than its bound, if the source is right and no clock jumps or drifts more than assumed.")),
+    safety("hybrid-clock", (Asynchronous, FairLossy, CrashStop),
+        word!("If a happened before b, a has the smaller timestamp, whatever the physical clocks do.")),
+    safety("truetime", (Asynchronous, FairLossy, CrashRecovery),
+        word!("With commit wait, a later transaction never gets an earlier timestamp, if every clock is within its uncertainty.")),
 ];
 
 /// The guarantees of a scenario's protocol; empty for a user-written script.
