@@ -90,6 +90,18 @@ pub static PROMISES: &[Promise] = &[
         word!("A snapshot accounts for all the money if links preserve order and no server crashes.")),
     safety("services", (Asynchronous, FairLossy, CrashRecovery),
         word!("A request is charged at most once if every call that can repeat it has an idempotency key.")),
+    safety("two-generals", (Synchronous, Reliable, CrashStop),
+        word!("No general attacks while the other retreats.")),
+    safety("phi-accrual", (Synchronous, Reliable, CrashStop),
+        word!("Only servers that have crashed are suspected.")),
+    liveness("phi-accrual", (Asynchronous, FairLossy, CrashStop),
+        word!("If the monitored server crashes, every monitor eventually suspects it.")),
+    safety("swim", (Synchronous, Reliable, CrashStop),
+        word!("Only members that have crashed are removed.")),
+    liveness("swim", (Asynchronous, FairLossy, CrashStop),
+        word!("Every running member eventually removes every crashed member.")),
+    liveness("rumor", (Asynchronous, FairLossy, CrashRecovery),
+        word!("With probability 1, every running server hears the rumor, if one that knows it stays up and keeps spreading it.")),
 ];
 
 /// The guarantees of a scenario's protocol; empty for a user-written script.
