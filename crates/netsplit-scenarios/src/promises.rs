@@ -90,6 +90,10 @@ pub static PROMISES: &[Promise] = &[
         word!("A snapshot accounts for all the money if links preserve order and no server crashes.")),
     safety("services", (Asynchronous, FairLossy, CrashRecovery),
         word!("A request is charged at most once if every call that can repeat it has an idempotency key.")),
+    safety("causal-store", (Asynchronous, FairLossy, CrashRecovery),
+        word!("No client sees a write without the writes on which it depends. Each client is served by one server only.")),
+    safety("text-crdt", (Asynchronous, FairLossy, CrashRecovery),
+        word!("Servers that have applied the same edits show the same text.")),
 ];
 
 /// The guarantees of a scenario's protocol; empty for a user-written script.

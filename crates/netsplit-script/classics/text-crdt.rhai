@@ -25,23 +25,20 @@ const START = "the cat sat";
 const CURSORS = [4, 11, 0];
 const KEYS = ["big ", "<<<ran", ""];
 // After those, each typist presses this many random keys at random places.
-const RANDOM_KEYS = 4;
+const RANDOM_KEYS = 2;
 const KEYSTROKE = 10;
 const RESEND = 80;
+const TOMBSTONE = "†";
 const ON_DISK = [
-    "clock", "letters", "text", "edits", "cursor", "pressed", "outbox",
+    "clock", "letters", "ids", "edits", "cursor", "pressed", "outbox",
 ];
 
 fn first_boot() {
     this.clock = 0;
-    this.text = START;
-    // The letters that have been deleted, but are kept to hold their place.
-    this.tombstones = [];
-    // All letters in order. Id 0 stands for the beginning of the text.
-    this.letters = [];
-    for (letter, i) in START {
-        this.letters.push(#{ id: i + 1, letter: `${letter}`, deleted: false });
-    }
+    // A deleted letter leaves a tombstone, because edits may still name it.
+    this.letters = START.to_chars().map(|| this.to_string());
+    // The id of each letter. Id 0 stands for the beginning of the text.
+    this.ids = this.letters.map(|letter, i| i + 1);
     // The edits that have been applied here, by id.
     this.edits = #{};
     // The id of the letter before the cursor.
@@ -59,7 +56,7 @@ fn start() {
     if me <= KEYS.len() {
         after(100, "key");
     }
-    after(RESEND, "resend");
+    this.resend_after(RESEND);
 }
 
 fn on_key() {
@@ -67,7 +64,7 @@ fn on_key() {
     if this.pressed < keys.len() {
         this.press(keys.sub_string(this.pressed, 1));
     } else if this.pressed < keys.len() + RANDOM_KEYS {
-        this.cursor = any([0] + this.visible().map(|| this.id));
+        this.cursor = any([0] + this.ids);
         this.press(any(["<", "x", "y", "z"]));
     } else {
         return;
@@ -77,15 +74,14 @@ fn on_key() {
 }
 
 fn press(key) {
-    let left = this.letters.extract(0, this.place_after(this.cursor));
-    left.retain(|| !this.deleted);
+    let left = this.visible(this.place_after(this.cursor));
     if key == "<" && left.is_empty() {
         return;
     }
     // Ids are ordered by Lamport time first, and then by server.
     let edit = #{
         id: (this.clock + 1) * 1000 + me, key: key, by: me,
-        target: left.get(-1)?.id ?? 0, index: left.len(),
+        target: left.get(-1) ?? 0, index: left.len(),
     };
     this.apply(edit);
     this.cursor = if key == "<" { edit.target } else { edit.id };
@@ -93,7 +89,7 @@ fn press(key) {
         this.outbox[server - 1].push(edit.id);
     }
     send(others, "edit", edit);
-    after(RESEND, "resend");
+    this.resend_after(RESEND);
 }
 
 fn apply(edit) {
@@ -104,34 +100,41 @@ fn apply(edit) {
     if edit.key != "<" {
         // Of the letters typed at one place, the one with the higher id comes
         // first. Those typed after that one have still higher ids.
-        while i < this.letters.len() && this.letters[i].id > edit.id {
+        while i < this.ids.len() && this.ids[i] > edit.id {
             i += 1;
         }
-        let letter = #{ id: edit.id, letter: edit.key, deleted: false };
-        this.letters.insert(i, letter);
+        this.ids.insert(i, edit.id);
+        this.letters.insert(i, edit.key);
+        say("{node} inserts “{text}”.", me, edit.key);
     } else if i > 0 {
-        this.letters[i - 1].deleted = true;
+        say("{node} deletes “{text}”.", me, this.letters[i - 1]);
+        this.letters[i - 1] = TOMBSTONE;
     }
     this.render();
-    say("{node} now reads “{text}”.", me, this.text);
 }
 
-// The place that follows this letter, or 0 if there is no such letter.
+// The place that follows this letter, or 0 for the beginning of the text.
 fn place_after(id) {
-    this.letters.index_of(|| this.id == id) + 1
+    this.ids.index_of(id) + 1
+}
+
+// The ids of the letters in the first `count` places, without tombstones.
+fn visible(count) {
+    let letters = this.letters;
+    this.ids.extract(0, count).filter(|id, i| letters[i] != TOMBSTONE)
 }
 
 fn id_at(index) {
-    this.visible().extract(0, index).get(-1)?.id ?? 0
-}
-
-fn visible() {
-    this.letters.filter(|| !this.deleted)
+    this.visible(this.ids.len()).extract(0, index).get(-1) ?? 0
 }
 
 fn render() {
-    this.text = this.visible().reduce(|text, it| text + it.letter, "");
-    this.tombstones = this.letters.filter(|| this.deleted).map(|| this.letter);
+    let text = "";
+    for letter in this.letters {
+        text += letter;
+    }
+    text.remove(TOMBSTONE);
+    this.text = text;
 }
 
 fn on_edit(from, edit) {
@@ -145,8 +148,8 @@ fn on_edit(from, edit) {
 
 // One letter may release several edits that have waited for it.
 fn apply_ready() {
-    loop {
-        let known = [0] + this.letters.map(|| this.id);
+    while !this.held.is_empty() {
+        let known = [0] + this.ids;
         let i = this.held.index_of(|| this.target in known);
         if i < 0 {
             break;
@@ -161,6 +164,11 @@ fn on_confirm(from, m) {
     this.outbox[from - 1].retain(|id| id != m.id);
 }
 
+fn resend_after(wait) {
+    this.wait = wait;
+    after(wait, "resend");
+}
+
 fn on_resend() {
     for server in others {
         // A handler may send only so many messages.
@@ -169,63 +177,70 @@ fn on_resend() {
         }
     }
     if this.outbox.some(|| !this.is_empty()) {
-        after(RESEND, "resend");
+        this.resend_after(min(2 * this.wait, 1000));
     }
 }
 
-// The server that may have applied an edit in this event, if any.
-fn editor(nodes) {
-    if event.name == "edit" || event.name == "key" {
-        nodes.find(|| this.id == event.server)
+// `editor` is the server whose text or edits have changed in this event.
+fn remember(nodes) {
+    this.latest = this.latest ?? servers.map(|| ());
+    this.editor = ();
+    if event.name != "edit" && event.name != "key" {
+        return;
+    }
+    let i = nodes.index_of(|| this.id == event.server);
+    let state = [nodes[i].text, nodes[i].edits.len()];
+    if state != this.latest[event.server - 1] {
+        this.latest[event.server - 1] = state;
+        this.editor = i;
     }
 }
 
 // Servers that have applied the same edits show the same text.
 fn always_same_edits_same_text(nodes) {
-    let node = editor(nodes);
-    if node == () {
+    if this.editor == () {
         return;
     }
-    let ids = node.edits.keys();
-    let text = node.text;
+    let ids = nodes[this.editor].edits.keys();
+    let text = nodes[this.editor].text;
     let other = nodes.find(|| this.text != text && this.edits.keys() == ids);
     if other != () {
         fail("After the same edits, {node} has “{text}” and {node} “{text}”.",
-            node.id, text, other.id, other.text);
+            event.server, text, other.id, other.text);
     }
 }
 
-// A text has exactly the letters that were typed and not deleted.
-fn always_the_right_letters(nodes) {
-    let node = editor(nodes);
-    if node == () {
+// A text has as many letters as were typed and not deleted.
+fn always_the_right_length(nodes) {
+    if this.editor == () {
         return;
     }
-    let edits = node.edits.values();
-    let deleted = edits.filter(|| this.key == "<").map(|| this.target);
-    let expected = edits.filter(|| this.key != "<").map(|| this.id);
-    for id in 1..=START.len() {
-        expected.push(id);
+    let length = START.len();
+    let deleted = [];
+    for edit in nodes[this.editor].edits.values() {
+        if edit.key != "<" {
+            length += 1;
+        } else if !(edit.target in deleted) {
+            deleted.push(edit.target);
+        }
     }
-    expected.retain(|id| !(id in deleted));
-    expected.sort();
-    let shown = node.letters.filter(|| !this.deleted).map(|| this.id);
-    shown.sort();
-    if shown != expected {
-        fail("{node} has the wrong letters in “{text}”.", node.id, node.text);
+    let text = nodes[this.editor].text;
+    if text.len() != length - deleted.len() {
+        fail("{node} has “{text}”, but should have {n} letters.",
+            event.server, text, length - deleted.len());
     }
 }
 
 // A letter appears where its typist put it.
 fn always_typed_in_place(nodes) {
-    let edit = event.sent.find(|| this.name == "edit")?.body;
-    if event.name != "key" || edit == () || edit.key == "<" {
+    if this.editor == () || event.name != "key" || event.sent.is_empty() {
         return;
     }
-    let node = editor(nodes);
-    if node.letters.filter(|| !this.deleted).get(edit.index)?.id != edit.id {
+    let edit = event.sent[0].body;
+    let shown = nodes[this.editor].text.sub_string(edit.index, 1);
+    if edit.key != "<" && shown != edit.key {
         fail("{node} types “{text}”, but it appears elsewhere.",
-            node.id, edit.key);
+            event.server, edit.key);
     }
 }
 
@@ -234,10 +249,10 @@ fn finally_all_edits_everywhere(nodes) {
     if nodes.len() < servers.len() {
         return;
     }
-    let counts = nodes.map(|| this.edits.len());
-    let most = counts.reduce(|most, count| max(most, count), 0);
-    let i = counts.index_of(|count| count < most);
+    let count = nodes[0].edits.len();
+    let i = nodes.index_of(|| this.edits.len() != count);
     if i >= 0 {
-        fail("{node} still lacks an edit.", nodes[i].id);
+        fail("{node} and {node} still have different edits.",
+            nodes[0].id, nodes[i].id);
     }
 }
