@@ -20,17 +20,17 @@ const CONVERGENT: &str = "causal-store LAST_WRITER_WINS=true";
 fn unreliable(seed: u64) -> Value {
     let delay = json!({ "uniform": { "min": "1ms", "max": "60ms" } });
     let link = json!({ "delay": delay, "loss": 20_000, "duplicate": 50_000 });
-    json!({ "nodes": 3 + seed % 4, "until": "6s", "network": { "link": link } })
+    json!({ "nodes": 3 + seed % 4, "until": "8s", "network": { "link": link } })
 }
 
 /// The same with three clients that ask random servers, and a slow link that other paths overtake.
 fn with_clients(seed: u64) -> Value {
     let think = json!({ "constant": "5ms" });
-    let closed = json!({ "start": 0, "think": think, "keys": 3, "reads": 600_000, "count": 25 });
+    let closed = json!({ "start": 0, "think": think, "keys": 6, "reads": 700_000, "count": 40 });
     let client = json!({ "roaming": true, "workload": { "closed": closed } });
     let mut document = unreliable(seed);
     document["clients"] = json!([client, client, client]);
-    document["network"]["links"] = json!([{ "on": "n1>n3", "link": { "delay": { "constant": "900ms" } } }]);
+    document["network"]["links"] = json!([{ "on": "n1>n3", "link": { "delay": { "constant": "2s" } } }]);
     document
 }
 

@@ -92,6 +92,8 @@ pub static PROMISES: &[Promise] = &[
         word!("A request is charged at most once if every call that can repeat it has an idempotency key.")),
     safety("causal-store", (Asynchronous, FairLossy, CrashRecovery),
         word!("No client sees a write without the writes on which it depends. Each client is served by one server only.")),
+    liveness("causal-store", (Asynchronous, FairLossy, CrashRecovery),
+        word!("A client that reaches its server is answered at once, behind any wall. Writes are refused if too many have not reached all servers.")),
     safety("text-crdt", (Asynchronous, FairLossy, CrashRecovery),
         word!("Servers that have applied the same edits show the same text.")),
 ];
