@@ -116,6 +116,12 @@ pub static PROMISES: &[Promise] = &[
         word!("Every running member eventually removes every crashed member.")),
     liveness("rumor", (Asynchronous, FairLossy, CrashRecovery),
         word!("With probability 1, every running server hears the rumor, if one that knows it stays up and keeps spreading it.")),
+    safety("causal-store", (Asynchronous, FairLossy, CrashRecovery),
+        word!("No client sees a write without the writes on which it depends. Each client is served by one server only.")),
+    liveness("causal-store", (Asynchronous, FairLossy, CrashRecovery),
+        word!("A client that reaches its server is answered at once, behind any wall. Writes are refused if too many have not reached all servers.")),
+    safety("text-crdt", (Asynchronous, FairLossy, CrashRecovery),
+        word!("Servers that have applied the same edits show the same text.")),
 ];
 
 /// The guarantees of a scenario's protocol; empty for a user-written script.
