@@ -90,6 +90,10 @@ pub static PROMISES: &[Promise] = &[
         word!("A snapshot accounts for all the money if links preserve order and no server crashes.")),
     safety("services", (Asynchronous, FairLossy, CrashRecovery),
         word!("A request is charged at most once if every call that can repeat it has an idempotency key.")),
+    safety("blockchain", (Asynchronous, FairLossy, CrashRecovery),
+        word!("Each honest miner follows the longest chain that it has received. No payment is final: confirmations make a reversal unlikely only while blocks spread quickly and most mining power is honest.")),
+    safety("map-reduce", (Asynchronous, FairLossy, CrashRecovery),
+        word!("A job that finishes has the same result as on one machine, whichever workers fail. It cannot finish without its master.")),
 ];
 
 /// The guarantees of a scenario's protocol; empty for a user-written script.
