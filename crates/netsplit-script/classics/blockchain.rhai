@@ -64,7 +64,13 @@ fn mine() {
         let honest = servers.len() - min(Q, 1);
         INTERVAL * honest * 100 / (100 - Q)
     };
-    after(max(1, exponential(mean)), "found");
+    let wait = max(1, exponential(mean));
+    // A timer runs for at most a minute. Starting afresh then costs nothing.
+    if wait <= 60000 { after(wait, "found"); } else { after(60000, "retry"); }
+}
+
+fn on_retry() {
+    mine();
 }
 
 fn on_found() {
@@ -272,6 +278,9 @@ fn remember(nodes) {
     this.found = this.found ?? [];
     this.latest = this.latest ?? servers.map(|| ());
     this.step = ();
+    if event.kind == "none" {
+        return;
+    }
     let at = nodes.index_of(|| this.id == event.server);
     if at < 0 || nodes[at].role == "liar" {
         return;
@@ -283,7 +292,7 @@ fn remember(nodes) {
         this.step = #{ at: at, before: before, after: state };
     }
     this.latest[event.server - 1] = state;
-    if event.kind == "timer" {
+    if event.name == "found" {
         this.found.push(#{ at: now, height: state.height });
         this.found.chop(KEPT);
     }
@@ -353,11 +362,12 @@ fn always_final_if_demanded(nodes) {
 // Once the faults have ended, every new block brings all honest miners up to
 // its height within two seconds, even those that have missed its parents.
 fn finally_caught_up(nodes) {
-    let found = this.found.find(|| (now - this.at) in 2000..4000);
-    if found == () {
-        return;
+    let height = 0;
+    for found in this.found {
+        if (now - found.at) in 2000..4000 {
+            height = max(height, found.height);
+        }
     }
-    let height = found.height;
     let at = nodes.index_of(|| this.role != "liar" && this.height < height);
     if at >= 0 {
         fail("{node} has not caught up with block {n}.", nodes[at].id, height);

@@ -278,7 +278,8 @@ fn always_same_result(nodes) {
     }
 }
 
-// The job finishes if the master and at least one worker are running.
+// The job finishes if at least one worker is running. If MASTER_SURVIVES is
+// true, it need not finish while the master is down.
 fn finally_done(nodes) {
     if !nodes.some(|| this.id == MASTER) {
         if !MASTER_SURVIVES {
