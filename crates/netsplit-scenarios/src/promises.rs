@@ -122,6 +122,10 @@ pub static PROMISES: &[Promise] = &[
         word!("A client that reaches its server is answered at once, behind any wall. Writes are refused if too many have not reached all servers.")),
     safety("text-crdt", (Asynchronous, FairLossy, CrashRecovery),
         word!("Servers that have applied the same edits show the same text.")),
+    safety("blockchain", (Asynchronous, FairLossy, CrashRecovery),
+        word!("Each honest miner follows the longest chain that it has received. No payment is final: confirmations make a reversal unlikely only while blocks spread quickly and most mining power is honest.")),
+    safety("map-reduce", (Asynchronous, FairLossy, CrashRecovery),
+        word!("A job that finishes has the same result as on one machine, whichever workers fail. It cannot finish without its master.")),
 ];
 
 /// The guarantees of a scenario's protocol; empty for a user-written script.
