@@ -104,9 +104,9 @@ impl Script {
             scope.iter().map(|(name, _, value)| (name.to_owned(), value)).collect();
         let names = Rc::new(Names::of(text, &folded, &constants, &usage)?);
         let mut warnings = usage.warnings(text, &written, &names);
-        // A script that reads the constant had a use of its own for it before the name was reserved.
-        let entries = constants.get(SHOW).filter(|_| !usage.uses(SHOW)).and_then(|it| it.as_map_ref().ok());
-        let show = entries.map(|entries| {
+        let entries = constants.get(SHOW).and_then(|it| it.as_map_ref().ok());
+        // Before this name was reserved, scripts could use it for a map of their own.
+        let show = entries.filter(|entries| !usage.uses(SHOW) || Show::is_meant(entries)).map(|entries| {
             let (show, remarks) = Show::read(&entries, &names.fields);
             warnings.extend(remarks.into_iter().map(|what| ScriptError::at(first(text, "const SHOW"), what)));
             show

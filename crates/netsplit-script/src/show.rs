@@ -44,6 +44,11 @@ pub struct Show {
 }
 
 impl Show {
+    /// Whether a map has any of the entries.
+    pub(crate) fn is_meant(entries: &Map) -> bool {
+        ENTRIES.iter().any(|entry| entries.contains_key(*entry))
+    }
+
     /// Reads the constant of a script that has these fields. Also returns the warnings about it.
     pub(crate) fn read(entries: &Map, fields: &[String]) -> (Self, Vec<String>) {
         let mut reader = Reader { entries, fields, warnings: Vec::new() };
@@ -221,6 +226,12 @@ mod tests {
         for show in [r#"#{ plot: "next", clock: "next" }"#, r#"#{ layout: "tree", children: 0 }"#] {
             assert_eq!(script(show).warnings().len(), 1, "{show}");
         }
+    }
+
+    #[test]
+    fn a_script_may_read_its_own_names() {
+        let text = r#"const SHOW = #{ names: ["Ada"] }; fn start() { this.a = SHOW.names[0]; }"#;
+        assert_eq!(Script::new(text).expect(text).show().expect(text).presentation.names, ["Ada"]);
     }
 
     #[test]
