@@ -13,7 +13,7 @@ use netsplit_sim::id::{NodeId, Step};
 use netsplit_sim::run::Run;
 
 use crate::document::Scenario;
-use crate::registry;
+use crate::{code, registry};
 
 /// The operations invoked up to the cursor, as known after step `by`: operations that return later are
 /// pending. Row `i` is `run.history()[i]`, times are in nanoseconds, and processes and keys keep their
@@ -67,6 +67,13 @@ pub fn model(scenario: &Scenario) -> Option<Model> {
 /// queues are no register, and its properties are the verdict.
 pub fn headline(scenario: &Scenario) -> Option<Consistency> {
     model(scenario).filter(|_| !scenario.has_map()).map(Consistency::headline)
+}
+
+/// The claim that the stage shows: the consistency model that a script names, or else the [`headline`].
+#[doc(hidden)]
+pub fn shown_claim(scenario: &Scenario) -> Option<Consistency> {
+    let named = || Consistency::named(code::constant(scenario, "CONSISTENCY")?.first()?, model(scenario)?);
+    named().or_else(|| headline(scenario))
 }
 
 /// The keys whose values differ between the replicas responsible for them.

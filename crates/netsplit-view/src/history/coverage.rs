@@ -80,7 +80,7 @@ impl<'a> Coverage<'a> {
 /// Checks the first part of a history that is too long to keep, to completion. `None` for any other history.
 pub fn early_verdict(run: &dyn Run, scenario: &Scenario) -> Option<Chip> {
     let coverage = Coverage::of(run);
-    let what = judge::headline(scenario).filter(|_| coverage.is_partial)?;
+    let what = judge::shown_claim(scenario).filter(|_| coverage.is_partial)?;
     let account = Account::of_run(run, Arc::new(Coverage::history(run)?));
     let verdict = search::judge_with(what, &account.history, &judge::sessions(run), Budget::USUAL);
     Some(coverage.verdict(&account, what, Standing::Known(&verdict)))

@@ -28,7 +28,7 @@ impl CheckedHistory {
     /// nothing that can be checked.
     pub(super) fn of(subject: &Subject<'_>) -> Option<Self> {
         let run = subject.run;
-        let what = judge::headline(&subject.record.scenario)?;
+        let what = judge::shown_claim(&subject.record.scenario)?;
         let account = Account::of_run(run, Arc::new(Coverage::history(run)?));
         let answered = account.operations().iter().any(|operation| operation.returned.is_some());
         let judged = || search::judge_with(what, &account.history, &judge::sessions(run), Budget::USUAL);

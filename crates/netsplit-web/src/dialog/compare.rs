@@ -61,9 +61,9 @@ fn cures(app: &AppHandle, model: &Model) -> Html {
     let mut rows = Vec::new();
     for (failure, cure) in failures_and_cures() {
         let (other, meaning) = if failure.title == title {
-            (cure, say!("The same load, with a cure."))
+            (cure, say!("The same situation, with a cure."))
         } else if cure.title == title {
-            (failure, say!("The same load, without the cure."))
+            (failure, say!("The same situation, without the cure."))
         } else {
             continue;
         };

@@ -155,7 +155,7 @@ impl Model {
 fn asked(session: &Session, all: bool) -> Vec<Consistency> {
     match judge::model(session.scenario()) {
         Some(model) if all && !session.scenario().has_map() => Consistency::of(model),
-        _ => Vec::from_iter(judge::headline(session.scenario())),
+        _ => Vec::from_iter(judge::shown_claim(session.scenario())),
     }
 }
 
