@@ -22,7 +22,7 @@ cargo xtask <command>
   size                       report the size of the page in dist/, and check each entry point against its budget
   bench [--only A,B]         benchmark the kernel and the page; print a table and write target/bench.json
   figures [--built]          measure page load times on a desktop and a phone; print a table and write target/figures.json
-  pictures [--built]         capture the README's screenshot and tour from the page, into www/screenshots/
+  pictures [--built]         capture the screenshots, animation and tour of the docs, into www/screenshots/
 
 Steps of test: format scripts clippy native doc wasm page size e2e firefox; with --long: tables courses trunk semver.
 Parts of bench: native wasm page; only if named: hour (plays for an hour of real time).

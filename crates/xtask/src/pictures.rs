@@ -1,4 +1,4 @@
-//! `cargo xtask pictures`: the README's screenshot and tour, captured from the page by a script.
+//! `cargo xtask pictures`: the screenshots, animation and tour of the docs, captured from the page by a script.
 //!
 //! The actions and views are defined in tests/e2e/tour/. Nothing is drawn by hand, so the same command
 //! updates the images after the page changes.

@@ -1,9 +1,10 @@
-//! The README's images, as captured by `cargo xtask pictures`: screenshots of the page and a one-minute tour.
+//! The images of the docs, as captured by `cargo xtask pictures`: screenshots, an animation and a one-minute tour.
 //! They come from a real browser, so they reflect the current page.
 
 mod film;
 mod minute;
 mod picture;
+mod wall;
 mod webm;
 
 use std::path::PathBuf;
