@@ -27,6 +27,10 @@ const SEEDS: u64 = 100;
 /// A run uses those of these faults that its model allows.
 const FAULTS: &[FaultKind] = &[Crash, Pause, Cut, OneWayCut, Loss, Duplication];
 
+/// Their guarantees exclude crashes, or count a crashed server among the traitors.
+const WITHOUT_CRASHES: [&str; 5] =
+    ["snapshot", "byzantine-generals", "mutex-coordinator", "mutex-token-ring", "ricart-agrawala"];
+
 /// Returns a random run of the protocol that makes a promise, with the default parameters plus any that the
 /// promise requires.
 fn trial(maker: &str, seed: u64) -> RunRecord {
@@ -36,7 +40,7 @@ fn trial(maker: &str, seed: u64) -> RunRecord {
         None if registry::about(maker).is_some() => (maker, Vec::new()),
         None => ("script", named("code", latest(maker))),
     };
-    let faults = if matches!(maker, "snapshot" | "byzantine-generals") { &FAULTS[1..] } else { FAULTS };
+    let faults = if WITHOUT_CRASHES.contains(&maker) { &FAULTS[1..] } else { FAULTS };
     let mut record = Trials { protocol, fixed: &fixed, faults, names_replicas: false }.trial(seed);
     let scenario = &mut record.scenario;
     // The clients' operations were generated to match the object type.
@@ -130,6 +134,14 @@ fn has_happened(maker: &str, run: &dyn Run) -> bool {
             .iter()
             .map(|id| field(*id, "suspects"))
             .all(|suspects| down.iter().all(|id| suspects.contains(&(id.index() + 1).to_string()))),
+        "phi-accrual" => {
+            !down.contains(&NodeId::server(0)) || up.iter().all(|id| is_in_the_end(id, "suspecting"))
+        }
+        "swim" => up
+            .iter()
+            .map(|id| field(*id, "removed"))
+            .all(|removed| down.iter().all(|id| removed.contains(&(id.index() + 1).to_string()))),
+        "rumor" => [0, up.len()].contains(&up.iter().filter(|id| is_in_the_end(id, "informed")).count()),
         "register/ap" => all_are_served() && replicas_equal(run).is_ok(),
         // A classic without clients states its liveness as properties.
         _ if run.about().functions.is_empty() => {

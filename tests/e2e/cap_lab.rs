@@ -3,7 +3,7 @@
 
 use serde_json::{Value, json};
 
-use crate::harness::{Page, Spot, Story, tell};
+use crate::harness::{Page, Story, tell};
 use crate::look::violations;
 
 /// The smaller side of the wall.
@@ -49,7 +49,7 @@ async fn the_same_wall_makes_the_available_design_answer_wrongly_and_healing_tak
         page.until("what cannot be explained stands out", "document.querySelector('.history-op.is-stuck')").await;
         assert_replayed(story, &page, &turned).await;
 
-        drag_wall_away(&page).await;
+        page.drag_wall_away().await;
         page.play().await;
         page.until(
             "replicas agree, and the violation stays",
@@ -184,13 +184,6 @@ async fn assert_replayed(story: &Story, page: &Page, said: &str) {
 }
 
 /// Drags the wall off the stage with the pointer.
-async fn drag_wall_away(page: &Page) {
-    let wall = page.spot("grip('wall:1')").await;
-    page.drag(wall, Spot { x: wall.x, y: 4.0 }).await;
-    page.let_go().await;
-    page.until("no wall stands", "walls().length === 0").await;
-}
-
 fn text(value: &Value) -> String {
     value.as_str().expect("this is text").to_owned()
 }

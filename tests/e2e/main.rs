@@ -45,6 +45,7 @@ mod spacetime;
 mod sweeps;
 mod system;
 mod time;
+mod time_and_peers;
 mod time_machine;
 #[cfg(feature = "bench")]
 mod tour;

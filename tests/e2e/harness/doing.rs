@@ -3,6 +3,7 @@
 use serde_json::{Value, json};
 
 use super::browser::Browser;
+use super::hand::Spot;
 use super::page::Page;
 
 impl Page {
@@ -46,6 +47,14 @@ impl Page {
         let regions = "all('[role=status], [role=alert]')";
         let expression = format!("{regions}.some((region) => {pattern}.test(tidy(region.textContent)))");
         self.until(&format!("the live region tells {pattern}"), &expression).await;
+    }
+
+    /// Removes the first wall by dragging it off the stage.
+    pub async fn drag_wall_away(&self) {
+        let wall = self.spot("grip('wall:1')").await;
+        self.drag(wall, Spot { x: wall.x, y: 4.0 }).await;
+        self.let_go().await;
+        self.until("no wall stands", "walls().length === 0").await;
     }
 
     /// Crashes a server through its menu.
