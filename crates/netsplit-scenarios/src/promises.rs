@@ -90,6 +90,14 @@ pub static PROMISES: &[Promise] = &[
         word!("A snapshot accounts for all the money if links preserve order and no server crashes.")),
     safety("services", (Asynchronous, FairLossy, CrashRecovery),
         word!("A request is charged at most once if every call that can repeat it has an idempotency key.")),
+    safety("chord", (Synchronous, Reliable, CrashRecovery),
+        word!("The members form one ordered ring, if at most two servers crash before it has repaired itself and one member survives.")),
+    liveness("chord", (Synchronous, Reliable, CrashRecovery),
+        word!("Every running server finds its place in the ring, if at most two crash before it has repaired itself and one member survives.")),
+    safety("file-distribution", (Asynchronous, FairLossy, CrashRecovery),
+        word!("A peer is done only when it has every chunk.")),
+    liveness("file-distribution", (PartiallySynchronous, FairLossy, CrashRecovery),
+        word!("Every peer that exchanges messages with the origin gets the whole file.")),
 ];
 
 /// The guarantees of a scenario's protocol; empty for a user-written script.
