@@ -126,6 +126,14 @@ pub static PROMISES: &[Promise] = &[
         word!("Each honest miner follows the longest chain that it has received. No payment is final: confirmations make a reversal unlikely only while blocks spread quickly and most mining power is honest.")),
     safety("map-reduce", (Asynchronous, FairLossy, CrashRecovery),
         word!("A job that finishes has the same result as on one machine, whichever workers fail. It cannot finish without its master.")),
+    safety("chord", (Synchronous, Reliable, CrashRecovery),
+        word!("The members form one ordered ring, if at most two servers crash before it has repaired itself and one member survives.")),
+    liveness("chord", (Synchronous, Reliable, CrashRecovery),
+        word!("Every running server finds its place in the ring, if at most two crash before it has repaired itself and one member survives.")),
+    safety("file-distribution", (Asynchronous, FairLossy, CrashRecovery),
+        word!("A peer is done only when it has every chunk.")),
+    liveness("file-distribution", (PartiallySynchronous, FairLossy, CrashRecovery),
+        word!("Every peer that exchanges messages with the origin gets the whole file.")),
 ];
 
 /// The guarantees of a scenario's protocol; empty for a user-written script.
