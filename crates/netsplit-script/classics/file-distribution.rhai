@@ -80,7 +80,11 @@ fn on_ack(from, m) {
         let took = now - this.first_ack.at + if PEER_TO_PEER { 8 } else { 1 };
         this.chunk_time = took * 1000 / probes;
     }
-    after(if m.probe == PROBES - 1 { 1 } else { PATIENCE }, "measured");
+    after(PATIENCE, "measured");
+    if m.probe == PROBES - 1 {
+        stop("measured");
+        this.on_measured();
+    }
 }
 
 fn on_measured() {
