@@ -61,7 +61,7 @@ pub(super) const MODEL_CARD: &[(&str, &str)] = &[
     ),
     (
         "always promises",
-        "The five safety properties, and linearizable answers unless read_mode is local, regardless of \
+        "The five safety properties of Figure 3, and linearizable answers unless read_mode is local, regardless of \
          partitions, delays and crashes.",
     ),
     (

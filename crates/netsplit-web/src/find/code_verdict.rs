@@ -6,6 +6,8 @@ use std::rc::Rc;
 use gloo::events::EventListener;
 use gloo::timers::callback::Timeout;
 use netsplit_scenarios::run_record::RunRecord;
+use netsplit_sim::id::NodeId;
+use netsplit_sim::run::Run;
 use netsplit_view::format;
 use netsplit_words::say;
 use yew::prelude::{Callback, Html, MouseEvent, classes, hook, html, use_effect_with, use_force_update};
@@ -166,6 +168,12 @@ fn held(model: &Model, runs: &Runs) -> CodeVerdict {
     CodeVerdict { view, lines_never_run }
 }
 
+/// A property about the first field of the script's servers.
+fn sample_property(run: &dyn Run) -> Option<String> {
+    let field = run.node(NodeId::server(0)).fields.first()?.name;
+    Some(format!("fn always_alike(nodes) {{ nodes.all(|n| n.{field} == nodes[0].{field}) }}"))
+}
+
 /// What the runs do not show.
 fn caveats(model: &Model, runs: &Runs, lines_never_run: &BTreeSet<usize>) -> Html {
     let run = model.session().run();
@@ -177,6 +185,9 @@ fn caveats(model: &Model, runs: &Runs, lines_never_run: &BTreeSet<usize>) -> Htm
         <>
             if !is_checked {
                 <p class="code-warning">{ say!("This script has no property yet, so only an error can make it fail.") }</p>
+                if let Some(example) = sample_property(run) {
+                    <p class="code-warning">{ say!("To try one, add this line:") }{ " " }<code translate="no">{ example }</code></p>
+                }
             }
             if undecided > 0 {
                 <p class="code-warning">{ say!("{undecided} of them could not be judged to the end.", undecided) }</p>

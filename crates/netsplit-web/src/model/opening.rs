@@ -6,7 +6,7 @@ use netsplit_scenarios::exercise::is_exercise;
 use netsplit_scenarios::fingerprint::Departure;
 use netsplit_scenarios::fragment::{Fragment, Source, parse_fragment};
 use netsplit_scenarios::link::{self, Opened, Position};
-use netsplit_scenarios::needs;
+use netsplit_scenarios::{code, gallery, needs};
 use netsplit_sim::id::{NodeId, Step};
 use netsplit_sim::run::Stopped;
 use netsplit_view::format;
@@ -224,6 +224,11 @@ impl Model {
             Some(Panel::Code) if !is_text => Some(Panel::Inspector),
             side => side,
         };
+        // A phone shows no panel by itself, but a new protocol is nothing without its editor.
+        let is_new = gallery::find(code::NEW).is_some_and(|new| new.title == self.session.scenario().title);
+        if is_text && is_new && self.ui.compact && !self.options.embed {
+            self.ui.sheet = Some(Panel::Code);
+        }
         let keeps_nothing = || self.session.run().node(NodeId::server(0)).panels.is_empty();
         if is_text && self.ui.drawer == Some(Panel::Log) && keeps_nothing() {
             self.ui.drawer = Some(Panel::Events);
