@@ -9,6 +9,7 @@ use netsplit_sim::time::SimTime;
 fn main() -> Result<(), Box<dyn std::error::Error>> {
     let document = r#"{"protocol": "raft", "nodes": 3, "until": "3s"}"#;
     let mut record = load_text(&Fragment::default(), document)?.record;
+    // Indices count from 0, so this is n1.
     let crash = Intervention::Crash(NodeId::server(0), CrashKind::KeepWritten);
     record.insert(Entry::new(SimTime::from_millis(1_000), crash));
 
