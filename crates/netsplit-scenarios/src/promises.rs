@@ -105,7 +105,7 @@ pub static PROMISES: &[Promise] = &[
     safety("truetime", (Asynchronous, FairLossy, CrashRecovery),
         word!("With commit wait, a later transaction never gets an earlier timestamp, if every clock is within its uncertainty.")),
     safety("two-generals", (Synchronous, Reliable, CrashStop),
-        word!("No general attacks while the other retreats.")),
+        word!("No general attacks while the other retreats, if every messenger takes less than the time allowed for it.")),
     safety("phi-accrual", (Synchronous, Reliable, CrashStop),
         word!("Only servers that have crashed are suspected.")),
     liveness("phi-accrual", (Asynchronous, FairLossy, CrashStop),

@@ -8,6 +8,8 @@
 // - A block holds one payment. There are no balances, signatures or rewards,
 //   and an undone payment is not submitted again.
 // - Only the latest blocks are kept, and the work below them is taken on trust.
+//   A miner that falls further behind cannot tell which of its payments are
+//   undone, and neither can the property that FINAL switches on.
 // - Blocks come every second instead of every ten minutes, so on slow links
 //   short forks are common even without faults.
 
@@ -152,6 +154,9 @@ fn adopt(tip) {
 
 // The payments that are not on the new branch have never happened.
 fn undo(branch) {
+    if branch[0].height > this.height && branch[0].parent != this.tip {
+        say("{node} is too far behind to tell which payments are undone.", me);
+    }
     let deepest = 0;
     for block in this.branch(this.tip) {
         if block.height >= branch[0].height && !(block in branch) {
@@ -216,9 +221,11 @@ fn exponential(mean) {
     }
 }
 
-// The double spend of section 11. The attacker finds a block in which it pays
-// a coin to itself, keeps it secret, and pays the same coin to n1. Once n1 has
-// accepted that payment, the attacker publishes its chain if it is longer.
+// The double spend. The attacker finds a block in which it pays a coin to
+// itself, keeps it secret, and pays the same coin to n1. Once n1 has accepted
+// that payment, the attacker publishes its chain if it is longer.
+// This is Rosenfeld's race (2014). In section 11 of the paper, the attacker has
+// no block in advance, but only has to draw level.
 fn is_attacker() {
     Q > 0 && me == servers.len()
 }

@@ -32,6 +32,9 @@ const TIMEOUT = 150;
 const ON_DISK = ["has_started"];
 
 fn start() {
+    if servers.len() > 2 ** M {
+        throw "M is too small for this many servers";
+    }
     let hashes = hashes();
     this.identifier = hashes[me - 1];
     this.successors = [];

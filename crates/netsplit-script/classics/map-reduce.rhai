@@ -7,7 +7,8 @@
 //   stores the output.
 // - Reduce tasks are handed out only while all map tasks are complete.
 // - Backup tasks start as soon as a phase has no idle task left.
-// - A master that restarts begins the job again, as the paper's client would.
+// - A master that restarts learns from its workers which tasks are finished.
+//   In the paper the job is aborted, and the client may retry it.
 
 const SAFE_DESPITE = [
     "crash", "restart", "halt", "pause", "wall", "loss", "duplication", "delay",

@@ -26,7 +26,11 @@ pub fn header(app: &AppHandle, model: &Model) -> Html {
     let settings = ui.shown_beside() == Some(Panel::Settings);
     let locked = model.closed(Lock::Scenario);
     let protocol = session.run().about().title;
-    let title = language::of_document(&session.scenario().title);
+    // A scenario's title often gives away the answer to a lesson's prediction.
+    let title = match model.lesson().filter(|learning| learning.shows_its_run()) {
+        Some(learning) => learning.lesson().title.as_str(),
+        None => language::of_document(&session.scenario().title),
+    };
     let title = if title.is_empty() { protocol } else { title };
     html! {
         <header class="bar">
