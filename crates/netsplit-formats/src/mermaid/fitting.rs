@@ -113,6 +113,13 @@ fn quiet_to_leave_out(events: &[EventRows], lengths: &[usize], room: usize) -> V
             needed
         })
         .collect();
+    // The last one may be most of the run, so as much of it stays as fits.
+    if let Some(last) = chosen.last_mut() {
+        while last.len() > 1 && whole + lengths[last.start] <= room {
+            whole += lengths[last.start];
+            last.start += 1;
+        }
+    }
     chosen.sort_unstable_by_key(|stretch| stretch.start);
     chosen
 }
