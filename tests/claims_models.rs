@@ -13,7 +13,7 @@ use netsplit_seeds::scaled;
 use netsplit_sim::conditions::Condition;
 use netsplit_sim::conditions::capacity::Capacity;
 use netsplit_sim::conditions::retries::RetryPolicy;
-use netsplit_sim::conditions::system_model::SystemModel;
+use netsplit_sim::conditions::system_model::{SystemModel, Timing};
 use netsplit_sim::describe::ParamValue;
 use netsplit_sim::id::NodeId;
 use netsplit_sim::latency::Delay;
@@ -30,6 +30,11 @@ const FAULTS: &[FaultKind] = &[Crash, Pause, Cut, OneWayCut, Loss, Duplication];
 /// Their guarantees exclude crashes, or count a crashed server among the traitors.
 const WITHOUT_CRASHES: [&str; 5] =
     ["snapshot", "byzantine-generals", "mutex-coordinator", "mutex-token-ring", "ricart-agrawala"];
+
+/// Their liveness is a `finally_` property. It allows five seconds, and an asynchronous network can take longer, so
+/// they are tried with partial synchrony.
+const WITH_DEADLINES: [&str; 6] =
+    ["broadcast", "mutex-coordinator", "mutex-token-ring", "ricart-agrawala", "chord", "file-distribution"];
 
 /// Returns a random run of the protocol that makes a promise, with the default parameters plus any that the
 /// promise requires.
@@ -62,6 +67,9 @@ fn latest(classic: &str) -> &'static str {
 /// Like `trial`, but in the weakest model in which the promise holds.
 fn in_model(promise: &Promise, maker: &str, seed: u64) -> RunRecord {
     let (timing, delivery, failures) = promise.needs;
+    let has_deadline = !promise.is_safety && WITH_DEADLINES.contains(&maker);
+    let timing =
+        if has_deadline && timing == Timing::Asynchronous { Timing::PartiallySynchronous } else { timing };
     let mut record = trial(maker, seed);
     record.set_condition(Condition::Model(SystemModel {
         timing: Some(timing),
@@ -143,11 +151,7 @@ fn has_happened(maker: &str, run: &dyn Run) -> bool {
             .all(|removed| down.iter().all(|id| removed.contains(&(id.index() + 1).to_string()))),
         "rumor" => [0, up.len()].contains(&up.iter().filter(|id| is_in_the_end(id, "informed")).count()),
         "register/ap" => all_are_served() && replicas_equal(run).is_ok(),
-        // A classic without clients states its liveness as properties.
-        _ if run.about().functions.is_empty() => {
-            run.about().properties.iter().any(|property| property.name.starts_with("finally-"))
-                && properties_hold(run).is_ok()
-        }
+        _ if WITH_DEADLINES.contains(&maker) => properties_hold(run).is_ok(),
         _ => all_are_served(),
     }
 }

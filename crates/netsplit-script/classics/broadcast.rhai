@@ -27,7 +27,10 @@ const ROUNDS = 2;
 const ALICE = 1;
 const BOB = 2;
 const CAROL = 3;
-const SHOW = #{ names: ["Alice", "Bob", "Carol", "Dave"], label: "held" };
+const SHOW = #{
+    names: ["Alice", "Bob", "Carol", "Dave"],
+    label: "delivered",
+};
 
 // What a search for failures may assume.
 const SAFE_DESPITE = [

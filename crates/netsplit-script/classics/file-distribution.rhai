@@ -172,6 +172,8 @@ fn on_chunk(from, m) {
         say("{node} has the whole file after {n} ms.", me, now);
         this.role = "done";
         stop("stall");
+    } else if this.chunks == 1 || this.chunks % (CHUNKS / 4 + 1) == 0 {
+        say("{node} has {n} of {n} chunks.", me, this.chunks, CHUNKS);
     }
 }
 

@@ -20,10 +20,6 @@ const SAFE_DESPITE = [
 ];
 const LIVE_DESPITE = ["pause", "delay", "reordering", "timer", "clock"];
 
-fn first_boot() {
-    this.boots = 0;
-}
-
 fn start() {
     this.entries = 0;
     this.successor = me % servers.len() + 1;
@@ -33,6 +29,10 @@ fn start() {
     }
     this.boots += 1;
     this.rest();
+}
+
+fn first_boot() {
+    this.boots = 0;
 }
 
 fn rest() {

@@ -56,6 +56,8 @@ pub(super) fn slots(
     let servers: Vec<Point> = layout.topology().servers().map(at).collect();
     let mut taken = bodies(&servers, layout.drawn_clients().map(at), sizes);
     let fixed = taken.len();
+    // On a ring, the neighbors of the servers at the top and the bottom have their text at their sides.
+    let rivals = if ring.is_some() { &[][..] } else { &servers };
     let mut slots = Vec::new();
     for (id, &center) in layout.topology().servers().zip(&servers) {
         let name = outer_name(presentation, id, sizes);
@@ -69,7 +71,7 @@ pub(super) fn slots(
             }
         };
         let surroundings =
-            Surroundings { center, reach: sizes.arc + 4.0, free, servers: &servers, taken: &taken };
+            Surroundings { center, reach: sizes.arc + 4.0, free, servers: rivals, taken: &taken };
         let mut best: Option<Slot> = None;
         for side in sides(center, ring, free) {
             let area = surroundings.room(side, wanted, height);

@@ -68,7 +68,8 @@ pub(super) fn arrange_for(presentation: Rc<Presentation>, layout: &mut Layout, s
         sizes = sized(&places[..servers.min(places.len())], largest, ring.is_some());
         places.iter_mut().for_each(|place| *place = size.to_stage(*place));
     }
-    if presentation.has_labels {
+    // Labels take the place of the cells, and a figure that of the fields below the lowest servers.
+    if presentation.has_labels || figure.is_some() {
         sizes = Sizes { cell: 0.0, cells: 0, ..sizes };
     }
     layout.set_places(places);

@@ -187,10 +187,12 @@ fn what_is_drawn_together_is_counted() {
             let dots = picture.dots.iter().map(|dot| dot.count).sum();
             (arrows, dots, picture.arrows.len())
         };
+        // Messages on different links are never drawn together.
+        let fewest = total(&View { room: 1, ..view.clone() }).2;
         let (all, single) =
             (total(&View { room: 100_000, ..view.clone() }), total(&View { room: 300, ..view }));
         assert_eq!((all.0, all.1), (single.0, single.1), "{path}");
-        assert!(single.2 <= 600, "{path}: {} arrows", single.2);
+        assert!(single.2 <= fewest.max(600), "{path}: {} arrows", single.2);
     }
 }
 

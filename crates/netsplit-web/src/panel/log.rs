@@ -134,7 +134,7 @@ fn line(props: &DetailsProps, row: &LogRow, cells: Html, rest: Html) -> Html {
             <th scope="row">
                 <button type="button" class="log-node" onclick={choose}>
                     <b class="letter" aria-hidden="true">{ row.role.letter }</b>
-                    <span class="log-name">{ row.node.to_string() }</span>
+                    <span class="log-name">{ props.app.named(row.node.to_string()) }</span>
                     <span class="soft">{ &row.badge }</span>
                     <span class="unseen">{ row.role.name }</span>
                 </button>

@@ -433,7 +433,8 @@ fn every_scenario_of_the_gallery_opens_and_runs() {
         let end = model.session().run().until();
         model.update(Msg::Seek(end));
         settle(&mut model);
-        assert!(model.session().run().step().0 > 10, "{}", item.path);
+        // The shortest is that of the two generals, with four messages.
+        assert!(model.session().run().step().0 > 4, "{}", item.path);
     }
 }
 

@@ -17,6 +17,7 @@ const EVENTS: u32 = 2_000;
 pub(super) struct Scene {
     record: RunRecord,
     run: Box<dyn Run>,
+    /// Where it starts again at the end of the run.
     from: SimTime,
     svg: fn(&Subject<'_>, What, &Options) -> String,
 }
@@ -30,8 +31,11 @@ impl Scene {
         if missing_part(&*run).is_some() {
             return None;
         }
-        let from = telling(&record, &*run);
-        run.seek(from).ok()?;
+        let moment = telling(&record, &*run);
+        run.seek(moment).ok()?;
+        // A run that is over at that moment has to start earlier to show anything.
+        let goes_on = run.next_at().is_some_and(|next| next < run.until());
+        let from = if goes_on { moment } else { record.scenario.opens };
         Some(Self { record, run, from, svg })
     }
 
