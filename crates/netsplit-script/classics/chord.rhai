@@ -207,7 +207,7 @@ fn join(predecessor, successors) {
 
 fn set_predecessor(server) {
     this.predecessor = server;
-    this.owns = `keys ${(this.hash(server) + 1) % 2 ** M}–${this.identifier}`;
+    this.owns = `${(this.hash(server) + 1) % 2 ** M}–${this.identifier}`;
 }
 
 // The list has at most R entries, and goes around the ring at most once.
