@@ -17,8 +17,9 @@ const EVENTS: u32 = 2_000;
 pub(super) struct Scene {
     record: RunRecord,
     run: Box<dyn Run>,
-    /// Where it starts again at the end of the run.
+    /// The period that is played repeatedly.
     from: SimTime,
+    to: SimTime,
     svg: fn(&Subject<'_>, What, &Options) -> String,
 }
 
@@ -33,10 +34,9 @@ impl Scene {
         }
         let moment = telling(&record, &*run);
         run.seek(moment).ok()?;
-        // A run that is over at that moment has to start earlier to show anything.
-        let goes_on = run.next_at().is_some_and(|next| next < run.until());
-        let from = if goes_on { moment } else { record.scenario.opens };
-        Some(Self { record, run, from, svg })
+        // A run that is over at that moment shows what led up to it.
+        let (from, to) = if goes_on(&*run) { (moment, run.until()) } else { (record.scenario.opens, moment) };
+        Some(Self { record, run, from, to, svg })
     }
 
     /// Renders the thumbnail.
@@ -44,17 +44,23 @@ impl Scene {
         (self.svg)(&Subject::new(&self.record, &*self.run), What::Stage, &Options::thumbnail(theme))
     }
 
-    /// Advances by this much real time at the scenario's own speed, and restarts at the end of the run.
+    /// Advances by this much real time at the scenario's own speed, and restarts at the end of its period.
     pub(super) fn play(&mut self, millis: f64) {
         // Speed is in parts per million of real time, which equals nanoseconds per millisecond.
         let ahead = SimDuration((millis * f64::from(self.record.scenario.speed.0)) as u64);
         let target = self.run.now() + ahead;
-        let over = target >= self.run.until();
+        let over = target >= self.to;
         let moved =
             if over { self.run.seek(self.from) } else { self.run.run_until(target, EVENTS).map(|_| ()) };
         // A run that stops by itself stays where it is, so its last frame remains correct.
         let _stopped = moved;
     }
+}
+
+/// Whether one of the next events sends a message.
+fn goes_on(run: &dyn Run) -> bool {
+    let mut ahead = run.fork();
+    (0..EVENTS).any(|_| ahead.step_forward().is_ok() && ahead.sent_by_kind() != run.sent_by_kind())
 }
 
 /// The moment to show: the scenario's `point`, or else shortly after the first intervention, or else a little
