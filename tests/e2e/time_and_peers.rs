@@ -56,11 +56,11 @@ async fn without_commit_wait_a_later_transaction_gets_an_earlier_time() {
     tell("commit-wait", async |story| {
         let page = story.open("#scenario=script/truetime-no-wait&t=1759000").await;
         page.until("two clocks have their bands", "all('.figure-band').length === 2").await;
-        page.click("named('[role=tab]', /^Events$/)").await;
+        let says = |pattern| format!("{pattern}.test(all('.stage-verdicts')[0].textContent)");
+        assert_eq!(page.look(&says("/violated at/")).await, false);
         page.play().await;
-        page.until("the order is wrong", &has_event("/gives a later transaction an earlier time/")).await;
-        page.until("the clients see it", "/Not linearizable/.test(all('.stage-verdicts')[0].textContent)")
-            .await;
+        page.until("the order is wrong", &says("/gives a later transaction an earlier time/")).await;
+        page.until("the clients see it", &says("/Not linearizable/")).await;
         page.picture("commit-wait").await;
     })
     .await;
@@ -71,7 +71,7 @@ async fn a_reply_appears_before_its_question_in_the_eventual_store_and_not_in_th
     tell("causal-store", async |story| {
         let page = story.open("#scenario=script/eventual-store&t=110000").await;
         page.click("button(/^Compare$/)").await;
-        page.click("named('dialog button', /with a cure/)").await;
+        page.click("named('dialog button', /^A causal store: the reply waits/)").await;
         page.until("two stages stand side by side", "all('.stage-svg').length === 2").await;
         let labels =
             |pane| format!("all('.pane.{pane} .server-label').map((label) => tidy(label.textContent))");

@@ -27,10 +27,8 @@ pub fn header(app: &AppHandle, model: &Model) -> Html {
     let locked = model.closed(Lock::Scenario);
     let protocol = session.run().about().title;
     // A scenario's title often gives away the answer to a lesson's prediction.
-    let title = match model.lesson().filter(|learning| learning.shows_its_run()) {
-        Some(learning) => learning.lesson().title.as_str(),
-        None => language::of_document(&session.scenario().title),
-    };
+    let lesson = model.lesson().filter(|learning| learning.shows_its_run());
+    let title = language::of_document(lesson.map_or(&session.scenario().title, |it| &it.lesson().title));
     let title = if title.is_empty() { protocol } else { title };
     html! {
         <header class="bar">
