@@ -78,10 +78,12 @@ async fn a_reply_appears_before_its_question_in_the_eventual_store_and_not_in_th
         let (eventual, causal) = (labels("first"), labels("second"));
 
         play_until(&page, "Carol has both posts", "moment().time_ns > 0.3e9").await;
+        page.until("the first verdict names her", "/Carol shows/.test(all('.pane-verdicts')[0].textContent)")
+            .await;
         assert_eq!(page.look(&eventual).await, json!(["Pizza? Yes!", "Pizza? Yes!", "Yes! Pizza?"]));
         assert_eq!(page.look(&causal).await, json!(vec!["Pizza? Yes!"; 3]));
         let is_bad =
-            "all('.pane').map((pane) => Boolean(pane.querySelector('.stage-verdicts .is-bad'))).join()";
+            "all('.pane').map((pane) => Boolean(pane.querySelector('.pane-verdicts .is-bad'))).join()";
         page.until("only the eventual store is at fault", &format!("{is_bad} === 'true,false'")).await;
         page.picture("causal-store").await;
     })

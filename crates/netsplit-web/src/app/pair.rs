@@ -108,6 +108,7 @@ fn verdicts(model: &Model, side: Side) -> Vec<Chip> {
     let flaws = session.scenario().flaws.iter().map(String::as_str);
     let mut chips = chips_with(session.run(), flaws, model.judged(side));
     chips.retain(|chip| chip.history || chip.mood == Mood::Bad);
+    chips.iter_mut().for_each(|chip| netsplit_view::graph::rename(session.run(), &mut chip.text));
     chips
 }
 
