@@ -9,7 +9,7 @@ use super::film::POINTER;
 use super::keep;
 use crate::harness::{Page, tell};
 
-const SIZE: (u16, u16) = (880, 460);
+const SIZE: (u16, u16) = (880, 560);
 /// How long each frame is shown, in hundredths of a second.
 const DELAY: u16 = 10;
 const STROKE: u32 = 12;
@@ -22,13 +22,16 @@ async fn being_drawn() {
         let page = story.fresh().await;
         page.resize(SIZE.0.into(), SIZE.1.into()).await;
         page.dev_tools("Page.addScriptToEvaluateOnNewDocument", json!({ "source": POINTER })).await;
-        page.go("?embed=1&theme=dark&speed=0.04#scenario=raft/playground&t=500000").await;
+        page.go("?embed=1&theme=dark&speed=0.05#scenario=raft/playground&t=300000").await;
         let old = page.leader().await;
         let sides = page.sides_round_leader().await;
         let (from, to) = page.stroke_round(&sides.inside_ids()).await;
 
         let mut frames = Vec::new();
         page.play().await;
+        for _ in 0..10 {
+            frames.push(pixels(&page).await);
+        }
         page.drag(from, from.towards(to, 0.02)).await;
         for part in 1..=STROKE {
             page.drag_on(from.towards(to, f64::from(part) / f64::from(STROKE))).await;
