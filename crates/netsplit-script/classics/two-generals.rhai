@@ -28,6 +28,7 @@ fn start() {
     this.role = "waiting";
     after(MESSENGERS * TRIP, "dawn");
     if me == 1 {
+        say("{node} proposes to attack at dawn.", me);
         send(2, "propose", #{ number: 1 });
     }
 }
