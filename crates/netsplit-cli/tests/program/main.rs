@@ -14,6 +14,9 @@ mod flowcharts;
 mod grading;
 mod help;
 mod judging;
+// The examples are written for a POSIX shell.
+#[cfg(unix)]
+mod manual;
 mod measuring;
 mod replaying;
 mod running;

@@ -34,6 +34,14 @@ pub fn netsplit_reading(words: &[&str], input: &str) -> Called {
     called(child.wait_with_output().expect("it ends"))
 }
 
+/// Runs a command line in a POSIX shell in `folder`, where `netsplit` is the program.
+#[cfg(unix)]
+pub fn shell_in(folder: &std::path::Path, line: &str) -> Called {
+    let mut shell = Command::new("sh");
+    shell.args(["-c", &format!("netsplit() {{ \"$0\" \"$@\"; }}; {line}"), env!("CARGO_BIN_EXE_netsplit")]);
+    called(shell.current_dir(folder).output().expect("there is a shell"))
+}
+
 fn called(output: Output) -> Called {
     let text = |bytes| String::from_utf8(bytes).expect("it prints UTF-8");
     Called {

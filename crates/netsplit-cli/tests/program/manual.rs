@@ -1,0 +1,124 @@
+//! The commands and scripts in `docs/`, typed into a shell as a reader would.
+//!
+//! `tests/scenario_format.rs` runs the manual's JSON examples, and `tests/library.rs` its Rust example.
+
+use std::fs;
+use std::path::{Path, PathBuf};
+
+use crate::grading::{exercise, link};
+use crate::shell::{file, file_with, netsplit, shell_in};
+
+const ROOT: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/../..");
+
+/// The files that the examples expect a reader to have, and the sources they are copied from.
+const FILES: [(&str, &str); 6] = [
+    ("my.json", "crates/netsplit-scenarios/gallery/raft/minority-leader.json"),
+    ("my-scenario.json", "crates/netsplit-scenarios/gallery/raft/one-region.json"),
+    ("history.edn", "crates/netsplit-formats/tests/data/cas-register.edn"),
+    ("docs/examples/shop.mmd", "docs/examples/shop.mmd"),
+    ("ada.rhai", "exercises/example.rhai"),
+    ("ben.rhai", "exercises/example.rhai"),
+];
+
+/// Examples that would run for minutes, or for ever, get less work.
+const SHORTENED: [(&str, &str); 8] = [
+    ("--seeds 0..100000", "--seeds 0..2"),
+    ("--seeds 0..100", "--seeds 0..2"),
+    ("--runs 1000000", "--runs 16"),
+    ("--time 30s", "--runs 10"),
+    ("# 10,000 runs", "--runs 10 #"),
+    ("# searches for faults", "--runs 10 #"),
+    ("netsplit queues", "netsplit queues --requests 100"),
+    (" --watch", ""),
+];
+
+/// The code blocks of a page that are in one of these languages.
+fn blocks(page: &str, languages: &[&str]) -> Vec<String> {
+    let text = fs::read_to_string(Path::new(ROOT).join("docs").join(page)).expect(page);
+    let blocks = text.split("```").skip(1).step_by(2).filter_map(|block| block.split_once('\n'));
+    blocks.filter(|(language, _)| languages.contains(language)).map(|(_, code)| code.to_owned()).collect()
+}
+
+fn pages() -> Vec<String> {
+    let entries = fs::read_dir(Path::new(ROOT).join("docs")).expect("it can be listed");
+    let names =
+        entries.map(|entry| entry.expect("it can be read").file_name().to_string_lossy().into_owned());
+    names.filter(|name| name.ends_with(".md")).collect()
+}
+
+/// A new folder with the reader's files.
+fn folder_for(page: &str) -> PathBuf {
+    let folder = file(&format!("manual-{page}"));
+    if folder.exists() {
+        fs::remove_dir_all(&folder).expect("target/ can be written to");
+    }
+    fs::create_dir_all(folder.join("docs/examples")).expect("target/ can be written to");
+    for (name, source) in FILES {
+        fs::copy(Path::new(ROOT).join(source), folder.join(name)).expect(source);
+    }
+    let solution = fs::read_to_string(folder.join("ada.rhai")).expect("it was copied");
+    let write = |name: &str, text: String| fs::write(folder.join(name), text).expect(name);
+    write("answers.csv", format!("name,link\nAda,{}\n", link(&solution)));
+    write("exercise.json", exercise(10).to_json());
+    // That page has the reader create it.
+    if page != "writing-a-protocol.md" {
+        write("my-protocol.rhai", solution);
+    }
+    folder
+}
+
+/// The command with less work, and with real links for the abbreviated ones.
+fn runnable(command: &str) -> String {
+    let exercise = format!("https://example.org/netsplit/{}", exercise(10).fragment());
+    let links = [
+        ("https://…/#scenario=…", "https://example.org/#scenario=raft/minority-leader"),
+        ("https://example.org/netsplit/#s=z1.…&exercise=z1.…", &exercise),
+    ];
+    let changes = SHORTENED.into_iter().chain(links);
+    changes.fold(command.to_owned(), |command, (written, typed)| command.replace(written, typed))
+}
+
+/// Whether the exit code is one that the example is meant to give.
+fn is_expected(command: &str, code: i32) -> bool {
+    match code {
+        0 => true,
+        // The script that `netsplit new` writes has a bug for the reader to fix.
+        1 => command.starts_with("netsplit find") || command.contains("my-protocol.rhai"),
+        // The class has handed in scripts, which meet no goal of a lesson.
+        3 => command.contains("--lesson"),
+        _ => false,
+    }
+}
+
+#[test]
+fn every_command_in_the_manual_works_and_prints_what_is_shown() {
+    let mut count = 0;
+    for page in pages() {
+        let folder = folder_for(&page);
+        let mut output = String::new();
+        for line in blocks(&page, &["sh", "console"]).concat().lines() {
+            let command = line.strip_prefix("$ ").unwrap_or(line);
+            if command.starts_with("netsplit ") {
+                let called = shell_in(&folder, &runnable(command));
+                assert!(is_expected(command, called.code), "{page}: {command}\n{called:?}");
+                output = called.out;
+                count += 1;
+            } else if !command.contains("cargo ") {
+                assert!(output.contains(line), "{page} shows\n{line}\nbut the output is\n{output}");
+            }
+        }
+    }
+    assert!(count > 30, "only {count} commands were found");
+}
+
+#[test]
+fn every_script_in_the_manual_runs() {
+    let scripts = Vec::from_iter(pages().iter().flat_map(|page| blocks(page, &["rhai"])));
+    assert!(!scripts.is_empty());
+    for script in scripts {
+        let called = netsplit(&["run", &file_with("from-the-manual.rhai", &script)]);
+        assert_eq!(called.code, 0, "{script}\n{called:?}");
+        // Properties alone are warned of fields that no server has.
+        assert!(called.err.is_empty() || !script.contains("fn start"), "{script}\n{called:?}");
+    }
+}
