@@ -16,6 +16,7 @@ use netsplit_seeds::scaled;
 use netsplit_sim::id::Step;
 use netsplit_sim::run::{Progress, Run};
 use netsplit_sim::time::SimTime;
+use rayon::prelude::{IntoParallelRefIterator, ParallelIterator};
 
 /// Number of seeds per scenario in the file.
 const SEEDS: u64 = 20;
@@ -81,7 +82,7 @@ fn every_scenario_has_its_golden_digest_under_twenty_seeds() {
         format!("{} {seed} {}\n", item.path, run.digest())
     };
     let seen: String =
-        gallery().iter().flat_map(|item| (1..=SEEDS).map(move |seed| line(item, seed))).collect();
+        gallery().par_iter().flat_map_iter(|item| (1..=SEEDS).map(move |seed| line(item, seed))).collect();
     if env::var_os("UPDATE_GOLDEN").is_some() {
         fs::write(golden_file(), &seen).expect("the golden file can be written");
     }

@@ -14,7 +14,7 @@ use crate::document::Scenario;
 use crate::error::OpenError;
 use crate::expectation::Expectation;
 use crate::limits;
-use crate::registry::{self, Boot, Registered};
+use crate::registry::{self, Registered};
 use crate::run_record::{Entry, RunRecord};
 use crate::validate::{self, bad_setting};
 use crate::versions::{self, ENGINE, SCHEMA};
@@ -27,27 +27,25 @@ pub fn check(record: &RunRecord) -> Result<(), OpenError> {
 
 /// Starts a run, after validating the record as untrusted input.
 pub fn open(record: &RunRecord) -> Result<Box<dyn Run>, OpenError> {
-    start(record, checked(record)?, |protocol| protocol.boot)
+    start(record, checked(record)?)
 }
 
 /// Starts a run from a record that was just parsed from a document, and was therefore already checked.
 pub fn open_read(record: &RunRecord) -> Result<Box<dyn Run>, OpenError> {
-    start(record, validate::validate(record)?, |protocol| protocol.boot)
+    start(record, validate::validate(record)?)
 }
 
 /// Starts the run without property checking, to verify that checking does not affect it.
-#[cfg(not(target_arch = "wasm32"))]
-#[inline]
 pub fn open_unwatched(record: &RunRecord) -> Result<Box<dyn Run>, OpenError> {
-    start(record, checked(record)?, registry::boot_unwatched)
+    let (protocol, settings) = checked(record)?;
+    start(record, (protocol, settings.unwatched()))
 }
 
 fn start(
     record: &RunRecord,
     (protocol, settings): (&'static Registered, Settings),
-    boot: impl Fn(&Registered) -> Boot,
 ) -> Result<Box<dyn Run>, OpenError> {
-    let started = boot(protocol)(record.scenario.setup(), &settings, record.scheduled());
+    let started = (protocol.boot)(record.scenario.setup(), &settings, record.scheduled());
     started.map_err(|refused| match refused {
         Refused::Setting(error) => bad_setting(error),
         Refused::Intervention(error) => {

@@ -29,17 +29,6 @@ macro_rules! protocols {
             );
             Line { name: $name, behaviour: $behaviour, code: &CODE }
         }),*];
-
-        /// The function that boots this protocol without property checking. It instantiates the whole
-        /// simulator again for each protocol, so it is inlined and only compiled into programs that call it.
-        #[cfg(not(target_arch = "wasm32"))]
-        #[inline]
-        pub(crate) fn boot_unwatched(protocol: &Registered) -> Boot {
-            $(if (protocol.about)().name == $name {
-                return netsplit_sim::execution::boot::<$module::$protocol, ()>;
-            })*
-            protocol.boot
-        }
     };
 }
 

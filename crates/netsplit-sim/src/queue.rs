@@ -36,7 +36,7 @@ pub(crate) struct Key {
 impl Key {
     /// `destination` and `source` are positions in the topology, below 2^14.
     pub(crate) fn new(time: SimTime, class: Class, destination: usize, source: usize, index: u32) -> Self {
-        debug_assert!(destination < 1 << 14 && source < 1 << 14, "a run has at most 150 participants");
+        assert!(destination < 1 << 14 && source < 1 << 14, "a run has at most 150 participants");
         let order =
             (class as u64) << 60 | (destination as u64) << 46 | (source as u64) << 32 | u64::from(index);
         Self { time, order, copy: 0 }

@@ -95,6 +95,9 @@ pub trait Run {
     fn memory(&self) -> Memory;
     /// Sets the memory limits and immediately evicts anything beyond them.
     fn limit(&mut self, limits: Limits);
+    /// Drops every second keyframe, whatever the limits.
+    #[doc(hidden)]
+    fn thin_keyframes(&mut self) {}
     /// All retained events in order, including those after the cursor. Each slice is contiguous.
     fn pages(&self) -> Vec<&[Event]>;
     /// The event at `step`, which may be after the cursor; `None` if it is not computed yet or was evicted.

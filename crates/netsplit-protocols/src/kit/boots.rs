@@ -1,7 +1,7 @@
 //! Defines the function that boots a protocol's run.
 
-/// `boots!(Gossip, watched by GossipProperties)` defines a non-generic function, so that the simulator is
-/// instantiated for the protocol in this crate, at this crate's optimisation level for the page. A generic
+/// `boots!(Gossip, watched by GossipProperties)` defines a non-generic function, so that the calls of the
+/// protocol's handlers are compiled in this crate, at this crate's optimisation level for the page. A generic
 /// function would be compiled at the level of the crate that uses it.
 macro_rules! boots {
     ($protocol:ty, watched by $properties:ty) => {

@@ -71,6 +71,8 @@ pub struct Settings {
     /// The complete parameter sets of the servers that have overrides.
     own: BTreeMap<NodeId, Values>,
     pub(crate) extension: Extension,
+    /// Whether a run checks its properties.
+    pub(crate) is_watched: bool,
 }
 
 /// The reason why settings were rejected.
@@ -131,7 +133,13 @@ impl About {
             self.set(&mut values, name, value)?;
         }
         let flaws = flaws.iter().map(|name| self.flaw(name)).collect::<Result<_, _>>()?;
-        Ok(Settings { values, flaws, own: BTreeMap::new(), extension: Extension::default() })
+        Ok(Settings {
+            values,
+            flaws,
+            own: BTreeMap::new(),
+            extension: Extension::default(),
+            is_watched: true,
+        })
     }
 
     /// Overrides parameters for some servers, on top of their current values.
@@ -238,6 +246,12 @@ impl ParamValue {
 }
 
 impl Settings {
+    /// Turns off the checking of properties, which does not affect the run.
+    #[doc(hidden)]
+    pub fn unwatched(self) -> Self {
+        Self { is_watched: false, ..self }
+    }
+
     /// The value of a duration or count parameter. The protocol must have declared it with that type.
     pub fn number(&self, name: &str) -> u64 {
         match self.value(name) {
@@ -269,6 +283,7 @@ impl Settings {
             flaws: self.flaws.clone(),
             own: BTreeMap::new(),
             extension: Extension::default(),
+            is_watched: self.is_watched,
         };
         self.own.iter().map(move |(id, values)| (*id, whole(values)))
     }

@@ -29,7 +29,7 @@ use super::Execution;
 
 impl<P: Describe, O: Properties<P>> Run for Execution<P, O> {
     fn about(&self) -> &'static About {
-        Execution::about(self).spoken()
+        self.timeline.about.spoken()
     }
 
     fn papers(&self) -> &'static [Paper] {
@@ -37,76 +37,48 @@ impl<P: Describe, O: Properties<P>> Run for Execution<P, O> {
     }
 
     fn topology(&self) -> Topology {
-        self.here.world.topology()
+        self.kernel().topology()
     }
 
     fn extension(&self) -> &Extension {
-        self.here.world.extension()
+        self.kernel().extension()
     }
 
     fn now(&self) -> SimTime {
-        self.cursor
+        self.timeline.cursor
     }
 
     fn step(&self) -> Step {
-        self.here.world.step_count()
+        self.kernel().step_count()
     }
 
     fn next_at(&self) -> Option<SimTime> {
-        self.next_time()
+        self.timeline.next_time()
     }
 
     fn until(&self) -> SimTime {
-        self.here.world.setup().until
+        self.kernel().setup().until
     }
 
     fn step_forward(&mut self) -> Result<Progress, Stopped> {
-        match self.next_time() {
-            None => {
-                self.cursor = self.until();
-                Ok(Progress::Ended)
-            }
-            Some(_) => self.advance().map(|()| Progress::Arrived),
-        }
+        self.timeline.step_forward()
     }
 
     fn run_until(&mut self, target: SimTime, budget: u32) -> Result<Progress, Stopped> {
-        for _ in 0..budget {
-            match self.next_time() {
-                Some(at) if at <= target => self.advance()?,
-                next => {
-                    self.cursor = self.cursor.max(target.min(self.until()));
-                    let ended = next.is_none() && target >= self.until();
-                    return Ok(if ended { Progress::Ended } else { Progress::Arrived });
-                }
-            }
-        }
-        Ok(Progress::Underway)
+        self.timeline.run_until(target, budget)
     }
 
     fn run_to_step(&mut self, step: Step, budget: u32) -> Result<Progress, Stopped> {
-        for _ in 0..budget {
-            if self.step() >= step {
-                self.cursor = self.here.world.now();
-                return Ok(Progress::Arrived);
-            }
-            if self.next_time().is_none() {
-                return Err(Stopped::NoSuchStep { asked: step.0, has: self.step().0 });
-            }
-            self.advance()?;
-        }
-        Ok(Progress::Underway)
+        self.timeline.run_to_step(step, budget)
     }
 
     fn approach(&mut self, time: SimTime) -> Result<(), Stopped> {
-        let goes_back = time < self.here.world.now();
-        self.jump(|state| state.world.now() <= time, goes_back);
+        self.timeline.approach(time);
         Ok(())
     }
 
     fn approach_step(&mut self, step: Step) -> Result<(), Stopped> {
-        let goes_back = step < self.here.step();
-        self.jump(|state| state.step() <= step, goes_back);
+        self.timeline.approach_step(step);
         Ok(())
     }
 
@@ -123,23 +95,23 @@ impl<P: Describe, O: Properties<P>> Run for Execution<P, O> {
     }
 
     fn script(&self) -> &[Scheduled] {
-        &self.script
+        &self.timeline.script
     }
 
     fn rule_of(&self, index: usize) -> Option<usize> {
-        self.origins.get(index)?.map(|strike| strike.rule)
+        self.timeline.origins.get(index)?.map(|strike| strike.rule)
     }
 
     fn applied(&self) -> usize {
-        self.here.applied
+        self.timeline.here.applied
     }
 
     fn intervene(&mut self, what: Intervention) -> Result<Vec<Scheduled>, BadIntervention> {
-        self.do_now(what)
+        self.timeline.do_now(what)
     }
 
     fn edit(&mut self, script: Vec<Scheduled>) -> Result<(), BadIntervention> {
-        self.replace_script(script)
+        self.timeline.replace_script(script)
     }
 
     fn fork(&self) -> Box<dyn Run> {
@@ -147,75 +119,71 @@ impl<P: Describe, O: Properties<P>> Run for Execution<P, O> {
     }
 
     fn known(&self) -> Moment {
-        self.log.known()
+        self.timeline.log.known()
     }
 
     fn memory(&self) -> Memory {
-        let mut memory = Memory { limits: self.limits, ..Memory::default() };
-        self.keyframes.report(&mut memory);
-        self.log.report(&mut memory);
-        let before = self.keyframes.last(|state| state.step() <= self.here.step(), |_| false);
-        memory.state_bytes = self.here.bytes(Some(before));
-        memory
+        self.timeline.memory()
     }
 
     fn limit(&mut self, limits: Limits) {
-        self.limits = limits;
-        self.keyframes.set_limits(&limits);
-        self.keyframe_due = self.keyframes.due_after(self.here.step());
-        self.log.set_budget(limits.log_bytes, self.here.step());
+        self.timeline.limit(limits);
+    }
+
+    fn thin_keyframes(&mut self) {
+        self.timeline.thin_keyframes();
     }
 
     fn pages(&self) -> Vec<&[Event]> {
-        self.log.pages()
+        self.timeline.log.pages()
     }
 
     fn event(&self, step: Step) -> Option<&Event> {
-        self.log.event(step)
+        self.timeline.log.event(step)
     }
 
     fn roles(&self, id: NodeId) -> &[(Moment, u16)] {
-        self.log.roles(id)
+        self.timeline.log.roles(id)
     }
 
     fn outcome(&self, index: usize) -> Option<Applied> {
-        self.log.outcome(index)
+        self.timeline.log.outcome(index)
     }
 
     fn sent_by_kind(&self) -> &[u32] {
-        self.log.sent_by_kind()
+        self.timeline.log.sent_by_kind()
     }
 
     fn traffic(&self) -> &[Traffic] {
-        &self.here.traffic
+        &self.timeline.here.traffic
     }
 
     fn replicas(&self) -> Replicas {
-        P::replicas(&self.here.world)
+        P::replicas(self.world())
     }
 
     fn presentation(&self) -> Option<Rc<Presentation>> {
-        P::presentation(self.here.world.config())
+        P::presentation(self.world().config())
     }
 
     fn annotations(&self) -> Annotations {
-        P::annotations(&self.here.world, self.now())
+        P::annotations(self.world(), self.now())
     }
 
     fn plot(&self) -> Plot {
-        self.here.watch.plot(self.now())
+        self.observed().watch.as_ref().map(|watch| watch.plot(self.now())).unwrap_or_default()
     }
 
     fn graph(&self) -> Option<Rc<Graph>> {
-        P::graph(self.here.world.config())
+        P::graph(self.world().config())
     }
 
     fn activity(&self) -> Activity {
-        P::activity(&self.here.world, self.now())
+        P::activity(self.world(), self.now())
     }
 
     fn series(&self, server: NodeId) -> Vec<Sample> {
-        P::series(&self.here.world, self.now(), server)
+        P::series(self.world(), self.now(), server)
     }
 
     fn traces(&self, requests: RangeInclusive<u32>) -> Vec<RequestTrace> {
@@ -223,132 +191,131 @@ impl<P: Describe, O: Properties<P>> Run for Execution<P, O> {
     }
 
     fn request_of(&self, id: MessageId) -> Option<u32> {
-        P::request_of(self.here.world.message(id)?)
+        P::request_of(self.world().message(id)?)
     }
 
     fn notes(&self, step: Step) -> &[Note] {
-        self.log.notes(step)
+        self.timeline.log.notes(step)
     }
 
     fn sent(&self, step: Step) -> &[Sent] {
-        self.log.sent(step)
+        self.timeline.log.sent(step)
     }
 
     fn changed(&self, step: Step) -> &[Sent] {
-        self.log.changed(step)
+        self.timeline.log.changed(step)
     }
 
     fn known_marks(&self) -> &[Marked] {
-        self.log.marks()
+        self.timeline.log.marks()
     }
 
     fn violations(&self) -> &[(Moment, Violation)] {
-        self.log.violations_until(self.step())
+        self.timeline.log.violations_until(self.step())
     }
 
     fn history(&self) -> &[OpRow] {
-        self.log.history_until(self.step())
+        self.timeline.log.history_until(self.step())
     }
 
     fn deferred(&self) -> &[Deferred] {
-        self.log.deferred_until(self.step())
+        self.timeline.log.deferred_until(self.step())
     }
 
     fn backlog(&self, client: NodeId) -> Vec<(SimTime, Operation)> {
-        self.here.world.backlog(client)
+        self.kernel().backlog(client)
     }
 
     fn early_history(&self) -> Option<(Moment, &[OpRow])> {
-        self.log.early_history()
+        self.timeline.log.early_history()
     }
 
     fn telemetry(&self) -> Telemetry {
-        self.here.world.telemetry().clone()
+        self.kernel().telemetry().clone()
     }
 
     fn known_telemetry(&self) -> (SimTime, Telemetry) {
-        let ahead = self.furthest.as_ref().filter(|(time, _)| *time > self.cursor);
-        ahead.cloned().unwrap_or_else(|| (self.cursor, self.telemetry()))
+        self.timeline.known_telemetry()
     }
 
     fn requests_in_flight(&self) -> Vec<InFlight> {
-        self.here.world.requests_in_flight(self.cursor)
+        self.kernel().requests_in_flight(self.timeline.cursor)
     }
 
     fn busy_users(&self, client: NodeId) -> Option<u32> {
-        client.is_client().then(|| self.here.world.busy_users(client))?
+        client.is_client().then(|| self.kernel().busy_users(client))?
     }
 
     fn load(&self, server: NodeId) -> Option<Load> {
-        self.here.world.load(server, self.cursor)
+        self.kernel().load(server, self.timeline.cursor)
     }
 
     fn node_in(&self, id: NodeId, window: Window) -> NodeView {
         if id.is_client() {
-            return P::client(self.here.world.config(), id, self.here.world.client(id));
+            return P::client(self.world().config(), id, self.world().client(id));
         }
-        let disk = Images { live: self.here.world.disk(id), durable: self.here.world.durable(id) };
-        P::server(self.here.world.config_of(id), id, self.here.world.server(id), disk, window)
+        let disk = Images { live: self.world().disk(id), durable: self.world().durable(id) };
+        P::server(self.world().config_of(id), id, self.world().server(id), disk, window)
     }
 
     fn changed_at(&self, id: NodeId) -> Step {
-        self.here.world.changed_at(id)
+        self.world().changed_at(id)
     }
 
     fn status(&self, id: NodeId) -> Status {
-        self.here.world.status(id)
+        self.kernel().status(id)
     }
 
     fn clock(&self, id: NodeId) -> (LocalTime, i32) {
-        let clock = self.here.world.clock(id);
-        (clock.read(self.cursor), clock.drift_ppm())
+        let clock = self.world().clock(id);
+        (clock.read(self.timeline.cursor), clock.drift_ppm())
     }
 
     fn timers(&self, id: NodeId) -> Vec<TimerView> {
-        self.here.world.timers(id).collect()
+        self.kernel().timers(id).collect()
     }
 
     fn flights(&self, out: &mut Vec<FlightView>) {
-        self.here.world.flights(self.cursor, out);
+        self.kernel().flights(self.timeline.cursor, out);
     }
 
     fn message(&self, id: MessageId) -> Option<MessageView> {
-        self.here.world.message(id).map(P::message)
+        self.world().message(id).map(P::message)
     }
 
     fn is_lie(&self, id: MessageId) -> bool {
-        P::is_lie(&self.here.world, id)
+        P::is_lie(self.world(), id)
     }
 
     fn walls(&self) -> Vec<(WallId, BTreeSet<Link>)> {
-        self.here.world.links().walls().iter().map(|(wall, cuts)| (*wall, cuts.clone())).collect()
+        self.kernel().links().walls().iter().map(|(wall, cuts)| (*wall, cuts.clone())).collect()
     }
 
     fn is_cut(&self, link: Link) -> bool {
-        self.here.world.links().is_cut(link)
+        self.kernel().links().is_cut(link)
     }
 
     fn link_model(&self, link: Link) -> &LinkModel {
-        self.here.world.links().model(link)
+        self.kernel().links().model(link)
     }
 
     fn link_is_original(&self, link: Link) -> bool {
-        self.here.world.links().is_original(link)
+        self.kernel().links().is_original(link)
     }
 
     fn side(&self, members: &BTreeSet<NodeId>) -> SideView {
-        P::side(self.here.world.config(), self.topology(), members)
+        P::side(self.world().config(), self.topology(), members)
     }
 
     fn questions(&self, about: Subject) -> Vec<Question> {
-        P::questions(&self.here.world, self, about)
+        P::questions(self.world(), self, about)
     }
 
     fn answer(&self, ask: Ask) -> Answer {
-        P::answer(&self.here.world, self, ask)
+        P::answer(self.world(), self, ask)
     }
 
     fn digest(&self) -> Digest {
-        self.here.world.digest()
+        self.kernel().digest()
     }
 }

@@ -1,19 +1,22 @@
 //! Intervening in a run, and editing its fault schedule.
 
-use crate::describe::Describe;
+use crate::event::StepReport;
 use crate::history::Moment;
-use crate::id::Step;
+use crate::id::{Step, Topology};
 use crate::intervention::{BadIntervention, Intervention, Scheduled};
-use crate::property::Properties;
 use crate::time::SimTime;
 
-use super::Execution;
 use super::keyframes::State;
+use super::timeline::Timeline;
 
-/// Sorts stably by (time, rank).
-pub(super) fn in_order(mut script: Vec<Scheduled>) -> Vec<Scheduled> {
+/// Checks the entries of a fault schedule, and sorts them stably by (time, rank).
+pub(super) fn checked(
+    mut script: Vec<Scheduled>,
+    topology: Topology,
+) -> Result<Vec<Scheduled>, BadIntervention> {
+    script.iter().try_for_each(|line| line.what.check(topology))?;
     script.sort_by_key(|entry| (entry.at, entry.rank));
-    script
+    Ok(script)
 }
 
 /// The leading entries of a sorted fault schedule that set initial conditions. The boot depends on them.
@@ -21,10 +24,10 @@ pub(super) fn initial(script: &[Scheduled]) -> &[Scheduled] {
     &script[..script.iter().take_while(|line| line.initial_condition().is_some()).count()]
 }
 
-impl<P: Describe, O: Properties<P>> Execution<P, O> {
+impl Timeline {
     /// Applies an intervention now, and returns the later entries that it discarded from the fault schedule.
     pub(super) fn do_now(&mut self, what: Intervention) -> Result<Vec<Scheduled>, BadIntervention> {
-        what.check(self.here.world.topology())?;
+        what.check(self.here.kernel().topology())?;
         // Initial conditions and the entries of fault rules are never discarded, and a replay applies them first.
         while self.here.applied < initial(&self.script).len() || self.is_rule_due() {
             self.advance().map_err(BadIntervention::Stopped)?;
@@ -34,7 +37,8 @@ impl<P: Describe, O: Properties<P>> Execution<P, O> {
         self.script.insert(place, Scheduled { at: self.cursor, rank: self.rank_now(), what });
         self.origins.insert(place, None);
         if initial(&self.script).len() == self.script.len() {
-            *self = Self::booted(self.here.world.fixed(), std::mem::take(&mut self.script), self.limits);
+            let script = std::mem::take(&mut self.script);
+            self.reboot(script);
         }
         // Apply it immediately, unless its rank makes it wait, exactly as in a replay.
         while self.here.applied <= place {
@@ -47,10 +51,17 @@ impl<P: Describe, O: Properties<P>> Execution<P, O> {
         Ok(discarded)
     }
 
+    /// Starts over, since the boot depends on the initial conditions of the fault schedule.
+    fn reboot(&mut self, script: Vec<Scheduled>) {
+        let mut report = StepReport::default();
+        let world = self.here.world.reboot(initial(&script), &mut report);
+        *self = Self::new(world, report, script, self.limits);
+    }
+
     /// The rank for an intervention made now: the number of events so far at this instant, but never less
     /// than the previous intervention's rank, which may exceed that number.
     fn rank_now(&self) -> u32 {
-        let events = self.here.world.events_at(self.cursor);
+        let events = self.here.kernel().events_at(self.cursor);
         let last = self.here.applied.checked_sub(1).map(|last| &self.script[last]);
         last.filter(|line| line.at == self.cursor).map_or(events, |line| line.rank.max(events))
     }
@@ -71,10 +82,9 @@ impl<P: Describe, O: Properties<P>> Execution<P, O> {
 
     /// Replaces the fault schedule, retaining all results that the change does not affect.
     pub(super) fn replace_script(&mut self, script: Vec<Scheduled>) -> Result<(), BadIntervention> {
-        script.iter().try_for_each(|line| line.what.check(self.here.world.topology()))?;
-        let script = in_order(script);
+        let script = checked(script, self.here.kernel().topology())?;
         if initial(&script) != initial(&self.script) {
-            *self = Self::booted(self.here.world.fixed(), script, self.limits);
+            self.reboot(script);
             return Ok(());
         }
         let before = self.own_entries(0);
@@ -84,12 +94,12 @@ impl<P: Describe, O: Properties<P>> Execution<P, O> {
         let (script, origins) = self.with_strikes(script, from.0);
         self.strikes.forget_after(from.0);
         let shared = shared_length(&self.script, &script);
-        let holds = |state: &State<P, O>| state.applied <= shared && state.place() <= from;
+        let holds = |state: &State| state.applied <= shared && state.place() <= from;
         self.keyframes.truncate(holds);
         if !holds(&self.here) {
             self.jump(holds, true);
-        } else if (self.cursor, self.here.world.events_at(self.cursor)) > from {
-            self.cursor = self.here.world.now();
+        } else if (self.cursor, self.here.kernel().events_at(self.cursor)) > from {
+            self.cursor = self.here.kernel().now();
         }
         self.forget_since(from.0);
         (self.script, self.origins, self.furthest) = (script, origins, None);
@@ -115,6 +125,6 @@ fn shared_length(one: &[Scheduled], other: &[Scheduled]) -> usize {
     one.iter().zip(other).take_while(|(one, other)| one == other).count()
 }
 
-fn moment<P: Describe, O: Properties<P>>(state: &State<P, O>) -> Moment {
-    Moment { step: state.step(), time: state.world.now() }
+fn moment(state: &State) -> Moment {
+    Moment { step: state.step(), time: state.kernel().now() }
 }

@@ -5,15 +5,14 @@ use std::rc::Rc;
 
 use crate::conditions::Condition;
 use crate::conditions::regions::Regions;
-use crate::describe::{Describe, Tone};
+use crate::describe::Tone;
 use crate::extension::FaultRule;
 use crate::id::{NodeId, WallId};
 use crate::intervention::Scheduled;
-use crate::property::Properties;
 use crate::run::Status;
 use crate::time::SimTime;
 
-use super::Execution;
+use super::timeline::Timeline;
 
 /// The wall of the first rule. The walls that people draw have small numbers.
 const FIRST_WALL: u32 = 1 << 30;
@@ -54,15 +53,15 @@ impl Strikes {
     }
 }
 
-impl<P: Describe, O: Properties<P>> Execution<P, O> {
+impl Timeline {
     /// Adds the entries of all strikes at this time, before which nothing else is left to do.
     #[cold]
     pub(super) fn add_strikes(&mut self, at: SimTime) {
         let (leader, regions) = (self.leader(), self.regions());
-        let topology = self.here.world.topology();
+        let topology = self.here.kernel().topology();
         while let Some(&strike) = self.strikes.all.get(self.strikes.added).filter(|strike| strike.at == at) {
             self.strikes.added += 1;
-            let rule = &self.here.world.extension().faults[strike.rule];
+            let rule = &self.here.kernel().extension().faults[strike.rule];
             let members = rule.target.members(leader, &regions, topology);
             for entry in rule.entries(at, &members, WallId(FIRST_WALL + strike.rule as u32), topology) {
                 insert(&mut self.script, &mut self.origins, entry, strike);
@@ -98,7 +97,7 @@ impl<P: Describe, O: Properties<P>> Execution<P, O> {
     }
 
     fn leader(&self) -> NodeId {
-        let (world, about) = (&self.here.world, self.about());
+        let (world, about) = (self.here.kernel(), self.about);
         let leads = |role: u16| about.roles[usize::from(role)].tone == Tone::Lead;
         let claim = |id: &NodeId| {
             let roles = self.log.roles(*id).iter().filter(|(since, _)| since.step <= self.here.step());

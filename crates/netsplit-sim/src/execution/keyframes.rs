@@ -6,11 +6,11 @@ use crate::encode::Digest;
 use crate::event::StepReport;
 use crate::footprint::{Footprint, RC_HEADER};
 use crate::id::Step;
-use crate::property::Properties;
-use crate::protocol::Protocol;
 use crate::run::{Limits, Memory, Stopped, Traffic};
 use crate::time::SimTime;
-use crate::world::World;
+use crate::world::Kernel;
+
+use super::observed::AnyWorld;
 
 /// Maximum number of steps between keyframes, unless keyframes are evicted outright.
 const WIDEST: u64 = 32_768;
@@ -21,23 +21,27 @@ const PLENTY: usize = 256;
 const UNNOTICED: u64 = 4_096;
 
 /// All state that moves with the cursor. Clones share their unchanged parts.
-pub(super) struct State<P: Protocol, O> {
-    pub(super) world: World<P>,
-    pub(super) watch: O,
+#[derive(Clone)]
+pub(super) struct State {
+    pub(super) world: Box<dyn AnyWorld>,
     /// The number of interventions applied so far.
     pub(super) applied: usize,
     /// The traffic so far, by message kind.
     pub(super) traffic: Vec<Traffic>,
 }
 
-impl<P: Protocol, O: Properties<P>> State<P, O> {
+impl State {
+    pub(super) fn kernel(&self) -> &Kernel {
+        self.world.kernel()
+    }
+
     pub(super) fn step(&self) -> Step {
-        self.world.step_count()
+        self.kernel().step_count()
     }
 
     /// The time and rank that the next intervention would get.
     pub(super) fn place(&self) -> (SimTime, u32) {
-        (self.world.now(), self.world.events_at(self.world.now()))
+        (self.kernel().now(), self.kernel().events_at(self.kernel().now()))
     }
 
     /// Adds a step's messages to the traffic counters.
@@ -56,42 +60,27 @@ impl<P: Protocol, O: Properties<P>> State<P, O> {
 
     /// Bytes that are not shared with `other`.
     pub(super) fn bytes(&self, other: Option<&Self>) -> usize {
-        size_of::<Self>()
-            + self.world.heap(other.map(|other| &other.world))
-            + self.watch.heap(other.map(|other| &other.watch))
-            + self.traffic.heap(None)
-    }
-}
-
-// Implemented by hand, because a derive would require `P: Clone`, and `P` is only a marker type.
-impl<P: Protocol, O: Clone> Clone for State<P, O> {
-    fn clone(&self) -> Self {
-        let (world, watch) = (self.world.clone(), self.watch.clone());
-        Self { world, watch, applied: self.applied, traffic: self.traffic.clone() }
+        size_of::<Self>() + self.world.bytes(other.map(|other| &*other.world)) + self.traffic.heap(None)
     }
 }
 
 /// A past state with its digest.
-struct Keyframe<P: Protocol, O> {
-    state: State<P, O>,
+struct Keyframe {
+    state: State,
     digest: Digest,
 }
 
 /// A keyframe, shared between branches, with the number of bytes that it does not share with its predecessor.
-struct StoredKeyframe<P: Protocol, O> {
-    frame: Rc<Keyframe<P, O>>,
+#[derive(Clone)]
+struct StoredKeyframe {
+    frame: Rc<Keyframe>,
     bytes: usize,
 }
 
-impl<P: Protocol, O> Clone for StoredKeyframe<P, O> {
-    fn clone(&self) -> Self {
-        Self { frame: Rc::clone(&self.frame), bytes: self.bytes }
-    }
-}
-
 /// The keyframes of a run, in order. The first is the initial state.
-pub(super) struct Keyframes<P: Protocol, O> {
-    kept: Vec<StoredKeyframe<P, O>>,
+#[derive(Clone)]
+pub(super) struct Keyframes {
+    kept: Vec<StoredKeyframe>,
     /// The number of steps between keyframes. It doubles as often as the budget requires.
     stride: u64,
     budget: usize,
@@ -99,14 +88,8 @@ pub(super) struct Keyframes<P: Protocol, O> {
     given_up: Option<Step>,
 }
 
-impl<P: Protocol, O: Clone> Clone for Keyframes<P, O> {
-    fn clone(&self) -> Self {
-        Self { kept: self.kept.clone(), ..*self }
-    }
-}
-
-impl<P: Protocol, O: Properties<P>> Keyframes<P, O> {
-    pub(super) fn new(start: &State<P, O>, limits: &Limits) -> Self {
+impl Keyframes {
+    pub(super) fn new(start: &State, limits: &Limits) -> Self {
         let mut keyframes = Self {
             kept: Vec::new(),
             stride: limits.stride.max(1),
@@ -117,9 +100,9 @@ impl<P: Protocol, O: Properties<P>> Keyframes<P, O> {
         keyframes
     }
 
-    fn push(&mut self, state: &State<P, O>) {
+    fn push(&mut self, state: &State) {
         let bytes = state.bytes(self.kept.last().map(|last| &last.frame.state)) + RC_HEADER;
-        let frame = Rc::new(Keyframe { state: state.clone(), digest: state.world.digest() });
+        let frame = Rc::new(Keyframe { state: state.clone(), digest: state.kernel().digest() });
         self.kept.push(StoredKeyframe { frame, bytes });
     }
 
@@ -129,7 +112,7 @@ impl<P: Protocol, O: Properties<P>> Keyframes<P, O> {
     }
 
     /// Stores this state or, if the run has reached this step before, checks that the state is unchanged.
-    pub(super) fn visit(&mut self, state: &State<P, O>) -> Result<(), Stopped> {
+    pub(super) fn visit(&mut self, state: &State) -> Result<(), Stopped> {
         let step = state.step();
         let at = self.kept.partition_point(|kept| kept.frame.state.step() < step);
         match self.kept.get(at) {
@@ -139,7 +122,7 @@ impl<P: Protocol, O: Properties<P>> Keyframes<P, O> {
                 Ok(())
             }
             Some(kept) if kept.frame.state.step() > step => Ok(()),
-            Some(kept) if kept.frame.digest == state.world.digest() => Ok(()),
+            Some(kept) if kept.frame.digest == state.kernel().digest() => Ok(()),
             Some(_) => Err(Stopped::NotTheSame { step }),
         }
     }
@@ -147,15 +130,21 @@ impl<P: Protocol, O: Properties<P>> Keyframes<P, O> {
     fn keep_budget(&mut self) {
         while self.bytes() > self.budget || self.are_plenty() {
             if self.stride * 2 <= WIDEST {
-                self.stride *= 2;
-                self.kept.retain(|kept| kept.frame.state.step().0 % self.stride == 0);
+                self.thin();
             } else if self.kept.len() > 2 {
                 self.given_up = Some(self.kept.remove(1).frame.state.step());
+                self.weigh();
             } else {
                 return;
             }
-            self.weigh();
         }
+    }
+
+    /// Doubles the stride.
+    pub(super) fn thin(&mut self) {
+        self.stride *= 2;
+        self.kept.retain(|kept| kept.frame.state.step().0 % self.stride == 0);
+        self.weigh();
     }
 
     /// Whether there are enough keyframes to thin them out. A requested stride below the default is exempt.
@@ -187,11 +176,7 @@ impl<P: Protocol, O: Properties<P>> Keyframes<P, O> {
     /// The last keyframe that satisfies `holds`, which must be true for a prefix of the keyframes only. If
     /// `lacks_past` reports that the events leading up to it are unknown, returns its predecessor, if there
     /// is one.
-    pub(super) fn last(
-        &self,
-        holds: impl Fn(&State<P, O>) -> bool,
-        lacks_past: impl Fn(Step) -> bool,
-    ) -> &State<P, O> {
+    pub(super) fn last(&self, holds: impl Fn(&State) -> bool, lacks_past: impl Fn(Step) -> bool) -> &State {
         let after = self.kept.partition_point(|kept| holds(&kept.frame.state));
         let last = after.saturating_sub(1);
         let position =
@@ -200,7 +185,7 @@ impl<P: Protocol, O: Properties<P>> Keyframes<P, O> {
     }
 
     /// Discards the keyframes that no longer satisfy `holds`. The initial state is always retained.
-    pub(super) fn truncate(&mut self, holds: impl Fn(&State<P, O>) -> bool) {
+    pub(super) fn truncate(&mut self, holds: impl Fn(&State) -> bool) {
         let after = self.kept.partition_point(|kept| holds(&kept.frame.state));
         self.kept.truncate(after.max(1));
     }

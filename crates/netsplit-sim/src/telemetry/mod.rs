@@ -194,7 +194,11 @@ impl Telemetry {
             self.widen();
         }
         let start = self.start_of(time);
-        let place = self.intervals.binary_search_by_key(&start, |interval| interval.start);
+        // Nearly everything is counted in the latest interval.
+        let place = match self.intervals.last() {
+            Some(latest) if latest.start == start => Ok(self.intervals.len() - 1),
+            _ => self.intervals.binary_search_by_key(&start, |interval| interval.start),
+        };
         let place = place.unwrap_or_else(|place| {
             self.intervals.insert(place, Arc::new(Interval { start, groups: Vec::new() }));
             place

@@ -6,19 +6,21 @@ use crate::encode::Digest;
 use crate::event::{Arrival, Event, EventKind, HistoryChange, StepReport};
 use crate::id::{NodeId, Step, TimerName};
 use crate::limits;
-use crate::protocol::{Client, Message, Protocol, Server};
 use crate::run::{Status, Stopped};
 use crate::time::SimTime;
 
 use super::flight::Flight;
 use super::host::Waiting;
+use super::kernel::{Kernel, Pending};
+use super::participants::{ClientInput, ServerInput};
+use super::payload::Payload;
 use super::requests::InFlight;
 use super::workers::Workers;
-use super::{LIVELOCK_LIMIT, LIVELOCK_LIMIT_WITH_USERS, Pending, World};
+use super::{LIVELOCK_LIMIT, LIVELOCK_LIMIT_WITH_USERS};
 
-impl<P: Protocol> World<P> {
-    /// Handles the next event, if any, and records it in `report`. Returns the node or user where it occurred.
-    pub fn step(&mut self, report: &mut StepReport) -> Result<Option<NodeId>, Stopped> {
+impl Kernel {
+    /// See [`World::step`](super::World::step).
+    pub(crate) fn step(&mut self, report: &mut StepReport) -> Result<Option<NodeId>, Stopped> {
         report.clear();
         let Some(at) = self.next_event_at() else { return Ok(None) };
         self.count_event(at)?;
@@ -49,7 +51,7 @@ impl<P: Protocol> World<P> {
 
     /// Starts a new step at time `at`.
     pub(super) fn advance(&mut self, at: SimTime) {
-        debug_assert!(at >= self.now, "time never goes back");
+        assert!(at >= self.now, "time never goes back");
         if at > self.now {
             self.events_now = 0;
         }
@@ -58,7 +60,7 @@ impl<P: Protocol> World<P> {
         self.acting_user = None;
     }
 
-    fn handle(&mut self, pending: Pending<P::Message>, report: &mut StepReport) -> (EventKind, Option<Step>) {
+    fn handle(&mut self, pending: Pending, report: &mut StepReport) -> (EventKind, Option<Step>) {
         match pending {
             Pending::Flight(flight) => self.deliver(flight, report),
             Pending::Sync { node, upto, cause } => {
@@ -78,8 +80,8 @@ impl<P: Protocol> World<P> {
         }
     }
 
-    fn deliver(&mut self, flight: Flight<P::Message>, report: &mut StepReport) -> (EventKind, Option<Step>) {
-        let (id, kind, cause) = (flight.id, flight.message.kind(), flight.cause);
+    fn deliver(&mut self, flight: Flight, report: &mut StepReport) -> (EventKind, Option<Step>) {
+        let (id, kind, cause) = (flight.id, flight.message.kind, flight.cause);
         let [from, to] = flight.ends();
         let arrival = match self.status(id.link.to) {
             Status::Up if self.workers(id.link.to).is_some() => {
@@ -119,15 +121,13 @@ impl<P: Protocol> World<P> {
         }
     }
 
-    fn receive(&mut self, from: NodeId, to: NodeId, message: P::Message, report: &mut StepReport) {
+    fn receive(&mut self, from: NodeId, to: NodeId, message: Payload, report: &mut StepReport) {
         if to.is_client() {
-            self.with_client_context(to, |client, ctx| client.on_message(from, message, ctx));
+            self.call_client(to, ClientInput::Message(from, message));
+            self.carry_out(to, report);
         } else {
-            self.with_server_context(to, |server, ctx| {
-                server.expect(RUNS).on_message(from, message, ctx);
-            });
+            self.run_server(to, ServerInput::Message(from, message), report);
         }
-        self.carry_out(to, report);
     }
 
     fn timer_due(
@@ -165,11 +165,11 @@ impl<P: Protocol> World<P> {
 
     fn fire(&mut self, node: NodeId, timer: TimerName, report: &mut StepReport) {
         if node.is_client() {
-            self.with_client_context(node, |client, ctx| client.on_timer(timer, ctx));
+            self.call_client(node, ClientInput::Timer(timer));
+            self.carry_out(node, report);
         } else {
-            self.with_server_context(node, |server, ctx| server.expect(RUNS).on_timer(timer, ctx));
+            self.run_server(node, ServerInput::Timer(timer), report);
         }
-        self.carry_out(node, report);
     }
 
     /// Completes a sync. The disk keeps working while its server is paused; only the server's reaction is deferred.
@@ -178,7 +178,8 @@ impl<P: Protocol> World<P> {
         let slot = Rc::make_mut(&mut self.servers[usize::from(node.index())]);
         slot.host.changed_at = step;
         slot.disk.syncing = None;
-        slot.disk.sync(upto);
+        self.participants.sync(usize::from(node.index()), upto - slot.disk.synced);
+        slot.disk.synced = upto;
         if slot.host.status == Status::Paused {
             slot.host.waiting.push_back(Waiting::Synced(step));
         } else {
@@ -199,15 +200,14 @@ impl<P: Protocol> World<P> {
                 self.transmit(node, send, self.step, report);
             }
         }
-        self.with_server_context(node, |server, ctx| server.expect(RUNS).on_durable(ctx));
-        self.carry_out(node, report);
+        self.run_server(node, ServerInput::Durable, report);
     }
 
     /// Handles an item that was deferred while the server was paused.
     fn handle_waiting(
         &mut self,
         node: NodeId,
-        waiting: Waiting<P::Message>,
+        waiting: Waiting,
         report: &mut StepReport,
     ) -> (EventKind, Option<Step>) {
         match waiting {
@@ -222,12 +222,12 @@ impl<P: Protocol> World<P> {
     fn handle_now(
         &mut self,
         node: NodeId,
-        waiting: Waiting<P::Message>,
+        waiting: Waiting,
         report: &mut StepReport,
     ) -> (EventKind, Option<Step>) {
         match waiting {
             Waiting::Message(flight) => {
-                let ([from, _], kind) = (flight.ends(), flight.message.kind());
+                let ([from, _], kind) = (flight.ends(), flight.message.kind);
                 let Flight { id, message, cause, .. } = flight;
                 self.receive(from, node, message, report);
                 (EventKind::Deliver { message: id, kind, arrival: Arrival::Handled }, Some(cause))
@@ -267,6 +267,3 @@ impl<P: Protocol> World<P> {
         self.trace = Digest::of_bytes(&bytes);
     }
 }
-
-/// The `expect` message for the invariant that a server handling an event has in-memory state.
-const RUNS: &str = "only a crashed server has no in-memory state";

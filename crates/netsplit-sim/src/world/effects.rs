@@ -6,14 +6,14 @@ use std::rc::Rc;
 use crate::context::Send;
 use crate::event::{Fate, StepReport};
 use crate::id::{Link, NodeId, Step, TimerName};
-use crate::protocol::{Message, Protocol};
 use crate::queue::{Class, Key};
 use crate::random::{Draw, Purpose, Stream};
 use crate::time::{SimDuration, SimTime};
 
 use super::flight::Flight;
 use super::host::{RunningTimer, Waiting};
-use super::{Pending, World};
+use super::kernel::{Kernel, Pending};
+use super::payload::Payload;
 
 /// A timer about to be started.
 pub(super) struct TimerStart {
@@ -24,42 +24,42 @@ pub(super) struct TimerStart {
     pub(super) cause: Step,
 }
 
-impl<P: Protocol> World<P> {
+impl Kernel {
     /// Applies the effects that the handler at `id` just recorded, leaving the buffer empty.
     pub(super) fn carry_out(&mut self, id: NodeId, report: &mut StepReport) {
         // Take the lists one by one: most are empty, and in a browser, moving them all at once costs a call
         // out of the module.
-        if !self.effects.timers.is_empty() {
+        if !self.output.timers.is_empty() {
             self.change_timers(id);
         }
-        if !id.is_client() && !self.effects.writes.is_empty() {
+        if self.output.writes > 0 {
             self.issue_writes(id);
         }
-        if !self.effects.sends.is_empty() {
-            let mut sends = mem::take(&mut self.effects.sends);
+        if !self.output.sends.is_empty() {
+            let mut sends = mem::take(&mut self.output.sends);
             for send in sends.drain(..) {
                 self.send_or_hold_back(id, send, report);
             }
-            self.effects.sends = sends;
+            self.output.sends = sends;
         }
         if report.notes.is_empty() {
-            mem::swap(&mut report.notes, &mut self.effects.notes);
+            mem::swap(&mut report.notes, &mut self.output.notes);
         } else {
-            report.notes.append(&mut self.effects.notes);
+            report.notes.append(&mut self.output.notes);
         }
-        if let Some(outcome) = self.effects.outcome.take() {
+        if let Some(outcome) = self.output.outcome.take() {
             self.end_operation(id, outcome, report);
         }
     }
 
     fn change_timers(&mut self, id: NodeId) {
-        for at in 0..self.effects.timers.len() {
-            match self.effects.timers[at] {
+        for at in 0..self.output.timers.len() {
+            match self.output.timers[at] {
                 (name, Some(after)) => self.set_timer(id, name, after),
                 (name, None) => self.cancel_timer(id, name),
             }
         }
-        self.effects.timers.clear();
+        self.output.timers.clear();
     }
 
     fn set_timer(&mut self, id: NodeId, name: TimerName, after: SimDuration) {
@@ -103,8 +103,7 @@ impl<P: Protocol> World<P> {
 
     fn issue_writes(&mut self, id: NodeId) {
         let disk = &mut Rc::make_mut(&mut self.servers[usize::from(id.index())]).disk;
-        disk.issued += self.effects.writes.len() as u64;
-        disk.unsynced.extend(self.effects.writes.drain(..));
+        disk.issued += mem::take(&mut self.output.writes);
         self.begin_sync(id);
     }
 
@@ -126,7 +125,7 @@ impl<P: Protocol> World<P> {
         disk.syncing = Some(self.queue.push(key, pending));
     }
 
-    fn send_or_hold_back(&mut self, from: NodeId, send: Send<P::Message>, report: &mut StepReport) {
+    fn send_or_hold_back(&mut self, from: NodeId, send: Send<Payload>, report: &mut StepReport) {
         if send.after_sync && !from.is_client() {
             let disk = &mut Rc::make_mut(&mut self.servers[usize::from(from.index())]).disk;
             if disk.synced < disk.issued {
@@ -141,7 +140,7 @@ impl<P: Protocol> World<P> {
     pub(super) fn transmit(
         &mut self,
         from: NodeId,
-        send: Send<P::Message>,
+        send: Send<Payload>,
         cause: Step,
         report: &mut StepReport,
     ) {
@@ -158,8 +157,8 @@ impl<P: Protocol> World<P> {
         }
     }
 
-    fn launch(&mut self, flight: Flight<P::Message>, report: &mut StepReport) {
-        report.tell_sent(flight.sent(), flight.message.wire_size());
+    fn launch(&mut self, flight: Flight, report: &mut StepReport) {
+        report.tell_sent(flight.sent(), flight.message.wire_size);
         match flight.fate {
             Fate::Lost(why) => self.links.lose(flight, why, self.now),
             _ => self.enqueue(flight),
@@ -167,7 +166,7 @@ impl<P: Protocol> World<P> {
     }
 
     /// Schedules a flight to arrive at its `deliver_at`.
-    pub(super) fn enqueue(&mut self, flight: Flight<P::Message>) {
+    pub(super) fn enqueue(&mut self, flight: Flight) {
         let topology = self.fixed.topology;
         let (to, from) = (topology.position(flight.id.link.to), topology.position(flight.id.link.from));
         let key = Key::new(flight.deliver_at, Class::Delivery, to, from, flight.id.index);

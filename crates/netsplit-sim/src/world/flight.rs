@@ -3,15 +3,16 @@
 use crate::encode::{Encode, Encoder};
 use crate::event::{Fate, Sent};
 use crate::id::{MessageId, NodeId, Step};
-use crate::protocol::Message;
 use crate::run::FlightView;
 use crate::time::SimTime;
 
+use super::payload::Payload;
+
 /// A message in flight.
-#[derive(Clone, Debug)]
-pub(super) struct Flight<M> {
+#[derive(Clone)]
+pub(super) struct Flight {
     pub(super) id: MessageId,
-    pub(super) message: M,
+    pub(super) message: Payload,
     /// The user that sent or receives it, at the client's end of the link.
     pub(super) user: Option<NodeId>,
     pub(super) sent_at: SimTime,
@@ -26,7 +27,7 @@ pub(super) struct Flight<M> {
 /// The full distance, in parts per million.
 const WHOLE_WAY: u32 = 1_000_000;
 
-impl<M: Message> Flight<M> {
+impl Flight {
     /// The sender and the receiver, as the protocol sees them.
     pub(super) fn ends(&self) -> [NodeId; 2] {
         [self.id.link.from, self.id.link.to].map(|id| self.user.filter(|_| id.is_client()).unwrap_or(id))
@@ -36,7 +37,7 @@ impl<M: Message> Flight<M> {
     pub(super) fn view(&self) -> FlightView {
         FlightView {
             id: self.id,
-            kind: self.message.kind(),
+            kind: self.message.kind,
             sent_at: self.sent_at,
             deliver_at: self.deliver_at,
             cause: self.cause,
@@ -47,7 +48,7 @@ impl<M: Message> Flight<M> {
 
     /// The flight's entry in a step report.
     pub(super) fn sent(&self) -> Sent {
-        Sent { id: self.id, kind: self.message.kind(), deliver_at: self.deliver_at, fate: self.fate }
+        Sent { id: self.id, kind: self.message.kind, deliver_at: self.deliver_at, fate: self.fate }
     }
 
     /// The flight's progress, in parts per million.
@@ -79,13 +80,13 @@ impl<M: Message> Flight<M> {
     }
 }
 
-/// Sorts flights by id. With cached keys, all protocols share one compiled copy of the sort.
-pub(super) fn by_identity<M>(mut flights: Vec<&Flight<M>>) -> impl Iterator<Item = &Flight<M>> {
+/// Sorts flights by id. With cached keys, the sort takes much less code in the initial download.
+pub(super) fn by_identity(mut flights: Vec<&Flight>) -> impl Iterator<Item = &Flight> {
     flights.sort_by_cached_key(|flight| flight.id);
     flights.into_iter()
 }
 
-impl<M: Encode> Encode for Flight<M> {
+impl Encode for Flight {
     fn encode(&self, out: &mut Encoder) {
         self.id.encode(out);
         self.message.encode(out);

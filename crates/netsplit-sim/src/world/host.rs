@@ -10,19 +10,19 @@ use crate::encode::{Encode, Encoder};
 use crate::encode_fields;
 use crate::id::{NodeId, ProcessId, Step, TimerName};
 use crate::latency::Delay;
-use crate::protocol::{Disk, Protocol};
 use crate::queue::Slot;
 use crate::run::Status;
 use crate::time::{SimDuration, SimTime};
 
 use super::flight::Flight;
+use super::payload::Payload;
 use super::requests::{InFlight, Request};
 use super::users::Pool;
 use super::workers::Workers;
 
-/// State common to servers and clients. `M` is the protocol's message type.
-#[derive(Clone, Debug)]
-pub(super) struct Host<M> {
+/// State common to servers and clients.
+#[derive(Clone, Default)]
+pub(super) struct Host {
     pub(super) status: Status,
     /// The number of restarts so far.
     pub(super) incarnation: u32,
@@ -33,24 +33,9 @@ pub(super) struct Host<M> {
     pub(super) timers: Vec<RunningTimer>,
     pub(super) draws: DrawCounts,
     /// Messages and timers that came due while paused, in order.
-    pub(super) waiting: VecDeque<Waiting<M>>,
+    pub(super) waiting: VecDeque<Waiting>,
     /// The step that last changed this participant.
     pub(super) changed_at: Step,
-}
-
-impl<M> Default for Host<M> {
-    fn default() -> Self {
-        Self {
-            status: Status::Up,
-            incarnation: 0,
-            crashed_at: None,
-            clock: Clock::default(),
-            timers: Vec::new(),
-            draws: DrawCounts::default(),
-            waiting: VecDeque::new(),
-            changed_at: Step(0),
-        }
-    }
 }
 
 /// An active timer.
@@ -64,14 +49,14 @@ pub(super) struct RunningTimer {
 }
 
 /// An item that a server will handle when it resumes or when a worker is free.
-#[derive(Clone, Debug)]
-pub(super) enum Waiting<M> {
-    Message(Flight<M>),
+#[derive(Clone)]
+pub(super) enum Waiting {
+    Message(Flight),
     Timer(TimerName, Step),
     Synced(Step),
 }
 
-impl<M> Host<M> {
+impl Host {
     pub(super) fn timer(&self, name: TimerName) -> Option<&RunningTimer> {
         self.timers.iter().find(|timer| timer.name == name)
     }
@@ -93,22 +78,18 @@ impl<M> Host<M> {
     }
 }
 
-/// A server: its in-memory state, its disk, and the messages waiting for the disk.
-pub(super) struct ServerSlot<P: Protocol> {
-    pub(super) host: Host<P::Message>,
-    /// `None` while crashed.
-    pub(super) memory: Option<P::Server>,
-    pub(super) disk: DiskState<P>,
+/// A server, with its disk and its workers.
+#[derive(Clone, Default)]
+pub(super) struct ServerSlot {
+    pub(super) host: Host,
+    pub(super) disk: DiskState,
     /// `None` if the server has no service time.
-    pub(super) workers: Option<Box<Workers<P::Message>>>,
+    pub(super) workers: Option<Box<Workers>>,
 }
 
-/// A disk: the image with all issued writes, the image that a crash would leave, and the writes in between.
-pub(super) struct DiskState<P: Protocol> {
-    pub(super) live: P::Disk,
-    pub(super) durable: P::Disk,
-    /// Writes issued but not yet durable, in order.
-    pub(super) unsynced: VecDeque<<P::Disk as Disk>::Write>,
+/// The progress of a disk's syncs, and the messages that wait for them.
+#[derive(Clone, Default)]
+pub(super) struct DiskState {
     /// Total number of writes issued; never decreases.
     pub(super) issued: u64,
     /// Number of writes known to be durable; never decreases and never exceeds `issued`.
@@ -120,43 +101,15 @@ pub(super) struct DiskState<P: Protocol> {
     /// Overrides the setup's sync duration.
     pub(super) delay: Option<Rc<Delay>>,
     /// Messages held back until the given number of writes is durable, with the event that sent them.
-    pub(super) outbox: VecDeque<(u64, Send<P::Message>, Step)>,
+    pub(super) outbox: VecDeque<(u64, Send<Payload>, Step)>,
     /// Whether a crash has ever erased the disk. Only observers read this, so it is not part of the digest.
     pub(super) was_lost: bool,
 }
 
-impl<P: Protocol> Default for DiskState<P> {
-    fn default() -> Self {
-        Self {
-            live: P::Disk::default(),
-            durable: P::Disk::default(),
-            unsynced: VecDeque::new(),
-            issued: 0,
-            synced: 0,
-            syncing: None,
-            syncs: 0,
-            delay: None,
-            outbox: VecDeque::new(),
-            was_lost: false,
-        }
-    }
-}
-
-impl<P: Protocol> DiskState<P> {
-    /// Makes the first `upto` issued writes durable.
-    pub(super) fn sync(&mut self, upto: u64) {
-        while self.synced < upto {
-            let write = self.unsynced.pop_front().expect("every unsynced write is still stored");
-            self.durable.apply(&write);
-            self.synced += 1;
-        }
-    }
-}
-
-/// A client or user: its in-memory state and its operations.
-pub(super) struct ClientSlot<P: Protocol> {
-    pub(super) host: Host<P::Message>,
-    pub(super) memory: P::Client,
+/// A client or user, and its operations.
+#[derive(Clone)]
+pub(super) struct ClientSlot {
+    pub(super) host: Host,
     /// The logical process, replaced after every operation whose outcome is unknown.
     pub(super) process: ProcessId,
     /// The operation in flight.
@@ -177,43 +130,6 @@ pub(super) struct ClientSlot<P: Protocol> {
     pub(super) pool: Option<Box<Pool>>,
 }
 
-// Implemented by hand because a derive would require `P: Clone`, and `P` is only a marker type.
-impl<P: Protocol> Clone for ServerSlot<P> {
-    fn clone(&self) -> Self {
-        Self {
-            host: self.host.clone(),
-            memory: self.memory.clone(),
-            disk: self.disk.clone(),
-            workers: self.workers.clone(),
-        }
-    }
-}
-
-impl<P: Protocol> Clone for DiskState<P> {
-    fn clone(&self) -> Self {
-        Self {
-            live: self.live.clone(),
-            durable: self.durable.clone(),
-            unsynced: self.unsynced.clone(),
-            outbox: self.outbox.clone(),
-            delay: self.delay.clone(),
-            ..*self
-        }
-    }
-}
-
-impl<P: Protocol> Clone for ClientSlot<P> {
-    fn clone(&self) -> Self {
-        Self {
-            host: self.host.clone(),
-            memory: self.memory.clone(),
-            backlog: self.backlog.clone(),
-            pool: self.pool.clone(),
-            ..*self
-        }
-    }
-}
-
 encode_fields!(RunningTimer { name, due_at });
 
 impl Encode for DrawCounts {
@@ -222,7 +138,7 @@ impl Encode for DrawCounts {
     }
 }
 
-impl<M: Encode> Encode for Waiting<M> {
+impl Encode for Waiting {
     fn encode(&self, out: &mut Encoder) {
         match self {
             Self::Message(flight) => {
@@ -235,7 +151,7 @@ impl<M: Encode> Encode for Waiting<M> {
     }
 }
 
-impl<M: Encode> Encode for Host<M> {
+impl Encode for Host {
     fn encode(&self, out: &mut Encoder) {
         (self.status as u8, self.incarnation).encode(out);
         self.clock.encode(out);
@@ -252,41 +168,14 @@ impl<M: Encode> Encode for Send<M> {
     }
 }
 
-impl<P: Protocol> Encode for DiskState<P> {
+impl Encode for DiskState {
     fn encode(&self, out: &mut Encoder) {
-        self.live.encode(out);
-        self.durable.encode(out);
-        self.unsynced.encode(out);
         (self.issued, self.synced).encode(out);
         self.syncs.encode(out);
         (self.outbox.len() as u64).encode(out);
         for (upto, send, _) in &self.outbox {
             upto.encode(out);
             send.encode(out);
-        }
-    }
-}
-
-impl<P: Protocol> Encode for ServerSlot<P> {
-    fn encode(&self, out: &mut Encoder) {
-        self.host.encode(out);
-        self.memory.encode(out);
-        self.disk.encode(out);
-        if let Some(workers) = &self.workers {
-            workers.encode(out);
-        }
-    }
-}
-
-impl<P: Protocol> Encode for ClientSlot<P> {
-    fn encode(&self, out: &mut Encoder) {
-        self.host.encode(out);
-        self.memory.encode(out);
-        (self.process, self.current).encode(out);
-        self.backlog.encode(out);
-        (self.scheduled, self.arrivals).encode(out);
-        if let Some(pool) = &self.pool {
-            pool.encode(out);
         }
     }
 }

@@ -11,7 +11,6 @@ use crate::id::{Link, MessageId, NodeId, OrderName, Step, TamperName, TimerName,
 use crate::intervention::{CrashKind, Intervention, NoEffect};
 use crate::latency::Delay;
 use crate::network::{LinkModel, UnderWay};
-use crate::protocol::{Message, Protocol, Server};
 use crate::queue::Slot;
 use crate::run::Status;
 use crate::time::SimTime;
@@ -19,8 +18,9 @@ use crate::time::SimTime;
 use super::effects::TimerStart;
 use super::flight::Flight;
 use super::host::RunningTimer;
+use super::kernel::{Kernel, Pending};
+use super::participants::ServerInput;
 use super::requests::Request;
-use super::{Pending, World};
 
 type Applied = Result<(), NoEffect>;
 
@@ -28,10 +28,9 @@ fn changed(anything: bool) -> Applied {
     if anything { Ok(()) } else { Err(NoEffect::NothingToChange) }
 }
 
-impl<P: Protocol> World<P> {
-    /// Applies the intervention at `index` of the fault schedule at time `at`, and records it in `report`.
-    /// Returns the target participant, if there is exactly one.
-    pub fn intervene(
+impl Kernel {
+    /// See [`World::intervene`](super::World::intervene).
+    pub(crate) fn intervene(
         &mut self,
         at: SimTime,
         index: u32,
@@ -124,22 +123,13 @@ impl<P: Protocol> World<P> {
         for timer in timers {
             self.queue.take(timer.slot);
         }
-        let slot = Rc::make_mut(&mut self.servers[usize::from(id.index())]);
-        slot.memory = None;
-        let disk = &mut slot.disk;
+        self.participants.crash(usize::from(id.index()), kind);
+        let disk = &mut Rc::make_mut(&mut self.servers[usize::from(id.index())]).disk;
         disk.outbox.clear();
         if let Some(sync) = disk.syncing.take() {
             self.queue.take(sync);
         }
-        match kind {
-            CrashKind::KeepWritten => disk.sync(disk.issued),
-            CrashKind::LoseUnsynced => disk.live = disk.durable.clone(),
-            CrashKind::LoseDisk => {
-                (disk.live, disk.durable) = Default::default();
-                disk.was_lost = true;
-            }
-        }
-        disk.unsynced.clear();
+        disk.was_lost |= kind == CrashKind::LoseDisk;
         disk.synced = disk.issued;
         self.forget_work(id, &|_| true);
         Ok(())
@@ -152,7 +142,7 @@ impl<P: Protocol> World<P> {
         let host = self.host_mut(id);
         host.status = Status::Up;
         host.incarnation += 1;
-        self.boot_server(id, report);
+        self.run_server(id, ServerInput::Boot, report);
         Ok(())
     }
 
@@ -245,7 +235,7 @@ impl<P: Protocol> World<P> {
         if self.fixed.setup.under_way == UnderWay::Deliver {
             return;
         }
-        let on_cut_links = |flight: &Flight<P::Message>| links.contains(&flight.id.link);
+        let on_cut_links = |flight: &Flight| links.contains(&flight.id.link);
         for slot in self.slots_of_flights(on_cut_links) {
             let Some(Pending::Flight(mut flight)) = self.queue.take(slot) else { continue };
             if self.fixed.setup.under_way == UnderWay::Hold {
@@ -258,7 +248,7 @@ impl<P: Protocol> World<P> {
         }
     }
 
-    fn lose(&mut self, mut flight: Flight<P::Message>, why: Loss, report: &mut StepReport) {
+    fn lose(&mut self, mut flight: Flight, why: Loss, report: &mut StepReport) {
         flight.fate = Fate::Lost(why);
         report.changed.push(flight.sent());
         self.links.lose(flight, why, self.now);
@@ -279,8 +269,8 @@ impl<P: Protocol> World<P> {
         }
     }
 
-    fn slots_of_flights(&self, wanted: impl Fn(&Flight<P::Message>) -> bool) -> Vec<Slot> {
-        let slot = |(slot, pending): (Slot, &Pending<P::Message>)| match pending {
+    fn slots_of_flights(&self, wanted: impl Fn(&Flight) -> bool) -> Vec<Slot> {
+        let slot = |(slot, pending): (Slot, &Pending)| match pending {
             Pending::Flight(flight) if wanted(flight) => Some(slot),
             _ => None,
         };
@@ -324,7 +314,7 @@ impl<P: Protocol> World<P> {
     }
 
     /// Removes an in-flight or held message and returns it.
-    fn take_flight(&mut self, id: MessageId) -> Result<Flight<P::Message>, NoEffect> {
+    fn take_flight(&mut self, id: MessageId) -> Result<Flight, NoEffect> {
         let held = self.links.held_mut();
         if let Some(at) = held.iter().position(|flight| flight.id == id) {
             return Ok(held.remove(at));
@@ -346,7 +336,7 @@ impl<P: Protocol> World<P> {
         let flight = self.under_way().find(|flight| flight.id == id).cloned();
         let mut copy = flight.ok_or(NoEffect::NoSuchMessage)?;
         copy.id.copy = self.links.next_copy();
-        report.tell_sent(copy.sent(), copy.message.wire_size());
+        report.tell_sent(copy.sent(), copy.message.wire_size);
         if copy.fate == Fate::Held {
             self.links.held_mut().push(copy);
         } else {
@@ -358,8 +348,7 @@ impl<P: Protocol> World<P> {
     /// Changes a message's arrival time. This also releases a held message, even if its link is still cut.
     fn retime(&mut self, id: MessageId, to: SimTime, report: &mut StepReport) -> Applied {
         let to = to.max(self.now);
-        let arrives_then =
-            |flight: &Flight<P::Message>| flight.deliver_at == to && flight.fate == Fate::Deliver;
+        let arrives_then = |flight: &Flight| flight.deliver_at == to && flight.fate == Fate::Deliver;
         if self.under_way().find(|flight| flight.id == id).is_some_and(arrives_then) {
             return Err(NoEffect::NothingToChange);
         }
@@ -375,11 +364,8 @@ impl<P: Protocol> World<P> {
 
     /// Changes a message's content, leaving its timing and fate as they are.
     fn tamper(&mut self, id: MessageId, how: TamperName, report: &mut StepReport) -> Applied {
-        let message = self.under_way().find(|flight| flight.id == id).map(|flight| flight.message.clone());
-        let mut message = message.ok_or(NoEffect::NoSuchMessage)?;
-        if !message.tamper(how) {
-            return Err(NoEffect::NothingToTamperWith);
-        }
+        let flight = self.under_way().find(|flight| flight.id == id).ok_or(NoEffect::NoSuchMessage)?;
+        let message = flight.message.tampered(how).ok_or(NoEffect::NothingToTamperWith)?;
         let flight = Flight { message, ..self.take_flight(id)? };
         report.changed.push(flight.sent());
         if flight.fate == Fate::Held {
@@ -398,10 +384,7 @@ impl<P: Protocol> World<P> {
         if self.status(id) != Status::Up {
             return Err(NoEffect::NotRunning);
         }
-        self.with_server_context(id, |server, ctx| {
-            server.expect("a running server has in-memory state").on_order(order, ctx);
-        });
-        self.carry_out(id, report);
+        self.run_server(id, ServerInput::Order(order), report);
         Ok(())
     }
 

@@ -15,18 +15,18 @@ use crate::footprint::Footprint;
 use crate::id::{Link, MessageId, Step, Topology, WallId};
 use crate::latency::Delay;
 use crate::network::{LinkChange, LinkModel};
-use crate::protocol::Message;
 use crate::random::{Draw, Purpose, Stream};
 use crate::setup::Setup;
 use crate::time::{SimDuration, SimTime};
 
 use super::flight::Flight;
+use super::payload::Payload;
 use access::{AccessLinks, transmit};
 use conditions::LinkConditions;
 
 /// All directed links, all walls, and the messages that have no pending event.
 #[derive(Clone)]
-pub(crate) struct Links<M> {
+pub(crate) struct Links {
     seed: u64,
     topology: Topology,
     /// Extra delay on top of the link's delay, indexed by message kind.
@@ -35,9 +35,9 @@ pub(crate) struct Links<M> {
     states: Rc<Vec<LinkState>>,
     walls: Rc<BTreeMap<WallId, BTreeSet<Link>>>,
     /// Messages held until a cut ends.
-    held: Vec<Flight<M>>,
+    held: Vec<Flight>,
     /// Lost messages, retained for display until they would have arrived. They do not affect the run.
-    lost: Vec<Flight<M>>,
+    lost: Vec<Flight>,
     /// Total number of duplicates made by interventions.
     copies: u32,
     /// `None` in most runs.
@@ -63,7 +63,7 @@ struct LinkState {
 /// The first copy number for duplicates made by interventions.
 const FIRST_COPY_BY_HAND: u32 = 2;
 
-impl<M: Message> Links<M> {
+impl Links {
     pub(super) fn new(topology: Topology, setup: &Setup, access: &[Access]) -> Self {
         let walls = Rc::new(BTreeMap::new());
         let states = Rc::new(LinkState::all(topology, setup));
@@ -131,20 +131,20 @@ impl<M: Message> Links<M> {
         conditions.change(change, self.topology, Rc::make_mut(&mut self.states).as_mut_slice())
     }
 
-    pub(super) fn held(&self) -> impl Iterator<Item = &Flight<M>> {
+    pub(super) fn held(&self) -> impl Iterator<Item = &Flight> {
         self.held.iter()
     }
 
-    pub(super) fn held_mut(&mut self) -> &mut Vec<Flight<M>> {
+    pub(super) fn held_mut(&mut self) -> &mut Vec<Flight> {
         &mut self.held
     }
 
-    pub(super) fn lost(&self) -> impl Iterator<Item = &Flight<M>> {
+    pub(super) fn lost(&self) -> impl Iterator<Item = &Flight> {
         self.lost.iter()
     }
 
     /// Retains a lost message for display, and discards those that would have arrived by now.
-    pub(super) fn lose(&mut self, mut flight: Flight<M>, why: Loss, now: SimTime) {
+    pub(super) fn lose(&mut self, mut flight: Flight, why: Loss, now: SimTime) {
         flight.fate = Fate::Lost(why);
         if self.lost.len() == self.lost.capacity() {
             self.lost.retain(|old| old.deliver_at >= now);
@@ -189,24 +189,24 @@ impl<M: Message> Links<M> {
     pub(super) fn send(
         &mut self,
         link: Link,
-        message: M,
+        message: Payload,
         now: SimTime,
         cause: Step,
-    ) -> (Flight<M>, Option<Flight<M>>) {
+    ) -> (Flight, Option<Flight>) {
         let seed = self.seed;
-        let leg = self.legs.get(usize::from(message.kind())).and_then(Option::as_ref);
+        let leg = self.legs.get(usize::from(message.kind)).and_then(Option::as_ref);
         let state = &mut Rc::make_mut(&mut self.states)[position(self.topology, link)];
         let mut model = Rc::clone(&state.model);
         let mut timed = None;
         if let Some(conditions) = &self.conditions {
-            model = conditions.for_kind(message.kind(), model);
+            model = conditions.for_kind(message.kind, model);
             timed = conditions.model.timing.map(|_| &conditions.model);
         }
         let index = state.sent;
         state.sent += 1;
         let draw = |purpose| Draw::keyed(seed, Stream::Link(link), purpose, u64::from(index));
 
-        let size = message.wire_size();
+        let size = message.wire_size;
         let mut departure = transmit(&mut state.free_at, model.bandwidth, now, size);
         if let Some(access) = &mut self.access {
             departure =
@@ -220,7 +220,7 @@ impl<M: Message> Links<M> {
         } else {
             Fate::Deliver
         };
-        let mut fly = |copy: u32, message: M| {
+        let mut fly = |copy: u32, message: Payload| {
             // Every message takes at least a nanosecond, so that every instant ends.
             let own = leg.map_or(SimDuration::ZERO, |leg| leg.sample(&mut draw(Purpose::Leg(copy))));
             let delay = (model.delay.sample(&mut draw(Purpose::Delay(copy))) + own).max(SimDuration(1));
@@ -309,7 +309,7 @@ impl Encode for LinkState {
     }
 }
 
-impl<M: Message> Encode for Links<M> {
+impl Encode for Links {
     fn encode(&self, out: &mut Encoder) {
         self.states.encode(out);
         self.walls.encode(out);
@@ -328,7 +328,7 @@ impl Footprint for LinkState {
     }
 }
 
-impl<M: Footprint> Footprint for Links<M> {
+impl Footprint for Links {
     fn heap(&self, other: Option<&Self>) -> usize {
         self.states.heap(other.map(|other| &other.states))
             + self.walls.heap(other.map(|other| &other.walls))

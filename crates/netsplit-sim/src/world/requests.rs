@@ -5,7 +5,6 @@ use crate::encode_fields;
 use crate::event::{HistoryChange, StepReport};
 use crate::history::{Deferred, Operation, Outcome};
 use crate::id::{NodeId, ProcessId, Step};
-use crate::protocol::{Client, Protocol};
 use crate::queue::Class;
 use crate::random::{Draw, Purpose, Stream};
 use crate::telemetry::{self, Ending, Group};
@@ -13,7 +12,8 @@ use crate::time::SimTime;
 use crate::workload::Arrival;
 
 use super::host::ClientSlot;
-use super::{Pending, World};
+use super::kernel::{Kernel, Pending};
+use super::participants::ClientInput;
 
 /// An operation submitted to a client.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -72,7 +72,7 @@ impl Encode for InFlight {
     }
 }
 
-impl<P: Protocol> ClientSlot<P> {
+impl ClientSlot {
     /// Whether a request would be overdue if it waited for this client until `now`.
     fn is_overdue(&self, request: &Request, now: SimTime) -> bool {
         let is_late = self.patience.is_some_and(|patience| now > request.wanted + patience);
@@ -80,7 +80,7 @@ impl<P: Protocol> ClientSlot<P> {
     }
 }
 
-impl<P: Protocol> World<P> {
+impl Kernel {
     /// Schedules the next arrival of a client's workload. `previous` is the time of the previous arrival or response.
     pub(super) fn schedule_arrival(&mut self, id: NodeId, previous: SimTime) {
         let seed = self.fixed.setup.seed;
@@ -120,7 +120,7 @@ impl<P: Protocol> World<P> {
             request.has_arrived = true;
             self.telemetry_mut().arrive(group, now);
         }
-        let timeout = P::Client::timeout_timer().zip(self.client_slot(group.client).policy.timeout);
+        let timeout = self.fixed.timeout_timer.zip(self.client_slot(group.client).policy.timeout);
         let slot = self.client_slot_mut(client);
         if slot.current.is_some() {
             slot.backlog.push_back(request);
@@ -136,11 +136,11 @@ impl<P: Protocol> World<P> {
         if wanted < self.now || retry_of.is_some() {
             report.history.push(HistoryChange::Deferred(Deferred { invoked, wanted, retry_of }));
         }
-        self.with_client_context(client, |memory, ctx| memory.on_request(operation, via, ctx));
-        if let Some((timer, after)) = timeout.filter(|_| self.effects.outcome.is_none()) {
-            self.effects.timers.push((timer, Some(after)));
+        self.call_client(client, ClientInput::Request(operation, via));
+        if let Some((timer, after)) = timeout.filter(|_| self.output.outcome.is_none()) {
+            self.output.timers.push((timer, Some(after)));
         }
-        let timeout = self.effects.timers.iter().rfind(|(name, _)| Some(*name) == P::Client::timeout_timer());
+        let timeout = self.output.timers.iter().rfind(|(name, _)| Some(*name) == self.fixed.timeout_timer);
         if let Some((_, Some(after))) = timeout.copied() {
             self.client_slot_mut(client).patience = Some(after);
         }
@@ -217,8 +217,8 @@ impl<P: Protocol> World<P> {
         true
     }
 
-    /// The operations queued for their first attempt at a busy client, each with the time it was requested.
-    pub fn backlog(&self, client: NodeId) -> Vec<(SimTime, Operation)> {
+    /// See [`World::backlog`](super::World::backlog).
+    pub(crate) fn backlog(&self, client: NodeId) -> Vec<(SimTime, Operation)> {
         let slot = self.clients.get(usize::from(client.index())).filter(|_| client.is_client());
         let first = slot.into_iter().flat_map(|slot| &slot.backlog).filter(|request| request.retried == 0);
         first.map(|request| (request.wanted, request.operation)).collect()
@@ -226,7 +226,7 @@ impl<P: Protocol> World<P> {
 
     /// The requests that have arrived and not ended by `now`, which must not be before the last step.
     pub(crate) fn requests_in_flight(&self, now: SimTime) -> Vec<telemetry::InFlight> {
-        let in_flight = |slot: &ClientSlot<P>, request: &Request, at: SimTime| telemetry::InFlight {
+        let in_flight = |slot: &ClientSlot, request: &Request, at: SimTime| telemetry::InFlight {
             group: self.group(slot.place, request),
             arrived: request.wanted,
             is_overdue: slot.is_overdue(request, at),

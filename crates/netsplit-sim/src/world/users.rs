@@ -8,14 +8,13 @@ use crate::event::{EventKind, StepReport};
 use crate::footprint::Footprint;
 use crate::id::{NodeId, ProcessId};
 use crate::limits;
-use crate::protocol::Protocol;
 use crate::queue::{Class, Key};
 use crate::random::{Draw, Purpose, Stream};
 use crate::telemetry::{Ending, Group};
 use crate::time::SimTime;
 
+use super::kernel::{Kernel, Pending};
 use super::requests::Request;
-use super::{Pending, World};
 
 /// One retry, in the unit of [`Pool::retry_tokens`].
 const RETRY: u64 = limits::PPM;
@@ -33,16 +32,10 @@ pub(super) struct Pool {
     retry_tokens: u64,
 }
 
-impl<P: Protocol> World<P> {
+impl Kernel {
     /// The number of requests that a client's users have in flight; `None` if it has no load.
     pub(crate) fn busy_users(&self, client: NodeId) -> Option<u32> {
         Some(self.client_slot(client).pool.as_ref()?.busy)
-    }
-
-    /// The state of every client and of every user.
-    #[doc(hidden)]
-    pub fn clients_and_users(&self) -> impl Iterator<Item = &P::Client> {
-        self.clients.iter().map(|slot| &slot.memory)
     }
 
     /// The number of users so far.
@@ -63,7 +56,7 @@ impl<P: Protocol> World<P> {
 
     /// Starts the load of a client, if it has one.
     pub(super) fn start_load(&mut self, client: NodeId) {
-        if self.fixed.configs.extension().users(client).is_some() {
+        if self.fixed.extension.users(client).is_some() {
             let pool = Pool { idle: Vec::new(), busy: 0, arrivals: 0, retry_tokens: MOST_TOKENS };
             self.client_slot_mut(client).pool = Some(Box::new(pool));
             self.schedule_user(client, 0);
@@ -71,7 +64,7 @@ impl<P: Protocol> World<P> {
     }
 
     fn schedule_user(&mut self, client: NodeId, index: u32) {
-        let (setup, users) = (&self.fixed.setup, self.fixed.configs.extension().users(client));
+        let (setup, users) = (&self.fixed.setup, self.fixed.extension.users(client));
         let mut draw = Draw::keyed(setup.seed, Stream::Node(client), Purpose::Arrival, u64::from(index));
         if let Some(at) = users.and_then(|users| users.next_arrival(self.now, setup.until, &mut draw)) {
             // The copy number tells this event from a request of the client itself.
@@ -83,7 +76,7 @@ impl<P: Protocol> World<P> {
     /// Starts the next request of a client's load, and schedules the one after it.
     pub(super) fn user_arrives(&mut self, client: NodeId, report: &mut StepReport) -> EventKind {
         let fixed = Rc::clone(&self.fixed);
-        let users = fixed.configs.extension().users(client).expect("only a load schedules users");
+        let users = fixed.extension.users(client).expect("only a load schedules users");
         let pool = self.pool_mut(client);
         let index = pool.arrivals;
         pool.arrivals += 1;
@@ -101,7 +94,7 @@ impl<P: Protocol> World<P> {
                 self.telemetry_mut().end(group, now, now, Ending::Shed);
             }
         }
-        if fixed.configs.most_requests().is_some_and(|most| self.rows >= most) {
+        if fixed.most_requests.is_some_and(|most| self.rows >= most) {
             let now = self.now;
             self.telemetry_mut().stop_load(now);
         } else {
@@ -131,7 +124,7 @@ impl<P: Protocol> World<P> {
     /// Pays for a user's retry. Returns whether the budget allows it.
     pub(super) fn spend_retry(&mut self, user: NodeId) -> bool {
         let client = self.place(user);
-        if self.fixed.configs.extension().users(client).is_none_or(|users| users.retry_budget_ppm.is_none()) {
+        if self.fixed.extension.users(client).is_none_or(|users| users.retry_budget_ppm.is_none()) {
             return true;
         }
         let pool = self.pool_mut(client);

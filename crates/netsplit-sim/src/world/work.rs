@@ -7,24 +7,23 @@ use std::rc::Rc;
 use crate::conditions::capacity::Capacity;
 use crate::id::{NodeId, TimerName};
 use crate::load::Load;
-use crate::protocol::Protocol;
 use crate::queue::{Class, Key, Queue};
 use crate::run::Status;
 use crate::time::SimTime;
 
 use super::host::Waiting;
+use super::kernel::{Kernel, Pending};
 use super::workers::{JobState, Workers};
-use super::{Pending, World};
 
-impl<P: Protocol> World<P> {
-    /// A server's load at `now`, which must not be before the last step; `None` if it has no service time.
-    pub fn load(&self, id: NodeId, now: SimTime) -> Option<Load> {
+impl Kernel {
+    /// See [`World::load`](super::World::load).
+    pub(crate) fn load(&self, id: NodeId, now: SimTime) -> Option<Load> {
         let mut load = self.workers(id)?.load.clone();
         load.advance(now);
         Some(load)
     }
 
-    pub(super) fn workers(&self, id: NodeId) -> Option<&Workers<P::Message>> {
+    pub(super) fn workers(&self, id: NodeId) -> Option<&Workers> {
         if id.is_client() { None } else { self.server_slot(id).workers.as_deref() }
     }
 
@@ -42,13 +41,13 @@ impl<P: Protocol> World<P> {
 
     /// Submits an item to a server's workers. Returns whether there was room for it.
     #[cold]
-    pub(super) fn admit(&mut self, id: NodeId, what: Waiting<P::Message>) -> bool {
+    pub(super) fn admit(&mut self, id: NodeId, what: Waiting) -> bool {
         self.change_workers(id, |workers, _| workers.admit(what)) == Some(true)
     }
 
     /// Frees the worker of a finished job and returns the item to handle.
     #[cold]
-    pub(super) fn finish_job(&mut self, id: NodeId, number: u32) -> Waiting<P::Message> {
+    pub(super) fn finish_job(&mut self, id: NodeId, number: u32) -> Waiting {
         let done = self.change_workers(id, |workers, _| {
             let position = workers.jobs.iter().position(|job| job.number == number)?;
             Some(workers.jobs.remove(position).what)
@@ -64,7 +63,7 @@ impl<P: Protocol> World<P> {
 
     /// Discards the queued items and jobs for which `goes` returns true.
     #[cold]
-    pub(super) fn forget_work(&mut self, id: NodeId, goes: &dyn Fn(&Waiting<P::Message>) -> bool) {
+    pub(super) fn forget_work(&mut self, id: NodeId, goes: &dyn Fn(&Waiting) -> bool) {
         self.change_workers(id, |workers, events| {
             workers.queue.retain(|what| !goes(what));
             workers.load.waiting =
@@ -80,7 +79,7 @@ impl<P: Protocol> World<P> {
     fn change_workers<R>(
         &mut self,
         id: NodeId,
-        change: impl FnOnce(&mut Workers<P::Message>, &mut Queue<Pending<P::Message>>) -> R,
+        change: impl FnOnce(&mut Workers, &mut Queue<Pending>) -> R,
     ) -> Option<R> {
         let workers = Rc::make_mut(&mut self.servers[usize::from(id.index())]).workers.as_deref_mut()?;
         workers.load.advance(self.now);

@@ -7,7 +7,6 @@ use crate::conditions::capacity::Capacity;
 use crate::encode::{Encode, Encoder};
 use crate::footprint::Footprint;
 use crate::load::{Load, Period};
-use crate::protocol::Message;
 use crate::queue::Slot;
 use crate::random::{Draw, Purpose, Stream};
 use crate::time::{SimDuration, SimTime};
@@ -16,12 +15,12 @@ use super::host::Waiting;
 
 /// A server's pending work.
 #[derive(Clone)]
-pub(super) struct Workers<M> {
+pub(super) struct Workers {
     pub(super) capacity: Rc<Capacity>,
     /// Messages and timers in arrival order.
-    pub(super) queue: VecDeque<Waiting<M>>,
+    pub(super) queue: VecDeque<Waiting>,
     /// At most one per worker, unless the worker count has since been reduced.
-    pub(super) jobs: Vec<Job<M>>,
+    pub(super) jobs: Vec<Job>,
     /// Total number of jobs started, which is also the number of the next.
     begun: u32,
     pub(super) load: Load,
@@ -29,9 +28,9 @@ pub(super) struct Workers<M> {
 
 /// An item that a worker is processing.
 #[derive(Clone)]
-pub(super) struct Job<M> {
+pub(super) struct Job {
     pub(super) number: u32,
-    pub(super) what: Waiting<M>,
+    pub(super) what: Waiting,
     pub(super) state: JobState,
 }
 
@@ -44,7 +43,7 @@ pub(super) enum JobState {
     Ends(SimTime, #[encode(skip)] Slot),
 }
 
-impl<M: Message> Workers<M> {
+impl Workers {
     pub(super) fn new(capacity: Rc<Capacity>) -> Self {
         Self { capacity, queue: VecDeque::new(), jobs: Vec::new(), begun: 0, load: Load::default() }
     }
@@ -54,7 +53,7 @@ impl<M: Message> Workers<M> {
     }
 
     /// Enqueues an item, unless it is a message and the queue is full.
-    pub(super) fn admit(&mut self, what: Waiting<M>) -> bool {
+    pub(super) fn admit(&mut self, what: Waiting) -> bool {
         if matches!(what, Waiting::Message(_)) {
             if self.are_busy() && self.load.waiting >= self.capacity.queue {
                 self.load.dropped += 1;
@@ -81,7 +80,7 @@ impl<M: Message> Workers<M> {
                 );
                 // Every message takes at least a nanosecond, so that its arrival and its effect occur at
                 // different times.
-                takes = self.capacity.time_of(flight.message.kind()).sample(&mut draw).max(SimDuration(1));
+                takes = self.capacity.time_of(flight.message.kind).sample(&mut draw).max(SimDuration(1));
                 self.load.waiting -= 1;
                 self.load.begun += 1;
                 self.load.delayed += u64::from(flight.deliver_at < now);
@@ -93,7 +92,7 @@ impl<M: Message> Workers<M> {
     }
 }
 
-impl<M: Encode> Encode for Workers<M> {
+impl Encode for Workers {
     fn encode(&self, out: &mut Encoder) {
         self.queue.encode(out);
         (self.begun, self.jobs.len() as u64).encode(out);
@@ -104,9 +103,9 @@ impl<M: Encode> Encode for Workers<M> {
     }
 }
 
-impl<M: Footprint> Footprint for Workers<M> {
+impl Footprint for Workers {
     fn heap(&self, _: Option<&Self>) -> usize {
-        let jobs: usize = self.jobs.iter().map(|job| size_of::<Job<M>>() + job.what.heap(None)).sum();
+        let jobs: usize = self.jobs.iter().map(|job| size_of::<Job>() + job.what.heap(None)).sum();
         self.queue.heap(None) + jobs + self.load.periods.capacity() * size_of::<Period>()
     }
 }
