@@ -4,7 +4,7 @@ use std::mem;
 use std::rc::Rc;
 
 use netsplit_sim::encode::{Encode, Encoder};
-use netsplit_sim::footprint::Footprint;
+use netsplit_sim::footprint::{Footprint, RC_HEADER};
 
 /// Items per chunk and chunks per block. A push to a shared vector copies at most this many of each.
 const CHUNK: usize = 32;
@@ -66,6 +66,8 @@ impl<T: Clone> CowVec<T> {
         if self.last.len() < CHUNK {
             return;
         }
+        // A copied chunk grows by doubling, and so can have spare room.
+        Rc::make_mut(&mut self.last).shrink_to_fit();
         let room = Rc::new(Vec::with_capacity(CHUNK));
         Rc::make_mut(&mut self.chunks).push(mem::replace(&mut self.last, room));
         if self.chunks.len() == CHUNK {
@@ -128,9 +130,20 @@ impl<T: Clone + Encode> Encode for CowVec<T> {
 
 impl<T: Footprint> Footprint for CowVec<T> {
     fn heap(&self, other: Option<&Self>) -> usize {
-        self.blocks.heap(other.map(|other| &other.blocks))
-            + self.chunks.heap(other.map(|other| &other.chunks))
-            + self.last.heap(other.map(|other| &other.last))
+        // A block that has filled up still shares the chunks that it had in `other`, so blocks are paired by number.
+        let beside = |number: usize| other.map(|other| other.blocks.get(number).unwrap_or(&other.chunks));
+        let mut bytes =
+            self.chunks.heap(beside(self.blocks.len())) + self.last.heap(other.map(|other| &other.last));
+        if other.is_none_or(|other| !Rc::ptr_eq(&self.blocks, &other.blocks)) {
+            bytes += RC_HEADER + size_of::<Vec<Block<T>>>() + self.blocks.capacity() * size_of::<Block<T>>();
+            bytes += self
+                .blocks
+                .iter()
+                .enumerate()
+                .map(|(number, block)| block.heap(beside(number)))
+                .sum::<usize>();
+        }
+        bytes
     }
 }
 
@@ -141,6 +154,15 @@ mod tests {
 
     fn items(vec: &CowVec<u32>) -> Vec<u32> {
         (0..vec.len()).filter_map(|position| vec.get(position).copied()).collect()
+    }
+
+    #[test]
+    fn chunks_that_move_into_a_full_block_are_not_counted_again() {
+        let mut before = CowVec::default();
+        (1..CHUNK * CHUNK).for_each(|item| before.push(item as u64));
+        let mut after = before.clone();
+        after.push(0);
+        assert!(after.heap(Some(&before)) < after.heap(None) / 4);
     }
 
     #[test]

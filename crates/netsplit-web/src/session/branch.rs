@@ -138,8 +138,12 @@ impl Branch {
     }
 
     fn keep_budget(&mut self) {
-        let memory = self.run.memory();
+        let mut memory = self.run.memory();
         if memory.limits != IDLE {
+            if budget::has_too_many_keyframes(&memory) {
+                self.run.thin_keyframes();
+                memory = self.run.memory();
+            }
             self.run.limit(budget::shown(&memory));
         }
     }

@@ -10,6 +10,8 @@ pub(super) const IDLE: Limits = Limits { stride: 1_024, keyframe_bytes: 3 << 20,
 const SHOWN_BYTES: usize = 24 << 20;
 /// Events get at least this much, even if that exceeds the combined budget.
 const FEWEST_EVENT_BYTES: usize = 6 << 20;
+/// Keyframes give way until they are this many steps apart. Beyond that, seeking would lag.
+const WIDEST_STRIDE: u64 = 8_192;
 
 /// Number of steps between two memory checks.
 pub(super) const STEPS: u64 = 4_096;
@@ -20,4 +22,10 @@ pub(super) fn shown(memory: &Memory) -> Limits {
     let usual = Limits::default();
     let left = SHOWN_BYTES.saturating_sub(memory.keyframe_bytes + memory.row_bytes);
     Limits { log_bytes: left.clamp(FEWEST_EVENT_BYTES, usual.log_bytes), ..usual }
+}
+
+/// Whether keyframes must give way, because events cannot shrink any further.
+pub(super) fn has_too_many_keyframes(memory: &Memory) -> bool {
+    memory.stride < WIDEST_STRIDE
+        && memory.keyframe_bytes + memory.row_bytes + FEWEST_EVENT_BYTES > SHOWN_BYTES
 }

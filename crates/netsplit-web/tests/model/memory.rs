@@ -14,17 +14,23 @@ const BUSY: &str = r#"{
     ]
 }"#;
 
+/// The budget that docs/design.md states, and what may accumulate between two of its checks.
+const BUDGET: usize = 24 << 20;
+const SLACK: usize = 1 << 19;
+
 #[test]
 fn what_operations_and_keyframes_take_of_a_long_run_events_give_up() {
     let mut model = cold_start("#scenario=raft/first-election&step=0", Options::default(), false);
     model.update(Msg::OpenDocument { text: BUSY.to_owned(), fragment: "#".to_owned() });
-    let kept = [500_000, 900_000].map(|at| {
-        model.update(Msg::Seek(SimTime::from_millis(at)));
+    let kept = Vec::from_iter((5..=60).step_by(5).map(|minutes| {
+        model.update(Msg::Seek(SimTime::from_millis(minutes * 60_000)));
         assert!((0..100_000).any(|_| !model.tick(16.0, &|| 0.0).frames), "the cursor comes to rest");
         let memory = model.session().run().memory();
         (memory.row_bytes + memory.keyframe_bytes, memory.log_bytes)
-    });
-    let [(few, events_then), (many, events_now)] = kept;
+    }));
+    assert!(kept.iter().all(|(rest, events)| rest + events < BUDGET + SLACK), "{kept:?}");
+    // After 15 and after 45 minutes.
+    let [(few, events_then), (many, events_now)] = [kept[2], kept[8]];
     assert!(many > few + (1 << 20), "{kept:?}");
-    assert!((many + events_now).abs_diff(few + events_then) < 1 << 19, "{kept:?}");
+    assert!((many + events_now).abs_diff(few + events_then) < SLACK, "{kept:?}");
 }
