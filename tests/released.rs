@@ -1,7 +1,8 @@
 //! Compatibility with saved links: each file in `released/` is named after the commit that produced its links
-//! and digests. A link must open the same run, or a run with a notice that it may differ.
+//! and digests. A link must open the same run, unless it is listed here; then it must warn that it may differ.
 
 use std::fs;
+use std::ops::RangeInclusive;
 use std::path::Path;
 
 use netsplit_scenarios::fragment::parse_fragment;
@@ -11,8 +12,15 @@ use netsplit_sim::id::Step;
 use netsplit_sim::run::{Run, Stopped};
 use serde_json::Value;
 
+/// The links whose runs differ, by commit and line. They were made with behaviour 1 of Raft, the register or
+/// quorum replication. Raising a behaviour version excuses no link by itself.
+const DIFFERING: &[(&str, RangeInclusive<usize>)] =
+    &[("6e8814a", 1..=24), ("6e8814a", 26..=30), ("6e8814a", 81..=82)];
+
 /// A link, its digest, and the command line's exit code: 1 if a property was violated.
 struct Kept {
+    commit: String,
+    line: usize,
     link: String,
     digest: String,
     broken: bool,
@@ -20,15 +28,17 @@ struct Kept {
 
 fn kept() -> Vec<Kept> {
     let folder = Path::new(env!("CARGO_MANIFEST_DIR")).join("released");
-    let files =
-        fs::read_dir(folder).expect("the folder is committed").map(|file| file.expect("it has a name"));
-    let text: String = files.map(|file| fs::read_to_string(file.path()).expect("it is text")).collect();
-    let row = |line: &str| {
-        let row: Value = serde_json::from_str(line).expect("a line is JSON");
-        let field = |name: &str| row[name].as_str().expect(name).to_owned();
-        Kept { link: field("link"), digest: field("digest"), broken: row["exit"] == 1 }
-    };
-    text.lines().map(row).collect()
+    let mut kept = Vec::new();
+    for file in fs::read_dir(folder).expect("the folder is committed") {
+        let path = file.expect("it has a name").path();
+        let commit = path.file_stem().expect("it has a name").to_string_lossy();
+        for (line, row) in (1..).zip(fs::read_to_string(&path).expect("it is text").lines()) {
+            let row: Value = serde_json::from_str(row).expect("a line is JSON");
+            let [link, digest] = ["link", "digest"].map(|name| row[name].as_str().expect(name).to_owned());
+            kept.push(Kept { commit: commit.to_string(), line, link, digest, broken: row["exit"] == 1 });
+        }
+    }
+    kept
 }
 
 /// Opens a link with this version. Returns the run at the link's moment, and whether the page warns that it may differ.
@@ -45,23 +55,26 @@ fn opened(link: &str) -> Result<(Box<dyn Run>, bool), String> {
     Ok((run, opened.badge.is_some()))
 }
 
-#[test]
-fn every_released_link_opens_the_same_run_or_says_that_it_may_differ() {
-    let (mut same, mut told, mut wrong) = (0, 0, Vec::new());
-    for Kept { link, digest, broken } in kept() {
-        match opened(&link) {
-            Ok((run, _)) if run.digest().to_string() == digest => {
-                assert_eq!(!run.violations().is_empty(), broken, "{link}");
-                same += 1;
-            }
-            Ok((_, true)) => told += 1,
-            Ok((run, false)) => {
-                wrong.push(format!("{link}: {} instead of {digest}, and no word", run.digest()));
-            }
-            Err(error) => wrong.push(format!("{link}: {error}")),
+fn check(kept: &Kept) -> Result<(), String> {
+    let is_listed =
+        DIFFERING.iter().any(|(commit, lines)| *commit == kept.commit && lines.contains(&kept.line));
+    let (run, warns) = opened(&kept.link)?;
+    match (run.digest().to_string() == kept.digest, is_listed) {
+        (true, false) if run.violations().is_empty() == kept.broken => {
+            Err("the verdict has changed".to_owned())
         }
+        (true, true) => Err("it is listed as differing, but is the same".to_owned()),
+        (false, false) => Err(format!("the digest is {} instead of {}", run.digest(), kept.digest)),
+        (false, true) if !warns => Err("it differs without a warning".to_owned()),
+        _ => Ok(()),
     }
-    println!("{same} links open the same run, {told} say that it may differ");
+}
+
+#[test]
+fn every_released_link_opens_the_same_run_unless_it_is_listed_and_warns() {
+    let all = kept();
+    assert!(!all.is_empty());
+    let problem = |kept: &Kept| Some(format!("{}:{}: {}", kept.commit, kept.line, check(kept).err()?));
+    let wrong = Vec::from_iter(all.iter().filter_map(problem));
     assert!(wrong.is_empty(), "{} do not open as they did:\n{}", wrong.len(), wrong.join("\n"));
-    assert!(same > 0);
 }
