@@ -19,8 +19,10 @@ use rayon::prelude::{IntoParallelIterator, IntoParallelRefIterator, ParallelIter
 
 use crate::bugs::{self, Bug};
 
-/// Nine bugs in ten must be found within this many runs.
+/// Of the bugs of classics, nine in ten must be found within this many runs.
 const RUNS: u64 = 5_000;
+/// The README promises that every deliberate flaw is found within this many.
+const RUNS_FOR_A_FLAW: u64 = 1_000;
 
 fn setting(name: &str) -> Option<u64> {
     env::var(name).ok().map(|number| number.parse().expect(name))
@@ -130,15 +132,33 @@ fn measure(bug: &Bug) -> Option<u64> {
     needed
 }
 
-#[test]
-fn nine_bugs_in_ten_are_found_within_five_thousand_runs() {
-    let (wanted, mut all) = (env::var("NETSPLIT_BUGS").ok(), bugs::flaws());
-    if is_full() || wanted.is_some() {
-        all.extend(bugs::classics().iter().flat_map(|classic| bugs::of_classic(classic)));
-    }
-    let is_wanted = |bug: &Bug, word: &str| bug.protocol == word || bug.name.contains(word);
-    all.retain(|bug| wanted.as_ref().is_none_or(|words| words.split(',').any(|word| is_wanted(bug, word))));
+/// Prints a table, and returns the names of the bugs that need more than this many runs.
+fn missed(bugs: &[Bug], most: u64) -> Vec<&str> {
+    let missed = bugs.par_iter().filter(|bug| measure(bug).is_none_or(|runs| runs > most));
     println!("| protocol | bug | runs | at random times | seconds | faults |");
-    let found = all.par_iter().filter(|bug| measure(bug).is_some_and(|runs| runs <= RUNS)).count();
-    assert!(10 * found >= 9 * all.len(), "only {found} of {} bugs are found", all.len());
+    missed.map(|bug| bug.name.as_str()).collect()
+}
+
+#[test]
+fn every_flaw_and_nine_in_ten_bugs_of_classics_are_found_in_time() {
+    let wanted = env::var("NETSPLIT_BUGS").ok();
+    let is_wanted = |bug: &Bug| {
+        let matches = |word: &str| bug.protocol == word || bug.name.contains(word);
+        wanted.as_ref().is_none_or(|words| words.split(',').any(matches))
+    };
+    let flaws = Vec::from_iter(bugs::flaws().into_iter().filter(is_wanted));
+    assert_eq!(missed(&flaws, RUNS_FOR_A_FLAW), [""; 0], "not found within {RUNS_FOR_A_FLAW} runs");
+    if is_full() || wanted.is_some() {
+        let classics = bugs::classics();
+        let all =
+            Vec::from_iter(classics.iter().flat_map(|classic| bugs::of_classic(classic)).filter(is_wanted));
+        let missed = missed(&all, RUNS);
+        assert!(10 * missed.len() <= all.len(), "of {} bugs, these are missed: {missed:?}", all.len());
+    }
+}
+
+#[test]
+fn the_readme_claims_what_is_checked_here() {
+    let claim = format!("finds all {} deliberate flaws within {RUNS_FOR_A_FLAW} runs", bugs::flaws().len());
+    assert!(include_str!("../README.md").replace(',', "").contains(&claim), "the search {claim}");
 }
