@@ -29,10 +29,15 @@ impl Host {
     pub fn tell(&mut self, said: &HostEvent) {
         self.told += 1;
         for message in said.messages(self.told) {
-            if let Ok(message) = JSON::parse(&message.to_string()) {
-                // Failure means that the host is gone, so there is nothing to do.
-                let _sent = self.window.post_message(&message, "*");
-            }
+            self.post(&message);
+        }
+    }
+
+    /// Sends one message. Unlike `tell`, it does not pull the code of all events into the main module.
+    pub(super) fn post(&self, message: &serde_json::Value) {
+        if let Ok(message) = JSON::parse(&message.to_string()) {
+            // Failure means that the host is gone, so there is nothing to do.
+            let _sent = self.window.post_message(&message, "*");
         }
     }
 

@@ -127,10 +127,15 @@ impl HostEvent {
             Self::Flushed(message_id) => vec![
                 json!({ "subject": "SPLICE.flushState.response", "message_id": message_id, "success": true }),
             ],
-            Self::Key(Key { key, code, key_code, shift }) => {
-                vec![own("key", json!({ "key": key, "code": code, "keyCode": key_code, "shiftKey": shift }))]
-            }
+            Self::Key(key) => vec![key.message()],
         }
+    }
+}
+
+impl Key {
+    pub(super) fn message(&self) -> Value {
+        let Self { key, code, key_code, shift } = self;
+        own("key", json!({ "key": key, "code": code, "keyCode": key_code, "shiftKey": shift }))
     }
 }
 

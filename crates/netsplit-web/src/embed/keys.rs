@@ -5,7 +5,7 @@ use wasm_bindgen::JsCast;
 use web_sys::{Element, KeyboardEvent};
 
 use super::host::Host;
-use super::host_event::{HostEvent, Key};
+use super::host_event::Key;
 use crate::stage_contract::AppHandle;
 
 /// Elements in which the browser handles keys itself, for typing, choosing, and scrolling in panels.
@@ -33,12 +33,8 @@ pub fn pass_on(app: &AppHandle, event: &KeyboardEvent) {
         "Enter" | " " if within(IS_PRESSED) => true,
         _ => within(USES_ALL),
     };
-    if let Some(mut host) = Host::find().filter(|_| !is_used) {
-        host.tell(&HostEvent::Key(Key {
-            key,
-            code: event.code(),
-            key_code: event.key_code(),
-            shift: event.shift_key(),
-        }));
+    if let Some(host) = Host::find().filter(|_| !is_used) {
+        let key = Key { key, code: event.code(), key_code: event.key_code(), shift: event.shift_key() };
+        host.post(&key.message());
     }
 }
