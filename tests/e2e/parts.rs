@@ -6,7 +6,7 @@ use std::time::Duration;
 use serde_json::{Value, json};
 use tokio::time::sleep;
 
-use crate::harness::{COMPLETE, Host, Page, Story, address, dist, hurry, link, tell};
+use crate::harness::{COMPLETE, Host, Page, Site, Story, address, dist, hurry, link, tell};
 
 /// Whether the page indicates that it is waiting for a part.
 const IS_BUSY: &str = "document.body.matches('[aria-busy=true]')";
@@ -60,11 +60,9 @@ async fn each_way_in_waits_for_its_own_parts_and_the_rest_comes_by_itself() {
         for (way, parts) in [
             ("", json!([])),
             ("?embed=1#scenario=raft/minority-leader", json!([])),
-            (
-                "#scenario=register/cp-lab&vs=quorum-replication/lab",
-                json!(["register", "quorum_replication"]),
-            ),
-            (&packed, json!(["gossip"])),
+            ("#scenario=register/cp-lab&vs=quorum-replication/lab", json!(["stores"])),
+            ("#scenario=register/cp-lab&vs=script/new-protocol", json!(["stores", "script"])),
+            (&packed, json!(["protocols"])),
             ("#lesson=first-cut", json!(["lessons"])),
         ] {
             let page = story.fresh().await;
@@ -172,7 +170,7 @@ async fn a_host_that_loads_a_run_and_moves_it_means_that_run() {
         let host = "<script>window.said = []; addEventListener('message', ({ data }) => said.push(data));</script>\
                     <iframe id=lab src='./?embed=1' width=640 height=400></iframe>";
         let site = Host::new().with_folder(&dist()).with_page("/host.html", host).open("127.0.0.1");
-        let page = slow_for(story, "/split_register/").await;
+        let page = slow_for(story, "/split_stores/").await;
         page.visit(&format!("{site}host.html")).await;
         page.until("the lab is ready", "said.some(({ type }) => type === 'ready')").await;
         let ask = "lab.contentWindow.postMessage({ netsplit: 1, id: 1, type: 'load', fragment: '#scenario=register/cp-lab' }, '*');
@@ -196,7 +194,7 @@ async fn a_part_that_fails_says_so_and_can_be_tried_again() {
     tell("parts-lost", async |story| {
         story.fails_on_purpose();
         let page = story.fresh().await;
-        block(&page, &["*split_dialogs*", "*split_pbft*"]).await;
+        block(&page, &["*split_dialogs*", "*split_protocols*"]).await;
         page.visit(address()).await;
         page.until("the controls are there", "document.querySelector('#text-view-title')").await;
         page.until(
@@ -223,7 +221,7 @@ async fn a_link_whose_protocol_cannot_be_had_is_kept_and_opens_at_the_next_try()
     tell("parts-lost-at-the-start", async |story| {
         story.fails_on_purpose();
         let page = story.fresh().await;
-        block(&page, &["*split_register*"]).await;
+        block(&page, &["*split_stores*"]).await;
         let link = format!("{}#scenario=register/cp-lab", address());
         page.visit(&link).await;
         page.until(
@@ -233,6 +231,42 @@ async fn a_link_whose_protocol_cannot_be_had_is_kept_and_opens_at_the_next_try()
         .await;
         assert_eq!(page.look("document.querySelector('.failure-link').value").await, Value::from(link));
         block(&page, &[]).await;
+        page.click("button(/^Try again$/)").await;
+        page.until("the run is on the stage", STAGE).await;
+    })
+    .await;
+}
+
+/// Opens the CAP lab from a site whose responses with that protocol stall after these numbers of bytes.
+async fn stalled(story: &Story, name: &str, stalls: &[usize]) -> (Site, Page) {
+    const IMPATIENT: &str = "const wait = setTimeout;
+        window.setTimeout = (then, millis, ...rest) => wait(then, millis >= 10000 ? millis / 10 : millis, ...rest);";
+    let site = Site::with_page(name, "/");
+    stalls.iter().for_each(|after| site.stall("split_stores.wasm", *after));
+    let page = story.fresh().await;
+    page.dev_tools("Page.addScriptToEvaluateOnNewDocument", json!({ "source": IMPATIENT })).await;
+    page.visit(&site.url("#scenario=register/cp-lab")).await;
+    (site, page)
+}
+
+#[tokio::test]
+async fn a_part_that_stalls_before_its_first_byte_or_halfway_is_requested_again() {
+    tell("parts-stalled", async |story| {
+        let (site, page) = stalled(story, "stalled", &[0, 5_000]).await;
+        page.until("the run is on the stage", STAGE).await;
+        assert!(site.asked().iter().filter(|path| path.ends_with("split_stores.wasm")).count() >= 3);
+        assert_eq!(page.look("all('.notice.bad').length").await, 0);
+    })
+    .await;
+}
+
+#[tokio::test]
+async fn a_part_that_keeps_stalling_is_reported_and_can_be_tried_again() {
+    tell("parts-stalled-for-good", async |story| {
+        story.fails_on_purpose();
+        let (_site, page) = stalled(story, "stalled-for-good", &[5_000; 3]).await;
+        let told = "/did not load/.test(document.querySelector('.failure-text')?.textContent)";
+        page.until("the overlay is drawn", told).await;
         page.click("button(/^Try again$/)").await;
         page.until("the run is on the stage", STAGE).await;
     })

@@ -4,6 +4,19 @@
 /** The workers of a search load the same script. */
 const IS_PAGE = 'document' in globalThis;
 
+/** Downloads of parts count as stalled when none of them has received a byte for this long. */
+const STALLED_AFTER_MS = 15_000;
+/** How often a file is requested before its part fails. */
+const ATTEMPTS = 3;
+
+/**
+ * The downloads of parts that are in progress.
+ * @type {Set<AbortController>}
+ */
+const downloads = new Set();
+/** @type {ReturnType<typeof setTimeout> | undefined} */
+let watchdog;
+
 /** Resolves when the request before has been sent. */
 let turn = Promise.resolve();
 
@@ -32,12 +45,57 @@ async function fetchModule(address) {
   // A part has dozens of files. Requesting them in one task would block a slow phone for a quarter of a second.
   turn = turn.then(nextTask);
   await turn;
-  const response = await globalThis.fetch(address);
-  if (!response.ok) throw new Error(`Could not load ${response.url}: ${response.status}`);
-  if (IS_PAGE && String(address).endsWith('_bg.wasm')) showProgress(response.clone());
+  const response = await (String(address).endsWith('_bg.wasm') ? fetchMain(address) : fetchPart(address));
   if (response.headers.get('Content-Type') === 'application/wasm') return response;
   // Browsers compile a module while it arrives only if its host says that it is one, which some do not.
   return new Response(response.body, { headers: { 'Content-Type': 'application/wasm' } });
+}
+
+/**
+ * @param {string | URL} address
+ * @param {RequestInit} [options]
+ */
+async function request(address, options) {
+  const response = await globalThis.fetch(address, options);
+  if (!response.ok) throw new Error(`Could not load ${response.url}: ${response.status}`);
+  return response;
+}
+
+/** @param {string | URL} address */
+async function fetchMain(address) {
+  const response = await request(address);
+  if (IS_PAGE) showProgress(response.clone());
+  return response;
+}
+
+/**
+ * Resolves once the whole file has arrived, so that a download that stalls or breaks halfway can start again.
+ * @param {string | URL} address
+ */
+async function fetchPart(address) {
+  for (let attempt = 1; ; attempt += 1) {
+    const download = new AbortController();
+    downloads.add(download);
+    restartWatchdog();
+    try {
+      const response = await request(address, { signal: download.signal });
+      const reader = response.clone().body?.getReader();
+      while (reader && !(await reader.read()).done) restartWatchdog();
+      return response;
+    } catch (error) {
+      if (attempt < ATTEMPTS) continue;
+      throw download.signal.aborted ? new Error(`Could not load ${address}: the download stalled`) : error;
+    } finally {
+      downloads.delete(download);
+      if (downloads.size === 0) clearTimeout(watchdog);
+    }
+  }
+}
+
+/** One timer serves all downloads, because on a slow connection a file receives nothing while others have their turn. */
+function restartWatchdog() {
+  clearTimeout(watchdog);
+  watchdog = setTimeout(() => downloads.forEach((download) => download.abort()), STALLED_AFTER_MS);
 }
 
 /**

@@ -60,7 +60,7 @@ impl<T: Sync> LazyPart<T> {
 
 /// A part with its table type erased.
 pub trait AnyPart: Sync {
-    /// The part's name, as used in its file name.
+    /// The part's name, which identifies it in reports of failures.
     fn name(&self) -> &'static str;
 
     /// Returns `None` if the part is loaded.
@@ -109,18 +109,19 @@ impl fmt::Debug for Missing {
 /// A [`LazyPart`] that stays in the main module: `eager!(name: Table = value)`.
 #[macro_export]
 macro_rules! eager {
-    ($name:ident: $table:ty = $value:expr) => {{
+    ($name:ident $(in $split:ident)?: $table:ty = $value:expr) => {{
         static TABLE: $table = $value;
         $crate::LazyPart::in_main(stringify!($name), &TABLE)
     }};
 }
 
-/// A [`LazyPart`] in separate files: `lazy!(name: Table = value)`. Part names must be unique.
+/// A [`LazyPart`] outside the main module: `lazy!(name in split: Table = value)`. Part names must be unique. Parts
+/// of the same split are downloaded together.
 #[cfg(feature = "split")]
 #[macro_export]
 macro_rules! lazy {
-    ($name:ident: $table:ty = $value:expr) => {{
-        #[$crate::helpers::wasm_split($name, fallible, wasm_split_path = $crate::helpers)]
+    ($name:ident in $split:ident: $table:ty = $value:expr) => {{
+        #[$crate::helpers::wasm_split($split, fallible, wasm_split_path = $crate::helpers)]
         fn $name() -> Result<&'static $table, $crate::LoadFailed> {
             static TABLE: $table = $value;
             Ok(&TABLE)

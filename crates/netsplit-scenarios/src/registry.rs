@@ -17,15 +17,15 @@ use crate::document::Scenario;
 use crate::gallery;
 use crate::service_map::{self, Outline};
 
-/// Builds [`PROTOCOLS`]. Each line gives: whether a release build of the page loads the protocol lazily; its
-/// module and type; its name; its behaviour version; the model of its stored data; and how to read
-/// its source code or its map, if it has one.
+/// Builds [`PROTOCOLS`]. Each line gives: whether a release build of the page loads the protocol lazily, and
+/// in which split; its module and type; its name; its behaviour version; the model of its stored data; and how
+/// to read its source code or its map, if it has one.
 macro_rules! protocols {
-    ($($loading:ident $module:ident::$protocol:ident, $name:expr, $behaviour:expr, $model:expr $(, $with:ident($reader:expr))?;)*) => {
+    ($($loading:ident $(($split:ident))? $module:ident::$protocol:ident, $name:expr, $behaviour:expr, $model:expr $(, $with:ident($reader:expr))?;)*) => {
         /// The protocols, in the order in which the page offers them.
         static PROTOCOLS: &[Line] = &[$({
             static CODE: LazyPart<Registered> = netsplit_parts::$loading!(
-                $module: Registered = Registered::of::<$module::$protocol>($module::boot, $model, gallery::documents($name)) $(.$with($reader))?
+                $module $(in $split)?: Registered = Registered::of::<$module::$protocol>($module::boot, $model, gallery::documents($name)) $(.$with($reader))?
             );
             Line { name: $name, behaviour: $behaviour, code: &CODE }
         }),*];
@@ -35,13 +35,13 @@ macro_rules! protocols {
 // A link's protocol is known only once the main module has unpacked it, so each lazy one costs a round trip.
 protocols! {
     eager raft::Raft, "raft", 2, |_| Model::CasRegister;
-    lazy multi_paxos::MultiPaxos, "multi-paxos", 1, |_| Model::CasRegister;
-    lazy register::Register, "register", 2, of_register;
-    lazy quorum_replication::QuorumReplication, "quorum-replication", 2, of_quorums;
-    lazy pbft::Pbft, "pbft", 1, |_| Model::CasRegister;
-    lazy gossip::Gossip, "gossip", 1, |_| Model::Register;
-    lazy script::Scripted, script::NAME, 1, of_script, with_texts(Texts { text_of: script::text_of, model_of: script::model_of, warnings_of: script::warnings_of, constant_of: script::constant_of, statements_of: script::statements_of, is_lazy: script::is_lazy });
-    lazy services::Services, services::NAME, 1, |_| Model::Register, with_outline(service_map::outline);
+    lazy(protocols) multi_paxos::MultiPaxos, "multi-paxos", 1, |_| Model::CasRegister;
+    lazy(stores) register::Register, "register", 2, of_register;
+    lazy(stores) quorum_replication::QuorumReplication, "quorum-replication", 2, of_quorums;
+    lazy(protocols) pbft::Pbft, "pbft", 1, |_| Model::CasRegister;
+    lazy(protocols) gossip::Gossip, "gossip", 1, |_| Model::Register;
+    lazy(script) script::Scripted, script::NAME, 1, of_script, with_texts(Texts { text_of: script::text_of, model_of: script::model_of, warnings_of: script::warnings_of, constant_of: script::constant_of, statements_of: script::statements_of, is_lazy: script::is_lazy });
+    lazy(services) services::Services, services::NAME, 1, |_| Model::Register, with_outline(service_map::outline);
 }
 
 /// A protocol's metadata, available before its code is loaded.

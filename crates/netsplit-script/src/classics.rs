@@ -19,7 +19,7 @@ enum Text {
 
 /// The source code of the classics that a release of the page loads on demand.
 #[doc(hidden)]
-pub static LAZY: LazyPart<&[&str]> = lazy!(classics: &'static [&'static str] = LAZY_TEXTS);
+pub static LAZY: LazyPart<&[&str]> = lazy!(classics in classics: &'static [&'static str] = LAZY_TEXTS);
 
 fn find(called: &str) -> Option<Text> {
     let name = called.split_whitespace().next()?;

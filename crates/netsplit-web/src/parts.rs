@@ -1,13 +1,12 @@
 //! Code splitting for release builds: each table entry is a boundary that code in the main module does not
-//! cross directly. Code that is reachable only through a part's entries goes into that part's files. Each
+//! cross directly. Code that is reachable only through a part's entries goes into its split's files. Each
 //! protocol is also a part, through its entry in the registry.
 //!
 //! To load something lazily, add an entry and call it through the table. A single direct call from the main
-//! module pulls it back in; `cargo xtask size` detects this. Prefer a new entry to a new part: code shared by
-//! several parts gets a file for each combination of them.
+//! module pulls it back in; `cargo xtask size` detects this. Put a new part into an existing split: code
+//! shared by several splits gets a file for each combination of them.
 
 use netsplit_parts::{AnyPart, LazyPart, Missing, lazy};
-use netsplit_scenarios::document::Scenario;
 use netsplit_scenarios::fragment::Fragment;
 use netsplit_scenarios::lesson::content::LessonPlace;
 use netsplit_scenarios::link::Position;
@@ -41,12 +40,12 @@ type Panel = fn(&DetailsProps) -> Html;
 type GoesOn<'a> = &'a dyn Fn() -> bool;
 
 macro_rules! parts {
-    ($($(#[$doc:meta])* $part:ident: $table:ident in $file:ident { $($border:ident: $type:ty = $code:expr,)* })*) => {
+    ($($(#[$doc:meta])* $part:ident: $table:ident = $name:ident in $split:ident { $($border:ident: $type:ty = $code:expr,)* })*) => {
         $(
             pub(crate) struct $table { $(pub(crate) $border: $type,)* }
 
             $(#[$doc])*
-            pub(crate) static $part: LazyPart<$table> = lazy!($file: $table = $table { $($border: $code,)* });
+            pub(crate) static $part: LazyPart<$table> = lazy!($name in $split: $table = $table { $($border: $code,)* });
         )*
 
         /// All parts, in the order in which they are preloaded when none is needed immediately.
@@ -58,7 +57,7 @@ macro_rules! parts {
 
 parts! {
     /// The controls around the stage of every run, and their actions.
-    CONTROLS: Controls in controls {
+    CONTROLS: Controls = controls in controls {
         apply: fn(&mut Model, Msg) -> Result<Effects, Missing> = Model::apply_any,
         fragment: fn(&Model, &Position) -> String = Model::fragment,
         code_in_editor: fn(&Model) -> Option<String> = Model::code_in_editor,
@@ -78,7 +77,7 @@ parts! {
     }
 
     /// Verdicts on client histories, and on the goals and predictions of a lesson.
-    CHECKERS: Checkers in checkers {
+    CHECKERS: Checkers = checkers in dialogs {
         search: fn(&mut Model, bool, GoesOn<'_>) -> bool = Model::search,
         claims: fn(&LiveResults, &dyn Run) -> Vec<Chip> = LiveResults::claims,
         learn: fn(&mut Model, GoesOn<'_>) -> bool = Model::learn,
@@ -86,27 +85,14 @@ parts! {
     }
 
     /// All dialogs except the gallery, and the actions that they start.
-    DIALOGS: Dialogs in dialogs {
+    DIALOGS: Dialogs = dialogs in dialogs {
         content: fn(&AppHandle, &Dialog) -> Option<Html> = dialog::content,
         compare: fn(&mut Model, CompareWith) -> Result<Effects, Missing> = Model::compare,
         find_parting: fn(&mut Model) = Model::find_parting,
     }
 
-    /// Editing a service map.
-    MAP_EDITOR: MapEditor in map_editor {
-        open_starter: fn(&mut Model) -> Result<Effects, Missing> = Model::open_starter_map,
-        overlay: crate::map_editor::Overlay = crate::map_editor::draw_overlay,
-        sheet: fn(&AppHandle, &Model) -> Html = crate::map_editor::draw_sheet,
-    }
-
-    /// Service maps to and from Mermaid.
-    FLOWCHARTS: Flowcharts in flowcharts {
-        open: fn(&str) -> Result<Msg, String> = picture::flowchart::open,
-        export: fn(&Scenario) -> Result<String, String> = picture::flowchart::export,
-    }
-
     /// The lessons, and the gallery that lists them.
-    LESSONS: Lessons in lessons {
+    LESSONS: Lessons = lessons in lessons {
         needs: fn(&str) -> Result<(), Missing> = needs::of_lesson,
         open: fn(&mut Model, &LessonPlace, Fragment, Origin) -> Effects = Model::open_lesson,
         change: fn(&mut Model, LessonChange) -> Result<Effects, Missing> = Model::change_lesson,
@@ -115,7 +101,7 @@ parts! {
     }
 
     /// Diagrams, charts, the Code panel and the search; import and export of images and files.
-    ANALYSIS: Analysis in analysis {
+    ANALYSIS: Analysis = analysis in analysis {
         space_time: Panel = panel::space_time,
         space_time_tools: fn(&AppHandle) -> Html = spacetime::tools,
         history: Panel = panel::history,
@@ -133,5 +119,12 @@ parts! {
         picture_tab: fn(&AppHandle, &str) -> Html = dialog::share::picture_tab,
         trace_tab: fn(&AppHandle) -> Html = dialog::share::trace::draw,
         recognise: fn(Option<&str>, &str) -> Result<Msg, Missing> = picture::recognise::asked,
+    }
+
+    /// Editing a service map.
+    MAP_EDITOR: MapEditor = map_editor in analysis {
+        open_starter: fn(&mut Model) -> Result<Effects, Missing> = Model::open_starter_map,
+        overlay: crate::map_editor::Overlay = crate::map_editor::draw_overlay,
+        sheet: fn(&AppHandle, &Model) -> Html = crate::map_editor::draw_sheet,
     }
 }

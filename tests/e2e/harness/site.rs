@@ -3,7 +3,7 @@
 //! hosts, it sends `x.br` instead of `x` if that file exists and the client accepts it.
 
 use std::fs;
-use std::io::{BufRead, BufReader, Write};
+use std::io::{self, BufRead, BufReader, Write};
 use std::net::{SocketAddr, TcpListener, TcpStream};
 use std::path::{Path, PathBuf};
 use std::sync::atomic::{AtomicBool, Ordering};
@@ -17,8 +17,24 @@ pub struct Site {
     under: &'static str,
     copy: PathBuf,
     at: SocketAddr,
-    asked: Arc<Mutex<Vec<String>>>,
+    requests: Arc<Mutex<Requests>>,
     open: Option<Open>,
+}
+
+/// The requests so far, and the stalls that await later ones.
+#[derive(Default)]
+struct Requests {
+    paths: Vec<String>,
+    stalls: Vec<(&'static str, usize)>,
+}
+
+impl Requests {
+    /// Records a request, and returns the number of bytes after which its response stalls.
+    fn add(&mut self, path: String) -> Option<usize> {
+        let stall = self.stalls.iter().position(|(file, _)| path.ends_with(file));
+        self.paths.push(path);
+        Some(self.stalls.remove(stall?).1)
+    }
 }
 
 /// The state of a running site.
@@ -36,7 +52,7 @@ impl Site {
         copy_folder(&dist(), &copy);
         let free = TcpListener::bind("127.0.0.1:0").and_then(|listener| listener.local_addr());
         let at = free.expect("a port of this machine is free");
-        let mut site = Self { under, copy, at, asked: Arc::default(), open: None };
+        let mut site = Self { under, copy, at, requests: Arc::default(), open: None };
         site.start();
         site
     }
@@ -53,21 +69,27 @@ impl Site {
 
     /// Returns the paths requested so far.
     pub fn asked(&self) -> Vec<String> {
-        self.asked.lock().expect("no thread of it panics").clone()
+        self.requests.lock().expect("no thread of it panics").paths.clone()
+    }
+
+    /// Makes the next response with this file stop after this many bytes, with its connection left open.
+    pub fn stall(&self, file: &'static str, after: usize) {
+        self.requests.lock().expect("no thread of it panics").stalls.push((file, after));
     }
 
     /// Resumes serving at the same address.
     pub fn start(&mut self) {
         let listener = TcpListener::bind(self.at).expect("its port is free again");
         let ends = Arc::new(AtomicBool::new(false));
-        let (copy, under, asked, ended) = (self.copy.clone(), self.under, self.asked.clone(), ends.clone());
+        let (copy, under, requests, ended) =
+            (self.copy.clone(), self.under, self.requests.clone(), ends.clone());
         let listening = thread::spawn(move || {
             for visitor in listener.incoming().flatten() {
                 if ended.load(Ordering::SeqCst) {
                     return;
                 }
-                let (copy, asked) = (copy.clone(), asked.clone());
-                thread::spawn(move || answer(&visitor, &copy, under, &asked));
+                let (copy, requests) = (copy.clone(), requests.clone());
+                thread::spawn(move || answer(&visitor, &copy, under, &requests));
             }
         });
         self.open = Some(Open { ends, listening });
@@ -102,7 +124,7 @@ fn copy_folder(from: &Path, to: &Path) {
 }
 
 /// Serves one request, then closes the connection so that none outlives the site.
-fn answer(mut visitor: &TcpStream, copy: &Path, under: &str, asked: &Mutex<Vec<String>>) {
+fn answer(mut visitor: &TcpStream, copy: &Path, under: &str, requests: &Mutex<Requests>) {
     let mut lines = BufReader::new(visitor).lines().map_while(Result::ok);
     let Some(path) = lines.next().and_then(|line| line.split(' ').nth(1).map(str::to_owned)) else { return };
     let heads: Vec<String> =
@@ -112,9 +134,13 @@ fn answer(mut visitor: &TcpStream, copy: &Path, under: &str, asked: &Mutex<Vec<S
     let reply = reply.unwrap_or_else(|| {
         b"HTTP/1.1 404 Not Found\r\nContent-Length: 0\r\nConnection: close\r\n\r\n".to_vec()
     });
-    asked.lock().expect("no thread of it panics").push(path);
+    let stall = requests.lock().expect("no thread of it panics").add(path);
     // A browser that is shut down no longer reads.
-    let _sent = visitor.write_all(&reply);
+    let _sent = visitor.write_all(&reply[..stall.unwrap_or(reply.len())]);
+    if stall.is_some() {
+        // Reading ends, with or without an error, when the browser gives up.
+        let _closed = io::copy(&mut visitor, &mut io::sink());
+    }
 }
 
 /// Returns the response headers and body.

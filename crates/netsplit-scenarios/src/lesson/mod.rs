@@ -58,7 +58,7 @@ struct Translation {
 
 /// The documents of `TRANSLATIONS`, in their order. Readers of English do not wait for them.
 pub(crate) static TRANSLATED: LazyPart<&[&str]> =
-    lazy!(translations: &'static [&'static str] = TRANSLATED_DOCUMENTS);
+    lazy!(translations in translations: &'static [&'static str] = TRANSLATED_DOCUMENTS);
 
 include!(concat!(env!("OUT_DIR"), "/lessons.rs"));
 

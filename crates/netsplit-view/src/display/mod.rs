@@ -43,7 +43,7 @@ pub struct Displays {
 
 /// The code for presentations. Until it is loaded, the functions below treat a run as if it had none.
 pub static DISPLAYS: LazyPart<Displays> = lazy!(
-    displays: Displays = Displays {
+    displays in script: Displays = Displays {
         fit: plan::fit,
         annotate: names::annotate,
         draw,

@@ -48,7 +48,8 @@ pub struct Graphs {
 
 /// The code for graphs. Until it is loaded, the functions below treat a run as if it had no graph.
 pub static GRAPHS: LazyPart<Graphs> = lazy!(
-    graphs: Graphs = Graphs { fit: fit::fit, picture: members::picture, draw: draw::draw, named: names::named }
+    graphs in services: Graphs =
+        Graphs { fit: fit::fit, picture: members::picture, draw: draw::draw, named: names::named }
 );
 
 /// The scene with the run's diagram in its layout, if the run has a graph, or with the plan of its presentation.

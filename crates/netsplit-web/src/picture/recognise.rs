@@ -10,7 +10,6 @@ use netsplit_words::say;
 
 use crate::history::bring;
 use crate::msg::{Msg, Origin};
-use crate::parts::FLOWCHARTS;
 
 /// The message that opens a text. Unrecognised input gives a warning and leaves the page unchanged.
 pub fn asked(name: Option<&str>, text: &str) -> Result<Msg, Missing> {
@@ -38,7 +37,7 @@ pub fn asked(name: Option<&str>, text: &str) -> Result<Msg, Missing> {
             needs::all_protocols()?;
             recorded(text).unwrap_or_else(refused)
         }
-        Content::Flowchart | Content::Map => (FLOWCHARTS.get()?.open)(text).unwrap_or_else(refused),
+        Content::Flowchart | Content::Map => super::flowchart::open(text).unwrap_or_else(refused),
         Content::History => bring::history(name, text),
         Content::Document => Msg::OpenDocument { text: text.to_owned(), fragment: "#".to_owned() },
         _ => match (content.why_not(), link(text)) {

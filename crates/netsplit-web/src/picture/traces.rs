@@ -16,7 +16,6 @@ use netsplit_view::sentence;
 use netsplit_words::{in_english, say};
 
 use crate::model::Model;
-use crate::parts::FLOWCHARTS;
 
 /// An exported run.
 pub struct Written {
@@ -131,10 +130,10 @@ impl Format {
                 return Ok(Written { text, remark: left_out.sentence() });
             }
             Self::Flowchart => {
-                let part = FLOWCHARTS
-                    .get()
-                    .map_err(|_| say!("This format is still loading; try again in a moment."))?;
-                return Ok(Written { text: (part.export)(model.session().scenario())?, remark: None });
+                return Ok(Written {
+                    text: super::flowchart::export(model.session().scenario())?,
+                    remark: None,
+                });
             }
             Self::Edn | Self::Html | Self::Porcupine => self.history(model, &mut out)?,
         }
