@@ -2,7 +2,7 @@
 //!
 //! `cargo xtask test --only e2e` builds the page and runs all of them; `cargo xtask quick --story NAME` runs
 //! a subset. To run them manually, run `npm ci`, set `NETSPLIT_DIST` to the folder of the built page, and set
-//! `CHROMEDRIVER` (or `GECKODRIVER` for the few that run in Firefox).
+//! `CHROMEDRIVER` (or `GECKODRIVER` or `WEBKITDRIVER` for the few that run in Firefox and WebKit).
 
 mod harness;
 

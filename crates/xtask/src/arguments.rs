@@ -11,7 +11,9 @@ cargo xtask <command>
 
   setup                      install what is missing: the wasm target, cargo tools, a browser, npm and Python packages
   build [--release]          bundle the page into dist/
-  serve [--port N] [--dev]   bundle a release and serve it on 127.0.0.1:8080; --dev rebuilds on every change
+  serve [--port N]           build the page for a first look and serve it on 127.0.0.1:8080
+        [--release]          serve the page as it is published: smaller and faster, but slower to build
+        [--dev]              rebuild and reload on every change
   quick [CRATE...]           run format checks, clippy and tests on the named crates, or on those with uncommitted changes
         [--story NAME]       also run the browser stories whose names contain NAME, on a development build
   test [--only A,B]          run every kind of test and check, or only the named steps
@@ -24,7 +26,7 @@ cargo xtask <command>
   figures [--built]          measure page load times on a desktop and a phone; print a table and write target/figures.json
   pictures [--built]         capture the screenshots, animation and tour of the docs, into www/screenshots/
 
-Steps of test: format scripts clippy native doc wasm page size e2e firefox; with --long: tables courses trunk semver.
+Steps of test: format scripts clippy wasm native doc page size e2e firefox; with --long: webkit tables courses trunk semver.
 Parts of bench: native wasm page; only if named: hour (plays for an hour of real time).
 ";
 
@@ -40,7 +42,7 @@ pub(crate) enum Command {
     },
     Serve {
         port: u16,
-        dev: bool,
+        page: Served,
     },
     Quick {
         /// The crates to check; empty means those with uncommitted changes.
@@ -78,6 +80,15 @@ pub(crate) enum Command {
     PreBuildHook,
     /// Called by Trunk once the page is in its staging folder.
     PostBuildHook,
+}
+
+/// The page that `serve` shows.
+#[derive(Debug, PartialEq)]
+pub(crate) enum Served {
+    Preview,
+    Release,
+    /// Rebuilt by Trunk on every change.
+    Reloading,
 }
 
 pub(crate) fn from_command_line() -> Result<Command> {
@@ -133,16 +144,23 @@ fn parse_flag(mut parser: lexopt::Parser, flag: &str, command: fn(bool) -> Comma
 }
 
 fn parse_serve(mut parser: lexopt::Parser) -> Result<Command> {
-    let (mut port, mut dev) = (DEFAULT_PORT, false);
+    let (mut port, mut dev, mut release) = (DEFAULT_PORT, false, false);
     while let Some(argument) = parser.next()? {
         match argument {
             Long("port") => port = parser.value()?.parse()?,
             Long("dev") => dev = true,
+            Long("release") => release = true,
             Short('h') | Long("help") => return Ok(Command::Help),
             other => return Err(other.unexpected().into()),
         }
     }
-    Ok(Command::Serve { port, dev })
+    let page = match (dev, release) {
+        (false, false) => Served::Preview,
+        (false, true) => Served::Release,
+        (true, false) => Served::Reloading,
+        (true, true) => bail!("`--dev` and `--release` serve different builds; choose one"),
+    };
+    Ok(Command::Serve { port, page })
 }
 
 fn parse_quick(mut parser: lexopt::Parser) -> Result<Command> {
@@ -199,7 +217,7 @@ fn parse_hook(mut parser: lexopt::Parser) -> Result<Command> {
 
 #[cfg(test)]
 mod tests {
-    use super::{Command, parse};
+    use super::{Command, Served, parse};
     use crate::suite::steps::Step;
 
     fn read(line: &str) -> Result<Command, String> {
@@ -215,11 +233,14 @@ mod tests {
     }
 
     #[test]
-    fn serve_uses_port_8080_unless_told() {
-        let (port, dev) = (8080, false);
-        assert_eq!(read("serve"), Ok(Command::Serve { port, dev }));
-        let (port, dev) = (9000, true);
-        assert_eq!(read("serve --port 9000 --dev"), Ok(Command::Serve { port, dev }));
+    fn serve_shows_a_preview_on_port_8080_unless_told() {
+        assert_eq!(read("serve"), Ok(Command::Serve { port: 8080, page: Served::Preview }));
+        assert_eq!(read("serve --release"), Ok(Command::Serve { port: 8080, page: Served::Release }));
+        assert_eq!(
+            read("serve --port 9000 --dev"),
+            Ok(Command::Serve { port: 9000, page: Served::Reloading })
+        );
+        assert!(read("serve --dev --release").unwrap_err().contains("choose one"));
     }
 
     #[test]
@@ -232,9 +253,12 @@ mod tests {
 
     #[test]
     fn test_without_only_runs_every_step_of_its_tier() {
-        let all = ["format", "scripts", "clippy", "native", "doc", "wasm", "page", "size", "e2e", "firefox"];
+        let all = ["format", "scripts", "clippy", "wasm", "native", "doc", "page", "size", "e2e", "firefox"];
         assert_eq!(steps_of("test"), all);
-        assert_eq!(steps_of("test --long"), [&all[..], &["tables", "courses", "trunk", "semver"]].concat());
+        assert_eq!(
+            steps_of("test --long"),
+            [&all[..], &["webkit", "tables", "courses", "trunk", "semver"]].concat()
+        );
         assert_eq!(read("test --only doc --long"), Ok(Command::Test { only: vec![Step::Doc], long: true }));
     }
 

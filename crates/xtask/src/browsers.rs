@@ -47,3 +47,9 @@ pub(crate) fn chromedriver(workspace: &Workspace) -> Result<PathBuf> {
 pub(crate) fn has_firefox(workspace: &Workspace) -> bool {
     FIREFOX.iter().any(|name| shell::find(workspace, name).is_some())
 }
+
+/// Finds the driver of WebKitGTK, if the virtual display that it needs is installed too.
+pub(crate) fn webkit_driver(workspace: &Workspace) -> Option<PathBuf> {
+    let has_display = ["xvfb-run", "xauth"].iter().all(|name| shell::find(workspace, name).is_some());
+    shell::find(workspace, "WebKitWebDriver").filter(|_| has_display)
+}

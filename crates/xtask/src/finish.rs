@@ -19,15 +19,15 @@ pub(crate) fn page(workspace: &Workspace, staging: &Path, build: Build) -> Resul
     let html = tables::write(workspace, staging, &html)?;
     write(&page, &editor::write(workspace, staging, &html)?)?;
     let program = Program::find(staging)?;
-    if build != Build::Development {
+    if build.is_release() {
         lighten(workspace, staging, &program, build)?;
     }
     // Written after `lighten`, which would turn the script into a module and bundle what it imports.
     let html = search_worker::write(workspace, staging, &program, &read(&page)?)?;
     let html = csp::with_policy(&csp::without_comments(&html), Place::Folder)?;
     write(&page, &html)?;
-    one_file::write(workspace, staging, &program)?;
-    offline::write(workspace, staging, csp::is_in_development(&html))
+    one_file::write(workspace, staging, &program, build)?;
+    offline::write(workspace, staging, build == Build::Preview || csp::is_in_development(&html))
 }
 
 /// Without the npm tools the page is larger but behaves the same.

@@ -7,6 +7,7 @@
 mod accept;
 mod arguments;
 mod bench;
+mod bindgen_programs;
 mod browsers;
 mod bundle;
 mod cargo_tools;
@@ -26,6 +27,7 @@ mod package;
 mod pictures;
 mod program;
 mod python;
+mod release_tools;
 mod rust;
 mod search_worker;
 mod serve;
@@ -44,7 +46,7 @@ use std::process::ExitCode;
 
 use anyhow::Result;
 
-use arguments::Command;
+use arguments::{Command, Served};
 use bundle::Build;
 use workspace::Workspace;
 
@@ -69,8 +71,9 @@ fn run(command: Command) -> Result<()> {
         Command::Build { release } => {
             bundle::build(&workspace, if release { Build::Release } else { Build::Development })
         }
-        Command::Serve { port, dev: false } => serve::release(&workspace, port),
-        Command::Serve { port, dev: true } => trunk::serve(&workspace, port),
+        Command::Serve { port, page: Served::Preview } => serve::preview(&workspace, port),
+        Command::Serve { port, page: Served::Release } => serve::release(&workspace, port),
+        Command::Serve { port, page: Served::Reloading } => trunk::serve(&workspace, port),
         Command::Quick { crates, story } => suite::quick::run(&workspace, &crates, story.as_deref()),
         Command::Test { only, long } => suite::run(&workspace, &only, long),
         Command::Figures { built } => bench::figures::run(&workspace, built),

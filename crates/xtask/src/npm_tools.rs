@@ -1,11 +1,12 @@
 //! The tools installed by npm: wasm-opt and esbuild for releases, and a linter and type checker for JavaScript.
 
+use std::cmp::Reverse;
 use std::fs;
 use std::path::{Path, PathBuf};
 
 use anyhow::{Context, Result, ensure};
 use data_encoding::HEXLOWER;
-use rayon::prelude::{IntoParallelRefIterator, ParallelIterator};
+use rayon::prelude::{ParallelBridge, ParallelIterator};
 use sha2::{Digest, Sha256};
 
 use crate::editor;
@@ -47,7 +48,10 @@ pub(crate) fn check_scripts(workspace: &Workspace) -> Result<()> {
 /// Replaces modules with smaller, equivalent ones.
 pub(crate) fn wasm_opt(workspace: &Workspace, modules: &[PathBuf]) -> Result<()> {
     println!("wasm-opt {} on {} modules", OPTIMISE[0], modules.len());
-    modules.par_iter().try_for_each(|module| optimise(workspace, module))
+    // The largest go first, so that the cores finish together.
+    let mut modules = modules.to_vec();
+    modules.sort_by_cached_key(|module| Reverse(fs::metadata(module).map(|file| file.len()).ok()));
+    modules.iter().par_bridge().try_for_each(|module| optimise(workspace, module))
 }
 
 /// `--all-features` is omitted because Chromium rejects the resulting module ("Invalid import kind 126").
@@ -59,6 +63,8 @@ fn optimise(workspace: &Workspace, module: &Path) -> Result<()> {
         fs::create_dir_all(&folder).with_context(|| format!("could not create {}", folder.display()))?;
         let unfinished = kept.with_extension("unfinished");
         let mut command = shell::command(workspace, WASM_OPT)?;
+        // The modules already occupy all cores, and each further thread takes time to start.
+        command.env("BINARYEN_CORES", "1");
         shell::run_quietly(command.args(OPTIMISE).arg(module).arg("-o").arg(&unfinished))?;
         fs::rename(&unfinished, &kept).with_context(|| format!("could not write {}", kept.display()))?;
     }

@@ -12,18 +12,29 @@ use tower_http::services::ServeDir;
 use tower_http::set_header::SetResponseHeaderLayer;
 
 use crate::bundle::{self, Build};
+use crate::setup::{self, Need, Report};
 use crate::workspace::Workspace;
 
-/// Bundles a release and serves it until interrupted.
+/// Serves the build that is ready soonest. It stays out of dist/, from which pages are published.
+pub(crate) fn preview(workspace: &Workspace, port: u16) -> Result<()> {
+    build_and_serve(workspace, port, &workspace.path("target/preview-page"), Build::Preview)
+}
+
+/// Serves the page as it is published, which takes the npm tools.
 pub(crate) fn release(workspace: &Workspace, port: u16) -> Result<()> {
-    bundle::build(workspace, Build::Release)?;
-    runtime()?.block_on(async {
-        let listener = TcpListener::bind(("127.0.0.1", port)).await.map_err(|error| {
-            anyhow!("could not listen on port {port} ({error}); `--port` chooses another one")
-        })?;
-        println!("\nNetsplit is at http://127.0.0.1:{port}/ (Ctrl-C to stop)");
-        axum::serve(listener, files(&workspace.dist())).await.context("the server failed")
-    })
+    setup::ensure(workspace, &[Need::NpmPackages], Report::MissingOnly)?;
+    build_and_serve(workspace, port, &workspace.dist(), Build::Release)
+}
+
+fn build_and_serve(workspace: &Workspace, port: u16, folder: &Path, build: Build) -> Result<()> {
+    let runtime = runtime()?;
+    // A port that is taken is reported before minutes of building.
+    let listener = runtime.block_on(TcpListener::bind(("127.0.0.1", port))).map_err(|error| {
+        anyhow!("could not listen on port {port} ({error}); `--port` chooses another one")
+    })?;
+    bundle::build_into(workspace, folder, build)?;
+    println!("\nNetsplit is at http://{}/ (Ctrl-C to stop)", listener.local_addr()?);
+    runtime.block_on(axum::serve(listener, files(folder)).into_future()).context("the server failed")
 }
 
 /// Creates a server's runtime: one thread for the network, and others that read files.

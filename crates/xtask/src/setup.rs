@@ -6,7 +6,7 @@ use std::thread;
 use anyhow::{Result, ensure};
 
 use crate::workspace::Workspace;
-use crate::{browsers, cargo_tools, npm, python, rust, system};
+use crate::{bindgen_programs, browsers, cargo_tools, npm, python, rust, system};
 
 /// Something outside this repository that a command needs.
 #[derive(Clone, Copy, Debug, PartialEq)]
@@ -21,16 +21,17 @@ pub(crate) enum Need {
     Browser,
     Firefox,
     Geckodriver,
+    WebKit,
     NpmPackages,
     PythonPackages,
 }
 
 use Need::{
     Browser, Clippy, Firefox, Geckodriver, NpmPackages, PythonPackages, Rustfmt, SemverChecks, Trunk,
-    WasmBindgen, WasmPack, WasmTarget,
+    WasmBindgen, WasmPack, WasmTarget, WebKit,
 };
 
-pub(crate) const EVERYTHING: [Need; 12] = [
+pub(crate) const EVERYTHING: [Need; 13] = [
     Rustfmt,
     Clippy,
     WasmTarget,
@@ -39,6 +40,7 @@ pub(crate) const EVERYTHING: [Need; 12] = [
     Browser,
     Firefox,
     Geckodriver,
+    WebKit,
     NpmPackages,
     PythonPackages,
     Trunk,
@@ -93,7 +95,7 @@ impl Need {
             Rustfmt => "rustfmt, which checks formatting",
             Clippy => "clippy, whose warnings are errors here",
             WasmTarget => "Rust's wasm32 target, which the page is compiled to",
-            WasmBindgen => "wasm-bindgen, which runs tests in a browser (a minute or two, once)",
+            WasmBindgen => "wasm-bindgen, which runs tests in a browser (about a minute, once)",
             WasmPack => {
                 "wasm-pack, which builds and starts those tests (a few minutes without micromamba, once)"
             }
@@ -106,6 +108,7 @@ impl Need {
             Browser => "Chromium and its driver, which the browser tests use",
             Firefox => "Firefox, in which some of the tests run",
             Geckodriver => "geckodriver, which controls Firefox (a few minutes without micromamba, once)",
+            WebKit => "WebKitGTK with its driver and Xvfb, which stand in for Safari",
             NpmPackages => {
                 "npm packages: wasm-opt and esbuild for the release, Biome and TypeScript to check scripts, axe-core and two fonts for the stories, reveal.js"
             }
@@ -118,10 +121,14 @@ impl Need {
         matches!(self, WasmBindgen | WasmPack | Geckodriver | Trunk | SemverChecks)
     }
 
-    /// The second browser is only tested if it is installed or can be installed without user interaction.
+    /// A further browser is only tested if it is installed or can be installed without user interaction.
     fn can_be_spared(self, workspace: &Workspace) -> Result<bool> {
-        let is_of_firefox = matches!(self, Firefox | Geckodriver);
-        Ok(is_of_firefox && !browsers::has_firefox(workspace) && !system::can_install(workspace)?)
+        let lacks_browser = match self {
+            Firefox | Geckodriver => !browsers::has_firefox(workspace),
+            WebKit => browsers::webkit_driver(workspace).is_none(),
+            _ => false,
+        };
+        Ok(lacks_browser && !system::can_install(workspace)?)
     }
 
     fn is_met(self, workspace: &Workspace) -> Result<bool> {
@@ -129,13 +136,14 @@ impl Need {
             Rustfmt => rust::has_component(workspace, "fmt")?,
             Clippy => rust::has_component(workspace, "clippy")?,
             WasmTarget => rust::has_wasm_target(workspace)?,
-            WasmBindgen => cargo_tools::wasm_bindgen(workspace)?.is_installed(workspace)?,
+            WasmBindgen => bindgen_programs::are_installed(workspace)?,
             WasmPack => cargo_tools::wasm_pack().is_installed(workspace)?,
             Trunk => cargo_tools::trunk().is_installed(workspace)?,
             SemverChecks => cargo_tools::semver_checks().is_installed(workspace)?,
             Browser => browsers::has_chromium_and_driver(workspace),
             Firefox => browsers::has_firefox(workspace),
             Geckodriver => cargo_tools::geckodriver().is_installed(workspace)?,
+            WebKit => browsers::webkit_driver(workspace).is_some(),
             NpmPackages => npm::has_packages(workspace)?,
             PythonPackages => python::has_packages(workspace),
         })
@@ -146,13 +154,14 @@ impl Need {
             Rustfmt => rust::add(workspace, "component", "rustfmt"),
             Clippy => rust::add(workspace, "component", "clippy"),
             WasmTarget => rust::add(workspace, "target", rust::WASM_TARGET),
-            WasmBindgen => cargo_tools::wasm_bindgen(workspace)?.install(workspace),
+            WasmBindgen => bindgen_programs::install(workspace),
             WasmPack => cargo_tools::wasm_pack().install(workspace),
             Trunk => cargo_tools::trunk().install(workspace),
             SemverChecks => cargo_tools::semver_checks().install(workspace),
             Browser => system::CHROMIUM.install(workspace),
             Firefox => system::FIREFOX.install(workspace),
             Geckodriver => cargo_tools::geckodriver().install(workspace),
+            WebKit => system::apt_install(workspace, &system::WEBKIT),
             NpmPackages => npm::install(workspace),
             PythonPackages => python::install(workspace),
         }

@@ -48,11 +48,11 @@ pub(crate) fn run(command: &mut Command) -> Result<()> {
     Ok(())
 }
 
-/// Runs one of many similar commands, and shows its output only if it fails.
-pub(crate) fn run_quietly(command: &mut Command) -> Result<()> {
+/// Returns the standard output of a command, and shows its errors only if it fails.
+pub(crate) fn run_quietly(command: &mut Command) -> Result<Vec<u8>> {
     let output = command.output().with_context(|| format!("could not start {command:?}"))?;
     ensure!(output.status.success(), "{command:?} failed: {}", String::from_utf8_lossy(&output.stderr));
-    Ok(())
+    Ok(output.stdout)
 }
 
 /// Like [`run`], and also returns what went to standard output. Standard error passes straight through.

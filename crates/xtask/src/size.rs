@@ -10,24 +10,26 @@ use rayon::prelude::{IntoParallelIterator, ParallelIterator};
 
 use crate::first_load::{self, Page};
 use crate::one_file;
+use crate::release_tools::ReleaseTools;
 use crate::workspace::Workspace;
 
-/// Each entry point, the parts it needs before its run appears on the stage, and the budget for the total: in
+/// Each entry point, the splits it needs before its run appears on the stage, and the budget for the total: in
 /// bytes as a good static host sends them, with brotli at its best quality. Each budget is a tenth above the
 /// size at the time it was set, so that a broken split boundary is noticed.
-const WAYS_IN: [(&str, &[&str], usize); 6] = [
+const WAYS_IN: [(&str, &[&str], usize); 7] = [
     ("bare address, Raft link or embed", &[], 605_000),
-    ("register link", &["register"], 735_000),
-    ("quorum link", &["quorum_replication"], 735_000),
+    ("register or quorum link", &["stores"], 790_000),
     ("lesson on Raft", &["lessons"], 835_000),
     ("link to a script", &["script"], 1_020_000),
     ("link to a service map", &["services"], 885_000),
+    ("link to another protocol", &["protocols"], 765_000),
+    ("embed, until it is ready", &["controls"], 860_000),
 ];
+/// Each module costs a request, an instantiation and a start of wasm-opt.
+const MOST_MODULES: usize = 100;
 /// The script that other pages load to embed this one, and its budget in bytes with gzip, which every host supports.
 const EMBED: &str = "embed.js";
 const EMBED_BUDGET: usize = 4_096;
-const BROTLI_QUALITY: i32 = 11;
-const BROTLI_WINDOW: i32 = 22;
 
 /// The size of one or more files, in bytes.
 #[derive(Clone, Debug, Default, PartialEq)]
@@ -41,7 +43,7 @@ struct Weight {
 /// Prints the table of all files and fails if a budget is exceeded.
 pub(crate) fn print_and_check(workspace: &Workspace) -> Result<()> {
     let page = sent_files(workspace)?;
-    let weights = weigh(&page, page.keys().map(String::as_str).collect())?;
+    let weights = weigh(workspace, &page, page.keys().map(String::as_str).collect())?;
     println!("{}", table(&weights));
     check(&page, &weights)
 }
@@ -52,7 +54,7 @@ pub(crate) fn check_budgets(workspace: &Workspace) -> Result<()> {
     let parts: Vec<_> = WAYS_IN.iter().flat_map(|(_, parts, _)| *parts).copied().collect();
     let mut names = needed(&page, &parts)?;
     names.insert(EMBED);
-    check(&page, &weigh(&page, names)?)
+    check(&page, &weigh(workspace, &page, names)?)
 }
 
 fn check(page: &Page, weights: &[Weight]) -> Result<()> {
@@ -68,6 +70,12 @@ fn check(page: &Page, weights: &[Weight]) -> Result<()> {
         "over budget: {}. Either code is called across its split boundary in netsplit-web/src/parts.rs, or it \
          has grown and needs a boundary or a new budget in xtask/src/size.rs",
         over.join("; ")
+    );
+    let modules = page.keys().filter(|name| name.ends_with(".wasm")).count();
+    println!("{modules} of {MOST_MODULES} modules");
+    ensure!(
+        modules <= MOST_MODULES,
+        "the page has {modules} modules, and the limit is {MOST_MODULES}: merge two splits (see docs/loading.md)"
     );
     let embed = weights.iter().find(|weight| weight.name == EMBED).context("embed.js was not measured")?.gzip;
     ensure!(embed <= EMBED_BUDGET, "{EMBED} is {embed} bytes with gzip; the limit is {EMBED_BUDGET}");
@@ -95,41 +103,26 @@ fn sent_files(workspace: &Workspace) -> Result<Page> {
     Ok(page)
 }
 
-fn weigh(page: &Page, names: BTreeSet<&str>) -> Result<Vec<Weight>> {
-    let weighed = names
-        .into_par_iter()
-        .map(|name| weight(name, page.get(name).with_context(|| format!("the page has no {name}"))?));
+fn weigh(workspace: &Workspace, page: &Page, names: BTreeSet<&str>) -> Result<Vec<Weight>> {
+    let tools = ReleaseTools::build(workspace)?;
+    let weighed = names.into_par_iter().map(|name| {
+        let bytes = page.get(name).with_context(|| format!("the page has no {name}"))?;
+        Ok(Weight {
+            name: name.to_owned(),
+            raw: bytes.len(),
+            gzip: gzip(bytes).with_context(|| format!("could not gzip {name}"))?,
+            brotli: tools.brotli(&workspace.dist().join(name))?.len(),
+        })
+    });
     let mut weights = weighed.collect::<Result<Vec<_>>>()?;
     weights.sort_by_key(|weight| std::cmp::Reverse(weight.brotli));
     Ok(weights)
-}
-
-fn weight(name: &str, bytes: &[u8]) -> Result<Weight> {
-    Ok(Weight {
-        name: name.to_owned(),
-        raw: bytes.len(),
-        gzip: gzip(bytes).with_context(|| format!("could not gzip {name}"))?,
-        brotli: brotli(bytes).with_context(|| format!("could not Brotli-compress {name}"))?.len(),
-    })
 }
 
 fn gzip(bytes: &[u8]) -> Result<usize> {
     let mut encoder = GzEncoder::new(Vec::new(), Compression::best());
     encoder.write_all(bytes)?;
     Ok(encoder.finish()?.len())
-}
-
-/// Compresses bytes as a good static host would.
-pub(crate) fn brotli(mut bytes: &[u8]) -> Result<Vec<u8>> {
-    let parameters = brotli::enc::BrotliEncoderParams {
-        quality: BROTLI_QUALITY,
-        lgwin: BROTLI_WINDOW,
-        size_hint: bytes.len(),
-        ..Default::default()
-    };
-    let mut compressed = Vec::new();
-    brotli::BrotliCompress(&mut bytes, &mut compressed, &parameters)?;
-    Ok(compressed)
 }
 
 fn total<'a>(name: &str, weights: impl IntoIterator<Item = &'a Weight>) -> Weight {
@@ -159,27 +152,32 @@ fn table(weights: &[Weight]) -> String {
 mod tests {
     use serde_json::{Map, json};
 
-    use super::{EMBED, EMBED_BUDGET, Page, WAYS_IN, Weight, brotli, check, gzip, table};
+    use super::{EMBED, EMBED_BUDGET, MOST_MODULES, Page, WAYS_IN, Weight, check, gzip, table};
 
     fn weight(name: &str, raw: usize, gzip: usize, brotli: usize) -> Weight {
         let name = name.to_owned();
         Weight { name, raw, gzip, brotli }
     }
 
-    /// Checks a page in which index.html, the `register` part and embed.js have these sizes, and all other
-    /// files are empty.
-    fn checked(index: usize, register: usize, embed: usize) -> Result<(), String> {
+    /// A page with one empty module for each split.
+    fn page() -> Page {
         let parts = WAYS_IN.iter().flat_map(|(_, parts, _)| *parts);
         let list: Map<_, _> = parts.clone().map(|part| ((*part).to_owned(), json!([part]))).collect();
         let mut page: Page = parts.map(|part| (format!("x/{part}.wasm"), Vec::new())).collect();
         page.insert("x/parts.json".to_owned(), serde_json::to_vec(&list).unwrap());
         page.insert("index.html".to_owned(), Vec::new());
+        page
+    }
+
+    /// Checks a page in which index.html, the `stores` split and embed.js have these sizes, and all other
+    /// files are empty.
+    fn checked(index: usize, register: usize, embed: usize) -> Result<(), String> {
         let weights = [
             weight("index.html", 0, 0, index),
-            weight("x/register.wasm", 0, 0, register),
+            weight("x/stores.wasm", 0, 0, register),
             weight(EMBED, 0, embed, 0),
         ];
-        check(&page, &weights).map_err(|error| error.to_string())
+        check(&page(), &weights).map_err(|error| error.to_string())
     }
 
     #[test]
@@ -187,8 +185,17 @@ mod tests {
         let (first, register) = (WAYS_IN[0].2, WAYS_IN[1].2 - WAYS_IN[0].2);
         assert_eq!(checked(first, register, EMBED_BUDGET), Ok(()));
         assert!(checked(first + 1, 0, 0).unwrap_err().starts_with("over budget: bare address"));
-        assert!(checked(first, register + 1, 0).unwrap_err().starts_with("over budget: register link."));
+        assert!(
+            checked(first, register + 1, 0).unwrap_err().starts_with("over budget: register or quorum link.")
+        );
         assert!(checked(0, 0, EMBED_BUDGET + 1).unwrap_err().contains("embed.js is 4097 bytes"));
+    }
+
+    #[test]
+    fn too_many_modules_are_refused() {
+        let mut page = page();
+        page.extend((0..MOST_MODULES).map(|number| (format!("x/chunk_{number}.wasm"), Vec::new())));
+        assert!(check(&page, &[]).unwrap_err().to_string().contains("merge two splits"));
     }
 
     #[test]
@@ -212,6 +219,5 @@ mod tests {
     fn compression_shrinks_repetition() {
         let bytes = b"netsplit ".repeat(500);
         assert!(gzip(&bytes).unwrap() < 200);
-        assert!(brotli(&bytes).unwrap().len() < 100);
     }
 }

@@ -17,6 +17,7 @@ pub(crate) fn command(workspace: &Workspace, page: &Path, features: &[&str]) -> 
         test.arg(format!("--features=netsplit-tests/{feature}"));
     }
     test.arg("--").env("NETSPLIT_DIST", page);
-    test.env("CHROMEDRIVER", browsers::chromedriver(workspace)?).env_remove("GECKODRIVER");
+    test.env("CHROMEDRIVER", browsers::chromedriver(workspace)?);
+    test.env_remove("GECKODRIVER").env_remove("WEBKITDRIVER");
     Ok(test)
 }

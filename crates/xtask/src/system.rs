@@ -33,6 +33,8 @@ pub(crate) const PYTHON: Package = Package {
     brew: "python",
     winget: &["Python.Python.3.13"],
 };
+/// The Debian packages of WebKitGTK, which macOS and Windows do not have.
+pub(crate) const WEBKIT: [&str; 3] = ["webkit2gtk-driver", "xvfb", "xauth"];
 
 /// Returns whether [`Package::install`] works without user interaction.
 pub(crate) fn can_install(workspace: &Workspace) -> Result<bool> {
@@ -45,8 +47,7 @@ impl Package {
         if !can_install(workspace)? {
             bail!("{}", self.advice(if is_debian() { "debian" } else { OS }));
         }
-        apt_get(workspace, &["update"])?;
-        apt_get(workspace, &[&["install", "--yes", "--no-install-recommends"], self.apt].concat())
+        apt_install(workspace, self.apt)
     }
 
     fn advice(&self, system: &str) -> String {
@@ -59,6 +60,12 @@ impl Package {
         };
         format!("{} is missing: {how}, then try again", self.name)
     }
+}
+
+/// Installs Debian packages; the caller has checked [`can_install`].
+pub(crate) fn apt_install(workspace: &Workspace, packages: &[&str]) -> Result<()> {
+    apt_get(workspace, &["update"])?;
+    apt_get(workspace, &[&["install", "--yes", "--no-install-recommends"], packages].concat())
 }
 
 fn apt_get(workspace: &Workspace, words: &[&str]) -> Result<()> {

@@ -39,7 +39,7 @@ impl Workspace {
 
     /// Cargo's target directory, which the user may have overridden.
     pub(crate) fn cargo_target(&self) -> PathBuf {
-        env::var_os("CARGO_TARGET_DIR").map_or_else(|| self.path("target"), PathBuf::from)
+        self.root.join(env::var_os("CARGO_TARGET_DIR").unwrap_or_else(|| "target".into()))
     }
 
     /// The `--root` of `cargo install`: tools belong to the clone and never affect the user's own installations.

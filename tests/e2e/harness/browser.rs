@@ -3,7 +3,7 @@
 use std::env;
 use std::future;
 use std::io::{self, BufRead, BufReader, Write};
-use std::net::TcpStream;
+use std::net::{TcpListener, TcpStream};
 use std::panic::resume_unwind;
 use std::path::Path;
 use std::process::{Child, Command, Stdio};
@@ -35,18 +35,22 @@ pub enum Browser {
     Chromium,
     /// Uses the driver in `GECKODRIVER`.
     Firefox,
+    /// Safari's engine, as WebKitGTK. Uses the driver in `WEBKITDRIVER`, and needs a display.
+    WebKit,
 }
 
 impl Browser {
     /// Returns the browser whose driver is set in the environment, as wasm-bindgen's test runner does.
     pub fn chosen() -> Self {
-        if env::var_os("GECKODRIVER").is_some() { Self::Firefox } else { Self::Chromium }
+        let is_set = |browser: &Self| env::var_os(browser.driver()).is_some();
+        [Self::WebKit, Self::Firefox].into_iter().find(is_set).unwrap_or(Self::Chromium)
     }
 
     fn driver(self) -> &'static str {
         match self {
             Self::Chromium => "CHROMEDRIVER",
             Self::Firefox => "GECKODRIVER",
+            Self::WebKit => "WEBKITDRIVER",
         }
     }
 }
@@ -69,6 +73,7 @@ impl Session {
         });
         let name = Browser::chosen().driver();
         let path = env::var_os(name).unwrap_or_else(|| panic!("{name} names the program"));
+        let launch = if Browser::chosen() == Browser::WebKit { launch_on_free_port } else { launch };
         let (process, port) = launch(Path::new(&path));
         let driver = Driver { process, port };
         let client = RUNTIME.spawn(connect(port, preferences)).await;
@@ -87,7 +92,7 @@ impl Session {
     }
 }
 
-/// A running driver, which is stopped on drop. ChromeDriver then stops its browser; Firefox must already be closed.
+/// A running driver, which is stopped on drop. ChromeDriver then stops its browser; others must already be closed.
 struct Driver {
     process: Child,
     port: u16,
@@ -122,6 +127,16 @@ fn launch(program: &Path) -> (Child, u16) {
         }
     }
     panic!("{} was started {ATTEMPTS} times and never said its port, but: {said}", program.display());
+}
+
+/// Starts a driver that neither chooses a port nor reports when it listens; [`connect`] retries until it does.
+fn launch_on_free_port(program: &Path) -> (Child, u16) {
+    let free = TcpListener::bind("127.0.0.1:0").and_then(|listener| listener.local_addr());
+    let port = free.expect("a port of this machine is free").port();
+    let mut command = Command::new(program);
+    command.arg(format!("--port={port}")).env("FONTCONFIG_FILE", FONTS);
+    let started = command.stdin(Stdio::null()).stdout(Stdio::null()).stderr(Stdio::null()).spawn();
+    (started.unwrap_or_else(|error| panic!("{} did not start: {error}", program.display())), port)
 }
 
 /// Starts a driver and waits for its port; the error contains the driver's output.
@@ -187,10 +202,13 @@ fn port_in(line: &str) -> Option<u16> {
 }
 
 fn capabilities(preferences: Value) -> Capabilities {
-    let wanted = match Browser::chosen() {
+    let mut wanted = match Browser::chosen() {
         Browser::Chromium => of_chromium(preferences),
         Browser::Firefox => of_firefox(),
+        // The driver starts its own MiniBrowser.
+        Browser::WebKit => json!({}),
     };
+    wanted["timeouts"] = json!({ "script": 90_000, "pageLoad": 90_000 });
     let Value::Object(capabilities) = wanted else { unreachable!("it is written as an object") };
     capabilities
 }
@@ -201,7 +219,6 @@ fn of_firefox() -> Value {
         json!({ "dom.events.testing.asyncClipboard": true, "dom.ipc.processPrelaunch.enabled": false });
     json!({
         "moz:firefoxOptions": { "args": ["-headless"], "prefs": preferences },
-        "timeouts": { "script": 90_000, "pageLoad": 90_000 },
     })
 }
 
@@ -231,7 +248,6 @@ fn of_chromium(preferences: Value) -> Value {
     json!({
         "goog:chromeOptions": { "args": args, "prefs": preferences },
         "goog:loggingPrefs": { "browser": "ALL" },
-        "timeouts": { "script": 90_000, "pageLoad": 90_000 },
     })
 }
 
@@ -262,10 +278,10 @@ impl WebDriverCompatibleCommand for Extra {
     }
 }
 
-/// Returns the console errors since the last call, including content security policy violations. Firefox does
-/// not report them to its driver.
+/// Returns the console errors since the last call, including content security policy violations. Only Chromium
+/// reports them to its driver.
 pub async fn console_errors(client: &Client) -> Vec<String> {
-    if Browser::chosen() == Browser::Firefox {
+    if Browser::chosen() != Browser::Chromium {
         return Vec::new();
     }
     let log = client.issue_cmd(Extra::Console).await.expect("the console can be read");

@@ -21,7 +21,7 @@ impl Page {
 
     /// Grants the test permission to read the clipboard, for which a browser would prompt its user.
     pub async fn allow_the_clipboard(&self) {
-        if Browser::chosen() == Browser::Firefox {
+        if Browser::chosen() != Browser::Chromium {
             return;
         }
         let permission = json!({ "permissions": ["clipboardReadWrite", "clipboardSanitizedWrite"] });
@@ -35,11 +35,24 @@ impl Page {
         let shown = self.until("the dialog shows a link", "field(/^Link to this run$/)?.value").await;
         self.click("button(/^Copy link$/)").await;
         self.until_it_is_told("/The link was copied/").await;
-        let copied = self.script_later("navigator.clipboard.readText().then(arguments[0]);").await;
+        let copied = self.clipboard_in_dialog().await;
         assert_eq!(copied, shown, "what is copied is what is shown");
         self.keys(&["Escape"]).await;
         self.until("the dialog is closed", "!dialog(/Share/)").await;
         text(&copied)
+    }
+
+    /// The text on the clipboard, while a dialog is open. WebKit reveals it only when the user pastes it.
+    async fn clipboard_in_dialog(&self) -> Value {
+        if Browser::chosen() != Browser::WebKit {
+            return self.script_later("navigator.clipboard.readText().then(arguments[0]);").await;
+        }
+        let add_field = "window.pasted = document.createElement('textarea');
+            document.querySelector('dialog[open]').append(pasted);
+            pasted.focus();";
+        self.script(add_field).await;
+        self.keys(&["Control+v"]).await;
+        self.until("the text is pasted", "pasted.value").await
     }
 
     /// Waits until the live region announces a matching message.

@@ -98,7 +98,7 @@ impl Page {
 
     /// Resizes the viewport, not the window, to this size.
     pub async fn resize(&self, width: u32, height: u32) {
-        if Browser::chosen() == Browser::Firefox {
+        if Browser::chosen() != Browser::Chromium {
             return self.resize_window(width, height).await;
         }
         let metrics = json!({ "width": width, "height": height, "deviceScaleFactor": 1, "mobile": false });

@@ -60,7 +60,10 @@ pub async fn tell_within(longest: Duration, name: &'static str, plot: impl Async
     story.close_pages(went_well).await;
     drop(story);
     match outcome {
-        Err(panic) => resume_unwind(panic.into_panic()),
+        Err(panic) => {
+            eprintln!("errors on the console: {errors:#?}");
+            resume_unwind(panic.into_panic())
+        }
         Ok(in_time) => assert!(in_time.is_ok(), "the story did not end within {longest:?}"),
     }
     assert!(errors.is_empty(), "the console was told of errors: {errors:#?}");
@@ -78,8 +81,8 @@ impl Story {
     pub async fn fresh(&self) -> Page {
         match Browser::chosen() {
             Browser::Chromium => self.add(self.pool.take().await, true).await,
-            // Firefox's driver has no command to clear stored state.
-            Browser::Firefox => self.fresh_with(json!({})).await,
+            // Their drivers have no command to clear stored state.
+            Browser::Firefox | Browser::WebKit => self.fresh_with(json!({})).await,
         }
     }
 

@@ -7,9 +7,10 @@ use anyhow::{Context, Result};
 
 use super::{NEEDS, Rows, in_browser, tell};
 use crate::bundle::{self, Build};
+use crate::release_tools::ReleaseTools;
 use crate::setup::{self, Report};
 use crate::workspace::Workspace;
-use crate::{first_load, one_file, size};
+use crate::{first_load, one_file};
 
 const RESULT: &str = "target/figures.json";
 /// The page as a good host stores it, with a precompressed copy of each file.
@@ -27,6 +28,7 @@ pub(crate) fn run(workspace: &Workspace, built: bool) -> Result<()> {
 }
 
 fn compressed(workspace: &Workspace) -> Result<PathBuf> {
+    let tools = ReleaseTools::build(workspace)?;
     let folder = workspace.path(PAGE);
     // Remove files left by an earlier build.
     let _emptied = fs::remove_dir_all(&folder);
@@ -34,7 +36,7 @@ fn compressed(workspace: &Workspace) -> Result<PathBuf> {
         write(&folder.join(&name), &bytes)?;
         // Visitors do not download the single-file page.
         if name != one_file::NAME {
-            write(&folder.join(format!("{name}.br")), &size::brotli(&bytes)?)?;
+            write(&folder.join(format!("{name}.br")), &tools.brotli(&folder.join(&name))?)?;
         }
     }
     Ok(folder)

@@ -32,22 +32,30 @@ pub(crate) fn build_into(workspace: &Workspace, folder: &Path, build: Build) -> 
     stylesheet::write(workspace)?;
     let can_split = npm_tools::are_installed(workspace);
     let build = if build == Build::Release && !can_split { Build::ReleaseInOnePiece } else { build };
+    announce(1, "compiling the page to WebAssembly, which takes minutes the first time");
     let module = module::compile(workspace, build)?;
     // Build in a staging folder so that the served page stays intact until the new one is complete.
     let staging = workspace.path("target/staging");
     files::clear(&staging)?;
     fs::create_dir_all(&staging).context("could not create target/staging")?;
     let program = if build == Build::Release {
+        announce(2, "splitting and optimising the module");
         split::write(workspace, &module, &staging)?
     } else {
+        announce(2, "generating the module's JavaScript bindings");
         let name = module::name(&module)?;
         module::bind(&module, &staging, &name, build)?;
         name
     };
+    announce(3, "bundling styles, scripts and translations");
     index::write(workspace, &program, &staging)?;
     finish::page(workspace, &staging, build)?;
     files::clear(folder)?;
     fs::rename(&staging, folder).with_context(|| format!("could not create {}", folder.display()))?;
     println!("the page is in {}", folder.display());
     Ok(())
+}
+
+fn announce(step: u8, what: &str) {
+    println!("\nStep {step} of 3: {what}");
 }

@@ -18,7 +18,9 @@ pub(super) const CRATE: &str = "netsplit-web";
 /// The kind of build.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub(crate) enum Build {
-    /// Fast to build, but much larger.
+    /// The fastest to build in a fresh clone, and much larger than a release.
+    Preview,
+    /// With debug assertions and the names of functions.
     Development,
     /// For visitors: split so that the code needed first is loaded first.
     Release,
@@ -27,9 +29,14 @@ pub(crate) enum Build {
 }
 
 impl Build {
+    pub(crate) fn is_release(self) -> bool {
+        matches!(self, Self::Release | Self::ReleaseInOnePiece)
+    }
+
     /// Returns the Cargo profile and its output folder.
     fn profile(self) -> (&'static str, &'static str) {
         match self {
+            Self::Preview => ("preview", "preview"),
             Self::Development => ("dev", "debug"),
             Self::Release | Self::ReleaseInOnePiece => ("wasm", "wasm"),
         }
@@ -41,8 +48,8 @@ pub(super) fn compile(workspace: &Workspace, build: Build) -> Result<PathBuf> {
     let (profile, folder) = build.profile();
     let mut cargo = shell::command(workspace, "cargo")?;
     cargo.args(["build", "--package", CRATE, "--target", WASM_TARGET, "--profile", profile]);
-    if build != Build::Development {
-        cargo.env("CARGO_TARGET_WASM32_UNKNOWN_UNKNOWN_RUSTFLAGS", release_flags(workspace));
+    if build.is_release() {
+        cargo.env("CARGO_TARGET_WASM32_UNKNOWN_UNKNOWN_RUSTFLAGS", release_flags(workspace, build));
         // Rhai's hasher generates random keys at compile time.
         cargo.env("CONST_RANDOM_SEED", "netsplit");
     }
@@ -55,8 +62,11 @@ pub(super) fn compile(workspace: &Workspace, build: Build) -> Result<PathBuf> {
 
 /// wasm-split reads the linker's relocations. Symbol names that distinguish generic instances help to find
 /// what keeps code in the main module. Paths are remapped so that panics do not reveal the build machine.
-fn release_flags(workspace: &Workspace) -> String {
-    let mut flags = "-Csymbol-mangling-version=v0 -Clink-arg=--emit-relocs".to_owned();
+fn release_flags(workspace: &Workspace, build: Build) -> String {
+    let mut flags = "-Csymbol-mangling-version=v0".to_owned();
+    if build == Build::Release {
+        flags += " -Clink-arg=--emit-relocs";
+    }
     let home = env::var_os("CARGO_HOME").map(PathBuf::from).or_else(|| Some(env::home_dir()?.join(".cargo")));
     // One folder for each registry.
     let registries = home.and_then(|home| fs::read_dir(home.join("registry/src")).ok()).into_iter().flatten();

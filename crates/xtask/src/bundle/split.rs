@@ -1,15 +1,15 @@
 //! Splits the release module with wasm-split at the boundaries listed in `netsplit-web/src/parts.rs`.
 
-use std::collections::BTreeMap;
 use std::fs;
 use std::path::Path;
 
-use anyhow::{Context, Result, anyhow};
+use anyhow::{Context, Result};
 use data_encoding::HEXLOWER;
 use sha2::{Digest, Sha256};
-use wasm_split_cli_support::{Options, transform};
 
 use super::module::{self, Build};
+use crate::program::Program;
+use crate::release_tools::ReleaseTools;
 use crate::workspace::Workspace;
 use crate::{first_load, npm_tools};
 
@@ -17,6 +17,8 @@ use crate::{first_load, npm_tools};
 const STEM: &str = "page";
 /// Lists the files of each part, for `cargo xtask size`.
 pub(crate) const PARTS: &str = "parts.json";
+/// The script in which wasm-split loads the parts, until it is bundled.
+const LOADER: &str = "./__wasm_split.js";
 /// The replacement for `fetch` that the script calls.
 const FETCH: &str = "www/boot/fetch_module.js";
 
@@ -26,24 +28,18 @@ const FETCH: &str = "www/boot/fetch_module.js";
 pub(super) fn write(workspace: &Workspace, linked: &Path, staging: &Path) -> Result<String> {
     let folder = staging.join("unnamed");
     let main = folder.join("main.wasm");
-    let bytes = fs::read(linked).with_context(|| format!("could not read {}", linked.display()))?;
     let script = format!("./{STEM}.js");
-    let mut options = Options::new(&bytes);
-    (options.output_dir, options.main_out_path, options.main_module) = (&folder, &main, &script);
-    let loader = folder.join(options.link_name);
-    let split = transform(options).map_err(|error| anyhow!("wasm-split failed: {error:#}"))?;
+    let parts = ReleaseTools::build(workspace)?.split(linked, &main, &script, LOADER)?;
+    fs::write(folder.join(PARTS), parts).context("could not list the parts")?;
 
     module::bind(&main, &folder, STEM, Build::Release)?;
+    fs::remove_file(&main).with_context(|| format!("could not remove {}", main.display()))?;
+    npm_tools::wasm_opt(workspace, &Program::find(&folder)?.modules)?;
     let bound = folder.join(format!("{STEM}_bg.wasm"));
-    npm_tools::wasm_opt(workspace, &[vec![bound.clone()], split.split_modules].concat())?;
     let length = fs::metadata(&bound).context("the main module is missing")?.len();
     let options = [format!("--inject:{FETCH}"), format!("--define:MAIN_MODULE_BYTES={length}")];
     npm_tools::bundle(workspace, &folder.join(&script), &options)?;
-    for used in [main, loader] {
-        fs::remove_file(&used).with_context(|| format!("could not remove {}", used.display()))?;
-    }
-    let parts: BTreeMap<_, _> = split.prefetch_map.into_iter().collect();
-    fs::write(folder.join(PARTS), serde_json::to_string(&parts)?).context("could not list the parts")?;
+    fs::remove_file(folder.join(LOADER)).with_context(|| format!("could not remove {LOADER}"))?;
 
     let name = format!("{}-{}", module::CRATE, hash(&folder)?);
     fs::rename(&folder, staging.join(&name)).with_context(|| format!("could not create {name}"))?;

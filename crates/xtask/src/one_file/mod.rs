@@ -15,6 +15,7 @@ use data_encoding::BASE64;
 use flate2::Compression;
 use flate2::write::GzEncoder;
 
+use crate::bundle::Build;
 use crate::csp::{self, Place};
 use crate::program::Program;
 use crate::workspace::Workspace;
@@ -28,7 +29,8 @@ pub(crate) const NAME: &str = "netsplit.html";
 const STARTER: &str = "www/boot/one.js";
 
 /// Writes a single-file copy of the page in `staging`, which is finished except for its policy.
-pub(crate) fn write(workspace: &Workspace, staging: &Path, program: &Program) -> Result<()> {
+pub(crate) fn write(workspace: &Workspace, staging: &Path, program: &Program, build: Build) -> Result<()> {
+    let level = if build.is_release() { Compression::best() } else { Compression::fast() };
     let mut page = Page::new(text(&staging.join("index.html"))?);
     page.put_scripts_inline(|name| text(&staging.join(name)))?;
     page.put_styles_inline(|name| text(&staging.join(name)))?;
@@ -36,7 +38,7 @@ pub(crate) fn write(workspace: &Workspace, staging: &Path, program: &Program) ->
     page.drop_what_is_fetched();
     for module in &program.modules {
         let name = module.file_name().unwrap_or_default().to_string_lossy();
-        page.append_module(&name, &BASE64.encode(&gzip(&read(module)?)?));
+        page.append_module(&name, &BASE64.encode(&gzip(&read(module)?, level)?));
     }
     for (code, table) in tables::texts(workspace)? {
         page.append_words(code, &table)?;
@@ -63,8 +65,8 @@ fn start_script(workspace: &Workspace, script: &str) -> Result<String> {
     text(&path)
 }
 
-fn gzip(bytes: &[u8]) -> Result<Vec<u8>> {
-    let mut encoder = GzEncoder::new(Vec::new(), Compression::best());
+fn gzip(bytes: &[u8], level: Compression) -> Result<Vec<u8>> {
+    let mut encoder = GzEncoder::new(Vec::new(), level);
     encoder.write_all(bytes)?;
     encoder.finish().context("could not compress the module")
 }

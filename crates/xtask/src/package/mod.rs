@@ -2,7 +2,6 @@
 //! file, the licence list, the build information, and a checksum for each. The same input produces the same
 //! bytes.
 
-mod archive;
 mod licences;
 mod product;
 
@@ -16,9 +15,10 @@ use serde_json::{Value, json};
 use sha2::{Digest, Sha256};
 
 use crate::bundle::{self, Build};
+use crate::release_tools::ReleaseTools;
 use crate::setup::{self, Need, Report};
 use crate::workspace::Workspace;
-use crate::{first_load, one_file, shell};
+use crate::{files, one_file, shell};
 
 /// The output folder, relative to the root.
 const FOLDER: &str = "target/package";
@@ -57,15 +57,18 @@ fn packed(workspace: &Workspace, dist: &Path) -> Result<Files> {
     );
     let (metadata, build) = (product::metadata(workspace)?, build(workspace)?);
     let version = build["version"].as_str().unwrap_or_default().to_owned();
-    let mut page = first_load::read_page(dist)?;
-    page.insert(LICENCES.to_owned(), licences::text(workspace, &metadata)?.into_bytes());
-    page.insert(BUILD.to_owned(), format!("{build:#}\n").into_bytes());
+    let page = workspace.path("target/package-page");
+    files::clear(&page)?;
+    files::copy(dist, &page)?;
     let mut files = Files::new();
-    for name in [LICENCES, BUILD] {
-        files.insert(name.to_owned(), page[name].clone());
+    for (name, text) in [(LICENCES, licences::text(workspace, &metadata)?), (BUILD, format!("{build:#}\n"))] {
+        fs::write(page.join(name), &text).with_context(|| format!("could not write {name}"))?;
+        files.insert(name.to_owned(), text.into_bytes());
     }
-    files.insert(format!("netsplit-{version}.html"), page[one_file::NAME].clone());
-    files.insert(format!("netsplit-{version}.zip"), archive::zip(&page, &format!("netsplit-{version}"))?);
+    let stem = format!("netsplit-{version}");
+    let single = fs::read(page.join(one_file::NAME)).context("could not read the single file")?;
+    files.insert(format!("{stem}.html"), single);
+    files.insert(format!("{stem}.zip"), ReleaseTools::build(workspace)?.zip(&page, &stem)?);
     files.insert(CHECKSUMS.to_owned(), checksums(&files).into_bytes());
     Ok(files)
 }

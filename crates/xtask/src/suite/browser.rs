@@ -8,15 +8,15 @@ use super::Suite;
 use super::counts::{self, Counts};
 use crate::{browsers, courses, shell, stories};
 
-/// The end-to-end tests that also run in Firefox: one for each of the most common activities.
-const IN_FIREFOX: [&str; 4] = [
+/// The end-to-end tests that also run in Firefox and WebKit: one for each of the most common activities.
+const MAIN_STORIES: [&str; 4] = [
     "embed::a_host_moves_its_labs_and_is_answered_with_the_same_id",
     "lesson::a_goal_met_by_a_wall_drawn_by_hand_is_proved_in_the_terminal",
     "partition::a_drawn_wall_stops_the_minority_and_its_link_replays_everything",
     "time::a_moment_is_the_same_after_any_wandering",
 ];
-/// The long tier adds these. Each of their pages needs its own Firefox, which is slow to start.
-const IN_FIREFOX_IF_LONG: [&str; 6] = [
+/// The long tier adds these. Each of their pages needs its own browser, which is slow to start.
+const MORE_IF_LONG: [&str; 6] = [
     "both_runs::one_wall_drawn_by_pointer_parts_cp_and_ap_and_a_link_carries_both_with_their_verdicts",
     "cap_lab::the_same_wall_makes_the_available_design_answer_wrongly_and_healing_takes_nothing_back",
     "gallery::a_scenario_is_found_by_keyboard_and_back_returns_to_the_one_before",
@@ -43,12 +43,30 @@ pub(super) fn in_firefox(suite: Suite<'_>) -> Result<Option<Counts>> {
     };
     let mut counts = wasm_pack(suite, ["--firefox", "--geckodriver"], &driver, &["golden::"])?;
     let mut stories = stories::command(workspace, &workspace.dist(), &[])?;
-    stories.arg("--exact").args(IN_FIREFOX).env("GECKODRIVER", &driver);
+    stories.arg("--exact").args(MAIN_STORIES).env("GECKODRIVER", &driver);
     if suite.is_long {
-        stories.args(IN_FIREFOX_IF_LONG);
+        stories.args(MORE_IF_LONG);
     }
     counts += counts::run(&mut stories)?;
     Ok(Some(counts))
+}
+
+/// Runs the most important end-to-end tests in Safari's engine.
+pub(super) fn in_webkit(suite: Suite<'_>) -> Result<Option<Counts>> {
+    let workspace = suite.workspace;
+    let Some(driver) = browsers::webkit_driver(workspace) else {
+        println!("WebKitGTK is not installed, so its tests are skipped");
+        return Ok(None);
+    };
+    let mut stories = stories::command(workspace, &workspace.dist(), &[])?;
+    // The windows share one display, with its focus and its clipboard.
+    stories.args(["--test-threads=1", "--exact"]).args(MAIN_STORIES).args(MORE_IF_LONG);
+    // WebKitGTK has no headless mode.
+    let mut on_display = shell::command(workspace, "xvfb-run")?;
+    on_display.args(["--auto-servernum", "--server-args=-screen 0 1920x1200x24"]);
+    on_display.arg(stories.get_program()).args(stories.get_args());
+    on_display.envs(stories.get_envs().filter_map(|(name, value)| Some((name, value?))));
+    counts::run(on_display.env("WEBKITDRIVER", driver)).map(Some)
 }
 
 pub(super) fn courses(suite: Suite<'_>) -> Result<Counts> {
@@ -70,7 +88,7 @@ fn wasm_pack(
     test.args(["test", "--headless", "--mode", "no-install", browser, driver_option]).arg(driver);
     test.args(["crates/netsplit-web", "--test", "browser"]);
     // These tests spend their time in runs, not in opening or checking them.
-    for package in ["netsplit-checkers", "netsplit-scenarios"] {
+    for package in ["netsplit-checkers", "netsplit-explore", "netsplit-map", "netsplit-scenarios"] {
         test.arg(format!("--config=profile.dev.package.{package}.opt-level=0"));
     }
     // Line tables are useless in a browser, and triple the module's size.

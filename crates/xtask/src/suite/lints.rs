@@ -16,8 +16,7 @@ pub(super) fn format(workspace: &Workspace) -> Result<()> {
 
 /// The page has code that is only compiled for wasm, so it is linted twice.
 pub(super) fn clippy(workspace: &Workspace) -> Result<()> {
-    clippy_of(workspace, HIDDEN_TESTS)?;
-    clippy_of(workspace, "--package xtask")?;
+    clippy_of(workspace, &format!("--workspace {HIDDEN_TESTS}"))?;
     clippy_of(workspace, &format!("--package netsplit-web --target {WASM_TARGET} --features split"))
 }
 

@@ -4,13 +4,18 @@ use anyhow::Result;
 
 use super::Suite;
 use super::counts::{self, Counts};
-use crate::shell;
+use crate::{release_tools, shell};
 
-/// Tests the workspace's default members, then this program. If tested together, this program's dependencies
+/// The packages that are built alone.
+pub(super) const TOOLS: [&str; 2] = ["xtask", release_tools::PACKAGE];
+
+/// Tests the workspace's default members, then each tool. If tested together, the tools' dependencies
 /// would get their features too and be built a second time.
 pub(super) fn all(suite: Suite<'_>) -> Result<Counts> {
     let mut counts = tests_of(suite, "")?;
-    counts += tests_of(suite, "--package xtask")?;
+    for tool in TOOLS {
+        counts += tests_of(suite, &format!("--package {tool}"))?;
+    }
     Ok(counts)
 }
 

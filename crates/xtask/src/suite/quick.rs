@@ -15,7 +15,6 @@ use crate::{npm_tools, shell, stories};
 /// Selecting this package along with others gives their dependencies the same features as in the whole workspace.
 const FEATURES: &str = "workspace-features";
 const TESTS: &str = "netsplit-tests";
-const XTASK: &str = "xtask";
 /// Data outside the crates, and the package whose tests check it.
 const DATA: [(&str, &str); 3] = [("tests/", TESTS), ("lang/", TESTS), ("lessons/", TESTS)];
 
@@ -60,13 +59,15 @@ fn tell(workspace: &Workspace, filter: &str) -> Result<()> {
     Ok(())
 }
 
-/// Returns the Cargo arguments that select these packages: the product's packages together, and this program
+/// Returns the Cargo arguments that select these packages: the product's packages together, and each tool
 /// separately.
 fn selections(packages: &BTreeSet<&str>) -> Vec<String> {
-    let product = packages.iter().filter(|name| **name != XTASK).map(|name| format!("--package {name} "));
+    let product =
+        packages.iter().filter(|name| !native::TOOLS.contains(name)).map(|name| format!("--package {name} "));
     let product: String = product.collect();
     let product = (!product.is_empty()).then(|| format!("{product}--package {FEATURES}"));
-    product.into_iter().chain(packages.contains(XTASK).then(|| format!("--package {XTASK}"))).collect()
+    let tools = native::TOOLS.iter().filter(|tool| packages.contains(**tool));
+    product.into_iter().chain(tools.map(|tool| format!("--package {tool}"))).collect()
 }
 
 fn with_hidden_tests(selection: &str) -> String {

@@ -21,20 +21,22 @@ pub(crate) enum Step {
     Size,
     EndToEnd,
     Firefox,
+    WebKit,
     Tables,
     Courses,
     Trunk,
     Semver,
 }
 
-/// The default tier, in an order that finds cheap errors first.
+/// The default tier, in an order that finds cheap errors first. The tests inside a browser use one core, so they
+/// run while the page is still being built.
 const DEFAULT: [Step; 10] = [
     Step::Format,
     Step::Scripts,
     Step::Clippy,
+    Step::Wasm,
     Step::Native,
     Step::Doc,
-    Step::Wasm,
     Step::Page,
     Step::Size,
     Step::EndToEnd,
@@ -42,7 +44,7 @@ const DEFAULT: [Step; 10] = [
 ];
 
 /// The steps that the long tier adds.
-const LONG: [Step; 4] = [Step::Tables, Step::Courses, Step::Trunk, Step::Semver];
+const LONG: [Step; 5] = [Step::WebKit, Step::Tables, Step::Courses, Step::Trunk, Step::Semver];
 
 /// Returns the named steps in suite order, or the whole tier if there are no names. A step that checks the
 /// page in dist/ pulls in the step that builds it, so that a stale page is never tested.
@@ -77,6 +79,7 @@ impl Step {
             Step::Size => "size",
             Step::EndToEnd => "e2e",
             Step::Firefox => "firefox",
+            Step::WebKit => "webkit",
             Step::Tables => "tables",
             Step::Courses => "courses",
             Step::Trunk => "trunk",
@@ -96,6 +99,7 @@ impl Step {
             Step::Size => "Size budget",
             Step::EndToEnd => "End to end, on the release page",
             Step::Firefox => "The same page in Firefox",
+            Step::WebKit => "The same page in WebKit",
             Step::Tables => "Statistical tables from papers",
             Step::Courses => "Sample course material",
             Step::Trunk => "The page as Trunk builds it",
@@ -115,6 +119,7 @@ impl Step {
             Step::Page => &[Need::WasmTarget, Need::NpmPackages],
             Step::EndToEnd => &[Need::NpmPackages, Need::Browser],
             Step::Firefox => &[Need::WasmBindgen, Need::WasmPack, Need::Firefox, Need::Geckodriver],
+            Step::WebKit => &[Need::Browser, Need::WebKit],
             Step::Courses => &[Need::PythonPackages],
             Step::Trunk => {
                 &[Need::WasmTarget, Need::WasmBindgen, Need::Trunk, Need::NpmPackages, Need::Browser]
@@ -124,7 +129,7 @@ impl Step {
     }
 
     fn checks_page(self) -> bool {
-        matches!(self, Step::Size | Step::EndToEnd | Step::Firefox | Step::Courses)
+        matches!(self, Step::Size | Step::EndToEnd | Step::Firefox | Step::WebKit | Step::Courses)
     }
 
     /// Linking and wasm-opt occupy one core for minutes, so the page is built concurrently with these steps.
@@ -147,6 +152,7 @@ impl Step {
             Step::Size => size::check_budgets(workspace).map(|()| None),
             Step::EndToEnd => browser::end_to_end(suite).map(Some),
             Step::Firefox => browser::in_firefox(suite),
+            Step::WebKit => browser::in_webkit(suite),
             Step::Tables => native::tables(suite).map(Some),
             Step::Courses => browser::courses(suite).map(Some),
             Step::Trunk => trunk_commands::check(suite).map(Some),

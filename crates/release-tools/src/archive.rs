@@ -1,12 +1,14 @@
 //! Reproducible zip archives: the files are sorted by name and share one timestamp.
 
+use std::collections::BTreeMap;
 use std::io::{Cursor, Write as _};
 
 use anyhow::{Context, Result};
 use zip::write::SimpleFileOptions;
 use zip::{CompressionMethod, DateTime, ZipWriter};
 
-use crate::first_load::Page;
+/// The contents of files, by their paths.
+type Page = BTreeMap<String, Vec<u8>>;
 
 /// The highest standard Deflate level.
 const LEVEL: i64 = 9;
