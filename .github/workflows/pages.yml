@@ -1,4 +1,4 @@
-# Tests every push, and publishes the page from the main branch.
+# Tests every push and checks its public API. If both pass, publishes the page from the main branch.
 # In a fork, enable workflows once on the Actions tab, and choose "GitHub Actions" under Settings > Pages > Source.
 name: Test and publish
 
@@ -29,9 +29,24 @@ jobs:
         with:
           path: dist
 
+  api:
+    runs-on: ubuntu-latest
+    timeout-minutes: 45
+    container:
+      image: rust:1.95.0-bookworm
+    steps:
+      - uses: actions/checkout@v7
+        with:
+          # The public API is compared with that of the released commit.
+          fetch-depth: 0
+      # The clone belongs to the runner's user, and git does not read another user's repository.
+      - run: |
+          git config --global --add safe.directory "$GITHUB_WORKSPACE"
+          .ci/run --only semver
+
   publish:
     if: github.ref_name == github.event.repository.default_branch
-    needs: test
+    needs: [test, api]
     runs-on: ubuntu-latest
     permissions:
       pages: write
