@@ -95,7 +95,9 @@ async fn axe(page: &Page, options: &str) -> Vec<String> {
     let path = concat!(env!("CARGO_MANIFEST_DIR"), "/../node_modules/axe-core/axe.min.js");
     let axe =
         fs::read_to_string(path).unwrap_or_else(|error| panic!("{path}: {error}; `npm ci` installs it"));
-    page.script(&axe).await;
+    if page.look("'axe' in window").await == false {
+        page.script(&axe).await;
+    }
     let found = page
         .script_later(&format!(
             "const done = arguments[0];

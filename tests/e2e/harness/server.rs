@@ -6,14 +6,16 @@ use std::sync::OnceLock;
 use std::{env, thread};
 
 use axum::Router;
+use axum::routing::get;
 use http::HeaderValue;
-use http::header::CACHE_CONTROL;
+use http::header::{CACHE_CONTROL, CONTENT_TYPE};
 use tokio::runtime::Builder;
 use tower_http::services::ServeDir;
 use tower_http::set_header::SetResponseHeaderLayer;
 
 /// Paths outside this folder are not found, which exposes any absolute URL in the page.
 const FOLDER: &str = "/any/folder/";
+const WORKER: &str = "offline.js";
 
 /// Returns the page's URL, with a trailing slash. The first call starts the server, which lives as long as
 /// the process. `NETSPLIT_ADDRESS` selects another server, such as `trunk serve`.
@@ -37,7 +39,13 @@ fn serve(listener: TcpListener) {
         let listener = tokio::net::TcpListener::from_std(listener).expect("it is no blocking one");
         // A browser compiles cached files a second time for its code cache, which makes each page load 50 % slower.
         let unkept = SetResponseHeaderLayer::overriding(CACHE_CONTROL, HeaderValue::from_static("no-store"));
-        let site = Router::new().nest_service(FOLDER, ServeDir::new(dist())).layer(unkept);
+        // The real service worker would download the whole page again in every test. `Site` serves it.
+        let idle_worker = get(async || [(CONTENT_TYPE, content_type(WORKER))]);
+        let files = ServeDir::new(dist()).with_buf_chunk_size(1 << 20);
+        let site = Router::new()
+            .route(&format!("{FOLDER}{WORKER}"), idle_worker)
+            .nest_service(FOLDER, files)
+            .layer(unkept);
         axum::serve(listener, site).await.expect("it serves for ever");
     });
 }

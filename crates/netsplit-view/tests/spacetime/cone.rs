@@ -14,12 +14,12 @@ use super::told::gallery_story;
 
 /// The direct causal predecessors of each event: the previous event at the same participant, and the send
 /// event. A delivery that reached no participant has only its cause.
-fn edges(run: &dyn Run) -> Vec<BTreeSet<u64>> {
+fn edges(run: &dyn Run) -> Vec<Vec<u64>> {
     let mut latest = std::collections::BTreeMap::new();
-    let mut edges = vec![BTreeSet::new()];
+    let mut edges = vec![Vec::new()];
     for event in run.known_events() {
         let cause = event.cause.map(|cause| cause.0).filter(|cause| *cause > 0);
-        let mut causes: BTreeSet<u64> = cause.into_iter().collect();
+        let mut causes: Vec<u64> = cause.into_iter().collect();
         if let Some(id) = acting(run, event) {
             causes.extend(latest.insert(id, event.step.0));
         }
@@ -41,12 +41,16 @@ fn acting(run: &dyn Run, event: &Event) -> Option<NodeId> {
 }
 
 /// The whole causal past of an event, computed by following every edge.
-fn past_by_hand(edges: &[BTreeSet<u64>], step: u64) -> BTreeSet<u64> {
-    let (mut past, mut open) = (BTreeSet::new(), vec![step]);
+fn past_by_hand(edges: &[Vec<u64>], step: u64) -> BTreeSet<u64> {
+    let (mut is_past, mut open) = (vec![false; edges.len()], vec![step]);
     while let Some(step) = open.pop() {
-        open.extend(edges[step as usize].iter().copied().filter(|cause| past.insert(*cause)));
+        for &cause in &edges[step as usize] {
+            if !std::mem::replace(&mut is_past[cause as usize], true) {
+                open.push(cause);
+            }
+        }
     }
-    past
+    (0..).zip(is_past).filter_map(|(step, is_past)| is_past.then_some(step)).collect()
 }
 
 fn in_past(run: &dyn Run, cone: &Cone) -> BTreeSet<u64> {
