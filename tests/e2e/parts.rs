@@ -195,7 +195,8 @@ async fn a_part_that_fails_says_so_and_can_be_tried_again() {
         story.fails_on_purpose();
         let page = story.fresh().await;
         block(&page, &["*split_dialogs*", "*split_protocols*"]).await;
-        page.visit(address()).await;
+        // A run with clients would miss the checkers, which are in the same split as the dialogs.
+        page.visit(&format!("{}{}", address(), link::fragment(&json!({ "schema": 1, "clients": [] })))).await;
         page.until("the controls are there", "document.querySelector('#text-view-title')").await;
         page.until(
             "it has tried the last part",
