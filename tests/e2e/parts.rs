@@ -265,9 +265,11 @@ async fn a_part_that_stalls_before_its_first_byte_or_halfway_is_requested_again(
 async fn a_part_that_keeps_stalling_is_reported_and_can_be_tried_again() {
     tell("parts-stalled-for-good", async |story| {
         story.fails_on_purpose();
-        let (_site, page) = stalled(story, "stalled-for-good", &[5_000; 3]).await;
+        // More than the page's three attempts, because the browser's cache adds requests for the rest of a file.
+        let (site, page) = stalled(story, "stalled-for-good", &[5_000; 9]).await;
         let told = "/did not load/.test(document.querySelector('.failure-text')?.textContent)";
         page.until("the overlay is drawn", told).await;
+        site.cancel_stalls();
         page.click("button(/^Try again$/)").await;
         page.until("the run is on the stage", STAGE).await;
     })

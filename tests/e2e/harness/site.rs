@@ -77,6 +77,11 @@ impl Site {
         self.requests.lock().expect("no thread of it panics").stalls.push((file, after));
     }
 
+    /// Makes all later responses complete.
+    pub fn cancel_stalls(&self) {
+        self.requests.lock().expect("no thread of it panics").stalls.clear();
+    }
+
     /// Resumes serving at the same address.
     pub fn start(&mut self) {
         let listener = TcpListener::bind(self.at).expect("its port is free again");
