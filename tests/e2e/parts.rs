@@ -270,7 +270,7 @@ async fn a_part_that_keeps_stalling_is_reported_and_can_be_tried_again() {
         let told = "/did not load/.test(document.querySelector('.failure-text')?.textContent)";
         page.until("the overlay is drawn", told).await;
         site.cancel_stalls();
-        page.click("button(/^Try again$/)").await;
+        page.click("named('button', /^Try again$/, document.querySelector('dialog[open]'))").await;
         page.until("the run is on the stage", STAGE).await;
     })
     .await;
