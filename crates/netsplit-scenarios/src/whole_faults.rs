@@ -18,7 +18,7 @@ pub fn whole_faults_of(script: &[Entry], has_map: bool) -> Vec<Vec<usize>> {
     let mut open: Vec<usize> = Vec::new();
     for entries in crash_while_sending::faults_and_changes(script, has_map) {
         let what = &script[entries.start].what;
-        if let Some(place) = open.iter().position(|fault| ends(what, &script[faults[*fault][0]].what)) {
+        if let Some(place) = open.iter().position(|fault| what.undoes(&script[faults[*fault][0]].what)) {
             faults[open.remove(place)].extend(entries);
         } else if what.condition().is_none() {
             open.push(faults.len());
@@ -26,26 +26,6 @@ pub fn whole_faults_of(script: &[Entry], has_map: bool) -> Vec<Vec<usize>> {
         }
     }
     faults
-}
-
-/// Whether `end` undoes `begin`.
-pub fn ends(end: &Intervention, begin: &Intervention) -> bool {
-    use Intervention::{
-        ChangeLinks, ClockDrift, Crash, Pause, RemoveWall, ResetLink, Restart, Resume, SetDisk, SetLink,
-        SetWall,
-    };
-    match (begin, end) {
-        (Crash(one, _), Restart(other))
-        | (Pause(one), Resume(other))
-        | (ClockDrift(one, _), ClockDrift(other, 0))
-        | (SetDisk(one, Some(_)), SetDisk(other, None)) => one == other,
-        (SetWall(one, _), RemoveWall(other)) => one == other,
-        (SetLink(one, _), ResetLink(other)) => one == other,
-        (ChangeLinks(one), ChangeLinks(other)) => {
-            !one.restores() && other.restores() && one.group == other.group
-        }
-        _ => false,
-    }
 }
 
 /// Whether an intervention is part of a fault, rather than of the scenario's load or conditions.

@@ -162,30 +162,6 @@ impl Intervention {
         if let Self::Set(condition) = self { Some(condition) } else { None }
     }
 
-    /// Whether it starts a fault that lasts until another intervention ends it.
-    #[doc(hidden)]
-    pub fn starts_fault(&self) -> bool {
-        match self {
-            Self::Crash(..) | Self::Pause(_) | Self::SetWall(..) | Self::SetLink(..) => true,
-            Self::SetDisk(_, delay) => delay.is_some(),
-            Self::ChangeLinks(change) => !change.restores(),
-            _ => false,
-        }
-    }
-
-    /// Whether it can end such a fault.
-    pub(crate) fn can_end_fault(&self) -> bool {
-        matches!(
-            self,
-            Self::Restart(_)
-                | Self::Resume(_)
-                | Self::RemoveWall(_)
-                | Self::ResetLink(_)
-                | Self::SetDisk(..)
-                | Self::ChangeLinks(_)
-        )
-    }
-
     /// The in-flight message that the intervention targets, if any.
     pub fn message(&self) -> Option<MessageId> {
         match self {

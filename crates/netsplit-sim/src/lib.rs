@@ -11,6 +11,7 @@
 //! | load as a rate, fault rules | [`extension`] |
 //! | counts and latencies of requests | [`telemetry`] |
 //! | faults and other interventions | [`intervention`] |
+//! | the faults of a run, each from its start to its end | `fault` |
 //! | events and their execution | [`event`], [`world`] |
 //! | the life cycle of a message | [`journey`] |
 //! | serializing run data in documents | serde's derives, with the bounds of [`bounded`] and [`limits`] |
@@ -33,6 +34,8 @@ pub mod encode;
 pub mod event;
 pub mod execution;
 pub mod extension;
+#[doc(hidden)]
+pub mod fault;
 pub mod footprint;
 pub mod history;
 pub mod id;

@@ -3,14 +3,15 @@
 use std::collections::BTreeMap;
 
 use netsplit_sim::describe::Mark;
+use netsplit_sim::fault::{self, Fault, FaultKind};
 use netsplit_sim::history::Moment;
 use netsplit_sim::id::{Link, NodeId, WallId};
-use netsplit_sim::intervention::{Intervention, Scheduled};
+use netsplit_sim::intervention::Intervention;
 use netsplit_sim::run::{Marked, Run};
 use netsplit_sim::time::SimTime;
 use netsplit_words::{language, say, told};
 
-use crate::groups;
+use crate::{graph, groups, intervention_text};
 
 /// The visible time range.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -79,7 +80,8 @@ pub enum BandKind {
     Pause(NodeId),
     /// A clock drifts.
     Clock(NodeId),
-    /// A link deviates from its initial configuration.
+    /// A link deviates from its initial configuration. For a group of links it is the first of them, and for a slow
+    /// disk it leads from the server to itself.
     Link(Link),
 }
 
@@ -189,77 +191,39 @@ fn label(mark: Mark, moment: Moment, count: u32) -> String {
 }
 
 pub(crate) fn bands(run: &dyn Run, window: Window) -> Vec<Band> {
-    let mut bands: Vec<Band> = faults(run).into_iter().map(|fault| band(window, fault)).collect();
-    bands.retain(|band| band.to_x >= 0.0 && band.from_x <= 1_000.0);
-    bands
+    let band = |fault: Fault<'_>| {
+        let (from, to) = (fault.start.at, fault.end.map(|end| end.at));
+        let (from_x, to_x) = (window.x(from), to.map_or(1_000.0, |to| window.x(to)));
+        let (kind, label) = band_of(run, fault)?;
+        (to_x >= 0.0 && from_x <= 1_000.0).then_some(Band { from_x, to_x, from, to, kind, label })
+    };
+    fault::scheduled(run).into_iter().filter_map(band).collect()
 }
 
-fn band(window: Window, fault: Fault) -> Band {
-    let Fault { kind, label, began, ended } = fault;
-    let to = ended.map(|(to, _)| to);
-    Band {
-        from_x: window.x(began.0),
-        to_x: to.map_or(1_000.0, |to| window.x(to)),
-        from: began.0,
-        to,
-        kind,
-        label,
-    }
-}
-
-/// The duration of a fault.
-pub(crate) struct Fault {
-    pub(crate) kind: BandKind,
-    pub(crate) label: String,
-    /// The start time, and the index of the fault schedule entry that starts the fault.
-    pub(crate) began: (SimTime, usize),
-    /// The end time and the index of its entry; `None` if nothing in the fault schedule ends the fault.
-    pub(crate) ended: Option<(SimTime, usize)>,
-}
-
-/// All past and future faults in the fault schedule, sorted by start. Entries that had no effect are skipped.
-pub(crate) fn faults(run: &dyn Run) -> Vec<Fault> {
-    let mut open: BTreeMap<BandKind, usize> = BTreeMap::new();
-    let mut faults: Vec<Fault> = Vec::new();
-    for (index, entry) in run.script().iter().enumerate() {
-        if run.outcome(index).is_some_and(|applied| applied.refused.is_some()) {
-            continue;
+/// The kind and the label of a fault's band. A change to no link has none, nor has one that describes the network of
+/// the whole run.
+pub(crate) fn band_of(run: &dyn Run, fault: Fault<'_>) -> Option<(BandKind, String)> {
+    let topology = run.topology();
+    let (kind, label) = match fault.kind {
+        FaultKind::Wall(id) => {
+            let Intervention::SetWall(_, cuts) = &run.script()[fault.start.entry].what else { return None };
+            (BandKind::Wall(id), say!("wall: {groups}", groups = groups::words(cuts, topology)))
         }
-        let Some((kind, label)) = change(run, entry) else { continue };
-        if let Some(before) = open.remove(&kind) {
-            faults[before].ended = Some((entry.at, index));
+        FaultKind::Crash(id) => (BandKind::Crash(id), say!("{id} crashed", id)),
+        FaultKind::Pause(id) => (BandKind::Pause(id), say!("{id} paused", id)),
+        FaultKind::Drift(id) => (BandKind::Clock(id), say!("{id}'s clock drifts", id)),
+        FaultKind::Disk(id) => (BandKind::Link(Link { from: id, to: id }), say!("{id}'s disk is slow", id)),
+        FaultKind::Link(link) => (BandKind::Link(link), say!("{link} changed", link)),
+        FaultKind::Links(_) if fault.start.at == SimTime::ZERO && fault.end.is_none() => return None,
+        FaultKind::Links(change) => {
+            let mut links =
+                topology.everyone().flat_map(|from| topology.everyone().map(move |to| Link { from, to }));
+            let first = links.find(|link| link.from != link.to && change.covers(*link))?;
+            let group = intervention_text::link_group(change.group.as_ref(), run);
+            (BandKind::Link(first), say!("{link} changed", link = group))
         }
-        if let Some(label) = label {
-            open.insert(kind, faults.len());
-            faults.push(Fault {
-                kind,
-                label: crate::graph::named(run, label),
-                began: (entry.at, index),
-                ended: None,
-            });
-        }
-    }
-    faults.sort_by_key(|fault| (fault.began.0, fault.kind));
-    faults
-}
-
-/// The band that an intervention starts (with a label) or ends (without one).
-fn change(run: &dyn Run, entry: &Scheduled) -> Option<(BandKind, Option<String>)> {
-    Some(match &entry.what {
-        Intervention::SetWall(id, cuts) => {
-            (BandKind::Wall(*id), Some(say!("wall: {groups}", groups = groups::words(cuts, run.topology()))))
-        }
-        Intervention::RemoveWall(id) => (BandKind::Wall(*id), None),
-        Intervention::Crash(id, _) => (BandKind::Crash(*id), Some(say!("{id} crashed", id))),
-        Intervention::Restart(id) => (BandKind::Crash(*id), None),
-        Intervention::Pause(id) => (BandKind::Pause(*id), Some(say!("{id} paused", id))),
-        Intervention::Resume(id) => (BandKind::Pause(*id), None),
-        Intervention::ClockDrift(id, 0) => (BandKind::Clock(*id), None),
-        Intervention::ClockDrift(id, _) => (BandKind::Clock(*id), Some(say!("{id}'s clock drifts", id))),
-        Intervention::SetLink(link, _) => (BandKind::Link(*link), Some(say!("{link} changed", link))),
-        Intervention::ResetLink(link) => (BandKind::Link(*link), None),
-        _ => return None,
-    })
+    };
+    Some((kind, graph::named(run, label)))
 }
 
 fn ticks(window: Window) -> Vec<Tick> {

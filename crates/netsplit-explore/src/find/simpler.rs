@@ -1,7 +1,7 @@
 //! The ways to make a run simpler. Each one strictly reduces something, so shrinking ends.
 
 use netsplit_scenarios::run_record::RunRecord;
-use netsplit_scenarios::whole_faults::{ends, is_fault, whole_faults, whole_faults_of};
+use netsplit_scenarios::whole_faults::{is_fault, whole_faults, whole_faults_of};
 use netsplit_sim::id::NodeId;
 use netsplit_sim::intervention::{CrashKind, Intervention};
 use netsplit_sim::time::SimTime;
@@ -121,7 +121,7 @@ fn parts_of_faults(record: &RunRecord, must_end: bool) -> Vec<Edit> {
     let mut edits = Vec::new();
     for entries in whole_faults(&record.script) {
         let first = &record.script[entries[0]].what;
-        let can_go = |position: &&usize| !(must_end && ends(&record.script[**position].what, first));
+        let can_go = |position: &&usize| !(must_end && record.script[**position].what.undoes(first));
         edits.extend(entries[1..].iter().filter(can_go).map(|position| Edit::Remove(vec![*position])));
         if matches!(first, Intervention::Crash(_, kind) if *kind != CrashKind::KeepWritten) {
             edits.push(Edit::KeepWrites(entries[0]));

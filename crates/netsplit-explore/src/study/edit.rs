@@ -3,7 +3,7 @@
 use netsplit_scenarios::limits::NODES;
 use netsplit_scenarios::measure::Unit;
 use netsplit_scenarios::run_record::{Entry, RunRecord};
-use netsplit_scenarios::whole_faults::{ends, whole_faults};
+use netsplit_scenarios::whole_faults::whole_faults;
 use netsplit_sim::conditions::Condition;
 use netsplit_sim::conditions::capacity::Capacity;
 use netsplit_sim::conditions::regions::Regions;
@@ -150,7 +150,7 @@ pub(super) fn last_fault(record: &RunRecord) -> Option<(SimTime, Vec<usize>)> {
     let start_and_end = |fault: Vec<usize>| {
         let end = *fault.last()?;
         let (first, last) = (&record.script[*fault.first()?], &record.script[end]);
-        (!first.muted && !last.muted && ends(&last.what, &first.what)).then_some((first.at, end))
+        (!first.muted && !last.muted && last.what.undoes(&first.what)).then_some((first.at, end))
     };
     let mut faults = Vec::from_iter(whole_faults(&record.script).into_iter().filter_map(start_and_end));
     faults.sort_unstable();

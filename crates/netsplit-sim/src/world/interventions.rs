@@ -40,10 +40,10 @@ impl Kernel {
         report.clear();
         self.advance(at);
         let refused = self.apply(what, report).err();
-        if refused.is_none() && what.starts_fault() {
-            self.telemetry_mut().start_fault(at);
-        } else if refused.is_none() && what.can_end_fault() {
-            self.telemetry_mut().cut(at);
+        match what.fault_change().filter(|change| refused.is_none() && change.kind.is_measured()) {
+            Some(change) if change.starts => self.telemetry_mut().start_fault(at),
+            Some(_) => self.telemetry_mut().cut(at),
+            None => {}
         }
         self.fold_intervention(what, refused);
         let kind = EventKind::Intervene { index, refused };

@@ -4,6 +4,7 @@ use std::collections::BTreeSet;
 use std::sync::Arc;
 
 use netsplit_checkers::history::{History, Process, Time};
+use netsplit_sim::fault;
 use netsplit_sim::history::OpRow;
 use netsplit_sim::run::Run;
 use netsplit_sim::time::SimTime;
@@ -60,13 +61,11 @@ fn people(run: &dyn Run, rows: &[OpRow]) -> Vec<Person> {
 
 /// The faults that have started, each with its end if it has ended.
 fn faults(run: &dyn Run) -> Vec<Fault> {
-    let now = run.now();
-    let begun = timeline::faults(run).into_iter().filter(|fault| fault.began.1 < run.applied());
-    let told = begun.map(|fault| Fault {
-        kind: kind(fault.kind),
-        label: fault.label,
-        from: time(fault.began.0),
-        to: fault.ended.filter(|(at, index)| *at <= now && *index < run.applied()).map(|(at, _)| time(at)),
+    let begun = fault::scheduled(run).into_iter().filter(|fault| fault.start.entry < run.applied());
+    let told = begun.filter_map(|fault| {
+        let (band, label) = timeline::band_of(run, fault)?;
+        let to = fault.end.filter(|end| end.entry < run.applied()).map(|end| time(end.at));
+        Some(Fault { kind: kind(band), label, from: time(fault.start.at), to })
     });
     told.collect()
 }

@@ -2,12 +2,12 @@
 
 use std::collections::BTreeSet;
 
+use netsplit_sim::fault::{self, FaultKind};
 use netsplit_sim::id::{Link, NodeId};
 use netsplit_sim::intervention::Intervention;
 use netsplit_sim::run::Run;
 use netsplit_words::say;
 
-use crate::timeline::{self, BandKind};
 use crate::{format, graph, groups};
 
 /// A set of nodes that can reach each other, directly or indirectly.
@@ -43,10 +43,8 @@ fn standing(run: &dyn Run) -> Option<BTreeSet<Link>> {
 }
 
 fn last(run: &dyn Run) -> Option<BTreeSet<Link>> {
-    let raised = timeline::faults(run)
-        .into_iter()
-        .filter(|fault| matches!(fault.kind, BandKind::Wall(_)) && fault.began.0 <= run.now());
-    match &run.script().get(raised.last()?.began.1)?.what {
+    let raised = fault::so_far(run).into_iter().rfind(|fault| matches!(fault.kind, FaultKind::Wall(_)));
+    match &run.script().get(raised?.start.entry)?.what {
         Intervention::SetWall(_, cuts) => Some(cuts.clone()),
         _ => None,
     }

@@ -4,6 +4,7 @@ use std::collections::BTreeSet;
 
 use netsplit_scenarios::run_record::Entry;
 use netsplit_scenarios::sketch::Sketch;
+use netsplit_sim::fault::{self, Boundary, Fault};
 use netsplit_sim::id::{Link, NodeId, Step};
 use netsplit_sim::intervention::Intervention;
 use netsplit_sim::run::Run;
@@ -14,7 +15,7 @@ use super::lanes::Lanes;
 use super::scale::Scale;
 use crate::groups;
 use crate::layout::Layout;
-use crate::timeline::{self, BandKind, Fault};
+use crate::timeline::{self, BandKind};
 use crate::wall;
 
 /// The duration of a fault.
@@ -41,36 +42,37 @@ pub struct Band {
 }
 
 pub(super) fn bands(shown: VisibleRun<'_>, scale: &Scale, order: &Lanes) -> Vec<Band> {
-    let faults = timeline::faults(shown.run).into_iter();
+    let faults = fault::scheduled(shown.run).into_iter();
     faults.filter_map(|fault| band(shown, scale, order, fault)).collect()
 }
 
 /// The band of a fault that overlaps the window; `None` if it affects only a hidden lane.
-fn band(shown: VisibleRun<'_>, scale: &Scale, order: &Lanes, fault: Fault) -> Option<Band> {
-    let Fault { kind, label, began, ended } = fault;
+fn band(shown: VisibleRun<'_>, scale: &Scale, order: &Lanes, fault: Fault<'_>) -> Option<Band> {
+    let Fault { start, end, .. } = fault;
     let window = scale.window;
-    if began.0 > window.to.min(shown.horizon.time) || ended.is_some_and(|(to, _)| to < window.from) {
+    if start.at > window.to.min(shown.horizon.time) || end.is_some_and(|end| end.at < window.from) {
         return None;
     }
+    let (kind, label) = timeline::band_of(shown.run, fault)?;
     let lane = match kind {
         BandKind::Crash(id) | BandKind::Pause(id) | BandKind::Clock(id) => Some(order.of(id)?),
         BandKind::Wall(_) | BandKind::Link(_) => None,
     };
-    let ended = ended.filter(|(to, _)| *to <= shown.horizon.time);
-    let place = |(at, index): (SimTime, usize)| {
-        let applied = shown.run.outcome(index);
+    let end = end.filter(|end| end.at <= shown.horizon.time);
+    let place = |Boundary { at, entry }| {
+        let applied = shown.run.outcome(entry);
         applied.map_or_else(|| scale.x(at), |applied| scale.x_of(applied.moment)).clamp(0.0, 1_000.0)
     };
     Some(Band {
-        from_x: place(began),
-        to_x: ended.map_or(scale.x(shown.horizon.time).min(1_000.0), place),
-        from: began.0,
-        to: ended.map(|(to, _)| to),
+        from_x: place(start),
+        to_x: end.map_or(scale.x(shown.horizon.time).min(1_000.0), place),
+        from: start.at,
+        to: end.map(|end| end.at),
         kind,
         lane,
-        parts: parts(shown.run, order, began.1),
-        label: crate::graph::named(shown.run, label),
-        index: began.1,
+        parts: parts(shown.run, order, start.entry),
+        label,
+        index: start.entry,
     })
 }
 
@@ -107,14 +109,14 @@ impl<'a> Walls<'a> {
     pub(super) fn new(shown: VisibleRun<'a>, layout: &'a Layout, script: &'a [Entry]) -> Self {
         let run = shown.run;
         let step = |index: usize| run.outcome(index).map(|applied| applied.moment.step);
-        let walls = timeline::faults(run).into_iter().filter_map(|fault| {
-            let scheduled = run.script().get(fault.began.1)?;
+        let walls = fault::scheduled(run).into_iter().filter_map(|fault| {
+            let scheduled = run.script().get(fault.start.entry)?;
             let Intervention::SetWall(_, cuts) = &scheduled.what else { return None };
             // The record's fault schedule may contain muted entries that the run's does not.
             let drawn = script.iter().find(|entry| entry.at == scheduled.at && entry.what == scheduled.what);
             Some(WallInterval {
-                from: step(fault.began.1)?,
-                to: fault.ended.and_then(|(_, index)| step(index)),
+                from: step(fault.start.entry)?,
+                to: fault.end.and_then(|end| step(end.entry)),
                 cuts,
                 sketch: drawn.and_then(|entry| entry.sketch.as_ref()),
             })

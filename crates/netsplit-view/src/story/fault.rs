@@ -3,8 +3,9 @@
 use std::collections::BTreeSet;
 
 use netsplit_scenarios::run_record::Entry;
-use netsplit_scenarios::whole_faults::{ends, whole_faults_of};
+use netsplit_scenarios::whole_faults::whole_faults_of;
 use netsplit_sim::event::{Arrival, Event, EventKind, Fate, Loss};
+use netsplit_sim::fault;
 use netsplit_sim::history::Moment;
 use netsplit_sim::id::{Link, Step};
 use netsplit_sim::intervention::Intervention;
@@ -30,19 +31,21 @@ impl<'a> Fault<'a> {
     /// The faults of a run, in the order in which they begin.
     pub(super) fn all(run: &'a dyn Run) -> Vec<Self> {
         let script = Vec::from_iter(run.script().iter().take(run.applied()).cloned().map(Entry::from));
+        let lasting = fault::so_far(run);
         whole_faults_of(&script, run.graph().is_some())
             .iter()
-            .filter_map(|entries| Self::of(run, entries))
+            .filter_map(|entries| Self::of(run, *entries.first()?, &lasting))
             .collect()
     }
 
-    fn of(run: &'a dyn Run, entries: &[usize]) -> Option<Self> {
+    fn of(run: &'a dyn Run, index: usize, lasting: &[fault::Fault<'_>]) -> Option<Self> {
         let effective =
             |index: usize| run.outcome(index).filter(|it| it.refused.is_none()).map(|it| it.moment);
-        let (&index, rest) = entries.split_first()?;
         let what = &run.script().get(index)?.what;
-        let is_end = |index: &usize| run.script().get(*index).is_some_and(|entry| ends(&entry.what, what));
-        let end = rest.last().copied().filter(is_end).and_then(effective);
+        let end = lasting
+            .iter()
+            .find(|fault| fault.start.entry == index)
+            .and_then(|fault| effective(fault.end?.entry));
         Some(Self { run, index, what, begin: effective(index)?, end })
     }
 
