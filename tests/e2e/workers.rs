@@ -1,4 +1,4 @@
-//! The web workers of a search.
+//! The web workers of searches and batches.
 
 use crate::harness::tell;
 
@@ -15,7 +15,7 @@ const WATCH_WORKERS: &str = "window.outcomes = [];
     };";
 
 #[tokio::test]
-async fn a_worker_loads_a_lazy_protocol_and_makes_runs_of_a_search() {
+async fn a_worker_loads_a_lazy_protocol_and_makes_runs_of_a_search_and_of_a_batch() {
     tell("workers-search", async |story| {
         let page = story.fresh().await;
         page.go("#scenario=register/cp-lab&step=60").await;
@@ -23,6 +23,13 @@ async fn a_worker_loads_a_lazy_protocol_and_makes_runs_of_a_search() {
         page.click("button(/^Find a run$/)").await;
         page.click("button(/^Search$/)").await;
         page.until("a worker has finished a run", "outcomes.length > 0").await;
+
+        page.click("button(/^Cancel$/)").await;
+        page.click("button(/^Metrics$/)").await;
+        page.until("the panel is drawn", "button(/^Run them$/)").await;
+        page.script("button(/^Run them$/).click()").await;
+        page.until("a worker has measured a seed", "outcomes.some((outcome) => outcome.Ok?.readings.length)")
+            .await;
     })
     .await;
 }

@@ -1,20 +1,24 @@
 // What worker.js exchanges with the page and with its own instance of the module, for the type check alone.
 // The other side is in crates/netsplit-web/src/workers/.
 
-/** Starts a search and ends the previous one. The worker does not parse the record or the options. */
-interface SearchRequest {
-  type: 'search';
+/** Starts a job and ends the previous one. The worker does not parse the records or the options. */
+interface JobRequest {
+  type: 'job';
   id: number;
-  record: string;
-  options: string;
+  /** The documents whose protocols the runs need. */
+  records: [string, ...string[]];
+  /** Set for a search, which varies the first record. */
+  options: string | null;
   /** The URL of the page's translation table; null for English. */
   words: string | null;
 }
 
-/** Queues a run of the current search. */
+/** Queues a run of the current job. */
 interface RunRequest {
   type: 'run';
   run: number;
+  /** Set for a run of a batch. */
+  task: string | null;
   /** Set if this run has aborted another worker. */
   abort: Abort | null;
 }
@@ -32,7 +36,7 @@ interface Engine {
   speak(table: string): void;
   load(record: string): Promise<void>;
   prepare(record: string, options: string): void;
-  begin(run: number): void;
+  begin(run: number, task: string | null): void;
   step(): string | undefined;
   outcomeOfPanic(reason: string): string;
 }

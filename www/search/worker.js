@@ -1,16 +1,16 @@
-// A web worker that makes the runs of a search in its own instance of the page's module.
+// A web worker that makes the runs of a search or a batch in its own instance of the page's module.
 //
 // A panic aborts that instance, so the loop over the steps is here, where its count survives. The page gives the
 // count to a fresh worker, which repeats the run and stops just before the panic.
 'use strict';
 
 const PROGRAM = PROGRAM_OF_THE_PAGE;
-/** How long the worker computes before it checks whether its search has been stopped. */
+/** How long the worker computes before it checks whether its job has been stopped. */
 const SLICE_MS = 20;
 /** Reading the clock costs a noticeable fraction of a step. */
 const STEPS_BETWEEN_CHECKS = 32;
 
-/** @type {SearchRequest | null} */
+/** @type {JobRequest | null} */
 let current = null;
 /** @type {Engine} */
 let engine;
@@ -22,25 +22,25 @@ let queue = Promise.resolve();
 let sliceEnd = 0;
 
 addEventListener('message', ({ data }) => {
-  /** @type {SearchRequest | RunRequest | { type: 'stop' }} */
+  /** @type {JobRequest | RunRequest | { type: 'stop' }} */
   const request = JSON.parse(data);
-  if (request.type === 'run') return enqueue((search) => makeRun(search, request));
-  current = request.type === 'search' ? request : null;
+  if (request.type === 'run') return enqueue((job) => makeRun(job, request));
+  current = request.type === 'job' ? request : null;
   enqueue(prepare);
 });
 
 /**
- * Runs a task of the current search after all earlier tasks, unless that search has ended by then.
- * @param {(search: SearchRequest) => Promise<Reply | undefined>} task
+ * Runs a task of the current job after all earlier tasks, unless that job has ended by then.
+ * @param {(job: JobRequest) => Promise<Reply | undefined>} task
  */
 function enqueue(task) {
-  const search = current;
-  if (!search) return;
+  const job = current;
+  if (!job) return;
   queue = queue.then(async () => {
-    if (search !== current) return;
-    const reply = isSpent ? 'spent' : await task(search).catch(giveUp);
-    if (reply) postMessage(JSON.stringify([search.id, reply]));
-    if (isSpent && search === current) current = null;
+    if (job !== current) return;
+    const reply = isSpent ? 'spent' : await task(job).catch(giveUp);
+    if (reply) postMessage(JSON.stringify([job.id, reply]));
+    if (isSpent && job === current) current = null;
   });
 }
 
@@ -50,22 +50,22 @@ function enqueue(task) {
  * @returns {Reply}
  */
 function giveUp(error) {
-  console.warn('A search worker has stopped.', panicMessage ?? error);
+  console.warn('A worker has stopped.', panicMessage ?? error);
   isSpent = true;
   return 'failed';
 }
 
 /**
- * @param {SearchRequest} search
+ * @param {JobRequest} job
  * @returns {Promise<Reply>}
  */
-async function prepare({ record, options, words }) {
+async function prepare({ records, options, words }) {
   if (!engine) {
     engine = await instantiate();
     if (words) engine.speak(await fetchText(words));
   }
-  await engine.load(record);
-  engine.prepare(record, options);
+  for (const record of records) await engine.load(record);
+  if (options) engine.prepare(records[0], options);
   return 'ready';
 }
 
@@ -92,17 +92,17 @@ async function fetchText(address) {
 }
 
 /**
- * Returns nothing if the search ends first.
- * @param {SearchRequest} search
+ * Returns nothing if the job ends first.
+ * @param {JobRequest} job
  * @param {RunRequest} request
  * @returns {Promise<Reply | undefined>}
  */
-async function makeRun(search, { run, abort }) {
-  engine.begin(run);
+async function makeRun(job, { run, task, abort }) {
+  engine.begin(run, task);
   for (let steps = 0; ; steps++) {
     if (steps % STEPS_BETWEEN_CHECKS === 0 && performance.now() >= sliceEnd) {
       await nextSlice();
-      if (search !== current) return undefined;
+      if (job !== current) return undefined;
     }
     if (steps === abort?.steps) return { done: engine.outcomeOfPanic(abort.reason) };
     try {

@@ -5,7 +5,7 @@
 //! | commands and options | [`arguments`] |
 //! | exit statuses | [`exit`] |
 //! | turning input into a run, a history or solutions | `source`, `target`, `case`, `handed_in`, `marks` |
-//! | running, exporting, replaying, checking, exploring | `command`, `parallel_search` |
+//! | running, exporting, replaying, checking, exploring | `command`, `driver` |
 //! | output | `report`, `search_report`, `judged`, `expected`, `staleness`, `outliers`, `part_table`, `progress`, `row` |
 //!
 //! Like the page, this crate is independent of any protocol, and it uses the page's wording:
@@ -25,6 +25,7 @@ mod case;
 mod columns;
 mod command;
 pub mod diagnostics;
+mod driver;
 mod duration;
 pub mod exit;
 mod expected;
@@ -32,7 +33,6 @@ mod handed_in;
 mod judged;
 mod marks;
 mod outliers;
-mod parallel_search;
 mod part_table;
 mod progress;
 mod report;

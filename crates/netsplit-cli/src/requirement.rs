@@ -3,6 +3,7 @@
 use std::fmt;
 use std::str::FromStr;
 
+use netsplit_scenarios::measure::aggregate::Aggregate;
 use netsplit_scenarios::measure::{Measure, Unit};
 use netsplit_sim::time::SimDuration;
 
@@ -76,10 +77,11 @@ impl Requirement {
 
     /// Checks the strict value of each seed. All of them must meet the requirement, except that `recovered` is
     /// itself a share of the seeds.
-    pub(crate) fn check(&self, seeds: &[(u64, Option<f64>)]) -> Checked {
+    pub(crate) fn check(&self, runs: &Aggregate) -> Checked {
+        let seeds = Vec::from_iter(runs.values(self.measure).map(|(seed, value)| (seed, value.strict())));
         if self.measure.name() == "recovered" {
-            let sum: Option<f64> = seeds.iter().map(|(_, value)| *value).sum();
-            return self.checked(sum.map(|sum| sum / seeds.len() as f64), "");
+            let are_judged = seeds.iter().all(|(_, value)| value.is_some());
+            return self.checked(runs.estimate(self.measure).strict.filter(|_| are_judged), "");
         }
         // Nothing to measure is worse than any value.
         let badness = |value: Option<f64>| match value {
@@ -125,11 +127,17 @@ fn shown(value: f64, unit: Unit) -> String {
 
 #[cfg(test)]
 mod tests {
-    use super::{Checked, Requirement};
+    use netsplit_scenarios::measure::query::{Query, Reading, Value};
+
+    use super::{Aggregate, Checked, Requirement};
 
     fn check(text: &str, values: &[Option<f64>]) -> Checked {
-        let seeds = Vec::from_iter((0..).zip(values.iter().copied()));
-        text.parse::<Requirement>().expect("a requirement").check(&seeds)
+        let requirement: Requirement = text.parse().expect("a requirement");
+        let mut runs = Aggregate::new(&Query::whole(&[requirement.measure]));
+        for (seed, value) in (0..).zip(values) {
+            runs.add(seed, Reading { values: vec![Value::new(*value, *value)], ..Reading::default() });
+        }
+        requirement.check(&runs)
     }
 
     #[test]

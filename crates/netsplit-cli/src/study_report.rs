@@ -3,7 +3,7 @@
 use std::io::{self, Write};
 
 use anyhow::Result;
-use netsplit_explore::study::{Plan, Variable, column, has_range};
+use netsplit_explore::study::{Plan, Variable, column};
 use netsplit_explore::sweep::Form;
 use netsplit_scenarios::measure::Unit;
 use netsplit_scenarios::measure::grid::{Cell, Grid, GridAxis};
@@ -92,7 +92,7 @@ fn variable_column(variable: &Variable) -> String {
 fn measured(grid: &Grid, point: usize) -> Vec<Field> {
     let (estimate, name) = (grid.cells[point].estimate(), column(grid.measure));
     let mut fields = vec![(name.clone(), number(estimate.and_then(|estimate| estimate.value)))];
-    if has_range(grid.measure) {
+    if grid.measure.is_median() {
         let (low, high) = estimate.and_then(|estimate| estimate.range).unzip();
         fields.extend([(format!("min_{name}"), number(low)), (format!("max_{name}"), number(high))]);
     }

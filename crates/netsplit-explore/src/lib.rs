@@ -9,7 +9,8 @@
 //! | how many versions behind a read may be | [`k_staleness`] |
 //! | how often a majority is up | [`renewals`] |
 //! | queues, predicted and measured | [`queueing`] |
-//! | one scenario with many seeds | [`sweep`] |
+//! | runs at some points with some seeds, measured and aggregated | `batch` |
+//! | a table with one row for each seed | [`sweep`] |
 //! | one scenario over the values of one or two variables | `study` |
 //! | searching for a failure, and shrinking it | [`find`] |
 //! | grading a solution to an exercise | [`grade`] |
@@ -33,6 +34,8 @@
 //! ```
 #![warn(missing_docs)]
 
+#[doc(hidden)]
+pub mod batch;
 pub mod curve;
 pub mod find;
 pub mod grade;

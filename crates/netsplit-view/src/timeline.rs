@@ -1,7 +1,5 @@
 //! The timeline: marks, faults as bands, and the mapping from time to position.
 
-use std::collections::BTreeMap;
-
 use netsplit_sim::describe::Mark;
 use netsplit_sim::fault::{self, Fault, FaultKind};
 use netsplit_sim::history::Moment;

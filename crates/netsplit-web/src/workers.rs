@@ -1,15 +1,20 @@
-//! Web workers for a search. Each runs its own instance of the page's module, driven by `www/search/worker.js`.
+//! Web workers for searches and batches. Each runs its own instance of the page's module, driven by `www/search/worker.js`.
 //!
 //! | concept | file |
 //! |---|---|
+//! | doing a job's work, here and in workers | `driver.rs`, `loans.rs` |
+//! | a batch as a job | `batch.rs` |
 //! | the messages between the page and a worker | `message.rs` |
 //! | the runs that one worker owes, and what its replies mean for them | `lane.rs` |
-//! | starting workers, and keeping them between searches | `thread.rs` |
-//! | inside a worker: the search, and its binding to the script | `engine.rs`, `serve.rs` |
+//! | starting workers, and keeping them between jobs | `thread.rs` |
+//! | inside a worker: the job, and its binding to the script | `engine.rs`, `serve.rs` |
 
+pub mod batch;
+pub mod driver;
 mod engine;
 mod lane;
-mod message;
+pub mod loans;
+pub mod message;
 pub(crate) mod serve;
 mod thread;
 
@@ -18,43 +23,46 @@ use std::rc::Rc;
 
 use gloo::events::EventListener;
 use gloo::timers::callback::Timeout;
-use netsplit_explore::find::{Options, Outcome};
-use netsplit_scenarios::run_record::RunRecord;
-use wasm_bindgen_futures::spawn_local;
 use yew::Callback;
 
 use lane::{Fate, Lane};
-use message::Reply;
+use message::{JobRequest, Reply, RunRequest};
 use thread::{Setup, Thread};
 
-/// How long a worker may take to become ready. The page searches meanwhile, so a long wait costs nothing.
+/// How long a worker may take to become ready. The page makes runs meanwhile, so a long wait costs nothing.
 const START_TIMEOUT_MS: u32 = 30_000;
 
 thread_local! {
-    static LAST_SEARCH_ID: Cell<u32> = const { Cell::new(0) };
+    static LAST_JOB_ID: Cell<u32> = const { Cell::new(0) };
 }
 
 /// News from the worker with this number. A report is never emitted from within a call to the [`Pool`].
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[allow(clippy::large_enum_variant, reason = "nearly every report is an outcome")]
 pub enum Report {
     /// The worker can be given runs.
     Ready(usize),
-    /// The worker has finished a run. A panic in the run is a finding, whose replay would panic too.
-    Done(usize, Outcome),
-    /// The worker has died or never answered. Reported once for each unfinished run, or once without a run.
-    Gone(usize, Option<u64>),
+    /// The worker has finished a run.
+    Done {
+        /// The worker.
+        worker: usize,
+        /// The number of the run.
+        run: u64,
+        /// Its outcome, as JSON.
+        outcome: String,
+    },
+    /// The worker has died or never answered.
+    Gone(usize),
 }
 
-/// The workers of one search. Dropping the pool stops its work, and leaves its workers to the next pool that
+/// The workers of one job. Dropping the pool stops its work, and leaves its workers to the next pool that
 /// is started.
 pub struct Pool(Rc<Shared>);
 
 struct Shared {
     setup: Setup,
-    /// Distinguishes this search's replies from those that a worker still sends for an earlier one.
+    /// Distinguishes this job's replies from those that a worker still sends for an earlier one.
     id: u32,
-    /// The message that starts the search in a worker.
+    /// The message that starts the job in a worker.
     request: String,
     report: Callback<Report>,
     /// By worker number; empty once the pool is dropped.
@@ -74,13 +82,13 @@ struct Connection {
 }
 
 impl Pool {
-    /// Starts the search in every worker. `None` where the page may not have workers: in the single file, in a
+    /// Starts the job in every worker. `None` where the page may not have workers: in the single file, in a
     /// sandbox and in native tests.
-    pub fn start(record: &RunRecord, options: &Options, report: Callback<Report>) -> Option<Self> {
+    pub fn start(job: &JobRequest, report: Callback<Report>) -> Option<Self> {
         let setup = Setup::of_page()?;
-        let id = LAST_SEARCH_ID.get().wrapping_add(1);
-        LAST_SEARCH_ID.set(id);
-        let request = message::search(id, record, options, setup.words.as_deref());
+        let id = LAST_JOB_ID.get().wrapping_add(1);
+        LAST_JOB_ID.set(id);
+        let request = job.message(id, setup.words.as_deref());
         let shared = Rc::new(Shared { setup, id, request, report, slots: RefCell::default() });
         let slot = |worker| {
             let lane = Lane::new(worker);
@@ -94,14 +102,10 @@ impl Pool {
     }
 
     /// Gives a run to a worker that has reported `Ready` or `Done`. A worker makes its runs in order.
-    pub fn give(&self, worker: usize, run: u64) {
-        match self.0.slots.borrow_mut().get_mut(worker) {
-            Some(Slot { lane, connection: Some(connection) }) => connection.thread.post(&lane.give(run)),
-            // The caller may not have seen this worker's `Gone` yet.
-            _ => {
-                let shared = Rc::clone(&self.0);
-                spawn_local(async move { shared.emit(vec![Report::Gone(worker, Some(run))]) });
-            }
+    pub fn give(&self, worker: usize, run: RunRequest) {
+        // Without a connection, the caller is about to see this worker's `Gone`, and takes the run back.
+        if let Some(Slot { lane, connection: Some(connection) }) = self.0.slots.borrow_mut().get_mut(worker) {
+            connection.thread.post(&lane.give(run));
         }
     }
 }
@@ -116,7 +120,7 @@ impl Drop for Pool {
 }
 
 impl Shared {
-    /// Sends the search and the lane's unfinished runs to a worker, and listens for its replies.
+    /// Sends the job and the lane's unfinished runs to a worker, and listens for its replies.
     fn connect(self: &Rc<Self>, lane: &Lane, thread: Thread) -> Connection {
         thread.post(&self.request);
         lane.requests().for_each(|request| thread.post(&request));
@@ -154,7 +158,7 @@ impl Shared {
             Fate::Replaced => Thread::new(&self.setup).map(|thread| self.connect(&slot.lane, thread)),
             Fate::Gone => None,
         };
-        if slot.connection.is_some() { reports } else { slot.lane.abandon() }
+        if slot.connection.is_some() { reports } else { vec![Report::Gone(slot.lane.worker())] }
     }
 
     fn emit(&self, reports: Vec<Report>) {
@@ -170,7 +174,6 @@ mod tests {
 
     #[test]
     fn there_is_no_pool_outside_a_browser() {
-        let record = RunRecord::from_json(r#"{ "schema": 1 }"#).unwrap();
-        assert!(Pool::start(&record, &Options::default(), Callback::noop()).is_none());
+        assert!(Pool::start(&JobRequest::batch(&[]), Callback::noop()).is_none());
     }
 }

@@ -5,7 +5,7 @@ use std::io::Write;
 use std::time::Instant;
 
 use anyhow::{Context, Result};
-use netsplit_explore::find::{Finding, Options, Results, Search};
+use netsplit_explore::find::{Finding, Options, Results, Search, Trial};
 use netsplit_scenarios::fingerprint::Fingerprint;
 use netsplit_scenarios::link::{self, Position};
 use netsplit_scenarios::open::open;
@@ -14,8 +14,8 @@ use netsplit_sim::id::Step;
 use netsplit_view::story::story;
 
 use crate::arguments::FindArguments;
+use crate::driver::drive;
 use crate::exit::Exit;
-use crate::parallel_search::parallel_search;
 use crate::progress::Progress;
 use crate::search_report::{SearchReport, Shrunk};
 use crate::{diagnostics, report, source};
@@ -75,10 +75,20 @@ fn checked(arguments: &FindArguments, search: &Search, record: &RunRecord) -> Re
 }
 
 fn run_all(arguments: &FindArguments, search: &Search) -> Result<Results> {
-    let mut progress = Progress::begin();
-    let results = Results::new(search, arguments.most_runs(), arguments.shard);
-    let show = |results: &Results| progress.searched(results.runs(), results.planned(), arguments.time);
-    Ok(parallel_search(search, results, arguments.time, show)?)
+    let (begun, mut progress) = (Instant::now(), Progress::begin());
+    let mut results = Results::new(search, arguments.most_runs(), arguments.shard);
+    let mut numbers = results.clone();
+    let make = |run| search.trial(run).map(Trial::finish);
+    drive(std::iter::from_fn(|| numbers.next_run()), make, |outcomes| {
+        for outcome in outcomes {
+            results.add(outcome?);
+            progress.searched(results.runs(), results.planned(), arguments.time);
+            if results.is_over() || arguments.time.is_some_and(|limit| begun.elapsed() >= limit) {
+                break;
+            }
+        }
+        Ok(results)
+    })
 }
 
 /// Shrinks a finding, and replays the result up to its failure.

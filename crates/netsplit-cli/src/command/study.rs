@@ -2,22 +2,21 @@
 
 use std::fs::File;
 use std::io::{BufWriter, Write};
-use std::sync::{Mutex, PoisonError};
 
 use anyhow::{Context, Result, bail};
-use netsplit_explore::study::{Axis, Plan, Results, Trial, Variable, values};
+use netsplit_explore::batch::PointResults;
+use netsplit_explore::study::{Axis, Plan, Variable, values};
 use netsplit_explore::sweep::Form;
 use netsplit_scenarios::measure::Measure;
 use netsplit_scenarios::measure::grid::{Cell, Grid};
 use netsplit_scenarios::open::open;
 use netsplit_scenarios::run_record::RunRecord;
 use netsplit_view::metrics::study::{crossing, words};
-use rayon::iter::{ParallelBridge, ParallelIterator};
 
 use super::sweep::form_of;
 use crate::arguments::SweepArguments;
+use crate::driver;
 use crate::exit::Exit;
-use crate::progress::Progress;
 use crate::study_report;
 
 pub(super) fn run(
@@ -37,8 +36,8 @@ pub(super) fn run(
         Some(path) => Some((path, File::create(path).with_context(|| path.display().to_string())?)),
         None => None,
     };
-    let results = results(&plan);
-    let grids: Vec<Grid> = measures.iter().map(|measure| results.grid(&plan, *measure)).collect();
+    let results = driver::results(&plan.batch());
+    let grids: Vec<Grid> = measures.iter().map(|measure| plan.grid(&results, *measure)).collect();
     let sentences = sentences(&grids, limit);
     if grids.iter().flat_map(|grid| &grid.cells).all(|cell| matches!(cell, Cell::Invalid(_))) {
         bail!("no point can be run. {}", sentences.join(" "));
@@ -54,7 +53,8 @@ pub(super) fn run(
         study_report::tables(&plan, &grids, out)?;
         sentences.iter().try_for_each(|sentence| writeln!(out, "{sentence}"))?;
     }
-    Ok(Exit::of_run(results.has_violation(), !results.has_livelock()))
+    let is_finished = results.points.iter().all(|point| point.stopped().is_none());
+    Ok(Exit::of_run(results.points.iter().any(PointResults::has_violation), is_finished))
 }
 
 fn plan(record: &RunRecord, arguments: &SweepArguments) -> Result<Plan> {
@@ -69,19 +69,6 @@ fn plan(record: &RunRecord, arguments: &SweepArguments) -> Result<Plan> {
         );
     }
     Ok(Plan::new(record, axes, arguments.until, arguments.seeds.clone())?)
-}
-
-fn results(plan: &Plan) -> Results {
-    let shared = Mutex::new((Results::new(plan), Progress::begin()));
-    // Runs differ much in length, so each core takes the next one when it is free.
-    (0..plan.runs()).filter_map(|n| plan.run(n)).par_bridge().for_each(|(point, seed)| {
-        let sample = Trial::whole(plan, point, seed);
-        let mut guard = shared.lock().unwrap_or_else(PoisonError::into_inner);
-        let (results, progress) = &mut *guard;
-        results.add(point, sample);
-        progress.counted(results.runs(), plan.runs(), "runs");
-    });
-    shared.into_inner().unwrap_or_else(PoisonError::into_inner).0
 }
 
 /// Where the first measure crosses the limit, then the notes of all measures, each once.

@@ -6,23 +6,20 @@ use std::path::{Path, PathBuf};
 
 use anyhow::{Context, Result, ensure};
 use netsplit_checkers::search::Budget;
-use netsplit_explore::sweep::{self, Ended, Form, Outliers, Plan, Row, Seeds, Underway};
-use netsplit_scenarios::error::OpenError;
+use netsplit_explore::batch::Sample;
+use netsplit_explore::sweep::{self, Form, Outliers, Plan, Row, Seeds, Underway};
 use netsplit_scenarios::expectation::Claim;
 use netsplit_scenarios::measure::Measure;
 use netsplit_scenarios::run_record::RunRecord;
 use netsplit_sim::time::SimTime;
-use rayon::prelude::{IntoParallelIterator, ParallelIterator};
 
 use super::study;
 use crate::arguments::{SweepArguments, SweepCommand};
+use crate::driver::drive;
 use crate::exit::Exit;
 use crate::outliers;
 use crate::progress::Progress;
 use crate::source;
-
-/// Seeds per core in each batch. Rows are buffered so that they are written in order.
-const EACH: u64 = 32;
 
 pub(super) fn run(arguments: &SweepArguments, out: &mut dyn Write, err: &mut dyn Write) -> Result<Exit> {
     match (&arguments.instead, &arguments.what) {
@@ -98,10 +95,10 @@ struct SweepSummary {
 }
 
 impl SweepSummary {
-    fn add(&mut self, plan: &Plan, row: &Row) {
+    fn add(&mut self, plan: &Plan, row: &Row, sample: &Sample) {
         self.violated |= !row.violated.is_empty();
-        self.unfinished |= row.ended == Ended::Livelock;
-        self.outliers.add(plan, row);
+        self.unfinished |= sample.verdict.stopped.is_some();
+        self.outliers.add_measured(plan, row, sample);
     }
 }
 
@@ -120,18 +117,17 @@ fn rows(
     let mut progress = Progress::begin();
     let mut found = SweepSummary::default();
     out.write_all(form.head_with(plan, measures).as_bytes())?;
-    let (count, at_once) = (seeds.count(), EACH * rayon::current_num_threads() as u64);
-    for first in (0..count).step_by(at_once as usize) {
-        let some = (first..count.min(first + at_once)).into_par_iter();
-        // A run cannot move between threads, so it is booted on the thread that runs it.
-        let some = some.filter_map(|n| seeds.nth(n)).map(|seed| Underway::measured(plan, seed, measures));
-        for (row, values) in some.collect::<Result<Vec<_>, OpenError>>()? {
+    let make = |seed| Underway::measured(plan, seed, measures);
+    drive((0..).map_while(|n| seeds.nth(n)), make, |outcomes| {
+        for (done, outcome) in (1..).zip(outcomes) {
+            let (row, sample) = outcome?;
+            let values = Vec::from_iter(sample.readings[0].values.iter().map(|value| value.plain()));
             out.write_all(form.line_with(plan, &row, measures, &values).as_bytes())?;
-            found.add(plan, &row);
+            found.add(plan, &row, &sample);
+            progress.counted(done, seeds.count(), "seeds");
         }
-        progress.counted(count.min(first + at_once), count, "seeds");
-    }
-    Ok(found)
+        Ok(found)
+    })
 }
 
 fn merge(shards: &[PathBuf], file: Option<&Path>, out: &mut dyn Write) -> Result<Exit> {

@@ -61,6 +61,16 @@ fn bad_options_are_refused() {
 }
 
 #[test]
+fn both_sweeps_give_the_reason_why_a_run_stopped() {
+    let (document, rows) =
+        (file_with("swept-livelock.json", &livelock()), file_with("swept-livelock.csv", ""));
+    for options in [["--out", &rows], ["--vary", "/level=1"]] {
+        let called = netsplit(&[&["sweep", &document, "--seeds", "1"], &options[..]].concat());
+        assert!(called.code == 3 && called.out.contains("more than 10000 events at"), "{called:?}");
+    }
+}
+
+#[test]
 fn a_livelock_ends_with_three() {
     let called = netsplit(&["run", &file_with("livelock.json", &livelock())]);
     assert_eq!(called.code, 3, "{called:?}");

@@ -1,11 +1,12 @@
 //! The figures of `netsplit ask`: runs whose numbers used to mislead, load, fault rules, and output for programs.
 
+use netsplit_explore::batch::{Batch, Probe, Results, Task};
 use netsplit_scenarios::fragment::parse_fragment;
 use netsplit_scenarios::link;
 use netsplit_scenarios::measure::Measure;
 use netsplit_scenarios::open::open;
 use netsplit_sim::time::SimTime;
-use netsplit_view::answers::{OverSeeds, Question};
+use netsplit_view::answers::{Answers, Question, Report};
 use serde_json::Value;
 
 use crate::asking::ask;
@@ -154,11 +155,20 @@ fn seeds_that_run_in_pieces_give_the_text_of_the_terminal() {
     let mut run = open(&record).expect("it opens");
     run.seek(SimTime::from_millis(7_000)).expect("it runs");
     let question = Question::default();
-    let mut seeds = OverSeeds::new(&record, &*run, &question, 5);
-    while !seeds.is_done() {
-        seeds.advance(256).expect("it runs");
+    let answers = Answers::of(&*run);
+    let cells = answers.cells(&question);
+    let probe = Probe {
+        until: run.now(),
+        queries: cells.iter().map(|cell| answers.query(cell)).collect(),
+        checks: None,
+    };
+    let batch = Batch::new(vec![Task { record, probe }], "0..5".parse().expect("seeds"));
+    let mut results = Results::new(&batch);
+    for number in 0..batch.runs() {
+        let mut trial = batch.trial(number).expect("it opens");
+        results.add(number, Ok((0..u32::MAX).find_map(|_| trial.advance(256)).expect("it ends")));
     }
-    let text = seeds.answers().sentences(&question, seeds.report()).join("\n");
+    let text = answers.sentences(&question, &Report::new(&cells, &results.points[0].aggregates)).join("\n");
     assert!(text.contains(", over 5 seeds: 54 of 54 answered"), "{text}");
     assert!(ask("ask raft/leader-far-away --seeds 0..5 --until 7s").out.starts_with(&text), "{text}");
 }

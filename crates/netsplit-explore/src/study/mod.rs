@@ -6,8 +6,7 @@
 //! | how a value changes a record | `edit` |
 //! | the syntax of values | [`values`] |
 //! | the points, seeds and length of the runs | `plan` |
-//! | one run, and a whole study, in slices | `underway` |
-//! | all measures of a point, over its seeds | `results` |
+//! | one measure at all points | `results` |
 //!
 //! A variable's values are whole numbers, as in documents: nanoseconds, thousandths of a request a second, parts per
 //! million or counts. The results do not depend on the order of the runs.
@@ -16,14 +15,12 @@ mod edit;
 mod error;
 mod plan;
 mod results;
-mod underway;
 pub mod values;
 mod variable;
 
 pub use error::BadStudy;
 pub use plan::{Axis, Plan};
-pub use results::{Results, column, has_range};
-pub use underway::{Sample, Study, Trial};
+pub use results::column;
 pub use variable::Variable;
 
 #[cfg(test)]

@@ -1,14 +1,18 @@
 //! The definition of a study: its points, their seeds, and the length of each run.
 
+use std::sync::Arc;
+
 use netsplit_scenarios::link::{self, Position};
-use netsplit_scenarios::measure::Unit;
 use netsplit_scenarios::measure::grid::GridAxis;
+use netsplit_scenarios::measure::query::Query;
+use netsplit_scenarios::measure::{Measure, Unit};
 use netsplit_scenarios::run_record::RunRecord;
 use netsplit_sim::limits;
 use netsplit_sim::time::{SimDuration, SimTime};
 
 use super::edit::Edit;
 use super::{BadStudy, Variable, values};
+use crate::batch::{BadRun, Batch, Probe};
 use crate::sweep::Seeds;
 
 /// The maximum number of points.
@@ -151,11 +155,12 @@ impl Plan {
         self.points() as u64 * self.seeds()
     }
 
-    /// The point and the seed of the n-th run. All points get their first seed before any gets its second, so that
-    /// the whole picture appears early.
-    pub fn run(&self, n: u64) -> Option<(usize, u64)> {
-        let points = self.points() as u64;
-        Some(((n % points) as usize, self.seeds.nth(n / points)?))
+    /// Its runs. Each has all measures, so choosing another one needs no new runs.
+    pub fn batch(&self) -> Batch {
+        let probe = Probe { until: self.length(), queries: vec![Query::whole(Measure::ALL)], checks: None };
+        let plan = self.clone();
+        let record_of = move |point| plan.record(point, 0).map_err(|error| BadRun(error.to_string()));
+        Batch::computed(vec![probe; self.points()], Arc::new(record_of), self.seeds.clone())
     }
 
     /// The run of one point with one seed. It is validated when it is opened.

@@ -7,7 +7,8 @@ use netsplit_sim::time::SimTime;
 use serde_json::{Value, json};
 
 use super::edit::Edit;
-use super::{Axis, BadStudy, Plan, Results, Study, Trial, Variable};
+use super::{Axis, BadStudy, Plan, Variable};
+use crate::batch::Results;
 use crate::sweep::Seeds;
 
 /// One server that can answer ten requests a second, and users who send seven.
@@ -44,9 +45,15 @@ fn plan(record: &RunRecord, varied: &[(&str, &str)], seeds: u64) -> Result<Plan,
 }
 
 fn cells(plan: Plan, measure: &str) -> Vec<Cell> {
-    let mut study = Study::new(plan);
-    while study.go_on(1_000) {}
-    study.results().grid(study.plan(), measure.parse().unwrap()).cells
+    let batch = plan.batch();
+    let mut results = Results::new(&batch);
+    for run in 0..batch.runs() {
+        results.add(
+            run,
+            batch.trial(run).map(|mut trial| (0..u32::MAX).find_map(|_| trial.advance(1_000)).unwrap()),
+        );
+    }
+    plan.grid(&results, measure.parse().unwrap()).cells
 }
 
 fn estimates(plan: Plan, measure: &str) -> Vec<Estimate> {
@@ -71,12 +78,11 @@ fn a_map_shows_where_the_server_recovers() {
 #[test]
 fn neither_slices_nor_the_order_of_the_runs_change_the_results() {
     let plan = plan(&paused(), &[("workers", "1,2")], 3).unwrap();
-    let mut backwards = Results::new(&plan);
-    for (point, seed) in (0..plan.runs()).rev().filter_map(|n| plan.run(n)) {
-        backwards.add(point, Trial::whole(&plan, point, seed));
-    }
+    let batch = plan.batch();
+    let mut backwards = Results::new(&batch);
+    (0..batch.runs()).rev().for_each(|run| backwards.add(run, batch.outcome(run)));
     for measure in ["p99", "outage"] {
-        assert_eq!(backwards.grid(&plan, measure.parse().unwrap()).cells, cells(plan.clone(), measure));
+        assert_eq!(plan.grid(&backwards, measure.parse().unwrap()).cells, cells(plan.clone(), measure));
     }
 }
 

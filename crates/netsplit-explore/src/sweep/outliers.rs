@@ -7,6 +7,7 @@ use netsplit_scenarios::expectation::Answer;
 
 use super::plan::Plan;
 use super::row::{Ended, Row};
+use crate::batch::Sample;
 
 /// Seeds that are worth inspecting for the same reason.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -21,6 +22,7 @@ pub struct Outlier {
 
 /// The maximum number of seeds listed per reason.
 const NAMED: usize = 3;
+const P99: Quantile = Quantile(990_000);
 
 /// The outliers among the rows seen so far.
 #[derive(Clone, Debug, Default)]
@@ -34,19 +36,32 @@ pub struct Outliers {
 impl Outliers {
     /// Examines one row. Rows must be added in seed order.
     pub fn add(&mut self, plan: &Plan, row: &Row) {
+        let extremes = [row.latency_at(P99).unwrap_or(0), row.unanswered + row.info, row.stalest.versions];
+        self.examine(plan, row, (row.ended == Ended::Livelock).then(|| "a livelock".to_owned()), extremes);
+    }
+
+    /// The same with the measures that people are shown elsewhere, and the reason why a run stopped.
+    #[doc(hidden)]
+    pub fn add_measured(&mut self, plan: &Plan, row: &Row, sample: &Sample) {
+        let requests = &sample.readings[0].summary;
+        let extremes =
+            [requests.percentile(P99).unwrap_or_default().0, requests.failed(), row.stalest.versions];
+        self.examine(plan, row, sample.verdict.stopped.clone(), extremes);
+    }
+
+    fn examine(&mut self, plan: &Plan, row: &Row, stopped: Option<String>, extremes: [u64; 3]) {
         let violated = row.violated.iter().map(|name| format!("{name} is violated"));
         let verdicts = plan.judged().iter().zip(&row.verdicts);
         let broken = verdicts.filter(|(_, answer)| **answer == Answer::Violation);
         let broken = broken.map(|(claim, _)| format!("not {}", claim.name()));
-        let stuck = (row.ended == Ended::Livelock).then(|| "a livelock".to_owned());
-        for reason in violated.chain(broken).chain(stuck) {
+        for reason in violated.chain(broken).chain(stopped) {
             let (count, seeds) = self.wrong.entry(reason).or_default();
             *count += 1;
             if seeds.len() < NAMED {
                 seeds.push(row.seed);
             }
         }
-        for (most, number) in self.most.iter_mut().zip(extremes(row)) {
+        for (most, number) in self.most.iter_mut().zip(extremes) {
             if number > most.map_or(0, |(number, _)| number) {
                 *most = Some((number, row.seed));
             }
@@ -68,16 +83,10 @@ impl Outliers {
     }
 }
 
-/// The metrics whose maxima are tracked.
-fn extremes(row: &Row) -> [u64; 3] {
-    let slow = row.latency_at(Quantile(990_000)).unwrap_or(0);
-    [slow, row.unanswered + row.info, row.stalest.versions]
-}
-
 fn seed_label(which: usize, number: u64) -> String {
     match which {
         0 => format!("the slowest: p99 latency is {:.3} ms", number as f64 / 1e6),
-        1 => format!("the least available: {number} operations not answered"),
+        1 => format!("the least available: {number} requests not answered"),
         _ => format!("the stalest: a read {number} versions behind"),
     }
 }

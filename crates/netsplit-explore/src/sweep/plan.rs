@@ -7,9 +7,13 @@ use netsplit_scenarios::expectation::Claim;
 use netsplit_scenarios::fragment::Source;
 use netsplit_scenarios::judge;
 use netsplit_scenarios::link::{self, Position};
+use netsplit_scenarios::measure::Measure;
+use netsplit_scenarios::measure::query::Query;
 use netsplit_scenarios::open;
 use netsplit_scenarios::run_record::RunRecord;
 use netsplit_sim::encode::Digest;
+
+use crate::batch::{Checks, Probe, Task};
 
 /// A scenario and the checks to apply to each of its runs.
 #[derive(Clone, Debug)]
@@ -53,6 +57,16 @@ impl Plan {
         let mut record = self.record.clone();
         record.set_seed(seed);
         record
+    }
+
+    /// That run with its checks, and with these measures of all its requests.
+    #[doc(hidden)]
+    pub fn task(&self, seed: u64, measures: &[Measure]) -> Task {
+        let claims = self.judged.iter().map(|claim| Claim(claim.name())).collect();
+        let checks = Some(Checks { claims, steps: self.budget.0 });
+        let probe =
+            Probe { until: self.record.scenario.until, queries: vec![Query::whole(measures)], checks };
+        Task { record: self.record(seed), probe }
     }
 
     /// The fragment of the link that opens the run of one seed.

@@ -1,11 +1,11 @@
 //! The result for one seed.
 
 use netsplit_checkers::history::{History, Outcome, Time};
-use netsplit_checkers::measures::{Latencies, Quantile, Span, Stale};
+use netsplit_checkers::measures::{Latencies, Quantile, Span};
 use netsplit_scenarios::expectation::Answer;
-use netsplit_scenarios::judge;
 use netsplit_sim::encode::Digest;
-use netsplit_sim::run::Run;
+
+use crate::batch::{Sample, Trial};
 
 /// The result for one seed.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -33,7 +33,7 @@ pub struct Row {
     /// The share of operations answered, in parts per million; `None` if there were no requests.
     pub answered_ppm: Option<u32>,
     /// Latencies at [`Quantile::REPORTED`]; empty if there were no operations. Unanswered operations count
-    /// with their age.
+    /// with their age, so these can be far above those of a [`Measure`](netsplit_scenarios::measure::Measure).
     pub latency: Vec<Latency>,
     /// Reads with a known result.
     pub reads: u64,
@@ -90,34 +90,34 @@ impl Ended {
 }
 
 impl Row {
-    /// The row for a run at its cursor, without verdicts, and the run's history if it was fully retained.
-    pub(super) fn of(run: &dyn Run, seed: u64, ended: Ended) -> (Self, Option<History>) {
+    /// The row of a finished trial.
+    pub(super) fn of(trial: &Trial, sample: &Sample) -> Self {
+        let (run, verdict, stale) = (&trial.run, &sample.verdict, sample.verdict.staleness);
         let traffic = run.traffic();
         let mut row = Self {
-            seed,
-            ended,
+            seed: sample.seed,
+            ended: if verdict.stopped.is_some() { Ended::Livelock } else { Ended::Complete },
             digest: run.digest(),
             events: run.step().0,
-            violated: violated(run),
-            verdicts: Vec::new(),
+            violated: trial.violated().collect(),
+            verdicts: verdict.claims.clone(),
             ok: 0,
             fail: 0,
             info: 0,
             unanswered: 0,
             answered_ppm: None,
             latency: Vec::new(),
-            reads: 0,
-            stale_reads: 0,
-            stalest: Stalest::default(),
+            reads: stale.reads,
+            stale_reads: stale.stale_reads,
+            stalest: Stalest { versions: stale.versions, time: Span(stale.nanos) },
             messages: traffic.iter().map(|kind| u64::from(kind.messages)).sum(),
             bytes: traffic.iter().map(|kind| kind.bytes).sum(),
         };
-        let history = judge::history(run, run.step());
-        match &history {
+        match &trial.history {
             Some(history) => row.measure(history, Time(run.now().0)),
             None => row.ended = Ended::TooMany,
         }
-        (row, history)
+        row
     }
 
     fn measure(&mut self, history: &History, by: Time) {
@@ -136,28 +136,10 @@ impl Row {
             Some(Latency { quantile, nanos: percentile.span.0, at_least: percentile.at_least })
         });
         self.latency = reported.collect();
-        for read in Stale::reads(history) {
-            self.reads += 1;
-            self.stale_reads += u64::from(read.versions > 0);
-            self.stalest.versions = self.stalest.versions.max(read.versions);
-            self.stalest.time = self.stalest.time.max(read.time);
-        }
     }
 
     /// The latency at a quantile, in nanoseconds.
     pub fn latency_at(&self, quantile: Quantile) -> Option<u64> {
         self.latency.iter().find(|latency| latency.quantile == quantile).map(|latency| latency.nanos)
     }
-}
-
-fn violated(run: &dyn Run) -> Vec<&'static str> {
-    let properties = run.about().properties;
-    let mut found: Vec<u16> = run.violations().iter().map(|(_, violation)| violation.property).collect();
-    found.sort_unstable();
-    found.dedup();
-    found
-        .into_iter()
-        .filter_map(|index| properties.get(usize::from(index)))
-        .map(|property| property.name)
-        .collect()
 }

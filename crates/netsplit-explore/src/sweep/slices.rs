@@ -1,10 +1,10 @@
-//! Runs a sweep in slices, so that the page can draw frames in between.
+//! Runs a sweep in slices, on the calling thread.
 
 use netsplit_scenarios::error::OpenError;
 
+use super::Seeds;
 use super::plan::Plan;
 use super::row::Row;
-use super::seeds::Seeds;
 use super::underway::Underway;
 
 /// A sweep in progress. Dropping it cancels it.

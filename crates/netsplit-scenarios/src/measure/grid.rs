@@ -52,7 +52,7 @@ pub struct Estimate {
     /// The seed of the median run.
     pub seed: u64,
     /// What casts doubt on the value, such as a violated property.
-    pub warnings: Vec<&'static str>,
+    pub warnings: Vec<String>,
 }
 
 impl Cell {

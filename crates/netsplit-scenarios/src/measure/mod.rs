@@ -3,12 +3,16 @@
 //!
 //! All of them are computed from a run's [`Telemetry`], so they need no history.
 
+#[doc(hidden)]
+pub mod aggregate;
 mod breakdown;
 mod faults;
 #[doc(hidden)]
 pub mod grid;
 mod named;
 mod outage;
+#[doc(hidden)]
+pub mod query;
 mod recovery;
 mod series;
 mod summary;
@@ -21,6 +25,7 @@ use netsplit_sim::load::Load;
 use netsplit_sim::run::Run;
 use netsplit_sim::telemetry::{Group, InFlight, Interval, Telemetry};
 use netsplit_sim::time::SimTime;
+use serde::{Deserialize, Serialize};
 
 pub use breakdown::answered_and_failed;
 pub use faults::FaultPeriod;
@@ -34,7 +39,7 @@ pub use summary::Summary;
 const NEVER: SimTime = SimTime(u64::MAX);
 
 /// Selects requests. The default selects all.
-#[derive(Clone, Debug, Default, PartialEq, Eq)]
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[non_exhaustive]
 pub struct Selection {
     /// `Some(true)` for reads only, `Some(false)` for all other requests.
@@ -68,7 +73,7 @@ impl Selection {
 }
 
 /// A part of a run. Faults are numbered as in [`Measurements::faults`].
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[non_exhaustive]
 pub enum Period {
     /// The whole run; with a load, after its warm-up.
@@ -80,6 +85,15 @@ pub enum Period {
     During(usize),
     /// From its end to the next fault.
     After(usize),
+}
+
+impl Period {
+    fn fault(self) -> Option<usize> {
+        match self {
+            Self::Whole => None,
+            Self::Before(fault) | Self::During(fault) | Self::After(fault) => Some(fault),
+        }
+    }
 }
 
 /// The requests and the servers' load of a run, up to its cursor.

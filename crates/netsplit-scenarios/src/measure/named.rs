@@ -7,6 +7,7 @@ use netsplit_checkers::measures::Quantile;
 use netsplit_sim::load::Load;
 use netsplit_sim::time::SimTime;
 use netsplit_words::{say, told, word};
+use serde::{Deserialize, Deserializer, Serialize, Serializer, de};
 
 use super::summary::seconds;
 use super::{Measurements, Period, Recovery, Selection, Summary};
@@ -121,6 +122,13 @@ impl Measure {
         self.is_latency() || matches!(self.source, Source::Requests(_))
     }
 
+    /// Whether its value over many runs is their median. Latencies and rates are instead those of all requests
+    /// together, and `recovered` is the share of the runs.
+    #[doc(hidden)]
+    pub fn is_median(self) -> bool {
+        !self.is_of_summary() && self.name != "recovered"
+    }
+
     /// Like [`of_summary`](Self::of_summary), for a threshold: a failed request is infinitely slow.
     pub fn strict_of_summary(self, summary: &Summary) -> Option<f64> {
         match self.source {
@@ -139,15 +147,24 @@ impl PartialEq for Measure {
 
 impl Eq for Measure {}
 
+impl Serialize for Measure {
+    fn serialize<S: Serializer>(&self, to: S) -> Result<S::Ok, S::Error> {
+        to.serialize_str(self.name)
+    }
+}
+
+impl<'de> Deserialize<'de> for Measure {
+    fn deserialize<D: Deserializer<'de>>(from: D) -> Result<Self, D::Error> {
+        String::deserialize(from)?.parse().map_err(de::Error::custom)
+    }
+}
+
 impl Measurements {
     /// A measure's value; `None` if there is nothing to measure. Outage and recovery are those of the period's
     /// fault. For the whole run they are the longest outage and the recovery from the last fault. The time to
     /// recover is infinite if the system has not recovered.
     pub fn value(&self, measure: Measure, selection: &Selection, period: Period) -> Option<f64> {
-        let fault = match period {
-            Period::Whole => None,
-            Period::Before(fault) | Period::During(fault) | Period::After(fault) => Some(fault),
-        };
+        let fault = period.fault();
         match measure.source {
             Source::Outage => {
                 let length = self.outage(selection, fault).map_or(0.0, |outage| seconds(outage.length));

@@ -3,6 +3,7 @@
 use netsplit_checkers::measures::Quantile;
 use netsplit_sim::telemetry::{Gap, Group};
 use netsplit_sim::time::{SimDuration, SimTime};
+use serde::{Deserialize, Serialize};
 
 use super::{FaultPeriod, Measurements, NEVER, Selection, Summary};
 
@@ -15,7 +16,7 @@ const NEVER_SLOW: SimDuration = SimDuration::from_millis(50);
 const SLOW_WITHOUT_BASELINE: SimDuration = SimDuration::from_secs(1);
 
 /// A period in which requests were waiting and none was answered, for unusually long.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[non_exhaustive]
 pub struct Outage {
     /// When the first request began to wait, but not before the fault.

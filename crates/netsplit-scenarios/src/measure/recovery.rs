@@ -2,6 +2,7 @@
 
 use netsplit_sim::telemetry::InFlight;
 use netsplit_sim::time::{SimDuration, SimTime};
+use serde::{Deserialize, Serialize};
 
 use super::outage::slow;
 use super::{FaultPeriod, Measurements, NEVER, Selection, Summary};
@@ -12,7 +13,7 @@ const TOLERANCE: f64 = 0.05;
 const LUCK: f64 = 0.01;
 
 /// How a system came out of a fault. Times count from the end of the fault, or from its start if it has not ended.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[non_exhaustive]
 pub enum Recovery {
     /// From then on, requests neither failed nor were slow more often than before the first fault.

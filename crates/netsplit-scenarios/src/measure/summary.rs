@@ -3,9 +3,10 @@
 use netsplit_checkers::measures::Quantile;
 use netsplit_sim::telemetry::{Counts, Histogram};
 use netsplit_sim::time::SimDuration;
+use serde::{Deserialize, Serialize};
 
 /// What became of the requests of some period. Each is answered, failed or in flight.
-#[derive(Clone, Debug, Default, PartialEq, Eq)]
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[non_exhaustive]
 pub struct Summary {
     /// For each answered request, the time from its arrival to its answer, across all attempts.

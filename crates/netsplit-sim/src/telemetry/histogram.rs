@@ -1,6 +1,8 @@
 //! A sparse histogram of durations. A run has thousands of them and copies them into its keyframes, so the
 //! dense arrays of HdrHistogram would be too large.
 
+use serde::{Deserialize, Serialize};
+
 use crate::footprint::Footprint;
 use crate::time::SimDuration;
 
@@ -8,7 +10,7 @@ use crate::time::SimDuration;
 const BITS: u32 = 8;
 
 /// A multiset of durations.
-#[derive(Clone, Debug, Default, PartialEq, Eq)]
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Histogram {
     /// The longest duration and the count of each bucket that is not empty, ascending.
     buckets: Vec<(SimDuration, u64)>,

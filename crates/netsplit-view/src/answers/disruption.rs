@@ -1,5 +1,6 @@
 //! Outage and recovery as sentences, for one run or for many seeds.
 
+use netsplit_scenarios::measure::aggregate::median;
 use netsplit_scenarios::measure::{Outage, Recovery};
 use netsplit_sim::time::SimDuration;
 use netsplit_words::say;
@@ -31,28 +32,18 @@ pub(super) enum Horizon {
 }
 
 impl Disruption {
-    pub(super) fn of(outage: Option<Outage>, recovery: Recovery) -> Self {
-        let recovered = match recovery {
-            Recovery::After(time) | Recovery::Slower(time) => Some(time),
-            _ => None,
-        };
-        Self {
-            runs: 1,
-            outages: Vec::from_iter(outage.map(|outage| outage.length)),
-            is_down: outage.is_some_and(|outage| !outage.is_over),
-            recoveries: Vec::from_iter(recovered),
-            slower: u64::from(matches!(recovery, Recovery::Slower(_))),
-            failing: u64::from(recovery == Recovery::Never),
+    pub(super) fn of(runs: u64, each: impl Iterator<Item = (Option<Outage>, Recovery)>) -> Self {
+        let mut all = Self { runs, ..Self::default() };
+        for (outage, recovery) in each {
+            all.outages.extend(outage.map(|outage| outage.length));
+            all.is_down |= outage.is_some_and(|outage| !outage.is_over);
+            if let Recovery::After(time) | Recovery::Slower(time) = recovery {
+                all.recoveries.push(time);
+            }
+            all.slower += u64::from(matches!(recovery, Recovery::Slower(_)));
+            all.failing += u64::from(recovery == Recovery::Never);
         }
-    }
-
-    pub(super) fn merge(&mut self, other: &Self) {
-        self.runs += other.runs;
-        self.outages.extend(&other.outages);
-        self.is_down |= other.is_down;
-        self.recoveries.extend(&other.recoveries);
-        self.slower += other.slower;
-        self.failing += other.failing;
+        all
     }
 
     /// `Writes were unavailable for 1.8 s (1.4 to 2.4 s over 100 seeds).` `None` if there is neither an outage nor a
@@ -110,7 +101,7 @@ impl Disruption {
         let mut times = times.to_vec();
         times.sort_unstable();
         let [least, most] = [*times.first()?, *times.last()?].map(rounded);
-        let median = rounded(times[(times.len() - 1) / 2]);
+        let median = rounded(median(&times)?);
         let least = match (least.split_once(' '), most.split_once(' ')) {
             (Some((number, unit)), Some((_, other))) if unit == other || number == "0" => number,
             _ => least.as_str(),
@@ -160,8 +151,7 @@ mod tests {
     }
 
     fn recovery(seeds: &[Recovery], horizon: Horizon) -> String {
-        let mut all = Disruption::default();
-        seeds.iter().for_each(|seed| all.merge(&Disruption::of(None, *seed)));
+        let all = Disruption::of(seeds.len() as u64, seeds.iter().map(|seed| (None, *seed)));
         all.recovery("after the pause", horizon).join(" ")
     }
 

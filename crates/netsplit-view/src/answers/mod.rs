@@ -9,13 +9,13 @@ mod faults;
 mod figures;
 mod question;
 mod report;
-mod seeds;
 mod sentence;
 
 use std::collections::{BTreeMap, BTreeSet};
 
 use netsplit_checkers::measures::Quantile;
-use netsplit_scenarios::measure::{Measure, Measurements, Period, Selection};
+use netsplit_scenarios::measure::query::Query;
+use netsplit_scenarios::measure::{Measurements, Period, Selection};
 use netsplit_sim::conditions::regions::Regions;
 use netsplit_sim::id::{NodeId, Topology};
 use netsplit_sim::run::Run;
@@ -29,8 +29,6 @@ pub use figures::Figures;
 pub use question::{BadQuestion, Clients, Operations, Phase, Question, Split};
 #[doc(hidden)]
 pub use report::Report;
-#[doc(hidden)]
-pub use seeds::{OverSeeds, SeedError};
 
 /// The median.
 pub const P50: Quantile = Quantile(500_000);
@@ -129,20 +127,23 @@ impl Answers {
 
     /// The statistics for the requests that a question selects.
     pub fn figures(&self, question: &Question) -> Figures {
-        let summary = |period| Figures::of(self.measurements.summary(&self.selection(question), period));
-        self.period(question).map(summary).unwrap_or_default()
+        let query = Query { with_disruption: false, ..self.query(question) };
+        Figures::of(self.measurements.read(&query).summary)
     }
 
-    /// [`Measurements::value`] for those requests.
+    /// What must be measured to answer a question, in this run or with another seed.
     #[doc(hidden)]
-    pub fn value(&self, measure: Measure, question: &Question) -> Option<f64> {
-        self.measurements.value(measure, &self.selection(question), self.period(question)?)
-    }
-
-    /// [`Measurements::strict_value`] for those requests.
-    #[doc(hidden)]
-    pub fn strict_value(&self, measure: Measure, question: &Question) -> Option<f64> {
-        self.measurements.strict_value(measure, &self.selection(question), self.period(question)?)
+    pub fn query(&self, question: &Question) -> Query {
+        let fault = question.fault.unwrap_or(usize::MAX);
+        let period = match question.phase {
+            Phase::Before => Period::Before(fault),
+            Phase::During => Period::During(fault),
+            Phase::After => Period::After(fault),
+            Phase::Whole => Period::Whole,
+        };
+        // The phases before and after a fault share the disruption of the one during it.
+        let with_disruption = matches!(question.phase, Phase::During | Phase::Whole);
+        Query { selection: self.selection(question), period, measures: Vec::new(), with_disruption }
     }
 
     fn selection(&self, question: &Question) -> Selection {
@@ -154,16 +155,5 @@ impl Answers {
             Clients::One(id) => Some(BTreeSet::from([id])),
         };
         Selection::new(reads, clients)
-    }
-
-    /// `None` for a phase of a fault in a run that has none.
-    fn period(&self, question: &Question) -> Option<Period> {
-        let fault = self.fault_of(question);
-        match question.phase {
-            Phase::Before => fault.map(Period::Before),
-            Phase::During => fault.map(Period::During),
-            Phase::After => fault.map(Period::After),
-            Phase::Whole => Some(Period::Whole),
-        }
     }
 }

@@ -1,6 +1,6 @@
 //! Everything that is shown for a question, for one run or merged over many seeds.
 
-use netsplit_scenarios::measure::Recovery;
+use netsplit_scenarios::measure::aggregate::Aggregate;
 use netsplit_sim::limits;
 use netsplit_sim::time::SimTime;
 use netsplit_words::say;
@@ -23,25 +23,19 @@ pub struct Report {
 struct Cell {
     question: Question,
     figures: Figures,
-    /// Only during the fault and for the whole run. The phases before and after it share the former.
-    disruption: Option<Disruption>,
+    disruption: Disruption,
 }
 
 impl Report {
-    /// Adds the report of another seed, which must be of the same cells.
-    pub fn merge(&mut self, other: Self) {
-        if self.runs == 0 {
-            *self = other;
-            return;
-        }
-        for (own, other) in self.cells.iter_mut().zip(&other.cells) {
-            own.figures.merge(&other.figures);
-            if let (Some(own), Some(other)) = (&mut own.disruption, &other.disruption) {
-                own.merge(other);
-            }
-        }
-        self.runs += other.runs;
-        self.load_stopped = self.load_stopped.into_iter().chain(other.load_stopped).min();
+    /// Takes one aggregate for the [query](Answers::query) of each cell.
+    pub fn new(cells: &[Question], aggregates: &[Aggregate]) -> Self {
+        let cell = |(question, all): (&Question, &Aggregate)| Cell {
+            question: *question,
+            figures: Figures::of(all.pooled.clone()),
+            disruption: Disruption::of(all.runs(), all.disruptions.values().copied()),
+        };
+        let (runs, load_stopped) = aggregates.first().map_or((0, None), |all| (all.runs(), all.load_stopped));
+        Self { cells: cells.iter().zip(aggregates).map(cell).collect(), runs, load_stopped }
     }
 
     /// The number of runs in it.
@@ -60,7 +54,7 @@ impl Report {
 
     fn disruption(&self, question: &Question) -> Option<&Disruption> {
         let phase = if question.phase == Phase::Whole { Phase::Whole } else { Phase::During };
-        self.cell(&Question { phase, ..*question })?.disruption.as_ref()
+        self.cell(&Question { phase, ..*question }).map(|cell| &cell.disruption)
     }
 }
 
@@ -81,17 +75,13 @@ impl Answers {
 
     /// Measures the cells in this run.
     pub fn report(&self, cells: &[Question]) -> Report {
-        let cell = |question: &Question| Cell {
-            question: *question,
-            figures: self.figures(question),
-            disruption: matches!(question.phase, Phase::During | Phase::Whole)
-                .then(|| self.disruption(question)),
+        let aggregate = |question: &Question| {
+            let query = self.query(question);
+            let mut one = Aggregate::new(&query);
+            one.add(0, self.measurements.read(&query));
+            one
         };
-        Report {
-            cells: cells.iter().map(cell).collect(),
-            runs: 1,
-            load_stopped: self.measurements.load_stopped(),
-        }
+        Report::new(cells, &Vec::from_iter(cells.iter().map(aggregate)))
     }
 
     /// The answer: how the requests fared and, if there is something to say, their outage and recovery.
@@ -145,13 +135,6 @@ impl Answers {
             )
         });
         warm_up.into_iter().chain(seeds).collect()
-    }
-
-    fn disruption(&self, question: &Question) -> Disruption {
-        let selection = self.selection(question);
-        let fault = self.fault_of(question).filter(|_| question.phase != Phase::Whole);
-        let recovery = self.recovering_from(question).map(|it| self.measurements.recovery(&selection, it));
-        Disruption::of(self.measurements.outage(&selection, fault), recovery.unwrap_or(Recovery::Unknown))
     }
 
     /// The question's fault, or for the whole run the last one, as for the measure `recovery`.

@@ -12,9 +12,9 @@ use netsplit_view::format;
 use netsplit_words::say;
 use yew::prelude::{Callback, Html, MouseEvent, classes, hook, html, use_effect_with, use_force_update};
 
-use super::driver::use_driver;
 use super::job::{Job, Status};
 use super::runs::Runs;
+use super::use_driver;
 use super::{SharedJob, automatic};
 use crate::browser;
 use crate::button::{ButtonStyle, button};

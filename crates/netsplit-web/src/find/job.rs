@@ -17,6 +17,9 @@ use super::runs::Runs;
 use crate::frame::Again;
 use crate::model::teaching::wall_lines::with_wall_lines;
 use crate::session::{FoundRun, with_protocol_of};
+use crate::workers::driver::Work;
+use crate::workers::loans::Loans;
+use crate::workers::message::{JobRequest, RunRequest};
 
 /// Steps per piece of work. A step of a script can take 0.2 ms, and one of a compiled protocol a hundredth of that.
 const SCRIPT_PIECE: u32 = 8;
@@ -212,6 +215,39 @@ impl Job {
             }
         };
         Ok(true)
+    }
+}
+
+impl Work for Job {
+    fn is_busy(&self) -> bool {
+        self.is_busy()
+    }
+
+    fn advance(&mut self) -> Again {
+        self.advance()
+    }
+
+    fn has_runs(&self) -> bool {
+        matches!(self.status(), Status::Searching(_))
+    }
+
+    fn request(&self) -> JobRequest {
+        JobRequest::search(&self.subject, &self.options)
+    }
+
+    fn loans(&mut self) -> Option<&mut Loans> {
+        self.runs_mut().map(|runs| &mut runs.loans)
+    }
+
+    fn lend(&mut self) -> Option<(usize, RunRequest)> {
+        self.runs_mut()?.lend().map(|(worker, run)| (worker, RunRequest::new(run, None)))
+    }
+
+    fn receive(&mut self, worker: usize, _run: u64, outcome: &str) -> serde_json::Result<()> {
+        if let Some(runs) = self.runs_mut() {
+            runs.receive(worker, serde_json::from_str(outcome)?);
+        }
+        Ok(())
     }
 }
 

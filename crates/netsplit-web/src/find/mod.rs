@@ -3,15 +3,13 @@
 //! | concept | module |
 //! |---|---|
 //! | one search, from its first run to the story of its finding | [`job`] |
-//! | which runs are made by workers, and which here | [`runs`] |
-//! | doing a job's work in slices, while a component shows it | `driver` |
+//! | its numbered runs | [`runs`] |
 //! | the panel *Find a run*, and its choices | `panel`, `form` |
 //! | the search that the Code panel starts by itself | [`automatic`], `code_verdict` |
 //! | the story of a found run | `story` |
 
 pub mod automatic;
 pub(crate) mod code_verdict;
-mod driver;
 mod form;
 pub mod job;
 pub(crate) mod panel;
@@ -22,12 +20,13 @@ use std::cell::RefCell;
 use std::rc::Rc;
 
 use netsplit_words::say;
-use yew::prelude::{Callback, Html, MouseEvent, html};
+use yew::prelude::{Callback, Html, MouseEvent, hook, html, use_effect_with, use_force_update};
 
 use self::job::Job;
 use crate::model::Model;
 use crate::msg::{Msg, Panel};
 use crate::stage_contract::AppHandle;
+use crate::workers::driver::drive;
 
 /// The latest searches. They outlive their panels, so a search continues when its panel is shown again.
 #[derive(Default)]
@@ -60,6 +59,23 @@ impl SharedJob {
             app.send(Msg::ShowFound(found));
         }
     }
+}
+
+/// Advances the job and redraws the component. The work pauses when the component is removed or passes another job.
+#[hook]
+fn use_driver(app: &AppHandle, job: Option<SharedJob>) {
+    let (app, redraw) = (app.clone(), use_force_update());
+    let job = job.filter(|job| job.0.borrow().is_busy());
+    use_effect_with(job, move |job| {
+        let slices = job.clone().map(|job| {
+            let shown = job.clone();
+            drive(job.0, move || {
+                shown.deliver(&app);
+                redraw.force_update();
+            })
+        });
+        move || drop(slices)
+    });
 }
 
 /// The button that opens the panel; empty where the page allows no search.

@@ -11,10 +11,10 @@ use yew::prelude::{
 };
 
 use super::automatic::default_options;
-use super::driver::use_driver;
 use super::job::{Job, Status};
 use super::runs::Runs;
 use super::story::{self, found_story};
+use super::use_driver;
 use super::{SharedJob, form};
 use crate::browser;
 use crate::button::{ButtonStyle, button};

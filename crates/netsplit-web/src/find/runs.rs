@@ -1,26 +1,18 @@
-//! The numbered runs of a search: lent to workers while any is ready, and otherwise made on this thread.
-
-use std::collections::{BTreeMap, BTreeSet};
+//! The numbered runs of a search.
 
 use netsplit_explore::find::{FindError, Outcome, Results, Search, Trial};
 use netsplit_explore::sweep::Shard;
 
-/// A worker's queue lasts about this long, so that it has work while the page draws a frame.
-const QUEUE_MS: u64 = 20;
-const SHORTEST_QUEUE: u64 = 2;
-const LONGEST_QUEUE: u64 = 64;
+use crate::workers::loans::Loans;
 
 /// The runs of one search.
 pub struct Runs {
     search: Search,
     results: Results,
-    /// The workers that are ready, each with the runs that it has not finished.
-    lent: BTreeMap<usize, BTreeSet<u64>>,
-    /// Runs whose worker is gone. Later runs do not count until these are made.
-    returned: BTreeSet<u64>,
+    /// Those that workers are making.
+    pub loans: Loans,
     /// The run under way on this thread.
     trial: Option<Trial>,
-    elapsed_ms: f64,
 }
 
 impl Runs {
@@ -28,10 +20,8 @@ impl Runs {
         Self {
             results: Results::new(&search, count, Shard::WHOLE),
             search,
-            lent: BTreeMap::new(),
-            returned: BTreeSet::new(),
+            loans: Loans::default(),
             trial: None,
-            elapsed_ms: 0.0,
         }
     }
 
@@ -47,51 +37,25 @@ impl Runs {
 
     /// Runs per second.
     pub fn rate(&self) -> u64 {
-        (self.results.runs() as f64 * 1_000.0 / self.elapsed_ms.max(1.0)) as u64
-    }
-
-    /// Adds real time that the runs have taken.
-    pub fn spend(&mut self, millis: f64) {
-        self.elapsed_ms += millis;
-    }
-
-    /// Called when a worker can take runs.
-    pub fn add_worker(&mut self, worker: usize) {
-        self.lent.entry(worker).or_default();
-    }
-
-    /// Called when a worker is gone. Its unfinished runs are made elsewhere.
-    pub fn remove_worker(&mut self, worker: usize) {
-        self.returned.extend(self.lent.remove(&worker).unwrap_or_default());
-    }
-
-    /// Called when all workers are stopped.
-    pub fn remove_workers(&mut self) {
-        self.returned.extend(std::mem::take(&mut self.lent).into_values().flatten());
+        self.loans.rate(self.results.runs())
     }
 
     /// Counts a worker's outcome, unless the run has been taken from that worker.
     pub fn receive(&mut self, worker: usize, outcome: Outcome) {
-        if self.lent.get_mut(&worker).is_some_and(|queue| queue.remove(&outcome.run)) {
+        if self.loans.settle(worker, outcome.run) {
             self.results.add(outcome);
         }
     }
 
-    /// Lends the next run to the worker with the shortest queue. Returns both, or `None` if all queues are full
-    /// or no run is left.
+    /// See [`Loans::lend`].
     pub fn lend(&mut self) -> Option<(usize, u64)> {
-        let full = (self.rate() * QUEUE_MS / 1_000).clamp(SHORTEST_QUEUE, LONGEST_QUEUE) as usize;
-        let with_room = self.lent.iter_mut().filter(|(_, queue)| queue.len() < full);
-        let (worker, queue) = with_room.min_by_key(|(_, queue)| queue.len())?;
-        let run = self.returned.pop_first().or_else(|| self.results.next_run())?;
-        queue.insert(run);
-        Some((*worker, run))
+        self.loans.lend(self.results.runs(), || self.results.next_run())
     }
 
     /// Takes at most this many steps on this thread. Returns whether there was anything to do here.
     pub(super) fn advance(&mut self, steps: u32) -> Result<bool, FindError> {
-        if self.trial.is_none() && self.lent.is_empty() {
-            let run = self.returned.pop_first().or_else(|| self.results.next_run());
+        if self.trial.is_none() {
+            let run = self.loans.keep(|| self.results.next_run());
             self.trial = run.map(|run| self.search.trial(run)).transpose()?;
         }
         let Some(trial) = &mut self.trial else { return Ok(false) };

@@ -1,13 +1,14 @@
-//! Runs the scenario over many seeds, in slices, and shows the distributions of its metrics with links to
+//! Runs the scenario over many seeds, and shows the distributions of its metrics with links to
 //! outlier seeds.
 
-use std::cell::RefCell;
+use std::error::Error;
 use std::rc::Rc;
 
-use netsplit_checkers::measures::Quantile;
 use netsplit_checkers::search::Budget;
-use netsplit_explore::sweep::{Ended, Plan, Row, Seeds, Sweep};
+use netsplit_explore::batch::{Batch, PointResults, Verdict};
+use netsplit_explore::sweep::{Plan, Seeds};
 use netsplit_scenarios::expectation::{Answer, Claim};
+use netsplit_scenarios::measure::Measure;
 use netsplit_scenarios::run_record::RunRecord;
 use netsplit_view::drawing::plot::bar;
 use netsplit_view::format;
@@ -19,10 +20,9 @@ use super::plot::{figure, plot};
 use crate::button::{ButtonStyle, button};
 use crate::decimal::percent;
 use crate::drawing::part;
-use crate::frame::{self, Again};
 use crate::msg::Msg;
-use crate::slices::{self, SliceLoop};
 use crate::stage_contract::AppHandle;
+use crate::workers::batch::BatchJob;
 
 /// The seed counts that the user can choose.
 const COUNTS: [u64; 4] = [100, 300, 1_000, 3_000];
@@ -30,10 +30,6 @@ const COUNTS: [u64; 4] = [100, 300, 1_000, 3_000];
 const LINEARIZABLE: Claim = Claim("linearizable");
 /// The step budget for one check of one history.
 const BUDGET: Budget = Budget(20_000);
-/// Events per unit of work, which takes a fraction of a millisecond.
-const PIECE: u32 = 256;
-/// Minimum interval between redraws while results come in.
-const CALM_MS: f64 = 250.0;
 
 /// The properties of the seed sweep component.
 #[derive(Clone, PartialEq, Properties)]
@@ -54,18 +50,13 @@ pub(super) fn without_seed(record: &RunRecord) -> RunRecord {
 /// The component that runs one scenario over many seeds.
 pub struct ManySeeds {
     count: u64,
-    work: Rc<RefCell<Work>>,
-    drawn_at: f64,
-    slices: SliceLoop,
+    /// The sweep, or why it could not start.
+    sweep: Option<Result<Sweep, Box<dyn Error>>>,
 }
 
-/// The sweep, and whether it is running.
-#[derive(Default)]
-struct Work {
-    sweep: Option<Sweep>,
-    runs: bool,
-    /// The error that prevented or stopped the sweep.
-    wrong: Option<String>,
+struct Sweep {
+    plan: Plan,
+    job: BatchJob,
 }
 
 /// A message to the component.
@@ -76,93 +67,59 @@ pub enum SeedsMsg {
     Begin,
     /// Stops the sweep and keeps the results so far.
     Cancel,
-    /// A slice has finished; carries whether another is needed.
-    Sliced(Again),
+    /// More runs have ended.
+    Progress,
 }
 
 impl Component for ManySeeds {
     type Message = SeedsMsg;
     type Properties = SeedsProps;
 
-    fn create(ctx: &Context<Self>) -> Self {
-        let work: Rc<RefCell<Work>> = Rc::default();
-        let (done, link) = (work.clone(), ctx.link().clone());
-        let slices = SliceLoop::new(move || {
-            let again = slices::slice(|| done.borrow_mut().piece(), &frame::clock);
-            link.send_message(SeedsMsg::Sliced(again));
-            again
-        });
-        Self { count: COUNTS[0], work, drawn_at: 0.0, slices }
+    fn create(_ctx: &Context<Self>) -> Self {
+        Self { count: COUNTS[0], sweep: None }
     }
 
     fn update(&mut self, ctx: &Context<Self>, heard: SeedsMsg) -> bool {
         match heard {
             SeedsMsg::Count(count) => self.count = count,
-            SeedsMsg::Begin => self.begin(&ctx.props().record),
-            SeedsMsg::Cancel => self.work.borrow_mut().runs = false,
-            SeedsMsg::Sliced(Again::Yes) if frame::clock() - self.drawn_at < CALM_MS => return false,
-            SeedsMsg::Sliced(_) => self.drawn_at = frame::clock(),
+            SeedsMsg::Begin => {
+                if let Ok(sweep) = self.sweep.insert(sweep(&ctx.props().record, self.count)) {
+                    sweep.job.resume(ctx.link().callback(|()| SeedsMsg::Progress));
+                }
+            }
+            SeedsMsg::Cancel => self.sweep.iter_mut().flatten().for_each(|sweep| sweep.job.cancel()),
+            SeedsMsg::Progress => {}
         }
         true
     }
 
     fn changed(&mut self, _ctx: &Context<Self>, _old: &SeedsProps) -> bool {
-        *self.work.borrow_mut() = Work::default();
+        self.sweep = None;
         true
     }
 
     fn view(&self, ctx: &Context<Self>) -> Html {
-        let work = self.work.borrow();
-        let content = html! {
-            <>
-                { self.tools(ctx, &work) }
-                if let Some(wrong) = &work.wrong {
-                    <p role="alert">{ wrong }</p>
-                }
-                if let Some(sweep) = &work.sweep {
-                    { distributions(&ctx.props().app, sweep) }
-                }
-            </>
+        let results = match &self.sweep {
+            Some(Ok(Sweep { plan, job })) => distributions(&ctx.props().app, plan, &job.results().points[0]),
+            Some(Err(error)) => alert(&**error),
+            None => Html::default(),
         };
+        let content = html! { <>{ self.tools(ctx) }{ results }</> };
         figure("metric-seeds", word!("Over many seeds"), content)
     }
 }
 
-impl Work {
-    /// Advances the sweep by one unit of work.
-    fn piece(&mut self) -> Again {
-        let Some(sweep) = self.sweep.as_mut().filter(|_| self.runs) else { return Again::No };
-        match sweep.go_on(PIECE) {
-            Ok(progress) => self.runs = !progress.is_over(),
-            Err(error) => {
-                self.runs = false;
-                self.wrong = Some(say!("{error}.", error = format::capital(&error.to_string())));
-            }
-        }
-        if self.runs { Again::Yes } else { Again::No }
-    }
-}
-
 impl ManySeeds {
-    fn begin(&mut self, record: &RunRecord) {
-        let (sweep, wrong) = match sweep(record, self.count) {
-            Ok(sweep) => (Some(sweep), None),
-            Err(wrong) => (None, Some(wrong)),
-        };
-        *self.work.borrow_mut() = Work { runs: sweep.is_some(), sweep, wrong };
-        self.slices.start();
-    }
-
-    fn tools(&self, ctx: &Context<Self>, work: &Work) -> Html {
+    fn tools(&self, ctx: &Context<Self>) -> Html {
         let link = ctx.link();
         let onchange = link.batch_callback(|event: Event| {
             let select = event.target_dyn_into::<web_sys::HtmlSelectElement>()?;
             select.value().parse().ok().map(SeedsMsg::Count)
         });
-        let done = work.sweep.as_ref().map_or(0, |sweep| sweep.rows().len() as u64);
+        let running = self.sweep.iter().flatten().find(|sweep| sweep.job.is_busy());
         html! {
             <div class="seeds-tools">
-                if work.runs {
+                if let Some(done) = running.map(|sweep| sweep.job.results().runs()) {
                     <progress max={self.count.to_string()} value={done.to_string()} aria-label={say!("Seeds done")} />
                     <span class="soft mono">{ say!("{done} of {all}", done = format::grouped(done), all = format::grouped(self.count)) }</span>
                     { button(ButtonStyle::Framed, say!("Cancel"), link.callback(|_| SeedsMsg::Cancel)) }
@@ -181,42 +138,66 @@ impl ManySeeds {
     }
 }
 
-fn sweep(record: &RunRecord, count: u64) -> Result<Sweep, String> {
-    let sentence = |text: String| say!("{error}.", error = format::capital(&text));
+fn sweep(record: &RunRecord, count: u64) -> Result<Sweep, Box<dyn Error>> {
     let claims: &[Claim] = if record.scenario.has_map() { &[] } else { &[LINEARIZABLE] };
-    let plan = Plan::new(record, claims, BUDGET).map_err(|error| sentence(error.to_string()))?;
-    let seeds = Seeds::new(0..count).map_err(|error| sentence(error.to_string()))?;
-    Ok(Sweep::new(plan, seeds))
+    let plan = Plan::new(record, claims, BUDGET)?;
+    let batch =
+        Batch::new(vec![plan.task(0, &MEASURED.map(|(_, _, name)| measure(name)))], Seeds::new(0..count)?);
+    Ok(Sweep { plan, job: BatchJob::new(batch, vec![record.clone()]) })
 }
 
-/// Extracts the plotted value from a run's row, if it has one.
-type Number = fn(&Row) -> Option<u64>;
+fn measure(name: &str) -> Measure {
+    name.parse().expect("the table names measures")
+}
 
-/// The distributions.
-const DRAWN: [(&str, Unit, Number); 6] = [
-    (word!("Latency, p50"), Unit::Duration, |row| row.latency_at(Quantile(500_000))),
-    (word!("Latency, p99"), Unit::Duration, |row| row.latency_at(Quantile(990_000))),
-    (word!("Answered"), Unit::Share, |row| row.answered_ppm.map(u64::from)),
-    (word!("Violations"), Unit::Count, violations),
-    (word!("Stale reads"), Unit::Count, |row| (row.reads > 0).then_some(row.stale_reads)),
-    (word!("Most versions behind"), Unit::Count, |row| (row.reads > 0).then_some(row.stalest.versions)),
+fn alert(error: &dyn Error) -> Html {
+    html! { <p role="alert">{ say!("{error}.", error = format::capital(&error.to_string())) }</p> }
+}
+
+/// The distributions of measures.
+const MEASURED: [(&str, Unit, &str); 3] = [
+    (word!("Latency, p50"), Unit::Duration, "p50"),
+    (word!("Latency, p99"), Unit::Duration, "p99"),
+    (word!("Answered"), Unit::Share, "failed"),
+];
+
+/// Extracts a count from a run's verdict, if it has one.
+type Count = fn(&Verdict) -> Option<u64>;
+
+/// The distributions of what went wrong.
+const COUNTED: [(&str, Count); 3] = [
+    (word!("Violations"), violations),
+    (word!("Stale reads"), |run| (run.staleness.reads > 0).then_some(run.staleness.stale_reads)),
+    (word!("Most versions behind"), |run| (run.staleness.reads > 0).then_some(run.staleness.versions)),
 ];
 
 /// Counts the violated protocol properties, plus consistency if it was violated.
-fn violations(row: &Row) -> Option<u64> {
-    let inconsistent = row.verdicts.iter().filter(|answer| **answer == Answer::Violation);
-    Some((row.violated.len() + inconsistent.count()) as u64)
+fn violations(run: &Verdict) -> Option<u64> {
+    let inconsistent = run.claims.iter().filter(|answer| **answer == Answer::Violation);
+    Some((run.violated.len() + inconsistent.count()) as u64)
 }
 
-fn distributions(app: &AppHandle, sweep: &Sweep) -> Html {
-    let spreads = DRAWN.iter().filter_map(|(title, unit, number)| {
-        let values = sweep.rows().iter().filter_map(|row| Some((row.seed, number(row)?)));
-        spread(title, *unit, &values.collect::<Vec<_>>())
+fn spreads(results: &PointResults) -> impl Iterator<Item = Spread> {
+    let measured = MEASURED.map(|(title, unit, name)| {
+        // Spreads take nanoseconds, and the parts per million that did not fail.
+        let scaled = |value: f64| if unit == Unit::Share { (1.0 - value) * 1e6 } else { value * 1e9 };
+        let values = results.aggregates[0].values(measure(name));
+        let values = values.filter_map(|(seed, value)| Some((seed, scaled(value.plain()?).round() as u64)));
+        spread(title, unit, &Vec::from_iter(values))
     });
+    let counted = COUNTED.map(|(title, count)| {
+        let values = results.verdicts.iter().filter_map(|(seed, verdict)| Some((*seed, count(verdict)?)));
+        spread(title, Unit::Count, &Vec::from_iter(values))
+    });
+    measured.into_iter().chain(counted).flatten()
+}
+
+fn distributions(app: &AppHandle, plan: &Plan, results: &PointResults) -> Html {
     html! {
         <>
-            <div class="seeds-spreads">{ for spreads.map(|spread| one(app, sweep.plan(), &spread)) }</div>
-            { reasons(app, sweep) }
+            if let Some(error) = &results.invalid { { alert(error) } }
+            <div class="seeds-spreads">{ for spreads(results).map(|spread| one(app, plan, &spread)) }</div>
+            { reasons(app, plan, results) }
         </>
     }
 }
@@ -263,30 +244,34 @@ fn seed_link(app: &AppHandle, plan: &Plan, seed: u64) -> Html {
 }
 
 /// The first few failing seeds, each with the reason.
-fn reasons(app: &AppHandle, sweep: &Sweep) -> Html {
+fn reasons(app: &AppHandle, plan: &Plan, results: &PointResults) -> Html {
     const MOST: usize = 6;
-    let wrong = sweep.rows().iter().filter_map(|row| Some((row.seed, reason(row)?)));
+    let wrong = results.verdicts.iter().filter_map(|(seed, verdict)| Some((*seed, reason(verdict)?)));
     let links = wrong.take(MOST).map(|(seed, reason)| {
-        html! { <li key={seed}>{ seed_link(app, sweep.plan(), seed) }<span class="soft">{ reason }</span></li> }
+        html! { <li key={seed}>{ seed_link(app, plan, seed) }<span class="soft">{ reason }</span></li> }
     });
     html! { <ul class="seeds-links">{ for links }</ul> }
 }
 
-fn reason(row: &Row) -> Option<String> {
-    let inconsistent = row.verdicts.contains(&Answer::Violation).then_some(say!("not linearizable"));
-    let livelock = (row.ended == Ended::Livelock).then_some(say!("a livelock"));
-    let words: Vec<String> = row
+fn reason(run: &Verdict) -> Option<String> {
+    let inconsistent = run.claims.contains(&Answer::Violation).then_some(say!("not linearizable"));
+    let words: Vec<String> = run
         .violated
         .iter()
         .map(|name| say!("{name} violated", name))
-        .chain([inconsistent, livelock].into_iter().flatten().map(str::to_owned))
+        .chain(inconsistent.map(str::to_owned))
+        .chain(run.stopped.clone())
         .collect();
     (!words.is_empty()).then(|| words.join(", "))
 }
 
 #[cfg(test)]
 mod tests {
+    use netsplit_scenarios::open::open;
+    use netsplit_view::answers::{Answers, P99};
+
     use super::*;
+    use crate::frame::Again;
     use crate::model::cold_start;
     use crate::options::Options;
 
@@ -300,34 +285,16 @@ mod tests {
         assert_ne!(without_seed(model.session().record()), swept);
     }
 
-    fn work(count: u64) -> Work {
-        let model = cold_start("", Options::default(), false);
-        let sweep = sweep(model.session().record(), count).expect("it can be swept");
-        Work { sweep: Some(sweep), runs: true, wrong: None }
-    }
-
-    fn rows(work: &Work) -> usize {
-        work.sweep.as_ref().map_or(0, |sweep| sweep.rows().len())
-    }
-
     #[test]
-    fn every_seed_has_a_row_in_the_end_and_many_pieces_came_before() {
-        let mut work = work(3);
-        let mut pieces = 1;
-        while work.piece() == Again::Yes {
-            pieces += 1;
-        }
-        assert_eq!((rows(&work), work.runs), (3, false));
-        assert!(pieces > 6, "{pieces} pieces");
-    }
-
-    #[test]
-    fn what_is_cancelled_keeps_its_rows_and_does_no_more() {
-        let mut work = work(100);
-        while rows(&work) < 2 {
-            assert_eq!(work.piece(), Again::Yes);
-        }
-        work.runs = false;
-        assert_eq!((work.piece(), rows(&work)), (Again::No, 2));
+    fn the_latency_of_a_seed_is_that_of_the_answers_panel() {
+        let document = r#"{"nodes": 1, "seed": "0", "until": "6s", "clients": [{}],
+            "load": [{"client": "c1", "rate": 20}], "script": [{"at": "2s", "do": {"crash": "n1"}}]}"#;
+        let record = RunRecord::from_json(document).unwrap();
+        let job = sweep(&record, 1).unwrap().job;
+        while job.advance() == Again::Yes {}
+        let mut run = open(&record).unwrap();
+        run.seek(run.until()).unwrap();
+        let p99 = Answers::of(&*run).figures(&"all.whole".parse().unwrap()).percentile(P99);
+        assert_eq!(spreads(&job.results().points[0]).nth(1).unwrap().told, format!("{p99} in every run"));
     }
 }

@@ -1,14 +1,26 @@
-//! The search inside a worker. Records, options and outcomes come and go as JSON.
+//! The runs inside a worker. Records, options and outcomes come and go as JSON.
 
-use netsplit_explore::find::{FindError, Options, Search, Trial};
+use netsplit_explore::batch::{self, BadRun, Task};
+use netsplit_explore::find::{self, FindError, Options, Search};
 use netsplit_scenarios::error::OpenError;
 use netsplit_scenarios::run_record::RunRecord;
+use serde_json::to_string;
 use thiserror::Error;
 
 #[derive(Default)]
 pub(super) struct Engine {
     search: Option<Search>,
     trial: Option<Trial>,
+}
+
+/// Events in one step of a batch's run. Unlike a search, it need not know which of them panics.
+const BATCH_STEP: u32 = 32;
+
+enum Trial {
+    OfSearch(Box<find::Trial>),
+    OfBatch(Box<batch::Trial>),
+    /// A point of a batch that cannot be run.
+    Invalid(BadRun),
 }
 
 /// Why a worker gives up. It is written to the browser's console.
@@ -34,21 +46,42 @@ impl Engine {
         Ok(())
     }
 
-    pub(super) fn begin(&mut self, run: u64) -> Result<(), EngineError> {
-        self.trial = Some(self.search.as_ref().ok_or(EngineError::NoSearch)?.trial(run)?);
+    pub(super) fn begin(&mut self, run: u64, task: Option<&str>) -> Result<(), EngineError> {
+        self.trial = Some(match task {
+            None => Trial::OfSearch(Box::new(self.search.as_ref().ok_or(EngineError::NoSearch)?.trial(run)?)),
+            Some(task) => {
+                let (record, probe): (String, _) = serde_json::from_str(task)?;
+                match RunRecord::from_json(&record)
+                    .and_then(|record| batch::Trial::begin(Task { record, probe }))
+                {
+                    Ok(trial) => Trial::OfBatch(Box::new(trial)),
+                    Err(error) => Trial::Invalid(error.into()),
+                }
+            }
+        });
         Ok(())
     }
 
     /// Takes one step, so that the caller knows which step panics. Returns the outcome once the run is over.
     pub(super) fn step(&mut self) -> Result<Option<String>, EngineError> {
-        let outcome = self.trial.as_mut().ok_or(EngineError::NoRun)?.advance(1);
-        Ok(outcome.as_ref().map(serde_json::to_string).transpose()?)
+        let outcome = match self.trial.as_mut().ok_or(EngineError::NoRun)? {
+            Trial::OfSearch(trial) => trial.advance(1).as_ref().map(to_string),
+            Trial::OfBatch(trial) => {
+                trial.advance(BATCH_STEP).map(|sample| to_string(&batch::Outcome::Ok(sample)))
+            }
+            Trial::Invalid(error) => Some(to_string(&batch::Outcome::Err(error.clone()))),
+        };
+        Ok(outcome.transpose()?)
     }
 
     /// The outcome of the run, given that its next step panics.
     pub(super) fn outcome_of_panic(&self, reason: &str) -> Result<String, EngineError> {
-        let outcome = self.trial.as_ref().ok_or(EngineError::NoRun)?.outcome_of_panic(reason);
-        Ok(serde_json::to_string(&outcome)?)
+        Ok(match self.trial.as_ref().ok_or(EngineError::NoRun)? {
+            Trial::OfSearch(trial) => to_string(&trial.outcome_of_panic(reason))?,
+            Trial::OfBatch(_) | Trial::Invalid(_) => {
+                to_string(&batch::Outcome::Err(BadRun(reason.to_owned())))?
+            }
+        })
     }
 }
 
@@ -58,23 +91,26 @@ mod tests {
     use serde_json::Value;
 
     use super::*;
-    use crate::workers::message;
+    use crate::workers::message::JobRequest;
 
     /// Returns the page's search, and an engine that was prepared from the page's message.
     fn both_sides() -> (Search, Engine) {
         let record = RunRecord::from_json(r#"{ "schema": 1, "nodes": 3 }"#).unwrap();
         let mut options = Options::default();
         options.seed = u64::MAX;
-        let request: Value = serde_json::from_str(&message::search(1, &record, &options, None)).unwrap();
+        let request: Value =
+            serde_json::from_str(&JobRequest::search(&record, &options).message(1, None)).unwrap();
         let mut engine = Engine::default();
-        engine.prepare(request["record"].as_str().unwrap(), request["options"].as_str().unwrap()).unwrap();
+        engine
+            .prepare(request["records"][0].as_str().unwrap(), request["options"].as_str().unwrap())
+            .unwrap();
         (Search::new(&record, &options).unwrap(), engine)
     }
 
     #[test]
     fn a_run_has_the_same_outcome_as_on_the_page() {
         let (search, mut engine) = both_sides();
-        engine.begin(5).unwrap();
+        engine.begin(5, None).unwrap();
         let outcome = (0..u32::MAX).find_map(|_| engine.step().unwrap()).unwrap();
         assert_eq!(serde_json::from_str::<Outcome>(&outcome).unwrap(), search.trial(5).unwrap().finish());
     }
@@ -84,7 +120,7 @@ mod tests {
         let (search, mut engine) = both_sides();
         let mut trial = search.trial(5).unwrap();
         assert_eq!(trial.advance(10), None);
-        engine.begin(5).unwrap();
+        engine.begin(5, None).unwrap();
         assert!((0..10).all(|_| engine.step().unwrap().is_none()));
         let outcome: Outcome = serde_json::from_str(&engine.outcome_of_panic("overflow").unwrap()).unwrap();
         assert_eq!(outcome, trial.outcome_of_panic("overflow"));

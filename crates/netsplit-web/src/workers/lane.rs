@@ -3,13 +3,13 @@
 use std::collections::VecDeque;
 
 use super::Report;
-use super::message::{self, Abort, Reply};
+use super::message::{Reply, RunRequest};
 
 pub(super) struct Lane {
     worker: usize,
     has_reported_ready: bool,
     /// The unfinished runs, oldest first, each with its abort if it has caused one.
-    runs: VecDeque<(u64, Option<Abort>)>,
+    runs: VecDeque<RunRequest>,
 }
 
 /// What becomes of a worker after a reply.
@@ -32,14 +32,15 @@ impl Lane {
     }
 
     /// Adds a run, and returns the message that requests it.
-    pub(super) fn give(&mut self, run: u64) -> String {
-        self.runs.push_back((run, None));
-        message::run(run, None)
+    pub(super) fn give(&mut self, run: RunRequest) -> String {
+        let message = run.message();
+        self.runs.push_back(run);
+        message
     }
 
     /// The messages that request all unfinished runs from a fresh worker.
     pub(super) fn requests(&self) -> impl Iterator<Item = String> {
-        self.runs.iter().map(|(run, abort)| message::run(*run, abort.as_ref()))
+        self.runs.iter().map(RunRequest::message)
     }
 
     pub(super) fn receive(&mut self, reply: Reply) -> (Vec<Report>, Fate) {
@@ -48,17 +49,14 @@ impl Lane {
                 let is_first = !std::mem::replace(&mut self.has_reported_ready, true);
                 (Vec::from_iter(is_first.then_some(Report::Ready(self.worker))), Fate::Stays)
             }
-            Reply::Done(outcome) => match serde_json::from_str(&outcome) {
-                Ok(outcome) => {
-                    self.runs.pop_front();
-                    (vec![Report::Done(self.worker, outcome)], Fate::Stays)
-                }
-                // A finding can exceed the limits of a document. The page's own run needs no document.
-                Err(_) => (Vec::new(), Fate::Gone),
-            },
+            Reply::Done(outcome) => {
+                let done =
+                    |request: RunRequest| Report::Done { worker: self.worker, run: request.run, outcome };
+                (Vec::from_iter(self.runs.pop_front().map(done)), Fate::Stays)
+            }
             Reply::Aborted(abort) => {
-                if let Some((_, known)) = self.runs.front_mut() {
-                    *known = Some(abort);
+                if let Some(request) = self.runs.front_mut() {
+                    request.abort = Some(abort);
                 }
                 (Vec::new(), Fate::Replaced)
             }
@@ -66,43 +64,30 @@ impl Lane {
             Reply::Failed => (Vec::new(), Fate::Gone),
         }
     }
-
-    /// Returns the unfinished runs to the caller of the pool.
-    pub(super) fn abandon(&mut self) -> Vec<Report> {
-        let worker = self.worker;
-        if self.runs.is_empty() {
-            return vec![Report::Gone(worker, None)];
-        }
-        self.runs.drain(..).map(|(run, _)| Report::Gone(worker, Some(run))).collect()
-    }
 }
 
 #[cfg(test)]
 mod tests {
-    use serde_json::json;
-
+    use super::super::message::Abort;
     use super::*;
 
     fn lane_with(runs: &[u64]) -> Lane {
         let mut lane = Lane::new(2);
         assert_eq!(lane.receive(Reply::Ready), (vec![Report::Ready(2)], Fate::Stays));
         for run in runs {
-            lane.give(*run);
+            lane.give(RunRequest::new(*run, None));
         }
         lane
     }
 
-    fn done(run: u64) -> Reply {
-        Reply::Done(json!({ "run": run, "finding": null, "is_undecided": false, "lines": [] }).to_string())
-    }
-
     #[test]
-    fn a_worker_that_fails_returns_each_unfinished_run() {
+    fn an_outcome_belongs_to_the_oldest_run_and_a_worker_that_fails_is_gone() {
         let mut lane = lane_with(&[4, 5, 6]);
-        assert!(matches!(&lane.receive(done(4)).0[..], [Report::Done(2, outcome)] if outcome.run == 4));
+        assert_eq!(
+            lane.receive(Reply::Done("{}".into())).0,
+            [Report::Done { worker: 2, run: 4, outcome: "{}".into() }]
+        );
         assert_eq!(lane.receive(Reply::Failed).1, Fate::Gone);
-        assert_eq!(lane.abandon(), [Report::Gone(2, Some(5)), Report::Gone(2, Some(6))]);
-        assert_eq!(lane_with(&[]).abandon(), [Report::Gone(2, None)]);
     }
 
     #[test]
@@ -110,14 +95,8 @@ mod tests {
         let abort = || Abort { steps: 3, reason: "overflow".into() };
         let mut lane = lane_with(&[4, 5]);
         assert_eq!(lane.receive(Reply::Aborted(abort())), (Vec::new(), Fate::Replaced));
-        assert_eq!(Vec::from_iter(lane.requests()), [message::run(4, Some(&abort())), message::run(5, None)]);
+        let repeated = RunRequest { abort: Some(abort()), ..RunRequest::new(4, None) };
+        assert_eq!(Vec::from_iter(lane.requests()), [repeated.message(), RunRequest::new(5, None).message()]);
         assert_eq!(lane.receive(Reply::Ready), (Vec::new(), Fate::Stays));
-    }
-
-    #[test]
-    fn a_run_whose_outcome_is_unreadable_is_returned() {
-        let mut lane = lane_with(&[4]);
-        assert_eq!(lane.receive(Reply::Done("{}".into())).1, Fate::Gone);
-        assert_eq!(lane.abandon(), [Report::Gone(2, Some(4))]);
     }
 }

@@ -39,7 +39,7 @@ pub(crate) fn engine() -> JsValue {
         ("speak", Closure::<dyn Fn(String) -> Throws<()>>::new(speak_table).into_js_value()),
         ("load", Closure::<dyn Fn(String) -> Promise>::new(load_protocol).into_js_value()),
         ("prepare", Closure::<dyn Fn(String, String) -> Throws<()>>::new(prepare).into_js_value()),
-        ("begin", Closure::<dyn Fn(f64) -> Throws<()>>::new(begin).into_js_value()),
+        ("begin", Closure::<dyn Fn(f64, Option<String>) -> Throws<()>>::new(begin).into_js_value()),
         ("step", Closure::<dyn Fn() -> Throws<Option<String>>>::new(step).into_js_value()),
         (
             "outcomeOfPanic",
@@ -70,8 +70,8 @@ fn prepare(record: String, options: String) -> Throws<()> {
     Ok(ENGINE.with_borrow_mut(|engine| engine.prepare(&record, &options))?)
 }
 
-fn begin(run: f64) -> Throws<()> {
-    Ok(ENGINE.with_borrow_mut(|engine| engine.begin(run as u64))?)
+fn begin(run: f64, task: Option<String>) -> Throws<()> {
+    Ok(ENGINE.with_borrow_mut(|engine| engine.begin(run as u64, task.as_deref()))?)
 }
 
 fn step() -> Throws<Option<String>> {

@@ -119,12 +119,12 @@ fn the_runs_of_a_worker_that_is_gone_are_made_here() {
     let worker = Search::new(job.subject(), job.options()).expect("it starts");
     let outcome = |run| worker.trial(run).expect("it opens").finish();
     let runs = job.runs_mut().expect("it starts");
-    runs.add_worker(0);
+    runs.loans.add_worker(0);
     assert_eq!([runs.lend(), runs.lend(), runs.lend()], [Some((0, 0)), Some((0, 1)), None]);
     runs.receive(0, outcome(1));
     assert_eq!((job.advance(), job.is_busy()), (Again::No, true), "this thread waits for the worker");
 
-    job.runs_mut().expect("it goes on").remove_worker(0);
+    job.runs_mut().expect("it goes on").loans.remove_worker(0);
     finish(&mut job);
     assert!(matches!(job.status(), Status::Exhausted(runs) if runs.results().runs() == 6));
 }

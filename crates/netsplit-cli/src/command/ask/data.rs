@@ -14,10 +14,10 @@ type Row = Vec<(&'static str, Value)>;
 
 /// One object: the row that was asked about, and beside its keys the others.
 pub(super) fn json(answer: &Answer<'_>, out: &mut dyn Write) -> io::Result<()> {
-    let (answers, report, question) = (&answer.answers, &answer.measured.report, &answer.plan.question);
+    let (answers, report, question) = (&answer.answers, &answer.report, &answer.question);
     let object = |row: Row| Map::from_iter(row.into_iter().map(|(name, value)| (name.to_owned(), value)));
     let rows = Vec::from_iter(rows(answer).into_iter().map(object));
-    let asked = answer.plan.cells.iter().zip(&rows).find(|(cell, _)| *cell == question);
+    let asked = answer.cells.iter().zip(&rows).find(|(cell, _)| *cell == question);
     let mut all = asked.map(|(_, row)| row.clone()).unwrap_or_default();
     let requirements = Vec::from_iter(answer.checked.iter().map(|(requirement, checked)| {
         json!({"require": requirement.to_string(), "met": checked.is_met, "value": number(checked.value)})
@@ -25,7 +25,7 @@ pub(super) fn json(answer: &Answer<'_>, out: &mut dyn Write) -> io::Result<()> {
     all.extend(object(vec![
         ("seeds", report.runs().into()),
         ("until", (answer.until.0 as f64 / 1e9).into()),
-        ("violated", answer.measured.violated.into()),
+        ("violated", answer.results.has_violation().into()),
         ("sentences", answers.sentences(question, report).into()),
         ("warnings", answers.warnings(report).into()),
         ("requirements", requirements.into()),
@@ -48,13 +48,13 @@ pub(super) fn csv(answer: &Answer<'_>, out: &mut dyn Write, err: &mut dyn Write)
         }));
         row::write(&Vec::from_iter(texts.iter().map(String::as_str)), out)?;
     }
-    let warnings = answer.answers.warnings(&answer.measured.report);
+    let warnings = answer.answers.warnings(&answer.report);
     warnings.iter().try_for_each(|warning| writeln!(err, "netsplit: {warning}"))
 }
 
 fn rows(answer: &Answer<'_>) -> Vec<Row> {
     let row = |(index, cell): (usize, &Question)| {
-        let figures = answer.measured.report.figures(cell);
+        let figures = answer.report.figures(cell);
         let mut row: Row = vec![
             ("clients", answer.answers.name(cell.clients).into()),
             ("when", Phase::NAMED[cell.phase as usize].1.into()),
@@ -65,11 +65,11 @@ fn rows(answer: &Answer<'_>) -> Vec<Row> {
             ("waiting", figures.waiting.into()),
             ("shed", figures.summary().shed.into()),
         ];
-        let values = answer.measured.values(index, cell).into_iter().map(number);
-        row.extend(Measure::ALL.iter().map(|measure| measure.name()).zip(values));
+        let value = |measure: &Measure| number(answer.results.aggregates[index].estimate(*measure).value);
+        row.extend(Measure::ALL.iter().map(|measure| (measure.name(), value(measure))));
         row
     };
-    answer.plan.cells.iter().enumerate().map(row).collect()
+    answer.cells.iter().enumerate().map(row).collect()
 }
 
 /// JSON has no number for infinity.

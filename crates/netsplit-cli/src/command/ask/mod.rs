@@ -1,32 +1,37 @@
 //! `netsplit ask`: summarizes how requests fared before, during and after a fault, for people or for programs.
 
 mod data;
-mod measured;
 mod text;
 
 use std::io::Write;
 
 use anyhow::{Result, ensure};
+use netsplit_explore::batch::{Batch, PointResults, Probe, Task, Trial};
 use netsplit_scenarios::link::{self, Opened, Position};
+use netsplit_scenarios::measure::Measure;
+use netsplit_scenarios::measure::query::Query;
 use netsplit_sim::limits;
+use netsplit_sim::run::Run;
 use netsplit_sim::time::SimTime;
-use netsplit_view::answers::{Answers, Phase, Question, Split};
+use netsplit_view::answers::{Answers, Phase, Question, Report, Split};
 use netsplit_view::regions::OUTAGE;
 
 use crate::arguments::{AskArguments, PHASE};
 use crate::exit::Exit;
 use crate::requirement::{Checked, Requirement};
-use crate::source;
 use crate::target::Target;
-
-use measured::{Measured, Plan};
+use crate::{driver, source};
 
 /// Everything that is printed.
 struct Answer<'a> {
     /// The run with the scenario's own seed, which names the faults and the clients.
     answers: Answers,
-    plan: Plan<'a>,
-    measured: Measured,
+    question: Question,
+    /// A question for each row of the table.
+    cells: Vec<Question>,
+    /// It has an aggregate for each cell, and a last one for the requirements.
+    results: PointResults,
+    report: Report,
     checked: Vec<(&'a Requirement, Checked)>,
     until: SimTime,
     link: String,
@@ -43,21 +48,19 @@ pub(super) fn ask(arguments: &AskArguments, out: &mut dyn Write, err: &mut dyn W
 
     let answers = Answers::of(&*run);
     let question = question(arguments, &answers)?;
-    let plan = Plan {
-        question,
-        cells: answers.cells(&question),
-        requirements: &arguments.require,
-        has_all_measures: arguments.json || arguments.csv,
-    };
-    let measured = match &arguments.seeds {
-        Some(seeds) => plan.measure_seeds(&opened.record, seeds, run.now())?,
-        None => plan.measure(opened.record.scenario.seed, &*run),
-    };
-    let checked = arguments.require.iter().zip(&measured.required).map(|(it, seeds)| (it, it.check(seeds)));
-    let checked = Vec::from_iter(checked);
+    let (cells, until) = (answers.cells(&question), run.now());
     let mut link = link::share(&opened.record, &Position::of(&*run), &[]);
     link.ask(question.to_string());
-    let answer = Answer { answers, plan, measured, checked, until: run.now(), link: link.to_string() };
+    let probe = Probe { until, queries: queries(arguments, &answers, &question, &cells), checks: None };
+    let results = measure(arguments, Task { record: opened.record.clone(), probe }, run)?;
+    if let Some(reason) = results.stopped() {
+        writeln!(err, "netsplit: {reason}")?;
+        return Ok(Exit::of_run(false, false));
+    }
+    let report = Report::new(&cells, &results.aggregates);
+    let checked =
+        arguments.require.iter().map(|it| (it, it.check(&results.aggregates[cells.len()]))).collect();
+    let answer = Answer { answers, question, cells, results, report, checked, until, link: link.to_string() };
 
     if arguments.json {
         data::json(&answer, out)?;
@@ -67,6 +70,33 @@ pub(super) fn ask(arguments: &AskArguments, out: &mut dyn Write, err: &mut dyn W
         text::write(&answer, &opened.record, arguments.link, out)?;
     }
     conclude(&answer, err)
+}
+
+fn queries(
+    arguments: &AskArguments,
+    answers: &Answers,
+    question: &Question,
+    cells: &[Question],
+) -> Vec<Query> {
+    // Only programs get all measures, and those of a summary need no value for each run.
+    let is_needed = |measure: &Measure| (arguments.json || arguments.csv) && !measure.is_of_summary();
+    let measures = Vec::from_iter(Measure::ALL.iter().copied().filter(is_needed));
+    let of_cells = cells.iter().map(|cell| Query { measures: measures.clone(), ..answers.query(cell) });
+    let measures = arguments.require.iter().map(|requirement| requirement.measure).collect();
+    of_cells.chain([Query { measures, with_disruption: false, ..answers.query(question) }]).collect()
+}
+
+/// Measures the seeds that were asked for, or else the task's own run at its cursor.
+fn measure(arguments: &AskArguments, task: Task, run: Box<dyn Run>) -> Result<PointResults> {
+    if let Some(seeds) = &arguments.seeds {
+        let mut results = driver::results(&Batch::new(vec![task], seeds.clone())).points.remove(0);
+        return results.invalid.take().map_or(Ok(results), |error| Err(error.into()));
+    }
+    let mut results = PointResults::new(&task.probe);
+    let mut trial = Trial::of_run(run, task);
+    trial.stop();
+    results.add(Ok(trial.finish()));
+    Ok(results)
 }
 
 /// Changes the run as the options say. Returns the time to run to, if they determine one.
@@ -127,12 +157,12 @@ fn question(arguments: &AskArguments, answers: &Answers) -> Result<Question> {
 }
 
 fn conclude(answer: &Answer<'_>, err: &mut dyn Write) -> Result<Exit> {
-    if answer.measured.violated {
+    if answer.results.has_violation() {
         writeln!(err, "netsplit: a property of the protocol was violated; `netsplit sweep` shows which one")?;
     }
     let unmet = Vec::from_iter(answer.checked.iter().filter(|(_, checked)| !checked.is_met));
     for (_, checked) in &unmet {
         writeln!(err, "netsplit: {}", checked.sentence)?;
     }
-    Ok(Exit::of_run(answer.measured.violated || !unmet.is_empty(), true))
+    Ok(Exit::of_run(answer.results.has_violation() || !unmet.is_empty(), true))
 }

@@ -15,8 +15,8 @@ pub(super) fn write(
     with_link: bool,
     out: &mut dyn Write,
 ) -> io::Result<()> {
-    let (answers, report) = (&answer.answers, &answer.measured.report);
-    let mut sentences = answers.sentences(&answer.plan.question, report);
+    let (answers, report) = (&answer.answers, &answer.report);
+    let mut sentences = answers.sentences(&answer.question, report);
     sentences.extend(answers.warnings(report));
     writeln!(out, "{}\n", sentences.join("\n"))?;
     table(answer, out)?;
@@ -33,8 +33,8 @@ fn table(answer: &Answer<'_>, out: &mut dyn Write) -> io::Result<()> {
     let head =
         ["clients", "when", "p50", "p99", "asked", "unanswered", "waiting", "mean", "failed", "goodput"];
     let mut rows = vec![head.map(str::to_owned).to_vec()];
-    for cell in &answer.plan.cells {
-        let found = answer.measured.report.figures(cell);
+    for cell in &answer.cells {
+        let found = answer.report.figures(cell);
         let mut row = vec![answer.answers.name(cell.clients), Phase::NAMED[cell.phase as usize].1.to_owned()];
         row.extend([P50, P99].map(|quantile| found.percentile(quantile)));
         row.extend([found.asked, found.unanswered, found.waiting].map(|count| count.to_string()));

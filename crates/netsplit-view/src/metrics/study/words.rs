@@ -119,7 +119,7 @@ pub fn notes(grid: &Grid) -> Vec<String> {
         let own = match cell {
             Cell::Pending => Vec::new(),
             Cell::Invalid(reason) => vec![reason.as_str()],
-            Cell::Measured(estimate) => estimate.warnings.clone(),
+            Cell::Measured(estimate) => estimate.warnings.iter().map(String::as_str).collect(),
         };
         for reason in own {
             match reasons.iter_mut().find(|(known, ..)| *known == reason) {

@@ -1,4 +1,4 @@
-//! Sweeps the scenario over one or two variables, in slices, and draws any measure against them.
+//! Sweeps the scenario over one or two variables, and draws any measure against them.
 
 mod charts;
 mod controls;
@@ -18,17 +18,13 @@ use yew::prelude::{Component, Context, Html, Properties, html};
 
 use super::plot::figure;
 use crate::button::{ButtonStyle, button};
-use crate::frame::{self, Again};
 use crate::msg::{Msg, Origin};
-use crate::slices::{self, SliceLoop};
 use crate::stage_contract::AppHandle;
+use crate::workers::batch::BatchJob;
 
 use charts::Points;
 use form::Edit;
 use state::{State, Swept};
-
-/// Minimum interval between redraws while results come in.
-const CALM_MS: f64 = 250.0;
 
 thread_local! {
     /// It outlives the component, so that a look at an opened point in another panel does not cost the results.
@@ -47,8 +43,6 @@ pub struct SweepProps {
 /// The component that sweeps a scenario over one or two variables.
 pub struct ParameterSweep {
     state: Rc<RefCell<State>>,
-    drawn_at: f64,
-    slices: SliceLoop,
 }
 
 /// A message to the component.
@@ -61,8 +55,8 @@ pub enum SweepMsg {
     Cancel,
     /// Opens the run of a point with a seed.
     Open((usize, u64)),
-    /// A slice has finished; carries whether another is needed.
-    Sliced(Again),
+    /// More runs have ended.
+    Progress,
 }
 
 impl Component for ParameterSweep {
@@ -70,18 +64,9 @@ impl Component for ParameterSweep {
     type Properties = SweepProps;
 
     fn create(ctx: &Context<Self>) -> Self {
-        let state = STATE.with(Rc::clone);
-        let (working, link) = (Rc::clone(&state), ctx.link().clone());
-        let slices = SliceLoop::new(move || {
-            let again = slices::slice(|| working.borrow_mut().piece(), &frame::clock);
-            link.send_message(SweepMsg::Sliced(again));
-            again
-        });
-        let sweep = Self { state, drawn_at: 0.0, slices };
+        let sweep = Self { state: STATE.with(Rc::clone) };
         sweep.follow(ctx.props());
-        if sweep.state.borrow().runs {
-            sweep.slices.start();
-        }
+        sweep.resume(ctx);
         sweep
     }
 
@@ -94,12 +79,11 @@ impl Component for ParameterSweep {
             }
             SweepMsg::Start => {
                 self.state.borrow_mut().start(&ctx.props().record);
-                self.slices.start();
+                self.resume(ctx);
             }
-            SweepMsg::Cancel => self.state.borrow_mut().cancel(),
+            SweepMsg::Cancel => self.with_job(BatchJob::cancel),
             SweepMsg::Open((point, seed)) => self.open(&ctx.props().app, point, seed),
-            SweepMsg::Sliced(Again::Yes) if frame::clock() - self.drawn_at < CALM_MS => return false,
-            SweepMsg::Sliced(_) => self.drawn_at = frame::clock(),
+            SweepMsg::Progress => {}
         }
         true
     }
@@ -107,6 +91,10 @@ impl Component for ParameterSweep {
     fn changed(&mut self, ctx: &Context<Self>, _old: &SweepProps) -> bool {
         self.follow(ctx.props());
         true
+    }
+
+    fn destroy(&mut self, _ctx: &Context<Self>) {
+        self.with_job(BatchJob::pause);
     }
 
     fn view(&self, ctx: &Context<Self>) -> Html {
@@ -136,6 +124,16 @@ impl Component for ParameterSweep {
 }
 
 impl ParameterSweep {
+    fn with_job(&self, change: impl FnOnce(&mut BatchJob)) {
+        if let Some(swept) = &mut self.state.borrow_mut().swept {
+            change(&mut swept.job);
+        }
+    }
+
+    fn resume(&self, ctx: &Context<Self>) {
+        self.with_job(|job| job.resume(ctx.link().callback(|()| SweepMsg::Progress)));
+    }
+
     fn follow(&self, props: &SweepProps) {
         let about = props.app.read(|model| model.session().run().about());
         self.state.borrow_mut().follow(&props.record, about);
@@ -167,30 +165,32 @@ fn sentence(wrong: &BadStudy) -> String {
 
 /// Start, or Cancel with the progress. It is one button, so that it keeps the focus.
 fn action(ctx: &Context<ParameterSweep>, state: &State) -> Html {
-    let running = state.swept.as_ref().filter(|_| state.runs).map(|swept| &swept.study);
+    let running = state.swept.as_ref().filter(|swept| swept.job.is_busy());
     let press = if running.is_some() {
         button(ButtonStyle::Framed, say!("Cancel"), ctx.link().callback(|_| SweepMsg::Cancel))
     } else {
         button(ButtonStyle::Framed, say!("Start"), ctx.link().callback(|_| SweepMsg::Start))
     };
-    let progress = running.map(|study| {
-        let (done, all) = (study.results().runs(), study.plan().runs());
+    let progress = running.map(|swept| {
+        let (done, all) = (swept.job.results().runs(), swept.plan.runs());
         html! { <progress max={all.to_string()} value={done.to_string()} aria-label={say!("Runs done")} /> }
     });
     html! { <>{ press }{ progress.unwrap_or_default() }</> }
 }
 
 fn results(ctx: &Context<ParameterSweep>, state: &State, swept: &Swept) -> Html {
-    let (plan, record) = (swept.study.plan(), &ctx.props().record);
-    let grid = swept.study.results().grid(plan, state.form.measure);
+    let (plan, record) = (&swept.plan, &ctx.props().record);
+    let grid = plan.grid(&swept.job.results(), state.form.measure);
     let heading = words::heading(&grid, plan.seeds(), plan.length());
     let limit = state.form.parsed_limit().ok().flatten();
-    let crossings =
-        limit.filter(|_| !state.runs).map(|limit| crossing::sentences(&grid, limit)).unwrap_or_default();
+    let crossings = limit
+        .filter(|_| !swept.job.is_busy())
+        .map(|limit| crossing::sentences(&grid, limit))
+        .unwrap_or_default();
     let points = Points { shown: swept.point_of(record), open: ctx.link().callback(SweepMsg::Open) };
-    let (done, all) = (swept.study.results().runs(), plan.runs());
+    let (done, all) = (swept.job.results().runs(), plan.runs());
     let mut notes = words::notes(&grid);
-    if !state.runs && done < all {
+    if !swept.job.is_busy() && done < all {
         notes.push(say!("Cancelled after {done} of {all} runs.", done, all));
     }
     notes.push(say!("Choose a point to open its run.").to_owned());

@@ -2,30 +2,27 @@
 
 use std::rc::Rc;
 
-use netsplit_explore::study::{BadStudy, Study};
+use netsplit_explore::study::{BadStudy, Plan};
 use netsplit_scenarios::run_record::RunRecord;
 use netsplit_sim::describe::About;
 
 use super::form::{Form, Subject};
-use crate::frame::Again;
 use crate::metrics::seeds::without_seed;
-
-/// Events per unit of work, which takes a fraction of a millisecond.
-const PIECE: u32 = 256;
+use crate::workers::batch::BatchJob;
 
 #[derive(Default)]
 pub(super) struct State {
     pub(super) form: Form,
     pub(super) subject: Option<Rc<Subject>>,
     pub(super) swept: Option<Swept>,
-    pub(super) runs: bool,
     /// Why the sweep did not start.
     pub(super) wrong: Option<BadStudy>,
 }
 
 /// A sweep that was started.
 pub(super) struct Swept {
-    pub(super) study: Study,
+    pub(super) plan: Plan,
+    pub(super) job: BatchJob,
     subject: Rc<Subject>,
     /// The run that was swept, then the points that were opened.
     known: Vec<(Option<usize>, RunRecord)>,
@@ -51,7 +48,7 @@ impl Swept {
 
     /// The run of a point, which is remembered as part of this sweep.
     pub(super) fn open(&mut self, point: usize, seed: u64) -> Result<RunRecord, BadStudy> {
-        let record = self.study.plan().record(point, seed)?;
+        let record = self.plan.record(point, seed)?;
         self.known.retain(|(other, _)| *other != Some(point));
         self.known.push((Some(point), without_seed(&record)));
         Ok(record)
@@ -81,26 +78,12 @@ impl State {
         let Some(subject) = self.subject.clone() else { return };
         match self.form.plan(&subject, record) {
             Ok(plan) => {
-                self.swept =
-                    Some(Swept { study: Study::new(plan), subject, known: vec![(None, record.clone())] });
-                (self.runs, self.wrong) = (true, None);
+                let job = BatchJob::new(plan.batch(), vec![record.clone()]);
+                self.swept = Some(Swept { plan, job, subject, known: vec![(None, record.clone())] });
+                self.wrong = None;
             }
             Err(wrong) => self.wrong = Some(wrong),
         }
-    }
-
-    /// Stops the sweep and keeps the results so far.
-    pub(super) fn cancel(&mut self) {
-        self.runs = false;
-        if let Some(swept) = &mut self.swept {
-            swept.study.pause();
-        }
-    }
-
-    /// Advances the sweep by one unit of work.
-    pub(super) fn piece(&mut self) -> Again {
-        self.runs = self.runs && self.swept.as_mut().is_some_and(|swept| swept.study.go_on(PIECE));
-        if self.runs { Again::Yes } else { Again::No }
     }
 }
 
@@ -108,6 +91,7 @@ impl State {
 mod tests {
     use super::super::form::Edit;
     use super::*;
+    use crate::frame::Again;
     use crate::model::{Model, cold_start};
     use crate::msg::{Msg, Origin};
     use crate::options::Options;
@@ -129,7 +113,7 @@ mod tests {
         state.form.edit(Edit::Length("1s".to_owned()));
         state.form.edit(Edit::Seeds("1".to_owned()));
         state.start(&record);
-        while state.piece() == Again::Yes {}
+        while state.swept.as_ref().unwrap().job.advance() == Again::Yes {}
         let before = range(&state);
 
         let point = state.swept.as_mut().unwrap().open(1, 5).unwrap();
@@ -148,6 +132,6 @@ mod tests {
         let record = follow(&mut state, &cold_start("", Options::default(), false));
         state.form.edit(Edit::End(0, 1, "0".to_owned()));
         state.start(&record);
-        assert_eq!((state.piece(), state.wrong), (Again::No, Some(BadStudy::EmptyRange)));
+        assert_eq!((state.swept.is_some(), state.wrong), (false, Some(BadStudy::EmptyRange)));
     }
 }

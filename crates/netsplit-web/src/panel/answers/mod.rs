@@ -15,17 +15,12 @@ use super::DetailsProps;
 use crate::address;
 use crate::button::{ButtonStyle, button, toggle};
 use crate::copying::{Clip, CopyButton};
-use crate::frame::{self, Again};
 use crate::model::Model;
 use crate::msg::{Choices, Dialog, Msg, SystemPart};
-use crate::slices::{self, SliceLoop};
 use crate::stage::field::choice;
 use crate::stage_contract::{AppHandle, Side};
 
 use seeds::{COUNT, Seeds};
-
-/// Minimum interval between redraws of the progress.
-const CALM_MS: f64 = 250.0;
 
 /// The panel.
 pub(crate) fn answers(props: &DetailsProps) -> Html {
@@ -47,14 +42,14 @@ struct Answered {
 
 impl Answered {
     /// The answers over many seeds if those have run, and otherwise those of the runs on the page.
-    fn all(model: &Model, asked: &Question, seeds: &Seeds) -> Vec<Self> {
+    fn all(model: &Model, asked: &Question, seeds: Option<&Seeds>) -> Vec<Self> {
         let of = |(index, side): (usize, Side)| {
-            let many = seeds.sides.get(index).filter(|_| !seeds.are_running());
-            let answers =
-                many.map_or_else(|| Answers::of(model.side(side).run()), |many| many.answers().clone());
+            let (answers, report) = seeds.and_then(|seeds| seeds.report(index)).unwrap_or_else(|| {
+                let answers = Answers::of(model.side(side).run());
+                let report = answers.report(&answers.cells(&answers.nearest(asked)));
+                (answers, report)
+            });
             let question = answers.nearest(asked);
-            let report =
-                many.map_or_else(|| answers.report(&answers.cells(&question)), |many| many.report().clone());
             Self { name: model.versus().map(|_| model.name(side)), answers, question, report }
         };
         sides(model).into_iter().enumerate().map(of).collect()
@@ -72,55 +67,44 @@ impl Answered {
 
 /// It is a component because it owns the runs of other seeds.
 struct AnswersPanel {
-    seeds: Rc<RefCell<Seeds>>,
-    drawn_at: f64,
-    slices: SliceLoop,
+    seeds: Rc<RefCell<Option<Seeds>>>,
 }
 
 enum SeedsMsg {
     Begin,
     /// Cancels the runs, or discards their results.
     Discard,
-    /// A slice has finished; carries whether another is needed.
-    Sliced(Again),
+    /// More runs have ended.
+    Progress,
 }
 
 impl Component for AnswersPanel {
     type Message = SeedsMsg;
     type Properties = DetailsProps;
 
-    fn create(ctx: &Context<Self>) -> Self {
-        let seeds: Rc<RefCell<Seeds>> = Rc::default();
-        let (work, link) = (Rc::clone(&seeds), ctx.link().clone());
-        let slices = SliceLoop::new(move || {
-            let again = slices::slice(|| work.borrow_mut().piece(), &frame::clock);
-            link.send_message(SeedsMsg::Sliced(again));
-            again
-        });
-        Self { seeds, drawn_at: 0.0, slices }
+    fn create(_ctx: &Context<Self>) -> Self {
+        Self { seeds: Rc::default() }
     }
 
     fn update(&mut self, ctx: &Context<Self>, message: SeedsMsg) -> bool {
         let props = ctx.props();
         match message {
             SeedsMsg::Begin => {
-                *self.seeds.borrow_mut() =
-                    props.app.read(|model| Seeds::begin(model, &props.choices.question));
-                self.slices.start();
+                let mut seeds = props.app.read(|model| Seeds::new(model, &props.choices.question));
+                seeds.job.resume(ctx.link().callback(|()| SeedsMsg::Progress));
+                *self.seeds.borrow_mut() = Some(seeds);
             }
-            SeedsMsg::Discard => *self.seeds.borrow_mut() = Seeds::default(),
-            SeedsMsg::Sliced(Again::Yes) if frame::clock() - self.drawn_at < CALM_MS => return false,
-            SeedsMsg::Sliced(_) => self.drawn_at = frame::clock(),
+            SeedsMsg::Discard => *self.seeds.borrow_mut() = None,
+            SeedsMsg::Progress => {}
         }
         true
     }
 
     fn changed(&mut self, ctx: &Context<Self>, _old: &DetailsProps) -> bool {
         let props = ctx.props();
-        let mut seeds = self.seeds.borrow_mut();
-        if !props.app.read(|model| seeds.are_for(model, &props.choices.question)) {
-            *seeds = Seeds::default();
-        }
+        let is_outdated =
+            |seeds: &mut Seeds| !props.app.read(|model| seeds.are_for(model, &props.choices.question));
+        self.seeds.borrow_mut().take_if(is_outdated);
         true
     }
 
@@ -129,7 +113,7 @@ impl Component for AnswersPanel {
         let (app, choices) = (props.app.clone(), props.choices);
         let ask = Callback::from(move |question| app.send(Msg::Choose(Choices { question, ..choices })));
         let question = choices.question;
-        let runs = props.app.read(|model| Answered::all(model, &question, &seeds));
+        let runs = props.app.read(|model| Answered::all(model, &question, seeds.as_ref()));
         let sentences = runs.iter().flat_map(Answered::sentences);
         let mut notes = Vec::from_iter(runs.iter().map(|run| run.answers.notes(&run.report).join(" ")));
         notes.dedup();
@@ -137,10 +121,12 @@ impl Component for AnswersPanel {
             <div class="answers">
                 <div class="answers-head">
                     <div>{ for sentences.map(|sentence| html! { <p class="answers-sentence">{ sentence }</p> }) }</div>
-                    { over_seeds(ctx, &seeds) }
+                    { over_seeds(ctx, seeds.as_ref()) }
                     { copy(&props.app, Rc::clone(&self.seeds)) }
                 </div>
-                if let Some(error) = &seeds.error { <p role="alert">{ error }</p> }
+                if let Some(error) = seeds.as_ref().and_then(Seeds::error) {
+                    <p role="alert">{ say!("{error}.", error = format::capital(&error)) }</p>
+                }
                 { filters(&runs[0].answers, question, &ask) }
                 { for runs.iter().map(|run| table::tables(run, question, &ask)) }
                 <p class="soft">
@@ -155,9 +141,9 @@ impl Component for AnswersPanel {
 }
 
 /// One button starts, cancels and leaves the many seeds, so that it keeps the focus.
-fn over_seeds(ctx: &Context<AnswersPanel>, seeds: &Seeds) -> Html {
-    let (is_idle, is_running) = (seeds.sides.is_empty(), seeds.are_running());
-    let words = match (is_idle, is_running) {
+fn over_seeds(ctx: &Context<AnswersPanel>, seeds: Option<&Seeds>) -> Html {
+    let (is_idle, running) = (seeds.is_none(), seeds.filter(|seeds| seeds.job.is_busy()));
+    let words = match (is_idle, running.is_some()) {
         (true, _) => say!("Over {count} seeds", count = COUNT),
         (false, true) => say!("Cancel").to_owned(),
         (false, false) => say!("This run only").to_owned(),
@@ -165,7 +151,7 @@ fn over_seeds(ctx: &Context<AnswersPanel>, seeds: &Seeds) -> Html {
     let onclick = ctx.link().callback(move |_| if is_idle { SeedsMsg::Begin } else { SeedsMsg::Discard });
     html! {
         <div class="answers-seeds">
-            if is_running {
+            if let Some(seeds) = running {
                 <progress max={COUNT.to_string()} value={seeds.done().to_string()} aria-label={say!("Seeds done")} />
             }
             <button type="button" class={ButtonStyle::Quiet.class()} {onclick}>{ words }</button>
@@ -174,11 +160,11 @@ fn over_seeds(ctx: &Context<AnswersPanel>, seeds: &Seeds) -> Html {
 }
 
 /// The sentences and the link are captured at the same moment, even during playback.
-fn copy(app: &AppHandle, seeds: Rc<RefCell<Seeds>>) -> Html {
+fn copy(app: &AppHandle, seeds: Rc<RefCell<Option<Seeds>>>) -> Html {
     let app = app.clone();
     let what = Callback::from(move |()| {
         app.read(|model| {
-            let runs = Answered::all(model, &model.ui().choices.question, &seeds.borrow());
+            let runs = Answered::all(model, &model.ui().choices.question, seeds.borrow().as_ref());
             let mut lines = Vec::from_iter(runs.iter().flat_map(Answered::sentences));
             lines.push([address::page(), model.fragment(&model.position())].concat());
             Some(Clip::Text(lines.join("\n")))

@@ -1,0 +1,116 @@
+//! The one path from runs to numbers: some points, each run with some seeds.
+//!
+//! A [`Batch`] numbers its runs. Each is a [`Task`], which a [`Trial`] turns into a [`Sample`] on any thread or web
+//! worker. [`Results`] collects the samples in any order. The terminal and the page have one driver each, which also
+//! makes the runs of a search.
+
+mod results;
+pub(crate) mod seeds;
+mod trial;
+
+use std::sync::Arc;
+
+use netsplit_scenarios::error::OpenError;
+use netsplit_scenarios::expectation::Claim;
+use netsplit_scenarios::measure::query::Query;
+use netsplit_scenarios::run_record::RunRecord;
+use netsplit_sim::time::SimTime;
+use serde::{Deserialize, Serialize};
+use thiserror::Error;
+
+pub use results::{PointResults, Results};
+pub use trial::{Sample, Staleness, Trial, Verdict};
+
+use seeds::Seeds;
+
+/// What to find out about a run.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Probe {
+    /// How far to run.
+    pub until: SimTime,
+    /// What to measure there.
+    pub queries: Vec<Query>,
+    /// Without checks, the run keeps no history.
+    pub checks: Option<Checks>,
+}
+
+/// How a run's history is checked.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Checks {
+    /// The consistency models.
+    pub claims: Vec<Claim>,
+    /// The step budget for each of them.
+    pub steps: u64,
+}
+
+/// A run to make.
+#[derive(Clone, Debug)]
+pub struct Task {
+    /// The run.
+    pub record: RunRecord,
+    /// What to find out about it.
+    pub probe: Probe,
+}
+
+/// Why a run has no sample, as a clause in the user's language.
+#[derive(Clone, Debug, PartialEq, Eq, Error, Serialize, Deserialize)]
+#[error("{0}")]
+pub struct BadRun(pub String);
+
+impl From<OpenError> for BadRun {
+    fn from(error: OpenError) -> Self {
+        Self(error.to_string())
+    }
+}
+
+/// The result of one run.
+pub type Outcome = Result<Sample, BadRun>;
+
+/// Makes the record of a point. Hundreds of them at once would stall the page.
+type RecordOf = dyn Fn(usize) -> Result<RunRecord, BadRun> + Send + Sync;
+
+/// Points × seeds.
+#[derive(Clone)]
+pub struct Batch {
+    /// One for each point.
+    probes: Vec<Probe>,
+    record_of: Arc<RecordOf>,
+    seeds: Seeds,
+}
+
+impl Batch {
+    /// Each of these tasks with each seed.
+    pub fn new(points: Vec<Task>, seeds: Seeds) -> Self {
+        let (records, probes): (Vec<_>, _) = points.into_iter().map(|task| (task.record, task.probe)).unzip();
+        Self::computed(probes, Arc::new(move |point| Ok(records[point].clone())), seeds)
+    }
+
+    pub(crate) fn computed(probes: Vec<Probe>, record_of: Arc<RecordOf>, seeds: Seeds) -> Self {
+        Self { probes, record_of, seeds }
+    }
+
+    /// The number of runs.
+    pub fn runs(&self) -> u64 {
+        self.probes.len() as u64 * self.seeds.count()
+    }
+
+    /// The run with this number, which is below [`runs`](Self::runs). All points get their first seed before any gets
+    /// its second, so that the whole picture appears early.
+    pub fn task(&self, run: u64) -> Result<Task, BadRun> {
+        let points = self.probes.len() as u64;
+        let point = (run % points) as usize;
+        let mut record = (self.record_of)(point)?;
+        record.set_seed(self.seeds.nth(run / points).expect("the batch has this run"));
+        Ok(Task { record, probe: self.probes[point].clone() })
+    }
+
+    /// Starts that run.
+    pub fn trial(&self, run: u64) -> Result<Trial, BadRun> {
+        Ok(Trial::begin(self.task(run)?)?)
+    }
+
+    /// Makes that run on this thread.
+    pub fn outcome(&self, run: u64) -> Outcome {
+        Ok(self.trial(run)?.finish())
+    }
+}

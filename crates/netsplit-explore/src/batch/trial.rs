@@ -1,0 +1,165 @@
+//! One run of a batch, in slices: its events, then each query, then each check of its history.
+
+use std::collections::BTreeSet;
+use std::sync::Arc;
+
+use netsplit_checkers::history::History;
+use netsplit_checkers::measures::Stale;
+use netsplit_checkers::model::Model;
+use netsplit_checkers::search::{self, Budget, Search};
+use netsplit_scenarios::error::OpenError;
+use netsplit_scenarios::expectation::Answer;
+use netsplit_scenarios::judge;
+use netsplit_scenarios::measure::Measurements;
+use netsplit_scenarios::measure::query::Reading;
+use netsplit_scenarios::open::open;
+use netsplit_sim::run::{Limits, Progress, Run};
+use serde::{Deserialize, Serialize};
+
+use super::{Probe, Task};
+
+/// Nobody seeks in these runs, and the measures need no events.
+const SMALL: Limits = Limits { stride: 32_768, keyframe_bytes: 1 << 20, log_bytes: 1 << 20 };
+
+/// What was found out about one run.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Sample {
+    /// The run's seed.
+    pub seed: u64,
+    /// One for each query.
+    pub readings: Vec<Reading>,
+    /// What went wrong, if anything.
+    pub verdict: Verdict,
+}
+
+/// What went wrong in one run. The default is nothing.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Verdict {
+    /// Why it stopped early, as a clause in the user's language.
+    pub stopped: Option<String>,
+    /// The names of the violated properties, each once, in the order of the protocol's list.
+    pub violated: Vec<String>,
+    /// One for each claim. They are unknown if the history was too long to keep.
+    pub claims: Vec<Answer>,
+    /// Counted only if the history is checked.
+    pub staleness: Staleness,
+}
+
+/// How stale the reads of a history were.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Staleness {
+    /// Reads with a known result.
+    pub reads: u64,
+    /// Reads that returned a superseded value.
+    pub stale_reads: u64,
+    /// The most versions that a read was behind.
+    pub versions: u64,
+    /// The longest that a returned value had been superseded.
+    pub nanos: u64,
+}
+
+/// A run in progress.
+pub struct Trial {
+    pub(crate) run: Box<dyn Run>,
+    probe: Probe,
+    model: Option<Model>,
+    /// Set once the run has ended.
+    measured: Option<Measurements>,
+    pub(crate) history: Option<Arc<History>>,
+    check: Option<Box<dyn Search>>,
+    sample: Sample,
+}
+
+impl Trial {
+    /// Boots the run.
+    pub fn begin(task: Task) -> Result<Self, OpenError> {
+        let mut run = open(&task.record)?;
+        if task.probe.checks.is_none() {
+            run.limit(SMALL);
+        }
+        Ok(Self::of_run(run, task))
+    }
+
+    /// Continues a run of the task's record that is open already.
+    pub fn of_run(run: Box<dyn Run>, Task { record, probe }: Task) -> Self {
+        let sample = Sample { seed: record.scenario.seed, ..Sample::default() };
+        let model = probe.checks.as_ref().and_then(|_| judge::model(&record.scenario));
+        Self { run, probe, model, measured: None, history: None, check: None, sample }
+    }
+
+    /// Takes about this many events or steps of a checker. Returns the sample once it is complete.
+    pub fn advance(&mut self, steps: u32) -> Option<Sample> {
+        match (&self.measured, self.probe.queries.get(self.sample.readings.len())) {
+            (None, _) => self.simulate(steps),
+            (Some(measured), Some(query)) => self.sample.readings.push(measured.read(query)),
+            (Some(_), None) => return self.check(steps).then(|| self.sample.clone()),
+        }
+        None
+    }
+
+    /// Runs to the end.
+    pub fn finish(&mut self) -> Sample {
+        loop {
+            if let Some(sample) = self.advance(u32::MAX) {
+                return sample;
+            }
+        }
+    }
+
+    fn simulate(&mut self, events: u32) {
+        let progress = self.run.run_until(self.probe.until, events);
+        if progress != Ok(Progress::Underway) {
+            self.sample.verdict.stopped = progress.err().map(|reason| reason.to_string());
+            self.stop();
+        }
+    }
+
+    /// Ends the run at its cursor.
+    pub fn stop(&mut self) {
+        self.sample.verdict.violated = self.violated().map(str::to_owned).collect();
+        self.measured = Some(Measurements::of(&*self.run));
+        if self.probe.checks.is_some() {
+            self.history = judge::history(&*self.run, self.run.step()).map(Arc::new);
+            self.sample.verdict.staleness = self.history.as_deref().map(Staleness::of).unwrap_or_default();
+        }
+    }
+
+    pub(crate) fn violated(&self) -> impl Iterator<Item = &'static str> {
+        let found =
+            BTreeSet::from_iter(self.run.violations().iter().map(|(_, violation)| violation.property));
+        found.into_iter().filter_map(|index| Some(self.run.about().properties.get(usize::from(index))?.name))
+    }
+
+    /// Returns whether every claim has its answer.
+    fn check(&mut self, steps: u32) -> bool {
+        let answers = &mut self.sample.verdict.claims;
+        let Some((checks, model)) = self.probe.checks.as_ref().zip(self.model) else { return true };
+        let Some(claim) = checks.claims.get(answers.len()) else { return true };
+        match (&mut self.check, &self.history) {
+            (Some(check), _) => {
+                if let Some(verdict) = check.run(steps.into()) {
+                    answers.push(Answer::of(&verdict));
+                    self.check = None;
+                }
+            }
+            (None, Some(history)) => {
+                self.check = Some(search::begin(claim.of(model), Arc::clone(history), Budget(checks.steps)));
+            }
+            (None, None) => answers.push(Answer::Unknown),
+        }
+        false
+    }
+}
+
+impl Staleness {
+    fn of(history: &History) -> Self {
+        let mut all = Self::default();
+        for read in Stale::reads(history) {
+            all.reads += 1;
+            all.stale_reads += u64::from(read.versions > 0);
+            all.versions = all.versions.max(read.versions);
+            all.nanos = all.nanos.max(read.time.0);
+        }
+        all
+    }
+}

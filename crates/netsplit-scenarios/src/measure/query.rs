@@ -1,0 +1,101 @@
+//! What to measure in a run, and the result. Both are data, so that a web worker can do the measuring.
+
+use netsplit_sim::time::SimTime;
+use serde::{Deserialize, Serialize};
+
+use super::{Measure, Measurements, Outage, Period, Recovery, Selection, Summary};
+
+/// Some requests of a run, and what to find out about them besides their [`Summary`].
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Query {
+    /// Whose requests.
+    pub selection: Selection,
+    /// From when. Seeds can differ in their number of faults, so a fault that a run lacks stands for its last.
+    pub period: Period,
+    /// The measures whose value is wanted for each run.
+    pub measures: Vec<Measure>,
+    /// Whether their outage and recovery are wanted in full.
+    pub with_disruption: bool,
+}
+
+impl Query {
+    /// These measures of all requests of the whole run.
+    pub fn whole(measures: &[Measure]) -> Self {
+        Self {
+            selection: Selection::default(),
+            period: Period::Whole,
+            measures: measures.to_vec(),
+            with_disruption: false,
+        }
+    }
+}
+
+/// One run's answer to a [`Query`].
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Reading {
+    /// What became of the requests.
+    pub summary: Summary,
+    /// One for each measure of the query.
+    pub values: Vec<Value>,
+    /// The longest outage, and the recovery.
+    pub disruption: Option<(Option<Outage>, Recovery)>,
+    /// When the load stopped at the protocol's limit, if it did.
+    pub load_stopped: Option<SimTime>,
+}
+
+/// The value and the strict value of a measure in one run. They are kept as bits, because JSON has no infinity.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Value([Option<u64>; 2]);
+
+impl Value {
+    /// `None` stands for nothing to measure.
+    pub fn new(plain: Option<f64>, strict: Option<f64>) -> Self {
+        Self([plain, strict].map(|value| value.map(f64::to_bits)))
+    }
+
+    /// See [`Measurements::value`].
+    pub fn plain(self) -> Option<f64> {
+        self.0[0].map(f64::from_bits)
+    }
+
+    /// See [`Measurements::strict_value`].
+    pub fn strict(self) -> Option<f64> {
+        self.0[1].map(f64::from_bits)
+    }
+}
+
+impl Measurements {
+    /// Answers a query. A run without faults has nothing before, during or after one.
+    #[doc(hidden)]
+    pub fn read(&self, query: &Query) -> Reading {
+        let (selection, last) = (&query.selection, self.faults.len().checked_sub(1));
+        let load_stopped = self.load_stopped();
+        let period = match (query.period, last) {
+            (Period::Whole, _) => Period::Whole,
+            (Period::Before(fault), Some(last)) => Period::Before(fault.min(last)),
+            (Period::During(fault), Some(last)) => Period::During(fault.min(last)),
+            (Period::After(fault), Some(last)) => Period::After(fault.min(last)),
+            (_, None) => {
+                let values = vec![Value::default(); query.measures.len()];
+                return Reading { values, load_stopped, ..Reading::default() };
+            }
+        };
+        let summary = self.summary(selection, period);
+        let value = |&measure: &Measure| {
+            if measure.is_of_summary() {
+                Value::new(measure.of_summary(&summary), measure.strict_of_summary(&summary))
+            } else {
+                Value::new(
+                    self.value(measure, selection, period),
+                    self.strict_value(measure, selection, period),
+                )
+            }
+        };
+        let values = query.measures.iter().map(value).collect();
+        let disruption = query.with_disruption.then(|| {
+            let recovery = period.fault().or(last).map(|fault| self.recovery(selection, fault));
+            (self.outage(selection, period.fault()), recovery.unwrap_or(Recovery::Unknown))
+        });
+        Reading { summary, values, disruption, load_stopped }
+    }
+}
