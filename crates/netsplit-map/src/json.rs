@@ -8,6 +8,7 @@
 //! ]}
 //! ```
 
+use netsplit_sim::extension::Embedded;
 use netsplit_sim::time::SimDuration;
 use netsplit_words::say;
 use serde::de::DeserializeOwned;
@@ -17,6 +18,12 @@ use serde_json::{Value, json};
 use crate::{Call, Kind, MOST_CHANGES, MOST_CLIENTS, MOST_SERVERS, Map, Part, Problem};
 
 impl Map {
+    /// The map of a scenario, which is read and checked only once.
+    pub fn of(embedded: &Embedded) -> Result<&Self, Problem> {
+        let checked = embedded.parsed(|json| Self::parse(json).and_then(|map| map.check().map(|()| map)));
+        checked.as_ref().map_err(Problem::clone)
+    }
+
     /// Reads a map. It may still be unable to run; see [`check`](Self::check).
     pub fn parse(json: &str) -> Result<Self, Problem> {
         Self::from_json(&serde_json::from_str(json).map_err(|error| Problem::of_map(error.to_string()))?)

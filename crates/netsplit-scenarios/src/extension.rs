@@ -1,38 +1,63 @@
-//! A scenario's [`Extension`]. [`Scenario`] cannot get new fields, so the extension is stored as JSON in a reserved
-//! parameter. Only this module knows that: in documents, its fields are ordinary ones.
+//! A scenario's [`Extension`]. [`Scenario`] cannot get new fields, so a reserved parameter carries it: one line of
+//! JSON, and a second one for a map. Only this module knows that: in documents, its fields are ordinary ones.
 
-use netsplit_sim::conditions::regions::Regions;
+use std::cell::RefCell;
+
 use netsplit_sim::describe::ParamValue;
-use netsplit_sim::extension::{Extension, PARAMETER, Rate, Target, Users};
-use netsplit_sim::id::NodeId;
-use netsplit_sim::time::SimTime;
-use netsplit_sim::workload::{Mix, Workload};
+use netsplit_sim::extension::{Embedded, Extension, PARAMETER};
 use serde_json::Value;
 
 use crate::document::Scenario;
 use crate::error::OpenError;
-use crate::limits;
 use crate::run_record::RunRecord;
 use crate::written_form::read_part;
 
-/// The number of keys of a new load. With few keys, thousands of users would mostly contend for them.
-const KEYS: u32 = 100;
+/// Enough for two runs side by side, each before and after an edit.
+const REMEMBERED: usize = 4;
 
-/// The field in which the stored extension has its map as text. A document has it as JSON, in `map`.
-const MAP: &str = "(map)";
+thread_local! {
+    /// The latest texts of the parameter with their typed form, for which a [`Scenario`] has no place.
+    static PARSED: RefCell<Vec<(String, Extension)>> = const { RefCell::new(Vec::new()) };
+}
+
+/// The one place where the parameter is parsed.
+fn parse(text: &str) -> Result<Extension, OpenError> {
+    PARSED.with_borrow_mut(|parsed| {
+        if let Some((_, known)) = parsed.iter().find(|(known, _)| known == text) {
+            return Ok(known.clone());
+        }
+        let (fields, map) = lines(text);
+        let mut extension: Extension =
+            read_part(&serde_json::from_str(fields).map_err(|_| reserved())?, None)?;
+        extension.map = map.map(Embedded::new);
+        parsed.truncate(REMEMBERED - 1);
+        parsed.insert(0, (text.to_owned(), extension.clone()));
+        Ok(extension)
+    })
+}
+
+fn lines(text: &str) -> (&str, Option<&str>) {
+    text.split_once('\n').map_or((text, None), |(fields, map)| (fields, Some(map)))
+}
+
+fn reserved() -> OpenError {
+    let problem = "“(extension)” is a reserved name; remove this parameter".to_owned();
+    OpenError::Impossible { place: "params".to_owned(), problem }
+}
 
 impl Scenario {
-    /// Its load, fault rules, warm-up and access links.
+    /// Its load, fault rules, warm-up and access links. They are empty if they are invalid; such a scenario does not
+    /// open, and the error says why.
     pub fn extension(&self) -> Extension {
-        self.stored_extension().unwrap_or_default()
+        self.checked_extension().unwrap_or_default()
     }
 
-    /// `None` if other code has written to the reserved parameter, which validation reports.
-    pub(crate) fn stored_extension(&self) -> Option<Extension> {
+    /// Fails if an edit has exceeded a limit, or other code has written to the reserved parameter.
+    pub(crate) fn checked_extension(&self) -> Result<Extension, OpenError> {
         match self.params.get(PARAMETER) {
-            None => Some(Extension::default()),
-            Some(ParamValue::Name(json)) => read_part(&serde_json::from_str(json).ok()?, None).ok(),
-            Some(_) => None,
+            None => Ok(Extension::default()),
+            Some(ParamValue::Name(text)) => parse(text),
+            Some(_) => Err(reserved()),
         }
     }
 
@@ -41,8 +66,11 @@ impl Scenario {
         if *extension == Extension::default() {
             self.params.remove(PARAMETER);
         } else {
-            let json = serde_json::to_value(extension).expect("its keys are strings").to_string();
-            self.set_param(PARAMETER, ParamValue::Name(json));
+            let mut text = serde_json::to_value(extension).expect("its keys are strings").to_string();
+            if let Some(map) = &extension.map {
+                text.extend(["\n", map.json()]);
+            }
+            self.set_param(PARAMETER, ParamValue::Name(text));
         }
     }
 
@@ -55,7 +83,8 @@ impl Scenario {
     /// Takes the extension from the fields of a document.
     pub(crate) fn read_extension(&mut self, document: &Value) -> Result<(), OpenError> {
         let mut extension: Extension = read_part(document, None)?;
-        extension.map = document.get("map").filter(|map| !map.is_null()).map(Value::to_string);
+        extension.map =
+            document.get("map").filter(|map| !map.is_null()).map(|map| Embedded::new(&map.to_string()));
         if extension != Extension::default() {
             self.set_extension(&extension);
         }
@@ -64,118 +93,32 @@ impl Scenario {
 
     /// Moves the extension from the parameters of the scenario's document to fields of its own.
     pub(crate) fn write_extension(&self, document: &mut Value) {
-        let Some(ParamValue::Name(json)) = self.params.get(PARAMETER) else { return };
+        let Some(ParamValue::Name(text)) = self.params.get(PARAMETER) else { return };
+        let (json, map) = lines(text);
         let Ok(Value::Object(fields)) = serde_json::from_str(json) else { return };
         if let Some(params) = document["params"].as_object_mut() {
             params.remove(PARAMETER);
         }
         for (name, value) in fields {
-            match value.as_str().filter(|_| name == MAP) {
-                // Text that is no JSON stays text, which validation reports.
-                Some(text) => document["map"] = serde_json::from_str(text).unwrap_or_else(|_| text.into()),
-                None => document[name] = value,
-            }
+            document[name] = value;
+        }
+        if let Some(map) = map {
+            // Text that is no JSON stays text, which validation reports.
+            document["map"] = serde_json::from_str(map).unwrap_or_else(|_| map.into());
         }
     }
 }
 
 impl RunRecord {
-    /// Edits the extension. Any change clears the expectations.
+    /// Edits the extension. Any change clears the expectations. An invalid extension stays as it is, so that
+    /// nothing in it is lost and opening the record reports it.
     pub fn change_extension(&mut self, change: impl FnOnce(&mut Extension)) {
-        let before = self.scenario.extension();
+        let Ok(before) = self.scenario.checked_extension() else { return };
         let mut extension = before.clone();
         change(&mut extension);
         if extension != before {
             self.scenario.set_extension(&extension);
             self.expect.clear();
         }
-    }
-
-    /// Lets a client stand for these users, in place of its workload or its earlier users.
-    pub fn set_users(&mut self, users: Users) {
-        let Some(client) = self.scenario.clients.get_mut(usize::from(users.client.index())) else { return };
-        client.workload = Workload::Script(Vec::new());
-        self.change_extension(|extension| {
-            extension.load.retain(|other| other.client != users.client);
-            let place = extension.load.partition_point(|other| other.client < users.client);
-            extension.load.insert(place, users);
-        });
-    }
-
-    /// The base rate of all loads together, in requests a second.
-    pub fn rate(&self) -> f64 {
-        self.scenario.extension().load.iter().fold(0.0, |sum, users| sum + users.rate.per_second())
-    }
-
-    /// Sets that rate. Existing loads keep their proportions and shapes. Otherwise all clients share the rate
-    /// evenly and keep their mix of requests; a run without clients first gets one for each region.
-    pub fn set_rate(&mut self, total: Rate) {
-        let part = |rate: f64| Rate::new(rate).unwrap_or_default();
-        let before = self.rate();
-        if before > 0.0 {
-            let scaled = |rate: Rate| {
-                let rate = rate.per_second() * total.per_second() / before;
-                part(rate.min(netsplit_sim::limits::RATE as f64))
-            };
-            return self.change_extension(|extension| {
-                for users in &mut extension.load {
-                    users.rate = scaled(users.rate);
-                    users.ramp.iter_mut().for_each(|ramp| ramp.to = scaled(ramp.to));
-                    users.spike.iter_mut().for_each(|spike| spike.to = scaled(spike.to));
-                    users.daily.iter_mut().for_each(|daily| daily.to = scaled(daily.to));
-                }
-            });
-        }
-        if self.scenario.clients.is_empty() {
-            for region in 0..self.regions().map_or(1, |regions| regions.0.len()) {
-                self.add_client();
-                self.move_into(NodeId::client(region as u16), region);
-                self.scenario.clients[region].workload = Workload::Script(Vec::new());
-            }
-        }
-        let each = part(total.per_second() / self.scenario.clients.len() as f64);
-        for client in self.scenario.topology().clients() {
-            let mut users = self.users_for(client);
-            users.rate = each;
-            self.set_users(users);
-        }
-    }
-
-    /// A client's users. For a client without a load: users at rate zero who request what it does now.
-    pub fn users_for(&self, client: NodeId) -> Users {
-        self.scenario.extension().users(client).cloned().unwrap_or_else(|| {
-            let mix = match self.scenario.clients.get(usize::from(client.index())).map(|spec| &spec.workload)
-            {
-                Some(Workload::Open { mix, .. } | Workload::Closed { mix, .. }) => mix.clone(),
-                _ => Mix { keys: KEYS, ..self.usual_mix() },
-            };
-            let mut users = Users::new(client, Rate::default(), &mix);
-            users.start = self.after_first_election();
-            users
-        })
-    }
-
-    /// When a new load starts. Requests that pile up during the first election can start a retry storm at rates
-    /// that the running system would serve.
-    fn after_first_election(&self) -> SimTime {
-        match self.scenario.params.get("election_timeout_max") {
-            Some(ParamValue::Number(timeout)) => SimTime(3 * timeout).min(SimTime(limits::DURATION)),
-            _ => SimTime::ZERO,
-        }
-    }
-
-    /// Lets fault rules follow renamed regions, and removes those whose region is gone.
-    pub(crate) fn follow_regions(&mut self, now: &Regions) {
-        let before = self.regions().cloned().unwrap_or_default();
-        let follow = |target: &mut Target| match target {
-            Target::Region(name) if now.0.iter().all(|region| region.name != *name) => {
-                let place = before.0.iter().position(|region| region.name == *name);
-                let renamed = place.filter(|_| before.0.len() == now.0.len()).map(|place| &now.0[place].name);
-                renamed.map(|renamed| name.clone_from(renamed)).is_some()
-            }
-            Target::LeaderRegion => !now.0.is_empty(),
-            _ => true,
-        };
-        self.change_extension(|extension| extension.faults.retain_mut(|rule| follow(&mut rule.target)));
     }
 }

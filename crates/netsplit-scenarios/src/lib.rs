@@ -75,6 +75,7 @@ pub mod limits;
 pub mod link;
 mod link_repair;
 pub mod links_in_text;
+mod load;
 pub mod measure;
 #[doc(hidden)]
 pub mod needs;

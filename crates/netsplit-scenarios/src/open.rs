@@ -80,6 +80,9 @@ impl Scenario {
 impl Scenario {
     /// The message kinds that have their own delay, by number. Validation rejects unknown names.
     fn kinds(&self) -> Vec<(u8, Delay)> {
+        if self.network.kinds.is_empty() {
+            return Vec::new();
+        }
         let messages = registry::about_in(self).map_or(&[][..], |about| about.messages);
         let number = |name: &str| messages.iter().position(|kind| kind.name == name);
         let of = |(name, delay): &(String, Delay)| Some((number(name)? as u8, delay.clone()));

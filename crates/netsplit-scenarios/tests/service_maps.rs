@@ -103,3 +103,22 @@ fn a_change_that_no_longer_fits_goes_with_its_orders_and_the_others_are_renumber
     let orders = [3, 0, 1, 2].map(|server| Intervention::Order(NodeId::server(server), OrderName(0)));
     assert_eq!(Vec::from_iter(record.script.into_iter().map(|entry| entry.what)), orders);
 }
+
+#[test]
+fn a_record_and_its_run_share_one_parsed_map() {
+    let (record, _) = record();
+    let [stored, running] =
+        [record.scenario.extension(), open(&record).unwrap().extension().clone()].map(|it| it.map.unwrap());
+    assert!(std::ptr::eq(Map::of(&stored).unwrap(), Map::of(&running).unwrap()));
+}
+
+#[test]
+fn a_load_beyond_its_limits_is_reported_and_later_edits_lose_nothing() {
+    let (mut record, map) = record();
+    record.change_extension(|extension| extension.load[0].start = SimTime::MAX);
+    let invalid = record.clone();
+    record.change_extension(|extension| extension.warm_up = Some(SimTime::ZERO));
+    assert!(record.set_map(&map, &[]).unwrap_err().to_string().contains("load[0].start"));
+    assert_eq!(record, invalid);
+    assert!(check(&record).unwrap_err().to_string().contains("load[0].start"));
+}

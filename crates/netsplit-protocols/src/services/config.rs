@@ -45,8 +45,13 @@ pub(super) struct Wiring {
 impl Config {
     pub(super) fn new(settings: &Settings, topology: Topology) -> Result<Self, BadSetting> {
         let extension = settings.extension();
-        let map = extension.map.as_deref().map_or_else(|| Ok(one_service(topology)), Map::parse);
-        let map = map.and_then(|map| map.check().map(|()| map));
+        let map = match &extension.map {
+            Some(embedded) => Map::of(embedded).cloned(),
+            None => {
+                let map = one_service(topology);
+                map.check().map(|()| map)
+            }
+        };
         let map = map.map_err(|problem| BadSetting::Combination(problem.to_string()))?;
         let Topology { servers, clients } = map.topology();
         if map.topology() != topology {

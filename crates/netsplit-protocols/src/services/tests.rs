@@ -5,7 +5,7 @@ use std::collections::BTreeSet;
 use netsplit_map::Map;
 use netsplit_sim::describe::Describe;
 use netsplit_sim::describe::graph::SpanEnd;
-use netsplit_sim::extension::{Extension, Ramp, Rate, Users};
+use netsplit_sim::extension::{Embedded, Extension, Ramp, Rate, Users};
 use netsplit_sim::history::{Operation, Outcome, Value};
 use netsplit_sim::id::{Link, NodeId, OrderName, WallId};
 use netsplit_sim::intervention::{CrashKind, Intervention};
@@ -39,7 +39,7 @@ impl System {
         let mut setup = Plan::<Services, ServiceProperties>::new(topology.servers).seed(seed).setup;
         setup.clients = vec![idle(None); topology.clients.into()];
         let mut extension = Extension::default();
-        extension.map = Some(map.to_owned());
+        extension.map = Some(Embedded::new(map));
         if rate > 0.0 {
             let mut users = Users::new(C1, Rate::new(rate).unwrap(), &Mix::uniform(5, 500_000));
             users.ramp = Some(Ramp::new(Rate::default(), SimTime::from_millis(10_000), SimDuration(1)));

@@ -4,7 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use netsplit_map::{Kind, Map, Part, Problem};
 use netsplit_protocols::services;
-use netsplit_sim::extension::{Rate, Users};
+use netsplit_sim::extension::{Embedded, Rate, Users};
 use netsplit_sim::id::{NodeId, OrderName};
 use netsplit_sim::intervention::Intervention;
 use netsplit_sim::workload::{ClientSpec, Mix, Workload};
@@ -175,7 +175,7 @@ fn unplaced(map: &Map) -> Map {
     map
 }
 
-fn text_of(map: &Map) -> Result<String, Problem> {
+fn text_of(map: &Map) -> Result<Embedded, Problem> {
     let (text, most) = (map.to_json().to_string(), limits::MAP_BYTES);
     if text.len() > most {
         return Err(problem(say!(
@@ -183,9 +183,9 @@ fn text_of(map: &Map) -> Result<String, Problem> {
             most
         )));
     }
-    Ok(text)
+    Ok(Embedded::new(&text))
 }
 
-fn problem(text: String) -> Problem {
+pub(super) fn problem(text: String) -> Problem {
     Problem { part: None, call: None, text }
 }

@@ -5,6 +5,7 @@ mod edit;
 
 use netsplit_map::{Kind, Map, Part, Problem};
 use netsplit_protocols::services;
+use netsplit_sim::extension::Embedded;
 use netsplit_sim::id::Topology;
 use netsplit_sim::intervention::Intervention;
 use netsplit_sim::run::Run;
@@ -26,9 +27,8 @@ pub(crate) struct Outline {
 }
 
 /// Reads and checks a map.
-pub(crate) fn outline(text: &str) -> Result<Outline, String> {
-    let map =
-        Map::parse(text).and_then(|map| map.check().map(|()| map)).map_err(|problem| problem.to_string())?;
+pub(crate) fn outline(embedded: &Embedded) -> Result<Outline, String> {
+    let map = Map::of(embedded).map_err(|problem| problem.to_string())?;
     let parts = map.parts.iter().chain(&map.changes);
     let calls = parts.clone().flat_map(|part| &part.calls).filter(|call| call.retries > 0);
     let queues = parts.filter(|part| part.kind == Kind::Queue);
@@ -64,6 +64,9 @@ impl Scenario {
     /// Its service map.
     #[doc(hidden)]
     pub fn map(&self) -> Option<Result<Map, Problem>> {
-        self.extension().map.as_deref().map(Map::parse)
+        match self.checked_extension() {
+            Ok(extension) => extension.map.map(|embedded| Map::of(&embedded).cloned()),
+            Err(error) => Some(Err(edit::problem(error.to_string()))),
+        }
     }
 }

@@ -12,10 +12,8 @@ use crate::error::{OpenError, clip};
 use crate::limits;
 use crate::run_record::RunRecord;
 
-pub(super) fn checked_extension(record: &RunRecord, about: &About) -> Result<Extension, OpenError> {
+pub(super) fn check(record: &RunRecord, extension: &Extension, about: &About) -> Result<(), OpenError> {
     let scenario = &record.scenario;
-    let reserved = || impossible("params", "“(extension)” is a reserved name; remove this parameter");
-    let extension = scenario.stored_extension().ok_or_else(reserved)?;
     for (index, users) in extension.load.iter().enumerate() {
         let (place, client) = (format!("load[{index}].client"), users.client);
         check_node(&place, client, scenario.topology())?;
@@ -55,7 +53,7 @@ pub(super) fn checked_extension(record: &RunRecord, about: &About) -> Result<Ext
         );
         return Err(impossible("faults", problem));
     }
-    Ok(extension)
+    Ok(())
 }
 
 fn check_daily(users: &Users) -> Result<(), &'static str> {

@@ -2,6 +2,7 @@
 //! that it loads with their protocol.
 
 use netsplit_protocols::services;
+use netsplit_sim::extension::Embedded;
 use serde_json::{Value, json};
 
 use super::impossible;
@@ -19,7 +20,7 @@ pub(crate) fn derive_participants(document: &mut Value) -> Result<(), OpenError>
         && (nodes || clients)
         && !document["map"].is_null()
     {
-        let topology = outline(&document["map"].to_string(), read)?.topology;
+        let topology = outline(&Embedded::new(&document["map"].to_string()), read)?.topology;
         if nodes {
             document["nodes"] = topology.servers.into();
         }
@@ -31,15 +32,19 @@ pub(crate) fn derive_participants(document: &mut Value) -> Result<(), OpenError>
 }
 
 /// Checks that a scenario has a map exactly if its protocol runs one, and that both have the same participants.
-pub(super) fn checked_map(scenario: &Scenario, protocol: &Registered) -> Result<Option<Outline>, OpenError> {
+pub(super) fn checked_map(
+    scenario: &Scenario,
+    map: Option<&Embedded>,
+    protocol: &Registered,
+) -> Result<Option<Outline>, OpenError> {
     let (name, topology) = (services::NAME, scenario.topology());
-    let problem = match (scenario.extension().map, protocol.outline) {
+    let problem = match (map, protocol.outline) {
         (None, None) => return Ok(None),
         (Some(_), None) => {
             format!("{} runs no map; remove it, or set `protocol` to {name}", clip(&scenario.protocol))
         }
         (None, Some(_)) => format!("{name} needs a map; add one, or start from a map in the gallery"),
-        (Some(text), Some(read)) => match outline(&text, read)? {
+        (Some(map), Some(read)) => match outline(map, read)? {
             outline if outline.topology == topology => return Ok(Some(outline)),
             Outline { topology: needed, .. } => format!(
                 "its parts fix the numbers of servers and clients at {} and {}, but this run has {} and {}; \
@@ -51,10 +56,10 @@ pub(super) fn checked_map(scenario: &Scenario, protocol: &Registered) -> Result<
     Err(impossible("map", problem))
 }
 
-fn outline(text: &str, read: ReadOutline) -> Result<Outline, OpenError> {
-    if text.len() > limits::MAP_BYTES {
+fn outline(map: &Embedded, read: ReadOutline) -> Result<Outline, OpenError> {
+    if map.json().len() > limits::MAP_BYTES {
         let problem = format!("it exceeds the limit of {} bytes; remove parts or changes", limits::MAP_BYTES);
         return Err(impossible("map", problem));
     }
-    read(text).map_err(|problem| impossible("map", one_line(&problem)))
+    read(map).map_err(|problem| impossible("map", one_line(&problem)))
 }

@@ -6,6 +6,7 @@ mod map;
 
 use netsplit_sim::conditions::Condition;
 use netsplit_sim::describe::{About, BadSetting, Settings};
+use netsplit_sim::extension::Extension;
 use netsplit_sim::id::{Link, NodeId, Topology};
 use netsplit_sim::intervention::Intervention;
 
@@ -23,29 +24,34 @@ pub(crate) fn validate(record: &RunRecord) -> Result<(&'static Registered, Setti
     let scenario = &record.scenario;
     let protocol = registry::find(&scenario.protocol).ok_or_else(|| unknown_protocol(&scenario.protocol))?;
     let topology = scenario.topology();
-    let outline = map::checked_map(scenario, protocol)?;
+    let extension = scenario.checked_extension()?;
+    let outline = map::checked_map(scenario, extension.map.as_ref(), protocol)?;
     check_participants(scenario, topology)?;
     check_opening(scenario)?;
     check_script(record, topology)?;
     check_described(record, (protocol.about)(), outline.map(|outline| outline.changes))?;
     check_expectations(&record.expect, topology)?;
-    let mut settings = settings(scenario, protocol, topology)?;
-    let about = (protocol.about_with)(&settings, topology).map_err(bad_setting)?;
+    let (settings, about) = settings(scenario, extension, protocol)?;
     check_kinds(scenario, about)?;
     for (index, entry) in record.script.iter().enumerate() {
         if let Some(problem) = unknown_kind(&entry.what, about).or_else(|| bad_regions(entry)) {
             return Err(impossible(format!("script[{index}]"), problem));
         }
     }
-    settings.extend(extension::checked_extension(record, about)?);
+    extension::check(record, settings.extension(), about)?;
     Ok((protocol, settings))
 }
 
-fn settings(scenario: &Scenario, protocol: &Registered, topology: Topology) -> Result<Settings, OpenError> {
-    let about = (protocol.about)();
+/// The settings, and the protocol's description with them.
+fn settings(
+    scenario: &Scenario,
+    extension: Extension,
+    protocol: &Registered,
+) -> Result<(Settings, &'static About), OpenError> {
+    let (about, topology) = ((protocol.about)(), scenario.topology());
     let mut settings = about.settings(&scenario.params, &scenario.flaws).map_err(bad_setting)?;
-    settings.extend(scenario.extension());
-    (protocol.about_with)(&settings, topology).map_err(|error| match error {
+    settings.extend(extension);
+    let configured = (protocol.about_with)(&settings, topology).map_err(|error| match error {
         BadSetting::Combination(problem) if scenario.has_map() => impossible("map", one_line(&problem)),
         error => bad_setting(error),
     })?;
@@ -57,7 +63,7 @@ fn settings(scenario: &Scenario, protocol: &Registered, topology: Topology) -> R
         let check = |own: &Settings| (protocol.about_with)(own, topology).map(drop);
         settings.rolled_out().try_for_each(|(_, own)| check(&own)).map_err(refuse)?;
     }
-    Ok(settings)
+    Ok((settings, configured))
 }
 
 fn unknown_protocol(name: &str) -> OpenError {

@@ -2,6 +2,7 @@
 //! so it cannot grow; this one can.
 
 mod access;
+mod embedded;
 mod fault_rule;
 mod rate;
 mod users;
@@ -9,6 +10,8 @@ mod users;
 use serde::{Deserialize, Deserializer, Serialize};
 
 pub use access::Access;
+#[doc(hidden)]
+pub use embedded::Embedded;
 pub use fault_rule::{Action, FaultRule, Target};
 pub use rate::{BadRate, Rate};
 pub use users::{Daily, Ramp, Spike, Users};
@@ -40,10 +43,10 @@ pub struct Extension {
     /// The bandwidth that all links of a node share.
     #[serde(default, deserialize_with = "short_list", skip_serializing_if = "Vec::is_empty")]
     pub access: Vec<Access>,
-    /// A service map as JSON text. Only the protocol that runs it reads it, so other runs need none of its code.
+    /// A service map. Only the protocol that runs it reads it, so other runs need none of its code.
     #[doc(hidden)]
-    #[serde(default, rename = "(map)", skip_serializing_if = "Option::is_none")]
-    pub map: Option<String>,
+    #[serde(skip)]
+    pub map: Option<Embedded>,
 }
 
 impl Extension {

@@ -1,20 +1,32 @@
-//! The registry of protocols, one line each. To add a protocol, add its line.
+//! The registry of protocols, one line each. The module of the same name says what the protocol claims.
+
+mod claims;
+mod gossip;
+mod multi_paxos;
+mod pbft;
+mod quorum_replication;
+mod raft;
+mod register;
+mod script;
+mod services;
 
 use std::borrow::Cow;
 use std::collections::{BTreeMap, BTreeSet};
 
 use netsplit_checkers::model::Model;
 use netsplit_parts::{AnyPart, LazyPart};
-use netsplit_protocols::{gossip, multi_paxos, pbft, quorum_replication, raft, register, script, services};
 use netsplit_sim::describe::{About, BadSetting, Describe, Settings};
 use netsplit_sim::execution::Refused;
+use netsplit_sim::extension::Embedded;
 use netsplit_sim::id::Topology;
 use netsplit_sim::intervention::Scheduled;
 use netsplit_sim::run::Run;
 use netsplit_sim::setup::Setup;
 
+use self::claims::Claims;
 use crate::document::Scenario;
 use crate::gallery;
+use crate::promises::Promise;
 use crate::service_map::{self, Outline};
 
 /// Builds [`PROTOCOLS`]. Each line gives: whether a release build of the page loads the protocol lazily, and
@@ -25,10 +37,15 @@ macro_rules! protocols {
         /// The protocols, in the order in which the page offers them.
         static PROTOCOLS: &[Line] = &[$({
             static CODE: LazyPart<Registered> = netsplit_parts::$loading!(
-                $module $(in $split)?: Registered = Registered::of::<$module::$protocol>($module::boot, $model, gallery::documents($name)) $(.$with($reader))?
+                $module $(in $split)?: Registered = Registered::of::<netsplit_protocols::$module::$protocol>(netsplit_protocols::$module::boot, $model, gallery::documents($name)) $(.$with($reader))?
             );
             Line { name: $name, behaviour: $behaviour, code: &CODE }
         }),*];
+
+        /// In the same order. A table of their own keeps them out of the page's main module.
+        static CLAIMS: &[Claims] = &[$($module::CLAIMS),*];
+
+        pub(crate) static ALL_PROMISES: [Promise; 0 $(+ $module::CLAIMS.promises.len())*] = claims::joined(CLAIMS);
     };
 }
 
@@ -36,12 +53,12 @@ macro_rules! protocols {
 protocols! {
     eager raft::Raft, "raft", 2, |_| Model::CasRegister;
     lazy(protocols) multi_paxos::MultiPaxos, "multi-paxos", 1, |_| Model::CasRegister;
-    lazy(stores) register::Register, "register", 2, of_register;
-    lazy(stores) quorum_replication::QuorumReplication, "quorum-replication", 2, of_quorums;
+    lazy(stores) register::Register, "register", 2, register::model;
+    lazy(stores) quorum_replication::QuorumReplication, "quorum-replication", 2, quorum_replication::model;
     lazy(protocols) pbft::Pbft, "pbft", 1, |_| Model::CasRegister;
     lazy(protocols) gossip::Gossip, "gossip", 1, |_| Model::Register;
-    lazy(script) script::Scripted, script::NAME, 1, of_script, with_texts(Texts { text_of: script::text_of, model_of: script::model_of, warnings_of: script::warnings_of, constant_of: script::constant_of, statements_of: script::statements_of, is_lazy: script::is_lazy });
-    lazy(services) services::Services, services::NAME, 1, |_| Model::Register, with_outline(service_map::outline);
+    lazy(script) script::Scripted, netsplit_protocols::script::NAME, 1, script::model, with_texts(script::TEXTS);
+    lazy(services) services::Services, netsplit_protocols::services::NAME, 1, |_| Model::Register, with_outline(service_map::outline);
 }
 
 /// A protocol's metadata, available before its code is loaded.
@@ -115,33 +132,9 @@ impl Registered {
 }
 
 /// Reads and checks a service map.
-pub(crate) type ReadOutline = fn(&str) -> Result<Outline, String>;
+pub(crate) type ReadOutline = fn(&Embedded) -> Result<Outline, String>;
 
 pub(crate) type Boot = fn(Setup, &Settings, Vec<Scheduled>) -> Result<Box<dyn Run>, Refused>;
-
-/// The model of a replicated register. Only a primary supports compare-and-set, only merged data types
-/// provide counters and sets, and a merged register retains siblings.
-fn of_register(settings: &Settings) -> Model {
-    let available = settings.choice("design") == "ap";
-    let merged = available && settings.choice("reconcile") == "crdt";
-    match settings.choice("data_type") {
-        "counter" if merged => Model::Counter,
-        "set" if merged => Model::Set,
-        _ if merged || available && settings.choice("reconcile") == "siblings" => Model::Siblings,
-        _ if settings.choice("design") == "ca" => Model::CasRegister,
-        _ => Model::Register,
-    }
-}
-
-/// The model of quorum replication: a single value if the last writer wins, otherwise siblings.
-fn of_quorums(settings: &Settings) -> Model {
-    if settings.choice("reconciliation") == "siblings" { Model::Siblings } else { Model::Register }
-}
-
-/// The model of a script, as declared in its source code.
-fn of_script(settings: &Settings) -> Model {
-    script::model_of(settings.choice("code")).and_then(Model::named).unwrap_or(Model::Register)
-}
 
 fn about_with<P: Describe>(settings: &Settings, topology: Topology) -> Result<&'static About, BadSetting> {
     P::configure(settings, topology).map(|config| P::about_of(&config))
@@ -154,6 +147,11 @@ fn line(name: &str) -> Option<&'static Line> {
 /// The protocol with this name, if it exists and is loaded; see [`needs`](crate::needs).
 pub(crate) fn find(name: &str) -> Option<&'static Registered> {
     line(name)?.code.get().ok()
+}
+
+/// What the protocol with this name claims, loaded or not.
+pub(crate) fn claims(name: &str) -> Option<&'static Claims> {
+    CLAIMS.get(names().position(|other| other == name)?)
 }
 
 /// The names of all protocols, loaded or not.

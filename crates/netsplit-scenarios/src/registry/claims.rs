@@ -1,0 +1,56 @@
+//! What a protocol claims, as part of its registration.
+
+use netsplit_sim::describe::ParamValue;
+
+use crate::document::Scenario;
+use crate::judge;
+use crate::promises::Promise;
+use crate::run_record::RunRecord;
+use crate::tolerance::{Tolerance, UnknownName};
+
+type Tolerates = fn(&RunRecord) -> Result<Tolerance, UnknownName>;
+
+/// What a protocol claims.
+pub(crate) struct Claims {
+    /// The guarantees of all its variants.
+    pub(crate) promises: &'static [Promise],
+    /// The name of a scenario's variant in [`Promise::of`].
+    pub(crate) variant: fn(&Scenario) -> String,
+    /// What it tolerates with a record's parameters.
+    pub(crate) tolerance: Tolerates,
+}
+
+impl Claims {
+    /// For a protocol without variants.
+    pub(super) const fn new(promises: &'static [Promise], tolerance: Tolerates) -> Self {
+        Self { promises, variant: |scenario| scenario.protocol.clone(), tolerance }
+    }
+}
+
+/// The faults that a record's promises allow, and linearizability if it `holds`.
+pub(super) fn linearizable(record: &RunRecord, holds: bool) -> Tolerance {
+    Tolerance::promised(&record.scenario, judge::headline(&record.scenario).filter(|_| holds))
+}
+
+/// The value of a parameter that is a name.
+pub(super) fn choice<'a>(scenario: &'a Scenario, param: &str) -> &'a str {
+    match scenario.params.get(param) {
+        Some(ParamValue::Name(name)) => name,
+        _ => "",
+    }
+}
+
+/// The `N` promises of all protocols.
+pub(super) const fn joined<const N: usize>(all: &[Claims]) -> [Promise; N] {
+    let mut joined = [const { Promise { ..super::raft::CLAIMS.promises[0] } }; N];
+    let (mut filled, mut protocol, mut index) = (0, 0, 0);
+    while filled < N {
+        if index < all[protocol].promises.len() {
+            joined[filled] = Promise { ..all[protocol].promises[index] };
+            (filled, index) = (filled + 1, index + 1);
+        } else {
+            (protocol, index) = (protocol + 1, 0);
+        }
+    }
+    joined
+}

@@ -1,0 +1,28 @@
+//! What Raft claims.
+
+use netsplit_sim::conditions::system_model::Delivery::FairLossy;
+use netsplit_sim::conditions::system_model::Failures::CrashRecovery;
+use netsplit_sim::conditions::system_model::Timing::{Asynchronous, PartiallySynchronous};
+use netsplit_words::word;
+
+use super::claims::{Claims, choice, linearizable};
+use crate::promises::{Promise, liveness, safety};
+use crate::run_record::RunRecord;
+use crate::tolerance::FaultType::Timer;
+use crate::tolerance::Tolerance;
+
+pub(super) const CLAIMS: Claims = Claims::new(PROMISES, |record| Ok(tolerance(record)));
+
+/// Local reads can be stale, and a lease relies on timers.
+fn tolerance(record: &RunRecord) -> Tolerance {
+    let read_mode = choice(&record.scenario, "read_mode");
+    linearizable(record, read_mode != "local").without(Timer, read_mode == "lease")
+}
+
+#[rustfmt::skip]
+const PROMISES: &[Promise] = &[
+    safety("raft", (Asynchronous, FairLossy, CrashRecovery),
+        word!("Clients see all operations in a single order.")),
+    liveness("raft", (PartiallySynchronous, FairLossy, CrashRecovery),
+        word!("Clients on the side of a running majority are answered, if walls divide the network cleanly: no link is cut one way only, and no server reaches both sides.")),
+];
