@@ -40,10 +40,10 @@ fn main() {
     write("course_plan.rs", &course_plan::table());
     let mut items = read_gallery(Path::new("gallery"));
     sort_as_a_course(&mut items);
-    write("gallery.rs", &gallery(&items));
+    write_gallery(&items);
 }
 
-fn gallery(items: &[Item]) -> String {
+fn write_gallery(items: &[Item]) {
     let (mut table, mut documents) = (String::new(), BTreeMap::<String, Vec<String>>::new());
     for (position, item) in items.iter().enumerate() {
         let of_protocol = documents.entry(protocol(item)).or_default();
@@ -53,13 +53,18 @@ fn gallery(items: &[Item]) -> String {
     let arm = |(protocol, documents)| format!("b{protocol:?} => &{documents:?},\n");
     let arms: String = documents.iter().map(arm).collect();
     let summaries = Vec::from_iter(items.iter().map(|item| text(item, "summary")));
-    format!(
-        "static ITEMS: &[GalleryItem] = &[\n{table}];\n\
-         static SUMMARIES: &[&str] = &{summaries:?};\n\
-         /// The documents of a protocol. Call it only in constants, or all of them are linked into the caller's part.\n\
-         pub(crate) const fn documents(protocol: &str) -> &'static [&'static str] {{\n\
+    write(
+        "gallery.rs",
+        &format!(
+            "static ITEMS: &[GalleryItem] = &[\n{table}];\nstatic SUMMARIES: &[&str] = &{summaries:?};\n"
+        ),
+    );
+    let documents = format!(
+        "/// The documents of a protocol. Call it only in constants, or all of them are linked into the caller's part.\n\
+         const fn documents(protocol: &str) -> &'static [&'static str] {{\n\
          match protocol.as_bytes() {{\n{arms}_ => &[],\n}}\n}}\n"
-    )
+    );
+    write("documents.rs", &documents);
 }
 
 /// A scenario is in the folder of its protocol.

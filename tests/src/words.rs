@@ -4,10 +4,10 @@ use std::collections::BTreeMap;
 use std::fs;
 use std::path::{Path, PathBuf};
 
-use netsplit_scenarios::code::is_opened_by;
 use netsplit_scenarios::course::card;
 use netsplit_scenarios::course_plan::weeks;
 use netsplit_scenarios::gallery::gallery;
+use netsplit_scenarios::needs::is_opened_by;
 use netsplit_scenarios::open::open;
 use netsplit_scenarios::registry::protocols;
 use netsplit_words::source::Dictionary;

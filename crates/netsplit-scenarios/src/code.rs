@@ -1,11 +1,10 @@
 //! Scripted protocols: their source code, the errors in an edited script, and the lines that an event executed.
 
-use std::borrow::Cow;
 use std::collections::{BTreeMap, BTreeSet};
 
 use netsplit_checkers::model::Model;
 use netsplit_protocols::script;
-use netsplit_sim::describe::{ParamKind, ParamValue};
+use netsplit_sim::describe::ParamValue;
 use netsplit_sim::history::Moment;
 use netsplit_sim::id::{NodeId, Step};
 use netsplit_sim::latency::Delay;
@@ -15,11 +14,13 @@ use netsplit_sim::workload::{ClientSpec, KeyChoice, Mix, Update, Workload};
 use serde_json::json;
 
 use crate::document::Scenario;
-use crate::fragment::parse_fragment;
 use crate::open::open;
+use crate::registry;
+use crate::registry::source::reader;
 use crate::run_record::RunRecord;
 use crate::versions::SCHEMA;
-use crate::{needs, registry};
+
+pub use crate::registry::source::{param, text};
 
 /// Maximum number of events that are searched for executions of a line.
 pub const LOOKED_THROUGH: u64 = 5_000;
@@ -67,33 +68,6 @@ pub fn set(scenario: &mut Scenario, text: &str) {
     scenario.set_param(name, ParamValue::Name(text.to_owned()));
 }
 
-/// The parameter that holds the script, if the protocol has one.
-pub fn param(scenario: &Scenario) -> Option<&'static str> {
-    param_of(&scenario.protocol)
-}
-
-fn param_of(protocol: &str) -> Option<&'static str> {
-    let about = (registry::find(protocol)?.about)();
-    let is_text = |kind: &ParamKind| matches!(kind, ParamKind::Choice { options: [] });
-    about.params.iter().find(|param| is_text(&param.kind)).map(|param| param.name)
-}
-
-/// Whether a fragment opens a script: in its run, in the run next to it, or in a step of its lesson.
-pub fn is_opened_by(fragment: &str) -> bool {
-    let Ok(fragment) = parse_fragment(fragment) else { return false };
-    let of_lesson = fragment.lesson.iter().flat_map(|place| needs::protocols_of_lesson(&place.name));
-    needs::protocols_of(&fragment).chain(of_lesson).any(|named| param_of(&named.protocol).is_some())
-}
-
-/// The source code of the scenario's script.
-pub fn text(scenario: &Scenario) -> Option<Cow<'_, str>> {
-    let text_of = registry::find(&scenario.protocol)?.texts?.text_of;
-    match scenario.params.get(param(scenario)?) {
-        Some(ParamValue::Name(code)) => Some(text_of(code)),
-        _ => Some(Cow::Borrowed("")),
-    }
-}
-
 /// The error, if any, that results from replacing the record's script with `text`.
 pub fn mistake(record: &RunRecord, text: &str) -> Option<String> {
     compile_error(&record.scenario, text).or_else(|| {
@@ -129,11 +103,6 @@ pub fn warnings(scenario: &Scenario) -> Vec<String> {
     reader(scenario).map_or_else(Vec::new, |(texts, text)| (texts.warnings_of)(&text))
 }
 
-/// The items of a list that the scenario's script defines as a constant. Any other value is a single item.
-pub(crate) fn constant(scenario: &Scenario, name: &str) -> Option<Vec<String>> {
-    reader(scenario).and_then(|(texts, text)| (texts.constant_of)(&text, name))
-}
-
 /// The lines of the statements in each function that the handlers of the scenario's script can reach.
 #[doc(hidden)]
 pub fn statements(scenario: &Scenario) -> BTreeMap<String, BTreeSet<usize>> {
@@ -144,10 +113,6 @@ pub fn statements(scenario: &Scenario) -> BTreeMap<String, BTreeSet<usize>> {
 #[doc(hidden)]
 pub fn trace<T>(lines: &mut BTreeSet<usize>, work: impl FnOnce() -> T) -> T {
     script::lines::trace(lines, work)
-}
-
-fn reader(scenario: &Scenario) -> Option<(registry::Texts, Cow<'_, str>)> {
-    registry::find(&scenario.protocol)?.texts.zip(text(scenario))
 }
 
 /// The lines that servers printed in this step, as sentences.

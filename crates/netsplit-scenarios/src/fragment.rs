@@ -6,7 +6,7 @@ use std::fmt;
 
 use crate::error::{LinkError, clip};
 use crate::fingerprint::Fingerprint;
-use crate::lesson::content::LessonPlace;
+use crate::lesson_place::LessonPlace;
 use crate::{limits, link_repair, percent};
 
 /// A parsed fragment.

@@ -5,7 +5,6 @@ use std::borrow::Cow;
 use serde_json::json;
 
 use crate::error::OpenError;
-use crate::link::Badge;
 use crate::registry;
 use crate::run_record::RunRecord;
 
@@ -25,7 +24,7 @@ pub struct GalleryItem {
     pub(crate) protocol: &'static str,
     /// Its position in `SUMMARIES`, which only lazily loaded parts reach.
     position: usize,
-    /// The position of its first revision among its protocol's [`documents`]. The later ones follow it.
+    /// The position of its first revision among its protocol's documents. The later ones follow it.
     first: usize,
 }
 
@@ -47,15 +46,6 @@ impl GalleryItem {
             Some(protocol) => protocol.documents[self.first + revision as usize - 1].into(),
             None => json!({ "protocol": self.protocol }).to_string().into(),
         }
-    }
-
-    /// The oldest revision that today's protocols still replay exactly.
-    pub(crate) fn oldest_current_revision(&self) -> u32 {
-        let is_current = |record: RunRecord| Badge::of(&record).is_none();
-        let mut earlier = 1..self.revision;
-        earlier
-            .find(|old| self.record_at(*old).is_some_and(|it| it.is_ok_and(is_current)))
-            .unwrap_or(self.revision)
     }
 
     /// The run record at this revision; `None` if the revision never existed.

@@ -13,7 +13,8 @@ use netsplit_sim::id::{NodeId, Step};
 use netsplit_sim::run::Run;
 
 use crate::document::Scenario;
-use crate::{code, registry};
+use crate::registry;
+use crate::registry::source;
 
 /// The operations invoked up to the cursor, as known after step `by`: operations that return later are
 /// pending. Row `i` is `run.history()[i]`, times are in nanoseconds, and processes and keys keep their
@@ -72,7 +73,7 @@ pub fn headline(scenario: &Scenario) -> Option<Consistency> {
 /// The claim that the stage shows: the consistency model that a script names, or else the [`headline`].
 #[doc(hidden)]
 pub fn shown_claim(scenario: &Scenario) -> Option<Consistency> {
-    let named = || Consistency::named(code::constant(scenario, "CONSISTENCY")?.first()?, model(scenario)?);
+    let named = || Consistency::named(source::constant(scenario, "CONSISTENCY")?.first()?, model(scenario)?);
     named().or_else(|| headline(scenario))
 }
 

@@ -71,11 +71,14 @@ pub mod judge;
 #[doc(hidden)]
 pub mod labels;
 pub mod lesson;
+mod lesson_place;
 pub mod limits;
 pub mod link;
 mod link_repair;
 pub mod links_in_text;
 mod load;
+#[doc(hidden)]
+pub mod load_setup;
 pub mod measure;
 #[doc(hidden)]
 pub mod needs;
@@ -89,6 +92,8 @@ pub mod promises;
 pub mod region_presets;
 pub mod registry;
 mod request_time;
+#[doc(hidden)]
+pub mod rules;
 pub mod run_record;
 pub mod search;
 #[doc(hidden)]

@@ -193,3 +193,14 @@ fn gallery_name(record: &RunRecord) -> Option<(Source, Option<u64>)> {
             .then(|| (Source::Gallery { path: item.path.to_owned(), revision: Some(revision) }, other_seed))
     })
 }
+
+impl GalleryItem {
+    /// The oldest revision that today's protocols still replay exactly.
+    pub(crate) fn oldest_current_revision(&self) -> u32 {
+        let is_current = |record: RunRecord| Badge::of(&record).is_none();
+        let mut earlier = 1..self.revision;
+        earlier
+            .find(|old| self.record_at(*old).is_some_and(|it| it.is_ok_and(is_current)))
+            .unwrap_or(self.revision)
+    }
+}

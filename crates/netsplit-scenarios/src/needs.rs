@@ -8,7 +8,7 @@ use netsplit_protocols::script::LAZY_CLASSICS;
 use netsplit_words::Language;
 use serde_json::Value;
 
-use crate::fragment::{Fragment, Source};
+use crate::fragment::{Fragment, Source, parse_fragment};
 use crate::{codec, gallery, lesson, open, registry};
 
 /// The lazily loaded part of each protocol, and that of the classics.
@@ -91,6 +91,15 @@ fn protocol_in(document: &str) -> Option<Named> {
     let scenario = document.get("scenario").unwrap_or(&document);
     let text = |value: &Value| value.as_str().map(str::to_owned);
     Some(Named { protocol: text(&scenario["protocol"])?, code: text(&scenario["params"]["code"]) })
+}
+
+/// Whether a fragment opens a script: in its run, in the run next to it, or in a step of its lesson.
+pub fn is_opened_by(fragment: &str) -> bool {
+    let Ok(fragment) = parse_fragment(fragment) else { return false };
+    let of_lesson = fragment.lesson.iter().flat_map(|place| protocols_of_lesson(&place.name));
+    protocols_of(&fragment)
+        .chain(of_lesson)
+        .any(|named| registry::source::param_of(&named.protocol).is_some())
 }
 
 #[cfg(test)]

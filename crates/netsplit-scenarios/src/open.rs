@@ -18,7 +18,8 @@ use crate::registry::{self, Registered};
 use crate::run_record::{Entry, RunRecord};
 use crate::validate::{self, bad_setting};
 use crate::versions::{self, ENGINE, SCHEMA};
-use crate::written_form::{read_part, resolve_param_times};
+use crate::written_form::param_times::resolve_param_times;
+use crate::written_form::read_part;
 
 /// Validates a record as untrusted input, without starting a run.
 pub fn check(record: &RunRecord) -> Result<(), OpenError> {

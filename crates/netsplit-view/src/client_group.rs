@@ -5,8 +5,8 @@ use netsplit_sim::run::Run;
 use netsplit_words::say;
 
 use crate::format;
+use crate::format::rate_text;
 use crate::layout::Layout;
-use crate::load_setup::rate_text;
 
 /// The clients that are drawn in one place.
 pub(crate) struct ClientGroup {

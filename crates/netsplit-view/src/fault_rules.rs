@@ -1,20 +1,14 @@
-//! Fault rules on the page: their sentences, the choices of their form, and the walls that they raise.
+//! Fault rules on the page: their sentences, and the choices of their form.
 
 use netsplit_scenarios::run_record::RunRecord;
 use netsplit_sim::describe::{About, Tone};
 use netsplit_sim::extension::{Action, FaultRule, Target};
-use netsplit_sim::id::WallId;
-use netsplit_sim::intervention::Intervention;
-use netsplit_sim::limits;
 use netsplit_sim::run::Run;
 use netsplit_sim::time::{SimDuration, SimTime};
 use netsplit_words::say;
 
 use crate::format;
-use crate::regions::{self, OUTAGE};
-
-/// How long a run that is extended for a fault goes on after it, so that the recovery shows.
-pub(crate) const AFTERMATH: SimDuration = SimDuration::from_secs(10);
+use crate::regions::OUTAGE;
 
 /// `Pause the leader at 10 s for 2 s, every 5 s`.
 pub fn sentence(rule: &FaultRule) -> String {
@@ -71,57 +65,4 @@ pub fn usual(record: &RunRecord, target: Target) -> FaultRule {
     let mut rule = FaultRule::new(Action::Crash, target, SimTime(at));
     rule.lasts = Some(SimDuration(at / 2));
     rule
-}
-
-/// Adds a rule, in the place of `replaced` if the record has that. A run that would end before the rule
-/// strikes is extended.
-pub fn put(record: &mut RunRecord, replaced: Option<&FaultRule>, rule: &FaultRule) {
-    record.change_extension(|extension| {
-        let rules = &mut extension.faults;
-        match rules.iter().position(|other| Some(other) == replaced) {
-            Some(place) => rules[place] = rule.clone(),
-            None if rules.contains(rule) => {}
-            None => rules.push(rule.clone()),
-        }
-    });
-    if rule.at >= record.scenario.until {
-        record.scenario.until = (first_end(rule) + AFTERMATH).min(SimTime(limits::UNTIL));
-    }
-}
-
-/// When a rule's first fault ends, or begins if it never ends.
-pub(crate) fn first_end(rule: &FaultRule) -> SimTime {
-    rule.at + rule.lasts.unwrap_or(SimDuration::ZERO)
-}
-
-/// Removes a rule. It is found by value, because a compared run may have it at another position.
-pub fn remove(record: &mut RunRecord, rule: &FaultRule) {
-    record.change_extension(|extension| extension.faults.retain(|other| other != rule));
-}
-
-/// The servers of the leader's region are down during the [`OUTAGE`].
-fn leader_outage() -> FaultRule {
-    let mut rule = FaultRule::new(Action::Crash, Target::LeaderRegion, OUTAGE[0]);
-    rule.lasts = Some(OUTAGE[1].since(OUTAGE[0]));
-    rule
-}
-
-/// Replaces the run's outage with a cut around the region at this position or, without one, with a crash of the
-/// leader's region.
-pub fn set_outage(record: &mut RunRecord, region: Option<usize>) {
-    if let Some(position) = region {
-        remove(record, &leader_outage());
-        regions::add_outage(record, position);
-    } else {
-        regions::remove_outage(record);
-        record.scenario.until = record.scenario.until.max(OUTAGE[2]);
-        put(record, None, &leader_outage());
-    }
-}
-
-/// Whether a fault rule has raised this wall.
-pub fn owns_wall(run: &dyn Run, id: WallId) -> bool {
-    run.script().iter().enumerate().any(|(index, entry)| {
-        matches!(entry.what, Intervention::SetWall(wall, _) if wall == id) && run.rule_of(index).is_some()
-    })
 }

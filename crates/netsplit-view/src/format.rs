@@ -1,6 +1,7 @@
 //! Human-readable formatting of numbers, times and lists.
 
 use netsplit_sim::describe::{shown_key, shown_number, shown_value};
+use netsplit_sim::extension::Rate;
 use netsplit_sim::history::{Function, OpRow, Operation, Outcome, Value};
 use netsplit_sim::id::NodeId;
 use netsplit_sim::time::{SimDuration, SimTime};
@@ -159,6 +160,18 @@ pub fn capital(text: &str) -> String {
         first.make_ascii_uppercase();
     }
     sentence
+}
+
+/// `33.3/s`. Decimals that would only flicker during a ramp are left out.
+#[doc(hidden)]
+pub fn rate_text(per_second: f64) -> String {
+    let scale = if per_second < 1.0 { 1_000.0 } else { 10.0 };
+    let number = if per_second >= 100.0 {
+        grouped(per_second.round() as u64)
+    } else {
+        decimal(Rate::new((per_second * scale).round() / scale).unwrap_or_default())
+    };
+    say!("{number}/s", number)
 }
 
 #[cfg(test)]

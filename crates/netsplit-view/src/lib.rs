@@ -61,8 +61,6 @@ pub mod inspector;
 pub mod intervention_text;
 pub mod layout;
 pub mod link_picture;
-#[doc(hidden)]
-pub mod load_setup;
 pub mod log_markers;
 pub mod log_table;
 pub mod menu;

@@ -11,6 +11,7 @@ use crate::client_group::ClientGroup;
 use crate::format;
 use crate::geometry::Point;
 use crate::layout::Sizes;
+use crate::path_data::text_width;
 use crate::scene::Scene;
 
 /// A server.
@@ -367,4 +368,9 @@ pub(crate) fn operation_line(run: &dyn Run, row: &OpRow, step: Step) -> (String,
     };
     let took = format::elapsed(moment.time.since(row.invoked.time));
     (format!("{} {took}", format::answered(&row.operation, outcome, format::counts(run.history()))), answer)
+}
+
+/// Whether a name is set in the smaller font, in an outline of this radius.
+pub(crate) fn has_small_name(name: &str, radius: f64) -> bool {
+    radius < 18.0 || text_width(name, 15.0) > 2.0 * radius - 1.0
 }

@@ -131,7 +131,8 @@ pub fn add_outage(record: &mut RunRecord, position: usize) {
 }
 
 /// Removes the wall that [`add_outage`] has added, if any, and returns its id.
-pub(crate) fn remove_outage(record: &mut RunRecord) -> Option<WallId> {
+#[doc(hidden)]
+pub fn remove_outage(record: &mut RunRecord) -> Option<WallId> {
     let (regions, topology) = (record.regions()?, record.scenario.topology());
     let id = record.script.iter().find_map(|entry| match &entry.what {
         Intervention::SetWall(id, cuts) if entry.at == OUTAGE[0] => {

@@ -9,7 +9,7 @@ use netsplit_sim::intervention::Intervention;
 use netsplit_sim::run::Run;
 
 use crate::layout::{Layout, StageSize};
-use crate::{fault_rules, regions};
+use crate::{regions, wall};
 
 /// The sketches of all walls in the run, including removed walls.
 pub type Sketches = BTreeMap<WallId, Sketch>;
@@ -46,7 +46,7 @@ pub fn sketches_at(script: &[Entry], applied: usize) -> Sketches {
 pub fn sketches_of(record: &RunRecord, run: &dyn Run) -> Sketches {
     let mut sketches = sketches_at(&record.script, run.own_before(run.applied()));
     let Some(all) = record.regions().filter(|all| all.0.len() > 1) else { return sketches };
-    for (id, cuts) in run.walls().into_iter().filter(|(id, _)| fault_rules::owns_wall(run, *id)) {
+    for (id, cuts) in run.walls().into_iter().filter(|(id, _)| wall::owns_wall(run, *id)) {
         if let Some(position) = regions::cut_off_by(&cuts, all, run.topology()) {
             sketches.insert(id, regions::wall_round(all, position, run.topology()).1);
         }

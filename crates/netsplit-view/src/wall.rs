@@ -5,6 +5,7 @@ use std::collections::BTreeSet;
 use netsplit_scenarios::limits::SKETCH_REACH;
 pub use netsplit_scenarios::sketch::{Sketch, WallShape};
 use netsplit_sim::id::{Link, NodeId, Topology, WallId};
+use netsplit_sim::intervention::Intervention;
 use netsplit_sim::run::Run;
 
 use crate::geometry::{self, Point};
@@ -159,14 +160,21 @@ pub fn name(cuts: &BTreeSet<Link>, topology: Topology) -> String {
     crate::groups::words(cuts, topology)
 }
 
+/// Whether a fault rule has raised this wall.
+#[doc(hidden)]
+pub fn owns_wall(run: &dyn Run, id: WallId) -> bool {
+    run.script().iter().enumerate().any(|(index, entry)| {
+        matches!(entry.what, Intervention::SetWall(wall, _) if wall == id) && run.rule_of(index).is_some()
+    })
+}
+
 /// An id for a new wall that no current or former wall of the run has used.
 pub fn next_id(run: &dyn Run, sketches: &Sketches) -> WallId {
-    use netsplit_sim::intervention::Intervention;
     let scripted = run.own_positions().filter_map(|index| match &run.script()[index].what {
         Intervention::SetWall(id, _) | Intervention::RemoveWall(id) => Some(id.0),
         _ => None,
     });
-    let drawn = sketches.keys().filter(|id| !crate::fault_rules::owns_wall(run, **id));
+    let drawn = sketches.keys().filter(|id| !owns_wall(run, **id));
     let taken = scripted.chain(drawn.map(|id| id.0)).max();
     WallId(taken.map_or(0, |id| id.saturating_add(1)))
 }

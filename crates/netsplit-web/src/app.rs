@@ -266,7 +266,7 @@ impl App {
     fn write_links(&mut self) {
         let Ok(controls) = CONTROLS.get() else { return };
         // The URL may already refer to the next run.
-        if self.handle.read(Model::is_opening) {
+        if self.handle.read(|model| model.ui().is_opening()) {
             return;
         }
         let Effects { link, address, .. } = std::mem::take(&mut self.unwritten);
@@ -274,11 +274,11 @@ impl App {
             self.handle.read(|model| (controls.fragment)(model, &position(model)))
         };
         if link {
-            address::call_outside("setLink", &link_to(&Model::position));
+            address::call_outside("setLink", &link_to(&|model| model.sides().position()));
         }
         match address {
             Address::Keep => {}
-            Address::Replace => self.address.replace(link_to(&Model::position)),
+            Address::Replace => self.address.replace(link_to(&|model| model.sides().position())),
             // Without a position, since the run was just opened.
             Address::Push => self.address.push(link_to(&|_| Position::default())),
         }

@@ -1,15 +1,14 @@
 //! The header bar: the current scenario, the seed, and actions on the whole run.
 
-use netsplit_scenarios::code;
 use netsplit_words::say;
-use yew::prelude::{Html, MouseEvent, html};
+use yew::prelude::{Html, html};
 
+use crate::actions::{language_switch, write_protocol};
 use crate::button::{ButtonStyle, button, icon_button, icon_key};
 use crate::icon::Icon;
 use crate::language;
-use crate::loading;
 use crate::model::Model;
-use crate::msg::{Dialog, Msg, Origin, Panel, SystemPart};
+use crate::msg::{Dialog, Msg, Panel, SystemPart};
 use crate::options::{Lock, Theme};
 use crate::seed::seed;
 use crate::stage_contract::AppHandle;
@@ -58,10 +57,10 @@ pub fn header(app: &AppHandle, model: &Model) -> Html {
             }
             <span class="grow" />
             <span class="wide">
-                if model.can_undo() {
+                if model.sides().can_undo() {
                     { icon_key(Icon::Undo, say!("Undo the last change"), Some("Control+Z"), app.sends(Msg::Undo)) }
                 }
-                if model.can_redo() {
+                if model.sides().can_redo() {
                     { icon_key(Icon::Redo, say!("Redo"), Some("Control+Y"), app.sends(Msg::Redo)) }
                 }
                 { icon_button(Icon::Help, say!("Help"), app.sends(Msg::OpenDialog(Dialog::Help))) }
@@ -88,30 +87,9 @@ pub fn header(app: &AppHandle, model: &Model) -> Html {
     }
 }
 
-/// The button that opens a new script in the editor.
-pub(crate) fn write_protocol(app: &AppHandle, style: ButtonStyle) -> Html {
-    let open = Msg::Open(["#scenario=", code::NEW].concat(), Origin::Inside);
-    button(style, say!("Write a protocol"), app.sends(open))
-}
-
-/// Opens this moment in the other language.
-pub fn language_switch(app: &AppHandle, class: &'static str) -> Html {
-    let Some(other) = language::other() else { return Html::default() };
-    let app = app.clone();
-    let onclick = move |_: MouseEvent| {
-        let app = app.clone();
-        loading::when_possible(move || app.fragment().map(|fragment| language::switch_to(other, &fragment)));
-    };
-    html! {
-        <button type="button" {class} lang={other.code} translate="no" title={other.offer} {onclick}>
-            { other.name }
-        </button>
-    }
-}
-
 /// The button that starts or ends a comparison with a second run.
 fn compare(app: &AppHandle, model: &Model) -> Html {
-    let comparing = model.versus().is_some();
+    let comparing = model.sides().versus().is_some();
     let msg = if comparing { Msg::EndComparison } else { Msg::OpenDialog(Dialog::Compare) };
     html! {
         <button

@@ -29,6 +29,7 @@
 // Unit tests run natively. wasm-pack builds every test target, and this saves it from compiling the crate twice.
 #![cfg(not(all(test, target_arch = "wasm32")))]
 
+mod actions;
 pub mod address;
 pub mod app;
 pub mod browser;
@@ -68,6 +69,7 @@ mod parts;
 pub mod picture;
 pub mod playback;
 pub mod popover;
+pub mod search;
 pub mod seed;
 pub mod session;
 pub mod slices;

@@ -7,7 +7,7 @@ use yew::prelude::{Callback, Html, MouseEvent, classes, html};
 use crate::button::{ButtonStyle, button, icon_button};
 use crate::icon::Icon;
 use crate::loading;
-use crate::model::{Model, Notice, NoticeTone, Offer, Ui};
+use crate::model::{Notice, NoticeTone, Offer, Ui};
 use crate::msg::{Dialog, Msg, Origin};
 use crate::offline;
 use crate::parts::CONTROLS;
@@ -35,7 +35,7 @@ pub(crate) fn awaited(app: &AppHandle) -> Html {
 fn not_loaded(app: &AppHandle) -> Option<Html> {
     loading::failure()?;
     let text = say!("Part of the page failed to load: the connection may be down, or the site was updated.");
-    let keeps_the_run = CONTROLS.get().is_ok() || !app.read(Model::can_undo);
+    let keeps_the_run = CONTROLS.get().is_ok() || !app.read(|model| model.sides().can_undo());
     Some(html! {
         <div class="notice bad" role="alert">
             <p class="what">{ text }</p>

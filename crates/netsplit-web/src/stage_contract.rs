@@ -7,10 +7,10 @@ use std::rc::Rc;
 use netsplit_parts::Missing;
 use yew::prelude::{Callback, Properties};
 
-use crate::find::Searches;
 use crate::model::Model;
 use crate::msg::{Msg, Selection, Tool};
 use crate::parts::CONTROLS;
+use crate::search::Searches;
 
 /// A handle to the page's single model, its message dispatcher and its painters. Cloning it clones a pointer.
 #[derive(Clone)]
@@ -91,7 +91,7 @@ impl AppHandle {
     /// Returns the URL fragment that opens this moment, once the part that writes links has loaded.
     pub(crate) fn fragment(&self) -> Result<String, Missing> {
         let write = CONTROLS.get()?.fragment;
-        Ok(self.read(|model| write(model, &model.position())))
+        Ok(self.read(|model| write(model, &model.sides().position())))
     }
 
     /// The latest searches for a run.

@@ -17,15 +17,15 @@ const EVENTS: usize = 20;
 
 /// Renders the text alternative to the stage, or to both stages when comparing.
 pub fn text_view(model: &Model) -> Html {
-    if model.versus().is_none() {
+    if model.sides().versus().is_none() {
         return of_run(model.session(), "text-view-title", say!("The state in words"));
     }
-    let [first, second] = model.names();
+    let [first, second] = model.sides().names();
     let title = |name: &str| say!("The state of “{name}” in words", name);
     html! {
         <>
-            { of_run(model.side(Side::First), "text-view-title", &title(&first)) }
-            { of_run(model.side(Side::Second), "text-view-title-b", &title(&second)) }
+            { of_run(model.sides().side(Side::First), "text-view-title", &title(&first)) }
+            { of_run(model.sides().side(Side::Second), "text-view-title-b", &title(&second)) }
         </>
     }
 }

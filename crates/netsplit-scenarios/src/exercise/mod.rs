@@ -24,6 +24,7 @@ use netsplit_sim::describe::ParamValue;
 use crate::run_record::RunRecord;
 use crate::{code, open};
 
+use crate::registry::source;
 pub use authoring::blank_out;
 pub use document::is_exercise;
 pub use error::ExerciseError;
@@ -107,7 +108,7 @@ impl Exercise {
         let mut record = self.record.clone();
         record.scenario.set_param(CODE, ParamValue::Name(program));
         // Constants are defined in order, so a script that ends early would lose those of the checks.
-        let is_defined = |name: &str| code::constant(&record.scenario, name).is_some();
+        let is_defined = |name: &str| source::constant(&record.scenario, name).is_some();
         if !Outline::of(&self.checks)?.constants().all(is_defined) {
             return Err(ExerciseError::EndsEarly);
         }

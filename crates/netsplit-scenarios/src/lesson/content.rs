@@ -1,7 +1,5 @@
 //! The content of a lesson as the page displays it: plain values, with no Markdown or HTML.
 
-use std::fmt;
-
 use netsplit_sim::bounded::{or_default, whole};
 use netsplit_sim::id::NodeId;
 use netsplit_sim::time::SimTime;
@@ -13,6 +11,7 @@ use super::control::Control;
 use super::read::{goal_name, panel, spoken_expectation};
 use super::stage::Setting;
 use crate::expectation::Expectation;
+pub use crate::lesson_place::LessonPlace;
 use crate::limits;
 
 /// A lesson.
@@ -128,24 +127,6 @@ pub enum Span {
     Run(Vec<Span>, String),
     /// A link to an external page.
     Elsewhere(Vec<Span>, String),
-}
-
-/// A lesson and one of its steps, as written in links: `first-cut/3`.
-#[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct LessonPlace {
-    /// The lesson's name.
-    pub name: String,
-    /// The 1-based step number.
-    pub step: Option<u16>,
-}
-
-impl fmt::Display for LessonPlace {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        match self.step {
-            Some(step) => write!(f, "{}/{step}", self.name),
-            None => f.write_str(&self.name),
-        }
-    }
 }
 
 /// A prediction: the reader picks the choice that will come true.

@@ -102,18 +102,6 @@ impl<'de> Deserialize<'de> for AllowedChanges {
     }
 }
 
-impl LessonPlace {
-    /// Parses `quorums` or `quorums/3`.
-    pub fn parse(text: &str) -> Option<Self> {
-        let (name, step) = match text.split_once('/') {
-            Some((name, step)) => (name, Some(step.parse().ok().filter(|step| *step > 0)?)),
-            None => (text, None),
-        };
-        let fine = |byte: u8| byte.is_ascii_lowercase() || byte.is_ascii_digit() || byte == b'-';
-        (!name.is_empty() && name.bytes().all(fine)).then(|| Self { name: name.to_owned(), step })
-    }
-}
-
 /// Goal names follow the same rules as lesson names.
 pub(super) fn goal_name<'de, D: Deserializer<'de>>(from: D) -> Result<String, D::Error> {
     parsed(from, "lower-case letters, digits and hyphens", |name| {

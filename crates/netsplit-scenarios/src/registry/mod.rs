@@ -3,12 +3,14 @@
 mod claims;
 mod gossip;
 mod multi_paxos;
+pub(crate) mod outline;
 mod pbft;
 mod quorum_replication;
 mod raft;
 mod register;
 mod script;
 mod services;
+pub(crate) mod source;
 
 use std::borrow::Cow;
 use std::collections::{BTreeMap, BTreeSet};
@@ -24,10 +26,11 @@ use netsplit_sim::run::Run;
 use netsplit_sim::setup::Setup;
 
 use self::claims::Claims;
+use self::outline::Outline;
 use crate::document::Scenario;
-use crate::gallery;
 use crate::promises::Promise;
-use crate::service_map::{self, Outline};
+
+include!(concat!(env!("OUT_DIR"), "/documents.rs"));
 
 /// Builds [`PROTOCOLS`]. Each line gives: whether a release build of the page loads the protocol lazily, and
 /// in which split; its module and type; its name; its behaviour version; the model of its stored data; and how
@@ -37,7 +40,7 @@ macro_rules! protocols {
         /// The protocols, in the order in which the page offers them.
         static PROTOCOLS: &[Line] = &[$({
             static CODE: LazyPart<Registered> = netsplit_parts::$loading!(
-                $module $(in $split)?: Registered = Registered::of::<netsplit_protocols::$module::$protocol>(netsplit_protocols::$module::boot, $model, gallery::documents($name)) $(.$with($reader))?
+                $module $(in $split)?: Registered = Registered::of::<netsplit_protocols::$module::$protocol>(netsplit_protocols::$module::boot, $model, documents($name)) $(.$with($reader))?
             );
             Line { name: $name, behaviour: $behaviour, code: &CODE }
         }),*];
@@ -58,7 +61,7 @@ protocols! {
     lazy(protocols) pbft::Pbft, "pbft", 1, |_| Model::CasRegister;
     lazy(protocols) gossip::Gossip, "gossip", 1, |_| Model::Register;
     lazy(script) script::Scripted, netsplit_protocols::script::NAME, 1, script::model, with_texts(script::TEXTS);
-    lazy(services) services::Services, netsplit_protocols::services::NAME, 1, |_| Model::Register, with_outline(service_map::outline);
+    lazy(services) services::Services, netsplit_protocols::services::NAME, 1, |_| Model::Register, with_outline(outline::outline);
 }
 
 /// A protocol's metadata, available before its code is loaded.

@@ -13,11 +13,12 @@ use super::Texts;
 use super::claims::{Claims, choice, linearizable};
 use crate::document::Scenario;
 use crate::expectation::Claim;
+use crate::judge;
 use crate::promises::{Promise, liveness, promises, safety};
+use crate::registry::source;
 use crate::run_record::RunRecord;
 use crate::tolerance::FaultType::PowerLoss;
 use crate::tolerance::{FaultTypes, Tolerance, USUAL, UnknownName};
-use crate::{code, judge};
 
 pub(super) const CLAIMS: Claims = Claims { promises: PROMISES, variant: classic, tolerance };
 
@@ -39,7 +40,7 @@ fn classic(scenario: &Scenario) -> String {
 fn tolerance(record: &RunRecord) -> Result<Tolerance, UnknownName> {
     let scenario = &record.scenario;
     let is_revised = choice(scenario, "code").contains('@');
-    if promises(scenario).is_empty() || is_revised || code::constant(scenario, "SAFE_DESPITE").is_some() {
+    if promises(scenario).is_empty() || is_revised || source::constant(scenario, "SAFE_DESPITE").is_some() {
         return declared(record);
     }
     let holds = matches!(classic(scenario).as_str(), "zab" | "chain-replication" | "primary-backup");
@@ -48,7 +49,7 @@ fn tolerance(record: &RunRecord) -> Result<Tolerance, UnknownName> {
 }
 
 fn declared(record: &RunRecord) -> Result<Tolerance, UnknownName> {
-    let constant = |name| code::constant(&record.scenario, name);
+    let constant = |name| source::constant(&record.scenario, name);
     let types =
         |name| constant(name).map(|names| names.iter().map(|name| name.parse()).collect()).transpose();
     let safety: FaultTypes = types("SAFE_DESPITE")?.unwrap_or_else(|| USUAL.into());

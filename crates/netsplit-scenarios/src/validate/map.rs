@@ -9,8 +9,8 @@ use super::impossible;
 use crate::document::Scenario;
 use crate::error::{OpenError, clip, one_line};
 use crate::limits;
+use crate::registry::outline::Outline;
 use crate::registry::{self, ReadOutline, Registered};
-use crate::service_map::Outline;
 
 /// Gives a document with a map the `nodes` and `clients` that it omits.
 pub(crate) fn derive_participants(document: &mut Value) -> Result<(), OpenError> {

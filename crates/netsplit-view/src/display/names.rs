@@ -5,10 +5,10 @@ use netsplit_sim::id::NodeId;
 use netsplit_sim::run::Run;
 use netsplit_words::say;
 
-use crate::drawing::node::has_small_name;
 use crate::format;
 use crate::graph::names::{protected, replaced, word};
 use crate::layout::Sizes;
+use crate::node_picture::has_small_name;
 use crate::picture::measure::{self, Weight};
 use crate::stage::StagePicture;
 

@@ -2,6 +2,8 @@
 
 use std::borrow::Cow;
 
+use netsplit_sim::describe::Tone;
+
 use crate::path_data::num;
 
 /// A string that is usually a literal.
@@ -152,4 +154,16 @@ fn put_classes(classes: &[Option<&'static str>], element: &mut Element) {
         all.push_str(class);
     }
     element.values.push((!all.is_empty()).then_some(Cow::Owned(all)));
+}
+
+/// The class that sets the colour of a role.
+pub const fn tone_class(tone: Tone) -> &'static str {
+    match tone {
+        Tone::Lead => "tone-lead",
+        Tone::Contend => "tone-contend",
+        Tone::Assent => "tone-assent",
+        Tone::Client => "tone-client",
+        Tone::Plain => "tone-plain",
+        Tone::Info => "tone-info",
+    }
 }

@@ -18,18 +18,4 @@ pub mod store;
 pub mod wall;
 mod words;
 
-pub use element::{Content, Element};
-
-use netsplit_sim::describe::Tone;
-
-/// The class that sets the colour of a role.
-pub const fn tone_class(tone: Tone) -> &'static str {
-    match tone {
-        Tone::Lead => "tone-lead",
-        Tone::Contend => "tone-contend",
-        Tone::Assent => "tone-assent",
-        Tone::Client => "tone-client",
-        Tone::Plain => "tone-plain",
-        Tone::Info => "tone-info",
-    }
-}
+pub use element::{Content, Element, tone_class};

@@ -13,6 +13,7 @@ use crate::path_data as svg;
 
 use super::element::element;
 use super::{Content, Element};
+use crate::node_picture::has_small_name;
 
 /// The class for the server's status.
 pub const fn state(status: Status) -> Option<&'static str> {
@@ -43,11 +44,6 @@ pub fn face(picture: &NodePicture, sizes: &Sizes) -> Vec<Content> {
     let small = has_small_name(&picture.name, sizes.node).then_some("is-small");
     let name = element!("text", "class" = [Some("node-name"), small], "y" = y);
     vec![body.into(), name.words(picture.name.clone()).into()]
-}
-
-/// Whether a name is set in the smaller font, in an outline of this radius.
-pub(crate) fn has_small_name(name: &str, radius: f64) -> bool {
-    radius < 18.0 || svg::text_width(name, 15.0) > 2.0 * radius - 1.0
 }
 
 /// The baseline that centers a name in its outline.

@@ -18,15 +18,15 @@ use crate::stage_contract::{AppHandle, Side, StageProps};
 /// The stage, with attributes for tests: the time and step at the cursor and, while paused, the digest of
 /// each run. A digest reads the whole state, which is too expensive for every frame.
 pub(super) fn main(model: &Model, stage: &StageProps) -> Html {
-    let run = model.side(Side::First).run();
-    let versus = model.versus();
+    let run = model.sides().side(Side::First).run();
+    let versus = model.sides().versus();
     let playing = model.playback().playing();
     let digest = |run: &dyn Run| (!playing).then(|| run.digest().to_string());
     html! {
         <main
             class={classes!("area-stage", versus.map(|_| "compared"))}
             data-digest={digest(run)}
-            data-digest-b={versus.and_then(|_| digest(model.side(Side::Second).run()))}
+            data-digest-b={versus.and_then(|_| digest(model.sides().side(Side::Second).run()))}
             data-time-ns={run.now().0.to_string()}
             data-step={run.step().0.to_string()}
             data-playing={if playing { "1" } else { "0" }}
@@ -38,7 +38,7 @@ pub(super) fn main(model: &Model, stage: &StageProps) -> Html {
 }
 
 fn pair(model: &Model, versus: &Versus, stage: &StageProps) -> Html {
-    let [first, second] = model.names();
+    let [first, second] = model.sides().names();
     html! {
         <>
             <div class="parting">
@@ -75,7 +75,7 @@ fn pane(model: &Model, stage: &StageProps, side: Side, name: &str) -> Html {
         Side::First => ("first", say!("The first run: {name}", name)),
         Side::Second => ("second", say!("The second run: {name}", name)),
     };
-    let in_hand = model.in_hand() == side;
+    let in_hand = model.sides().in_hand() == side;
     let verdicts = verdicts(model, side);
     html! {
         <section class={classes!("pane", class, in_hand.then_some("in-hand"))} aria-label={title} key={class}>
@@ -90,7 +90,7 @@ fn pane(model: &Model, stage: &StageProps, side: Side, name: &str) -> Html {
                     { name }
                 </button>
                 if verdicts.is_empty() {
-                    <span class="soft">{ outcome(model.side(side).run()).text }</span>
+                    <span class="soft">{ outcome(model.sides().side(side).run()).text }</span>
                 } else {
                     <ul class="pane-verdicts" aria-label={say!("Verdicts")}>
                         { for verdicts.iter().map(|chip| claim(chip, &on_claim(&stage.app, side))) }
@@ -104,7 +104,7 @@ fn pane(model: &Model, stage: &StageProps, side: Side, name: &str) -> Html {
 
 /// The verdicts on the client history, after any other violations.
 fn verdicts(model: &Model, side: Side) -> Vec<Chip> {
-    let session = model.side(side);
+    let session = model.sides().side(side);
     let flaws = session.scenario().flaws.iter().map(String::as_str);
     let mut chips = chips_with(session.run(), flaws, model.judged(side));
     chips.retain(|chip| chip.history || chip.mood == Mood::Bad);
@@ -126,7 +126,7 @@ fn parting(model: &Model, found: Option<&Comparison>, app: &AppHandle) -> Html {
     let run: &dyn Run = model.session().run();
     // The preceding moment, when both runs are still identical, shows best what sets them apart.
     let go = moment.map(|difference| {
-        let here = if model.in_hand() == Side::First { difference.here } else { difference.there };
+        let here = if model.sides().in_hand() == Side::First { difference.here } else { difference.there };
         match here {
             Some(here) if here.time <= run.until() => Msg::SeekStep(here.step),
             _ => Msg::Seek(difference.at),

@@ -32,7 +32,7 @@ impl App {
         let (ui, options, app) = (model.ui(), model.options(), &self.handle);
         let embedded = options.embed;
         let stage = self.stage_props(model);
-        let comparing = model.versus().map(|_| "comparing");
+        let comparing = model.sides().versus().map(|_| "comparing");
         let tools = options.controls == Controls::Full && model.closed(Lock::Faults).is_none();
         let class = classes!(
             "app",

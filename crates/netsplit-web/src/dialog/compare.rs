@@ -108,7 +108,7 @@ fn designs(app: &AppHandle, model: &Model) -> Html {
     let mut rows = Vec::new();
     for param in model.session().run().about().params {
         let ParamKind::Choice { options } = param.kind else { continue };
-        let others = model.other_values(param);
+        let others = model.session().other_values(param);
         for &(name, meaning) in options {
             let value = ParamValue::Name(name.to_owned());
             if others.contains(&value) {
@@ -173,7 +173,7 @@ fn list(app: &AppHandle, model: &Model, label: &'static str, groups: Vec<(String
 fn params(app: &AppHandle, model: &Model) -> Html {
     let params = model.session().run().about().params.iter();
     let entries = params.filter(|param| !matches!(param.kind, ParamKind::Choice { .. })).flat_map(|param| {
-        model.other_values(param).into_iter().map(move |value| Entry {
+        model.session().other_values(param).into_iter().map(move |value| Entry {
             name: parameter::labelled(param, &value),
             with: CompareWith::Param(param.name, value),
         })
@@ -223,7 +223,7 @@ fn seed(app: &AppHandle, model: &Model) -> Html {
 
 /// Protocols that serve the same clients under the same faults.
 fn protocols(app: &AppHandle, model: &Model) -> Html {
-    let others = model.other_protocols().into_iter();
+    let others = model.session().other_protocols().into_iter();
     let entries: Vec<_> =
         others.map(|other| Entry { name: other.title.clone(), with: CompareWith::Protocol(other) }).collect();
     if entries.is_empty() {

@@ -25,7 +25,7 @@ pub struct ReportedState {
 impl ReportedState {
     /// The current state, treated as already known to the host and not caused by the user.
     pub fn of(model: &Model) -> Self {
-        let sides = [Side::First, Side::Second].map(|side| model.side(side));
+        let sides = [Side::First, Side::Second].map(|side| model.sides().side(side));
         Self {
             runs: model.runs(),
             done: sides.map(|session| session.record().script.len()).iter().sum(),

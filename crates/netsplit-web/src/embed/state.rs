@@ -7,7 +7,7 @@ use crate::stage_contract::Side;
 
 /// The current state of the run.
 pub fn state(model: &Model) -> Value {
-    let session = model.side(Side::First);
+    let session = model.sides().side(Side::First);
     let (run, scenario) = (session.run(), session.scenario());
     json!({
         "title": scenario.title,
@@ -23,5 +23,5 @@ pub fn state(model: &Model) -> Value {
 
 /// The fragment that opens this moment.
 pub fn fragment(model: &Model) -> String {
-    model.fragment(&model.position())
+    model.fragment(&model.sides().position())
 }

@@ -15,7 +15,7 @@ use crate::options::Lock;
 
 /// The number of runs in which a script must hold.
 fn planned_runs(model: &Model) -> u64 {
-    model.exercise().map_or(3_000, Exercise::runs)
+    model.sides().exercise().map_or(3_000, Exercise::runs)
 }
 
 /// The run to search from; `None` while the code has an error, and where the page allows no search.
@@ -29,7 +29,7 @@ pub fn starts_by_itself(model: &Model) -> bool {
     let (now, opened) = (model.session().scenario(), &model.session().opened().scenario);
     let is_edited = code::text(now) != code::text(opened);
     is_edited
-        || model.exercise().is_some()
+        || model.sides().exercise().is_some()
         || (model.lesson().is_none() && !model.options().embed && is_own_script(opened))
 }
 

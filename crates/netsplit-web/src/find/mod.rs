@@ -2,10 +2,8 @@
 //!
 //! | concept | module |
 //! |---|---|
-//! | one search, from its first run to the story of its finding | [`job`] |
-//! | its numbered runs | [`runs`] |
 //! | the panel *Find a run*, and its choices | `panel`, `form` |
-//! | the search that the Code panel starts by itself | [`automatic`], `code_verdict` |
+//! | the search that the Code panel starts by itself | `code_verdict` |
 //! | the story of a found run | `story` |
 
 pub mod automatic;
@@ -16,50 +14,11 @@ pub(crate) mod panel;
 pub mod runs;
 pub(crate) mod story;
 
-use std::cell::RefCell;
-use std::rc::Rc;
+use yew::prelude::{hook, use_effect_with, use_force_update};
 
-use netsplit_words::say;
-use yew::prelude::{Callback, Html, MouseEvent, hook, html, use_effect_with, use_force_update};
-
-use self::job::Job;
-use crate::model::Model;
-use crate::msg::{Msg, Panel};
+use crate::search::SharedJob;
 use crate::stage_contract::AppHandle;
 use crate::workers::driver::drive;
-
-/// The latest searches. They outlive their panels, so a search continues when its panel is shown again.
-#[derive(Default)]
-pub(crate) struct Searches {
-    /// The one that was started in *Find a run*.
-    manual: RefCell<Option<SharedJob>>,
-    /// The one of the Code panel.
-    automatic: RefCell<Option<SharedJob>>,
-}
-
-/// A job that a component shows and a driver advances. Two are equal if they are the same job.
-#[derive(Clone)]
-struct SharedJob(Rc<RefCell<Job>>);
-
-impl PartialEq for SharedJob {
-    fn eq(&self, other: &Self) -> bool {
-        Rc::ptr_eq(&self.0, &other.0)
-    }
-}
-
-impl SharedJob {
-    fn new(job: Job) -> Self {
-        Self(Rc::new(RefCell::new(job)))
-    }
-
-    /// Opens the found run, if it is ready and the user has asked for it.
-    fn deliver(&self, app: &AppHandle) {
-        let found = self.0.borrow_mut().take_requested();
-        if let Some(found) = found {
-            app.send(Msg::ShowFound(found));
-        }
-    }
-}
 
 /// Advances the job and redraws the component. The work pauses when the component is removed or passes another job.
 #[hook]
@@ -76,19 +35,4 @@ fn use_driver(app: &AppHandle, job: Option<SharedJob>) {
         });
         move || drop(slices)
     });
-}
-
-/// The button that opens the panel; empty where the page allows no search.
-pub(crate) fn opener(app: &AppHandle, class: &'static str) -> Html {
-    if !app.read(Model::offers_find) {
-        return Html::default();
-    }
-    let app = app.clone();
-    let onclick = Callback::from(move |_: MouseEvent| {
-        if app.read(|model| model.ui().shown_beside()) != Some(Panel::Find) {
-            app.send(Msg::Panel(Panel::Find));
-        }
-    });
-    let title = say!("Try thousands of runs with faults, to find one that fails");
-    html! { <button type="button" {class} {title} {onclick}>{ Panel::Find.title() }</button> }
 }

@@ -188,7 +188,7 @@ fn of_file(import: &Import) -> Source<'_> {
 }
 
 fn of_run(model: &Model) -> Option<Source<'_>> {
-    let (live, run) = (model.live(model.in_hand()), model.session().run());
+    let (live, run) = (model.live(model.sides().in_hand()), model.session().run());
     let account = live.account(run)?;
     let window = model.ui().diagram.window(Bounds::of(model));
     let selected = |(invoked, _): &(Moment, Option<Moment>)| {

@@ -180,7 +180,7 @@ fn sheet_buttons(app: &AppHandle, learning: &Learning) -> Html {
 
 fn answers(app: &AppHandle) -> String {
     let write = |model: &Model| {
-        let first = model.side(Side::First);
+        let first = model.sides().side(Side::First);
         let mut position = first.position();
         position.fingerprint = first.fingerprint(first.run().step()).ok();
         let link = model.fragment(&position);

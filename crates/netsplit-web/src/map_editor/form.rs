@@ -36,7 +36,7 @@ pub(super) fn Sheet(props: &SheetProps) -> Html {
             return Html::default();
         };
         let part = editing.part.as_deref().and_then(|name| model.shown_settings(&map, name));
-        let compared = model.versus().map(|_| model.name(model.in_hand()));
+        let compared = model.sides().versus().map(|_| model.sides().name(model.sides().in_hand()));
         // The instructions of a lesson must stay in view.
         let floats = matches!(model.ui().side, None | Some(Panel::Lesson));
         html! {

@@ -25,7 +25,7 @@ pub(crate) type Overlay = fn(&StageProps, &Rc<Scene>, Board) -> Html;
 
 /// What lies over the stage of a map that may be edited.
 pub(crate) fn overlay(props: &StageProps, scene: &Rc<Scene>, board: Board) -> Html {
-    if !props.app.read(|model| model.in_hand() == props.side && is_editable(model)) {
+    if !props.app.read(|model| model.sides().in_hand() == props.side && is_editable(model)) {
         return Html::default();
     }
     need(&MAP_EDITOR).map(|editor| (editor.overlay)(props, scene, board)).unwrap_or_default()

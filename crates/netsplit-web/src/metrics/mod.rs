@@ -115,11 +115,11 @@ fn loads(app: &AppHandle, shown: &Overview) -> Vec<LoadRow> {
 
 /// Builds a view model of the run, or of both runs in a comparison.
 fn of_runs<R>(model: &Model, build: fn(Measured<'_>, Option<Measured<'_>>) -> R) -> R {
-    let run = |side| model.side(side).run();
-    if model.versus().is_none() {
+    let run = |side| model.sides().side(side).run();
+    if model.sides().versus().is_none() {
         return build(Measured { name: "", run: run(Side::First) }, None);
     }
-    let [first, second] = model.names();
+    let [first, second] = model.sides().names();
     build(
         Measured { name: &first, run: run(Side::First) },
         Some(Measured { name: &second, run: run(Side::Second) }),

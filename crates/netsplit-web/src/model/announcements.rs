@@ -6,8 +6,10 @@ use netsplit_view::describe_state::narration;
 use netsplit_view::format;
 use netsplit_words::say;
 
+use super::Ui;
 use super::{Model, NoticeTone};
 use crate::msg::Selection;
+use crate::session::Session;
 
 /// Tracks what has been announced and the observed states of the selected node.
 #[derive(Default)]
@@ -31,29 +33,63 @@ const BREATH_MS: f64 = 2_000.0;
 /// Runs shorter than this never reach their memory limit.
 const LONG: Step = Step(100_000);
 
-impl Model {
-    /// The selected node as it was before it last changed.
-    pub fn seen_before(&self) -> Option<&NodeView> {
-        self.telling.seen.as_ref().and_then(|seen| seen.before.as_ref())
-    }
-
+impl Announcer {
     /// Records the current state of the selected node.
-    pub(super) fn look(&mut self) {
-        let selected = match self.ui.selection {
-            Some(Selection::Node(node)) if self.session.run().topology().contains(node) => node,
+    pub(super) fn look(&mut self, session: &Session, ui: &Ui) {
+        let selected = match ui.selection {
+            Some(Selection::Node(node)) if session.run().topology().contains(node) => node,
             _ => {
-                self.telling.seen = None;
+                self.seen = None;
                 return;
             }
         };
-        let now = self.session.run().node(selected);
-        self.telling.seen = Some(match self.telling.seen.take() {
+        let now = session.run().node(selected);
+        self.seen = Some(match self.seen.take() {
             Some(seen) if seen.node == selected && seen.now == now => seen,
             Some(seen) if seen.node == selected => {
                 NodeSnapshots { node: selected, now, before: Some(seen.now) }
             }
             _ => NodeSnapshots { node: selected, now, before: None },
         });
+    }
+
+    /// Notifies the user, once, that seeking to older events has become slower.
+    fn tell_of_memory(&mut self, session: &Session, ui: &mut Ui) {
+        if self.told_of_memory || session.run().known().step < LONG {
+            return;
+        }
+        if let Some(step) = session.run().memory().slow_before {
+            self.told_of_memory = true;
+            let count = format::grouped(step.0);
+            let text = say!(
+                "Going back before event {count} now takes longer: the memory set aside for it is full.",
+                count
+            );
+            ui.notify(NoticeTone::Told, text, &[]);
+        }
+    }
+
+    /// Announces `sentence` and skips the announcement of events up to the cursor.
+    pub(super) fn tell_of_here(&mut self, session: &Session, ui: &mut Ui, sentence: String) {
+        self.told = session.run().step();
+        self.silent_ms = 0.0;
+        ui.tell(sentence);
+    }
+
+    /// Called when another run becomes active: its events up to the cursor are not announced.
+    pub(super) fn tell_from_here(&mut self, session: &Session) {
+        *self = Announcer {
+            told: session.run().step(),
+            told_of_memory: self.told_of_memory,
+            ..Announcer::default()
+        };
+    }
+}
+
+impl Model {
+    /// The selected node as it was before it last changed.
+    pub fn seen_before(&self) -> Option<&NodeView> {
+        self.telling.seen.as_ref().and_then(|seen| seen.before.as_ref())
     }
 
     /// Announces recent events if enough time has passed since the last announcement.
@@ -65,42 +101,10 @@ impl Model {
         }
     }
 
-    /// Notifies the user, once, that seeking to older events has become slower.
-    fn tell_of_memory(&mut self) {
-        if self.telling.told_of_memory || self.session.run().known().step < LONG {
-            return;
-        }
-        if let Some(step) = self.session.run().memory().slow_before {
-            self.telling.told_of_memory = true;
-            let count = format::grouped(step.0);
-            let text = say!(
-                "Going back before event {count} now takes longer: the memory set aside for it is full.",
-                count
-            );
-            self.ui.notify(NoticeTone::Told, text, &[]);
-        }
-    }
-
-    /// Announces `sentence` and skips the announcement of events up to the cursor.
-    pub(super) fn tell_of_here(&mut self, sentence: String) {
-        self.telling.told = self.session.run().step();
-        self.telling.silent_ms = 0.0;
-        self.ui.tell(sentence);
-    }
-
-    /// Called when another run becomes active: its events up to the cursor are not announced.
-    pub(super) fn tell_from_here(&mut self) {
-        self.telling = Announcer {
-            told: self.session.run().step(),
-            told_of_memory: self.telling.told_of_memory,
-            ..Announcer::default()
-        };
-    }
-
     /// Announces the events since the last announcement; a property violation is announced immediately.
     pub(super) fn narrate(&mut self) {
-        self.tell_of_memory();
-        let run = self.session.run();
+        self.telling.tell_of_memory(&self.sides.active, &mut self.ui);
+        let run = self.sides.active.run();
         let since = self.telling.told;
         self.telling.told = run.step();
         // Seeking backward produces no new events; the textual state description gives the cursor position.

@@ -12,7 +12,7 @@ impl Model {
     /// Answers a question about the current instant, and pauses there.
     pub(super) fn ask(&mut self, offer: &Offer) -> Effects {
         let effects = if self.playback.playing() { self.rest() } else { Effects::default() };
-        match told(self.session.run(), offer) {
+        match told(self.sides.active.run(), offer) {
             Some(told) => {
                 self.ui.tell(told.in_short());
                 self.ui.why = Some(told);
@@ -35,8 +35,12 @@ impl Model {
             Target::Message(id) => Selection::Message(id),
         };
         self.ui.selection = Some(selection);
-        let asked =
-            self.ui.why.as_ref().map(|told| told.at.step).filter(|step| *step != self.session.run().step());
+        let asked = self
+            .ui
+            .why
+            .as_ref()
+            .map(|told| told.at.step)
+            .filter(|step| *step != self.sides.active.run().step());
         match (target, asked) {
             (Target::Wall(_) | Target::Message(_), Some(step)) => self.go(Place::After(step)),
             _ => Effects::default(),

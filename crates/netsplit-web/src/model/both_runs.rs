@@ -9,6 +9,7 @@ use netsplit_sim::id::WallId;
 use netsplit_sim::intervention::Intervention;
 use netsplit_words::say;
 
+use super::Sides;
 use super::{Effects, Model, Versus};
 use crate::session::{Act, Place, ScriptEdit, Session, Sketch};
 use crate::stage_contract::Side;
@@ -26,18 +27,10 @@ pub fn reach(only_here: bool) -> &'static str {
     }
 }
 
-impl Model {
-    /// Sets whether actions apply only to the active run.
-    pub(super) fn keep_here(&mut self, only_here: bool) -> Effects {
-        if let Some(versus) = &mut self.versus {
-            versus.only_here = only_here;
-        }
-        self.show(|ui| ui.tell(reach(only_here).to_owned()))
-    }
-
+impl Sides {
     /// The inactive run, brought to the same time, if actions apply to it.
     pub(super) fn reached(&mut self) -> Option<&mut Versus> {
-        let now = self.session.run().now();
+        let now = self.active.run().now();
         let versus = self.versus.as_mut().filter(|versus| !versus.only_here)?;
         versus.catch_up(now);
         Some(versus)
@@ -69,10 +62,10 @@ impl Model {
     ) -> OtherRunOutcome<(Intervention, Option<Sketch>)> {
         self.reached()?;
         let versus = self.versus.as_ref()?;
-        if versus.session.run().now() != self.session.run().now() {
+        if versus.session.run().now() != self.active.run().now() {
             return Some(Err(say!("the run has ended").to_owned()));
         }
-        Some(versus.session.counterpart(what, sketch, &self.session))
+        Some(versus.session.counterpart(what, sketch, &self.active))
     }
 
     /// Changes the inactive run.
@@ -90,12 +83,12 @@ impl Model {
     pub(super) fn counterpart_of_edit(&mut self, edit: &ScriptEdit) -> OtherRunOutcome<ScriptEdit> {
         self.reached()?;
         let versus = self.versus.as_ref()?;
-        Some(versus.session.counterpart_of_edit(edit, &self.session))
+        Some(versus.session.counterpart_of_edit(edit, &self.active))
     }
 
     /// Returns whether a setup change also applies to the inactive run. It does not if the two differ in that setting.
     pub(super) fn shared_setup(&mut self, alike: &dyn Fn(&Scenario, &Scenario) -> bool) -> OtherRunOutcome {
-        let here = self.session.scenario().clone();
+        let here = self.active.scenario().clone();
         let versus = self.reached()?;
         let shared = alike(&here, versus.session.scenario());
         Some(if shared { Ok(()) } else { Err(say!("this is how the two runs differ").to_owned()) })
@@ -116,7 +109,7 @@ impl Model {
     /// Starts an action; all of its changes are undone together.
     pub(super) fn begin_act(&mut self) {
         self.act.0 += 1;
-        self.session.begin(self.act);
+        self.active.begin(self.act);
         if let Some(versus) = &mut self.versus {
             versus.session.begin(self.act);
         }
@@ -126,8 +119,8 @@ impl Model {
     pub(super) fn end_act(&mut self) {
         let Some(versus) = &mut self.versus else { return };
         let now = Some(self.act);
-        if self.session.last_done() == now || versus.session.last_done() == now {
-            self.session.forget_undone();
+        if self.active.last_done() == now || versus.session.last_done() == now {
+            self.active.forget_undone();
             versus.session.forget_undone();
         }
     }
@@ -145,7 +138,7 @@ impl Model {
     /// The next action to undo or redo in the affected runs.
     fn next_act(&self, of: fn(&Session) -> Option<Act>, choose: fn(Act, Act) -> Act) -> Option<Act> {
         let beside = self.versus.as_ref().filter(|versus| !versus.only_here);
-        match (of(&self.session), beside.and_then(|versus| of(&versus.session))) {
+        match (of(&self.active), beside.and_then(|versus| of(&versus.session))) {
             (Some(here), Some(there)) => Some(choose(here, there)),
             (here, there) => here.or(there),
         }
@@ -177,13 +170,23 @@ impl Model {
             }
             Ok(place)
         };
-        let here = all(&mut self.session)?;
+        let here = all(&mut self.active)?;
         let beside = self.versus.as_mut().filter(|versus| !versus.only_here);
         let there = beside.map_or(Ok(None), |versus| all(&mut versus.session))?;
         // Step numbers of the other run mean nothing in this one, so use the time.
         Ok(here.or(there.map(|place| match place {
             Place::At(time) | Place::Within(time, _) => Place::At(time),
-            Place::After(_) => Place::At(self.session.run().now()),
+            Place::After(_) => Place::At(self.active.run().now()),
         })))
+    }
+}
+
+impl Model {
+    /// Sets whether actions apply only to the active run.
+    pub(super) fn keep_here(&mut self, only_here: bool) -> Effects {
+        if let Some(versus) = &mut self.sides.versus {
+            versus.only_here = only_here;
+        }
+        self.ui.show(|ui| ui.tell(reach(only_here).to_owned()))
     }
 }

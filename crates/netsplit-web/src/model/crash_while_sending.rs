@@ -12,12 +12,12 @@ use crate::session::{Place, ScriptEdit, Session};
 impl Model {
     /// Adds the crash to the fault schedule. Compared runs send different messages, so each finds its own broadcast.
     pub(super) fn crash_while_sending(&mut self, server: NodeId) -> Effects {
-        let wanted = self.reached().map(|_| Ok(()));
-        let now = self.session.run().now();
-        let here = schedule(&mut self.session, server);
-        let there = self.change_beside(wanted, |session, ()| schedule(session, server).map(drop));
+        let wanted = self.sides.reached().map(|_| Ok(()));
+        let now = self.sides.active.run().now();
+        let here = schedule(&mut self.sides.active, server);
+        let there = self.sides.change_beside(wanted, |session, ()| schedule(session, server).map(drop));
         if let (Err(reason), None | Some(Err(_))) = (&here, &there) {
-            self.warn(say!("{error}. The fault schedule is unchanged.", error = format::capital(reason)));
+            self.ui.warn(say!("{error}. The fault schedule is unchanged.", error = format::capital(reason)));
             return Effects::default();
         }
         if let Ok((at, _)) = here

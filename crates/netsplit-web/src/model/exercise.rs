@@ -4,11 +4,12 @@ use netsplit_parts::Missing;
 use netsplit_scenarios::code;
 use netsplit_scenarios::exercise::{Exercise, ExerciseError};
 
+use super::Sides;
 use super::{Effects, Model};
 use crate::msg::Origin;
 use crate::stage_contract::Side;
 
-impl Model {
+impl Sides {
     /// The exercise that is being solved.
     pub fn exercise(&self) -> Option<&Exercise> {
         self.linked_exercise()?.as_ref().ok()
@@ -17,7 +18,7 @@ impl Model {
     /// The exercise in the link that was opened, or why it cannot be read.
     pub fn linked_exercise(&self) -> Option<&Result<Exercise, ExerciseError>> {
         // Reading an exercise needs the interpreter, which is certain to be loaded only while a script runs.
-        code::param(self.session.scenario())?;
+        code::param(self.active.scenario())?;
         self.side(Side::First).exercise()
     }
 
@@ -31,14 +32,16 @@ impl Model {
         let refused = self.exercise().and_then(|exercise| exercise.record_with(text).err());
         refused
             .map(|error| error.to_string())
-            .or_else(|| code::mistake(self.session.record(), &self.program_of(text)))
+            .or_else(|| code::mistake(self.active.record(), &self.program_of(text)))
     }
+}
 
+impl Model {
     /// Opens the file of an exercise as its link.
     pub(super) fn open_exercise(&mut self, document: &str) -> Result<Effects, Missing> {
         match Exercise::from_json(document) {
             Ok(exercise) => self.open(&exercise.fragment().to_string(), Origin::Inside),
-            Err(error) => Ok(self.refuse(&error.to_string())),
+            Err(error) => Ok(self.ui.refuse(&error.to_string())),
         }
     }
 }

@@ -33,15 +33,15 @@ impl Model {
 
     /// Shows a found run as a branch, paused at the moment when it meets the goal.
     pub(super) fn show_found(&mut self, found: &Rc<FoundRun>) -> Effects {
-        if let Err(error) = self.session.show_found(found) {
-            self.warn(say!("{error}. The run is unchanged.", error = format::capital(&error.to_string())));
+        if let Err(error) = self.sides.active.show_found(found) {
+            self.ui.warn(say!("{error}. The run is unchanged.", error = format::capital(&error.to_string())));
             return Effects::default();
         }
         (self.ui.selection, self.ui.zoom) = (None, None);
         self.ui.forget_steps();
-        self.tell_from_here();
+        self.telling.tell_from_here(&self.sides.active);
         let effects = self.changed(Some(Place::After(found.moment.step)));
-        let name = &self.session.branch().name;
+        let name = &self.sides.active.branch().name;
         self.ui.tell(say!("The branch “{name}” is shown. {sentence}", name, sentence = &found.sentence));
         effects
     }

@@ -26,8 +26,8 @@ const LITTLE: u32 = 6;
 impl Model {
     /// The checking state of this side's client history.
     pub fn live(&self, side: Side) -> &LiveResults {
-        match &self.versus {
-            Some(versus) if side != self.in_hand() => &versus.live,
+        match &self.sides.versus {
+            Some(versus) if side != self.sides.in_hand() => &versus.live,
             _ => &self.live,
         }
     }
@@ -39,8 +39,8 @@ impl Model {
 
     /// The claims that the stage shows for this side's client history; empty until the checkers are loaded.
     pub fn judged(&self, side: Side) -> Vec<Chip> {
-        let (live, run) = (self.live(side), self.side(side).run());
-        if run.topology().clients == 0 || self.side(side).scenario().has_map() {
+        let (live, run) = (self.live(side), self.sides.side(side).run());
+        if run.topology().clients == 0 || self.sides.side(side).scenario().has_map() {
             return Vec::new();
         }
         CHECKERS.get().map_or_else(|_| Vec::new(), |checkers| (checkers.claims)(live, run))
@@ -67,9 +67,9 @@ impl Model {
     /// Searches while `goes_on` returns true. Returns whether work remains.
     pub(crate) fn search(&mut self, plays: bool, goes_on: &dyn Fn() -> bool) -> bool {
         let all = self.ui.shows(Panel::History);
-        self.live.ask(asked(&self.session, all && self.import.is_none()));
-        let mut searched = vec![self.live.follow(self.session.run(), plays, goes_on)];
-        if let Some(versus) = &mut self.versus {
+        self.live.ask(asked(&self.sides.active, all && self.import.is_none()));
+        let mut searched = vec![self.live.follow(self.sides.active.run(), plays, goes_on)];
+        if let Some(versus) = &mut self.sides.versus {
             versus.live.ask(asked(&versus.session, false));
             searched.push(versus.live.follow(versus.session.run(), plays, goes_on));
         }
@@ -83,21 +83,21 @@ impl Model {
     /// Changes what the history shows.
     pub(crate) fn change_history(&mut self, change: HistoryViewChange) -> Effects {
         match change {
-            HistoryViewChange::Claim(claim) => self.show(|ui| ui.looking.claim = claim),
+            HistoryViewChange::Claim(claim) => self.ui.show(|ui| ui.looking.claim = claim),
             HistoryViewChange::Operation(invoked) => self.go_to_operation(invoked),
             HistoryViewChange::Moment(moment) => {
-                self.show_history();
+                self.ui.show_history();
                 self.go(Place::After(moment.step))
             }
             HistoryViewChange::Show => {
-                self.show_history();
+                self.ui.show_history();
                 Effects::default()
             }
             HistoryViewChange::Import { name, text } => self.take_history(&name, &text),
             HistoryViewChange::CloseImport => {
                 self.import = None;
                 self.revision += 1;
-                self.show(|ui| ui.looking = HistoryViewState::default())
+                self.ui.show(|ui| ui.looking = HistoryViewState::default())
             }
             HistoryViewChange::Look(look) => {
                 if let Some(import) = &mut self.import {
@@ -109,16 +109,10 @@ impl Model {
         }
     }
 
-    fn show_history(&mut self) {
-        if !self.ui.shows(Panel::History) {
-            self.ui.open(Panel::History);
-        }
-    }
-
     /// Goes to an operation's response, or to its invocation if it has none yet, and highlights the events
     /// that served it.
     fn go_to_operation(&mut self, invoked: Step) -> Effects {
-        let run = self.session.run();
+        let run = self.sides.active.run();
         let row = netsplit_view::history::served::row(run, invoked);
         let answered = row.and_then(|row| row.returned_by(run.step())).map(|(moment, _)| moment);
         let to = answered.map_or(invoked, |Moment { step, .. }| step);
@@ -135,7 +129,7 @@ impl Model {
                 self.ui.looking = HistoryViewState::default();
                 self.ui.dialog = None;
                 self.revision += 1;
-                self.show_history();
+                self.ui.show_history();
             }
             Err(bad) => {
                 let text = say!(
@@ -163,5 +157,11 @@ impl Ui {
     /// Returns whether a panel is visible.
     fn shows(&self, panel: Panel) -> bool {
         if self.compact { self.sheet == Some(panel) } else { self.drawer == Some(panel) }
+    }
+
+    fn show_history(&mut self) {
+        if !self.shows(Panel::History) {
+            self.open(Panel::History);
+        }
     }
 }

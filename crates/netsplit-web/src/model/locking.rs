@@ -5,20 +5,31 @@ use std::collections::BTreeSet;
 use netsplit_sim::describe::ParamValue;
 use netsplit_sim::id::{NodeId, WallId};
 use netsplit_sim::intervention::Intervention;
-use netsplit_view::fault_rules;
 use netsplit_view::menu::Action;
 use netsplit_view::no_effect::in_vain;
+use netsplit_view::wall::owns_wall;
 use netsplit_words::say;
 
 use super::{CompareWith, Model};
 use crate::msg::{Dialog, Msg, Origin, Selection, Tool};
 use crate::options::Lock;
+use crate::session::Session;
+
+impl Session {
+    fn rules_out_tool(&self, tool: Tool) -> bool {
+        !self.record().script.is_empty() && done_by(tool).is_some_and(|what| self.rules_out(&what))
+    }
+
+    fn rules_out(&self, what: &Intervention) -> bool {
+        self.record().system_model().rules_out(what, self.run().now())
+    }
+}
 
 impl Model {
     /// Explains why this action is unavailable, if it is locked or no node can perform it.
     pub fn locked(&self, msg: &Msg) -> Option<String> {
         match msg {
-            Msg::Tool(Tool::Request) if self.session.run().topology().clients == 0 => {
+            Msg::Tool(Tool::Request) if self.sides.active.run().topology().clients == 0 => {
                 Some(say!("This run has no client to send a request.").to_owned())
             }
             Msg::Param(name, value) => self.param_locked(name, value),
@@ -26,14 +37,14 @@ impl Model {
             Msg::Compare(CompareWith::Param(name, value)) => self.param_locked(name, value),
             Msg::Intervene {
                 what: Intervention::SetWall(wall, _) | Intervention::RemoveWall(wall), ..
-            } if fault_rules::owns_wall(self.session.run(), *wall) => Some(wall_of_rule().to_owned()),
+            } if owns_wall(self.sides.active.run(), *wall) => Some(wall_of_rule().to_owned()),
             // The run has the last word: a server that has just crashed may lose messages on reliable links.
             Msg::Intervene { what, .. }
-                if self.rules_out(what) && in_vain(self.session.run(), what).is_some() =>
+                if self.sides.active.rules_out(what) && in_vain(self.sides.active.run(), what).is_some() =>
             {
                 Some(outside_model())
             }
-            Msg::Tool(tool) if self.rules_out_tool(*tool) => Some(outside_model()),
+            Msg::Tool(tool) if self.sides.active.rules_out_tool(*tool) => Some(outside_model()),
             Msg::NewMap | Msg::Map(_) => [Lock::Scenario, Lock::Params, Lock::Script, Lock::Faults]
                 .into_iter()
                 .find_map(|lock| self.closed(lock))
@@ -51,21 +62,13 @@ impl Model {
         }
     }
 
-    fn rules_out_tool(&self, tool: Tool) -> bool {
-        !self.session.record().script.is_empty() && done_by(tool).is_some_and(|what| self.rules_out(&what))
-    }
-
-    fn rules_out(&self, what: &Intervention) -> bool {
-        self.session.record().system_model().rules_out(what, self.session.run().now())
-    }
-
     /// Explains why this cannot be changed, if it is locked.
     pub fn closed(&self, lock: Lock) -> Option<&'static str> {
         self.options.locks.closes(lock).then(|| lock.reason())
     }
 
     fn param_locked(&self, name: &str, value: &ParamValue) -> Option<String> {
-        let param = self.session.run().about().params.iter().find(|param| param.name == name)?;
+        let param = self.sides.active.run().about().params.iter().find(|param| param.name == name)?;
         self.options.locks.refuses(param, value)
     }
 }

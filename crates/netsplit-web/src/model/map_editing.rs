@@ -82,7 +82,7 @@ impl Model {
         let map = Map::starter();
         let record = match RunRecord::from_map(say!("My architecture"), &map) {
             Ok(record) => record,
-            Err(problem) => return Ok(self.refuse(&problem.to_string())),
+            Err(problem) => return Ok(self.ui.refuse(&problem.to_string())),
         };
         let effects = self.open_document(&record.to_json(), "")?;
         let part = map.parts.first().map(|users| users.name.clone());
@@ -98,7 +98,7 @@ impl Model {
     /// The settings of a part that its form shows and changes.
     pub fn shown_settings(&self, map: &Map, name: &str) -> Option<Part> {
         if self.changes_at_cursor() {
-            settings_at(map, self.session.run(), name)
+            settings_at(map, self.sides.active.run(), name)
         } else {
             map.part(name).cloned()
         }
@@ -133,13 +133,15 @@ impl Model {
     }
 
     fn edit_map(&mut self, action: &MapAction, editing: &mut MapEditing) -> Result<Effects, Box<dyn Error>> {
-        let Some(mut map) = self.session.scenario().map().transpose()? else { return Ok(Effects::default()) };
+        let Some(mut map) = self.sides.active.scenario().map().transpose()? else {
+            return Ok(Effects::default());
+        };
         // Undo may have removed what was selected.
         let selected = editing.part.as_deref().and_then(|name| map.part(name));
         editing.call.take_if(|to| selected.is_none_or(|part| part.calls.iter().all(|call| call.to != *to)));
         editing.part = selected.map(|part| part.name.clone());
 
-        let (mut record, at) = (self.session.record().clone(), self.bound_for());
+        let (mut record, at) = (self.sides.active.record().clone(), self.bound_for());
         if let Some((before, after)) = self.change_at_cursor(&map, action, editing)? {
             if before != after {
                 for order in record.add_change(&before, &after)? {
@@ -169,9 +171,9 @@ impl Model {
             return Ok(None);
         }
         // The previous edit may still be replaying, and this one builds on it.
-        if self.session.run().now() < self.bound_for() {
+        if self.sides.active.run().now() < self.bound_for() {
             let place = Place::At(self.bound_for());
-            self.session.seek(place).map_err(|stopped| stopped.to_string())?;
+            self.sides.active.seek(place).map_err(|stopped| stopped.to_string())?;
         }
         let Some(before) = editing.part.as_deref().and_then(|name| self.shown_settings(map, name)) else {
             return Ok(None);
@@ -183,13 +185,13 @@ impl Model {
 
     /// Replaces the record as one step of undo, and returns to the same moment.
     fn run_edited(&mut self, record: &RunRecord, at: SimTime) -> Result<Effects, Box<dyn Error>> {
-        if record == self.session.record() {
+        if record == self.sides.active.record() {
             return Ok(Effects::default());
         }
         let place = if self.is_underway() { Place::At(end_of_micro(at)) } else { Place::After(Step(0)) };
-        let plays_on = self.playback.playing() && self.session.run().step().0 <= QUICK_STEPS;
-        let lost = self.session.record().script.len().saturating_sub(record.script.len());
-        setting_up::change(&mut self.session, &|old| old.clone_from(record))?;
+        let plays_on = self.playback.playing() && self.sides.active.run().step().0 <= QUICK_STEPS;
+        let lost = self.sides.active.record().script.len().saturating_sub(record.script.len());
+        setting_up::change(&mut self.sides.active, &|old| old.clone_from(record))?;
         self.changed_in(None, None);
         self.ui.forget_steps();
         self.playback.go(Drive::Rest);
@@ -200,9 +202,9 @@ impl Model {
         if !plays_on {
             return Ok(self.changed(Some(place)));
         }
-        match self.session.seek(place) {
+        match self.sides.active.seek(place) {
             Ok(()) => self.playback.go(Drive::Play),
-            Err(stopped) => self.tell_stopped(&stopped),
+            Err(stopped) => self.ui.tell_stopped(&stopped),
         }
         Ok(Effects { frames: true, ..self.changed(None) })
     }

@@ -2,9 +2,9 @@
 
 use netsplit_sim::id::{NodeId, WallId};
 use netsplit_sim::intervention::Intervention;
-use netsplit_view::fault_rules;
 use netsplit_view::menu::{self, Action, Item, Menu};
 use netsplit_view::scene::Scene;
+use netsplit_view::wall::owns_wall;
 use netsplit_words::say;
 
 use super::Model;
@@ -25,15 +25,15 @@ pub enum MenuAction {
 impl Model {
     /// The menu for the selection; locked items show the reason.
     pub fn menu(&self, side: Side, scene: &Scene, of: Selection) -> Option<Menu<MenuAction>> {
-        let Menu { title, groups } = menu::menu(self.side(side).run(), scene, of)?;
+        let Menu { title, groups } = menu::menu(self.sides.side(side).run(), scene, of)?;
         let mut menu: Menu<MenuAction> = Menu { title, groups: groups.into_iter().map(page_items).collect() };
         for item in menu.groups.iter_mut().flatten() {
             let lock = match &item.action {
                 MenuAction::View(action) => lock_of_action(action),
                 MenuAction::CrashWhileSending(_) => Some(Lock::Faults),
             };
-            let of_rule = changed_wall(&item.action)
-                .filter(|wall| fault_rules::owns_wall(self.side(side).run(), *wall));
+            let of_rule =
+                changed_wall(&item.action).filter(|wall| owns_wall(self.sides.side(side).run(), *wall));
             let locked = lock.and_then(|lock| self.closed(lock)).or(of_rule.map(|_| wall_of_rule()));
             item.disabled = locked.map(str::to_owned).or(item.disabled.take());
         }

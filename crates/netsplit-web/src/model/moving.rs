@@ -5,6 +5,7 @@ use netsplit_sim::run::{Progress, Stopped};
 use netsplit_view::format;
 use netsplit_words::say;
 
+use super::Ui;
 use super::{Address, Effects, Model};
 use crate::playback::Drive;
 use crate::session::{Place, end_of_micro};
@@ -24,9 +25,19 @@ impl Effects {
     }
 }
 
+impl Ui {
+    pub(super) fn tell_end(&mut self) {
+        self.tell(say!("Nothing more happens before the end of the run.").to_owned());
+    }
+
+    pub(super) fn tell_stopped(&mut self, stopped: &Stopped) {
+        self.warn(say!("{error}.", error = format::capital(&stopped.to_string())));
+    }
+}
+
 impl Model {
     pub(super) fn play(&mut self) -> Effects {
-        if self.session.run().now() >= self.session.run().until() {
+        if self.sides.active.run().now() >= self.sides.active.run().until() {
             self.go(Place::After(Step(0)));
         }
         self.drive(Drive::Play)
@@ -43,9 +54,9 @@ impl Model {
     }
 
     fn come_to_rest(&mut self) {
-        let rest = end_of_micro(self.session.run().now());
-        if let Err(stopped) = self.session.seek(Place::At(rest)) {
-            self.tell_stopped(&stopped);
+        let rest = end_of_micro(self.sides.active.run().now());
+        if let Err(stopped) = self.sides.active.seek(Place::At(rest)) {
+            self.ui.tell_stopped(&stopped);
         }
     }
 
@@ -57,13 +68,14 @@ impl Model {
     /// Seeks to `place` and pauses. The nearest stored instant is shown immediately, and `place` itself as
     /// soon as it is reached.
     pub(super) fn go(&mut self, place: Place) -> Effects {
-        let moved = self.session.approach(place).and_then(|()| self.session.run_towards(place, AT_ONCE));
+        let moved =
+            self.sides.active.approach(place).and_then(|()| self.sides.active.run_towards(place, AT_ONCE));
         self.revision += 1;
         match moved {
             Ok(Progress::Underway) => self.drive(Drive::Go(place)),
             Ok(Progress::Arrived | Progress::Ended) => self.arrive(),
             Err(stopped) => {
-                self.tell_stopped(&stopped);
+                self.ui.tell_stopped(&stopped);
                 self.arrive()
             }
         }
@@ -76,32 +88,24 @@ impl Model {
     }
 
     pub(super) fn step_forward(&mut self) -> Effects {
-        let moved = self.session.step_forward();
+        let moved = self.sides.active.step_forward();
         self.revision += 1;
         let effects = self.arrive();
         match moved {
-            Ok(Progress::Ended) => self.tell_end(),
+            Ok(Progress::Ended) => self.ui.tell_end(),
             Ok(Progress::Arrived | Progress::Underway) => {}
-            Err(stopped) => self.tell_stopped(&stopped),
+            Err(stopped) => self.ui.tell_stopped(&stopped),
         }
         effects
     }
 
     pub(super) fn step_back(&mut self) -> Effects {
-        self.go(Place::After(self.session.branch().step_before()))
+        self.go(Place::After(self.sides.active.branch().step_before()))
     }
 
     pub(super) fn previous_mark(&mut self) -> Effects {
-        let run = self.session.run();
+        let run = self.sides.active.run();
         let step = run.mark_before(run.step()).map_or(Step(0), |marked| marked.moment.step);
         self.go(Place::After(step))
-    }
-
-    pub(super) fn tell_end(&mut self) {
-        self.ui.tell(say!("Nothing more happens before the end of the run.").to_owned());
-    }
-
-    pub(super) fn tell_stopped(&mut self, stopped: &Stopped) {
-        self.warn(say!("{error}.", error = format::capital(&stopped.to_string())));
     }
 }

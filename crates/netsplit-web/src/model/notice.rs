@@ -3,7 +3,9 @@
 use netsplit_view::first_look::first_look;
 use netsplit_words::say;
 
-use super::{Model, Ui};
+use super::Ui;
+use crate::options::Options;
+use crate::session::Session;
 
 /// A message at the top of the page.
 #[derive(Clone, Debug, PartialEq)]
@@ -82,31 +84,29 @@ impl Ui {
     pub(super) fn tell(&mut self, text: String) {
         self.told = (self.told.0.wrapping_add(1), text);
     }
-}
 
-impl Model {
     /// Shows an error notice.
     pub(super) fn warn(&mut self, text: String) {
-        self.ui.notify(NoticeTone::Bad, text, &[]);
+        self.notify(NoticeTone::Bad, text, &[]);
     }
 
     /// Drops the remarks and errors about a previous run. Offers and warnings about the URL still apply.
-    pub(super) fn drop_notices_before(&mut self, first_id: u32) {
-        let warnings = &self.options.warnings;
-        self.ui.notices.retain(|notice| {
+    pub(super) fn drop_notices_before(&mut self, options: &Options, first_id: u32) {
+        let warnings = &options.warnings;
+        self.notices.retain(|notice| {
             notice.id >= first_id || !notice.offers.is_empty() || warnings.contains(&notice.text)
         });
     }
 
     /// Tells a user who arrived without a link what to look at.
-    pub(super) fn greet(&mut self) {
-        self.ui.notify(NoticeTone::Told, first_look(self.session.run()), FIRST_STEPS);
+    pub(super) fn greet(&mut self, session: &Session) {
+        self.notify(NoticeTone::Told, first_look(session.run()), FIRST_STEPS);
     }
 
     /// Keeps the greeting up to date while it is shown.
-    pub(super) fn renew_greeting(&mut self) {
-        if let Some(greeting) = self.ui.notices.iter_mut().find(|notice| notice.offers == FIRST_STEPS) {
-            greeting.text = first_look(self.session.run());
+    pub(super) fn renew_greeting(&mut self, session: &Session) {
+        if let Some(greeting) = self.notices.iter_mut().find(|notice| notice.offers == FIRST_STEPS) {
+            greeting.text = first_look(session.run());
         }
     }
 }

@@ -41,8 +41,7 @@ pub fn cold_start(fragment: &str, options: Options, still: bool) -> Model {
     let session = first.expect("a test opens the first scenario of the gallery");
     let mut model = Model {
         playback: Playback::new(session.scenario().speed, still),
-        session,
-        versus: None,
+        sides: super::Sides { active: session, versus: None, act: Act::default() },
         live: LiveResults::default(),
         import: None,
         lesson: None,
@@ -53,13 +52,12 @@ pub fn cold_start(fragment: &str, options: Options, still: bool) -> Model {
         ran_lines: super::ran_lines::RanLines::default(),
         revision: 0,
         runs: 0,
-        act: Act::default(),
     };
     for warning in model.options.warnings.clone() {
-        model.warn(warning);
+        model.ui.warn(warning);
     }
     if let Err(part) = model.open(fragment, Origin::Start) {
-        model.postpone(part, Msg::Open(fragment.to_owned(), Origin::Start));
+        model.ui.postpone(part, Msg::Open(fragment.to_owned(), Origin::Start));
     }
     model
 }
@@ -84,7 +82,7 @@ impl Model {
     pub(super) fn open(&mut self, text: &str, origin: Origin) -> Result<Effects, Missing> {
         let mut fragment = match parse_fragment(text) {
             Ok(fragment) => fragment,
-            Err(error) => return Ok(self.refuse(&error.to_string())),
+            Err(error) => return Ok(self.ui.refuse(&error.to_string())),
         };
         if let Source::Address(address) = fragment.source {
             self.ui.dialog = Some(Dialog::Fetch { address, fragment: text.to_owned() });
@@ -117,7 +115,7 @@ impl Model {
             Ok(text) => {
                 self.apply(Msg::RestoreDraft(text));
             }
-            Err(error) => self.warn(say!("The run was opened without its draft: {error}.", error)),
+            Err(error) => self.ui.warn(say!("The run was opened without its draft: {error}.", error)),
         }
     }
 
@@ -125,7 +123,7 @@ impl Model {
     pub(super) fn open_run(&mut self, fragment: Fragment, origin: Origin) -> Effects {
         let mut opened = match link::load(&fragment) {
             Ok(opened) => opened,
-            Err(error) => return self.refuse(&error.to_string()),
+            Err(error) => return self.ui.refuse(&error.to_string()),
         };
         let is_bare = fragment.source == Source::Bare && opened.position == Position::default();
         if is_bare {
@@ -134,7 +132,7 @@ impl Model {
         let plays = self.options.play.unwrap_or(plays_at_once(&fragment) && !self.options.embed);
         let effects = self.take(opened, fragment.unknown, plays, origin);
         if is_bare && !self.options.embed {
-            self.greet();
+            self.ui.greet(&self.sides.active);
         }
         effects
     }
@@ -151,7 +149,7 @@ impl Model {
         let opened = fragment.and_then(|fragment| Ok((link::load_text(&fragment, text)?, fragment.unknown)));
         Ok(match opened {
             Ok((opened, unknown)) => self.take(opened, unknown, false, Origin::Inside),
-            Err(error) => self.refuse(&error.to_string()),
+            Err(error) => self.ui.refuse(&error.to_string()),
         })
     }
 
@@ -168,12 +166,6 @@ impl Model {
         Ok(self.begin(true, Origin::Inside))
     }
 
-    pub(super) fn refuse(&mut self, sentence: &str) -> Effects {
-        let text = say!("{error}. The run on the page is unchanged.", error = format::capital(sentence));
-        self.ui.notify(NoticeTone::Bad, text, WAYS_OUT);
-        Effects::default()
-    }
-
     fn take(
         &mut self,
         opened: Opened,
@@ -184,7 +176,7 @@ impl Model {
         let position = opened.position.clone();
         let (mut session, versus) = match open_pair(opened, unknown) {
             Ok(pair) => pair,
-            Err(error) => return self.refuse(&error.to_string()),
+            Err(error) => return self.ui.refuse(&error.to_string()),
         };
         let found = go_to(&mut session, &position);
         let speed = self.options.speed.unwrap_or(session.scenario().speed);
@@ -192,28 +184,18 @@ impl Model {
         self.playback = Playback::new(speed, self.playback.still);
         self.playback.skip_quiet = skip_quiet;
         self.take_up(Side::First);
-        let before = std::mem::replace(&mut self.session, session);
+        let before = std::mem::replace(&mut self.sides.active, session);
         self.leave_lesson_run(before);
-        self.versus = versus;
+        self.sides.versus = versus;
         self.runs += 1;
         self.telling = super::announcements::Announcer::default();
-        self.ui.forget_run(self.session.record());
-        self.swap_log_and_traces();
+        self.ui.forget_run(self.sides.active.record());
+        self.ui.swap_log_and_traces(&self.sides.active);
         self.show_text();
-        self.ui.opened_at = self.session.run().now();
+        self.ui.opened_at = self.sides.active.run().now();
         self.ui.notices.retain(|notice| notice.offers.is_empty());
-        self.tell_of_opening(found);
+        self.ui.tell_of_opening(&self.sides.active, &self.options, found);
         self.begin(plays, origin)
-    }
-
-    /// The log and the traces share a place, and a run has only one of them.
-    pub(super) fn swap_log_and_traces(&mut self) {
-        let there = if self.session.run().graph().is_some() { Panel::Traces } else { Panel::Log };
-        for place in [&mut self.ui.drawer, &mut self.ui.sheet] {
-            if matches!(place, Some(Panel::Log | Panel::Traces)) {
-                *place = Some(there);
-            }
-        }
     }
 
     /// For a scripted protocol, shows the source code beside the stage, and the event list if it has no logs.
@@ -225,11 +207,12 @@ impl Model {
             side => side,
         };
         // A phone shows no panel by itself, but a new protocol is nothing without its editor.
-        let is_new = gallery::find(code::NEW).is_some_and(|new| new.title == self.session.scenario().title);
+        let is_new =
+            gallery::find(code::NEW).is_some_and(|new| new.title == self.sides.active.scenario().title);
         if is_text && is_new && self.ui.compact && !self.options.embed {
             self.ui.sheet = Some(Panel::Code);
         }
-        let keeps_nothing = || self.session.run().node(NodeId::server(0)).panels.is_empty();
+        let keeps_nothing = || self.sides.active.run().node(NodeId::server(0)).panels.is_empty();
         if is_text && self.ui.drawer == Some(Panel::Log) && keeps_nothing() {
             self.ui.drawer = Some(Panel::Events);
         }
@@ -247,33 +230,6 @@ impl Model {
         };
         Effects { frames: self.playback.playing(), link: true, address, theme: false }
     }
-
-    fn tell_of_opening(&mut self, found: Result<(), String>) {
-        if let Some(badge) = self.session.badge() {
-            self.ui.notify(NoticeTone::Told, badge.sentence(), &[]);
-        }
-        if let Err(sentence) = found {
-            self.warn(sentence);
-        }
-        self.tell_of_idle_locks();
-        let title = language::of_document(&self.session.scenario().title);
-        self.ui.tell(say!("Opened: {title}.", title));
-    }
-}
-
-impl Model {
-    /// Warns about locks that match nothing, since they are errors in the link.
-    fn tell_of_idle_locks(&mut self) {
-        let about = self.session.run().about();
-        for name in self.options.locks.idle(about.params) {
-            let protocol = about.title;
-            self.warn(say!(
-                "The URL locks {name}, but {protocol} has no parameter with that name.",
-                name,
-                protocol
-            ));
-        }
-    }
 }
 
 impl Ui {
@@ -285,6 +241,47 @@ impl Ui {
             drawer: panels.first_like(Panel::Log),
             side: panels.first_like(Panel::Inspector),
             ..Self::default()
+        }
+    }
+
+    pub(super) fn refuse(&mut self, sentence: &str) -> Effects {
+        let text = say!("{error}. The run on the page is unchanged.", error = format::capital(sentence));
+        self.notify(NoticeTone::Bad, text, WAYS_OUT);
+        Effects::default()
+    }
+
+    /// The log and the traces share a place, and a run has only one of them.
+    pub(super) fn swap_log_and_traces(&mut self, session: &Session) {
+        let there = if session.run().graph().is_some() { Panel::Traces } else { Panel::Log };
+        for place in [&mut self.drawer, &mut self.sheet] {
+            if matches!(place, Some(Panel::Log | Panel::Traces)) {
+                *place = Some(there);
+            }
+        }
+    }
+
+    fn tell_of_opening(&mut self, session: &Session, options: &Options, found: Result<(), String>) {
+        if let Some(badge) = session.badge() {
+            self.notify(NoticeTone::Told, badge.sentence(), &[]);
+        }
+        if let Err(sentence) = found {
+            self.warn(sentence);
+        }
+        self.tell_of_idle_locks(session, options);
+        let title = language::of_document(&session.scenario().title);
+        self.tell(say!("Opened: {title}.", title));
+    }
+
+    /// Warns about locks that match nothing, since they are errors in the link.
+    fn tell_of_idle_locks(&mut self, session: &Session, options: &Options) {
+        let about = session.run().about();
+        for name in options.locks.idle(about.params) {
+            let protocol = about.title;
+            self.warn(say!(
+                "The URL locks {name}, but {protocol} has no parameter with that name.",
+                name,
+                protocol
+            ));
         }
     }
 }

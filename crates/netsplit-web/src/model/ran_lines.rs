@@ -31,7 +31,7 @@ type SearchedRun = (u64, BranchId, Step, usize);
 impl Model {
     /// The lines (1-based) that the event at the cursor ran, if known.
     pub fn lit_lines(&self) -> Option<&BTreeSet<usize>> {
-        let here = (self.runs, self.session.run().step());
+        let here = (self.runs, self.sides.active.run().step());
         self.ran_lines
             .lit
             .as_ref()
@@ -59,14 +59,14 @@ impl Model {
         if self.playback.drive != Drive::Rest || !self.shows_text() {
             return false;
         }
-        let run = self.session.run();
+        let run = self.sides.active.run();
         let here = (self.runs, run.step());
         if self.ran_lines.lit.as_ref().is_none_or(|(there, _)| *there != here) {
             self.ran_lines.lit = Some((here, code::lines(run, run.step())));
             self.revision += 1;
         }
         let Some(line) = self.ran_lines.line else { return false };
-        let searched = (self.runs, self.session.branch().id, run.known().step, run.script().len());
+        let searched = (self.runs, self.sides.active.branch().id, run.known().step, run.script().len());
         let is_same = |(of, search): &(SearchedRun, LineSearch)| *of == searched && search.line() == line;
         if !self.ran_lines.search.as_ref().is_some_and(is_same) {
             self.ran_lines.search = Some((searched, LineSearch::new(run, line)));

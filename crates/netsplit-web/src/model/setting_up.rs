@@ -1,19 +1,31 @@
 //! Changing the system itself: regions, clients, capacity, the model. The run is recomputed up to the same
 //! moment, so that a user who is viewing an answer sees it change.
 
+use netsplit_scenarios::rules;
 use netsplit_scenarios::run_record::RunRecord;
+use netsplit_sim::extension::{Action, FaultRule, Target};
 use netsplit_sim::intervention::Intervention;
 use netsplit_sim::time::SimTime;
 use netsplit_view::answers::Question;
 use netsplit_view::layout::Layout;
-use netsplit_view::{fault_rules, format, regions, wall};
+use netsplit_view::regions::OUTAGE;
+use netsplit_view::{format, regions, wall};
 use netsplit_words::say;
 
+use super::Ui;
 use super::teaching::wall_lines;
 use super::{Effects, Model, NoticeTone};
 use crate::msg::Panel;
 use crate::playback::Drive;
 use crate::session::{Place, Session, end_of_micro};
+
+impl Ui {
+    /// The question whose answer is shown.
+    pub(super) fn shown_question(&self) -> Option<Question> {
+        let below = if self.compact { self.sheet } else { self.drawer };
+        (below == Some(Panel::Answers)).then_some(self.choices.question)
+    }
+}
 
 impl Model {
     pub(super) fn set_up(&mut self, edit: &dyn Fn(&mut RunRecord)) -> Effects {
@@ -25,16 +37,16 @@ impl Model {
         self.ui.open(Panel::Answers);
         let operations = self.ui.choices.question.operations;
         self.ui.choices.question = Question { operations, ..Question::default() };
-        self.set_up_and_go(&|record| fault_rules::set_outage(record, region), regions::OUTAGE[2])
+        self.set_up_and_go(&|record| set_outage(record, region), OUTAGE[2])
     }
 
     fn set_up_and_go(&mut self, edit: &dyn Fn(&mut RunRecord), to: SimTime) -> Effects {
-        let beside = self.shared_setup(&|_, _| true);
-        if let Err(error) = change(&mut self.session, edit) {
-            self.warn(say!("{error}. The run is unchanged.", error = format::capital(&error)));
+        let beside = self.sides.shared_setup(&|_, _| true);
+        if let Err(error) = change(&mut self.sides.active, edit) {
+            self.ui.warn(say!("{error}. The run is unchanged.", error = format::capital(&error)));
             return Effects::default();
         }
-        let there = self.change_beside(beside, |session, ()| change(session, edit));
+        let there = self.sides.change_beside(beside, |session, ()| change(session, edit));
         self.changed_in(None, there);
         self.ui.forget_steps();
         self.playback.go(Drive::Rest);
@@ -53,12 +65,6 @@ impl Model {
             }
             Err(bad) => self.ui.notify(NoticeTone::Told, bad.to_string(), &[]),
         }
-    }
-
-    /// The question whose answer is shown.
-    pub(super) fn shown_question(&self) -> Option<Question> {
-        let below = if self.ui.compact { self.ui.sheet } else { self.ui.drawer };
-        (below == Some(Panel::Answers)).then_some(self.ui.choices.question)
     }
 }
 
@@ -81,5 +87,25 @@ fn redraw_walls(record: &mut RunRecord, layout: &Layout) {
         {
             entry.sketch = wall_lines::sketch(cuts, layout);
         }
+    }
+}
+
+/// The servers of the leader's region are down during the [`OUTAGE`].
+fn leader_outage() -> FaultRule {
+    let mut rule = FaultRule::new(Action::Crash, Target::LeaderRegion, OUTAGE[0]);
+    rule.lasts = Some(OUTAGE[1].since(OUTAGE[0]));
+    rule
+}
+
+/// Replaces the run's outage with a cut around the region at this position or, without one, with a crash of the
+/// leader's region.
+fn set_outage(record: &mut RunRecord, region: Option<usize>) {
+    if let Some(position) = region {
+        rules::remove(record, &leader_outage());
+        regions::add_outage(record, position);
+    } else {
+        regions::remove_outage(record);
+        record.scenario.until = record.scenario.until.max(OUTAGE[2]);
+        rules::put(record, None, &leader_outage());
     }
 }

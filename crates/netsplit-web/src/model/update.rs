@@ -26,29 +26,29 @@ impl Model {
     /// Handles a message.
     pub fn update(&mut self, msg: Msg) -> Effects {
         let before = self.spot();
-        self.begin_act();
-        let topology = self.session.run().topology();
+        self.sides.begin_act();
+        let topology = self.sides.active.run().topology();
         let (runs, first_notice) = (self.runs, self.ui.next_notice);
         let effects = self.apply(msg);
         if self.runs != runs {
             // The answer cites events of the previous run.
             self.ui.why = None;
-            self.drop_notices_before(first_notice);
+            self.ui.drop_notices_before(&self.options, first_notice);
         }
-        if self.session.run().topology() != topology {
+        if self.sides.active.run().topology() != topology {
             // The selected node may no longer exist.
-            let is_there = |id| self.session.run().topology().contains(id);
+            let is_there = |id| self.sides.active.run().topology().contains(id);
             self.ui.selection =
                 self.ui.selection.filter(|chosen| matches!(chosen, Selection::Node(id) if is_there(*id)));
             self.ui.forget_steps();
         }
-        self.end_act();
+        self.sides.end_act();
         self.turn_timeline();
         if self.spot() != before {
             self.revision += 1;
         }
-        self.renew_greeting();
-        self.look();
+        self.ui.renew_greeting(&self.sides.active);
+        self.telling.look(&self.sides.active, &self.ui);
         self.follow_up(effects)
     }
 
@@ -67,29 +67,29 @@ impl Model {
     /// Moves the cursor after `elapsed` milliseconds; `clock` reads milliseconds.
     pub fn tick(&mut self, elapsed: f64, clock: &dyn Fn() -> f64) -> Effects {
         let (before, scale) = (self.spot(), self.scale());
-        let ticked = self.playback.tick(&mut self.session, elapsed, clock);
+        let ticked = self.playback.tick(&mut self.sides.active, elapsed, clock);
         self.turn_timeline();
         let after = self.spot();
         let rests = self.playback.drive == Drive::Rest;
         // Between two events only the painters need to redraw, unless the timeline's scale grows.
         if after.1 != before.1 || (rests && after != before) || self.scale() != scale {
             self.revision += 1;
-            self.renew_greeting();
+            self.ui.renew_greeting(&self.sides.active);
         }
-        self.look();
+        self.telling.look(&self.sides.active, &self.ui);
         if rests {
             self.narrate();
         } else {
             self.narrate_now_and_then(elapsed);
         }
         match ticked {
-            Ok(Ticked::Ended) => self.tell_end(),
+            Ok(Ticked::Ended) => self.ui.tell_end(),
             Ok(Ticked::Going | Ticked::Arrived) => {}
-            Err(stopped) => self.tell_stopped(&stopped),
+            Err(stopped) => self.ui.tell_stopped(&stopped),
         }
         let until = clock() + PACE_MS;
         let behind = self.keep_pace(&|| clock() < until);
-        let is_due = rests || self.versus().is_some_and(|versus| versus.found().is_none());
+        let is_due = rests || self.sides.versus().is_some_and(|versus| versus.found().is_none());
         if !behind
             && is_due
             && let Ok(dialogs) = DIALOGS.get()
@@ -114,7 +114,7 @@ impl Model {
 
     pub(super) fn apply(&mut self, msg: Msg) -> Effects {
         if let Some(reason) = self.locked(&msg) {
-            return self.show(|ui| ui.notify(NoticeTone::Told, reason, &[]));
+            return self.ui.show(|ui| ui.notify(NoticeTone::Told, reason, &[]));
         }
         let applied = match CONTROLS.get() {
             Ok(controls) => (controls.apply)(self, msg.clone()),
@@ -122,7 +122,7 @@ impl Model {
             // Preserve message order: a wall drawn after a step back must be added at that step.
             Err(controls) => Err(controls),
         };
-        applied.unwrap_or_else(|part| self.postpone(part, msg))
+        applied.unwrap_or_else(|part| self.ui.postpone(part, msg))
     }
 
     /// The few messages that the main module handles itself, because the run would keep playing while they waited.
@@ -131,16 +131,16 @@ impl Model {
             Msg::TogglePlay if self.playback.drive == Drive::Rest => self.play(),
             Msg::TogglePlay | Msg::Pause => self.rest(),
             Msg::Intervene { what, sketch } => self.intervene(what, sketch),
-            Msg::Select(selection) => self.show(|ui| ui.select(selection)),
+            Msg::Select(selection) => self.ui.show(|ui| ui.select(selection)),
             Msg::OpenDialog(dialog) => self.open_dialog(dialog),
-            Msg::CloseDialog => self.show(|ui| ui.dialog = None),
+            Msg::CloseDialog => self.ui.show(|ui| ui.dialog = None),
             Msg::Compact(compact) => {
                 let has_lesson = self.shown_panels().has(Panel::Lesson);
-                self.show(|ui| ui.fold(compact, has_lesson))
+                self.ui.show(|ui| ui.fold(compact, has_lesson))
             }
             Msg::ShowChosen => {
                 let chosen = self.options.panels.as_ref().and_then(Panels::first);
-                self.show(|ui| ui.unfold(chosen))
+                self.ui.show(|ui| ui.unfold(chosen))
             }
             other => (CONTROLS.get()?.apply)(self, other)?,
         })
@@ -162,7 +162,7 @@ impl Model {
             Msg::OpenImported { document, remarks } => self.open_imported(&document, remarks)?,
             Msg::StepForward => self.step_forward(),
             Msg::StepBack => self.step_back(),
-            Msg::NextMark => self.drive(Drive::NextMark(self.session.run().step())),
+            Msg::NextMark => self.drive(Drive::NextMark(self.sides.active.run().step())),
             Msg::PreviousMark => self.previous_mark(),
             Msg::Seek(time) => self.go(Place::At(end_of_micro(time))),
             Msg::SeekBy(nanos) => {
@@ -177,7 +177,7 @@ impl Model {
             Msg::Undo => self.undo(),
             Msg::Redo => self.redo(),
             Msg::Edit(edit) => self.edit(edit),
-            Msg::Line(line) => self.show(|ui| ui.line = line),
+            Msg::Line(line) => self.ui.show(|ui| ui.line = line),
             Msg::ShowBranch(id) => self.show_branch(id),
             Msg::ShowFound(found) => self.show_found(&found),
             Msg::RenameBranch(id, name) => self.rename_branch(id, &name),
@@ -201,15 +201,15 @@ impl Model {
             Msg::EndComparison => self.end_comparison(),
             Msg::TakeUp(side) => self.take_up(side),
             Msg::OnlyHere(only_here) => self.keep_here(only_here),
-            Msg::Tool(tool) => self.show(|ui| ui.tool = tool),
-            Msg::Popover(popover) => self.show(|ui| ui.popover = popover),
-            Msg::Zoom(window) => self.show(|ui| ui.zoom = window),
+            Msg::Tool(tool) => self.ui.show(|ui| ui.tool = tool),
+            Msg::Popover(popover) => self.ui.show(|ui| ui.popover = popover),
+            Msg::Zoom(window) => self.ui.show(|ui| ui.zoom = window),
             Msg::Diagram(change) => self.change_diagram(change),
             Msg::History(change) => (ANALYSIS.get()?.change_history)(self, change),
-            Msg::Choose(choices) => self.show(|ui| ui.choices = choices),
+            Msg::Choose(choices) => self.ui.show(|ui| ui.choices = choices),
             Msg::Panel(panel) => {
                 let has_lesson = self.shown_panels().has(Panel::Lesson);
-                self.show(|ui| ui.toggle(panel, has_lesson))
+                self.ui.show(|ui| ui.toggle(panel, has_lesson))
             }
             Msg::Theme(theme) => {
                 self.ui.theme = theme;
@@ -219,13 +219,13 @@ impl Model {
             Msg::Follow(target) => self.follow(target),
             Msg::Lesson(change) => (LESSONS.get()?.change)(self, change)?,
             Msg::Predict(prediction) => self.predict(prediction),
-            Msg::Announce(sentence) => self.show(|ui| ui.tell(sentence)),
+            Msg::Announce(sentence) => self.ui.show(|ui| ui.tell(sentence)),
             Msg::Warn(sentence) => {
-                self.warn(sentence);
+                self.ui.warn(sentence);
                 Effects::default()
             }
-            Msg::NewVersion => self.show(Ui::offer_new_version),
-            Msg::Dismiss(id) => self.show(|ui| ui.notices.retain(|notice| notice.id != id)),
+            Msg::NewVersion => self.ui.show(Ui::offer_new_version),
+            Msg::Dismiss(id) => self.ui.show(|ui| ui.notices.retain(|notice| notice.id != id)),
         })
     }
 
@@ -238,16 +238,11 @@ impl Model {
 
     /// The fragment that opens this moment, with a fingerprint for verifying the replay.
     pub fn shared(&self) -> String {
-        let first = self.side(Side::First);
+        let first = self.sides.side(Side::First);
         let mut position = first.position();
         // A run that cannot be replayed up to here has no fingerprint; its link works without one.
         position.fingerprint = first.fingerprint(first.run().step()).ok();
         self.fragment(&position)
-    }
-
-    pub(super) fn show(&mut self, change: impl FnOnce(&mut Ui)) -> Effects {
-        change(&mut self.ui);
-        Effects::default()
     }
 
     fn pace(&mut self, change: impl FnOnce(&mut crate::playback::Playback)) -> Effects {
@@ -264,17 +259,17 @@ impl Model {
     }
 
     fn move_node(&mut self, node: NodeId, to: Point) -> Effects {
-        let regions = self.session.layout().regions();
+        let regions = self.sides.active.layout().regions();
         if let Some(into) =
             regions.and_then(|all| Some(regions::at(all, to)).filter(|into| *into != all.of(node)))
         {
-            let layout = self.session.layout();
+            let layout = self.sides.active.layout();
             let group = Vec::from_iter(layout.members(layout.drawn_as(node)));
             return self
                 .apply(Msg::set_up(move |record| group.iter().for_each(|id| record.move_into(*id, into))));
         }
-        self.session.move_node(node, to);
-        if let Some(versus) = self.versus.as_mut().filter(|versus| !versus.only_here) {
+        self.sides.active.move_node(node, to);
+        if let Some(versus) = self.sides.versus.as_mut().filter(|versus| !versus.only_here) {
             versus.session.move_node(node, to);
         }
         self.revision += 1;
@@ -345,5 +340,10 @@ impl Ui {
             | Panel::Find
             | Panel::Why => &mut self.side,
         }
+    }
+
+    pub(super) fn show(&mut self, change: impl FnOnce(&mut Ui)) -> Effects {
+        change(self);
+        Effects::default()
     }
 }

@@ -3,13 +3,14 @@
 use netsplit_scenarios::alternatives::{Alternative, alternatives};
 use netsplit_sim::describe::{Param, ParamKind, ParamValue};
 
-use super::{CompareWith, Model};
+use super::CompareWith;
 use crate::parameter;
+use crate::session::Session;
 
-impl Model {
+impl Session {
     /// Other values of a parameter: every other option, the opposite of a switch, or a lower and a higher number.
     pub fn other_values(&self, param: &Param) -> Vec<ParamValue> {
-        let now = parameter::value(param, self.session.scenario());
+        let now = parameter::value(param, self.scenario());
         let is_offered = |value: &ParamValue| {
             *value != now && self.second(CompareWith::Param(param.name, value.clone())).is_ok()
         };
@@ -21,7 +22,7 @@ impl Model {
 
     /// Other protocols that can serve this run's clients on its servers.
     pub fn other_protocols(&self) -> Vec<Alternative> {
-        let mut others = alternatives(self.session.scenario());
+        let mut others = alternatives(self.scenario());
         others.retain(|other| self.second(CompareWith::Protocol(other.clone())).is_ok());
         others
     }

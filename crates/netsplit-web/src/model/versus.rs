@@ -1,6 +1,6 @@
 //! Two runs side by side on the same clock: which runs they are, which is active, and where they diverge.
 //!
-//! The model's session is the active run: panels show it, the clock drives it, and changes apply to it first.
+//! One run is active: panels show it, the clock drives it, and changes apply to it first.
 //! Activating the other run swaps the two, so code that acts on a run need not know about comparison.
 
 use netsplit_parts::Missing;
@@ -48,7 +48,7 @@ pub struct Versus {
     pub(super) session: Session,
     pub(super) live: LiveResults,
     /// The side on which it is shown.
-    side: Side,
+    pub(super) side: Side,
     /// Whether actions apply only to the active run.
     pub(super) only_here: bool,
     found: Option<Comparison>,
@@ -86,51 +86,44 @@ impl Versus {
     }
 }
 
-impl Model {
-    /// The comparison state, while two runs are compared.
-    pub fn versus(&self) -> Option<&Versus> {
-        self.versus.as_ref()
-    }
-
-    /// The side of the active run, which the panels show.
-    pub fn in_hand(&self) -> Side {
-        self.versus.as_ref().map_or(Side::First, |versus| versus.side.other())
-    }
-
-    /// The run on this side; there is always a first one.
-    pub fn side(&self, side: Side) -> &Session {
-        match &self.versus {
-            Some(versus) if versus.side == side => &versus.session,
-            _ => &self.session,
+impl Session {
+    pub(super) fn second(&self, with: CompareWith) -> Result<Session, OpenError> {
+        let varied = |change: &dyn Fn(&mut RunRecord)| self.varied(change);
+        match with {
+            CompareWith::Branch(id) => match self.apart(id) {
+                Some(session) => Ok(session),
+                None => varied(&|_| {}),
+            },
+            CompareWith::Copy => varied(&|_| {}),
+            CompareWith::Seed(seed) => varied(&|record| record.scenario.seed = seed),
+            CompareWith::Param(name, value) => varied(&|record| {
+                record.scenario.set_param(name, value.clone());
+                own_script::describe(&mut record.scenario, &self.opened().scenario);
+            }),
+            CompareWith::Flaw(name, on) => varied(&|record| turn_flaw(&mut record.scenario, name, on)),
+            CompareWith::Protocol(other) => {
+                let first = other.instead(self.record())?;
+                varied(&|record| *record = other.instead(record).unwrap_or_else(|_| first.clone()))
+            }
+            CompareWith::Scenario(path) => match netsplit_scenarios::gallery::find(path) {
+                Some(item) => Session::alone(item.record()?),
+                None => varied(&|_| {}),
+            },
         }
     }
+}
 
-    /// The names of the two runs, in order.
-    pub fn names(&self) -> [String; 2] {
-        side_by_side(self.side(Side::First), self.side(Side::Second))
-    }
-
-    /// The name of the run on one side.
-    pub fn name(&self, side: Side) -> String {
-        let [first, second] = self.names();
-        if side == Side::First { first } else { second }
-    }
-
-    /// The cursor position in the first run, which is where links point.
-    pub fn position(&self) -> Position {
-        self.side(Side::First).position()
-    }
-
+impl Model {
     /// The fragment that opens what is shown, the second run included.
     pub fn fragment(&self, position: &Position) -> String {
-        let first = self.side(Side::First);
+        let first = self.sides.side(Side::First);
         let (record, unknown) = (first.record(), first.unknown());
-        let fragment = match &self.versus {
+        let fragment = match &self.sides.versus {
             None => link::share(record, position, unknown),
-            Some(_) => link::share_pair(record, self.side(Side::Second).record(), position, unknown),
+            Some(_) => link::share_pair(record, self.sides.side(Side::Second).record(), position, unknown),
         };
         let mut fragment = self.with_lesson(fragment);
-        if let Some(question) = self.shown_question() {
+        if let Some(question) = self.ui.shown_question() {
             fragment.ask(question.to_string());
         }
         if let Some(draft) = &self.ui.draft {
@@ -141,11 +134,11 @@ impl Model {
 
     /// Makes this side's run active, at the same moment.
     pub(super) fn take_up(&mut self, side: Side) -> Effects {
-        let Some(versus) = self.versus.as_mut().filter(|versus| versus.side == side) else {
+        let Some(versus) = self.sides.versus.as_mut().filter(|versus| versus.side == side) else {
             return Effects::default();
         };
-        versus.catch_up(self.session.run().now());
-        std::mem::swap(&mut self.session, &mut versus.session);
+        versus.catch_up(self.sides.active.run().now());
+        std::mem::swap(&mut self.sides.active, &mut versus.session);
         std::mem::swap(&mut self.live, &mut versus.live);
         versus.side = side.other();
         let compared = versus.of == self.runs;
@@ -156,7 +149,7 @@ impl Model {
         {
             self.playback.go(Drive::Rest);
         }
-        self.tell_from_here();
+        self.telling.tell_from_here(&self.sides.active);
         self.ui.forget_steps();
         self.revision += 1;
         Effects::default()
@@ -168,13 +161,13 @@ impl Model {
         }
         self.take_up(Side::First);
         let is_copy = with == CompareWith::Copy;
-        Ok(match self.second(with) {
+        Ok(match self.sides.active.second(with) {
             Ok(session) => {
                 self.ui.dialog = None;
                 // On a small screen, two stages need the space that the sheet takes.
                 self.ui.sheet = None;
                 let effects = self.put_beside(Some(Versus::new(session)));
-                let [_, name] = self.names();
+                let [_, name] = self.sides.names();
                 self.ui.tell(say!("Compared with {name}.", name));
                 if is_copy {
                     self.keep_here(true);
@@ -184,7 +177,7 @@ impl Model {
                 effects
             }
             Err(error) => {
-                self.warn(say!("{error}.", error = format::capital(&error.to_string())));
+                self.ui.warn(say!("{error}.", error = format::capital(&error.to_string())));
                 Effects::default()
             }
         })
@@ -197,41 +190,16 @@ impl Model {
     }
 
     fn put_beside(&mut self, versus: Option<Versus>) -> Effects {
-        self.versus = versus;
+        self.sides.versus = versus;
         self.revision += 1;
         Effects { link: true, address: Address::Replace, ..Effects::default() }
-    }
-
-    pub(super) fn second(&self, with: CompareWith) -> Result<Session, OpenError> {
-        let varied = |change: &dyn Fn(&mut RunRecord)| self.session.varied(change);
-        match with {
-            CompareWith::Branch(id) => match self.session.apart(id) {
-                Some(session) => Ok(session),
-                None => varied(&|_| {}),
-            },
-            CompareWith::Copy => varied(&|_| {}),
-            CompareWith::Seed(seed) => varied(&|record| record.scenario.seed = seed),
-            CompareWith::Param(name, value) => varied(&|record| {
-                record.scenario.set_param(name, value.clone());
-                own_script::describe(&mut record.scenario, &self.session.opened().scenario);
-            }),
-            CompareWith::Flaw(name, on) => varied(&|record| turn_flaw(&mut record.scenario, name, on)),
-            CompareWith::Protocol(other) => {
-                let first = other.instead(self.session.record())?;
-                varied(&|record| *record = other.instead(record).unwrap_or_else(|_| first.clone()))
-            }
-            CompareWith::Scenario(path) => match netsplit_scenarios::gallery::find(path) {
-                Some(item) => Session::alone(item.record()?),
-                None => varied(&|_| {}),
-            },
-        }
     }
 
     /// Brings the other run toward the time of the active one while `goes_on` returns true. Returns whether
     /// it is still catching up.
     pub(super) fn keep_pace(&mut self, goes_on: &dyn Fn() -> bool) -> bool {
-        let now = self.session.run().now();
-        let Some(versus) = &mut self.versus else { return false };
+        let now = self.sides.active.run().now();
+        let Some(versus) = &mut self.sides.versus else { return false };
         let before = (versus.session.run().now(), versus.session.run().step());
         let on_its_way = follow(&mut versus.session, now, goes_on);
         if before != (versus.session.run().now(), versus.session.run().step()) {
@@ -242,7 +210,7 @@ impl Model {
 
     /// Finds where the two runs diverge, unless that is already known.
     pub(crate) fn find_parting(&mut self) {
-        let Some(mut versus) = self.versus.take() else { return };
+        let Some(mut versus) = self.sides.versus.take() else { return };
         let known = versus.found.take().filter(|_| versus.of == self.runs);
         versus.of = self.runs;
         versus.found = Some(match known {
@@ -251,14 +219,14 @@ impl Model {
             known => {
                 let since = known.map_or(SimTime::ZERO, |found| found.compared_to);
                 let (first, second) = match versus.side {
-                    Side::First => (&versus.session, &self.session),
-                    Side::Second => (&self.session, &versus.session),
+                    Side::First => (&versus.session, &self.sides.active),
+                    Side::Second => (&self.sides.active, &versus.session),
                 };
                 let [one, other] = side_by_side(first, second);
                 divergence::compare(named(first, &one), named(second, &other), since)
             }
         });
-        self.versus = Some(versus);
+        self.sides.versus = Some(versus);
     }
 }
 

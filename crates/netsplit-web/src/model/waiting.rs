@@ -3,6 +3,7 @@
 
 use netsplit_parts::Missing;
 
+use super::Ui;
 use super::{Effects, Model};
 use crate::msg::Msg;
 use crate::parts::{CHECKERS, CONTROLS, DIALOGS};
@@ -11,26 +12,28 @@ fn opens(msg: &Msg) -> bool {
     matches!(msg, Msg::Open(..) | Msg::OpenDocument { .. } | Msg::OpenImported { .. })
 }
 
-impl Model {
+impl Ui {
     /// Queues a message until this part is loaded. A later request to open something replaces an earlier one.
     pub(super) fn postpone(&mut self, part: Missing, msg: Msg) -> Effects {
-        self.ui.waiting.retain(|(_, earlier)| !(opens(earlier) && opens(&msg)));
-        self.ui.waiting.push((part, msg));
+        self.waiting.retain(|(_, earlier)| !(opens(earlier) && opens(&msg)));
+        self.waiting.push((part, msg));
         Effects::default()
-    }
-
-    /// The parts that queued messages wait for, and those needed to analyse the runs that are shown.
-    pub fn awaited(&self) -> Vec<Missing> {
-        let is_judged = self.lesson.is_some() || self.session.run().topology().clients > 0;
-        // Load the controls first: nearly every user action waits for them.
-        let verdicts = CONTROLS.get().and(CHECKERS.get()).err().filter(|_| is_judged);
-        let parting = CONTROLS.get().and(DIALOGS.get()).err().filter(|_| self.versus.is_some());
-        self.ui.waiting.iter().map(|(part, _)| *part).chain(verdicts).chain(parting).collect()
     }
 
     /// Returns whether another run will be shown once its parts are loaded.
     pub fn is_opening(&self) -> bool {
-        self.ui.waiting.iter().any(|(_, msg)| opens(msg))
+        self.waiting.iter().any(|(_, msg)| opens(msg))
+    }
+}
+
+impl Model {
+    /// The parts that queued messages wait for, and those needed to analyse the runs that are shown.
+    pub fn awaited(&self) -> Vec<Missing> {
+        let is_judged = self.lesson.is_some() || self.sides.active.run().topology().clients > 0;
+        // Load the controls first: nearly every user action waits for them.
+        let verdicts = CONTROLS.get().and(CHECKERS.get()).err().filter(|_| is_judged);
+        let parting = CONTROLS.get().and(DIALOGS.get()).err().filter(|_| self.sides.versus.is_some());
+        self.ui.waiting.iter().map(|(part, _)| *part).chain(verdicts).chain(parting).collect()
     }
 
     /// Removes and returns the oldest message whose part has loaded.

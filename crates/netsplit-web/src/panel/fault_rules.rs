@@ -1,5 +1,6 @@
 //! Fault rules: each as a sentence that opens its form, a form for a new one, and what they have done.
 
+use netsplit_scenarios::rules;
 use netsplit_sim::extension::{Action, FaultRule, Target};
 use netsplit_sim::time::{SimDuration, SimTime};
 use netsplit_view::{fault_rules, script};
@@ -87,8 +88,8 @@ fn RuleForm(props: &RuleFormProps) -> Html {
     };
     let replaced = (!props.is_new).then(|| props.rule.clone());
     let (put, removed) = (draft.clone(), props.rule.clone());
-    let apply = form.does(move |record| fault_rules::put(record, replaced.as_ref(), &put));
-    let remove = form.does(move |record| fault_rules::remove(record, &removed));
+    let apply = form.does(move |record| rules::put(record, replaced.as_ref(), &put));
+    let remove = form.does(move |record| rules::remove(record, &removed));
     let apply_words = if props.is_new { say!("Add the rule") } else { say!("Change the rule") };
     html! {
         <div class="rule-form">

@@ -32,8 +32,8 @@ pub(crate) fn inspector(props: &DetailsProps) -> Html {
                         { button(ButtonStyle::Quiet, say!("Deselect"), props.app.sends(Msg::Select(None))) }
                     }
                 </div>
-                if selected && model.versus().is_some() {
-                    <p class="soft">{ say!("in “{run}”", run = model.name(model.in_hand())) }</p>
+                if selected && model.sides().versus().is_some() {
+                    <p class="soft">{ say!("in “{run}”", run = model.sides().name(model.sides().in_hand())) }</p>
                 }
                 if !picture.subtitle.is_empty() {
                     <p class="soft">{ picture.subtitle }</p>

@@ -86,7 +86,7 @@ fn raise(model: &Model, node: NodeId) -> Intervention {
     let round = |link: &Link| link.from == node || link.to == node;
     let mut cuts = std::collections::BTreeSet::new();
     cuts.extend(wall::links(model.session().run().topology()).filter(round));
-    Intervention::SetWall(model.free_wall(), cuts)
+    Intervention::SetWall(model.sides().free_wall(), cuts)
 }
 
 /// Removes the most recently created wall.
@@ -95,5 +95,5 @@ fn last_wall(model: &Model) -> Intervention {
         Intervention::SetWall(wall, _) => Some(wall),
         _ => None,
     });
-    Intervention::RemoveWall(raised.unwrap_or(model.free_wall()))
+    Intervention::RemoveWall(raised.unwrap_or(model.sides().free_wall()))
 }

@@ -10,7 +10,6 @@ use yew::prelude::{Callback, Html, MouseEvent, classes, html};
 use super::line_form::line_form;
 use super::{branch_list, fault_rules, more_faults, random_faults};
 use crate::button::{ButtonStyle, icon_key};
-use crate::find;
 use crate::icon::Icon;
 use crate::model::Model;
 use crate::msg::Msg;
@@ -44,8 +43,8 @@ fn draw(app: &AppHandle, model: &Model) -> Html {
             { branch_list::branch_list(app, model.session()) }
             <div class="script-head">
                 <h3>{ say!("Fault schedule") }</h3>
-                { turn(app, Icon::Undo, say!("Undo"), "Control+Z", Msg::Undo, model.can_undo()) }
-                { turn(app, Icon::Redo, say!("Redo"), "Control+Y", Msg::Redo, model.can_redo()) }
+                { turn(app, Icon::Undo, say!("Undo"), "Control+Z", Msg::Undo, model.sides().can_undo()) }
+                { turn(app, Icon::Redo, say!("Redo"), "Control+Y", Msg::Redo, model.sides().can_redo()) }
             </div>
             <p class="soft">{ say!("Everything that this scenario and you do to the system. It is included in the link.") }</p>
             if let Some(reason) = locked {
@@ -58,7 +57,7 @@ fn draw(app: &AppHandle, model: &Model) -> Html {
             <fieldset class="lockable" disabled={locked.is_some()}>
                 { more_faults::add(app) }
                 { random_faults::random_faults(app) }
-                { find::opener(app, ButtonStyle::Framed.class()) }
+                { crate::actions::find_a_run(app, ButtonStyle::Framed.class()) }
             </fieldset>
             { fault_rules::section(app, model) }
         </>

@@ -8,8 +8,8 @@ use yew::prelude::{Callback, Event, Html, Properties, TargetCast, component, htm
 
 use super::param_fields::{self, setting};
 use super::{about, system_model};
+use crate::actions::language_switch;
 use crate::button::{ButtonStyle, button};
-use crate::header::language_switch;
 use crate::language;
 use crate::model::param_form::ParamForm;
 use crate::msg::{Dialog, Msg, SystemPart};

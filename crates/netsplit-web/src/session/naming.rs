@@ -7,7 +7,7 @@ use netsplit_sim::describe::{About, Param};
 use netsplit_sim::extension::Extension;
 use netsplit_sim::intervention::{Intervention, Scheduled};
 use netsplit_sim::run::Run;
-use netsplit_view::{fault_rules, format, groups, intervention_text, load_setup};
+use netsplit_view::{fault_rules, format, groups, intervention_text};
 use netsplit_words::say;
 
 use super::Session;
@@ -47,8 +47,7 @@ pub(super) fn by_setup(one: &Scenario, other: &Scenario, about: &About) -> Optio
 
 /// Describes a difference in the total rate, or else in the retry budget.
 fn load_apart(one: &Extension, other: &Extension) -> Option<String> {
-    let rate =
-        |of: &Extension| load_setup::rate_text(of.load.iter().map(|users| users.rate.per_second()).sum());
+    let rate = |of: &Extension| format::rate_text(of.load.iter().map(|users| users.rate.per_second()).sum());
     let budget = |of: &Extension| of.load.iter().find_map(|users| users.retry_budget_ppm);
     if rate(one) != rate(other) {
         return Some(if one.load.is_empty() { say!("without a load").to_owned() } else { rate(one) });

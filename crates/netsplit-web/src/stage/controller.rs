@@ -24,7 +24,7 @@ use super::grip_name::GripName;
 use super::hand::{Grab, Hand, HandChange, Open};
 use super::tool_click::{self, ClickAction};
 use super::wall_sketch::sketch_of;
-use crate::model::{MenuAction, Model};
+use crate::model::MenuAction;
 use crate::msg::{Dialog, Msg, Panel, Selection, SystemPart, Tool};
 use crate::session::ScriptEdit;
 use crate::stage_contract::{AppHandle, Side};
@@ -58,7 +58,7 @@ pub struct StageController {
 impl StageController {
     /// Makes this stage's run the active one, and sends a message about it.
     pub fn send(&self, msg: Msg) {
-        if self.app.read(Model::in_hand) != self.side {
+        if self.app.read(|model| model.sides().in_hand()) != self.side {
             self.app.send(Msg::TakeUp(self.side));
         }
         self.app.send(msg);
@@ -116,7 +116,7 @@ impl StageController {
     pub fn show_preview(&self) {
         let off = |preview: &Preview| matches!(preview, Preview::Wall { edit: Edit::New { .. }, off: true });
         // The area beside this stage may be the other stage, which shows the same wall.
-        let comparing = self.app.read(|model| model.versus().is_some());
+        let comparing = self.app.read(|model| model.sides().versus().is_some());
         let preview = self.gesture.borrow().preview().filter(|preview| !(comparing && off(preview)));
         if matches!(preview, Some(Preview::Wall { .. })) {
             self.hand.dispatch(HandChange::Invited);
@@ -143,7 +143,7 @@ impl StageController {
     /// Reschedules a message to arrive as if it were at this pixel now.
     fn retime(&self, id: MessageId, at: Point) {
         let to = self.board.to_stage(at);
-        let found = self.app.read(|model| retiming(model.side(self.side).run(), &self.scene, id, to));
+        let found = self.app.read(|model| retiming(model.sides().side(self.side).run(), &self.scene, id, to));
         match found {
             Some(found) => {
                 self.intervene(Intervention::Retime(id, found.at), None);
@@ -162,8 +162,8 @@ impl StageController {
     /// Handles a click, or Enter on the focused item.
     pub fn click(&self, grip: PressTarget, at: Point) {
         let action = self.app.read(|model| {
-            let session = model.side(self.side);
-            tool_click::action(self.tool, grip, self.hand.first, model.free_wall(), session.run())
+            let session = model.sides().side(self.side);
+            tool_click::action(self.tool, grip, self.hand.first, model.sides().free_wall(), session.run())
         });
         match action {
             ClickAction::Menu(selection) => self.menu(selection, at),
@@ -208,7 +208,7 @@ impl StageController {
     /// Creates or moves a wall; a new wall that would cut nothing is not created.
     pub fn edit(&self, edit: &Edit) {
         let (wall, standing) = match edit {
-            Edit::New { .. } => (self.app.read(Model::free_wall), None),
+            Edit::New { .. } => (self.app.read(|model| model.sides().free_wall()), None),
             Edit::Reshape { wall, .. } => (*wall, self.scene.sketches.get(wall)),
         };
         let Some(sketch) = sketch_of(edit, &self.board, standing) else { return };
@@ -231,7 +231,7 @@ impl StageController {
         let mut groups = std::collections::BTreeMap::new();
         groups.extend(topology.everyone().map(|id| (id, group(&id))));
         let made = netsplit_view::groups::sketch_for_groups(&groups, &self.scene.layout);
-        let wall = self.app.read(Model::free_wall);
+        let wall = self.app.read(|model| model.sides().free_wall());
         self.intervene(Intervention::SetWall(wall, made.cuts), made.sketch);
         self.app.send(Msg::Tool(Tool::Hand));
         self.send(Msg::Select(Some(Selection::Wall(wall))));
@@ -277,7 +277,7 @@ impl StageController {
     }
 
     fn pause_for(&self, node: NodeId, length: SimDuration) {
-        let now = self.app.read(|model| model.side(self.side).run().now());
+        let now = self.app.read(|model| model.sides().side(self.side).run().now());
         let pause = Entry { rank: u32::MAX, ..Entry::new(now, Intervention::Pause(node)) };
         self.send(Msg::Edit(ScriptEdit::Add(vec![
             pause,

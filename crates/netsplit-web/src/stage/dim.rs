@@ -27,7 +27,8 @@ impl Dim {
     pub fn of(model: &Model, side: Side) -> Rc<Self> {
         let run = model.session().run();
         let filter = CausalFilter::of(run, &model.ui().diagram, model.ui().selection);
-        let outside = filter.filter(|_| side == model.in_hand()).map(|filter| Self::outside(run, &filter));
+        let outside =
+            filter.filter(|_| side == model.sides().in_hand()).map(|filter| Self::outside(run, &filter));
         Rc::new(outside.unwrap_or_default())
     }
 

@@ -90,7 +90,7 @@ pub fn opened(controller: &StageController) -> Html {
     };
     let entry = match open {
         Open::Menu(selection) => return opened_menu(controller, selection, at, on_close),
-        form => controller.app.read(|model| entry(form, model.side(controller.side).run())),
+        form => controller.app.read(|model| entry(form, model.sides().side(controller.side).run())),
     };
     let app = controller.app.clone();
     entry.map_or_else(Html::default, |entry| html! { <Form {app} {entry} {at} {on_do} {on_close} /> })

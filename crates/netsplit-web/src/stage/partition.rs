@@ -109,7 +109,7 @@ fn raise(app: &AppHandle, wanted: EditedWall, partition: &Partition) {
             EditedWall::Line(line) => raised(line)
                 .map(|wall| Msg::Edit(ScriptEdit::Replace(line, Intervention::SetWall(wall, cuts), sketch))),
             EditedWall::New | EditedWall::Standing(_) => {
-                let wall = wanted.standing().unwrap_or_else(|| model.free_wall());
+                let wall = wanted.standing().unwrap_or_else(|| model.sides().free_wall());
                 Some(Msg::Intervene { what: Intervention::SetWall(wall, cuts), sketch })
             }
         }

@@ -9,7 +9,6 @@ use yew::prelude::{Html, classes, html};
 
 use super::controller::StageController;
 use super::place::{Anchor, Place};
-use crate::model::Model;
 
 /// A region narrower than this, in pixels, only has room for its name.
 const WIDE: f64 = 200.0;
@@ -24,14 +23,14 @@ fn label(controller: &StageController, regions: &Regions, position: usize) -> Ht
     let name = &regions.0[position].name;
     let (at, width) = region::top(regions, position, &controller.board);
     let (cuts, sketch) = wall_round(regions, position, controller.scene.layout.topology());
-    let walls = controller.app.read(|model| model.side(controller.side).run().walls());
+    let walls = controller.app.read(|model| model.sides().side(controller.side).run().walls());
     let standing = walls.into_iter().find(|(_, cut)| *cut == cuts).map(|(wall, _)| wall);
     let does = if standing.is_some() { say!("reconnect") } else { say!("isolate") };
     let (controller, disabled) = (controller.clone(), cuts.is_empty());
     let onclick = move |_| match standing {
         Some(wall) => controller.intervene(Intervention::RemoveWall(wall), None),
         None => {
-            let wall = controller.app.read(Model::free_wall);
+            let wall = controller.app.read(|model| model.sides().free_wall());
             controller.intervene(Intervention::SetWall(wall, cuts.clone()), Some(sketch.clone()));
         }
     };

@@ -27,9 +27,7 @@ use super::size::use_size;
 use super::tool_bar::ToolBarProps;
 use super::words::{About, claimed, head, legend};
 use super::{dom, invitation, keys, overlay, region_label, tool_bar, tool_click};
-use crate::find;
 use crate::loading::{need, when_possible};
-use crate::model::Model;
 use crate::msg::{Msg, Tool};
 use crate::options::Lock;
 use crate::parts::CONTROLS;
@@ -40,7 +38,8 @@ use netsplit_view::board::Board;
 #[component]
 pub fn Stage(props: &StageProps) -> Html {
     let (root, canvas) = (use_node_ref(), use_node_ref());
-    let has_code = use_drawing_code(props.app.read(|model| missing_part(model.side(props.side).run())));
+    let has_code =
+        use_drawing_code(props.app.read(|model| missing_part(model.sides().side(props.side).run())));
     let size = use_size(&root).filter(|_| has_code);
     let (width, height) = size.unwrap_or((1_044.0, 582.0));
     let board = Board::new(width, height);
@@ -60,7 +59,7 @@ pub fn Stage(props: &StageProps) -> Html {
             StageSnapshot { dim: Dim::of(model, side), ..shown }
         })
     });
-    let look = app.read(|model| look(model.side(side).run(), &shown.scene, &hand, &board));
+    let look = app.read(|model| look(model.sides().side(side).run(), &shown.scene, &hand, &board));
     let brush = use_brush(props, size.map(|_| canvas.clone()), &shown, board, motion);
     let controller = StageController {
         app,
@@ -111,7 +110,7 @@ fn use_brush(
                 brush.borrow_mut().take(canvas);
             }
             let painter = app.on_frame(move |model, redraw| {
-                brush.borrow_mut().paint(model.side(side).run(), redraw);
+                brush.borrow_mut().paint(model.sides().side(side).run(), redraw);
             });
             move || drop(painter)
         });
@@ -121,7 +120,7 @@ fn use_brush(
         use_effect_with(shown.clone(), move |shown| {
             let mut brush = brush.borrow_mut();
             brush.set(shown, board, motion);
-            app.read(|model| brush.paint(model.side(side).run(), Redraw::Everything));
+            app.read(|model| brush.paint(model.sides().side(side).run(), Redraw::Everything));
         });
     }
     brush
@@ -137,7 +136,11 @@ fn stage(props: &StageProps, layers: &Layers<'_>, is_measured: bool, canvas: Nod
     );
     // A crowd of servers is drawn like the members of a card.
     let is_small = shown.graph.is_some() || shown.scene.layout.sizes(shown.scene.size).is_tight();
-    let doubt = if props.embedded { Html::default() } else { find::opener(&props.app, "verdict-doubt") };
+    let doubt = if props.embedded {
+        Html::default()
+    } else {
+        crate::actions::find_a_run(&props.app, "verdict-doubt")
+    };
     html! {
         <div ref={controller.root.clone()} class={classes!("stage", shown.dim.blind.then_some("is-blind"))} data-tool={tool_name(props.tool)} onkeydown={on_key(controller)}
             onfocusin={on_focus(controller)} oncontextmenu={on_menu(controller)}>
@@ -165,7 +168,7 @@ fn invitation(props: &StageProps, controller: &StageController, shown: &StageSna
         && !props.embedded
         && props.tool == Tool::Hand
         && (shown.served || !props.playing)
-        && props.app.read(|model| model.versus().is_none() && model.closed(Lock::Faults).is_none());
+        && props.app.read(|model| model.sides().versus().is_none() && model.closed(Lock::Faults).is_none());
     let corner = invitation::free_corner(&shown.scene.layout, &controller.board).filter(|_| wanted);
     corner.map(invitation::invitation).unwrap_or_default()
 }
@@ -174,7 +177,7 @@ fn tool_bar(props: &StageProps, controller: &StageController) -> Html {
     let chosen = controller.hand.side_a.len();
     // With two stages, the active one shows the hint, unless an action was started on the other.
     let begun = chosen > 0 || controller.hand.first.is_some();
-    if !begun && props.app.read(Model::in_hand) != props.side {
+    if !begun && props.app.read(|model| model.sides().in_hand()) != props.side {
         return Html::default();
     }
     let Some(hint) = tool_click::hint(props.tool, controller.hand.first, chosen) else {

@@ -74,7 +74,7 @@ impl StageSnapshot {
         motion: Option<Motion>,
         roles: &mut BTreeSet<&'static str>,
     ) -> Self {
-        let session = model.side(side);
+        let session = model.sides().side(side);
         let run = session.run();
         let mut scene = session.scene(board.size);
         if let Some((node, to)) = moving {

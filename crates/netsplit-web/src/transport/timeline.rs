@@ -62,7 +62,7 @@ fn draw(props: &TransportProps, model: &Model, dragged: Rc<RefCell<Option<Dragge
                 { track(&picture) }
                 { flags(session, window, props.line, model.closed(Lock::Script)) }
                 { ran(model, window) }
-                { parting(model.versus(), window) }
+                { parting(model.sides().versus(), window) }
                 <svg class="cursor" overflow="visible"><path d="M0 4V40M-6 1H6L0 9Z" /></svg>
             </svg>
             <div class="zoom">

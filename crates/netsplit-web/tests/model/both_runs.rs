@@ -62,16 +62,16 @@ fn wall(model: &Model) -> Msg {
         .filter(|link| minority.contains(&link.from) != minority.contains(&link.to))
         .filter(|link| !(link.from.is_client() && link.to.is_client()))
         .collect();
-    done(Intervention::SetWall(model.free_wall(), cuts))
+    done(Intervention::SetWall(model.sides().free_wall(), cuts))
 }
 
 fn digests(model: &Model) -> [String; 2] {
-    BOTH.map(|side| model.side(side).run().digest().to_string())
+    BOTH.map(|side| model.sides().side(side).run().digest().to_string())
 }
 
 /// Returns the number of entries in each fault schedule.
 fn lines(model: &Model) -> [usize; 2] {
-    BOTH.map(|side| model.side(side).record().script.len())
+    BOTH.map(|side| model.sides().side(side).record().script.len())
 }
 
 fn verdicts(model: &Model) -> [String; 2] {
@@ -85,10 +85,10 @@ fn notice(model: &Model) -> &str {
 #[test]
 fn one_wall_cuts_both_and_each_has_its_verdict() {
     let mut model = cp_beside_ap();
-    assert_eq!(model.names(), ["design = cp", "design = ap"]);
+    assert_eq!(model.sides().names(), ["design = cp", "design = ap"]);
     let raised = wall(&model);
     ask(&mut model, raised);
-    assert_eq!(BOTH.map(|side| model.side(side).run().walls().len()), [1, 1]);
+    assert_eq!(BOTH.map(|side| model.sides().side(side).run().walls().len()), [1, 1]);
     seek(&mut model, 3_000);
     let [cp, ap] = verdicts(&model);
     assert!(cp.starts_with("No linearizability violation so far"), "{cp}");
@@ -122,7 +122,7 @@ fn what_is_done_on_the_second_stage_reaches_the_first() {
     for what in [done(asked), crash(0), done(Intervention::ClockOffset(NodeId::server(1), 5_000_000))] {
         ask(&mut model, what);
     }
-    let scripts = BOTH.map(|side| model.side(side).record().script.clone());
+    let scripts = BOTH.map(|side| model.sides().side(side).record().script.clone());
     assert_eq!((scripts[0].len(), &scripts[0]), (3, &scripts[1]));
 }
 
@@ -159,12 +159,12 @@ fn what_was_done_to_both_is_taken_back_and_made_again_in_both_in_the_order_in_wh
         ask(&mut model, Msg::Undo);
         assert_eq!((lines(&model), digests(&model)), *state);
     }
-    assert!(!model.can_undo());
+    assert!(!model.sides().can_undo());
     for state in &seen[1..] {
         ask(&mut model, Msg::Redo);
         assert_eq!((lines(&model), digests(&model)), *state);
     }
-    assert!(!model.can_redo());
+    assert!(!model.sides().can_redo());
 }
 
 #[test]
@@ -175,7 +175,7 @@ fn something_new_in_one_run_ends_what_could_be_made_again_in_the_other() {
     ask(&mut model, Msg::OnlyHere(true));
     ask(&mut model, crash(1));
     ask(&mut model, Msg::OnlyHere(false));
-    assert!(!model.can_redo());
+    assert!(!model.sides().can_redo());
 }
 
 #[test]
@@ -183,7 +183,7 @@ fn a_message_that_is_under_way_in_one_run_only_is_lost_there_and_a_sentence_says
     let mut model = cp_beside_ap();
     let flights = |model: &Model, side| {
         let mut flights = Vec::new();
-        model.side(side).run().flights(&mut flights);
+        model.sides().side(side).run().flights(&mut flights);
         flights.iter().map(|flight| (flight.id, flight.kind)).collect::<Vec<_>>()
     };
     let lonely = |model: &Model| -> Option<MessageId> {
@@ -208,7 +208,7 @@ fn who_is_not_in_the_other_run_is_crashed_where_he_is() {
     ask(&mut model, Msg::Compare(CompareWith::Scenario("raft/four-nodes-two-and-two")));
     ask(&mut model, crash(4));
     assert!(notice(&model).ends_with("n5 is not in this run."), "{}", notice(&model));
-    assert_eq!(model.side(Side::First).run().script().len(), 1);
+    assert_eq!(model.sides().side(Side::First).run().script().len(), 1);
 }
 
 #[test]
@@ -221,7 +221,7 @@ fn the_script_of_both_is_edited_line_by_line() {
     assert_eq!(lines(&model), [2, 1]);
     // The second entry in this run is the first entry in the other.
     ask(&mut model, Msg::Edit(ScriptEdit::Mute(1, true)));
-    assert_eq!(BOTH.map(|side| model.side(side).run().script().len()), [1, 0]);
+    assert_eq!(BOTH.map(|side| model.sides().side(side).run().script().len()), [1, 0]);
     ask(&mut model, Msg::Edit(ScriptEdit::Delete(0)));
     assert_eq!(lines(&model), [1, 1]);
     assert!(notice(&model).ends_with("its fault schedule has no such line."), "{}", notice(&model));
@@ -238,14 +238,14 @@ fn the_script_of_both_is_edited_line_by_line() {
 fn what_both_share_is_set_in_both_and_what_sets_them_apart_in_one() {
     let mut model = cp_beside_ap();
     ask(&mut model, Msg::Seed(9));
-    assert_eq!(BOTH.map(|side| model.side(side).scenario().seed), [9, 9]);
+    assert_eq!(BOTH.map(|side| model.sides().side(side).scenario().seed), [9, 9]);
     ask(&mut model, Msg::Param("design", ParamValue::Name("ca".to_owned())));
-    assert_eq!(model.names(), ["design = ca", "design = ap"]);
+    assert_eq!(model.sides().names(), ["design = ca", "design = ap"]);
     assert!(notice(&model).ends_with("this is how the two runs differ."), "{}", notice(&model));
     ask(&mut model, Msg::Undo);
     ask(&mut model, Msg::Undo);
-    assert_eq!(BOTH.map(|side| model.side(side).scenario().seed), [1, 1]);
-    assert_eq!(model.names(), ["design = cp", "design = ap"]);
+    assert_eq!(BOTH.map(|side| model.sides().side(side).scenario().seed), [1, 1]);
+    assert_eq!(model.sides().names(), ["design = cp", "design = ap"]);
 }
 
 #[test]
@@ -257,10 +257,10 @@ fn a_new_wall_takes_the_place_of_none_in_either_run() {
     ask(&mut model, raised);
     ask(&mut model, Msg::TakeUp(Side::First));
     ask(&mut model, Msg::OnlyHere(false));
-    assert_eq!(model.free_wall(), WallId(2));
+    assert_eq!(model.sides().free_wall(), WallId(2));
     let raised = wall(&model);
     ask(&mut model, raised);
-    assert_eq!(BOTH.map(|side| model.side(side).run().walls().len()), [1, 2]);
+    assert_eq!(BOTH.map(|side| model.sides().side(side).run().walls().len()), [1, 2]);
     // A wall that exists in only one run is moved only in that run.
     ask(&mut model, Msg::TakeUp(Side::Second));
     ask(&mut model, done(Intervention::SetWall(WallId(1), BTreeSet::new())));
@@ -274,8 +274,8 @@ fn in_the_past_both_go_on_to_another_future_and_keep_their_own() {
     let before = digests(&model);
     seek(&mut model, 700);
     ask(&mut model, crash(0));
-    assert_eq!(BOTH.map(|side| model.side(side).branches().len()), [2, 2]);
-    assert_eq!(model.names(), ["design = cp", "design = ap"]);
+    assert_eq!(BOTH.map(|side| model.sides().side(side).branches().len()), [2, 2]);
+    assert_eq!(model.sides().names(), ["design = cp", "design = ap"]);
     ask(&mut model, Msg::Undo);
     seek(&mut model, 1_500);
     assert_eq!(digests(&model), before);
@@ -288,7 +288,7 @@ fn reset_leads_both_back_to_what_sets_them_apart() {
     ask(&mut model, Msg::Compare(CompareWith::Seed(5)));
     assert_eq!(lines(&model), [1, 1]);
     ask(&mut model, Msg::Reset);
-    assert_eq!((lines(&model), model.names()), ([0, 0], ["seed 1", "seed 5"].map(str::to_owned)));
+    assert_eq!((lines(&model), model.sides().names()), ([0, 0], ["seed 1", "seed 5"].map(str::to_owned)));
 }
 
 #[test]
@@ -301,6 +301,6 @@ fn locks_hold_for_both_runs() {
         ask(&mut model, Msg::Param("design", ParamValue::Name("ca".to_owned())));
     }
     assert_eq!(lines(&model), [0, 0]);
-    assert_eq!(model.names(), ["The CP lab", "The AP lab"]);
+    assert_eq!(model.sides().names(), ["The CP lab", "The AP lab"]);
     assert!(notice(&model).contains("locked"), "{}", notice(&model));
 }

@@ -38,7 +38,7 @@ fn another_text_runs_with_the_same_seed_and_faults_up_to_the_same_moment() {
     assert_eq!((leader(&model), model.session().run().now()), ("1".to_owned(), before));
     assert_eq!(model.session().run().script().len(), 3);
     assert_eq!(text(&model), changed);
-    let link = model.fragment(&model.position());
+    let link = model.fragment(&model.sides().position());
     let reopened = cold_start(&link, Options::default(), false);
     assert_eq!(
         reopened.session().run().digest(),
@@ -89,7 +89,7 @@ fn a_changed_text_runs_beside_the_one_that_it_came_from() {
     let value = ParamValue::Name(original.clone());
     model.update(Msg::Code(original.replace("BEATS = 60", "BEATS = 90")));
     model.update(Msg::Compare(CompareWith::Param("code", value)));
-    assert_eq!(model.names(), ["BEATS = 90", "BEATS = 60"]);
+    assert_eq!(model.sides().names(), ["BEATS = 90", "BEATS = 60"]);
 }
 
 #[test]

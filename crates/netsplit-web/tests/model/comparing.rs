@@ -50,17 +50,17 @@ fn crash(model: &mut Model, index: u16) {
 
 /// The digests of both runs.
 fn digests(model: &Model) -> (String, String) {
-    let digest = |side| model.side(side).run().digest().to_string();
+    let digest = |side| model.sides().side(side).run().digest().to_string();
     (digest(Side::First), digest(Side::Second))
 }
 
 fn times(model: &Model) -> (SimTime, SimTime) {
-    (model.side(Side::First).run().now(), model.side(Side::Second).run().now())
+    (model.sides().side(Side::First).run().now(), model.sides().side(Side::Second).run().now())
 }
 
 /// Returns the report of where the two runs diverge.
 fn parting(model: &Model) -> &netsplit_view::divergence::Comparison {
-    model.versus().and_then(|versus| versus.found()).expect("it was looked for")
+    model.sides().versus().and_then(|versus| versus.found()).expect("it was looked for")
 }
 
 /// Two branches that diverge at one second.
@@ -117,11 +117,11 @@ fn a_broken_rule_a_parameter_and_a_seed_are_compared_under_the_same_faults() {
     let about = model.session().run().about();
     let flaw = about.flaws[0].name;
     compare(&mut model, CompareWith::Flaw(flaw, true));
-    let second = model.side(Side::Second);
-    assert!(second.scenario().flaws.contains(flaw) && model.names()[1].contains(flaw));
+    let second = model.sides().side(Side::Second);
+    assert!(second.scenario().flaws.contains(flaw) && model.sides().names()[1].contains(flaw));
     assert_eq!(second.record().script, model.session().record().script);
     compare(&mut model, CompareWith::Seed(4));
-    assert_eq!(model.names()[1], "seed 4");
+    assert_eq!(model.sides().names()[1], "seed 4");
     assert_ne!(digests(&model).0, digests(&model).1);
 }
 
@@ -130,7 +130,7 @@ fn what_cannot_be_run_is_refused_and_nothing_is_compared() {
     let mut model = page_at(100);
     let param = model.session().run().about().params[0].name;
     compare(&mut model, CompareWith::Param(param, netsplit_sim::describe::ParamValue::Number(0)));
-    assert!(model.versus().is_none());
+    assert!(model.sides().versus().is_none());
     assert!(model.ui().notices[0].text.contains(param), "{}", model.ui().notices[0].text);
 }
 
@@ -153,7 +153,7 @@ fn ending_the_comparison_leaves_the_first_run_and_a_link_to_it_alone() {
     compare(&mut model, CompareWith::Branch(BranchId(0)));
     assert!(model.fragment(&model.session().position()).contains("&vs="));
     model.update(Msg::EndComparison);
-    assert!(model.versus().is_none());
+    assert!(model.sides().versus().is_none());
     assert_eq!(model.fragment(&model.session().position()), alone);
 }
 
@@ -175,8 +175,9 @@ fn a_change_of_the_first_run_is_compared_anew() {
 fn a_read_quorum_is_offered_up_to_the_number_of_replicas() {
     let model = open("#scenario=quorum-replication/lab&step=0");
     let params = model.session().run().about().params;
-    let offered =
-        |name: &str| model.other_values(params.iter().find(|param| param.name == name).expect(name));
+    let offered = |name: &str| {
+        model.session().other_values(params.iter().find(|param| param.name == name).expect(name))
+    };
     assert_eq!(offered("r"), [1, 3].map(ParamValue::Number));
     assert_eq!(offered("n"), [ParamValue::Number(2)]);
 }
@@ -184,7 +185,8 @@ fn a_read_quorum_is_offered_up_to_the_number_of_replicas() {
 #[test]
 fn a_protocol_that_needs_more_servers_is_not_offered() {
     let mut model = open("#scenario=script/gossip&step=0");
-    let is_offered = |model: &Model| model.other_protocols().iter().any(|other| other.title == "Dynamo");
+    let is_offered =
+        |model: &Model| model.session().other_protocols().iter().any(|other| other.title == "Dynamo");
     assert!(is_offered(&model));
     model.update(Msg::Servers(2));
     assert_eq!(model.session().run().topology().servers, 2);

@@ -28,7 +28,7 @@ fn a_draft_survives_a_reload_and_is_shared() {
         let mut model = page(opened);
         let effects = model.update(Msg::Code(UNFINISHED.to_owned()));
         assert_eq!((effects.link, effects.address), (true, Address::Replace));
-        for link in [model.fragment(&model.position()), model.shared()] {
+        for link in [model.fragment(&model.sides().position()), model.shared()] {
             let reopened = page(&link);
             assert_eq!(draft(&reopened), Some(UNFINISHED));
             assert_eq!(reopened.ui().draft, model.ui().draft, "the error is the same");

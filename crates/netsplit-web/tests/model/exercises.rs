@@ -25,7 +25,7 @@ fn a_link_and_a_file_open_with_the_skeleton_in_the_editor() {
     let mut dropped = page("");
     dropped.update(Msg::OpenDocument { text: exercise.to_json(), fragment: "#".to_owned() });
     for model in [page(&exercise.fragment().to_string()), dropped] {
-        assert_eq!(model.exercise(), Some(&exercise));
+        assert_eq!(model.sides().exercise(), Some(&exercise));
         assert_eq!(model.code_in_editor().as_deref(), Some(exercise.skeleton()));
     }
 }
@@ -43,7 +43,7 @@ fn a_shared_link_reopens_the_work_and_is_what_gets_graded() {
 
         let reopened = page(&model.shared());
         assert_eq!(
-            (reopened.exercise(), reopened.code_in_editor().as_deref()),
+            (reopened.sides().exercise(), reopened.code_in_editor().as_deref()),
             (Some(&exercise), Some(text))
         );
         assert_eq!(reopened.ui().draft, model.ui().draft);
@@ -57,6 +57,6 @@ fn a_shared_link_reopens_the_work_and_is_what_gets_graded() {
 fn a_link_whose_exercise_is_cut_off_opens_its_run_and_has_the_reason() {
     let link = exercise().fragment().to_string();
     let model = page(&link[..link.len() - 12]);
-    assert!(model.linked_exercise().is_some_and(Result::is_err));
+    assert!(model.sides().linked_exercise().is_some_and(Result::is_err));
     assert!(model.code_in_editor().is_some_and(|text| text.contains("// CHECKS")));
 }

@@ -1,7 +1,9 @@
 //! Setting up a load and fault rules on the page, and what the stage shows of them.
 
 use netsplit_scenarios::alternatives::alternatives;
+use netsplit_scenarios::load_setup;
 use netsplit_scenarios::region_presets::PRESETS;
+use netsplit_scenarios::rules;
 use netsplit_sim::extension::{Action, FaultRule, Rate, Target};
 use netsplit_sim::id::{NodeId, WallId};
 use netsplit_sim::intervention::{CrashKind, Intervention};
@@ -11,7 +13,7 @@ use netsplit_view::flights::{Flights, Motion};
 use netsplit_view::geometry::Point;
 use netsplit_view::layout::StageSize;
 use netsplit_view::stage::{StagePicture, stage};
-use netsplit_view::{fault_rules, load_setup, script, wall};
+use netsplit_view::{fault_rules, script, wall};
 use netsplit_web::model::{CompareWith, Model, cold_start};
 use netsplit_web::msg::Msg;
 use netsplit_web::options::Options;
@@ -49,7 +51,7 @@ fn add_rule(model: &mut Model, action: Action, target: Target) -> FaultRule {
     let mut rule = FaultRule::new(action, target, SimTime::from_millis(1_000));
     (rule.lasts, rule.every) = (Some(SimDuration::from_millis(500)), Some(SimDuration::from_secs(1)));
     let added = rule.clone();
-    send(model, Msg::set_up(move |record| fault_rules::put(record, None, &added)));
+    send(model, Msg::set_up(move |record| rules::put(record, None, &added)));
     rule
 }
 
@@ -101,7 +103,7 @@ fn the_leaders_region_dies_in_place_of_an_earlier_outage_and_the_link_replays_it
     let run = model.session().run();
     let crashed = run.topology().servers().filter(|id| run.status(*id) == Status::Crashed).count();
     assert!(run.walls().is_empty() && (1..=2).contains(&crashed), "{crashed}");
-    let mut again = opened(&model.fragment(&model.position()));
+    let mut again = opened(&model.fragment(&model.sides().position()));
     while again.tick(16.0, &|| 0.0).frames {}
     assert_eq!(again.session().run().digest(), run.digest());
     send(&mut model, Msg::Outage(1));
@@ -148,7 +150,7 @@ fn a_wall_that_is_still_to_come_has_no_sketch_however_often_rules_have_struck() 
 fn a_rule_after_the_end_extends_the_run() {
     let mut record = opened("").session().record().clone();
     let rule = FaultRule::new(Action::Crash, Target::Leader, SimTime::from_millis(100_000));
-    fault_rules::put(&mut record, None, &rule);
+    rules::put(&mut record, None, &rule);
     assert_eq!(rule.times(record.scenario.until).count(), 1);
 }
 
@@ -163,7 +165,7 @@ fn compared_runs_are_named_after_their_rates_and_another_protocol_keeps_load_and
 
     send(&mut model, Msg::Compare(CompareWith::Copy));
     set_rate(&mut model, 45.0);
-    assert_eq!(model.names(), ["90/s", "45/s"]);
+    assert_eq!(model.sides().names(), ["90/s", "45/s"]);
 }
 
 #[test]

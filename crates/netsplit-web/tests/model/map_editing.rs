@@ -65,5 +65,5 @@ fn a_refused_edit_changes_nothing_and_is_reported_at_its_field() {
     fill(&mut model, "workers", "0");
     let refusal = model.ui().map_editing.as_ref().unwrap().refusal_at("workers").unwrap();
     assert!(refusal.contains("must be from 1"), "{refusal}");
-    assert!(!model.can_undo());
+    assert!(!model.sides().can_undo());
 }

@@ -60,7 +60,7 @@ fn a_link_carries_the_question_and_gives_the_same_answer() {
         "{}",
         sentence(&model)
     );
-    let again = opened(&model.fragment(&model.position()));
+    let again = opened(&model.fragment(&model.sides().position()));
     assert_eq!((again.ui().drawer, again.ui().choices), (Some(Panel::Answers), model.ui().choices));
     assert_eq!((sentence(&again), again.ui().notices.len()), (sentence(&model), 0));
 }
@@ -113,7 +113,7 @@ fn a_copy_beside_the_run_is_set_up_alone() {
     send(&mut model, Msg::Compare(CompareWith::Copy));
     send(&mut model, Msg::set_up(|record| record.spread_over(PRESETS[3].regions())));
     let [far, near] = [Side::First, Side::Second]
-        .map(|side| Answers::of(model.side(side).run()).sentence(&question("before.r1")));
+        .map(|side| Answers::of(model.sides().side(side).run()).sentence(&question("before.r1")));
     assert!(far.contains("p50 83 ms") && near.contains("p50 17 ms"), "{far} {near}");
 }
 

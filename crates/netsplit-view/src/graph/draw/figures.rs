@@ -5,8 +5,8 @@ use netsplit_sim::run::{Run, Status};
 use netsplit_words::say;
 
 use crate::format;
+use crate::format::rate_text;
 use crate::graph::Card;
-use crate::load_setup::rate_text;
 
 /// What a card shows of its members that are in service.
 #[derive(Default)]

@@ -14,9 +14,9 @@ use wasm_bindgen::JsCast;
 use web_sys::{Element, Event, HtmlInputElement};
 use yew::prelude::{Component, Context, Html, InputEvent, Properties, TargetCast, classes, html};
 
+use crate::actions::write_protocol;
 use crate::browser;
 use crate::button::{ButtonStyle, button};
-use crate::header::write_protocol;
 use crate::msg::{Dialog, Msg};
 use crate::stage_contract::AppHandle;
 

@@ -25,7 +25,7 @@ const DEFAULT_RUNS: &str = "1000";
 
 /// Whether the run has a script to make an exercise from. A student's solution is shared as a link instead.
 pub(super) fn is_offered(model: &Model) -> bool {
-    code::param(model.session().scenario()).is_some() && model.exercise().is_none()
+    code::param(model.session().scenario()).is_some() && model.sides().exercise().is_none()
 }
 
 /// The section.

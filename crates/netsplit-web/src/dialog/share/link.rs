@@ -23,8 +23,9 @@ pub(super) fn draw(app: &AppHandle, fragment: &str) -> Html {
     let link = [&address::page(), fragment].concat();
     let length = link.chars().count();
     let (digest, second, step, time) = app.read(|model| {
-        let run = model.side(Side::First).run();
-        let second = model.versus().map(|_| model.side(Side::Second).run().digest().to_string());
+        let run = model.sides().side(Side::First).run();
+        let second =
+            model.sides().versus().map(|_| model.sides().side(Side::Second).run().digest().to_string());
         (run.digest().to_string(), second, run.step().0, run.now().to_string())
     });
     let select = Callback::from(|event: FocusEvent| {
@@ -40,7 +41,7 @@ pub(super) fn draw(app: &AppHandle, fragment: &str) -> Html {
         <>
             <p>{ say!("Anyone who opens this link sees the same run, event for event, paused at this \
                        moment.") }</p>
-            if app.read(|model| model.exercise().is_some()) {
+            if app.read(|model| model.sides().exercise().is_some()) {
                 <p>{ say!("This link is your solution: hand it in, or open it to continue your work.") }</p>
             }
             { draft_note(app, fragment) }

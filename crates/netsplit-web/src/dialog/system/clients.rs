@@ -2,6 +2,7 @@
 
 use std::rc::Rc;
 
+use netsplit_scenarios::load_setup;
 use netsplit_scenarios::run_record::RunRecord;
 use netsplit_sim::conditions::Condition;
 use netsplit_sim::conditions::retries::RetryPolicy;
@@ -9,7 +10,6 @@ use netsplit_sim::id::NodeId;
 use netsplit_sim::limits;
 use netsplit_sim::time::SimDuration;
 use netsplit_sim::workload::ClientSpec;
-use netsplit_view::load_setup;
 use netsplit_words::say;
 use yew::prelude::{Html, html};
 

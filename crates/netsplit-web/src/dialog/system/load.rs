@@ -2,12 +2,12 @@
 
 use std::rc::Rc;
 
+use netsplit_scenarios::load_setup;
 use netsplit_scenarios::run_record::RunRecord;
 use netsplit_sim::extension::{Daily, Ramp, Rate, Spike, Users};
 use netsplit_sim::id::NodeId;
 use netsplit_sim::limits;
 use netsplit_sim::time::{SimDuration, SimTime};
-use netsplit_view::load_setup;
 use netsplit_words::{say, told, word};
 use yew::prelude::Html;
 

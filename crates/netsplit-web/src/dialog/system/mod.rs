@@ -58,10 +58,10 @@ pub(super) fn System(props: &SystemProps) -> Html {
         html! {
             <>
                 <div class="toggles system-parts">{ for parts }</div>
-                if let Some(versus) = model.versus() {
+                if let Some(versus) = model.sides().versus() {
                     <p class="soft">
                         if versus.only_here() {
-                            { say!("Changes here affect only this run: {name}.", name = model.name(model.in_hand())) }
+                            { say!("Changes here affect only this run: {name}.", name = model.sides().name(model.sides().in_hand())) }
                         } else {
                             { reach(false) }
                         }

@@ -2,6 +2,7 @@
 
 use std::rc::Rc;
 
+use netsplit_scenarios::load_setup;
 use netsplit_scenarios::region_presets::{PRESETS, Preset, add_region};
 use netsplit_scenarios::run_record::RunRecord;
 use netsplit_sim::conditions::Condition;
@@ -10,7 +11,7 @@ use netsplit_sim::extension::Target;
 use netsplit_sim::id::NodeId;
 use netsplit_sim::limits;
 use netsplit_sim::time::SimDuration;
-use netsplit_view::{fault_rules, load_setup};
+use netsplit_view::fault_rules;
 use netsplit_words::{say, told};
 use web_sys::HtmlInputElement;
 use yew::prelude::{Event, Html, TargetCast, html};

@@ -2,6 +2,7 @@
 
 use std::rc::Rc;
 
+use netsplit_scenarios::load_setup;
 use netsplit_scenarios::run_record::RunRecord;
 use netsplit_sim::extension::Users;
 use netsplit_sim::history::{Function, Operation, Value};
@@ -10,7 +11,7 @@ use netsplit_sim::latency::Delay;
 use netsplit_sim::limits;
 use netsplit_sim::time::{SimDuration, SimTime};
 use netsplit_sim::workload::{KeyChoice, Mix, Workload};
-use netsplit_view::{format, load_setup};
+use netsplit_view::format;
 use netsplit_words::{say, word};
 use yew::prelude::{Html, html};
 

@@ -144,7 +144,7 @@ impl ParameterSweep {
         let opened = self.state.borrow_mut().swept.as_mut().map(|swept| swept.open(point, seed));
         match opened {
             // A change to the setup may apply to both runs of a comparison, so there the point is opened as a link.
-            Some(Ok(record)) if app.read(|model| model.versus().is_some()) => {
+            Some(Ok(record)) if app.read(|model| model.sides().versus().is_some()) => {
                 let end = Position { micros: Some(record.scenario.until.0 / 1_000), ..Position::default() };
                 app.send(Msg::Open(link::share(&record, &end, &[]).to_string(), Origin::Inside));
             }

@@ -23,7 +23,7 @@ impl Model {
         }
         self.tell_revealed();
         let Some(mut learning) = self.lesson.take() else { return false };
-        let first = self.side(Side::First);
+        let first = self.sides.side(Side::First);
         let (met, there) = learning.follow((first.record(), first.run()), goes_on);
         self.lesson = Some(learning);
         for (number, moment) in met {
@@ -59,7 +59,7 @@ impl Model {
 
     /// The fragment of the run that is shown, at the moment when it met a goal.
     fn proof(&self, number: usize, moment: Moment) -> String {
-        let first = self.side(Side::First);
+        let first = self.sides.side(Side::First);
         let fingerprint = first.fingerprint(moment.step).ok();
         let position = Position { micros: None, step: Some(moment.step.0), fingerprint };
         let mut fragment = link::share(first.record(), &position, &[]);

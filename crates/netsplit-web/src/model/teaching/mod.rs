@@ -59,13 +59,13 @@ impl Model {
         let wanted = |panel| self.options.panels.as_ref().is_none_or(|panels| panels.has(panel));
         let panels = self.options.shown_panels();
         let panels = panels.with(Panel::Lesson, self.lesson.is_some() && wanted(Panel::Lesson));
-        let panels = if self.session.run().graph().is_some() {
+        let panels = if self.sides.active.run().graph().is_some() {
             let has_traces = panels.has(Panel::Traces) || panels.has(Panel::Log);
             panels.with(Panel::Traces, has_traces).with(Panel::Log, false)
         } else {
             panels.with(Panel::Traces, false)
         };
-        let is_text = code::param(self.session.scenario()).is_some();
+        let is_text = code::param(self.sides.active.scenario()).is_some();
         panels.with(Panel::Code, is_text && wanted(Panel::Code)).with(Panel::Find, self.has_find_tab())
     }
 
@@ -73,7 +73,7 @@ impl Model {
     pub(crate) fn open_lesson(&mut self, place: &LessonPlace, fragment: Fragment, origin: Origin) -> Effects {
         let student = fragment.student.as_deref().and_then(Student::new);
         if let Err(sentence) = self.begin_lesson(place, student) {
-            return self.refuse(&sentence);
+            return self.ui.refuse(&sentence);
         }
         let step = place.step.map_or(0, |step| usize::from(step) - 1);
         if fragment.source == Source::Bare {
@@ -84,7 +84,7 @@ impl Model {
             learning.step = step;
             // A run that qualifies for one of the step's goals, or is the step's own, is treated as the step's run.
             let run_of = learning.lesson().run_of(step);
-            learning.shows = learning.is_about(run_of, self.session.record()).then_some(run_of);
+            learning.shows = learning.is_about(run_of, self.sides.active.record()).then_some(run_of);
         }
         self.ui.open(Panel::Lesson);
         effects
@@ -133,22 +133,22 @@ impl Model {
             LessonChange::Close => {
                 self.lesson = None;
                 self.revision += 1;
-                self.show(Ui::put_lesson_away)
+                self.ui.show(Ui::put_lesson_away)
             }
         })
     }
 
     /// Runs an inline control from the prose, as if the user had performed the action.
     fn control(&mut self, control: Control) -> Effects {
-        let about = self.session.run().about();
+        let about = self.sides.active.run().about();
         match control {
             Control::Set(name, value) => match about.params.iter().find(|param| param.name == name) {
                 Some(param) => self.apply(Msg::Param(param.name, value)),
-                None => self.refuse(&say!("this run has no parameter {name}", name)),
+                None => self.ui.refuse(&say!("this run has no parameter {name}", name)),
             },
             Control::Flaw(name, on) => match about.flaws.iter().find(|flaw| flaw.name == name) {
                 Some(flaw) => self.apply(Msg::Flaw(flaw.name, on)),
-                None => self.refuse(&say!("this run has no flaw {name}", name)),
+                None => self.ui.refuse(&say!("this run has no flaw {name}", name)),
             },
             Control::Seed(seed) => self.apply(Msg::Seed(seed)),
             Control::Go(at) => self.apply(Msg::Seek(at)),
@@ -160,21 +160,21 @@ impl Model {
             Control::Select(id) => self.apply(Msg::Select(Some(Selection::Node(id)))),
             Control::Show(name) => {
                 let panel = PANELS.iter().find(|(known, _)| *known == name);
-                self.show(|ui| panel.into_iter().for_each(|(_, panel)| ui.open(*panel)))
+                self.ui.show(|ui| panel.into_iter().for_each(|(_, panel)| ui.open(*panel)))
             }
             Control::Do(action) => self.perform(&action),
         }
     }
 
     fn perform(&mut self, action: &LessonAction) -> Effects {
-        let wanted = action.interventions(self.session.record(), self.session.run());
+        let wanted = action.interventions(self.sides.active.record(), self.sides.active.run());
         if wanted.is_empty() {
-            return self.show(|ui| ui.tell(say!("There is nothing here to apply this to.").to_owned()));
+            return self.ui.show(|ui| ui.tell(say!("There is nothing here to apply this to.").to_owned()));
         }
         let mut effects = Effects::default();
         for what in wanted {
             let sketch = match &what {
-                Intervention::SetWall(_, cuts) => sketch(cuts, self.session.layout()),
+                Intervention::SetWall(_, cuts) => sketch(cuts, self.sides.active.layout()),
                 _ => None,
             };
             effects = self.apply(Msg::Intervene { what, sketch });
@@ -188,7 +188,7 @@ impl Model {
         let unmoved = (fragment.t, fragment.step) == (None, None) && fragment.versus.is_none();
         if unmoved && learning.shows_its_run() {
             let original = learning.original(learning.step()).map(with_wall_lines);
-            if original.is_some_and(|original| original == *self.session.record()) {
+            if original.is_some_and(|original| original == *self.sides.active.record()) {
                 (fragment.source, fragment.seed) = (Source::Bare, None);
             }
         }

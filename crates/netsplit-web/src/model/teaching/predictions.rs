@@ -31,10 +31,10 @@ impl Model {
         let run_of = learning.lesson().run_of(spot.step);
         learning.reveals = Some(spot);
         match record {
-            Err(error) => return self.refuse(&error.to_string()),
+            Err(error) => return self.ui.refuse(&error.to_string()),
             Ok(record) if learning.shows == Some(run_of) => self.take_record(record),
             Ok(record) => match session_of(record) {
-                Err(error) => return self.refuse(&error.to_string()),
+                Err(error) => return self.ui.refuse(&error.to_string()),
                 Ok(session) => {
                     self.show_session(session);
                     if let Some(learning) = &mut self.lesson {
@@ -52,7 +52,7 @@ impl Model {
         let Some(learning) = &mut self.lesson else { return };
         let Some(spot) = learning.reveals else { return };
         let Some(predict) = learning.predict(spot).cloned() else { return };
-        if self.session.run().now() < predict.at {
+        if self.sides.active.run().now() < predict.at {
             return;
         }
         learning.reveals = None;
@@ -65,7 +65,7 @@ impl Model {
             Some(_) => say!("The outcome differs from your prediction."),
             None => say!("None of these came true."),
         };
-        self.tell_of_here(told.to_owned());
+        self.telling.tell_of_here(&self.sides.active, &mut self.ui, told.to_owned());
         self.revision += 1;
     }
 }

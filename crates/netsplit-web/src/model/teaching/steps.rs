@@ -37,7 +37,7 @@ impl Model {
                         said = say!("It has its own run; the previous run is kept for when you come back.");
                         session
                     }
-                    Err(error) => return self.refuse(&error.to_string()),
+                    Err(error) => return self.ui.refuse(&error.to_string()),
                 },
             };
             self.show_session(session);
@@ -61,7 +61,11 @@ impl Model {
         let (number, of) = (learning.step() + 1, learning.lesson().steps.len());
         let title = &learning.shown().title;
         let told = say!("Step {number} of {of}: {title}.", number, of, title);
-        self.tell_of_here([&told, " ", said].concat().trim_end().to_owned());
+        self.telling.tell_of_here(
+            &self.sides.active,
+            &mut self.ui,
+            [&told, " ", said].concat().trim_end().to_owned(),
+        );
     }
 
     /// Shows another run; the previous one is saved if it was the lesson's.
@@ -69,16 +73,16 @@ impl Model {
         self.playback.go(Drive::Rest);
         self.playback.speed = self.options.speed.unwrap_or(session.scenario().speed);
         self.take_up(Side::First);
-        let before = std::mem::replace(&mut self.session, session);
+        let before = std::mem::replace(&mut self.sides.active, session);
         if let Some(learning) = &mut self.lesson {
             learning.keep(before);
         }
-        self.versus = None;
+        self.sides.versus = None;
         self.runs += 1;
         self.revision += 1;
         self.telling = Announcer::default();
-        self.ui.forget_run(self.session.record());
-        self.swap_log_and_traces();
+        self.ui.forget_run(self.sides.active.record());
+        self.ui.swap_log_and_traces(&self.sides.active);
     }
 
     /// Moves the page to where the step begins.
@@ -108,8 +112,8 @@ impl Model {
     }
 
     pub(super) fn go_at_once(&mut self, at: SimTime) -> Effects {
-        if let Err(stopped) = self.session.seek(Place::At(end_of_micro(at))) {
-            self.tell_stopped(&stopped);
+        if let Err(stopped) = self.sides.active.seek(Place::At(end_of_micro(at))) {
+            self.ui.tell_stopped(&stopped);
         }
         self.playback.go(Drive::Rest);
         self.revision += 1;
@@ -127,7 +131,7 @@ impl Model {
     }
 
     fn play_by(&mut self, to: SimTime, plays: fn(&mut Playback, SimTime, SimDuration)) -> Effects {
-        let (now, to) = (self.session.run().now(), end_of_micro(to));
+        let (now, to) = (self.sides.active.run().now(), end_of_micro(to));
         if self.playback.still || now >= to {
             return self.go(Place::At(to));
         }
@@ -148,7 +152,7 @@ impl Model {
                     self.show_session(session);
                     self.enter_shown(run_of)
                 }
-                Err(error) => self.refuse(&error.to_string()),
+                Err(error) => self.ui.refuse(&error.to_string()),
             };
         }
         let Some(record) = learning.original(step) else { return Effects::default() };
@@ -168,20 +172,20 @@ impl Model {
     /// Switches the session to this record and seeks to its start.
     pub(super) fn take_record(&mut self, record: RunRecord) {
         let record = with_wall_lines(record);
-        let another = *self.session.record() != record;
-        if another && let Err(error) = self.session.replace(record) {
-            self.warn(format::capital(&error.to_string()) + ".");
+        let another = *self.sides.active.record() != record;
+        if another && let Err(error) = self.sides.active.replace(record) {
+            self.ui.warn(format::capital(&error.to_string()) + ".");
             return;
         }
         self.runs += 1;
         self.revision += 1;
-        self.swap_log_and_traces();
-        if let Err(stopped) = self.session.seek(Place::After(Step(0))) {
-            self.tell_stopped(&stopped);
+        self.ui.swap_log_and_traces(&self.sides.active);
+        if let Err(stopped) = self.sides.active.seek(Place::After(Step(0))) {
+            self.ui.tell_stopped(&stopped);
         }
         if another {
             let told = say!("The run restarts with the lesson's setup. Undo brings your own run back.");
-            self.tell_of_here(told.to_owned());
+            self.telling.tell_of_here(&self.sides.active, &mut self.ui, told.to_owned());
         }
     }
 

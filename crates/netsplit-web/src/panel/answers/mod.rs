@@ -28,7 +28,7 @@ pub(crate) fn answers(props: &DetailsProps) -> Html {
 }
 
 fn sides(model: &Model) -> Vec<Side> {
-    [Side::First].into_iter().chain(model.versus().map(|_| Side::Second)).collect()
+    [Side::First].into_iter().chain(model.sides().versus().map(|_| Side::Second)).collect()
 }
 
 /// The answers for one side, with its name if there are two.
@@ -45,12 +45,12 @@ impl Answered {
     fn all(model: &Model, asked: &Question, seeds: Option<&Seeds>) -> Vec<Self> {
         let of = |(index, side): (usize, Side)| {
             let (answers, report) = seeds.and_then(|seeds| seeds.report(index)).unwrap_or_else(|| {
-                let answers = Answers::of(model.side(side).run());
+                let answers = Answers::of(model.sides().side(side).run());
                 let report = answers.report(&answers.cells(&answers.nearest(asked)));
                 (answers, report)
             });
             let question = answers.nearest(asked);
-            Self { name: model.versus().map(|_| model.name(side)), answers, question, report }
+            Self { name: model.sides().versus().map(|_| model.sides().name(side)), answers, question, report }
         };
         sides(model).into_iter().enumerate().map(of).collect()
     }
@@ -166,7 +166,7 @@ fn copy(app: &AppHandle, seeds: Rc<RefCell<Option<Seeds>>>) -> Html {
         app.read(|model| {
             let runs = Answered::all(model, &model.ui().choices.question, seeds.borrow().as_ref());
             let mut lines = Vec::from_iter(runs.iter().flat_map(Answered::sentences));
-            lines.push([address::page(), model.fragment(&model.position())].concat());
+            lines.push([address::page(), model.fragment(&model.sides().position())].concat());
             Some(Clip::Text(lines.join("\n")))
         })
     });

@@ -28,7 +28,7 @@ struct Asked {
 impl Seeds {
     pub(super) fn new(model: &Model, question: &Question) -> Self {
         let point = |side| {
-            let (record, run) = (model.side(side).record(), model.side(side).run());
+            let (record, run) = (model.sides().side(side).record(), model.sides().side(side).run());
             let answers = Answers::of(run);
             let cells = answers.cells(&answers.nearest(question));
             let queries = cells.iter().map(|cell| answers.query(cell)).collect();
@@ -43,7 +43,7 @@ impl Seeds {
 
     /// Whether the results belong to the page's runs and answer its question.
     pub(super) fn are_for(&self, model: &Model, question: &Question) -> bool {
-        let records = sides(model).into_iter().map(|side| model.side(side).record());
+        let records = sides(model).into_iter().map(|side| model.sides().side(side).record());
         self.sides.iter().map(|side| &side.record).eq(records)
             && self.sides.iter().all(|side| side.cells.contains(&side.answers.nearest(question)))
     }

@@ -10,7 +10,7 @@ use crate::stage_contract::AppHandle;
 
 /// The task, or why the link's exercise cannot be read.
 pub(super) fn task(model: &Model) -> Html {
-    match model.linked_exercise() {
+    match model.sides().linked_exercise() {
         Some(Ok(exercise)) => html! { <p class="exercise-task" translate="no">{ exercise.task() }</p> },
         Some(Err(error)) => {
             let error = error.to_string();
@@ -22,7 +22,7 @@ pub(super) fn task(model: &Model) -> Html {
 
 /// The checks. Their line numbers continue those of the student's text, as errors report them.
 pub(super) fn checks(app: &AppHandle, model: &Model, text: &str) -> Html {
-    let Some(exercise) = model.exercise() else { return Html::default() };
+    let Some(exercise) = model.sides().exercise() else { return Html::default() };
     let first_line = text.split('\n').count() + 1;
     html! {
         <details class="exercise-checks" open=true>

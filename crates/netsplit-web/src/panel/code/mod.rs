@@ -141,7 +141,7 @@ fn original(app: &AppHandle, model: &Model, text: &str) -> Html {
     let opened = &model.session().opened().scenario;
     let Some((name, original)) = code::param(opened)
         .zip(code::text(opened))
-        .filter(|(_, original)| *original != text && model.exercise().is_none())
+        .filter(|(_, original)| *original != text && model.sides().exercise().is_none())
     else {
         return Html::default();
     };

@@ -1,6 +1,5 @@
 //! The changes that the page's forms make to a run's clients, and their defaults.
 
-use netsplit_scenarios::run_record::RunRecord;
 use netsplit_sim::conditions::Condition;
 use netsplit_sim::conditions::regions::Regions;
 use netsplit_sim::conditions::retries::RetryPolicy;
@@ -9,26 +8,14 @@ use netsplit_sim::id::NodeId;
 use netsplit_sim::limits;
 use netsplit_sim::time::SimTime;
 use netsplit_sim::workload::Workload;
-use netsplit_words::say;
 
-use crate::fault_rules::{AFTERMATH, first_end};
-use crate::format;
+use crate::rules::{AFTERMATH, first_end};
+use crate::run_record::RunRecord;
 
 /// The length of a run that gets its first load. It is long enough for percentiles, and soon computed.
 const DURATION: SimTime = SimTime::from_millis(30_000);
 /// The rate of a new client, and of each region of a preset, in requests a second.
 const USUAL_RATE: f64 = 30.0;
-
-/// `33.3/s`. Decimals that would only flicker during a ramp are left out.
-pub fn rate_text(per_second: f64) -> String {
-    let scale = if per_second < 1.0 { 1_000.0 } else { 10.0 };
-    let number = if per_second >= 100.0 {
-        format::grouped(per_second.round() as u64)
-    } else {
-        format::decimal(rate_of((per_second * scale).round() / scale))
-    };
-    say!("{number}/s", number)
-}
 
 fn rate_of(per_second: f64) -> Rate {
     Rate::new(per_second).unwrap_or_default()
