@@ -1,8 +1,10 @@
-//! The permitted dependencies between crates: checks every manifest against the map in ARCHITECTURE.md.
+//! The permitted dependencies: between crates, as in ARCHITECTURE.md, and between the layers inside a crate.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::fs;
 use std::path::Path;
+
+use proc_macro2::{TokenStream, TokenTree};
 
 /// Permitted dependencies of every crate that inspects runs.
 const MIDDLE: &[&str] = &[
@@ -138,31 +140,67 @@ fn the_folder_of_a_crate_has_its_name() {
     }
 }
 
-/// The model decides what the page shows; components decide how it is drawn, and only read the model.
+/// The table in a crate's `lib.rs` lists its layers. Unit tests may use any of them.
 #[test]
-fn the_model_of_the_page_knows_no_component() {
-    const BELOW: [&str; 8] =
-        ["model", "session", "judging", "options", "embed", "msg.rs", "playback.rs", "stage_contract.rs"];
-    const COMPONENTS: [&str; 10] = [
-        "app",
-        "dialog",
-        "header",
-        "history",
-        "lesson",
-        "metrics",
-        "panel",
-        "spacetime",
-        "stage",
-        "transport",
-    ];
-    let root = Path::new(env!("CARGO_MANIFEST_DIR")).join("../crates/netsplit-web/src");
-    let is_below = |path: &str| BELOW.iter().any(|room| path.contains(&format!("netsplit-web/src/{room}")));
-    for (path, text) in sources(&root).into_iter().filter(|(path, _)| is_below(path)) {
-        let imported = COMPONENTS
-            .iter()
-            .find(|room| [";", "::"].iter().any(|end| text.contains(&format!("crate::{room}{end}"))));
-        assert_eq!(imported, None, "imported by {path}");
+fn a_layer_uses_only_those_before_it_and_the_table_of_lazy_parts() {
+    let mut upward = Vec::new();
+    for name in ["scenarios", "view", "web"] {
+        let root = Path::new(env!("CARGO_MANIFEST_DIR")).join(format!("../crates/netsplit-{name}/src"));
+        let lib = fs::read_to_string(root.join("lib.rs")).expect("it is a library");
+        let cells = lib.lines().filter_map(|line| line.strip_prefix("//! | ")?.split('`').nth(1));
+        let layers = Vec::from_iter(cells.map(|cell| cell.trim_start_matches("mod@")));
+        for (path, text) in sources(&root) {
+            let (_, file) = path.rsplit_once("/src/").expect("it is under the root");
+            let module =
+                Vec::from_iter(file.trim_end_matches(".rs").split('/').filter(|name| *name != "mod"));
+            if ["lib", "main", "compat"].contains(&module[0]) || module.contains(&"tests") {
+                continue;
+            }
+            let own = layers.iter().position(|layer| *layer == module[0]);
+            let allowed = &layers[..=own.unwrap_or_else(|| panic!("the table in lib.rs lacks {path}"))];
+            let code = text.split("#[cfg(test)]\nmod tests {").next().unwrap_or_default();
+            let used = top_level_names(code.parse().expect("it is Rust"), module.len());
+            let forbidden =
+                used.into_iter().filter(|used| used != "parts" && !allowed.contains(&used.as_str()));
+            upward.extend(forbidden.map(|used| format!("{name}: {file} uses {used}")));
+        }
     }
+    assert_eq!(upward, [""; 0]);
+}
+
+/// The names that follow `crate::`, or as many `super::` as lead there from this depth.
+fn top_level_names(code: TokenStream, depth: usize) -> Vec<String> {
+    let tokens = Vec::from_iter(code);
+    let is =
+        |token: &TokenTree, word: &str| !matches!(token, TokenTree::Group(_)) && token.to_string() == word;
+    let roots = [vec!["crate", ":", ":"], ["super", ":", ":"].repeat(depth)];
+    let mut names = Vec::new();
+    for (at, token) in tokens.iter().enumerate() {
+        let follows = |root: &Vec<&str>| {
+            at >= root.len() && tokens[at - root.len()..].iter().zip(root).all(|(it, word)| is(it, word))
+        };
+        match (token, roots.iter().any(follows)) {
+            (TokenTree::Group(list), true) => {
+                let items = Vec::from_iter(list.stream());
+                names
+                    .extend(items.split(|it| is(it, ",")).filter_map(|item| Some(item.first()?.to_string())));
+            }
+            (TokenTree::Group(inner), false) => {
+                let is_module = at >= 2 && is(&tokens[at - 2], "mod");
+                names.extend(top_level_names(inner.stream(), depth + usize::from(is_module)));
+            }
+            (name, true) => names.push(name.to_string()),
+            _ => {}
+        }
+    }
+    names
+}
+
+#[test]
+fn imports_are_found_in_lists_macros_and_relative_paths() {
+    let code =
+        "use crate::{a::{x, y}, b}; use super::z; pub(crate) fn f() { html! { super::super::c::g() } }";
+    assert_eq!(top_level_names(code.parse().expect("it is Rust"), 2), ["a", "b", "c"]);
 }
 
 /// The page and its view models are protocol-agnostic: no protocol name occurs in their sources. Only the

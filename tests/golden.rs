@@ -7,11 +7,11 @@
 use std::path::{Path, PathBuf};
 use std::{env, fs};
 
-use netsplit_scenarios::fragment::parse_fragment;
+use netsplit_scenarios::document::run_record::RunRecord;
 use netsplit_scenarios::gallery::{GalleryItem, gallery};
 use netsplit_scenarios::link;
+use netsplit_scenarios::link::fragment::parse_fragment;
 use netsplit_scenarios::open::{open, open_unwatched};
-use netsplit_scenarios::run_record::RunRecord;
 use netsplit_seeds::scaled;
 use netsplit_sim::id::Step;
 use netsplit_sim::run::{Progress, Run};

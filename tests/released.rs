@@ -5,7 +5,7 @@ use std::fs;
 use std::ops::RangeInclusive;
 use std::path::Path;
 
-use netsplit_scenarios::fragment::parse_fragment;
+use netsplit_scenarios::link::fragment::parse_fragment;
 use netsplit_scenarios::link::load;
 use netsplit_scenarios::open::open;
 use netsplit_sim::id::Step;

@@ -12,7 +12,7 @@ use serde_json::Value;
 
 #[path = "build/course_plan.rs"]
 mod course_plan;
-#[path = "src/defaults.rs"]
+#[path = "src/document/defaults.rs"]
 mod defaults;
 #[path = "src/lesson/markdown/mod.rs"]
 mod markdown;
@@ -30,7 +30,7 @@ const EARLIER: &str = "gallery/earlier.json";
 fn main() {
     println!("cargo:rerun-if-changed=gallery");
     println!("cargo:rerun-if-changed=defaults");
-    println!("cargo:rerun-if-changed=src/defaults.rs");
+    println!("cargo:rerun-if-changed=src/document/defaults.rs");
     println!("cargo:rerun-if-changed=src/lesson/markdown");
     println!("cargo:rerun-if-changed={LESSONS}");
     let tables = format!("static LESSONS: &[LessonItem] = &[\n{}];\n{}", lessons(), translations());

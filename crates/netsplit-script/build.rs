@@ -1,4 +1,4 @@
-//! Finds the classics: every `classics/<name>.rhai` becomes one entry of a table.
+//! Finds the classics: every `<name>.rhai` in `classics/` and `classics/first/` becomes one entry of a table.
 
 use std::path::{Path, PathBuf};
 use std::{env, fs};
@@ -12,10 +12,11 @@ const WITH_THE_INTERPRETER: &str =
 
 fn main() {
     println!("cargo:rerun-if-changed=classics");
-    let listing = fs::read_dir("classics").expect("there is a folder classics/");
-    let mut files: Vec<PathBuf> =
-        listing.map(|entry| entry.expect("a listed file has a name").path()).collect();
-    files.sort();
+    let listing =
+        ["classics", "classics/first"].into_iter().flat_map(|folder| fs::read_dir(folder).expect(folder));
+    let mut files = Vec::from_iter(listing.map(|entry| entry.expect("a listed file has a name").path()));
+    files.retain(|file| file.is_file());
+    files.sort_by(|one, other| one.file_name().cmp(&other.file_name()));
     let mut lazy = Vec::new();
     let table: String = files.iter().map(|file| entry(file, &mut lazy)).collect();
     let code =

@@ -3,7 +3,7 @@
 
 use allocation_counter::measure;
 use netsplit_protocols::raft::{Raft, RaftProperties};
-use netsplit_scenarios::run_record::RunRecord;
+use netsplit_scenarios::document::run_record::RunRecord;
 use netsplit_sim::event::StepReport;
 use netsplit_sim::id::Step;
 use netsplit_sim::property::Properties;

@@ -2,8 +2,8 @@
 //! runs see one fault only and others see many together (Groce et al., Swarm Testing, 2012).
 
 use netsplit_scenarios::document::Network;
-use netsplit_scenarios::profile::{FaultKind, FaultProfile, Ground, expand};
-use netsplit_scenarios::run_record::Entry;
+use netsplit_scenarios::document::run_record::Entry;
+use netsplit_scenarios::faults::profile::{FaultKind, FaultProfile, Ground, expand};
 use netsplit_sim::history::{Operation, Value};
 use netsplit_sim::id::{NodeId, WallId};
 use netsplit_sim::intervention::Scheduled;

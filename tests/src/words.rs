@@ -1,13 +1,13 @@
-//! Extracts the messages from the sources and reads the translation files, for `tests/words.rs` to compare.
+//! Extracts the messages from the sources and reads the translation files, for `tests/docs/words.rs` to compare.
 
 use std::collections::BTreeMap;
 use std::fs;
 use std::path::{Path, PathBuf};
 
-use netsplit_scenarios::course::card;
-use netsplit_scenarios::course_plan::weeks;
+use netsplit_scenarios::gallery::course::card;
+use netsplit_scenarios::gallery::course_plan::weeks;
 use netsplit_scenarios::gallery::gallery;
-use netsplit_scenarios::needs::is_opened_by;
+use netsplit_scenarios::input::needs::is_opened_by;
 use netsplit_scenarios::open::open;
 use netsplit_scenarios::registry::protocols;
 use netsplit_words::source::Dictionary;

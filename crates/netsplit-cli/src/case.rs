@@ -10,12 +10,11 @@ use netsplit_checkers::model::Model;
 use netsplit_checkers::session::Sessions;
 use netsplit_formats::history::{self, Band, Clock, ExportHistory, Imported, Lines, Names};
 use netsplit_scenarios::document::Scenario;
-use netsplit_scenarios::judge;
+use netsplit_scenarios::registry::judge;
 use netsplit_sim::run::Run;
-use netsplit_view::history::Account;
 use netsplit_view::history::account::{Fault, FaultKind};
 use netsplit_view::history::losses::Losses;
-use netsplit_view::history::naming;
+use netsplit_view::history::{Account, naming};
 
 /// A client history.
 pub(crate) struct Case {

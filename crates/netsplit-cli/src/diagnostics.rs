@@ -3,8 +3,8 @@
 use std::io::Write;
 
 use anyhow::Result;
-use netsplit_scenarios::code;
 use netsplit_scenarios::document::Scenario;
+use netsplit_scenarios::edit::code;
 use netsplit_sim::id::Step;
 use netsplit_sim::run::Run;
 

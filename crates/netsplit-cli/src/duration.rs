@@ -1,6 +1,6 @@
 //! Parses human-readable times in a run: `1.5s`, `300ms`, `2m`.
 
-use netsplit_scenarios::limits;
+use netsplit_scenarios::document::limits;
 use netsplit_sim::time::{NotADuration, SimDuration, SimTime};
 use thiserror::Error;
 

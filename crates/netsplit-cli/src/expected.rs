@@ -3,8 +3,8 @@
 use std::slice;
 
 use netsplit_scenarios::document::Scenario;
+use netsplit_scenarios::document::expectation::{Expectation, ExpectedOutcome};
 use netsplit_scenarios::expect::check_run;
-use netsplit_scenarios::expectation::{Expectation, ExpectedOutcome};
 use netsplit_sim::describe::shown_value;
 use netsplit_sim::run::{Run, Stopped};
 use netsplit_sim::time::SimTime;

@@ -1,8 +1,8 @@
 //! Grades a student's submission.
 
-use netsplit_scenarios::fragment::{Fragment, parse_fragment};
 use netsplit_scenarios::lesson::solution::{CheckRequest, Checked, Report, SolutionError, check};
 use netsplit_scenarios::lesson::student::Student;
+use netsplit_scenarios::link::fragment::{Fragment, parse_fragment};
 
 use crate::arguments::SolutionArguments;
 use crate::handed_in::Submission;

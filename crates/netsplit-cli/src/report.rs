@@ -3,14 +3,15 @@
 use std::io::{self, Write};
 
 use netsplit_formats::mermaid::LeftOut;
-use netsplit_scenarios::fingerprint::Departure;
+use netsplit_scenarios::document::run_record::RunRecord;
 use netsplit_scenarios::link::Opened;
-use netsplit_scenarios::run_record::RunRecord;
+use netsplit_scenarios::link::fingerprint::Departure;
 use netsplit_sim::event::Event;
 use netsplit_sim::run::Run;
+use netsplit_view::format;
 use netsplit_view::history::coverage::early_verdict;
-use netsplit_view::verdict::{self, Mood};
-use netsplit_view::{format, sentence};
+use netsplit_view::text::sentence;
+use netsplit_view::text::verdict::{self, Mood};
 
 use crate::expected::Checked;
 use crate::part_table;

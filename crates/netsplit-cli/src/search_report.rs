@@ -6,8 +6,8 @@ use std::time::Duration;
 
 use netsplit_explore::find::{Finding, Goal, Results, Search};
 use netsplit_sim::encode::Digest;
+use netsplit_view::causality::story::StoryLine;
 use netsplit_view::format;
-use netsplit_view::story::StoryLine;
 use serde_json::{Value, json};
 
 use crate::diagnostics::visible;

@@ -8,10 +8,12 @@ use anyhow::{Context, Result, anyhow, bail};
 use netsplit_formats::content::Content;
 use netsplit_formats::history::bad::BYTES;
 use netsplit_formats::{service_map, trace};
-use netsplit_scenarios::fragment::{Fragment, Source, parse_fragment};
+use netsplit_scenarios::document::limits;
+use netsplit_scenarios::edit::code;
+use netsplit_scenarios::input::links_in_text::first_link;
+use netsplit_scenarios::input::text;
+use netsplit_scenarios::link::fragment::{Fragment, Source, parse_fragment};
 use netsplit_scenarios::link::{self, Opened};
-use netsplit_scenarios::links_in_text::first_link;
-use netsplit_scenarios::{code, limits, text};
 
 use crate::diagnostics;
 

@@ -1,7 +1,7 @@
 //! Grades a solution to an exercise by searching for a run in which it fails.
 
+use netsplit_scenarios::document::run_record::RunRecord;
 use netsplit_scenarios::exercise::Exercise;
-use netsplit_scenarios::run_record::RunRecord;
 use netsplit_words::say;
 
 use crate::find::{FindError, Finding, Options, Search};

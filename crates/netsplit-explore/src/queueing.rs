@@ -3,9 +3,9 @@
 
 use std::collections::BTreeMap;
 
-use netsplit_scenarios::error::OpenError;
+use netsplit_scenarios::document::error::OpenError;
+use netsplit_scenarios::document::run_record::RunRecord;
 use netsplit_scenarios::open::open;
-use netsplit_scenarios::run_record::RunRecord;
 use netsplit_sim::event::{Arrival, EventKind};
 use netsplit_sim::id::NodeId;
 use netsplit_sim::limits;

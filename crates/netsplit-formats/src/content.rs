@@ -1,7 +1,7 @@
 //! Detects the format of user input from its content rather than its file name, for the page and the command line.
 
 use netsplit_map::mermaid::is_flowchart;
-use netsplit_scenarios::links_in_text::first_link;
+use netsplit_scenarios::input::links_in_text::first_link;
 use netsplit_words::say;
 
 use crate::history::form::is_history;

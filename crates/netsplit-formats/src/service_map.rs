@@ -2,7 +2,7 @@
 
 use netsplit_map::{Map, Problem, mermaid};
 use netsplit_scenarios::document::Scenario;
-use netsplit_scenarios::run_record::RunRecord;
+use netsplit_scenarios::document::run_record::RunRecord;
 use netsplit_words::say;
 use serde_json::Value;
 

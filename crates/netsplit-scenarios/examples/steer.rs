@@ -12,9 +12,9 @@ use std::env;
 use std::fs;
 use std::process::ExitCode;
 
+use netsplit_scenarios::document::run_record::RunRecord;
 use netsplit_scenarios::expect::{check, field};
 use netsplit_scenarios::open::open;
-use netsplit_scenarios::run_record::RunRecord;
 use netsplit_sim::describe::Weight;
 use netsplit_sim::event::{Event, EventKind};
 use netsplit_sim::id::Step;

@@ -1,36 +1,26 @@
 //! Experiments as data: what a run consists of, and how it is serialized, shared and opened.
 //!
-//! | concept | module |
+//! Each module uses only those above it in this table.
+//!
+//! | module | what it holds |
 //! |---|---|
-//! | scenarios, run records and wall geometry | [`document`], [`run_record`], [`sketch`] |
-//! | reading and writing documents | serde's derives, `written_form`, `defaults`, [`versions`], `validate`, [`limits`] |
-//! | starting a live run from a record | [`open`], [`registry`] |
-//! | scripted protocols: reading the source code, and trying other code | [`code`], `own_script` |
-//! | decoding the bytes of any file as text | [`text`] |
-//! | links | [`fragment`], `codec`, [`link`], [`fingerprint`] |
-//! | links that passed through email, chat, a form or a web page | [`links_in_text`], `link_repair` |
-//! | scenarios bundled with the page | [`gallery`] |
-//! | their topics in course order | [`course`] |
-//! | a course, week by week | `course_plan` |
-//! | editing a record: conditions, participants, regions of real clouds | `conditions`, `participants`, [`region_presets`] |
-//! | load and fault rules in a scenario | `extension` |
-//! | service maps in a scenario | `service_map` |
-//! | latency, goodput, outage and recovery | [`measure`] |
-//! | each protocol's guarantees, by system model | [`promises`] |
-//! | the faults that a protocol or script tolerates | [`tolerance`] |
-//! | labels of parameters and flaws in forms | `labels` |
-//! | random faults as entries of the fault schedule | [`profile`] |
-//! | a crash that interrupts a broadcast | `crash_while_sending` |
-//! | a fault together with its end | `whole_faults` |
-//! | expectations about a run | [`expectation`], [`expect`] |
-//! | the client history, for the checkers | [`judge`] |
-//! | lessons, their goals, and links as solutions | [`lesson`] |
-//! | programming exercises | [`exercise`] |
+//! | [`document`] | scenarios and run records, their JSON form and their limits |
+//! | [`registry`] | the protocols, and what each claims and tolerates |
+//! | [`open`] | validating a record, and starting its run |
+//! | [`faults`] | random faults, a crash during a broadcast, and a fault together with its end |
+//! | [`measure`] | latency, goodput, outage and recovery, of one run and over seeds |
+//! | [`expect`] | checking a run against its expectations |
+//! | [`gallery`] | the bundled scenarios, their course order, and the search among them |
+//! | [`link`] | a run as a URL fragment |
+//! | [`edit`] | changes to a record: participants, conditions, load, code and service maps |
+//! | [`exercise`] | programming exercises |
+//! | [`lesson`] | lessons, their goals, and links as solutions |
+//! | [`input`] | text encodings, links inside other text, and the code that a link needs |
 //!
 //! From a link to a run and back:
 //!
 //! ```
-//! use netsplit_scenarios::fragment::parse_fragment;
+//! use netsplit_scenarios::link::fragment::parse_fragment;
 //! use netsplit_scenarios::link::{Position, load, share};
 //! use netsplit_scenarios::open::open;
 //!
@@ -48,62 +38,18 @@
 //! [`Run`](netsplit_sim::run::Run) and [`describe`](netsplit_sim::describe).
 #![warn(missing_docs)]
 
-pub mod alternatives;
-pub mod code;
-mod codec;
-mod conditions;
-pub mod course;
-#[doc(hidden)]
-pub mod course_plan;
-#[doc(hidden)]
-pub mod crash_while_sending;
-mod defaults;
+mod compat;
 pub mod document;
-pub mod error;
+pub mod edit;
 pub mod exercise;
 pub mod expect;
-pub mod expectation;
-mod extension;
-pub mod fingerprint;
-pub mod fragment;
+pub mod faults;
 pub mod gallery;
-pub mod judge;
-#[doc(hidden)]
-pub mod labels;
+pub mod input;
 pub mod lesson;
-mod lesson_place;
-pub mod limits;
 pub mod link;
-mod link_repair;
-pub mod links_in_text;
-mod load;
-#[doc(hidden)]
-pub mod load_setup;
 pub mod measure;
-#[doc(hidden)]
-pub mod needs;
 pub mod open;
-#[doc(hidden)]
-pub mod own_script;
-mod participants;
-pub mod percent;
-pub mod profile;
-pub mod promises;
-pub mod region_presets;
 pub mod registry;
-mod request_time;
-#[doc(hidden)]
-pub mod rules;
-pub mod run_record;
-pub mod search;
-#[doc(hidden)]
-pub mod service_map;
-pub mod sketch;
-pub mod text;
-pub mod tolerance;
-mod unknown_items;
-mod validate;
-pub mod versions;
-#[doc(hidden)]
-pub mod whole_faults;
-mod written_form;
+
+pub use compat::*;

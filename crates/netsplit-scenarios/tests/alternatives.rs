@@ -1,10 +1,10 @@
 //! The same clients, network and faults with another protocol.
 
-use netsplit_scenarios::alternatives::{Alternative, alternatives, failures_and_cures};
+use netsplit_scenarios::document::run_record::RunRecord;
+use netsplit_scenarios::edit::alternatives::{Alternative, alternatives, failures_and_cures};
 use netsplit_scenarios::gallery::find;
 use netsplit_scenarios::measure::{Measurements, Period, Selection};
 use netsplit_scenarios::open::open;
-use netsplit_scenarios::run_record::RunRecord;
 use netsplit_sim::history::Outcome;
 
 fn record(path: &str) -> RunRecord {

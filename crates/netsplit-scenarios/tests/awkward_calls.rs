@@ -3,9 +3,9 @@
 
 use std::collections::BTreeSet;
 
-use netsplit_scenarios::code;
+use netsplit_scenarios::document::run_record::RunRecord;
+use netsplit_scenarios::edit::code;
 use netsplit_scenarios::open::open;
-use netsplit_scenarios::run_record::RunRecord;
 use netsplit_sim::encode::Digest;
 use netsplit_sim::id::NodeId;
 use netsplit_sim::random::{Draw, Purpose, Stream};

@@ -2,11 +2,11 @@
 
 use std::collections::BTreeSet;
 
-use netsplit_scenarios::code;
-use netsplit_scenarios::crash_while_sending::{at_next_broadcast, at_random_broadcasts, faults};
+use netsplit_scenarios::document::run_record::{Entry, RunRecord};
+use netsplit_scenarios::edit::code;
+use netsplit_scenarios::faults::crash_while_sending::{at_next_broadcast, at_random_broadcasts, faults};
+use netsplit_scenarios::faults::profile::FaultProfile;
 use netsplit_scenarios::open::open;
-use netsplit_scenarios::profile::FaultProfile;
-use netsplit_scenarios::run_record::{Entry, RunRecord};
 use netsplit_sim::conditions::Condition;
 use netsplit_sim::conditions::system_model::{Delivery, Failures, SystemModel};
 use netsplit_sim::id::NodeId;

@@ -1,11 +1,11 @@
 //! Making an exercise, passing it on, and keeping a student's text away from its checks.
 
-use netsplit_scenarios::code;
+use netsplit_scenarios::document::run_record::RunRecord;
+use netsplit_scenarios::edit::code;
 use netsplit_scenarios::exercise::{Exercise, ExerciseError, blank_out, is_exercise};
-use netsplit_scenarios::fragment::parse_fragment;
+use netsplit_scenarios::link::fragment::parse_fragment;
 use netsplit_scenarios::link::load;
 use netsplit_scenarios::open::open;
-use netsplit_scenarios::run_record::RunRecord;
 
 const SOLUTION: &str = include_str!("../../../exercises/example.rhai");
 /// Checks with a handler that drives a function of the student's, and a property with a helper.

@@ -1,9 +1,9 @@
 //! Every kind of expectation can pass and can fail, and a failure reports what was found.
 
+use netsplit_scenarios::document::run_record::RunRecord;
 use netsplit_scenarios::expect::check;
 use netsplit_scenarios::gallery::find;
 use netsplit_scenarios::open::open;
-use netsplit_scenarios::run_record::RunRecord;
 
 /// The minority-leader scenario, with one expectation in document syntax.
 fn with_expectation(expectation: &str) -> RunRecord {

@@ -2,11 +2,11 @@
 
 use std::thread;
 
-use netsplit_scenarios::fragment::parse_fragment;
+use netsplit_scenarios::document::run_record::RunRecord;
 use netsplit_scenarios::gallery::gallery;
+use netsplit_scenarios::link::fragment::parse_fragment;
 use netsplit_scenarios::link::{Position, load, share};
 use netsplit_scenarios::open::open;
-use netsplit_scenarios::run_record::RunRecord;
 use netsplit_seeds::scaled;
 use netsplit_sim::random::{Draw, Purpose, Stream};
 use rand::RngExt;

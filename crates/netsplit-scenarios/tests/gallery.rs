@@ -3,11 +3,11 @@
 use std::fs;
 use std::path::{Path, PathBuf};
 
+use netsplit_scenarios::document::expectation::Expectation;
+use netsplit_scenarios::document::run_record::RunRecord;
 use netsplit_scenarios::expect::check;
-use netsplit_scenarios::expectation::Expectation;
 use netsplit_scenarios::gallery::{GalleryItem, find, gallery};
 use netsplit_scenarios::open::open;
-use netsplit_scenarios::run_record::RunRecord;
 use netsplit_sim::describe::ParamValue;
 use netsplit_sim::intervention::Intervention;
 use netsplit_sim::run::Progress;

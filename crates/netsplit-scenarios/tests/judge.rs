@@ -4,8 +4,8 @@ use std::collections::BTreeSet;
 
 use netsplit_checkers::history::{Outcome, Request, Time, Value};
 use netsplit_scenarios::gallery::find;
-use netsplit_scenarios::judge;
 use netsplit_scenarios::open::open;
+use netsplit_scenarios::registry::judge;
 use netsplit_sim::history::Function;
 use netsplit_sim::run::Run;
 

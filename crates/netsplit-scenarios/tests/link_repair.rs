@@ -1,10 +1,10 @@
 //! Links that passed through email, chat, HTML, forms and other programs still open the intended run.
 
-use netsplit_scenarios::fragment::{Fragment, parse_fragment};
 use netsplit_scenarios::gallery;
+use netsplit_scenarios::input::links_in_text::{TextSegment, first_link, parts};
 use netsplit_scenarios::lesson::content::LessonPlace;
+use netsplit_scenarios::link::fragment::{Fragment, parse_fragment};
 use netsplit_scenarios::link::{Position, share};
-use netsplit_scenarios::links_in_text::{TextSegment, first_link, parts};
 
 const PAGE: &str = "https://course.example/netsplit/?theme=dark";
 
@@ -181,7 +181,7 @@ fn several_links_in_a_row_are_several() {
 fn a_value_of_its_own_keeps_what_looks_like_an_item() {
     let address = "https://x.org/a.json?b=1&seed=7&amp;c=2.";
     let fragment = Fragment {
-        source: netsplit_scenarios::fragment::Source::Address(address.to_owned()),
+        source: netsplit_scenarios::link::fragment::Source::Address(address.to_owned()),
         student: Some("Ada & Bob&t=1, L.".to_owned()),
         ..Fragment::default()
     };

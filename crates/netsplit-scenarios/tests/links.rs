@@ -1,14 +1,14 @@
 //! Shared links open again, and invalid links are rejected with a one-sentence error.
 
-use netsplit_scenarios::error::{LinkError, OpenError};
-use netsplit_scenarios::fingerprint::Fingerprint;
-use netsplit_scenarios::fragment::{Fragment, Source, parse_fragment};
+use netsplit_scenarios::document::error::{LinkError, OpenError};
+use netsplit_scenarios::document::limits;
+use netsplit_scenarios::document::run_record::RunRecord;
 use netsplit_scenarios::gallery::{self, gallery};
 use netsplit_scenarios::lesson::content::LessonPlace;
-use netsplit_scenarios::limits;
+use netsplit_scenarios::link::fingerprint::Fingerprint;
+use netsplit_scenarios::link::fragment::{Fragment, Source, parse_fragment};
 use netsplit_scenarios::link::{Badge, Opened, Position, load, load_text, share, share_pair};
 use netsplit_scenarios::open::open;
-use netsplit_scenarios::run_record::RunRecord;
 use netsplit_sim::encode::Digest;
 use netsplit_sim::id::Step;
 use proptest::prelude::{ProptestConfig, prop_assert_eq, proptest};

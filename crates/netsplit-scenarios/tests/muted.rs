@@ -1,7 +1,7 @@
 //! Muted entries of the fault schedule, which are temporarily excluded from the run.
 
+use netsplit_scenarios::document::run_record::{Entry, RunRecord};
 use netsplit_scenarios::open::open;
-use netsplit_scenarios::run_record::{Entry, RunRecord};
 use netsplit_sim::id::NodeId;
 use netsplit_sim::intervention::{CrashKind, Intervention, Scheduled};
 use netsplit_sim::time::SimTime;

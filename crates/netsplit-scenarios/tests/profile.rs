@@ -2,11 +2,11 @@
 
 use std::collections::BTreeSet;
 
+use netsplit_scenarios::document::limits;
+use netsplit_scenarios::document::run_record::{Entry, RunRecord};
+use netsplit_scenarios::faults::profile::{FaultKind, FaultProfile, Ground, MOST_OF_A_KIND, expand};
 use netsplit_scenarios::gallery::{GalleryItem, gallery};
-use netsplit_scenarios::limits;
 use netsplit_scenarios::open::open;
-use netsplit_scenarios::profile::{FaultKind, FaultProfile, Ground, MOST_OF_A_KIND, expand};
-use netsplit_scenarios::run_record::{Entry, RunRecord};
 use netsplit_seeds::{at_least, sample};
 use netsplit_sim::id::{Link, NodeId};
 use netsplit_sim::intervention::{CrashKind, Intervention};

@@ -1,10 +1,10 @@
 //! Scenarios with a scripted protocol: what the script determines about them, and which of its lines ran.
 
 use netsplit_checkers::model::Model;
-use netsplit_scenarios::code::{self, LineSearch};
-use netsplit_scenarios::judge;
+use netsplit_scenarios::document::run_record::RunRecord;
+use netsplit_scenarios::edit::code::{self, LineSearch};
 use netsplit_scenarios::open::open;
-use netsplit_scenarios::run_record::RunRecord;
+use netsplit_scenarios::registry::judge;
 use netsplit_sim::latency::Delay;
 use netsplit_sim::run::Run;
 use netsplit_sim::time::{SimDuration, SimTime};

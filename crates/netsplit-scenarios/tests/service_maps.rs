@@ -1,12 +1,12 @@
 //! Documents with a service map, and edits of their map.
 
 use netsplit_map::{Kind, Map, Part};
-use netsplit_scenarios::fragment::parse_fragment;
+use netsplit_scenarios::document::run_record::{Entry, RunRecord};
+use netsplit_scenarios::edit::service_map::settings_at;
+use netsplit_scenarios::faults::whole_faults::whole_faults_of;
+use netsplit_scenarios::link::fragment::parse_fragment;
 use netsplit_scenarios::link::{Position, load, share};
 use netsplit_scenarios::open::{check, open};
-use netsplit_scenarios::run_record::{Entry, RunRecord};
-use netsplit_scenarios::service_map::settings_at;
-use netsplit_scenarios::whole_faults::whole_faults_of;
 use netsplit_sim::id::{NodeId, OrderName};
 use netsplit_sim::intervention::Intervention;
 use netsplit_sim::time::SimTime;

@@ -1,7 +1,8 @@
 //! Textbook protocols, one script each in `classics/`.
 //!
 //! Links name a classic instead of containing it, so a released file never changes. A new version is a new
-//! file with a revision: `zab@2.rhai` is the classic `zab@2`, and `zab` remains the first version.
+//! file with a revision: `zab@2.rhai` is the classic `zab@2`, and `zab` remains the first version, in
+//! `classics/first/`.
 
 use std::borrow::Cow;
 

@@ -7,32 +7,34 @@
 //! shared by several splits gets a file for each combination of them.
 
 use netsplit_parts::{AnyPart, LazyPart, Missing, lazy};
-use netsplit_scenarios::fragment::Fragment;
+use netsplit_scenarios::input::needs;
 use netsplit_scenarios::lesson::content::LessonPlace;
 use netsplit_scenarios::link::Position;
-use netsplit_scenarios::needs;
+use netsplit_scenarios::link::fragment::Fragment;
 use netsplit_sim::run::Run;
-use netsplit_view::display::DISPLAYS;
-use netsplit_view::graph::GRAPHS;
 use netsplit_view::picture::{Options, Subject, What};
-use netsplit_view::verdict::Chip;
+use netsplit_view::stage::display::DISPLAYS;
+use netsplit_view::stage::graph::GRAPHS;
+use netsplit_view::text::verdict::Chip;
 use yew::Html;
 use yew::html::Scope;
 
-use crate::app::App;
-use crate::judging::LiveResults;
-use crate::model::history_view::HistoryViewChange;
-use crate::model::teaching::change::LessonChange;
-use crate::model::teaching::goal_progress::Goals;
-use crate::model::{CompareWith, Effects, Model};
-use crate::msg::{Dialog, Msg, Origin};
-use crate::panel::DetailsProps;
-use crate::stage::controller::StageController;
-use crate::stage::grip_name::GripName;
-use crate::stage::keys::KeyAction;
-use crate::stage_contract::AppHandle;
-use crate::transport::{Drag, TransportProps};
-use crate::{dialog, own_protocols, panel, picture, seed, spacetime, stage, text_view, transport};
+use crate::panel::{self, DetailsProps, spacetime};
+use crate::shell::app::App;
+use crate::shell::{seed, text_view};
+use crate::stage::input::controller::StageController;
+use crate::stage::input::grip_name::GripName;
+use crate::stage::input::keys::KeyAction;
+use crate::state::judging::LiveResults;
+use crate::state::model::teaching::change::LessonChange;
+use crate::state::model::teaching::goal_progress::Goals;
+use crate::state::model::ui::history_view::HistoryViewChange;
+use crate::state::model::{CompareWith, Effects, Model};
+use crate::state::msg::{Dialog, Msg, Origin};
+use crate::state::own_protocols;
+use crate::state::stage_contract::AppHandle;
+use crate::transport::{self, Drag, TransportProps};
+use crate::{dialog, files, stage};
 
 /// Draws the content of a panel.
 type Panel = fn(&DetailsProps) -> Html;
@@ -106,25 +108,25 @@ parts! {
         space_time_tools: fn(&AppHandle) -> Html = spacetime::tools,
         history: Panel = panel::history,
         change_history: fn(&mut Model, HistoryViewChange) -> Effects = Model::change_history,
-        traces: Panel = crate::trace::panel,
-        graph_details: Panel = crate::trace::inspector::details,
+        traces: Panel = crate::panel::trace::panel,
+        graph_details: Panel = crate::panel::trace::inspector::details,
         metrics: Panel = panel::metrics,
         search_engine: fn() -> wasm_bindgen::JsValue = crate::workers::serve::engine,
         staleness: fn() -> Html = dialog::staleness,
         answers: Panel = panel::answers::answers,
         code: Panel = panel::code::code,
-        find: Panel = crate::find::panel::find,
+        find: Panel = crate::panel::find::panel::find,
         shipped_exercise: fn(&str) -> Option<&'static str> = netsplit_scenarios::exercise::shipped::document,
         svg: fn(&Subject<'_>, What, &Options) -> String = netsplit_view::picture::svg,
         picture_tab: fn(&AppHandle, &str) -> Html = dialog::share::picture_tab,
         trace_tab: fn(&AppHandle) -> Html = dialog::share::trace::draw,
-        recognise: fn(Option<&str>, &str) -> Result<Msg, Missing> = picture::recognise::asked,
+        recognise: fn(Option<&str>, &str) -> Result<Msg, Missing> = files::recognise::asked,
     }
 
     /// Editing a service map.
     MAP_EDITOR: MapEditor = map_editor in analysis {
         open_starter: fn(&mut Model) -> Result<Effects, Missing> = Model::open_starter_map,
-        overlay: crate::map_editor::Overlay = crate::map_editor::draw_overlay,
-        sheet: fn(&AppHandle, &Model) -> Html = crate::map_editor::draw_sheet,
+        overlay: crate::stage::map_editor::Overlay = crate::stage::map_editor::draw_overlay,
+        sheet: fn(&AppHandle, &Model) -> Html = crate::stage::map_editor::draw_sheet,
     }
 }

@@ -3,7 +3,7 @@
 use netsplit_protocols::raft::{Raft, RaftProperties};
 use netsplit_protocols::script::Scripted;
 use netsplit_protocols::services::Services;
-use netsplit_scenarios::run_record::RunRecord;
+use netsplit_scenarios::document::run_record::RunRecord;
 use netsplit_sim::event::StepReport;
 use netsplit_sim::id::Step;
 use netsplit_sim::protocol::Protocol;

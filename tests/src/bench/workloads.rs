@@ -1,7 +1,7 @@
 //! The workloads of the simulated systems in the benchmarks.
 
 use netsplit_protocols::raft::Raft;
-use netsplit_scenarios::run_record::RunRecord;
+use netsplit_scenarios::document::run_record::RunRecord;
 use netsplit_sim::describe::{Describe, Settings};
 use netsplit_sim::execution::{Execution, configure};
 use netsplit_sim::property::Properties;

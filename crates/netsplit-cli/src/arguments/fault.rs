@@ -2,12 +2,12 @@
 
 use anyhow::{Result, bail, ensure};
 use clap::Args;
-use netsplit_scenarios::run_record::RunRecord;
+use netsplit_scenarios::document::run_record::RunRecord;
 use netsplit_sim::extension::{Action, FaultRule, Target};
 use netsplit_sim::limits;
 use netsplit_sim::run::Run;
 use netsplit_sim::time::{SimDuration, SimTime};
-use netsplit_view::regions::{OUTAGE, add_outage};
+use netsplit_view::stage::regions::{OUTAGE, add_outage};
 
 /// The default length of a fault, and the least time that a run continues after one.
 pub(crate) const PHASE: SimDuration = OUTAGE[1].since(OUTAGE[0]);

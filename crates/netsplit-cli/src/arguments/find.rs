@@ -6,7 +6,7 @@ use std::time::Duration;
 use clap::{Args, value_parser};
 use netsplit_explore::find::FaultTypes;
 use netsplit_explore::sweep::Shard;
-use netsplit_scenarios::tolerance::UnknownName;
+use netsplit_scenarios::registry::tolerance::UnknownName;
 use netsplit_sim::describe::ParamValue;
 use netsplit_sim::time::{NotADuration, SimDuration};
 

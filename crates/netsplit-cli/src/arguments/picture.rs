@@ -4,8 +4,8 @@ use std::path::PathBuf;
 
 use clap::{Args, ValueEnum};
 use netsplit_sim::time::SimTime;
-use netsplit_view::layout::StageSize;
 use netsplit_view::picture::{Theme, What};
+use netsplit_view::stage::layout::StageSize;
 
 use crate::duration;
 

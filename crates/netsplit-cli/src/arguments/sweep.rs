@@ -4,7 +4,7 @@ use std::path::PathBuf;
 
 use clap::{Args, Subcommand};
 use netsplit_explore::sweep::{Seeds, Shard};
-use netsplit_scenarios::expectation::Claim;
+use netsplit_scenarios::document::expectation::Claim;
 use netsplit_scenarios::measure::Measure;
 use netsplit_sim::time::SimTime;
 

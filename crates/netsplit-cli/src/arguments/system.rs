@@ -3,16 +3,16 @@
 use anyhow::{Result, ensure};
 use clap::Args;
 use clap::builder::PossibleValuesParser;
-use netsplit_scenarios::limits::NODES;
-use netsplit_scenarios::region_presets::{PRESETS, add_region};
-use netsplit_scenarios::run_record::RunRecord;
+use netsplit_scenarios::document::limits::NODES;
+use netsplit_scenarios::document::run_record::RunRecord;
+use netsplit_scenarios::edit::region_presets::{PRESETS, add_region};
 use netsplit_sim::conditions::Condition;
 use netsplit_sim::conditions::regions::Regions;
 use netsplit_sim::extension::Rate;
 use netsplit_sim::latency::Delay;
 use netsplit_sim::limits;
 use netsplit_sim::time::SimDuration;
-use netsplit_view::regions::follow_with_walls;
+use netsplit_view::stage::regions::follow_with_walls;
 
 use super::fault::FaultArguments;
 

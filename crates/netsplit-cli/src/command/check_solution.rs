@@ -4,10 +4,10 @@ use std::io::{self, Write};
 use std::path::Path;
 
 use anyhow::{Context, Result, bail};
-use netsplit_scenarios::fragment::parse_fragment;
+use netsplit_scenarios::input::links_in_text::first_link;
 use netsplit_scenarios::lesson::solution::{Checked, Report};
 use netsplit_scenarios::lesson::student::Student;
-use netsplit_scenarios::links_in_text::first_link;
+use netsplit_scenarios::link::fragment::parse_fragment;
 use netsplit_words::say;
 
 use super::grade::grade_class;

@@ -6,12 +6,12 @@ use std::time::Instant;
 
 use anyhow::{Context, Result};
 use netsplit_explore::find::{Finding, Options, Results, Search, Trial};
-use netsplit_scenarios::fingerprint::Fingerprint;
+use netsplit_scenarios::document::run_record::RunRecord;
+use netsplit_scenarios::link::fingerprint::Fingerprint;
 use netsplit_scenarios::link::{self, Position};
 use netsplit_scenarios::open::open;
-use netsplit_scenarios::run_record::RunRecord;
 use netsplit_sim::id::Step;
-use netsplit_view::story::story;
+use netsplit_view::causality::story::story;
 
 use crate::arguments::FindArguments;
 use crate::driver::drive;

@@ -6,10 +6,12 @@ use std::path::Path;
 
 use anyhow::{Context, Result, bail};
 use netsplit_explore::grade::{Grade, grade};
+use netsplit_scenarios::document::limits;
+use netsplit_scenarios::edit::code;
 use netsplit_scenarios::exercise::{Exercise, ExerciseError, shipped};
-use netsplit_scenarios::fragment::{Fragment, parse_fragment};
-use netsplit_scenarios::links_in_text::first_link;
-use netsplit_scenarios::{code, limits, link};
+use netsplit_scenarios::input::links_in_text::first_link;
+use netsplit_scenarios::link;
+use netsplit_scenarios::link::fragment::{Fragment, parse_fragment};
 use rayon::prelude::{IntoParallelRefIterator, ParallelIterator};
 
 use super::check_solution::{before, why_missing};

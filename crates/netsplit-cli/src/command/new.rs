@@ -5,7 +5,7 @@ use std::io::Write;
 use std::path::PathBuf;
 
 use anyhow::{Context, Result, bail};
-use netsplit_scenarios::code;
+use netsplit_scenarios::edit::code;
 
 use crate::exit::Exit;
 

@@ -4,8 +4,8 @@ use std::fs;
 use std::io::Write;
 
 use anyhow::{Context, Result};
+use netsplit_scenarios::input::links_in_text::first_link;
 use netsplit_scenarios::link::{self, Opened, Position};
-use netsplit_scenarios::links_in_text::first_link;
 use netsplit_sim::run::Run;
 use netsplit_sim::time::SimTime;
 use netsplit_view::picture::{Caption, Options, Subject, svg};

@@ -7,10 +7,10 @@ use anyhow::{Context, Result, bail};
 use netsplit_explore::batch::PointResults;
 use netsplit_explore::study::{Axis, Plan, Variable, values};
 use netsplit_explore::sweep::Form;
+use netsplit_scenarios::document::run_record::RunRecord;
 use netsplit_scenarios::measure::Measure;
 use netsplit_scenarios::measure::grid::{Cell, Grid};
 use netsplit_scenarios::open::open;
-use netsplit_scenarios::run_record::RunRecord;
 use netsplit_view::metrics::study::{crossing, words};
 
 use super::sweep::form_of;

@@ -8,9 +8,9 @@ use anyhow::{Context, Result, ensure};
 use netsplit_checkers::search::Budget;
 use netsplit_explore::batch::Sample;
 use netsplit_explore::sweep::{self, Form, Outliers, Plan, Row, Seeds, Underway};
-use netsplit_scenarios::expectation::Claim;
+use netsplit_scenarios::document::expectation::Claim;
+use netsplit_scenarios::document::run_record::RunRecord;
 use netsplit_scenarios::measure::Measure;
-use netsplit_scenarios::run_record::RunRecord;
 use netsplit_sim::time::SimTime;
 
 use super::study;

@@ -3,8 +3,8 @@
 use std::cmp::Reverse;
 use std::collections::BTreeSet;
 
-use netsplit_scenarios::fragment::{Source, parse_fragment};
-use netsplit_scenarios::links_in_text::{TextSegment, parts};
+use netsplit_scenarios::input::links_in_text::{TextSegment, parts};
+use netsplit_scenarios::link::fragment::{Source, parse_fragment};
 
 use super::Submission;
 use super::not_students::{is_comment, is_placeholder, is_total};

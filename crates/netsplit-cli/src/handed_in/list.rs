@@ -1,6 +1,6 @@
 //! Parses a list in which each line has a student, a link, or both in either order.
 
-use netsplit_scenarios::links_in_text::{TextSegment, parts};
+use netsplit_scenarios::input::links_in_text::{TextSegment, parts};
 
 use super::Submission;
 use super::not_students::{is_comment, is_title, is_total};

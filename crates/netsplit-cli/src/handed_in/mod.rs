@@ -9,7 +9,7 @@ mod table;
 
 use std::collections::BTreeMap;
 
-use netsplit_scenarios::fragment::parse_fragment;
+use netsplit_scenarios::link::fragment::parse_fragment;
 
 /// One student's submission.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]

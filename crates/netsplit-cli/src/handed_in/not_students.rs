@@ -1,6 +1,6 @@
 //! Recognises text that stands where a student's name could: comments, titles, totals and placeholders.
 
-use netsplit_scenarios::links_in_text::first_link;
+use netsplit_scenarios::input::links_in_text::first_link;
 
 /// Labels of the summary rows that spreadsheets and people add.
 const TOTALS: &[&str] = &[

@@ -1,7 +1,7 @@
 //! Parses an answer sheet written by the page.
 
-use netsplit_scenarios::fragment::{Fragment, parse_fragment};
-use netsplit_scenarios::links_in_text::{TextSegment, parts};
+use netsplit_scenarios::input::links_in_text::{TextSegment, parts};
+use netsplit_scenarios::link::fragment::{Fragment, parse_fragment};
 
 use super::{Paper, Predicted, Submission};
 

@@ -3,7 +3,7 @@
 use std::cmp::Reverse;
 use std::collections::BTreeMap;
 
-use netsplit_scenarios::links_in_text::first_link;
+use netsplit_scenarios::input::links_in_text::first_link;
 
 /// HTML entities that occur in answers, longest first where one starts with another. Their semicolons are not
 /// delimiters.

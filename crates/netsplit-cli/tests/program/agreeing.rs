@@ -1,10 +1,10 @@
 //! `ask`, both sweeps, *Answers* and the bands agree on the same runs.
 
+use netsplit_scenarios::document::run_record::RunRecord;
 use netsplit_scenarios::open::open;
-use netsplit_scenarios::run_record::RunRecord;
 use netsplit_sim::run::Run;
 use netsplit_sim::time::SimTime;
-use netsplit_view::answers::{Answers, P99};
+use netsplit_view::metrics::answers::{Answers, P99};
 use netsplit_view::timeline::{Window, timeline};
 use serde_json::Value;
 

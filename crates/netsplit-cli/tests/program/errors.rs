@@ -1,6 +1,6 @@
 //! Invalid input is rejected with a message and exit status 2.
 
-use netsplit_scenarios::limits;
+use netsplit_scenarios::document::limits;
 
 use crate::shell::{file_with, netsplit, netsplit_reading};
 

@@ -2,8 +2,8 @@
 
 use std::fs;
 
+use netsplit_scenarios::document::run_record::RunRecord;
 use netsplit_scenarios::open::open;
-use netsplit_scenarios::run_record::RunRecord;
 use netsplit_sim::id::Step;
 use serde_json::{Value, json};
 

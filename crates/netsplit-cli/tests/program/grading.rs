@@ -1,9 +1,9 @@
 //! `netsplit check-solution --exercise`: scripts that pass, fail, or try to bring their own checks.
 
-use netsplit_scenarios::code;
+use netsplit_scenarios::document::run_record::RunRecord;
+use netsplit_scenarios::edit::code;
 use netsplit_scenarios::exercise::Exercise;
 use netsplit_scenarios::link::{Position, share};
-use netsplit_scenarios::run_record::RunRecord;
 
 use crate::shell::{Called, file_with, netsplit};
 

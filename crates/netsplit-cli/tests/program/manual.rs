@@ -1,6 +1,6 @@
 //! The commands and scripts in `docs/`, typed into a shell as a reader would.
 //!
-//! `tests/scenario_format.rs` runs the manual's JSON examples, and `tests/library.rs` its Rust example.
+//! `tests/docs/scenario_format.rs` runs the manual's JSON examples, and `tests/docs/library.rs` its Rust example.
 
 use std::fs;
 use std::path::{Path, PathBuf};

@@ -1,12 +1,12 @@
 //! The figures of `netsplit ask`: runs whose numbers used to mislead, load, fault rules, and output for programs.
 
 use netsplit_explore::batch::{Batch, Probe, Results, Task};
-use netsplit_scenarios::fragment::parse_fragment;
 use netsplit_scenarios::link;
+use netsplit_scenarios::link::fragment::parse_fragment;
 use netsplit_scenarios::measure::Measure;
 use netsplit_scenarios::open::open;
 use netsplit_sim::time::SimTime;
-use netsplit_view::answers::{Answers, Question, Report};
+use netsplit_view::metrics::answers::{Answers, Question, Report};
 use serde_json::Value;
 
 use crate::asking::ask;

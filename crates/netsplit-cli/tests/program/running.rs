@@ -105,8 +105,10 @@ fn a_violated_property_ends_with_one() {
 #[test]
 fn an_expectation_that_is_not_met_ends_with_three() {
     let mut record = gallery()[0].record().expect("the gallery is valid");
-    record.expect.push(netsplit_scenarios::expectation::Expectation::Faults { at_most: 0 });
-    record.expect.push(netsplit_scenarios::expectation::Expectation::Digest(netsplit_sim::encode::Digest(7)));
+    record.expect.push(netsplit_scenarios::document::expectation::Expectation::Faults { at_most: 0 });
+    record.expect.push(netsplit_scenarios::document::expectation::Expectation::Digest(
+        netsplit_sim::encode::Digest(7),
+    ));
     let called = netsplit(&["run", &file_with("not-met.json", &record.to_json())]);
     assert_eq!(called.code, 3, "{called:?}");
     assert!(called.out.contains("✗ digest 0000000000000007 at the end; found: "), "{}", called.out);

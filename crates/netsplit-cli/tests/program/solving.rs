@@ -1,9 +1,10 @@
 //! `netsplit check-solution`: links that meet goals of lessons, and links that do not count.
 
+use netsplit_scenarios::document::run_record::RunRecord;
+use netsplit_scenarios::lesson::content::Lesson;
+use netsplit_scenarios::lesson::find;
 use netsplit_scenarios::lesson::student::Student;
-use netsplit_scenarios::lesson::{content::Lesson, find};
 use netsplit_scenarios::link::{Position, share};
-use netsplit_scenarios::run_record::RunRecord;
 
 use crate::shell::{Called, file_with, netsplit};
 

@@ -10,10 +10,10 @@ mod trial;
 
 use std::sync::Arc;
 
-use netsplit_scenarios::error::OpenError;
-use netsplit_scenarios::expectation::Claim;
+use netsplit_scenarios::document::error::OpenError;
+use netsplit_scenarios::document::expectation::Claim;
+use netsplit_scenarios::document::run_record::RunRecord;
 use netsplit_scenarios::measure::query::Query;
-use netsplit_scenarios::run_record::RunRecord;
 use netsplit_sim::time::SimTime;
 use serde::{Deserialize, Serialize};
 use thiserror::Error;

@@ -7,12 +7,12 @@ use netsplit_checkers::history::History;
 use netsplit_checkers::measures::Stale;
 use netsplit_checkers::model::Model;
 use netsplit_checkers::search::{self, Budget, Search};
-use netsplit_scenarios::error::OpenError;
-use netsplit_scenarios::expectation::Answer;
-use netsplit_scenarios::judge;
+use netsplit_scenarios::document::error::OpenError;
+use netsplit_scenarios::document::expectation::Answer;
 use netsplit_scenarios::measure::Measurements;
 use netsplit_scenarios::measure::query::Reading;
 use netsplit_scenarios::open::open;
+use netsplit_scenarios::registry::judge;
 use netsplit_sim::run::{Limits, Progress, Run};
 use serde::{Deserialize, Serialize};
 

@@ -1,8 +1,8 @@
 //! A run that meets the goal of a search.
 
+use netsplit_scenarios::document::run_record::RunRecord;
+use netsplit_scenarios::faults::whole_faults::{is_fault, whole_faults};
 use netsplit_scenarios::link::Position;
-use netsplit_scenarios::run_record::RunRecord;
-use netsplit_scenarios::whole_faults::{is_fault, whole_faults};
 use netsplit_sim::time::SimTime;
 use serde::{Deserialize, Serialize};
 

@@ -1,6 +1,6 @@
 //! What a search looks for.
 
-use netsplit_scenarios::expectation::{Claim, Expectation};
+use netsplit_scenarios::document::expectation::{Claim, Expectation};
 use netsplit_sim::describe::{About, Tone};
 use netsplit_sim::run::Run;
 use netsplit_words::{say, told};

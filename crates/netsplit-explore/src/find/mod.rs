@@ -5,7 +5,7 @@
 //!
 //! ```
 //! use netsplit_explore::find::{Options, Search};
-//! use netsplit_scenarios::run_record::RunRecord;
+//! use netsplit_scenarios::document::run_record::RunRecord;
 //!
 //! let record = RunRecord::from_json(r#"{ "schema": 1, "protocol": "raft", "nodes": 3, "flaws": ["majority-of-live"] }"#)?;
 //! let search = Search::new(&record, &Options::default())?;
@@ -42,7 +42,7 @@ mod tests;
 
 pub use finding::Finding;
 pub use goal::{Goal, Offer};
-pub use netsplit_scenarios::tolerance::{FaultType, FaultTypes};
+pub use netsplit_scenarios::registry::tolerance::{FaultType, FaultTypes};
 pub use results::Results;
 pub use search::{FindError, Options, Search};
 pub use shrink::Shrink;

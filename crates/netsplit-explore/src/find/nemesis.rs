@@ -6,7 +6,7 @@
 
 use std::collections::BTreeMap;
 
-use netsplit_scenarios::run_record::{Entry, RunRecord};
+use netsplit_scenarios::document::run_record::{Entry, RunRecord};
 use netsplit_sim::event::EventKind;
 use netsplit_sim::history::Operation;
 use netsplit_sim::id::{NodeId, Step};

@@ -1,7 +1,7 @@
 //! The random plan of one run. Each run gets a few types of fault and a few tactics of its own, since a run with
 //! all of them at once reaches few states (swarm testing: Groce et al., ISSTA 2012).
 
-use netsplit_scenarios::tolerance::{FaultType, FaultTypes};
+use netsplit_scenarios::registry::tolerance::{FaultType, FaultTypes};
 use netsplit_sim::random::Draw;
 use netsplit_sim::time::{SimDuration, SimTime};
 

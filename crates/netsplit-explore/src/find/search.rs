@@ -2,12 +2,13 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use netsplit_scenarios::error::OpenError;
+use netsplit_scenarios::document::error::OpenError;
+use netsplit_scenarios::document::limits;
+use netsplit_scenarios::document::run_record::RunRecord;
+use netsplit_scenarios::edit::{code, service_map};
+use netsplit_scenarios::faults::whole_faults::is_fault;
 use netsplit_scenarios::open::{check, open};
-use netsplit_scenarios::run_record::RunRecord;
-use netsplit_scenarios::tolerance::{FaultType, FaultTypes, Tolerance, UnknownName};
-use netsplit_scenarios::whole_faults::is_fault;
-use netsplit_scenarios::{code, limits, service_map};
+use netsplit_scenarios::registry::tolerance::{FaultType, FaultTypes, Tolerance, UnknownName};
 use netsplit_sim::extension::Rate;
 use netsplit_sim::intervention::{CrashKind, Intervention};
 use netsplit_sim::run::{Progress, Run};
@@ -312,7 +313,7 @@ fn longest_timeout(run: &mut dyn Run) -> SimDuration {
 
 /// The types of fault in a record.
 fn fault_types(record: &RunRecord) -> FaultTypes {
-    let faults = netsplit_scenarios::crash_while_sending::faults(&record.script);
+    let faults = netsplit_scenarios::faults::crash_while_sending::faults(&record.script);
     let types = faults.filter_map(|entries| match &record.script[entries.start].what {
         Intervention::Crash(_, CrashKind::KeepWritten) => Some(FaultType::Crash),
         Intervention::Crash(_, CrashKind::LoseUnsynced) | Intervention::SetDisk(..) => {

@@ -1,7 +1,7 @@
 //! The ways to make a run simpler. Each one strictly reduces something, so shrinking ends.
 
-use netsplit_scenarios::run_record::RunRecord;
-use netsplit_scenarios::whole_faults::{is_fault, whole_faults, whole_faults_of};
+use netsplit_scenarios::document::run_record::RunRecord;
+use netsplit_scenarios::faults::whole_faults::{is_fault, whole_faults, whole_faults_of};
 use netsplit_sim::id::NodeId;
 use netsplit_sim::intervention::{CrashKind, Intervention};
 use netsplit_sim::time::SimTime;

@@ -2,8 +2,8 @@
 
 use std::collections::BTreeSet;
 
-use netsplit_scenarios::run_record::RunRecord;
-use netsplit_scenarios::tolerance::{FaultType, FaultTypes};
+use netsplit_scenarios::document::run_record::RunRecord;
+use netsplit_scenarios::registry::tolerance::{FaultType, FaultTypes};
 use netsplit_sim::describe::graph::Graph;
 use netsplit_sim::describe::{TimerView, Tone};
 use netsplit_sim::event::Fate;

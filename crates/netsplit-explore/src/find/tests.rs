@@ -1,7 +1,7 @@
-use netsplit_scenarios::code;
+use netsplit_scenarios::document::run_record::RunRecord;
+use netsplit_scenarios::edit::code;
+use netsplit_scenarios::faults::whole_faults::whole_faults;
 use netsplit_scenarios::open::open;
-use netsplit_scenarios::run_record::RunRecord;
-use netsplit_scenarios::whole_faults::whole_faults;
 use netsplit_sim::id::Step;
 use netsplit_sim::intervention::Intervention;
 

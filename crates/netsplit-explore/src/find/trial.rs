@@ -4,10 +4,10 @@ use std::any::Any;
 use std::collections::BTreeSet;
 use std::panic::{AssertUnwindSafe, catch_unwind};
 
-use netsplit_scenarios::code;
-use netsplit_scenarios::error::OpenError;
+use netsplit_scenarios::document::error::OpenError;
+use netsplit_scenarios::document::run_record::{Entry, RunRecord};
+use netsplit_scenarios::edit::code;
 use netsplit_scenarios::open::open_read;
-use netsplit_scenarios::run_record::{Entry, RunRecord};
 use netsplit_sim::intervention::BadIntervention;
 use netsplit_sim::run::{Progress, Run};
 use netsplit_words::say;

@@ -1,9 +1,9 @@
 //! Runs k-staleness trials through the protocol, in the mode where a write goes to W random replicas and is
 //! never propagated.
 
-use netsplit_scenarios::error::OpenError;
+use netsplit_scenarios::document::error::OpenError;
+use netsplit_scenarios::document::run_record::RunRecord;
 use netsplit_scenarios::open::open;
-use netsplit_scenarios::run_record::RunRecord;
 use netsplit_sim::describe::ParamValue;
 use netsplit_sim::history::{Function, OpRow, Operation, Outcome, Value};
 use netsplit_sim::latency::Delay;

@@ -1,8 +1,8 @@
 //! Converts a setting to a scenario: a replicated store whose message delays are given by the legs.
 
 use netsplit_scenarios::document::Network;
-use netsplit_scenarios::error::OpenError;
-use netsplit_scenarios::run_record::RunRecord;
+use netsplit_scenarios::document::error::OpenError;
+use netsplit_scenarios::document::run_record::RunRecord;
 use netsplit_sim::describe::ParamValue;
 use netsplit_sim::id::{Link, NodeId};
 use netsplit_sim::latency::Delay;

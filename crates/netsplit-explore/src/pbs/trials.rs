@@ -1,6 +1,6 @@
 //! Runs the same trials through the real protocol: each leg is a message, and each response is an event.
 
-use netsplit_scenarios::error::OpenError;
+use netsplit_scenarios::document::error::OpenError;
 use netsplit_scenarios::open::open;
 use netsplit_sim::history::{OpRow, Outcome, Value};
 use netsplit_sim::run::{Progress as Moved, Run, Stopped};

@@ -1,9 +1,9 @@
 //! How the value of a variable is read from a record and written to it.
 
-use netsplit_scenarios::limits::NODES;
+use netsplit_scenarios::document::limits::NODES;
+use netsplit_scenarios::document::run_record::{Entry, RunRecord};
+use netsplit_scenarios::faults::whole_faults::whole_faults;
 use netsplit_scenarios::measure::Unit;
-use netsplit_scenarios::run_record::{Entry, RunRecord};
-use netsplit_scenarios::whole_faults::whole_faults;
 use netsplit_sim::conditions::Condition;
 use netsplit_sim::conditions::capacity::Capacity;
 use netsplit_sim::conditions::regions::Regions;

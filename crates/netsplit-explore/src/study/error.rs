@@ -1,6 +1,6 @@
 //! Why a study, or one of its points, cannot be run.
 
-use netsplit_scenarios::error::OpenError;
+use netsplit_scenarios::document::error::OpenError;
 use netsplit_sim::extension::BadRate;
 use netsplit_words::say;
 use thiserror::Error;

@@ -2,11 +2,11 @@
 
 use std::sync::Arc;
 
+use netsplit_scenarios::document::run_record::RunRecord;
 use netsplit_scenarios::link::{self, Position};
 use netsplit_scenarios::measure::grid::GridAxis;
 use netsplit_scenarios::measure::query::Query;
 use netsplit_scenarios::measure::{Measure, Unit};
-use netsplit_scenarios::run_record::RunRecord;
 use netsplit_sim::limits;
 use netsplit_sim::time::{SimDuration, SimTime};
 

@@ -1,8 +1,8 @@
-use netsplit_scenarios::fragment::parse_fragment;
+use netsplit_scenarios::document::run_record::RunRecord;
 use netsplit_scenarios::link;
+use netsplit_scenarios::link::fragment::parse_fragment;
 use netsplit_scenarios::measure::grid::{Cell, Estimate};
 use netsplit_scenarios::open::open;
-use netsplit_scenarios::run_record::RunRecord;
 use netsplit_sim::time::SimTime;
 use serde_json::{Value, json};
 

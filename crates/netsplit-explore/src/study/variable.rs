@@ -1,8 +1,8 @@
 //! The numbers of a scenario that a study can vary, each with a range that is worth trying.
 
-use netsplit_scenarios::labels::label;
+use netsplit_scenarios::document::run_record::RunRecord;
 use netsplit_scenarios::measure::Unit;
-use netsplit_scenarios::run_record::RunRecord;
+use netsplit_scenarios::registry::labels::label;
 use netsplit_sim::describe::{About, Param, ParamKind, ParamValue};
 use netsplit_sim::limits;
 use netsplit_words::say;
@@ -179,7 +179,7 @@ fn fault_length(record: &RunRecord) -> Option<Variable> {
 
 fn of_network(record: &RunRecord) -> Vec<Variable> {
     let nodes = u64::from(record.scenario.nodes);
-    let nodes = (Some(nodes), (nodes.min(3), (nodes + 4).min(netsplit_scenarios::limits::NODES)));
+    let nodes = (Some(nodes), (nodes.min(3), (nodes + 4).min(netsplit_scenarios::document::limits::NODES)));
     let (delay, loss) = edit::links(record);
     let otherwise = (MILLISECOND, 50 * MILLISECOND);
     // Regions replace the delays of all links.

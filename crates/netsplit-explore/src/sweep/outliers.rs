@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 
 use netsplit_checkers::measures::Quantile;
-use netsplit_scenarios::expectation::Answer;
+use netsplit_scenarios::document::expectation::Answer;
 
 use super::plan::Plan;
 use super::row::{Ended, Row};

@@ -2,15 +2,15 @@
 
 use netsplit_checkers::search::Budget;
 use netsplit_checkers::verdict::Consistency;
-use netsplit_scenarios::error::OpenError;
-use netsplit_scenarios::expectation::Claim;
-use netsplit_scenarios::fragment::Source;
-use netsplit_scenarios::judge;
+use netsplit_scenarios::document::error::OpenError;
+use netsplit_scenarios::document::expectation::Claim;
+use netsplit_scenarios::document::run_record::RunRecord;
+use netsplit_scenarios::link::fragment::Source;
 use netsplit_scenarios::link::{self, Position};
 use netsplit_scenarios::measure::Measure;
 use netsplit_scenarios::measure::query::Query;
 use netsplit_scenarios::open;
-use netsplit_scenarios::run_record::RunRecord;
+use netsplit_scenarios::registry::judge;
 use netsplit_sim::encode::Digest;
 
 use crate::batch::{Checks, Probe, Task};

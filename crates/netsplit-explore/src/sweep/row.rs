@@ -2,7 +2,7 @@
 
 use netsplit_checkers::history::{History, Outcome, Time};
 use netsplit_checkers::measures::{Latencies, Quantile, Span};
-use netsplit_scenarios::expectation::Answer;
+use netsplit_scenarios::document::expectation::Answer;
 use netsplit_sim::encode::Digest;
 
 use crate::batch::{Sample, Trial};

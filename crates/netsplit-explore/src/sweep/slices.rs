@@ -1,6 +1,6 @@
 //! Runs a sweep in slices, on the calling thread.
 
-use netsplit_scenarios::error::OpenError;
+use netsplit_scenarios::document::error::OpenError;
 
 use super::Seeds;
 use super::plan::Plan;

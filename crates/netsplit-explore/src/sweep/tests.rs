@@ -1,9 +1,9 @@
 //! Tests of sweeps over a gallery scenario.
 
 use netsplit_checkers::search::Budget;
-use netsplit_scenarios::expectation::Claim;
+use netsplit_scenarios::document::expectation::Claim;
+use netsplit_scenarios::document::run_record::RunRecord;
 use netsplit_scenarios::gallery;
-use netsplit_scenarios::run_record::RunRecord;
 
 use super::{BadMerge, BadSeeds, Form, Outliers, Plan, Seeds, Sweep, Underway, merge};
 

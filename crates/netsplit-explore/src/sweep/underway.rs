@@ -1,6 +1,6 @@
 //! Makes the row of one seed.
 
-use netsplit_scenarios::error::OpenError;
+use netsplit_scenarios::document::error::OpenError;
 use netsplit_scenarios::measure::Measure;
 
 use super::plan::Plan;

@@ -1,7 +1,7 @@
 //! The header line: the run itself, how far it was recorded, its digest at that point, and the messages that
 //! were sent at boot.
 
-use netsplit_scenarios::run_record::RunRecord;
+use netsplit_scenarios::document::run_record::RunRecord;
 use netsplit_sim::id::Step;
 use netsplit_sim::run::Run;
 use netsplit_words::in_english;

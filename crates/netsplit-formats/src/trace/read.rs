@@ -2,8 +2,8 @@
 
 use std::io::{self, BufRead};
 
-use netsplit_scenarios::error::OpenError;
-use netsplit_scenarios::run_record::RunRecord;
+use netsplit_scenarios::document::error::OpenError;
+use netsplit_scenarios::document::run_record::RunRecord;
 use netsplit_sim::encode::Digest;
 use netsplit_sim::id::Step;
 use netsplit_sim::run::Stopped;

@@ -2,7 +2,7 @@
 
 use std::io::Write;
 
-use netsplit_scenarios::run_record::RunRecord;
+use netsplit_scenarios::document::run_record::RunRecord;
 use netsplit_sim::run::{Run, Stopped};
 use netsplit_words::in_english;
 

@@ -1,8 +1,8 @@
 //! Runs to export, and descriptions of their events.
 
+use netsplit_scenarios::document::run_record::RunRecord;
 use netsplit_scenarios::gallery::{find, gallery};
 use netsplit_scenarios::open::open;
-use netsplit_scenarios::run_record::RunRecord;
 use netsplit_sim::event::Event;
 use netsplit_sim::run::Run;
 

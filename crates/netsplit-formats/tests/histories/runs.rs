@@ -2,13 +2,12 @@
 
 use netsplit_checkers::history::History;
 use netsplit_checkers::model::Model;
-use netsplit_checkers::search::Budget;
-use netsplit_checkers::search::judge as judged;
+use netsplit_checkers::search::{Budget, judge as judged};
 use netsplit_checkers::verdict::Consistency;
 use netsplit_formats::history::{ExportHistory, Names};
 use netsplit_scenarios::gallery::gallery;
-use netsplit_scenarios::judge;
 use netsplit_scenarios::open::open;
+use netsplit_scenarios::registry::judge;
 
 use super::exported::{by_process, read_back, read_by_knossos};
 

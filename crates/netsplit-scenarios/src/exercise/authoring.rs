@@ -7,10 +7,11 @@ use netsplit_words::say;
 
 use super::outline::{Definition, Outline};
 use super::{CHECKS, Exercise, ExerciseError, split_at_checks};
-use crate::error::LinkError;
-use crate::run_record::RunRecord;
-use crate::whole_faults::is_fault;
-use crate::{code, limits, own_script};
+use crate::document::error::LinkError;
+use crate::document::limits;
+use crate::document::run_record::RunRecord;
+use crate::edit::{code, own_script};
+use crate::faults::whole_faults::is_fault;
 
 pub(super) const BEGIN: &str = "// BEGIN SOLUTION";
 pub(super) const END: &str = "// END SOLUTION";

@@ -8,12 +8,13 @@ use serde::{Deserialize, Serialize};
 use serde_json::{Map, Value, json};
 
 use super::{CODE, Exercise, ExerciseError, program};
-use crate::error::{OpenError, clip};
-use crate::fragment::Fragment;
-use crate::link::{self, Position};
-use crate::run_record::RunRecord;
-use crate::unknown_items::EXERCISE;
-use crate::{code, codec, open};
+use crate::document::error::{OpenError, clip};
+use crate::document::run_record::RunRecord;
+use crate::edit::code;
+use crate::link::fragment::Fragment;
+use crate::link::unknown_items::EXERCISE;
+use crate::link::{self, Position, codec};
+use crate::open;
 
 /// The version of the format.
 const VERSION: u64 = 1;

@@ -5,7 +5,7 @@ use thiserror::Error;
 
 use super::authoring::{BEGIN, END};
 use super::{LONGEST_TASK, MOST_RUNS};
-use crate::error::{LinkError, OpenError};
+use crate::document::error::{LinkError, OpenError};
 
 /// Why an exercise cannot be made or read, or a solution is refused.
 #[derive(Clone, Debug, PartialEq, Eq, Error)]

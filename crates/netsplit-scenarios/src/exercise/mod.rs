@@ -21,8 +21,9 @@ mod tokens;
 
 use netsplit_sim::describe::ParamValue;
 
-use crate::run_record::RunRecord;
-use crate::{code, open};
+use crate::document::run_record::RunRecord;
+use crate::edit::code;
+use crate::open;
 
 use crate::registry::source;
 pub use authoring::blank_out;

@@ -10,7 +10,7 @@ use netsplit_sim::time::SimTime;
 use super::now::is_outcome;
 use super::walls::divided;
 use super::{Tally, field};
-use crate::expectation::{Expectation, ExpectedOutcome};
+use crate::document::expectation::{Expectation, ExpectedOutcome};
 
 /// For a counting expectation, returns the actual count and the expected minimum and maximum. `None` for
 /// other kinds, or for a rule that the protocol does not have.

@@ -11,9 +11,9 @@ use netsplit_sim::time::SimTime;
 use thiserror::Error;
 
 use crate::document::Scenario;
-use crate::expectation::Expectation;
+use crate::document::expectation::Expectation;
+use crate::document::run_record::RunRecord;
 use crate::open::open;
-use crate::run_record::RunRecord;
 pub(crate) use count::{count_faults, count_now, servers_showing};
 pub(crate) use now::duration;
 pub use now::missing_now;

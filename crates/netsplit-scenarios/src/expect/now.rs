@@ -13,8 +13,8 @@ use netsplit_words::in_english;
 use super::count::count_now;
 use super::{Tally, field, log_labels};
 use crate::document::Scenario;
-use crate::expectation::{Answer, Claim, Expectation, ExpectedOutcome};
-use crate::judge;
+use crate::document::expectation::{Answer, Claim, Expectation, ExpectedOutcome};
+use crate::registry::judge;
 
 /// The actual result at the cursor if it differs from the expectation; `None` if the expectation is met. Any
 /// moment that the expectation names is ignored. `tally` must have counted the rules of all events up to the

@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 use netsplit_sim::id::{NodeId, Step};
 use netsplit_sim::run::Run;
 
-use crate::expectation::Expectation;
+use crate::document::expectation::Expectation;
 
 /// How often each rule was applied, and by which node.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]

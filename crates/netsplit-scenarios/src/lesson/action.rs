@@ -14,10 +14,10 @@ use serde::Deserialize;
 
 use super::control::time;
 use super::read::WrittenDone;
-use crate::error::OpenError;
+use crate::document::error::OpenError;
+use crate::document::run_record::{Entry, RunRecord};
+use crate::document::written_form::cuts::parse_group as parse_cuts;
 use crate::open::open;
-use crate::run_record::{Entry, RunRecord};
-use crate::written_form::cuts::parse_group as parse_cuts;
 
 /// An action applied to the system.
 #[derive(Clone, Debug, PartialEq, Eq)]

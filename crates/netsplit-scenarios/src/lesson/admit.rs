@@ -8,9 +8,9 @@ use netsplit_words::say;
 
 use super::allowed_changes::AllowedChanges;
 use super::map_settings;
-use crate::code;
 use crate::document::Scenario;
-use crate::run_record::{Entry, RunRecord};
+use crate::document::run_record::{Entry, RunRecord};
+use crate::edit::code;
 
 /// The disallowed differences from the lesson's run; empty if the run is eligible.
 pub fn differences(lesson: &RunRecord, given: &RunRecord, may: &AllowedChanges) -> Vec<String> {

@@ -10,9 +10,9 @@ use super::allowed_changes::AllowedChanges;
 use super::control::Control;
 use super::read::{goal_name, panel, spoken_expectation};
 use super::stage::Setting;
-use crate::expectation::Expectation;
-pub use crate::lesson_place::LessonPlace;
-use crate::limits;
+use crate::document::expectation::Expectation;
+use crate::document::limits;
+pub use crate::link::lesson_place::LessonPlace;
 
 /// A lesson.
 #[derive(Clone, Debug, PartialEq, Eq, Deserialize)]

@@ -6,7 +6,7 @@ use netsplit_sim::time::{SimDuration, SimTime};
 use thiserror::Error;
 
 use super::action::LessonAction;
-use crate::limits;
+use crate::document::limits;
 
 /// The effect of a control embedded in the prose.
 #[derive(Clone, Debug, PartialEq, Eq)]

@@ -11,11 +11,11 @@ use super::action::{Done, LessonAction, perform};
 use super::allowed_changes::AllowedChanges;
 use super::control::time;
 use crate::document::Scenario;
-use crate::error::OpenError;
+use crate::document::error::OpenError;
+use crate::document::run_record::RunRecord;
+use crate::edit::service_map::settings_at;
 use crate::open::open;
 use crate::registry;
-use crate::run_record::RunRecord;
-use crate::service_map::settings_at;
 
 /// The disallowed differences from the lesson's map, whether they hold from the start or are ordered later.
 pub(super) fn differences(lesson: &RunRecord, given: &RunRecord, may: &AllowedChanges) -> Vec<String> {

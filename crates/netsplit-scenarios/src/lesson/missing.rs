@@ -7,8 +7,8 @@ use netsplit_sim::time::SimTime;
 use netsplit_words::{in_english, say, told};
 
 use crate::document::Scenario;
+use crate::document::expectation::{Answer, Claim, Expectation, ExpectedOutcome};
 use crate::expect::{Tally, count_now, duration, field, missing_now, servers_showing};
-use crate::expectation::{Answer, Claim, Expectation, ExpectedOutcome};
 
 /// Briefly describes each part of an expectation that does not hold at the cursor: `answers to c1 while the
 /// servers are divided: 0 of 1`. Parts are omitted if there is nothing to add to the goal's own text.

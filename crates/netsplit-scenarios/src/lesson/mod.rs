@@ -26,7 +26,7 @@ pub mod watch;
 use netsplit_parts::{LazyPart, lazy};
 use thiserror::Error;
 
-use crate::error::OpenError;
+use crate::document::error::OpenError;
 pub use content::{Block, Goal, Lesson, Predict, Question, Span};
 pub use control::Control;
 
@@ -138,7 +138,7 @@ pub fn all() -> &'static [LessonItem] {
 /// Looks up a lesson by name.
 pub fn find(name: &str) -> Result<&'static LessonItem, LessonError> {
     LESSONS.iter().find(|item| item.name == name).ok_or_else(|| LessonError::Unknown {
-        name: crate::error::clip(name),
+        name: crate::document::error::clip(name),
         nearest: crate::gallery::nearest_of(name, LESSONS.iter().map(|item| item.name)).join(", "),
     })
 }

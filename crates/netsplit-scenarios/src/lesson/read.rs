@@ -15,10 +15,10 @@ use super::action::{Done, LessonAction};
 use super::allowed_changes::{AllowedChanges, KNOWN};
 use super::content::{Lesson, LessonPlace};
 use super::control::{Control, panels, param};
-use crate::error::OpenError;
+use crate::document::error::OpenError;
+use crate::document::expectation::Expectation;
+use crate::document::written_form::{WrittenIntervention, read};
 use crate::expect::moment;
-use crate::expectation::Expectation;
-use crate::written_form::{WrittenIntervention, read};
 
 impl Lesson {
     /// Deserializes the generated JSON of a lesson or of a translation.

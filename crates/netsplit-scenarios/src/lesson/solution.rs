@@ -13,13 +13,13 @@ use super::content::{Block, Goal, Lesson, Predict};
 use super::student::Student;
 use super::watch::Watch;
 use super::{LessonError, find};
-use crate::error::{LinkError, OpenError};
+use crate::document::error::{LinkError, OpenError};
+use crate::document::run_record::RunRecord;
 use crate::expect::{Tally, missing_now};
-use crate::fingerprint::Fingerprint;
-use crate::fragment::Fragment;
 use crate::link;
+use crate::link::fingerprint::Fingerprint;
+use crate::link::fragment::Fragment;
 use crate::open::open;
-use crate::run_record::RunRecord;
 
 /// The result for one goal.
 #[derive(Clone, Debug, PartialEq, Eq)]

@@ -7,16 +7,15 @@ use serde::Deserialize;
 
 use super::action::{self, Done};
 use super::allowed_changes::AllowedChanges;
-use super::content::{Goal, Lesson, Predict};
+use super::content::{self, Goal, Lesson, Predict};
 use super::read::params;
 use super::student::Student;
-use super::{LessonError, content, map_settings};
-use crate::error::LinkError;
-use crate::fragment::{Source, parse_fragment};
+use super::{LessonError, map_settings};
+use crate::document::error::LinkError;
+use crate::document::run_record::RunRecord;
 use crate::gallery::{self, GalleryItem};
-use crate::link;
-use crate::open;
-use crate::run_record::RunRecord;
+use crate::link::fragment::{Source, parse_fragment};
+use crate::{link, open};
 
 /// The changes that a lesson or step makes to the run.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Deserialize)]
@@ -103,7 +102,7 @@ impl Lesson {
     pub fn goal(&self, name: &str) -> Result<(usize, &Goal), LessonError> {
         self.goals().find(|(_, goal)| goal.name == name).ok_or_else(|| LessonError::NoGoal {
             lesson: self.name.clone(),
-            goal: crate::error::clip(name),
+            goal: crate::document::error::clip(name),
             known: self.goals().map(|(_, goal)| goal.name.as_str()).collect::<Vec<_>>().join(", "),
         })
     }

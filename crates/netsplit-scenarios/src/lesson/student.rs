@@ -1,6 +1,6 @@
 //! Per-student seeds, so that answers cannot be copied.
 
-use crate::error::clip;
+use crate::document::error::clip;
 
 /// Maximum number of characters in a student id.
 const LONGEST: usize = 64;

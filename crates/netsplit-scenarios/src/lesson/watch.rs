@@ -9,8 +9,8 @@ use netsplit_sim::time::SimTime;
 
 use super::missing::missing;
 use crate::document::Scenario;
+use crate::document::expectation::Expectation;
 use crate::expect::{Tally, missing_now};
-use crate::expectation::Expectation;
 
 /// A goal being watched.
 #[derive(Clone, Debug)]

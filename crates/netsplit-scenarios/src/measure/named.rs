@@ -241,6 +241,6 @@ impl FromStr for Measure {
 
     fn from_str(name: &str) -> Result<Self, UnknownMeasure> {
         let found = Self::ALL.iter().find(|measure| measure.name == name);
-        found.copied().ok_or_else(|| UnknownMeasure(crate::error::clip(name)))
+        found.copied().ok_or_else(|| UnknownMeasure(crate::document::error::clip(name)))
     }
 }

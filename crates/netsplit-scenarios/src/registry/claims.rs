@@ -2,11 +2,11 @@
 
 use netsplit_sim::describe::ParamValue;
 
+use super::judge;
+use super::promises::Promise;
+use super::tolerance::{Tolerance, UnknownName};
 use crate::document::Scenario;
-use crate::judge;
-use crate::promises::Promise;
-use crate::run_record::RunRecord;
-use crate::tolerance::{Tolerance, UnknownName};
+use crate::document::run_record::RunRecord;
 
 type Tolerates = fn(&RunRecord) -> Result<Tolerance, UnknownName>;
 

@@ -6,8 +6,8 @@ use netsplit_sim::conditions::system_model::Timing::Asynchronous;
 use netsplit_words::word;
 
 use super::claims::Claims;
-use crate::promises::{Promise, liveness};
-use crate::tolerance::Tolerance;
+use super::promises::{Promise, liveness};
+use super::tolerance::Tolerance;
 
 pub(super) const CLAIMS: Claims =
     Claims::new(PROMISES, |record| Ok(Tolerance::promised(&record.scenario, None)));

@@ -2,15 +2,20 @@
 
 mod claims;
 mod gossip;
+pub mod judge;
+#[doc(hidden)]
+pub mod labels;
 mod multi_paxos;
 pub(crate) mod outline;
 mod pbft;
+pub mod promises;
 mod quorum_replication;
 mod raft;
 mod register;
 mod script;
 mod services;
 pub(crate) mod source;
+pub mod tolerance;
 
 use std::borrow::Cow;
 use std::collections::{BTreeMap, BTreeSet};
@@ -27,8 +32,8 @@ use netsplit_sim::setup::Setup;
 
 use self::claims::Claims;
 use self::outline::Outline;
+use self::promises::Promise;
 use crate::document::Scenario;
-use crate::promises::Promise;
 
 include!(concat!(env!("OUT_DIR"), "/documents.rs"));
 
@@ -147,7 +152,7 @@ fn line(name: &str) -> Option<&'static Line> {
     PROTOCOLS.iter().find(|line| line.name == name)
 }
 
-/// The protocol with this name, if it exists and is loaded; see [`needs`](crate::needs).
+/// The protocol with this name, if it exists and is loaded; see [`needs`](crate::input::needs).
 pub(crate) fn find(name: &str) -> Option<&'static Registered> {
     line(name)?.code.get().ok()
 }

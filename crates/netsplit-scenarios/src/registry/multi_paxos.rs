@@ -6,7 +6,7 @@ use netsplit_sim::conditions::system_model::Timing::{Asynchronous, PartiallySync
 use netsplit_words::word;
 
 use super::claims::{Claims, linearizable};
-use crate::promises::{Promise, liveness, safety};
+use super::promises::{Promise, liveness, safety};
 
 pub(super) const CLAIMS: Claims = Claims::new(PROMISES, |record| Ok(linearizable(record, true)));
 

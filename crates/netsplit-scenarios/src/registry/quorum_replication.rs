@@ -10,11 +10,11 @@ use netsplit_sim::intervention::Intervention;
 use netsplit_words::word;
 
 use super::claims::{Claims, choice};
-use crate::judge;
-use crate::promises::{Promise, liveness, safety};
-use crate::run_record::RunRecord;
-use crate::tolerance::FaultType::PowerLoss;
-use crate::tolerance::Tolerance;
+use super::judge;
+use super::promises::{Promise, liveness, safety};
+use super::tolerance::FaultType::PowerLoss;
+use super::tolerance::Tolerance;
+use crate::document::run_record::RunRecord;
 
 pub(super) const CLAIMS: Claims = Claims::new(PROMISES, |record| Ok(tolerance(record)));
 

@@ -6,10 +6,10 @@ use netsplit_sim::conditions::system_model::Timing::{Asynchronous, PartiallySync
 use netsplit_words::word;
 
 use super::claims::{Claims, choice, linearizable};
-use crate::promises::{Promise, liveness, safety};
-use crate::run_record::RunRecord;
-use crate::tolerance::FaultType::Timer;
-use crate::tolerance::Tolerance;
+use super::promises::{Promise, liveness, safety};
+use super::tolerance::FaultType::Timer;
+use super::tolerance::Tolerance;
+use crate::document::run_record::RunRecord;
 
 pub(super) const CLAIMS: Claims = Claims::new(PROMISES, |record| Ok(tolerance(record)));
 

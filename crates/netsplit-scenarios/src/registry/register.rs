@@ -8,7 +8,7 @@ use netsplit_sim::describe::Settings;
 use netsplit_words::word;
 
 use super::claims::{Claims, choice, linearizable};
-use crate::promises::{Promise, liveness, safety};
+use super::promises::{Promise, liveness, safety};
 
 pub(super) const CLAIMS: Claims = Claims {
     promises: PROMISES,

@@ -9,16 +9,15 @@ use netsplit_sim::conditions::system_model::Timing::{Asynchronous, PartiallySync
 use netsplit_sim::describe::Settings;
 use netsplit_words::word;
 
-use super::Texts;
 use super::claims::{Claims, choice, linearizable};
+use super::promises::{Promise, liveness, promises, safety};
+use super::tolerance::FaultType::PowerLoss;
+use super::tolerance::{FaultTypes, Tolerance, USUAL, UnknownName};
+use super::{Texts, judge};
 use crate::document::Scenario;
-use crate::expectation::Claim;
-use crate::judge;
-use crate::promises::{Promise, liveness, promises, safety};
+use crate::document::expectation::Claim;
+use crate::document::run_record::RunRecord;
 use crate::registry::source;
-use crate::run_record::RunRecord;
-use crate::tolerance::FaultType::PowerLoss;
-use crate::tolerance::{FaultTypes, Tolerance, USUAL, UnknownName};
 
 pub(super) const CLAIMS: Claims = Claims { promises: PROMISES, variant: classic, tolerance };
 

@@ -6,10 +6,10 @@ use netsplit_sim::conditions::system_model::Timing::Asynchronous;
 use netsplit_words::word;
 
 use super::claims::Claims;
-use crate::promises::{Promise, safety};
-use crate::run_record::RunRecord;
-use crate::tolerance::FaultType::{Crash, Delay, Duplication, Loss, Pause, Reordering, Restart, Wall};
-use crate::tolerance::{FaultTypes, Tolerance};
+use super::promises::{Promise, safety};
+use super::tolerance::FaultType::{Crash, Delay, Duplication, Loss, Pause, Reordering, Restart, Wall};
+use super::tolerance::{FaultTypes, Tolerance};
+use crate::document::run_record::RunRecord;
 
 pub(super) const CLAIMS: Claims = Claims::new(PROMISES, |record| Ok(tolerance(record)));
 

@@ -1,9 +1,9 @@
 //! Arbitrary valid records for round-trip tests.
 
+use netsplit_scenarios::document::expectation::{Answer, Claim, Expectation, ExpectedOutcome};
+use netsplit_scenarios::document::run_record::{Entry, RunRecord};
+use netsplit_scenarios::document::sketch::{Sketch, WallShape};
 use netsplit_scenarios::document::{ClockSpec, Network, Rollout, Speed};
-use netsplit_scenarios::expectation::{Answer, Claim, Expectation, ExpectedOutcome};
-use netsplit_scenarios::run_record::{Entry, RunRecord};
-use netsplit_scenarios::sketch::{Sketch, WallShape};
 use netsplit_sim::describe::{Mark, ParamValue};
 use netsplit_sim::encode::Digest;
 use netsplit_sim::history::{Operation, Value};

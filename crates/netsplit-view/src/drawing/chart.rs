@@ -2,11 +2,11 @@
 
 use crate::geometry::Point;
 use crate::metrics::charts::{Chart, Line, Shade};
-use crate::path_data::{path, percent};
-use crate::picture::measure::{self, Weight};
+use crate::svg::measure::{self, Weight};
+use crate::svg::path_data::{path, percent};
 
 use super::Content;
-use super::element::element;
+use crate::svg::element::element;
 
 /// The size of labels.
 const LETTERS: f64 = 11.5;

@@ -1,16 +1,16 @@
 //! Draws a client outside the cluster, with its last operation and the outcome.
 
-use crate::board::Board;
 use crate::geometry::Point;
-use crate::layout::Sizes;
-use crate::node_picture::{Answer, ClientPicture};
-use crate::path_data as svg;
-use crate::words_place::{LINE, NARROW, is_above, operation_lines};
+use crate::stage::board::Board;
+use crate::stage::layout::Sizes;
+use crate::stage::node_picture::{Answer, ClientPicture};
+use crate::stage::words_place::{LINE, NARROW, is_above, operation_lines};
+use crate::svg::path_data as svg;
 
 use super::Content;
-use super::element::element;
 use super::node::baseline;
 use super::words::words;
+use crate::svg::element::element;
 
 /// If servers are smaller than this, a client's label would overlap one of them.
 const ROOMY: f64 = 16.0;

@@ -7,8 +7,8 @@ use crate::history::lanes::{HEIGHT, Lane};
 use crate::history::words::Standing;
 use crate::history::{HistoryPicture, Point};
 
-use super::element::element;
 use super::{Content, Element};
+use crate::svg::element::element;
 
 /// Half the height of an interval.
 const HALF: f64 = 9.0;

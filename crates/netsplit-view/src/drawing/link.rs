@@ -1,11 +1,11 @@
 //! Draws a link: one line per pair, showing how each direction affects messages.
 
 use crate::geometry::Point;
-use crate::link_picture::LinkPicture;
-use crate::path_data as svg;
+use crate::stage::link_picture::LinkPicture;
+use crate::svg::path_data as svg;
 
 use super::Content;
-use super::element::element;
+use crate::svg::element::element;
 
 /// The classes for the link's faults.
 pub const fn state(picture: &LinkPicture) -> [Option<&'static str>; 2] {

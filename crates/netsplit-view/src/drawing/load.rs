@@ -4,14 +4,14 @@ use netsplit_sim::load::Load;
 use netsplit_sim::run::Run;
 use netsplit_words::say;
 
-use crate::board::Board;
 use crate::geometry::Point;
-use crate::layout::Layout;
 use crate::metrics::load::utilisation;
-use crate::path_data::translate;
+use crate::stage::board::Board;
+use crate::stage::layout::Layout;
+use crate::svg::path_data::translate;
 
 use super::Content;
-use super::element::element;
+use crate::svg::element::element;
 
 /// The number of queue slots drawn, and the width of each.
 const PLACES: u32 = 8;

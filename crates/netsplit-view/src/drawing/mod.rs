@@ -7,7 +7,6 @@
 #[doc(hidden)]
 pub mod chart;
 pub mod client;
-pub mod element;
 pub mod history;
 pub mod link;
 pub mod load;
@@ -18,4 +17,5 @@ pub mod store;
 pub mod wall;
 mod words;
 
-pub use element::{Content, Element, tone_class};
+pub use crate::svg::element;
+pub use crate::svg::element::{Content, Element, tone_class};

@@ -6,14 +6,14 @@ use netsplit_sim::run::Status;
 use netsplit_words::say;
 
 use crate::geometry::Point;
-use crate::layout::Sizes;
-use crate::node_picture::NodePicture;
-use crate::outline::{self, BODY};
-use crate::path_data as svg;
+use crate::stage::layout::Sizes;
+use crate::stage::node_picture::NodePicture;
+use crate::svg::outline::{self, BODY};
+use crate::svg::path_data as svg;
 
-use super::element::element;
 use super::{Content, Element};
-use crate::node_picture::has_small_name;
+use crate::stage::node_picture::has_small_name;
+use crate::svg::element::element;
 
 /// The class for the server's status.
 pub const fn state(status: Status) -> Option<&'static str> {

@@ -4,11 +4,11 @@
 use crate::metrics::latency::{LatencyRow, PercentileMark};
 use crate::metrics::over_time::{TimeAxis, TimeBar};
 use crate::metrics::staleness::{Dot, StalenessRow};
-use crate::path_data::percent;
+use crate::svg::path_data::percent;
 use crate::timeline::Tick;
 
-use super::element::element;
 use super::{Content, Element};
+use crate::svg::element::element;
 
 /// The class for the first or second run.
 pub const fn of_run(index: usize) -> &'static str {

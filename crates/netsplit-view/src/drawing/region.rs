@@ -2,12 +2,12 @@
 
 use netsplit_sim::conditions::regions::Regions;
 
-use crate::board::Board;
 use crate::geometry::Point;
-use crate::regions;
+use crate::stage::board::Board;
+use crate::stage::regions;
 
 use super::Content;
-use super::element::element;
+use crate::svg::element::element;
 
 /// The margin between a region's area and its edges, in pixels.
 const GAP: f64 = 5.0;

@@ -3,11 +3,11 @@
 use netsplit_words::say;
 
 use crate::geometry::Point;
-use crate::node_picture::{CellPicture, StorePicture};
-use crate::path_data as svg;
+use crate::stage::node_picture::{CellPicture, StorePicture};
+use crate::svg::path_data as svg;
 
-use super::element::element;
 use super::{Content, Element};
+use crate::svg::element::element;
 
 /// The part of a cell's width left as spacing between cells.
 const FRAME: f64 = 2.0;

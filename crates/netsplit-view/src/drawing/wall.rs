@@ -2,17 +2,17 @@
 
 use std::f64::consts::{FRAC_PI_4, SQRT_2};
 
-use crate::board::Board;
 use crate::geometry::Point;
-use crate::layout::StageSize;
-use crate::path_data as svg;
-use crate::wall_lines::WallLines;
-use crate::wall_picture::SideText;
-use crate::words_place::{LINE, side_lines};
+use crate::stage::board::Board;
+use crate::stage::layout::StageSize;
+use crate::stage::wall_lines::WallLines;
+use crate::stage::wall_picture::SideText;
+use crate::stage::words_place::{LINE, side_lines};
+use crate::svg::path_data as svg;
 
-use super::element::element;
 use super::words::words;
 use super::{Content, Element};
+use crate::svg::element::element;
 
 /// The thickness of a wall between its edges.
 const BROAD: f64 = 14.4;

@@ -1,10 +1,10 @@
 //! Single-line and multi-line text.
 
 use crate::geometry::Point;
-use crate::words_place::LINE;
+use crate::stage::words_place::LINE;
 
 use super::Element;
-use super::element::element;
+use crate::svg::element::element;
 
 /// A text element whose first line is at `at`.
 pub(super) fn words(class: [Option<&'static str>; 2], at: Point, lines: &[&str]) -> Box<Element> {

@@ -3,7 +3,7 @@
 use netsplit_checkers::history::{Operation, Row, Time};
 
 use crate::geometry::Point;
-use crate::path_data::path;
+use crate::svg::path_data::path;
 
 use super::account::Account;
 use super::lanes::Lane;

@@ -3,7 +3,7 @@
 use netsplit_checkers::history::{Outcome, Row, Time};
 use netsplit_checkers::verdict::{Consistency, Reason, Verdict, Witness};
 use netsplit_checkers::words::{self, Names};
-use netsplit_scenarios::judge;
+use netsplit_scenarios::registry::judge;
 use netsplit_sim::history::Moment;
 use netsplit_sim::intervention::Intervention;
 use netsplit_sim::run::Run;
@@ -13,7 +13,7 @@ use super::account::Account;
 use super::coverage::Coverage;
 use super::losses::Losses;
 use crate::format;
-use crate::verdict::{Chip, Mood};
+use crate::text::verdict::{Chip, Mood};
 
 /// The status of a claim.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

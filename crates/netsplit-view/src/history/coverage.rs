@@ -8,7 +8,7 @@ use netsplit_checkers::search::{self, Budget};
 use netsplit_checkers::verdict::{Consistency, Verdict};
 use netsplit_checkers::words;
 use netsplit_scenarios::document::Scenario;
-use netsplit_scenarios::judge;
+use netsplit_scenarios::registry::judge;
 use netsplit_sim::history::{Moment, OpRow};
 use netsplit_sim::run::Run;
 use netsplit_words::say;
@@ -16,7 +16,7 @@ use netsplit_words::say;
 use super::Account;
 use super::claims::{self, Standing};
 use crate::format;
-use crate::verdict::{Chip, Mood};
+use crate::text::verdict::{Chip, Mood};
 
 /// The operations that are checked.
 #[derive(Clone, Copy, Debug)]

@@ -4,14 +4,14 @@ use std::collections::BTreeSet;
 
 use netsplit_checkers::history::{Key, Row, Value};
 use netsplit_checkers::lost::{self, Count, Fate, Finals};
-use netsplit_scenarios::judge;
+use netsplit_scenarios::registry::judge;
 use netsplit_sim::run::Run;
 use netsplit_words::say;
 
 use super::account::Account;
 use super::coverage::Coverage;
 use crate::format;
-use crate::verdict::{Chip, Mood};
+use crate::text::verdict::{Chip, Mood};
 
 /// Longer histories are too costly to scan at every event.
 const MOST: usize = 200;

@@ -12,8 +12,9 @@ use netsplit_sim::time::SimTime;
 use super::account::{Account, Fault, FaultKind, Person};
 use super::coverage::Coverage;
 use super::naming::Naming;
+use crate::format;
+use crate::stage::graph;
 use crate::timeline::{self, BandKind};
-use crate::{format, graph};
 
 impl Account {
     /// The account of a run up to its cursor. `history` has one operation for each row of the run's history,

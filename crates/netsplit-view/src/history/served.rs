@@ -7,8 +7,8 @@ use netsplit_sim::id::{NodeId, Step};
 use netsplit_sim::run::Run;
 
 use super::coverage::Coverage;
-use crate::cone::{Cone, Influence};
-use crate::events_by_time;
+use crate::causality::cone::{Cone, Influence};
+use crate::causality::events_by_time;
 
 /// The events causally between an operation's invocation and its response. Without a response, all events
 /// that could still lead to one.

@@ -16,6 +16,7 @@
 //!
 //! Positions are per-mille of the plot's width or height.
 
+pub mod answers;
 pub mod asked;
 mod availability;
 #[doc(hidden)]
@@ -37,7 +38,7 @@ pub mod study;
 
 use netsplit_checkers::history::{History, Time};
 use netsplit_checkers::measures::Stale;
-use netsplit_scenarios::judge;
+use netsplit_scenarios::registry::judge;
 use netsplit_sim::run::Run;
 use netsplit_sim::time::{SimDuration, SimTime};
 use netsplit_words::language;

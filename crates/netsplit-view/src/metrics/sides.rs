@@ -8,7 +8,8 @@ use netsplit_sim::intervention::Intervention;
 use netsplit_sim::run::Run;
 use netsplit_words::say;
 
-use crate::{format, graph, groups};
+use crate::format;
+use crate::stage::{graph, groups};
 
 /// A set of nodes that can reach each other, directly or indirectly.
 #[derive(Clone, Debug, PartialEq)]

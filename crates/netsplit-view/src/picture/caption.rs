@@ -3,12 +3,12 @@
 use netsplit_words::say;
 
 use crate::geometry::Point;
-use crate::layout::StageSize;
-use crate::path_data::num;
+use crate::stage::layout::StageSize;
+use crate::svg::path_data::num;
 
 use super::markup::{Anchor, Markup, Tag, path, rect, text};
-use super::measure::{self, Weight};
 use super::{Options, Role, Subject, Theme};
+use crate::svg::measure::{self, Weight};
 
 /// The caption's content besides title, seed, time and digest, which come from the run.
 #[derive(Clone, Debug, PartialEq, Eq)]

@@ -4,20 +4,19 @@ use netsplit_sim::describe::Tone;
 use netsplit_sim::run::Run;
 
 use crate::geometry::Point;
-use crate::layout::StageSize;
-use crate::node_picture;
 use crate::spacetime::draw::labels::{Letters, Row};
 use crate::spacetime::draw::pen::{Dash, Pen};
 use crate::spacetime::draw::place::{Place, TOP};
 use crate::spacetime::draw::{arrows, axis, bands, events, lanes};
 use crate::spacetime::{Reach, SpaceTime, Spacing, View, space_time};
+use crate::stage::layout::StageSize;
+use crate::stage::node_picture;
 use crate::timeline::Window;
 
-use super::legend;
 use super::markup::{Anchor, Markup, Tag, circle, rect, text};
-use super::measure::Weight;
 use super::pen::SvgPen;
-use super::{Options, Role, Subject};
+use super::{Options, Role, Subject, legend};
+use crate::svg::measure::Weight;
 
 /// The least space for the lane names.
 const HEADS: f64 = 74.0;
@@ -40,7 +39,7 @@ pub(super) fn draw(markup: &mut Markup, subject: &Subject<'_>, options: &Options
     let picture = picture(subject, options);
     let legend = if options.words { LEGEND } else { 0.0 };
     let height = size.height - legend;
-    let names = picture.lanes.iter().map(|lane| 42.0 + crate::path_data::text_width(&lane.name, 13.0));
+    let names = picture.lanes.iter().map(|lane| 42.0 + crate::svg::path_data::text_width(&lane.name, 13.0));
     let left = names.fold(HEADS, f64::max);
     let place = Place::new((size.width - left, height), picture.lanes.len());
     let pen = SvgPen::new(options.theme);

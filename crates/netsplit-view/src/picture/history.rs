@@ -4,7 +4,6 @@ use netsplit_checkers::history::Time;
 use netsplit_checkers::verdict::Consistency;
 use netsplit_words::say;
 
-use crate::drawing::element::element;
 use crate::drawing::history as drawn;
 use crate::geometry::Point;
 use crate::history::bars::BarPicture;
@@ -12,13 +11,14 @@ use crate::history::claims::{self, Standing as Claimed};
 use crate::history::coverage::Coverage;
 use crate::history::lanes::Lane;
 use crate::history::{self, HistoryPicture, Look};
-use crate::layout::StageSize;
+use crate::stage::layout::StageSize;
+use crate::svg::element::element;
 
 use super::judged::CheckedHistory;
 use super::markup::{Anchor, Markup, Tag, rect, text};
-use super::measure::Weight;
 use super::written::Writer;
 use super::{Options, Role, Subject, Theme};
+use crate::svg::measure::Weight;
 
 /// Space for the process names on the left.
 const GUTTER: f64 = 64.0;

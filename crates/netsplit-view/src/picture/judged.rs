@@ -4,12 +4,12 @@ use std::sync::Arc;
 
 use netsplit_checkers::search::{self, Budget};
 use netsplit_checkers::verdict::{Consistency, Verdict};
-use netsplit_scenarios::judge;
+use netsplit_scenarios::registry::judge;
 
 use crate::history::Account;
 use crate::history::claims::{self, Standing};
 use crate::history::coverage::Coverage;
-use crate::verdict::Chip;
+use crate::text::verdict::Chip;
 
 use super::Subject;
 

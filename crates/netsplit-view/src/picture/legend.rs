@@ -9,8 +9,8 @@ use crate::geometry::Point;
 use crate::stage::{self, LegendItem, LegendKind};
 
 use super::markup::{Anchor, Markup, circle, rect, text};
-use super::measure::{self, Weight};
 use super::{Role, Theme};
+use crate::svg::measure::{self, Weight};
 
 /// The font size.
 const SIZE: f64 = 11.5;

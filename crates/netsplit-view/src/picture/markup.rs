@@ -1,9 +1,9 @@
 //! Writing SVG: elements, attributes and text, with everything escaped.
 
 use crate::geometry::Point;
-use crate::path_data::{num, rotate, translate};
+use crate::svg::path_data::{num, rotate, translate};
 
-use super::measure::{self, Weight};
+use crate::svg::measure::{self, Weight};
 
 /// A start tag: an element's name and attributes.
 #[derive(Clone, Debug)]

@@ -16,7 +16,7 @@
 //!
 //! ```
 //! use netsplit_scenarios::{gallery, open::open};
-//! use netsplit_view::layout::StageSize;
+//! use netsplit_view::stage::layout::StageSize;
 //! use netsplit_view::picture::{Options, Subject, What, svg};
 //!
 //! let record = gallery::find(gallery::FIRST).expect("it is there").record().expect("it is sound");
@@ -28,29 +28,28 @@
 pub mod caption;
 mod diagram;
 mod history;
-pub mod ink;
 mod judged;
 mod legend;
 pub mod markup;
-pub mod measure;
 mod metrics;
 mod pen;
 mod stage;
 mod style;
 mod written;
 
-use netsplit_scenarios::run_record::RunRecord;
+use netsplit_scenarios::document::run_record::RunRecord;
 use netsplit_sim::run::Run;
 use netsplit_sim::time::{SimDuration, SimTime};
 
 use crate::geometry::Point;
-use crate::layout::{Layout, StageSize};
-use crate::scene::{Scene, sketches_of};
 use crate::spacetime::paging;
+use crate::stage::layout::{Layout, StageSize};
+use crate::stage::scene::{Scene, sketches_of};
 use crate::timeline::Window;
 
+pub use crate::svg::ink::{Role, Theme};
+pub use crate::svg::{ink, measure};
 pub use caption::Caption;
-pub use ink::{Role, Theme};
 use markup::{Markup, Tag, rect};
 
 /// The subject of an image: a run with its cursor, the record it was created from, and the layout.
@@ -93,7 +92,7 @@ impl<'a> Subject<'a> {
     /// The stage's scene in a box of this size.
     fn scene(&self, size: StageSize) -> Scene {
         let sketches = sketches_of(self.record, self.run);
-        crate::graph::fitted(self.run, Scene { layout: self.layout.clone(), sketches, size })
+        crate::stage::graph::fitted(self.run, Scene { layout: self.layout.clone(), sketches, size })
     }
 }
 
@@ -174,7 +173,8 @@ pub fn svg(subject: &Subject<'_>, what: What, options: &Options) -> String {
 }
 
 fn root(width: f64, height: f64) -> Tag {
-    let view = ["0 0 ", &crate::path_data::num(width), " ", &crate::path_data::num(height)].concat();
+    let view =
+        ["0 0 ", &crate::svg::path_data::num(width), " ", &crate::svg::path_data::num(height)].concat();
     let tag = Tag::new("svg").set("xmlns", "http://www.w3.org/2000/svg");
     let tag = tag.num("width", width).num("height", height).set("viewBox", &view);
     tag.set("role", "img").set("font-family", measure::SANS)

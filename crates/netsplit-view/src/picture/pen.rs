@@ -5,12 +5,12 @@ use std::cell::RefCell;
 use netsplit_sim::describe::Tone;
 
 use crate::geometry::Point;
-use crate::path_data::num;
 use crate::spacetime::draw::pen::{Dash, Pen};
+use crate::svg::path_data::num;
 
 use super::markup::{Anchor, Markup, Tag, path, rect, text};
-use super::measure::{self, Weight};
 use super::{Role, Theme};
+use crate::svg::measure::{self, Weight};
 
 /// The pen and its output.
 pub(super) struct SvgPen {

@@ -9,8 +9,8 @@ use std::collections::BTreeMap;
 use std::rc::Rc;
 use std::sync::OnceLock;
 
-use super::measure::MONO;
 use super::{Role, Theme};
+use crate::svg::measure::MONO;
 
 /// The page's style sheets for drawings.
 const SHEETS: [&str; 9] = [
@@ -153,7 +153,7 @@ fn pixels(value: &str) -> Option<String> {
         Some(rem) => number(rem)? * 16.0,
         None => number(value.strip_suffix("px")?)?,
     };
-    Some(crate::path_data::num(length))
+    Some(crate::svg::path_data::num(length))
 }
 
 /// Parses the rules of a style sheet that affect drawings.

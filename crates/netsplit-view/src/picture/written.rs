@@ -1,9 +1,9 @@
 //! Serializes the elements of a drawing with their styles inlined.
 
-use crate::drawing::{Content, Element};
 use crate::geometry::Point;
-use crate::layout::StageSize;
-use crate::path_data::{self, num};
+use crate::stage::layout::StageSize;
+use crate::svg::element::{Content, Element};
+use crate::svg::path_data::{self, num};
 
 use super::Theme;
 use super::markup::{Markup, Tag, path};

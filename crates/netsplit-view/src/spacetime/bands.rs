@@ -2,8 +2,8 @@
 
 use std::collections::BTreeSet;
 
-use netsplit_scenarios::run_record::Entry;
-use netsplit_scenarios::sketch::Sketch;
+use netsplit_scenarios::document::run_record::Entry;
+use netsplit_scenarios::document::sketch::Sketch;
 use netsplit_sim::fault::{self, Boundary, Fault};
 use netsplit_sim::id::{Link, NodeId, Step};
 use netsplit_sim::intervention::Intervention;
@@ -13,10 +13,9 @@ use netsplit_sim::time::SimTime;
 use super::VisibleRun;
 use super::lanes::Lanes;
 use super::scale::Scale;
-use crate::groups;
-use crate::layout::Layout;
+use crate::stage::layout::Layout;
+use crate::stage::{groups, wall};
 use crate::timeline::{self, BandKind};
-use crate::wall;
 
 /// The duration of a fault.
 #[derive(Clone, Debug, PartialEq)]

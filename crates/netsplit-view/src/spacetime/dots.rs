@@ -9,7 +9,7 @@ use netsplit_sim::run::Marked;
 use super::VisibleRun;
 use super::lanes::Lanes;
 use super::scale::Scale;
-use crate::events_by_time;
+use crate::causality::events_by_time;
 use crate::geometry::Point;
 use crate::timeline::gravity;
 

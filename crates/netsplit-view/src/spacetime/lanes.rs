@@ -10,7 +10,7 @@ use netsplit_words::say;
 use super::VisibleRun;
 use super::scale::Scale;
 use crate::format;
-use crate::node_picture::{self, Answer, RolePicture};
+use crate::stage::node_picture::{self, Answer, RolePicture};
 
 /// A participant's lane.
 #[derive(Clone, Debug, PartialEq)]
@@ -135,8 +135,8 @@ pub(super) fn lanes(shown: VisibleRun<'_>, scale: &Scale, order: &Lanes) -> Vec<
 fn lane(shown: VisibleRun<'_>, scale: &Scale, id: NodeId) -> Lane {
     let roles = roles(shown, scale, id);
     let operations = if id.is_client() { operations(shown, scale, id) } else { Vec::new() };
-    let accessible = crate::graph::named(shown.run, accessible(id, &roles, operations.len()));
-    Lane { id, name: crate::graph::named(shown.run, id.to_string()), roles, operations, accessible }
+    let accessible = crate::stage::graph::named(shown.run, accessible(id, &roles, operations.len()));
+    Lane { id, name: crate::stage::graph::named(shown.run, id.to_string()), roles, operations, accessible }
 }
 
 /// The roles that overlap the window.

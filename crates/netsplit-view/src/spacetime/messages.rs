@@ -10,7 +10,7 @@ use netsplit_sim::time::SimTime;
 use super::VisibleRun;
 use super::bands::Walls;
 use super::course::Course;
-use crate::events_by_time;
+use crate::causality::events_by_time;
 
 /// How far back from the window to search for send events. A message that was sent earlier and does not
 /// arrive in the window is not drawn.

@@ -30,16 +30,16 @@ pub mod words;
 
 use std::collections::BTreeSet;
 
-use netsplit_scenarios::run_record::Entry;
+use netsplit_scenarios::document::run_record::Entry;
 use netsplit_sim::event::Event;
 use netsplit_sim::history::Moment;
 use netsplit_sim::id::{NodeId, Step};
 use netsplit_sim::run::Run;
 use netsplit_words::say;
 
-use crate::events_by_time;
+use crate::causality::events_by_time;
 use crate::format;
-use crate::layout::Layout;
+use crate::stage::layout::Layout;
 use crate::timeline::{Tick, Window};
 
 use arrows::Arrow;
@@ -198,7 +198,7 @@ pub fn space_time(run: &dyn Run, view: &View, layout: &Layout, script: &[Entry])
     };
     SpaceTime {
         lanes: lanes::lanes(shown, &scale, &order),
-        hidden: order.hidden_words().map(|text| crate::graph::named(shown.run, text)),
+        hidden: order.hidden_words().map(|text| crate::stage::graph::named(shown.run, text)),
         ticks: scale.ticks(),
         breaks: scale.breaks(),
         bands: bands::bands(shown, &scale, &order),

@@ -6,7 +6,7 @@ use netsplit_sim::id::{NodeId, Step, Topology};
 use netsplit_sim::time::{SimDuration, SimTime};
 
 use super::{Spacing, VisibleRun};
-use crate::events_by_time;
+use crate::causality::events_by_time;
 use crate::timeline::{self, Tick, Window};
 
 /// The mapping from time to position. An earlier time never maps farther right.

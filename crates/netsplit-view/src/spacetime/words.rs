@@ -11,8 +11,8 @@ use super::course::End;
 use super::dots::MarkDot;
 use super::hit::Target;
 use crate::format;
-use crate::graph;
-use crate::sentence;
+use crate::stage::graph;
+use crate::text::sentence;
 
 /// Describes the element under the pointer; `None` if it no longer exists.
 pub fn target(run: &dyn Run, picture: &SpaceTime, target: Target) -> Option<String> {

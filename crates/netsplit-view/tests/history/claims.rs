@@ -4,10 +4,10 @@ use std::sync::Arc;
 
 use netsplit_checkers::search::{Budget, judge};
 use netsplit_checkers::verdict::Consistency;
+use netsplit_scenarios::document::run_record::Entry;
 use netsplit_scenarios::gallery;
-use netsplit_scenarios::judge as judging;
 use netsplit_scenarios::open::open;
-use netsplit_scenarios::run_record::Entry;
+use netsplit_scenarios::registry::judge as judging;
 use netsplit_sim::describe::ParamValue;
 use netsplit_sim::id::{Link, NodeId, WallId};
 use netsplit_sim::intervention::Intervention;
@@ -16,7 +16,7 @@ use netsplit_sim::time::SimTime;
 use netsplit_view::history::Account;
 use netsplit_view::history::claims::{Standing, claims};
 use netsplit_view::history::losses::Losses;
-use netsplit_view::verdict::{Chip, Mood};
+use netsplit_view::text::verdict::{Chip, Mood};
 
 const RAISED: SimTime = SimTime::from_millis(500);
 const GONE: SimTime = SimTime::from_millis(3_000);

@@ -4,9 +4,9 @@ use std::sync::Arc;
 
 use netsplit_checkers::history::Time;
 use netsplit_checkers::measures::Quantile;
+use netsplit_scenarios::document::run_record::RunRecord;
 use netsplit_scenarios::measure::{Measurements, Period, Selection};
 use netsplit_scenarios::open::open;
-use netsplit_scenarios::run_record::RunRecord;
 use netsplit_sim::run::Run;
 use netsplit_sim::time::SimTime;
 use netsplit_view::history::coverage::{Coverage, early_verdict};
@@ -15,7 +15,7 @@ use netsplit_view::metrics::charts::{Charts, charts};
 use netsplit_view::metrics::overview::{Overview, overview};
 use netsplit_view::metrics::{Measured, load};
 use netsplit_view::picture::{Options, Subject, What, svg};
-use netsplit_view::verdict::{Mood, chips};
+use netsplit_view::text::verdict::{Mood, chips};
 
 /// Seven requests a second at a server that is 70 % busy and pauses from 40 to 45 s. It never recovers.
 const STORM: &str = include_str!("retry_storm.json");

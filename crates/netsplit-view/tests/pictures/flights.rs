@@ -6,10 +6,10 @@ use netsplit_sim::id::MessageId;
 use netsplit_sim::intervention::Intervention;
 use netsplit_sim::run::{FlightView, Run};
 use netsplit_sim::time::SimTime;
-use netsplit_view::flights::{Dot, DotLook, Flights, Motion, dot_at};
 use netsplit_view::geometry::Point;
-use netsplit_view::retiming::{Retiming, retiming};
-use netsplit_view::wall;
+use netsplit_view::stage::flights::{Dot, DotLook, Flights, Motion, dot_at};
+use netsplit_view::stage::retiming::{Retiming, retiming};
+use netsplit_view::stage::wall;
 
 use super::stories::{self, Story};
 

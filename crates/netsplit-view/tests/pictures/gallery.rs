@@ -5,13 +5,12 @@ use netsplit_scenarios::open::open;
 use netsplit_sim::id::Step;
 use netsplit_sim::intervention::Intervention;
 use netsplit_sim::run::Run;
-use netsplit_view::describe_state::{describe_state, narration};
-use netsplit_view::layout::{Layout, StageSize};
-use netsplit_view::scene::{Scene, sketches_at};
-use netsplit_view::sentence::{Filter, event_lines};
-use netsplit_view::stage::stage;
-use netsplit_view::verdict::{Mood, chips};
-use netsplit_view::wall;
+use netsplit_view::panels::describe_state::{describe_state, narration};
+use netsplit_view::stage::layout::{Layout, StageSize};
+use netsplit_view::stage::scene::{Scene, sketches_at};
+use netsplit_view::stage::{stage, wall};
+use netsplit_view::text::sentence::{Filter, event_lines};
+use netsplit_view::text::verdict::{Mood, chips};
 
 /// A scenario advanced to a percentage of its length.
 fn at(item: &GalleryItem, percent: u64) -> (Box<dyn Run>, Scene) {

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeSet;
 
-use netsplit_view::flights::{Flights, Motion};
+use netsplit_view::stage::flights::{Flights, Motion};
 use netsplit_view::stage::stage;
 
 use super::stories::{Story, of_gallery};

@@ -3,9 +3,9 @@
 use netsplit_scenarios::expect::field;
 use netsplit_sim::describe::Mark;
 use netsplit_sim::id::NodeId;
-use netsplit_view::log_markers::{LogMarkers, MarkerKind};
-use netsplit_view::log_table::{list_names, list_table};
-use netsplit_view::node_picture::{StorePicture, node};
+use netsplit_view::panels::log_markers::{LogMarkers, MarkerKind};
+use netsplit_view::panels::log_table::{list_names, list_table};
+use netsplit_view::stage::node_picture::{StorePicture, node};
 
 use super::stories;
 

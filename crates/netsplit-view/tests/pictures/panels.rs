@@ -4,11 +4,11 @@ use expect_test::expect_file;
 use netsplit_sim::describe::Mark;
 use netsplit_sim::id::{Link, NodeId};
 use netsplit_sim::intervention::{CrashKind, Intervention};
-use netsplit_view::inspector::{Inspector, Selection, inspect};
-use netsplit_view::log_table::log_table;
-use netsplit_view::menu::{Action, Menu, menu};
-use netsplit_view::script::script;
-use netsplit_view::sentence::{Filter, count, event_lines};
+use netsplit_view::panels::inspector::{Inspector, Selection, inspect};
+use netsplit_view::panels::log_table::log_table;
+use netsplit_view::panels::menu::{Action, Menu, menu};
+use netsplit_view::text::script::script;
+use netsplit_view::text::sentence::{Filter, count, event_lines};
 use netsplit_view::timeline::{Window, timeline};
 
 use super::stories::{self, Story};
@@ -98,7 +98,7 @@ fn what_had_no_effect_makes_no_band_and_says_why() {
 }
 
 fn items(menu: &Menu) -> Vec<String> {
-    let item = |item: &netsplit_view::menu::Item| {
+    let item = |item: &netsplit_view::panels::menu::Item| {
         format!("{} ({}) {}", item.label, item.key, item.disabled.as_deref().unwrap_or(""))
     };
     menu.groups.iter().flatten().map(item).collect()
@@ -165,7 +165,7 @@ fn a_node_put_on_the_other_side_is_on_the_other_side() {
     if let Some(sketch) = sketch {
         story.scene.sketches.insert(after.0, sketch);
         assert_eq!(
-            netsplit_view::wall::cuts(
+            netsplit_view::stage::wall::cuts(
                 &story.scene.sketches[&after.0],
                 &story.scene.layout,
                 story.run.topology()

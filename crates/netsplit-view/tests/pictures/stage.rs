@@ -4,13 +4,13 @@ use expect_test::expect_file;
 use netsplit_sim::describe::Mark;
 use netsplit_sim::id::{NodeId, TimerName};
 use netsplit_sim::intervention::{CrashKind, Intervention};
-use netsplit_view::describe_state::{describe_state, narration};
 use netsplit_view::geometry::Point;
-use netsplit_view::node_picture::StorePicture;
-use netsplit_view::sentence::headline;
-use netsplit_view::stage::{StagePicture, legend_so_far, stage, stage_after};
-use netsplit_view::verdict;
-use netsplit_view::{inspector, wall, wall_picture};
+use netsplit_view::panels::describe_state::{describe_state, narration};
+use netsplit_view::panels::inspector;
+use netsplit_view::stage::node_picture::StorePicture;
+use netsplit_view::stage::{StagePicture, legend_so_far, stage, stage_after, wall, wall_picture};
+use netsplit_view::text::sentence::headline;
+use netsplit_view::text::verdict;
 
 use super::stories::{self, Story};
 
@@ -73,7 +73,7 @@ fn store(store: &StorePicture) -> String {
     match store {
         StorePicture::Nothing => "-".to_owned(),
         StorePicture::Log { earlier, cells } => {
-            let cell = |cell: &netsplit_view::node_picture::CellPicture| {
+            let cell = |cell: &netsplit_view::stage::node_picture::CellPicture| {
                 let (open, close) = if cell.settled { ('[', ']') } else { ('(', ')') };
                 format!("{open}{}{}{close}", cell.label, cell.epoch)
             };

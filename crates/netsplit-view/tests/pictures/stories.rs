@@ -2,10 +2,10 @@
 
 use std::collections::BTreeSet;
 
+use netsplit_scenarios::document::run_record::RunRecord;
+use netsplit_scenarios::document::sketch::Sketch;
 use netsplit_scenarios::gallery::find;
 use netsplit_scenarios::open::open;
-use netsplit_scenarios::run_record::RunRecord;
-use netsplit_scenarios::sketch::Sketch;
 use netsplit_sim::describe::Mark;
 use netsplit_sim::history::Operation;
 use netsplit_sim::id::{Link, NodeId, WallId};
@@ -13,9 +13,9 @@ use netsplit_sim::intervention::Intervention;
 use netsplit_sim::run::Run;
 use netsplit_sim::time::SimDuration;
 use netsplit_view::geometry::Point;
-use netsplit_view::layout::{Layout, StageSize};
-use netsplit_view::scene::{Scene, Sketches};
-use netsplit_view::wall;
+use netsplit_view::stage::layout::{Layout, StageSize};
+use netsplit_view::stage::scene::{Scene, Sketches};
+use netsplit_view::stage::wall;
 
 /// A run and its scene.
 pub struct Story {

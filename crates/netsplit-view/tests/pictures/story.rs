@@ -1,13 +1,13 @@
 //! The story of a failing run.
 
+use netsplit_scenarios::document::run_record::RunRecord;
 use netsplit_scenarios::open::open;
-use netsplit_scenarios::run_record::RunRecord;
 use netsplit_sim::describe::Mark;
 use netsplit_sim::id::{Link, MessageId, NodeId};
 use netsplit_sim::intervention::{CrashKind, Intervention};
 use netsplit_sim::run::Run;
 use netsplit_sim::time::SimTime;
-use netsplit_view::story::story;
+use netsplit_view::causality::story::story;
 
 use super::stories;
 

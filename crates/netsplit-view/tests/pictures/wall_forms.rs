@@ -4,10 +4,10 @@ use std::collections::BTreeMap;
 
 use netsplit_sim::id::{NodeId, WallId};
 use netsplit_sim::intervention::Intervention;
-use netsplit_view::board::Board;
 use netsplit_view::geometry::{Point, distance_to_path, first_meeting};
-use netsplit_view::groups::sketch_for_groups;
-use netsplit_view::{stage, wall_form};
+use netsplit_view::stage::board::Board;
+use netsplit_view::stage::groups::sketch_for_groups;
+use netsplit_view::stage::{self, wall_form};
 
 use super::stories::{Story, beginning};
 

@@ -8,8 +8,8 @@ use netsplit_sim::event::EventKind;
 use netsplit_sim::id::{NodeId, Step};
 use netsplit_sim::run::Run;
 use netsplit_sim::time::SimTime;
-use netsplit_view::inspector::Selection;
-use netsplit_view::why::{Offer, Why, WhySubject, offered, told, why};
+use netsplit_view::panels::inspector::Selection;
+use netsplit_view::panels::why::{Offer, Why, WhySubject, offered, told, why};
 
 use super::stories;
 

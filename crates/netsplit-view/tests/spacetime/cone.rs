@@ -8,7 +8,7 @@ use netsplit_seeds::sample;
 use netsplit_sim::event::{Arrival, Event, EventKind};
 use netsplit_sim::id::{NodeId, Step};
 use netsplit_sim::run::Run;
-use netsplit_view::cone::{Cone, Influence, Knowledge};
+use netsplit_view::causality::cone::{Cone, Influence, Knowledge};
 
 use super::told::gallery_story;
 

@@ -1,14 +1,14 @@
 //! Where two runs diverge.
 
 use expect_test::expect;
+use netsplit_scenarios::document::run_record::RunRecord;
 use netsplit_scenarios::gallery;
 use netsplit_scenarios::open::open;
-use netsplit_scenarios::run_record::RunRecord;
 use netsplit_sim::id::{MessageId, NodeId};
 use netsplit_sim::intervention::{CrashKind, Intervention};
 use netsplit_sim::run::Run;
 use netsplit_sim::time::{SimDuration, SimTime};
-use netsplit_view::divergence::{Comparison, Named, compare};
+use netsplit_view::causality::divergence::{Comparison, Named, compare};
 
 use super::told::gallery_story;
 

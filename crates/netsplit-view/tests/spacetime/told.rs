@@ -2,17 +2,17 @@
 
 use std::collections::BTreeSet;
 
+use netsplit_scenarios::document::run_record::Entry;
 use netsplit_scenarios::gallery;
 use netsplit_scenarios::open::open;
-use netsplit_scenarios::run_record::Entry;
 use netsplit_sim::event::Fate;
 use netsplit_sim::id::{Link, MessageId, NodeId, WallId};
 use netsplit_sim::intervention::{CrashKind, Intervention};
 use netsplit_sim::network::UnderWay;
 use netsplit_sim::run::{Limits, Run};
 use netsplit_sim::time::{SimDuration, SimTime};
-use netsplit_view::layout::Layout;
 use netsplit_view::spacetime::{SpaceTime, View, space_time};
+use netsplit_view::stage::layout::Layout;
 use netsplit_view::timeline::Window;
 
 /// A gallery scenario, played to its end, with the cursor moved back to `cursor`.

@@ -1,14 +1,14 @@
 //! Standalone images of real runs.
 
 use expect_test::expect_file;
+use netsplit_scenarios::document::run_record::RunRecord;
 use netsplit_scenarios::gallery::{self, gallery};
 use netsplit_scenarios::open::open;
-use netsplit_scenarios::run_record::RunRecord;
 use netsplit_seeds::sample;
 use netsplit_sim::run::Run;
 use netsplit_sim::time::SimTime;
-use netsplit_view::layout::StageSize;
 use netsplit_view::picture::{Caption, Options, Subject, Theme, What, caption, svg};
+use netsplit_view::stage::layout::StageSize;
 
 const ALL: [What; 4] = [What::Stage, What::Diagram, What::History, What::Metrics];
 

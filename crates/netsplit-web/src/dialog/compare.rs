@@ -1,21 +1,19 @@
 //! Choosing a run to compare with: the same run with one change, another scenario, or a branch.
 
-use netsplit_scenarios::alternatives::failures_and_cures;
+use netsplit_scenarios::edit::alternatives::failures_and_cures;
 use netsplit_scenarios::gallery::{GalleryItem, gallery};
-use netsplit_scenarios::labels::label;
+use netsplit_scenarios::registry::labels::label;
 use netsplit_sim::describe::{ParamKind, ParamValue};
 use netsplit_words::say;
 use wasm_bindgen::JsCast;
 use web_sys::{Element, HtmlInputElement, HtmlSelectElement};
 use yew::prelude::{Callback, Event, Html, Properties, SubmitEvent, TargetCast, component, html};
 
-use crate::browser;
-use crate::decimal;
-use crate::language;
-use crate::model::{CompareWith, Model};
-use crate::msg::Msg;
-use crate::parameter;
-use crate::stage_contract::AppHandle;
+use crate::browser::{self, language};
+use crate::state::model::{CompareWith, Model};
+use crate::state::msg::Msg;
+use crate::state::stage_contract::AppHandle;
+use crate::state::{decimal, parameter};
 
 /// The properties of the dialog.
 #[derive(Clone, PartialEq, Properties)]

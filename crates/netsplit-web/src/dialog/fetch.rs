@@ -4,10 +4,10 @@ use netsplit_words::say;
 use yew::prelude::{Callback, Html, html};
 
 use crate::browser;
-use crate::button::{ButtonStyle, button};
-use crate::msg::Msg;
-use crate::opening;
-use crate::stage_contract::AppHandle;
+use crate::files::opening;
+use crate::state::msg::Msg;
+use crate::state::stage_contract::AppHandle;
+use crate::widgets::button::{ButtonStyle, button};
 
 /// Asks for confirmation before fetching a file. The URL comes from a link, so it is untrusted until shown to the user.
 pub(super) fn fetch(app: &AppHandle, address: &str, fragment: &str) -> Html {

@@ -9,18 +9,18 @@ mod paste;
 pub(crate) mod share;
 mod system;
 
-use netsplit_scenarios::needs;
+use netsplit_scenarios::input::needs;
 use netsplit_words::say;
 use yew::prelude::{Html, html};
 
-use crate::loading::{self, need};
-use crate::metrics::StalenessDialog;
-use crate::model::{Model, Ui};
-use crate::msg::Dialog;
-use crate::notices::awaited;
+use crate::browser::loading::{self, need};
+use crate::panel::metrics::StalenessDialog;
 use crate::parts::{ANALYSIS, DIALOGS, LESSONS};
 use crate::stage::{EditedWall, PartitionDialog};
-use crate::stage_contract::AppHandle;
+use crate::state::model::{Model, Ui};
+use crate::state::msg::Dialog;
+use crate::state::stage_contract::AppHandle;
+use crate::widgets::notices::awaited;
 
 use gallery::Gallery;
 use modal::modal;

@@ -6,10 +6,10 @@ use wasm_bindgen::JsCast;
 use web_sys::Element;
 use yew::prelude::{Callback, Event, Html, MouseEvent, classes, html};
 
-use crate::button::icon_button;
-use crate::icon::Icon;
-use crate::msg::Msg;
-use crate::stage_contract::AppHandle;
+use crate::state::msg::Msg;
+use crate::state::stage_contract::AppHandle;
+use crate::widgets::button::icon_button;
+use crate::widgets::icon::Icon;
 
 /// A dialog. `name` is its key, so that an open dialog's element is never reused for another dialog.
 pub(super) fn modal(app: &AppHandle, name: &'static str, title: &'static str, content: Html) -> Html {

@@ -5,9 +5,9 @@ use wasm_bindgen::JsCast;
 use web_sys::{Element, HtmlInputElement, HtmlTextAreaElement};
 use yew::prelude::{Callback, Event, Html, SubmitEvent, TargetCast, html};
 
-use crate::msg::Msg;
-use crate::opening;
-use crate::stage_contract::AppHandle;
+use crate::files::opening;
+use crate::state::msg::Msg;
+use crate::state::stage_contract::AppHandle;
 
 /// The form for opening shared content.
 pub(super) fn paste(app: &AppHandle) -> Html {

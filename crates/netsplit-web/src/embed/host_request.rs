@@ -3,8 +3,8 @@
 use netsplit_words::say;
 use serde_json::Value;
 
-use crate::options::Theme;
-use crate::options::choice::Named;
+use crate::state::options::Theme;
+use crate::state::options::choice::Named;
 
 /// A request from the host.
 #[derive(Clone, Debug, PartialEq)]

@@ -11,12 +11,11 @@ use super::observers::{HeightObserver, VisibilityObserver};
 use super::reported_state::{ReportedState, score};
 use super::run_command::run_command;
 use super::state::{fragment, state};
-use crate::browser;
-use crate::delayed_task::DelayedTask;
-use crate::frame;
-use crate::model::{Effects, Model, needs_to_open};
-use crate::msg::{Msg, Origin};
+use crate::browser::delayed_task::DelayedTask;
+use crate::browser::{self, frame};
 use crate::parts::ANALYSIS;
+use crate::state::model::{Effects, Model, needs_to_open};
+use crate::state::msg::{Msg, Origin};
 
 /// An event for the session.
 pub enum HostSessionEvent {

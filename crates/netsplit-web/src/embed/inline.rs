@@ -1,6 +1,6 @@
 //! A scenario embedded in the page itself, for `srcdoc` iframes and files, which have no fragment.
 
-use crate::{address, browser};
+use crate::browser::{self, address};
 
 /// The document embedded in this page, and the query that goes with it.
 pub struct Inline {

@@ -5,8 +5,8 @@ use web_sys::{HtmlElement, KeyboardEvent};
 
 use super::host::Host;
 use crate::browser;
-use crate::msg::Tool;
-use crate::stage_contract::AppHandle;
+use crate::state::msg::Tool;
+use crate::state::stage_contract::AppHandle;
 
 /// Gives the focus back to the host on Esc, unless Esc has another meaning here. Returns whether it did.
 pub fn leave(app: &AppHandle, event: &KeyboardEvent) -> bool {

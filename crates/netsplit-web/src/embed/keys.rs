@@ -6,7 +6,7 @@ use web_sys::{Element, KeyboardEvent};
 
 use super::host::Host;
 use super::host_event::Key;
-use crate::stage_contract::AppHandle;
+use crate::state::stage_contract::AppHandle;
 
 /// Elements in which the browser handles keys itself, for typing, choosing, and scrolling in panels.
 const USES_ALL: &str =

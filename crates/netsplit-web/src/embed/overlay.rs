@@ -6,11 +6,11 @@ use wasm_bindgen::JsCast;
 use web_sys::HtmlAnchorElement;
 use yew::prelude::{Callback, Html, MouseEvent, html};
 
-use crate::address;
-use crate::button::{ButtonStyle, button};
-use crate::model::{Model, Prediction};
-use crate::msg::Msg;
-use crate::stage_contract::AppHandle;
+use crate::browser::address;
+use crate::state::model::{Model, Prediction};
+use crate::state::msg::Msg;
+use crate::state::stage_contract::AppHandle;
+use crate::widgets::button::{ButtonStyle, button};
 
 /// The overlays in a corner of the stage, if any.
 pub fn corner(app: &AppHandle, model: &Model) -> Html {

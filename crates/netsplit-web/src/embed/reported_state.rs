@@ -4,9 +4,9 @@ use netsplit_words::say;
 
 use super::host_event::{HostEvent, Verb};
 use super::state::state;
-use crate::model::teaching::learning::Learning;
-use crate::model::{Model, NoticeTone, Prediction};
-use crate::stage_contract::Side;
+use crate::state::model::teaching::learning::Learning;
+use crate::state::model::{Model, NoticeTone, Prediction};
+use crate::state::stage_contract::Side;
 
 /// The state last reported to the host.
 #[derive(Clone, Debug, PartialEq)]

@@ -8,12 +8,12 @@ use serde_json::{Value, json};
 
 use super::host_request::HostCommand;
 use super::state::state;
-use crate::model::{Effects, Model};
-use crate::msg::{Msg, Origin};
-use crate::options;
 use crate::parts::ANALYSIS;
-use crate::playback::Drive;
-use crate::stage_contract::Side;
+use crate::state::model::{Effects, Model};
+use crate::state::msg::{Msg, Origin};
+use crate::state::options;
+use crate::state::playback::Drive;
+use crate::state::stage_contract::Side;
 
 /// A host may request a distant seek while the page is not visible, so the seek runs synchronously, in at
 /// most this many slices: about two seconds.

@@ -2,8 +2,8 @@
 
 use serde_json::{Value, json};
 
-use crate::model::Model;
-use crate::stage_contract::Side;
+use crate::state::model::Model;
+use crate::state::stage_contract::Side;
 
 /// The current state of the run.
 pub fn state(model: &Model) -> Value {

@@ -4,11 +4,11 @@ use netsplit_words::say;
 use yew::prelude::{Html, html};
 
 use super::DetailsProps;
-use crate::button::ButtonStyle;
-use crate::icon::Icon;
-use crate::model::Model;
-use crate::msg::{Choices, Msg, Panel};
-use crate::options::Controls;
+use crate::state::model::Model;
+use crate::state::msg::{Choices, Msg, Panel};
+use crate::state::options::Controls;
+use crate::widgets::button::ButtonStyle;
+use crate::widgets::icon::Icon;
 
 /// The buttons for the panel that is shown.
 pub(super) fn buttons(props: &DetailsProps, shown: Panel) -> Html {

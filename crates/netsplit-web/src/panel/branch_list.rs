@@ -4,11 +4,11 @@ use netsplit_words::say;
 use web_sys::{Event, HtmlInputElement};
 use yew::prelude::{Callback, Html, TargetCast, html};
 
-use crate::button::icon_button;
-use crate::icon::Icon;
-use crate::msg::Msg;
-use crate::session::{Branch, Session};
-use crate::stage_contract::AppHandle;
+use crate::state::msg::Msg;
+use crate::state::session::{Branch, Session};
+use crate::state::stage_contract::AppHandle;
+use crate::widgets::button::icon_button;
+use crate::widgets::icon::Icon;
 
 /// Renders the branches; empty while there is only one.
 pub(super) fn branch_list(app: &AppHandle, session: &Session) -> Html {

@@ -8,11 +8,11 @@ use yew::prelude::{Callback, Html, KeyboardEvent, PointerEvent, html};
 use super::tabs::tabs;
 use super::{BELOW, DetailsProps, actions, content};
 use crate::browser;
-use crate::button::icon_button;
-use crate::icon::Icon;
-use crate::msg::{Choices, Msg, Panel};
 use crate::parts::ANALYSIS;
-use crate::stage_contract::AppHandle;
+use crate::state::msg::{Choices, Msg, Panel};
+use crate::state::stage_contract::AppHandle;
+use crate::widgets::button::icon_button;
+use crate::widgets::icon::Icon;
 
 /// Minimum and maximum height of an open drawer, in pixels; the stage gets the rest.
 const HEIGHTS: (i32, i32) = (110, 520);

@@ -1,18 +1,18 @@
 //! Events: one plain sentence per event with its section, newest first. Clicking an event seeks to it.
 
 use netsplit_sim::id::NodeId;
-use netsplit_view::cone::Influence;
+use netsplit_view::causality::cone::Influence;
 use netsplit_view::format;
-use netsplit_view::sentence::{EventLine, Filter, count, event_lines};
-use netsplit_view::why::{Offer, WhySubject};
+use netsplit_view::panels::why::{Offer, WhySubject};
+use netsplit_view::text::sentence::{EventLine, Filter, count, event_lines};
 use netsplit_words::say;
 use web_sys::HtmlSelectElement;
 use yew::prelude::{Callback, Event, Html, TargetCast, classes, html};
 
 use super::DetailsProps;
-use crate::button::{ButtonStyle, button};
-use crate::model::causal_filter::CausalFilter;
-use crate::msg::{Choices, Msg, Selection};
+use crate::state::model::ui::causal_filter::CausalFilter;
+use crate::state::msg::{Choices, Msg, Selection};
+use crate::widgets::button::{ButtonStyle, button};
 
 /// Events.
 pub(crate) fn events(props: &DetailsProps) -> Html {
@@ -22,7 +22,7 @@ pub(crate) fn events(props: &DetailsProps) -> Html {
         let lines = event_lines(run, filter, limit);
         let total = count(run, filter);
         // Booting is not an event, but a script may print in it.
-        let at_start = netsplit_scenarios::code::printed(run, netsplit_sim::id::Step(0));
+        let at_start = netsplit_scenarios::edit::code::printed(run, netsplit_sim::id::Step(0));
         let causal = CausalFilter::of(run, &props.diagram, props.selection);
         let lies = |step| causal.as_ref().map(|causal| causal_label(causal, causal.step(run, step)));
         let more = Msg::Choose(Choices { events: limit * 2, ..props.choices });
@@ -34,7 +34,7 @@ pub(crate) fn events(props: &DetailsProps) -> Html {
                         <select class="field" onchange={filtered(props)}>
                             <option value="notable" selected={filter == Filter::Notable}>{ say!("notable events") }</option>
                             <option value="all" selected={filter == Filter::All}>{ say!("every event") }</option>
-                            { for run.topology().everyone().map(|id| at_node(id, netsplit_view::graph::named(run, id.to_string()), filter)) }
+                            { for run.topology().everyone().map(|id| at_node(id, netsplit_view::stage::graph::named(run, id.to_string()), filter)) }
                         </select>
                     </label>
                     <span class="soft">{ say!("{count, plural, one {# event} other {# events}}", count = format::grouped(total as u64)) }</span>

@@ -1,20 +1,20 @@
 //! The inspector: all details of the selection, with the last event's changes underlined.
 
-use netsplit_view::inspector::{FieldPicture, TablePicture, inspect};
-use netsplit_view::layout::StageSize;
-use netsplit_view::source_link;
-use netsplit_view::why::offered;
+use netsplit_view::panels::inspector::{FieldPicture, TablePicture, inspect};
+use netsplit_view::panels::why::offered;
+use netsplit_view::stage::layout::StageSize;
+use netsplit_view::text::source_link;
 use netsplit_words::say;
 use yew::prelude::{Html, classes, html};
 
 use super::DetailsProps;
 use super::why::questions;
-use crate::button::{ButtonStyle, button};
-use crate::language;
-use crate::loading::need;
-use crate::msg::{Msg, Selection};
+use crate::browser::language;
+use crate::browser::loading::need;
 use crate::parts::ANALYSIS;
-use crate::session::Session;
+use crate::state::msg::{Msg, Selection};
+use crate::state::session::Session;
+use crate::widgets::button::{ButtonStyle, button};
 
 /// Renders the inspector, or the scenario's summary while nothing is selected.
 pub(crate) fn inspector(props: &DetailsProps) -> Html {

@@ -1,16 +1,16 @@
 //! The log table: entries aligned by index across nodes, with positions marked in place.
 
-use netsplit_view::log_markers::LogMarkers;
-use netsplit_view::log_table::{LogRow, LogTable, list_names, list_table};
-use netsplit_view::node_picture::CellPicture;
+use netsplit_view::panels::log_markers::LogMarkers;
+use netsplit_view::panels::log_table::{LogRow, LogTable, list_names, list_table};
+use netsplit_view::stage::node_picture::CellPicture;
 use netsplit_words::say;
 use yew::prelude::{Html, classes, html};
 
 use super::log_legend::{legend, marker};
 use super::{DetailsProps, store};
-use crate::button::{ButtonStyle, button};
-use crate::msg::{Choices, Msg, Selection};
-use crate::tone;
+use crate::state::msg::{Choices, Msg, Selection};
+use crate::widgets::button::{ButtonStyle, button};
+use crate::widgets::tone;
 
 /// Number of entries shown side by side for a log of this length: longer numbers need wider columns.
 const fn width(last: u64) -> u64 {

@@ -1,7 +1,7 @@
 //! The markers below the entries of a log, and the legend that explains markers and entries.
 
-use netsplit_view::log_markers::{LogMarkers, Marker};
-use netsplit_view::log_table::LogTable;
+use netsplit_view::panels::log_markers::{LogMarkers, Marker};
+use netsplit_view::panels::log_table::LogTable;
 use netsplit_words::say;
 use yew::prelude::{Html, classes, html};
 

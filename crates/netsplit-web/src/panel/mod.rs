@@ -8,41 +8,41 @@ mod branch_list;
 pub(crate) mod code;
 mod drawer;
 pub(crate) mod events;
-mod fault_rules;
+pub mod faults;
+pub mod find;
+pub mod history;
 pub(crate) mod inspector;
-mod line_form;
+pub mod lesson;
 pub(crate) mod log;
 mod log_legend;
-mod more_faults;
+pub mod metrics;
 mod param_fields;
-mod random_faults;
-mod script;
 mod settings;
+pub mod spacetime;
 mod store;
 mod system_model;
 mod tabs;
-mod what_form;
-mod what_typed;
+pub(crate) mod trace;
 pub(crate) mod why;
 
 use netsplit_words::say;
 use yew::prelude::{Html, Properties, classes, component, html};
 
-use crate::button::icon_button;
-use crate::frame_schedule::PartRevisions;
-use crate::history::HistoryPanel;
-use crate::icon::Icon;
-use crate::lesson::panel::LessonPanel;
-use crate::loading::need;
-use crate::metrics::{ChartsPanel, MetricsPanel};
-use crate::model::Model;
-use crate::model::diagram::Diagram;
-use crate::model::history_view::HistoryViewState;
-use crate::msg::{Choices, Dialog, Msg, Panel, Selection};
-use crate::options::Panels;
+use self::history::HistoryPanel;
+use self::lesson::panel::LessonPanel;
+use self::metrics::{ChartsPanel, MetricsPanel};
+use self::spacetime::SpaceTimePanel;
+use crate::browser::frame_schedule::PartRevisions;
+use crate::browser::loading::need;
 use crate::parts::{ANALYSIS, CONTROLS, LESSONS};
-use crate::spacetime::{self, SpaceTimePanel};
-use crate::stage_contract::AppHandle;
+use crate::state::model::Model;
+use crate::state::model::ui::diagram::Diagram;
+use crate::state::model::ui::history_view::HistoryViewState;
+use crate::state::msg::{Choices, Dialog, Msg, Panel, Selection};
+use crate::state::options::Panels;
+use crate::state::stage_contract::AppHandle;
+use crate::widgets::button::icon_button;
+use crate::widgets::icon::Icon;
 
 use settings::SettingsPanel;
 use tabs::tabs;
@@ -271,7 +271,7 @@ pub(crate) fn settings(props: &DetailsProps) -> Html {
 }
 
 pub(crate) fn faults(props: &DetailsProps) -> Html {
-    script::script(&props.app)
+    faults::script::script(&props.app)
 }
 
 /// The diagram. Its tools are above it in the sheet, and beside the tabs in the drawer.

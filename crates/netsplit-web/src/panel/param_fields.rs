@@ -1,17 +1,17 @@
 //! The fields for a protocol's parameters in the settings.
 
-use netsplit_scenarios::labels::label;
+use netsplit_scenarios::registry::labels::label;
 use netsplit_sim::describe::{Param, ParamKind, ParamValue};
 use netsplit_words::say;
 use web_sys::{HtmlInputElement, HtmlSelectElement};
 use yew::prelude::{Callback, Event, Html, TargetCast, html};
 
-use crate::decimal::format_decimal;
-use crate::model::Model;
-use crate::model::param_form::{FieldEntry, ParamForm, range};
-use crate::options::locks::Allowed;
-use crate::parameter::{self, MILLIS};
-use crate::stage_contract::AppHandle;
+use crate::state::decimal::format_decimal;
+use crate::state::model::Model;
+use crate::state::model::param_form::{FieldEntry, ParamForm, range};
+use crate::state::options::locks::Allowed;
+use crate::state::parameter::{self, MILLIS};
+use crate::state::stage_contract::AppHandle;
 
 /// One parameter's field.
 struct Field<'a> {

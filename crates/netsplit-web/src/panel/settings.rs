@@ -1,6 +1,6 @@
 //! Settings: a form generated from the protocol's own descriptions. Every change restarts the run.
 
-use netsplit_scenarios::code;
+use netsplit_scenarios::edit::code;
 use netsplit_sim::describe::Flaw;
 use netsplit_words::say;
 use web_sys::{HtmlInputElement, HtmlSelectElement};
@@ -8,13 +8,13 @@ use yew::prelude::{Callback, Event, Html, Properties, TargetCast, component, htm
 
 use super::param_fields::{self, setting};
 use super::{about, system_model};
-use crate::actions::language_switch;
-use crate::button::{ButtonStyle, button};
-use crate::language;
-use crate::model::param_form::ParamForm;
-use crate::msg::{Dialog, Msg, SystemPart};
-use crate::options::Lock;
-use crate::stage_contract::AppHandle;
+use crate::browser::language;
+use crate::state::model::param_form::ParamForm;
+use crate::state::msg::{Dialog, Msg, SystemPart};
+use crate::state::options::Lock;
+use crate::state::stage_contract::AppHandle;
+use crate::widgets::actions::language_switch;
+use crate::widgets::button::{ButtonStyle, button};
 
 /// The properties of the settings panel.
 #[derive(Clone, PartialEq, Properties)]

@@ -1,13 +1,13 @@
 //! The replicas' contents by key, and the ring that assigns keys to nodes.
 
-use netsplit_view::ring::{Arc, KeyDot, RingPicture, ring};
-use netsplit_view::store_table::{StoreRow, StoreServer, StoreTable, store_table};
+use netsplit_view::panels::ring::{Arc, KeyDot, RingPicture, ring};
+use netsplit_view::panels::store_table::{StoreRow, StoreServer, StoreTable, store_table};
 use netsplit_words::say;
 use yew::prelude::{Html, classes, html};
 
 use super::DetailsProps;
-use crate::msg::{Msg, Selection};
-use crate::tone;
+use crate::state::msg::{Msg, Selection};
+use crate::widgets::tone;
 
 /// Number of keys shown side by side.
 const KEYS: usize = 16;

@@ -1,17 +1,17 @@
 //! Choosing a system model by name, and what the protocol promises in it.
 
-use netsplit_scenarios::promises::{Promise, promises};
+use netsplit_scenarios::registry::promises::{Promise, promises};
 use netsplit_sim::conditions::Condition;
 use netsplit_sim::conditions::system_model::{SystemModel, Timing};
 use netsplit_sim::time::SimTime;
-use netsplit_view::condition_text::{Choices, DELIVERIES, FAILURES, TIMINGS, promised};
+use netsplit_view::text::condition_text::{Choices, DELIVERIES, FAILURES, TIMINGS, promised};
 use netsplit_words::{say, told, word};
 use yew::prelude::{Callback, Html, html};
 
-use crate::model::Model;
-use crate::msg::Msg;
-use crate::stage::field::choice;
-use crate::stage_contract::AppHandle;
+use crate::state::model::Model;
+use crate::state::msg::Msg;
+use crate::state::stage_contract::AppHandle;
+use crate::widgets::field::choice;
 
 /// A partially synchronous run becomes synchronous halfway, but no later than this.
 const STABLE_BY: SimTime = SimTime::from_millis(2_000);

@@ -5,8 +5,8 @@ use web_sys::HtmlElement;
 use yew::prelude::{Callback, Html, KeyboardEvent, MouseEvent, html};
 
 use crate::browser;
-use crate::msg::{Msg, Panel};
-use crate::stage_contract::AppHandle;
+use crate::state::msg::{Msg, Panel};
+use crate::state::stage_contract::AppHandle;
 
 /// A row of tabs; `label` describes their purpose.
 pub(super) fn tabs(app: &AppHandle, label: &'static str, panels: &[Panel], shown: Option<Panel>) -> Html {

@@ -1,13 +1,13 @@
 //! "Why?": the available questions about the selection, and the last answer, with links to what it mentions.
 
 use netsplit_sim::describe::{Phrase, Sentence, Target};
-use netsplit_view::why::{Cause, Offer, WhyAnswer, offered};
+use netsplit_view::panels::why::{Cause, Offer, WhyAnswer, offered};
 use netsplit_words::say;
 use yew::prelude::{Html, html};
 
 use super::DetailsProps;
-use crate::citation::citation;
-use crate::msg::Msg;
+use crate::state::msg::Msg;
+use crate::widgets::citation::citation;
 
 /// Renders the last answer, then the other available questions.
 pub(crate) fn why(props: &DetailsProps) -> Html {

@@ -5,7 +5,7 @@ use wasm_bindgen::JsCast;
 use web_sys::{Element, Event, EventTarget, MouseEvent, SvgElement};
 use yew::prelude::NodeRef;
 
-use super::grip_name::GripName;
+use super::input::grip_name::GripName;
 
 /// The grip that an event happened on.
 pub fn grip_of_event(event: &Event) -> Option<GripName> {

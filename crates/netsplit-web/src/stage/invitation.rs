@@ -1,12 +1,12 @@
 //! Shown once, on an untouched page: a wall that invites the user to drag it onto the cluster.
 
-use netsplit_view::board::Board;
-use netsplit_view::layout::Layout;
+use netsplit_view::stage::board::Board;
+use netsplit_view::stage::layout::Layout;
 use netsplit_words::say;
 use yew::prelude::{Html, classes, html};
 
-use super::gesture::WallDirection;
-use super::grip_name::GripName;
+use super::input::gesture::WallDirection;
+use super::input::grip_name::GripName;
 
 /// A corner on the left.
 #[derive(Clone, Copy, Debug, PartialEq)]

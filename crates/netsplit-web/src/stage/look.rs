@@ -3,22 +3,22 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use netsplit_scenarios::sketch::Sketch;
+use netsplit_scenarios::document::sketch::Sketch;
 use netsplit_sim::id::{Link, NodeId, WallId};
 use netsplit_sim::run::Run;
-use netsplit_view::groups;
-use netsplit_view::retiming::{Retiming, retiming};
-use netsplit_view::scene::Scene;
-use netsplit_view::wall::Side;
-use netsplit_view::wall_picture::{self, SideText, WallPreview};
+use netsplit_view::stage::groups;
+use netsplit_view::stage::retiming::{Retiming, retiming};
+use netsplit_view::stage::scene::Scene;
+use netsplit_view::stage::wall::Side;
+use netsplit_view::stage::wall_picture::{self, SideText, WallPreview};
 
-use super::gesture::{Edit, Preview};
-use super::hand::{Grab, Hand};
-use super::node::Group;
-use super::wall_sketch::sketch_of;
-use super::wall_view::WallState;
-use netsplit_view::board::Board;
-use netsplit_view::wall_lines::{WallLines, wall_lines};
+use super::draw::node::Group;
+use super::draw::wall_view::WallState;
+use super::input::gesture::{Edit, Preview};
+use super::input::hand::{Grab, Hand};
+use super::input::wall_sketch::sketch_of;
+use netsplit_view::stage::board::Board;
+use netsplit_view::stage::wall_lines::{WallLines, wall_lines};
 
 /// The preview of a wall in progress.
 #[derive(Clone, Debug, Default, PartialEq)]

@@ -1,7 +1,7 @@
 //! A context menu: arrow keys move, Enter activates, Escape restores the focus, and disabled items show the reason.
 
 use netsplit_view::geometry::Point;
-use netsplit_view::menu::{Item, Menu};
+use netsplit_view::panels::menu::{Item, Menu};
 use wasm_bindgen::JsCast;
 use web_sys::{Element, HtmlElement};
 use yew::prelude::{
@@ -10,7 +10,7 @@ use yew::prelude::{
 };
 
 use super::place::{Anchor, Place};
-use crate::model::MenuAction;
+use crate::state::model::MenuAction;
 
 /// The properties of a menu.
 #[derive(Clone, PartialEq, Properties)]

@@ -4,25 +4,24 @@ use netsplit_sim::id::WallId;
 use netsplit_sim::intervention::Intervention;
 use netsplit_sim::run::Run;
 use netsplit_view::geometry::Point;
-use netsplit_view::retiming;
-use netsplit_view::wall;
-use netsplit_view::wall_picture::WallPicture;
+use netsplit_view::stage::wall_picture::WallPicture;
+use netsplit_view::stage::{retiming, wall};
 use netsplit_words::say;
 use yew::prelude::{Callback, Html, html};
 
-use super::clock_form::ClockEntry;
-use super::controller::StageController;
+use super::forms::clock_form::ClockEntry;
+use super::forms::link_form::LinkEntry;
+use super::forms::request_form::{RequestEntry, RequestOptions, fresh_value};
+use super::forms::retime_form::RetimeEntry;
 use super::forms::{Entry, Form};
-use super::hand::Open;
-use super::link_form::LinkEntry;
+use super::input::controller::StageController;
+use super::input::hand::Open;
 use super::look::GesturePreview;
 use super::menu_view::MenuView;
-use super::request_form::{RequestEntry, RequestOptions, fresh_value};
-use super::retime_form::RetimeEntry;
 use super::wall_label::{self, LabelAction, LabelProps, wall_label};
-use crate::msg::Selection;
-use crate::options::Lock;
-use netsplit_view::words_place::WordsPlace;
+use crate::state::msg::Selection;
+use crate::state::options::Lock;
+use netsplit_view::stage::words_place::WordsPlace;
 
 /// The labels of all active walls, except one that is being moved.
 pub fn labels(controller: &StageController, look: &GesturePreview) -> Html {

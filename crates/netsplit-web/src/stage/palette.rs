@@ -3,11 +3,11 @@
 use netsplit_words::{say, told, word};
 use yew::prelude::{Callback, Html, KeyboardEvent, classes, component, html};
 
-use super::gesture::WallDirection;
-use super::grip_name::GripName;
 use super::icon::{Icon, glyph};
-use crate::msg::{Dialog, Msg, Tool};
-use crate::stage_contract::StageProps;
+use super::input::gesture::WallDirection;
+use super::input::grip_name::GripName;
+use crate::state::msg::{Dialog, Msg, Tool};
+use crate::state::stage_contract::StageProps;
 
 /// A tool as the palette shows it.
 struct Entry {

@@ -67,6 +67,6 @@ fn put(element: &NodeRef, at: Point, anchor: Anchor) {
         const MARGIN: f64 = 8.0;
         let kept = value.min(room - size - MARGIN).max(MARGIN);
         // Setting a known property to a length cannot fail.
-        let _ = style.set_property(name, &(netsplit_view::path_data::num(kept) + "px"));
+        let _ = style.set_property(name, &(netsplit_view::svg::path_data::num(kept) + "px"));
     }
 }

@@ -3,11 +3,11 @@
 use netsplit_sim::conditions::regions::Regions;
 use netsplit_sim::intervention::Intervention;
 use netsplit_view::drawing::region;
-use netsplit_view::regions::wall_round;
+use netsplit_view::stage::regions::wall_round;
 use netsplit_words::say;
 use yew::prelude::{Html, classes, html};
 
-use super::controller::StageController;
+use super::input::controller::StageController;
 use super::place::{Anchor, Place};
 
 /// A region narrower than this, in pixels, only has room for its name.

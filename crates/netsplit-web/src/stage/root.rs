@@ -5,8 +5,8 @@ use std::collections::BTreeSet;
 use std::rc::Rc;
 
 use netsplit_parts::Missing;
-use netsplit_view::display::missing_part;
-use netsplit_view::flights::Motion;
+use netsplit_view::stage::display::missing_part;
+use netsplit_view::stage::flights::Motion;
 use netsplit_words::say;
 use web_sys::{FocusEvent, HtmlCanvasElement, KeyboardEvent};
 use yew::prelude::{
@@ -14,25 +14,26 @@ use yew::prelude::{
     use_memo, use_mut_ref, use_node_ref, use_reducer_eq,
 };
 
-use super::brush::Brush;
-use super::controller::StageController;
-use super::dim::Dim;
 use super::draw::Layers;
-use super::gesture::{Gesture, Preview};
-use super::hand::{Hand, HandChange};
-use super::listen::{self, use_pointer};
+use super::draw::brush::Brush;
+use super::draw::dim::Dim;
+use super::input::controller::StageController;
+use super::input::gesture::{Gesture, Preview};
+use super::input::hand::{Hand, HandChange};
+use super::input::listen::{self, use_pointer};
+use super::input::{keys, tool_click};
 use super::look::look;
 use super::shown::StageSnapshot;
-use super::size::use_size;
-use super::tool_bar::ToolBarProps;
+use super::tool_bar::{self, ToolBarProps};
 use super::words::{About, claimed, head, legend};
-use super::{dom, invitation, keys, overlay, region_label, tool_bar, tool_click};
-use crate::loading::{need, when_possible};
-use crate::msg::{Msg, Tool};
-use crate::options::Lock;
+use super::{dom, invitation, overlay, region_label};
+use crate::browser::loading::{need, when_possible};
+use crate::browser::size::use_size;
 use crate::parts::CONTROLS;
-use crate::stage_contract::{Redraw, StageProps};
-use netsplit_view::board::Board;
+use crate::state::msg::{Msg, Tool};
+use crate::state::options::Lock;
+use crate::state::stage_contract::{Redraw, StageProps};
+use netsplit_view::stage::board::Board;
 
 /// The stage.
 #[component]
@@ -139,7 +140,7 @@ fn stage(props: &StageProps, layers: &Layers<'_>, is_measured: bool, canvas: Nod
     let doubt = if props.embedded {
         Html::default()
     } else {
-        crate::actions::find_a_run(&props.app, "verdict-doubt")
+        crate::widgets::actions::find_a_run(&props.app, "verdict-doubt")
     };
     html! {
         <div ref={controller.root.clone()} class={classes!("stage", shown.dim.blind.then_some("is-blind"))} data-tool={tool_name(props.tool)} onkeydown={on_key(controller)}
@@ -155,7 +156,7 @@ fn stage(props: &StageProps, layers: &Layers<'_>, is_measured: bool, canvas: Nod
             { legend(&shown.legend, shown.has_cells(), !shown.timers().is_empty()) }
             { invitation(props, controller, shown) }
             { tool_bar(props, controller) }
-            { crate::map_editor::overlay(props, &controller.scene, controller.board) }
+            { super::map_editor::overlay(props, &controller.scene, controller.board) }
             { controller.hand.open.and_then(|_| Some((need(&CONTROLS)?.menu)(controller))).unwrap_or_default() }
         </div>
     }

@@ -8,26 +8,24 @@ use netsplit_sim::history::{Moment, OpRow};
 use netsplit_sim::id::{NodeId, WallId};
 use netsplit_sim::run::Run;
 use netsplit_sim::time::SimTime;
-use netsplit_view::describe_state;
-use netsplit_view::display;
 use netsplit_view::drawing::{Content, load};
-use netsplit_view::flights::{Dot, Flights, Motion};
 use netsplit_view::geometry::Point;
-use netsplit_view::graph::{self, Drawing};
-use netsplit_view::node_picture::{StorePicture, TimerArc};
-use netsplit_view::scene::Scene;
-use netsplit_view::sentence::{self, Headline};
-use netsplit_view::stage::{self, LegendItem, LegendKind, StagePicture};
-use netsplit_view::verdict::{self, Chip};
-use netsplit_view::wall_form;
-use netsplit_view::wall_lines::WallLines;
+use netsplit_view::panels::describe_state;
+use netsplit_view::stage::flights::{Dot, Flights, Motion};
+use netsplit_view::stage::graph::{self, Drawing};
+use netsplit_view::stage::node_picture::{StorePicture, TimerArc};
+use netsplit_view::stage::scene::Scene;
+use netsplit_view::stage::wall_lines::WallLines;
+use netsplit_view::stage::{self, LegendItem, LegendKind, StagePicture, display, wall_form};
+use netsplit_view::text::sentence::{self, Headline};
+use netsplit_view::text::verdict::{self, Chip};
 
-use super::dim::Dim;
-use super::flight_stops::FlightStop;
-use crate::model::Model;
-use crate::msg::Selection;
-use crate::stage_contract::Side;
-use netsplit_view::board::Board;
+use super::draw::dim::Dim;
+use super::draw::flight_stops::FlightStop;
+use crate::state::model::Model;
+use crate::state::msg::Selection;
+use crate::state::stage_contract::Side;
+use netsplit_view::stage::board::Board;
 
 /// A snapshot of the data that the stage shows.
 #[derive(Clone, Debug, PartialEq)]

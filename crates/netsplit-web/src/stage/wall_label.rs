@@ -5,8 +5,8 @@ use netsplit_view::geometry::Point;
 use netsplit_words::say;
 use yew::prelude::{Callback, Html, classes, html};
 
-use super::grip_name::GripName;
 use super::icon::{Icon, glyph};
+use super::input::grip_name::GripName;
 use super::place::{Anchor, Place};
 
 /// The action of one of the label's buttons.
@@ -70,5 +70,5 @@ pub fn wall_label(props: &LabelProps) -> Html {
 
 /// Returns the approximate width of a label, in pixels.
 pub fn width(text: &str, flips: bool) -> f64 {
-    netsplit_view::path_data::text_width(text, 13.0) + if flips { 100.0 } else { 74.0 }
+    netsplit_view::svg::path_data::text_width(text, 13.0) + if flips { 100.0 } else { 74.0 }
 }

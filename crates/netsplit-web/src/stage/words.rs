@@ -2,17 +2,17 @@
 
 use netsplit_sim::describe::Paper;
 use netsplit_sim::history::Moment;
-use netsplit_view::fitting::fitting;
-use netsplit_view::sentence::Headline;
 use netsplit_view::stage::{LegendItem, LegendKind};
-use netsplit_view::verdict::{Chip, Mood};
+use netsplit_view::text::fitting::fitting;
+use netsplit_view::text::sentence::Headline;
+use netsplit_view::text::verdict::{Chip, Mood};
 use netsplit_words::say;
 use yew::prelude::{Callback, Html, classes, html};
 
-use crate::citation::citation;
-use crate::model::history_view::HistoryViewChange;
-use crate::msg::Msg;
-use crate::tone;
+use crate::state::model::ui::history_view::HistoryViewChange;
+use crate::state::msg::Msg;
+use crate::widgets::citation::citation;
+use crate::widgets::tone;
 
 /// Renders the headline and the claims; `on_claim` navigates to a claim's subject. `doubt` is shown beside the
 /// first claim while that holds.

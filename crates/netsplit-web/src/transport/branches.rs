@@ -2,15 +2,15 @@
 //! been simulated, and its outcome. Clicking a branch shows it.
 
 use netsplit_sim::time::SimTime;
+use netsplit_view::text::verdict::Mood;
 use netsplit_view::timeline::Window;
-use netsplit_view::verdict::Mood;
 use netsplit_words::say;
 use yew::prelude::{Callback, Html, MouseEvent, html};
 
-use crate::decimal::percent;
-use crate::msg::{Msg, Panel};
-use crate::session::{Branch, BranchId, Session};
-use crate::stage_contract::AppHandle;
+use crate::state::decimal::percent;
+use crate::state::msg::{Msg, Panel};
+use crate::state::session::{Branch, BranchId, Session};
+use crate::state::stage_contract::AppHandle;
 
 /// The view model of one branch; positions are in per-mille of the width.
 #[derive(Clone, Debug, PartialEq)]

@@ -3,8 +3,8 @@
 
 use web_sys::Document;
 
-use crate::decimal::percent;
-use crate::model::Model;
+use crate::state::decimal::percent;
+use crate::state::model::Model;
 
 /// Writes the time at the cursor, and positions the cursor and the played section.
 pub fn paint(document: &Document, model: &Model) {

@@ -1,16 +1,16 @@
 //! The fault schedule on the timeline: one flag per fault, which can be dragged to another time.
 
-use netsplit_scenarios::crash_while_sending::faults_and_changes;
+use netsplit_scenarios::faults::crash_while_sending::faults_and_changes;
 use netsplit_sim::time::SimTime;
 use netsplit_view::timeline::Window;
 use wasm_bindgen::JsCast;
 use web_sys::{Element, PointerEvent};
 use yew::prelude::{Html, classes, html};
 
-use crate::decimal::percent;
-use crate::msg::{Msg, Panel};
-use crate::session::{ScriptEdit, Session};
-use crate::stage_contract::AppHandle;
+use crate::state::decimal::percent;
+use crate::state::msg::{Msg, Panel};
+use crate::state::session::{ScriptEdit, Session};
+use crate::state::stage_contract::AppHandle;
 
 /// A flag that is being dragged.
 pub(crate) struct Dragged {

@@ -18,12 +18,12 @@ use netsplit_view::timeline::Window;
 use netsplit_words::say;
 use yew::prelude::{Html, Properties, component, html, use_mut_ref};
 
-use crate::button::icon_key;
-use crate::icon::Icon;
-use crate::loading::need;
-use crate::msg::Msg;
+use crate::browser::loading::need;
 use crate::parts::CONTROLS;
-use crate::stage_contract::AppHandle;
+use crate::state::msg::Msg;
+use crate::state::stage_contract::AppHandle;
+use crate::widgets::button::icon_key;
+use crate::widgets::icon::Icon;
 
 /// The flag that is being dragged along the timeline.
 pub(crate) type Drag = Rc<RefCell<Option<flags::Dragged>>>;

@@ -6,10 +6,10 @@ use web_sys::HtmlInputElement;
 use yew::prelude::{Callback, Event, Html, InputEvent, TargetCast, html};
 
 use super::TransportProps;
-use crate::decimal;
-use crate::msg::{Msg, Popover};
-use crate::options::{FASTEST, Lock, SLOWEST};
-use crate::popover::popover;
+use crate::state::decimal;
+use crate::state::msg::{Msg, Popover};
+use crate::state::options::{FASTEST, Lock, SLOWEST};
+use crate::widgets::popover::popover;
 
 /// The slider's notches within one decade, in tenths.
 const DECADE: [u32; 30] = [

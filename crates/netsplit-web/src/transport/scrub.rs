@@ -10,8 +10,8 @@ use web_sys::{Element, UiEvent};
 use yew::prelude::{Callback, KeyboardEvent, PointerEvent};
 
 use super::flags::Dragged;
-use crate::msg::Msg;
-use crate::stage_contract::AppHandle;
+use crate::state::msg::Msg;
+use crate::state::stage_contract::AppHandle;
 
 /// A click within this many pixels of a mark snaps to the mark.
 const NEAR: f64 = 7.0;

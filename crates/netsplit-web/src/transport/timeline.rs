@@ -13,12 +13,12 @@ use super::branches::branches;
 use super::flags::{Dragged, flags};
 use super::scrub::Scrub;
 use super::track::track;
-use crate::button::icon_button;
-use crate::decimal::percent;
-use crate::icon::Icon;
-use crate::model::{Model, Versus};
-use crate::msg::Msg;
-use crate::options::Lock;
+use crate::state::decimal::percent;
+use crate::state::model::{Model, Versus};
+use crate::state::msg::Msg;
+use crate::state::options::Lock;
+use crate::widgets::button::icon_button;
+use crate::widgets::icon::Icon;
 
 /// Marks closer than this, in per-mille, are drawn as one.
 const SPACING: f64 = 14.0;

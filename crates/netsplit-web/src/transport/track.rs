@@ -4,7 +4,7 @@ use netsplit_sim::describe::Mark;
 use netsplit_view::timeline::{Band, BandKind, MarkPicture, Tick, Timeline};
 use yew::prelude::{Html, classes, html};
 
-use crate::decimal::percent;
+use crate::state::decimal::percent;
 
 /// Renders the track. Positions are in per-mille of its width.
 pub(super) fn track(picture: &Timeline) -> Html {

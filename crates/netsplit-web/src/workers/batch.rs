@@ -5,14 +5,14 @@ use std::ops::Range;
 use std::rc::Rc;
 
 use netsplit_explore::batch::{Batch, Results, Trial};
-use netsplit_scenarios::run_record::RunRecord;
+use netsplit_scenarios::document::run_record::RunRecord;
 use yew::Callback;
 
 use super::driver::{Work, drive};
 use super::loans::Loans;
 use super::message::{JobRequest, RunRequest};
-use crate::frame::Again;
-use crate::slices::SliceLoop;
+use crate::browser::frame::Again;
+use crate::browser::slices::SliceLoop;
 
 /// Events per piece of work, which takes a fraction of a millisecond.
 const PIECE: u32 = 256;
@@ -146,7 +146,7 @@ impl Work for Runs {
 mod tests {
     use netsplit_checkers::search::Budget;
     use netsplit_explore::sweep::Plan;
-    use netsplit_scenarios::expectation::Claim;
+    use netsplit_scenarios::document::expectation::Claim;
     use netsplit_scenarios::measure::Measure;
 
     use super::super::Report;

@@ -8,8 +8,8 @@ use yew::prelude::Callback;
 use super::loans::Loans;
 use super::message::{JobRequest, RunRequest};
 use super::{Pool, Report};
-use crate::frame::{self, Again};
-use crate::slices::{self, SliceLoop};
+use crate::browser::frame::{self, Again};
+use crate::browser::slices::{self, SliceLoop};
 
 /// Minimum interval between redraws while results come in.
 const CALM_MS: f64 = 250.0;

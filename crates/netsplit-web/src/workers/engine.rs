@@ -2,8 +2,8 @@
 
 use netsplit_explore::batch::{self, BadRun, Task};
 use netsplit_explore::find::{self, FindError, Options, Search};
-use netsplit_scenarios::error::OpenError;
-use netsplit_scenarios::run_record::RunRecord;
+use netsplit_scenarios::document::error::OpenError;
+use netsplit_scenarios::document::run_record::RunRecord;
 use serde_json::to_string;
 use thiserror::Error;
 

@@ -4,7 +4,7 @@
 
 use netsplit_explore::batch::Task;
 use netsplit_explore::find::Options;
-use netsplit_scenarios::run_record::RunRecord;
+use netsplit_scenarios::document::run_record::RunRecord;
 use serde::{Deserialize, Serialize};
 use serde_json::json;
 

@@ -4,7 +4,7 @@ use std::cell::RefCell;
 
 use js_sys::{Function, Object, Promise, Reflect};
 use netsplit_parts::{LoadFailed, Missing};
-use netsplit_scenarios::needs;
+use netsplit_scenarios::input::needs;
 use netsplit_words::{Table, speak};
 use wasm_bindgen::closure::Closure;
 use wasm_bindgen::{JsCast, JsError, JsValue};

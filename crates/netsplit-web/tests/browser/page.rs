@@ -1,14 +1,13 @@
 //! The page in a browser: it opens, runs, pauses, and shares what it shows.
 
 use netsplit_scenarios::gallery::FIRST;
-use netsplit_web::app::App;
-use netsplit_web::frame;
+use netsplit_web::browser::frame;
+use netsplit_web::shell::app::App;
 use wasm_bindgen::JsCast;
 use wasm_bindgen_futures::JsFuture;
 use wasm_bindgen_test::wasm_bindgen_test;
 use web_sys::{Document, Element, HtmlElement, HtmlInputElement};
-use yew::AppHandle;
-use yew::Renderer;
+use yew::{AppHandle, Renderer};
 
 fn document() -> Document {
     web_sys::window().and_then(|window| window.document()).expect("tests run in a window")

@@ -4,10 +4,10 @@ use netsplit_sim::describe::{Mark, Target};
 use netsplit_sim::id::{NodeId, Step};
 use netsplit_sim::run::Run;
 use netsplit_sim::time::SimTime;
-use netsplit_view::why::{Offer, WhySubject, offered};
-use netsplit_web::model::{Model, cold_start};
-use netsplit_web::msg::{Msg, Panel, Selection};
-use netsplit_web::options::Options;
+use netsplit_view::panels::why::{Offer, WhySubject, offered};
+use netsplit_web::state::model::{Model, cold_start};
+use netsplit_web::state::msg::{Msg, Panel, Selection};
+use netsplit_web::state::options::Options;
 
 /// The minority leader scenario, paused while there are two leaders.
 fn page() -> Model {

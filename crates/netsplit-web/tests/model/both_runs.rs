@@ -2,17 +2,17 @@
 
 use std::collections::BTreeSet;
 
-use netsplit_scenarios::run_record::Entry;
+use netsplit_scenarios::document::run_record::Entry;
 use netsplit_sim::describe::ParamValue;
 use netsplit_sim::history::Operation;
 use netsplit_sim::id::{Link, MessageId, NodeId, WallId};
 use netsplit_sim::intervention::{CrashKind, Intervention};
 use netsplit_sim::time::SimTime;
-use netsplit_web::model::{CompareWith, Model, cold_start};
-use netsplit_web::msg::{Dialog, Msg};
-use netsplit_web::options::Options;
-use netsplit_web::session::ScriptEdit;
-use netsplit_web::stage_contract::Side;
+use netsplit_web::state::model::{CompareWith, Model, cold_start};
+use netsplit_web::state::msg::{Dialog, Msg};
+use netsplit_web::state::options::Options;
+use netsplit_web::state::session::ScriptEdit;
+use netsplit_web::state::stage_contract::Side;
 
 const BOTH: [Side; 2] = [Side::First, Side::Second];
 

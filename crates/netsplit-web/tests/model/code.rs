@@ -1,13 +1,13 @@
 //! Editing the source code of a scripted protocol.
 
-use netsplit_scenarios::code;
+use netsplit_scenarios::edit::code;
 use netsplit_sim::describe::ParamValue;
 use netsplit_sim::id::NodeId;
 use netsplit_sim::intervention::Intervention;
 use netsplit_sim::time::SimTime;
-use netsplit_web::model::{CompareWith, Model, cold_start};
-use netsplit_web::msg::{Msg, Origin, Panel};
-use netsplit_web::options::Options;
+use netsplit_web::state::model::{CompareWith, Model, cold_start};
+use netsplit_web::state::msg::{Msg, Origin, Panel};
+use netsplit_web::state::options::Options;
 
 fn page(fragment: &str) -> Model {
     let mut model = cold_start(fragment, Options::default(), false);
@@ -96,7 +96,7 @@ fn a_changed_text_runs_beside_the_one_that_it_came_from() {
 fn other_protocols_have_no_text() {
     let mut model = page("#scenario=script/new-protocol");
     assert!(model.shown_panels().has(Panel::Code));
-    model.update(Msg::Open("#scenario=raft/playground".to_owned(), netsplit_web::msg::Origin::Inside));
+    model.update(Msg::Open("#scenario=raft/playground".to_owned(), netsplit_web::state::msg::Origin::Inside));
     assert!(!model.shown_panels().has(Panel::Code));
     assert_eq!(model.ui().side, Some(Panel::Inspector));
 }

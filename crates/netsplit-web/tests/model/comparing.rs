@@ -5,11 +5,11 @@ use netsplit_sim::describe::ParamValue;
 use netsplit_sim::id::NodeId;
 use netsplit_sim::intervention::{CrashKind, Intervention};
 use netsplit_sim::time::SimTime;
-use netsplit_web::model::{CompareWith, Model, cold_start};
-use netsplit_web::msg::{Dialog, Msg};
-use netsplit_web::options::Options;
-use netsplit_web::session::BranchId;
-use netsplit_web::stage_contract::Side;
+use netsplit_web::state::model::{CompareWith, Model, cold_start};
+use netsplit_web::state::msg::{Dialog, Msg};
+use netsplit_web::state::options::Options;
+use netsplit_web::state::session::BranchId;
+use netsplit_web::state::stage_contract::Side;
 
 fn open(fragment: &str) -> Model {
     let mut model = cold_start(fragment, Options::default(), false);
@@ -59,7 +59,7 @@ fn times(model: &Model) -> (SimTime, SimTime) {
 }
 
 /// Returns the report of where the two runs diverge.
-fn parting(model: &Model) -> &netsplit_view::divergence::Comparison {
+fn parting(model: &Model) -> &netsplit_view::causality::divergence::Comparison {
     model.sides().versus().and_then(|versus| versus.found()).expect("it was looked for")
 }
 

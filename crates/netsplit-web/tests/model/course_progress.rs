@@ -1,9 +1,9 @@
 //! The user's place in the course plan.
 
-use netsplit_scenarios::course_plan::{self, Item, Kind};
-use netsplit_web::course_progress::{CourseProgress, is_offered};
-use netsplit_web::model::cold_start;
-use netsplit_web::options::Options;
+use netsplit_scenarios::gallery::course_plan::{self, Item, Kind};
+use netsplit_web::state::course_progress::{CourseProgress, is_offered};
+use netsplit_web::state::model::cold_start;
+use netsplit_web::state::options::Options;
 
 /// The progress after opening these items, with a round trip through storage.
 fn after(items: &[Item]) -> CourseProgress {

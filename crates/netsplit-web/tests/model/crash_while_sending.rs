@@ -1,14 +1,14 @@
 //! A crash while sending is added, described and edited as one fault.
 
-use netsplit_scenarios::code;
+use netsplit_scenarios::edit::code;
 use netsplit_sim::id::NodeId;
 use netsplit_sim::run::Status;
 use netsplit_sim::time::SimTime;
-use netsplit_view::script::script;
-use netsplit_web::model::{Model, cold_start};
-use netsplit_web::msg::Msg;
-use netsplit_web::options::Options;
-use netsplit_web::session::ScriptEdit;
+use netsplit_view::text::script::script;
+use netsplit_web::state::model::{Model, cold_start};
+use netsplit_web::state::msg::Msg;
+use netsplit_web::state::options::Options;
+use netsplit_web::state::session::ScriptEdit;
 
 const N1: NodeId = NodeId::server(0);
 const BROADCAST: &str = r#"

@@ -4,12 +4,12 @@ use netsplit_scenarios::gallery::gallery;
 use netsplit_sim::event::EventKind;
 use netsplit_sim::id::{NodeId, Step};
 use netsplit_sim::time::SimTime;
-use netsplit_view::cone::Influence;
-use netsplit_web::model::causal_filter::CausalFilter;
-use netsplit_web::model::diagram::DiagramChange;
-use netsplit_web::model::{Model, cold_start};
-use netsplit_web::msg::{Msg, Origin, Panel, Selection};
-use netsplit_web::options::Options;
+use netsplit_view::causality::cone::Influence;
+use netsplit_web::state::model::ui::causal_filter::CausalFilter;
+use netsplit_web::state::model::ui::diagram::DiagramChange;
+use netsplit_web::state::model::{Model, cold_start};
+use netsplit_web::state::msg::{Msg, Origin, Panel, Selection};
+use netsplit_web::state::options::Options;
 
 /// A page paused at this time.
 fn page_at(millis: u64) -> Model {

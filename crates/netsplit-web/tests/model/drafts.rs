@@ -1,9 +1,9 @@
 //! A script with an error travels in the link, beside the run of the last working script.
 
-use netsplit_scenarios::fragment::parse_fragment;
-use netsplit_web::model::{Address, Model, cold_start};
-use netsplit_web::msg::{Msg, Origin};
-use netsplit_web::options::Options;
+use netsplit_scenarios::link::fragment::parse_fragment;
+use netsplit_web::state::model::{Address, Model, cold_start};
+use netsplit_web::state::msg::{Msg, Origin};
+use netsplit_web::state::options::Options;
 
 const STARTER: &str = "#scenario=script/new-protocol&t=500000";
 const UNFINISHED: &str = "// Größe & 100 %\nfn start() {";

@@ -9,9 +9,9 @@ use netsplit_web::embed::host_request::{HostCommand, HostRequest, read};
 use netsplit_web::embed::reported_state::ReportedState;
 use netsplit_web::embed::run_command::run_command;
 use netsplit_web::embed::state::{fragment, state};
-use netsplit_web::model::{Model, Prediction, cold_start};
-use netsplit_web::msg::{Dialog, Msg, Origin, Panel, Tool};
-use netsplit_web::options::Options;
+use netsplit_web::state::model::{Model, Prediction, cold_start};
+use netsplit_web::state::msg::{Dialog, Msg, Origin, Panel, Tool};
+use netsplit_web::state::options::Options;
 use serde_json::{Value, json};
 
 /// The schema that documents the messages, compiled for validating them.

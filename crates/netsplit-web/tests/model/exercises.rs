@@ -1,12 +1,12 @@
 //! Solving an exercise: the student edits only their own text, and the link keeps the exercise.
 
-use netsplit_scenarios::code;
+use netsplit_scenarios::document::run_record::RunRecord;
+use netsplit_scenarios::edit::code;
 use netsplit_scenarios::exercise::Exercise;
-use netsplit_scenarios::fragment::parse_fragment;
-use netsplit_scenarios::run_record::RunRecord;
-use netsplit_web::model::{Model, cold_start};
-use netsplit_web::msg::Msg;
-use netsplit_web::options::Options;
+use netsplit_scenarios::link::fragment::parse_fragment;
+use netsplit_web::state::model::{Model, cold_start};
+use netsplit_web::state::msg::Msg;
+use netsplit_web::state::options::Options;
 
 const SOLUTION: &str = include_str!("../../../../exercises/example.rhai");
 

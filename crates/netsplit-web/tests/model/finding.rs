@@ -3,16 +3,16 @@
 use std::rc::Rc;
 
 use netsplit_explore::find::{Options as SearchOptions, Search};
-use netsplit_scenarios::code;
+use netsplit_scenarios::edit::code;
 use netsplit_sim::id::NodeId;
 use netsplit_sim::intervention::Intervention;
-use netsplit_web::find::automatic;
-use netsplit_web::find::job::{Job, Status};
-use netsplit_web::frame::Again;
-use netsplit_web::model::{Model, cold_start};
-use netsplit_web::msg::{Msg, Panel, Selection};
-use netsplit_web::options::Options;
-use netsplit_web::session::FoundRun;
+use netsplit_web::browser::frame::Again;
+use netsplit_web::state::model::{Model, cold_start};
+use netsplit_web::state::msg::{Msg, Panel, Selection};
+use netsplit_web::state::options::Options;
+use netsplit_web::state::search::automatic;
+use netsplit_web::state::search::job::{Job, Status};
+use netsplit_web::state::session::FoundRun;
 
 const RAFT: &str = "#scenario=raft/playground&t=0";
 const STARTER: &str = "#scenario=script/new-protocol&t=0";

@@ -7,14 +7,14 @@ use netsplit_sim::id::{NodeId, Step};
 use netsplit_sim::intervention::{CrashKind, Intervention};
 use netsplit_sim::time::SimTime;
 use netsplit_view::history::claims::{Standing, verdict};
-use netsplit_view::verdict::{Chip, Mood};
-use netsplit_web::judging::LiveResults;
-use netsplit_web::model::causal_filter::CausalFilter;
-use netsplit_web::model::history_view::{HistoryViewChange, ViewportChange};
-use netsplit_web::model::{CompareWith, Model, cold_start};
-use netsplit_web::msg::{Msg, Panel, Selection};
-use netsplit_web::options::Options;
-use netsplit_web::stage_contract::Side;
+use netsplit_view::text::verdict::{Chip, Mood};
+use netsplit_web::state::judging::LiveResults;
+use netsplit_web::state::model::ui::causal_filter::CausalFilter;
+use netsplit_web::state::model::ui::history_view::{HistoryViewChange, ViewportChange};
+use netsplit_web::state::model::{CompareWith, Model, cold_start};
+use netsplit_web::state::msg::{Msg, Panel, Selection};
+use netsplit_web::state::options::Options;
+use netsplit_web::state::stage_contract::Side;
 
 /// A flaw lets a leader that was cut off answer reads from its own store.
 const STALE: &str = "#scenario=raft/stale-local-read&step=0";
@@ -143,7 +143,7 @@ fn an_operation_is_shown_at_its_answer_with_what_served_it() {
     assert_eq!(run.step(), answered.step);
     assert_eq!(model.ui().selection, Some(Selection::Operation(row.invoked.step)));
     let filter = CausalFilter::of(run, &model.ui().diagram, model.ui().selection).expect("it is lit");
-    let lit = |step: u64| filter.step(run, Step(step)) != netsplit_view::cone::Influence::Apart;
+    let lit = |step: u64| filter.step(run, Step(step)) != netsplit_view::causality::cone::Influence::Apart;
     assert!(lit(row.invoked.step.0) && lit(answered.step.0));
     assert!(!lit(1), "what came before its call did not serve it");
     assert!(!lit(answered.step.0 + 1), "nor what came after its answer");

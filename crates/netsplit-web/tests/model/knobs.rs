@@ -4,9 +4,9 @@ use netsplit_sim::describe::ParamValue;
 use netsplit_sim::time::SimTime;
 use netsplit_view::metrics::Measured;
 use netsplit_view::metrics::overview::{Overview, overview};
-use netsplit_web::model::{Model, cold_start};
-use netsplit_web::msg::Msg;
-use netsplit_web::options::Options;
+use netsplit_web::state::model::{Model, cold_start};
+use netsplit_web::state::msg::Msg;
+use netsplit_web::state::options::Options;
 
 /// A wall cuts one server and its client off from two to five seconds.
 const LAB: &str = "#scenario=quorum-replication/lab";

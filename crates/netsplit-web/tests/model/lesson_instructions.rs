@@ -1,12 +1,12 @@
 //! Whatever a lesson tells the reader to do is accepted by its goals. The instructions are read from the lessons.
 
-use netsplit_scenarios::code;
+use netsplit_scenarios::edit::code;
 use netsplit_scenarios::lesson::content::{Block, Span, plain};
 use netsplit_scenarios::lesson::{Control, all};
 use netsplit_sim::time::SimTime;
-use netsplit_web::model::Model;
-use netsplit_web::model::teaching::change::{LessonChange, Spot};
-use netsplit_web::msg::Msg;
+use netsplit_web::state::model::Model;
+use netsplit_web::state::model::teaching::change::{LessonChange, Spot};
+use netsplit_web::state::msg::Msg;
 
 use crate::lessons::{goal_is_met, learning, opened, settle};
 

@@ -1,15 +1,15 @@
 //! Follows the lesson about search, and checks those of its claims that predictions and goals cannot express.
 
 use netsplit_explore::find::{FaultType, Finding, Options, Search};
-use netsplit_scenarios::crash_while_sending::at_random_broadcasts;
-use netsplit_scenarios::fragment::parse_fragment;
+use netsplit_scenarios::document::run_record::RunRecord;
+use netsplit_scenarios::faults::crash_while_sending::at_random_broadcasts;
+use netsplit_scenarios::faults::profile::{FaultKind, FaultProfile, Ground, expand};
 use netsplit_scenarios::lesson::content::{Lesson, LessonPlace};
 use netsplit_scenarios::lesson::solution::{CheckRequest, check};
 use netsplit_scenarios::lesson::{LessonItem, find};
 use netsplit_scenarios::link;
+use netsplit_scenarios::link::fragment::parse_fragment;
 use netsplit_scenarios::open::open;
-use netsplit_scenarios::profile::{FaultKind, FaultProfile, Ground, expand};
-use netsplit_scenarios::run_record::RunRecord;
 use netsplit_sim::time::{SimDuration, SimTime};
 
 use crate::lessons::{goal_is_met, learning, opened};

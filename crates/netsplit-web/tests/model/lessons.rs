@@ -1,19 +1,19 @@
 //! How the page behaves as a user works through a lesson.
 
 use netsplit_scenarios::document::Speed;
-use netsplit_scenarios::fragment::parse_fragment;
 use netsplit_scenarios::lesson::content::{Block, LessonPlace, Span};
 use netsplit_scenarios::lesson::solution::{CheckRequest, check};
 use netsplit_scenarios::lesson::{Control, all};
+use netsplit_scenarios::link::fragment::parse_fragment;
 use netsplit_sim::id::{NodeId, WallId};
 use netsplit_sim::intervention::{CrashKind, Intervention};
 use netsplit_sim::time::SimTime;
-use netsplit_web::lesson::sheet::sheet;
-use netsplit_web::model::teaching::change::{LessonChange, Spot};
-use netsplit_web::model::teaching::learning::Learning;
-use netsplit_web::model::{Model, cold_start};
-use netsplit_web::msg::{Msg, Origin, Panel, Selection};
-use netsplit_web::options::Options;
+use netsplit_web::panel::lesson::sheet::sheet;
+use netsplit_web::state::model::teaching::change::{LessonChange, Spot};
+use netsplit_web::state::model::teaching::learning::Learning;
+use netsplit_web::state::model::{Model, cold_start};
+use netsplit_web::state::msg::{Msg, Origin, Panel, Selection};
+use netsplit_web::state::options::Options;
 
 pub(crate) fn opened(fragment: &str, query: &str, still: bool) -> Model {
     let mut model = cold_start(fragment, Options::parse(query), still);

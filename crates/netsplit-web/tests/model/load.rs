@@ -1,22 +1,21 @@
 //! Setting up a load and fault rules on the page, and what the stage shows of them.
 
-use netsplit_scenarios::alternatives::alternatives;
-use netsplit_scenarios::load_setup;
-use netsplit_scenarios::region_presets::PRESETS;
-use netsplit_scenarios::rules;
+use netsplit_scenarios::edit::alternatives::alternatives;
+use netsplit_scenarios::edit::region_presets::PRESETS;
+use netsplit_scenarios::edit::{load_setup, rules};
 use netsplit_sim::extension::{Action, FaultRule, Rate, Target};
 use netsplit_sim::id::{NodeId, WallId};
 use netsplit_sim::intervention::{CrashKind, Intervention};
 use netsplit_sim::run::Status;
 use netsplit_sim::time::{SimDuration, SimTime};
-use netsplit_view::flights::{Flights, Motion};
 use netsplit_view::geometry::Point;
-use netsplit_view::layout::StageSize;
-use netsplit_view::stage::{StagePicture, stage};
-use netsplit_view::{fault_rules, script, wall};
-use netsplit_web::model::{CompareWith, Model, cold_start};
-use netsplit_web::msg::Msg;
-use netsplit_web::options::Options;
+use netsplit_view::stage::flights::{Flights, Motion};
+use netsplit_view::stage::layout::StageSize;
+use netsplit_view::stage::{StagePicture, stage, wall};
+use netsplit_view::text::{fault_rules, script};
+use netsplit_web::state::model::{CompareWith, Model, cold_start};
+use netsplit_web::state::msg::Msg;
+use netsplit_web::state::options::Options;
 
 fn send(model: &mut Model, msg: Msg) {
     model.update(msg);

@@ -1,12 +1,12 @@
 //! An action that would be rejected is disabled and shows the reason.
 
 use netsplit_sim::id::NodeId;
-use netsplit_view::layout::StageSize;
-use netsplit_view::menu::Item;
-use netsplit_web::model::{MenuAction, Model, cold_start};
-use netsplit_web::msg::{Msg, Selection, Tool};
-use netsplit_web::options::Options;
-use netsplit_web::stage_contract::Side;
+use netsplit_view::panels::menu::Item;
+use netsplit_view::stage::layout::StageSize;
+use netsplit_web::state::model::{MenuAction, Model, cold_start};
+use netsplit_web::state::msg::{Msg, Selection, Tool};
+use netsplit_web::state::options::Options;
+use netsplit_web::state::stage_contract::Side;
 
 fn page(query: &str, scenario: &str) -> Model {
     cold_start(&format!("#scenario={scenario}"), Options::parse(query), true)

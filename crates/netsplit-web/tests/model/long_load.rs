@@ -2,11 +2,11 @@
 
 use std::cell::Cell;
 
-use netsplit_view::verdict::Mood;
-use netsplit_web::model::{Model, cold_start};
-use netsplit_web::msg::{Choices, Msg, Panel};
-use netsplit_web::options::Options;
-use netsplit_web::stage_contract::Side;
+use netsplit_view::text::verdict::Mood;
+use netsplit_web::state::model::{Model, cold_start};
+use netsplit_web::state::msg::{Choices, Msg, Panel};
+use netsplit_web::state::options::Options;
+use netsplit_web::state::stage_contract::Side;
 
 /// 140,000 requests, which is more than a history keeps.
 const LONG: &str = include_str!("../../../netsplit-view/tests/metrics/long_load.json");

@@ -2,10 +2,10 @@
 
 use netsplit_map::{Kind, Map};
 use netsplit_sim::time::SimTime;
-use netsplit_web::model::map_editing::MapAction;
-use netsplit_web::model::{Model, cold_start};
-use netsplit_web::msg::Msg;
-use netsplit_web::options::Options;
+use netsplit_web::state::model::map_editing::MapAction;
+use netsplit_web::state::model::{Model, cold_start};
+use netsplit_web::state::msg::Msg;
+use netsplit_web::state::options::Options;
 
 fn settle(model: &mut Model, msg: impl Into<Msg>) {
     model.update(msg.into());

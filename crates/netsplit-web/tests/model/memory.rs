@@ -1,9 +1,9 @@
 //! The data that the page retains during a long run.
 
 use netsplit_sim::time::SimTime;
-use netsplit_web::model::cold_start;
-use netsplit_web::msg::Msg;
-use netsplit_web::options::Options;
+use netsplit_web::state::model::cold_start;
+use netsplit_web::state::msg::Msg;
+use netsplit_web::state::options::Options;
 
 /// Two clients that send requests continuously for an hour.
 const BUSY: &str = r#"{

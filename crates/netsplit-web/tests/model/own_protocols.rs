@@ -1,9 +1,9 @@
 //! The list of the protocols that the user has edited.
 
-use netsplit_web::model::{Model, cold_start};
-use netsplit_web::msg::Msg;
-use netsplit_web::options::Options;
-use netsplit_web::own_protocols::{MOST, OwnProtocol, OwnProtocols};
+use netsplit_web::state::model::{Model, cold_start};
+use netsplit_web::state::msg::Msg;
+use netsplit_web::state::options::Options;
+use netsplit_web::state::own_protocols::{MOST, OwnProtocol, OwnProtocols};
 
 const STARTER: &str = "#scenario=script/new-protocol";
 const RING: &str = "// Token ring\nfn start() { this.passes = 0; }";

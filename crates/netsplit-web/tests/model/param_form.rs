@@ -1,10 +1,10 @@
 //! The parameters in the settings are checked as a whole.
 
 use netsplit_sim::describe::{Param, ParamValue};
-use netsplit_web::model::param_form::{FieldEntry, ParamForm};
-use netsplit_web::model::{Model, cold_start};
-use netsplit_web::msg::Msg;
-use netsplit_web::options::Options;
+use netsplit_web::state::model::param_form::{FieldEntry, ParamForm};
+use netsplit_web::state::model::{Model, cold_start};
+use netsplit_web::state::msg::Msg;
+use netsplit_web::state::options::Options;
 
 const MIN: &str = "election_timeout_min";
 const MAX: &str = "election_timeout_max";

@@ -1,10 +1,10 @@
 //! Setting up regions, clients and models on the page, and answering questions about them.
 
+use netsplit_scenarios::document::run_record::RunRecord;
+use netsplit_scenarios::edit::region_presets::PRESETS;
 use netsplit_scenarios::gallery::gallery;
 use netsplit_scenarios::open::open;
-use netsplit_scenarios::promises::promises;
-use netsplit_scenarios::region_presets::PRESETS;
-use netsplit_scenarios::run_record::RunRecord;
+use netsplit_scenarios::registry::promises::promises;
 use netsplit_sim::conditions::Condition;
 use netsplit_sim::conditions::retries::RetryPolicy;
 use netsplit_sim::conditions::system_model::{Delivery, Failures, SystemModel, Timing};
@@ -12,14 +12,15 @@ use netsplit_sim::event::EventKind;
 use netsplit_sim::id::NodeId;
 use netsplit_sim::intervention::Intervention;
 use netsplit_sim::time::{SimDuration, SimTime};
-use netsplit_view::answers::{Answers, Question};
-use netsplit_view::condition_text::promised;
 use netsplit_view::geometry::Point;
-use netsplit_view::{wall, why};
-use netsplit_web::model::{CompareWith, Model, cold_start};
-use netsplit_web::msg::{Choices, Msg, Panel, Tool};
-use netsplit_web::options::Options;
-use netsplit_web::stage_contract::Side;
+use netsplit_view::metrics::answers::{Answers, Question};
+use netsplit_view::panels::why;
+use netsplit_view::stage::wall;
+use netsplit_view::text::condition_text::promised;
+use netsplit_web::state::model::{CompareWith, Model, cold_start};
+use netsplit_web::state::msg::{Choices, Msg, Panel, Tool};
+use netsplit_web::state::options::Options;
+use netsplit_web::state::stage_contract::Side;
 
 fn send(model: &mut Model, msg: Msg) {
     model.update(msg);

@@ -9,11 +9,11 @@ use netsplit_sim::describe::ParamKind;
 use netsplit_sim::id::{Link, NodeId, Step, Topology, WallId};
 use netsplit_sim::intervention::{CrashKind, Intervention};
 use netsplit_sim::time::{SimDuration, SimTime};
-use netsplit_view::wall::{Sketch, WallShape};
-use netsplit_web::model::{Address, Model, Offer, cold_start};
-use netsplit_web::msg::{Dialog, Msg, Origin, Panel, Selection};
-use netsplit_web::options::Options;
-use netsplit_web::playback::Drive;
+use netsplit_view::stage::wall::{Sketch, WallShape};
+use netsplit_web::state::model::{Address, Model, Offer, cold_start};
+use netsplit_web::state::msg::{Dialog, Msg, Origin, Panel, Selection};
+use netsplit_web::state::options::Options;
+use netsplit_web::state::playback::Drive;
 
 fn fragment_of(item: &GalleryItem) -> String {
     format!("#scenario={}@{}", item.path, item.revision)

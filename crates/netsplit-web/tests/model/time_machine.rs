@@ -1,16 +1,15 @@
 //! Branching, editing past interventions, and undo.
 
+use netsplit_scenarios::document::run_record::Entry;
 use netsplit_scenarios::gallery::FIRST;
-use netsplit_scenarios::run_record::Entry;
 use netsplit_sim::describe::ParamValue;
 use netsplit_sim::id::{NodeId, Step};
 use netsplit_sim::intervention::{CrashKind, Intervention};
 use netsplit_sim::time::SimTime;
-use netsplit_web::model::{Model, cold_start};
-use netsplit_web::msg::Msg;
-use netsplit_web::options::Options;
-use netsplit_web::session::Session;
-use netsplit_web::session::{Branch, BranchId, ScriptEdit};
+use netsplit_web::state::model::{Model, cold_start};
+use netsplit_web::state::msg::Msg;
+use netsplit_web::state::options::Options;
+use netsplit_web::state::session::{Branch, BranchId, ScriptEdit, Session};
 use proptest::collection::vec;
 use proptest::prelude::{Just, ProptestConfig, Strategy, prop_assert_eq, prop_oneof, proptest};
 

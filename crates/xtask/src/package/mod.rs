@@ -26,7 +26,7 @@ const CHECKSUMS: &str = "SHA256SUMS";
 const LICENCES: &str = "licences.txt";
 const BUILD: &str = "build.json";
 /// The source file that defines the engine and schema versions.
-const VERSIONS: &str = "crates/netsplit-scenarios/src/versions.rs";
+const VERSIONS: &str = "crates/netsplit-scenarios/src/document/versions.rs";
 
 /// File contents by name.
 type Files = BTreeMap<String, Vec<u8>>;

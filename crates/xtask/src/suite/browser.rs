@@ -10,19 +10,19 @@ use crate::{browsers, courses, shell, stories};
 
 /// The end-to-end tests that also run in Firefox and WebKit: one for each of the most common activities.
 const MAIN_STORIES: [&str; 4] = [
-    "embed::a_host_moves_its_labs_and_is_answered_with_the_same_id",
-    "lesson::a_goal_met_by_a_wall_drawn_by_hand_is_proved_in_the_terminal",
-    "partition::a_drawn_wall_stops_the_minority_and_its_link_replays_everything",
-    "time::a_moment_is_the_same_after_any_wandering",
+    "sharing::embed::a_host_moves_its_labs_and_is_answered_with_the_same_id",
+    "teaching::lesson::a_goal_met_by_a_wall_drawn_by_hand_is_proved_in_the_terminal",
+    "stage::partition::a_drawn_wall_stops_the_minority_and_its_link_replays_everything",
+    "stage::time::a_moment_is_the_same_after_any_wandering",
 ];
 /// The long tier adds these. Each of their pages needs its own browser, which is slow to start.
 const MORE_IF_LONG: [&str; 6] = [
-    "both_runs::one_wall_drawn_by_pointer_parts_cp_and_ap_and_a_link_carries_both_with_their_verdicts",
-    "cap_lab::the_same_wall_makes_the_available_design_answer_wrongly_and_healing_takes_nothing_back",
-    "gallery::a_scenario_is_found_by_keyboard_and_back_returns_to_the_one_before",
-    "partition::the_same_partition_is_made_by_stroke_by_keyboard_and_by_clicks",
-    "time_machine::cutting_the_leader_off_in_the_past_keeps_both_futures_and_a_link_to_the_pair_shows_both",
-    "words::a_german_page_shows_the_same_run_with_german_words_and_marks",
+    "stage::both_runs::one_wall_drawn_by_pointer_parts_cp_and_ap_and_a_link_carries_both_with_their_verdicts",
+    "stage::cap_lab::the_same_wall_makes_the_available_design_answer_wrongly_and_healing_takes_nothing_back",
+    "teaching::gallery::a_scenario_is_found_by_keyboard_and_back_returns_to_the_one_before",
+    "stage::partition::the_same_partition_is_made_by_stroke_by_keyboard_and_by_clicks",
+    "stage::time_machine::cutting_the_leader_off_in_the_past_keeps_both_futures_and_a_link_to_the_pair_shows_both",
+    "appearance::words::a_german_page_shows_the_same_run_with_german_words_and_marks",
 ];
 
 pub(super) fn in_chromium(suite: Suite<'_>) -> Result<Counts> {

@@ -3,7 +3,7 @@
 use std::io::{self, Write};
 
 use netsplit_scenarios::measure::Measure;
-use netsplit_view::answers::{Operations, Phase, Question};
+use netsplit_view::metrics::answers::{Operations, Phase, Question};
 use serde_json::{Map, Value, json};
 
 use super::Answer;

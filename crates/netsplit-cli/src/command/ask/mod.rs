@@ -13,8 +13,8 @@ use netsplit_scenarios::measure::query::Query;
 use netsplit_sim::limits;
 use netsplit_sim::run::Run;
 use netsplit_sim::time::SimTime;
-use netsplit_view::answers::{Answers, Phase, Question, Report, Split};
-use netsplit_view::regions::OUTAGE;
+use netsplit_view::metrics::answers::{Answers, Phase, Question, Report, Split};
+use netsplit_view::stage::regions::OUTAGE;
 
 use crate::arguments::{AskArguments, PHASE};
 use crate::exit::Exit;

@@ -2,9 +2,9 @@
 
 use std::io::{self, Write};
 
-use netsplit_scenarios::run_record::RunRecord;
-use netsplit_view::answers::{P50, P99, Phase};
+use netsplit_scenarios::document::run_record::RunRecord;
 use netsplit_view::format;
+use netsplit_view::metrics::answers::{P50, P99, Phase};
 
 use super::Answer;
 use crate::columns;

@@ -3,15 +3,15 @@
 use netsplit_sim::run::Run;
 use netsplit_words::say;
 
-use crate::drawing::element::element;
-use crate::drawing::{Content, chart as drawing, plot};
+use crate::drawing::{chart as drawing, plot};
 use crate::geometry::Point;
 use crate::metrics::charts::{Chart, charts_so_far};
+use crate::svg::element::{Content, element};
 
 use super::super::markup::{Anchor, Markup, Tag, text};
-use super::super::measure::{self, Weight};
 use super::super::written::Writer;
 use super::super::{Role, Theme};
+use crate::svg::measure::{self, Weight};
 
 /// The space for the labels of the vertical axis.
 const GUTTER: f64 = 62.0;

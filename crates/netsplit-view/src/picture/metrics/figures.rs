@@ -2,20 +2,20 @@
 
 use netsplit_words::say;
 
-use crate::drawing::element::element;
-use crate::drawing::{Content, plot};
+use crate::drawing::plot;
 use crate::geometry::Point;
 use crate::metrics::cost::CostPicture;
 use crate::metrics::latency::LatencyRow;
 use crate::metrics::over_time::{TimeAxis, TimeRow};
 use crate::metrics::overview::Overview;
 use crate::metrics::staleness::{StalenessPicture, StalenessRow};
+use crate::svg::element::{Content, element};
 use crate::timeline::Tick;
 
 use super::super::markup::{Anchor, Markup, Tag, rect, text};
-use super::super::measure::{self, Weight};
 use super::super::written::Writer;
 use super::super::{Role, Theme};
+use crate::svg::measure::{self, Weight};
 
 /// A metrics figure.
 #[derive(Clone, Copy)]

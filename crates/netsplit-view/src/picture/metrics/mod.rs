@@ -4,13 +4,13 @@ mod charts;
 mod figures;
 
 use crate::geometry::Point;
-use crate::layout::StageSize;
 use crate::metrics::Measured;
 use crate::metrics::overview::overview;
+use crate::stage::layout::StageSize;
 
 use super::markup::{Anchor, Markup, Tag, rect, text};
-use super::measure::{self, Weight};
 use super::{Options, Role, Subject};
+use crate::svg::measure::{self, Weight};
 use figures::Figure;
 
 /// The gap between columns, and the outer margin.

@@ -2,14 +2,14 @@
 
 use std::f64::consts::{FRAC_PI_4, TAU};
 
-use crate::flights::{Dot, DotLook};
 use crate::geometry::Point;
-use crate::path_data;
+use crate::stage::flights::{Dot, DotLook};
+use crate::svg::path_data;
 
 use super::super::Role;
 use super::super::markup::{Anchor, Markup, Tag, circle, path, text};
-use super::super::measure::Weight;
 use super::DrawContext;
+use crate::svg::measure::Weight;
 
 pub(super) fn draw(markup: &mut Markup, ground: &DrawContext, dot: &Dot) {
     let (theme, radius) = (ground.theme, ground.sizes.dot);

@@ -3,12 +3,12 @@
 use netsplit_words::say;
 
 use crate::geometry::Point;
-use crate::words_place::WordsPlace;
+use crate::stage::words_place::WordsPlace;
 
 use super::super::Role;
 use super::super::markup::{Anchor, Markup, Tag, rect, text};
-use super::super::measure::{self, Weight};
 use super::DrawContext;
+use crate::svg::measure::{self, Weight};
 
 /// Draws a label beside each wall.
 pub(super) fn labels(markup: &mut Markup, ground: &DrawContext, place: &mut WordsPlace<'_>) {

@@ -4,17 +4,17 @@ use netsplit_sim::describe::Paper;
 use netsplit_sim::run::Run;
 use netsplit_words::say;
 
-use crate::fitting::fitting;
 use crate::geometry::Point;
-use crate::node_picture::StorePicture;
-use crate::sentence;
-use crate::verdict::{Chip, Mood, chips_with};
+use crate::stage::node_picture::StorePicture;
+use crate::text::fitting::fitting;
+use crate::text::sentence;
+use crate::text::verdict::{Chip, Mood, chips_with};
 
 use super::super::judged::CheckedHistory;
 use super::super::markup::{Anchor, Markup, circle, path, rect, text};
-use super::super::measure::{self, Weight};
 use super::super::{Role, Subject, legend};
 use super::DrawContext;
+use crate::svg::measure::{self, Weight};
 
 /// Draws the legend for the symbols that have appeared up to the cursor.
 pub(super) fn legend(markup: &mut Markup, ground: &DrawContext, run: &dyn Run) {
@@ -30,7 +30,7 @@ pub(super) fn head(markup: &mut Markup, ground: &DrawContext, subject: &Subject<
     say(markup, ground, subject.run);
     let flaws = subject.record.scenario.flaws.iter().map(String::as_str);
     let mut chips = chips_with(subject.run, flaws, CheckedHistory::claims(subject));
-    chips.iter_mut().for_each(|chip| crate::graph::rename(subject.run, &mut chip.text));
+    chips.iter_mut().for_each(|chip| crate::stage::graph::rename(subject.run, &mut chip.text));
     let mut top = 12.0;
     for chip in fitting(&chips) {
         claim(markup, ground, chip, top);

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeSet;
 
-use crate::cone::Influence;
+use crate::causality::cone::Influence;
 use crate::geometry::Point;
 use crate::spacetime::arrows::Arrow;
 use crate::spacetime::course::End;
@@ -11,7 +11,7 @@ use netsplit_sim::describe::Tone;
 use super::labels::Letters;
 use super::pen::{Dash, Pen};
 use super::place::Place;
-use crate::picture::Role;
+use crate::svg::ink::Role;
 
 /// The opacity of a dimmed arrow.
 const DIM: f64 = 0.14;

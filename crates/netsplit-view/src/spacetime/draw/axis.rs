@@ -6,7 +6,7 @@ use crate::spacetime::SpaceTime;
 use super::labels::Row;
 use super::pen::{Dash, Pen};
 use super::place::{Place, TOP};
-use crate::picture::Role;
+use crate::svg::ink::Role;
 
 /// Draws the background grid lines and the labels below them.
 pub fn draw(ink: &dyn Pen, picture: &SpaceTime, place: &Place) {

@@ -8,7 +8,7 @@ use crate::timeline::BandKind;
 use super::labels::Row;
 use super::pen::{Dash, Pen};
 use super::place::{Place, TOP};
-use crate::picture::Role;
+use crate::svg::ink::Role;
 
 /// Draws the bands that span all lanes. `blind` is set when showing what one participant knows: no
 /// participant knows about a wall.

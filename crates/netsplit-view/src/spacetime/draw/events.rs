@@ -1,6 +1,6 @@
 //! Draws events other than arrivals on a lane, and marks above it.
 
-use crate::cone::Influence;
+use crate::causality::cone::Influence;
 use crate::geometry::Point;
 use crate::spacetime::SpaceTime;
 use crate::spacetime::dots::{Dot, DotKind, MarkDot};
@@ -9,7 +9,7 @@ use netsplit_sim::id::Step;
 
 use super::pen::{Dash, Pen};
 use super::place::Place;
-use crate::picture::Role;
+use crate::svg::ink::Role;
 
 const DIM: f64 = 0.2;
 /// How far above its lane a mark is drawn.

@@ -1,15 +1,15 @@
 //! Draws lanes: a line for each participant, with its roles and, for a client, its operations.
 
 use crate::geometry::Point;
-use crate::node_picture::{Answer, RolePicture};
 use crate::spacetime::SpaceTime;
 use crate::spacetime::lanes::{Lane, OperationBar, RoleSegment, Stroke};
+use crate::stage::node_picture::{Answer, RolePicture};
 use netsplit_sim::describe::Tone;
 
 use super::labels::{Letters, Row};
 use super::pen::{Dash, Pen};
 use super::place::Place;
-use crate::picture::Role;
+use crate::svg::ink::Role;
 
 /// The opacity of a dimmed lane.
 pub const DIM: f64 = 0.28;

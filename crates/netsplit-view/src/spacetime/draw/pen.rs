@@ -3,7 +3,7 @@
 use netsplit_sim::describe::Tone;
 
 use crate::geometry::Point;
-use crate::picture::Role;
+use crate::svg::ink::Role;
 
 /// The dash style of a line.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]

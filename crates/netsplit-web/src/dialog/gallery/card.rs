@@ -4,8 +4,8 @@ use netsplit_words::say;
 use yew::prelude::{Html, html};
 
 use super::entry::Entry;
-use crate::msg::{Msg, Origin};
-use crate::stage_contract::AppHandle;
+use crate::state::msg::{Msg, Origin};
+use crate::state::stage_contract::AppHandle;
 
 /// The attribute that names the entry whose thumbnail an element holds.
 pub(super) const PICTURE: &str = "data-picture";

@@ -1,16 +1,16 @@
 //! The gallery's entry for the course plan: where the user is, and, unfolded, all weeks with their items.
 
-use netsplit_scenarios::course_plan::{self, Item, Kind, Week};
 use netsplit_scenarios::exercise::shipped;
+use netsplit_scenarios::gallery::course_plan::{self, Item, Kind, Week};
 use netsplit_words::{say, told};
 use web_sys::Event;
 use yew::prelude::{Callback, Component, Context, Html, MouseEvent, html};
 
 use super::entry::Entry;
 use super::{GalleryProps, exercises};
-use crate::button::{ButtonStyle, button};
-use crate::course_progress::{self, CourseProgress};
-use crate::msg::{Msg, Origin};
+use crate::state::course_progress::{self, CourseProgress};
+use crate::state::msg::{Msg, Origin};
+use crate::widgets::button::{ButtonStyle, button};
 
 /// The entry.
 pub(super) struct CourseSection {

@@ -1,10 +1,9 @@
 //! Gallery entries: lessons and scenarios behind one interface.
 
-use netsplit_scenarios::course;
-use netsplit_scenarios::gallery::{self, GalleryItem};
+use netsplit_scenarios::document::run_record::RunRecord;
+use netsplit_scenarios::gallery::search::Wanted;
+use netsplit_scenarios::gallery::{self, GalleryItem, course};
 use netsplit_scenarios::lesson::{self, LessonItem};
-use netsplit_scenarios::run_record::RunRecord;
-use netsplit_scenarios::search::Wanted;
 use netsplit_words::{say, told};
 
 /// A lesson or a scenario.

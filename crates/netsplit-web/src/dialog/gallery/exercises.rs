@@ -6,10 +6,10 @@ use netsplit_words::say;
 use yew::prelude::{Callback, Html, MouseEvent, html};
 
 use super::card::level;
-use crate::loading;
-use crate::msg::Msg;
+use crate::browser::loading;
 use crate::parts::ANALYSIS;
-use crate::stage_contract::AppHandle;
+use crate::state::msg::Msg;
+use crate::state::stage_contract::AppHandle;
 
 /// The section.
 pub(super) fn section(app: &AppHandle) -> Html {

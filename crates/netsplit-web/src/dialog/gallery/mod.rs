@@ -14,11 +14,11 @@ use wasm_bindgen::JsCast;
 use web_sys::{Element, Event, HtmlInputElement};
 use yew::prelude::{Component, Context, Html, InputEvent, Properties, TargetCast, classes, html};
 
-use crate::actions::write_protocol;
 use crate::browser;
-use crate::button::{ButtonStyle, button};
-use crate::msg::{Dialog, Msg};
-use crate::stage_contract::AppHandle;
+use crate::state::msg::{Dialog, Msg};
+use crate::state::stage_contract::AppHandle;
+use crate::widgets::actions::write_protocol;
+use crate::widgets::button::{ButtonStyle, button};
 
 use card::{PICTURE, card, level};
 use course::CourseSection;

@@ -1,16 +1,16 @@
 //! The gallery's section of the protocols that the user has edited in this browser.
 
-use netsplit_scenarios::own_script;
+use netsplit_scenarios::edit::own_script;
 use netsplit_words::say;
 use yew::prelude::{Callback, Html, MouseEvent, UseStateHandle, component, html, use_state};
 
 use super::GalleryProps;
-use crate::button::icon_button;
-use crate::icon::Icon;
-use crate::language;
-use crate::msg::{Msg, Origin};
-use crate::own_protocols::{OwnProtocol, OwnProtocols};
-use crate::stage_contract::AppHandle;
+use crate::browser::language;
+use crate::state::msg::{Msg, Origin};
+use crate::state::own_protocols::{OwnProtocol, OwnProtocols};
+use crate::state::stage_contract::AppHandle;
+use crate::widgets::button::icon_button;
+use crate::widgets::icon::Icon;
 
 /// The section. A removed protocol stays in view until the gallery closes, so that it can be put back.
 #[component]

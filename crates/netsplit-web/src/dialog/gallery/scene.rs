@@ -1,11 +1,11 @@
 //! A thumbnail of a run, which plays while it is hovered.
 
+use netsplit_scenarios::document::run_record::RunRecord;
 use netsplit_scenarios::open::open;
-use netsplit_scenarios::run_record::RunRecord;
 use netsplit_sim::run::Run;
 use netsplit_sim::time::{SimDuration, SimTime};
-use netsplit_view::display::missing_part;
 use netsplit_view::picture::{Options, Subject, Theme, What};
+use netsplit_view::stage::display::missing_part;
 
 use super::entry::Entry;
 use crate::parts::ANALYSIS;

@@ -1,7 +1,7 @@
 //! Gallery search criteria and results.
 
-use netsplit_scenarios::course::{ALL_CHAPTERS, FOR_BEGINNERS};
-use netsplit_scenarios::search::Wanted;
+use netsplit_scenarios::gallery::course::{ALL_CHAPTERS, FOR_BEGINNERS};
+use netsplit_scenarios::gallery::search::Wanted;
 
 use super::entry::{Entry, all};
 

@@ -14,11 +14,10 @@ use web_sys::{Element, IntersectionObserver, IntersectionObserverEntry};
 use super::card::PICTURE;
 use super::entry::Entry;
 use super::scene::Scene;
-use crate::browser;
-use crate::frame::{Again, FrameLoop};
-use crate::loading;
-use crate::model::needs_to_open;
+use crate::browser::frame::{Again, FrameLoop};
+use crate::browser::{self, loading};
 use crate::parts::ANALYSIS;
+use crate::state::model::needs_to_open;
 
 /// The thumbnails of one dialog.
 pub(super) struct Thumbs {

@@ -6,9 +6,9 @@ mod words;
 use netsplit_words::{say, told, word};
 use yew::prelude::{Html, html};
 
-use crate::button::{ButtonStyle, button};
-use crate::msg::{Dialog, Msg};
-use crate::stage_contract::AppHandle;
+use crate::state::msg::{Dialog, Msg};
+use crate::state::stage_contract::AppHandle;
+use crate::widgets::button::{ButtonStyle, button};
 
 /// What to try, in this order.
 const FIRST: [&str; 6] = [

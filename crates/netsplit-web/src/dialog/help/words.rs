@@ -3,7 +3,7 @@
 use netsplit_words::{told, word};
 use yew::prelude::{Html, html};
 
-use crate::history::meaning::LINEARIZABLE;
+use crate::panel::history::meaning::LINEARIZABLE;
 
 /// Distributed systems terms, each explained using the ones before it.
 pub(super) const OF_THE_FIELD: [(&str, &str); 12] = [

@@ -2,7 +2,7 @@
 
 use std::ops::Range;
 
-use netsplit_scenarios::code;
+use netsplit_scenarios::edit::code;
 use netsplit_scenarios::exercise::{Exercise, MOST_RUNS, blank_out};
 use netsplit_view::format;
 use netsplit_words::say;
@@ -14,12 +14,12 @@ use yew::prelude::{
 use super::DialogProps;
 use super::file::file_name;
 use super::text::selectable;
-use crate::button::{ButtonStyle, button};
-use crate::copying::{Clip, CopyButton};
-use crate::model::Model;
-use crate::msg::Msg;
-use crate::stage_contract::AppHandle;
-use crate::{address, browser};
+use crate::browser::{self, address};
+use crate::state::model::Model;
+use crate::state::msg::Msg;
+use crate::state::stage_contract::AppHandle;
+use crate::widgets::button::{ButtonStyle, button};
+use crate::widgets::copying::{Clip, CopyButton};
 
 const DEFAULT_RUNS: &str = "1000";
 

@@ -4,9 +4,9 @@ use netsplit_words::say;
 use yew::prelude::{Callback, Html, MouseEvent, html};
 
 use crate::browser;
-use crate::button::{ButtonStyle, button};
-use crate::msg::Msg;
-use crate::stage_contract::AppHandle;
+use crate::state::msg::Msg;
+use crate::state::stage_contract::AppHandle;
+use crate::widgets::button::{ButtonStyle, button};
 
 /// The run as a file.
 pub(super) fn draw(app: &AppHandle) -> Html {

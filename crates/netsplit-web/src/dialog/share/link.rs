@@ -1,14 +1,14 @@
 //! The link, with indicators for where it fits, and the digest at the cursor.
 
-use netsplit_scenarios::fragment::parse_fragment;
+use netsplit_scenarios::link::fragment::parse_fragment;
 use netsplit_words::{say, told, word};
 use web_sys::HtmlInputElement;
 use yew::prelude::{Callback, FocusEvent, Html, TargetCast, classes, html};
 
-use crate::address;
-use crate::button::ButtonStyle;
-use crate::copying::{Clip, CopyButton};
-use crate::stage_contract::{AppHandle, Side};
+use crate::browser::address;
+use crate::state::stage_contract::{AppHandle, Side};
+use crate::widgets::button::ButtonStyle;
+use crate::widgets::copying::{Clip, CopyButton};
 
 /// The maximum link length for each medium, with its label. A file has no limit.
 const LIGHTS: [(usize, &str); 4] = [

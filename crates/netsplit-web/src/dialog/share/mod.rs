@@ -15,11 +15,11 @@ use web_sys::HtmlElement;
 use yew::prelude::{Callback, Component, Context, Html, KeyboardEvent, Properties, html};
 
 use crate::browser;
-use crate::loading::need;
-use crate::model::Model;
-use crate::notices::awaited;
+use crate::browser::loading::need;
 use crate::parts::ANALYSIS;
-use crate::stage_contract::AppHandle;
+use crate::state::model::Model;
+use crate::state::stage_contract::AppHandle;
+use crate::widgets::notices::awaited;
 
 use embed::Embedding;
 use exercise::ExerciseSection;

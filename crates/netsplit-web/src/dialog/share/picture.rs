@@ -10,12 +10,12 @@ use web_sys::{Event, HtmlSelectElement};
 use yew::prelude::{Callback, Component, Context, Html, TargetCast, html};
 
 use super::SharingProps;
-use crate::button::{ButtonStyle, button};
-use crate::copying::{Clip, CopyButton};
-use crate::msg::Msg;
-use crate::picture::film::{self, NoFilm, Shot};
-use crate::picture::render::{self, file_name, short};
-use crate::picture::{raster, save};
+use crate::files::film::{self, NoFilm, Shot};
+use crate::files::render::{self, file_name, short};
+use crate::files::{raster, save};
+use crate::state::msg::Msg;
+use crate::widgets::button::{ButtonStyle, button};
+use crate::widgets::copying::{Clip, CopyButton};
 
 /// The image section.
 pub(super) struct PictureSection {

@@ -4,7 +4,7 @@ use netsplit_words::say;
 use qrcodegen::{QrCode, QrCodeEcc};
 use yew::prelude::{Html, html};
 
-use crate::address;
+use crate::browser::address;
 
 /// Beyond this many characters a code is too dense for a phone across a room.
 const DENSE: usize = 300;

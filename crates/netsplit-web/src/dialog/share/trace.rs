@@ -4,13 +4,13 @@ use netsplit_formats::trace::SCHEMA;
 use netsplit_words::say;
 use yew::prelude::{Callback, Html, html};
 
-use crate::button::{ButtonStyle, button};
-use crate::copying::{Clip, CopyButton};
-use crate::msg::Msg;
-use crate::picture::render::file_name;
-use crate::picture::save;
-use crate::picture::traces::{Format, Written};
-use crate::stage_contract::AppHandle;
+use crate::files::render::file_name;
+use crate::files::save;
+use crate::files::traces::{Format, Written};
+use crate::state::msg::Msg;
+use crate::state::stage_contract::AppHandle;
+use crate::widgets::button::{ButtonStyle, button};
+use crate::widgets::copying::{Clip, CopyButton};
 
 /// Lists the formats, each with its purpose.
 pub(crate) fn draw(app: &AppHandle) -> Html {

@@ -2,8 +2,8 @@
 
 use std::rc::Rc;
 
-use netsplit_scenarios::load_setup;
-use netsplit_scenarios::run_record::RunRecord;
+use netsplit_scenarios::document::run_record::RunRecord;
+use netsplit_scenarios::edit::load_setup;
 use netsplit_sim::conditions::Condition;
 use netsplit_sim::conditions::retries::RetryPolicy;
 use netsplit_sim::id::NodeId;
@@ -14,9 +14,9 @@ use netsplit_words::say;
 use yew::prelude::{Html, html};
 
 use super::{load, regions, workload};
-use crate::button::{ButtonStyle, button, toggle};
-use crate::form::{Form, MILLIS, PERCENT, SOME_MILLIS, Setter, Unit, group, remark};
-use crate::session::Session;
+use crate::state::session::Session;
+use crate::widgets::button::{ButtonStyle, button, toggle};
+use crate::widgets::form::{Form, MILLIS, PERCENT, SOME_MILLIS, Setter, Unit, group, remark};
 
 pub(super) fn draw(form: &Form, session: &Session, first: Option<NodeId>) -> Html {
     let (record, topology) = (session.record(), session.run().topology());

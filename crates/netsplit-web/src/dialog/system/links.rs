@@ -4,17 +4,17 @@ use netsplit_sim::id::WallId;
 use netsplit_sim::intervention::Intervention;
 use netsplit_sim::limits;
 use netsplit_sim::network::{LinkChange, LinkGroup};
-use netsplit_view::intervention_text::link_group;
-use netsplit_view::no_effect::in_vain;
-use netsplit_view::wall;
+use netsplit_view::panels::no_effect::in_vain;
+use netsplit_view::stage::wall;
+use netsplit_view::text::intervention_text::link_group;
 use netsplit_words::say;
 use yew::prelude::{Callback, Html, MouseEvent, Properties, component, html, use_state};
 
-use crate::button::{ButtonStyle, button};
-use crate::form::{Form, MILLIS, PERCENT, Unit, delay, group, remark, typical};
-use crate::msg::Msg;
-use crate::session::Session;
-use crate::stage::field::list;
+use crate::state::msg::Msg;
+use crate::state::session::Session;
+use crate::widgets::button::{ButtonStyle, button};
+use crate::widgets::field::list;
+use crate::widgets::form::{Form, MILLIS, PERCENT, Unit, delay, group, remark, typical};
 
 /// The properties of the form.
 #[derive(Clone, PartialEq, Properties)]
@@ -81,7 +81,7 @@ pub(super) fn Links(props: &LinksProps) -> Html {
 
 /// The links across the line of a wall.
 fn across(session: &Session, wall: WallId) -> Option<LinkGroup> {
-    let scene = session.scene(netsplit_view::layout::StageSize::default());
+    let scene = session.scene(netsplit_view::stage::layout::StageSize::default());
     let (one, other) = wall::sides(scene.sketches.get(&wall)?, &scene.layout);
     Some(LinkGroup::Around(if one.len() <= other.len() { one } else { other }))
 }

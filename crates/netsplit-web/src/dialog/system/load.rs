@@ -2,8 +2,8 @@
 
 use std::rc::Rc;
 
-use netsplit_scenarios::load_setup;
-use netsplit_scenarios::run_record::RunRecord;
+use netsplit_scenarios::document::run_record::RunRecord;
+use netsplit_scenarios::edit::load_setup;
 use netsplit_sim::extension::{Daily, Ramp, Rate, Spike, Users};
 use netsplit_sim::id::NodeId;
 use netsplit_sim::limits;
@@ -11,7 +11,7 @@ use netsplit_sim::time::{SimDuration, SimTime};
 use netsplit_words::{say, told, word};
 use yew::prelude::Html;
 
-use crate::form::{Form, PERCENT, PERIOD, SECONDS, SOME_SECONDS, Setter, Unit, group, remark};
+use crate::widgets::form::{Form, PERCENT, PERIOD, SECONDS, SOME_SECONDS, Setter, Unit, group, remark};
 
 /// Thousandths of a request a second, typed as requests a second.
 const RATE: Unit = Unit(3, 0..=limits::RATE * 1_000);

@@ -13,11 +13,11 @@ use std::mem::discriminant;
 use netsplit_words::say;
 use yew::prelude::{Html, Properties, component, html, use_state_eq};
 
-use crate::button::toggle;
-use crate::form::Form;
-use crate::model::reach;
-use crate::msg::{Dialog, Msg, SystemPart};
-use crate::stage_contract::AppHandle;
+use crate::state::model::reach;
+use crate::state::msg::{Dialog, Msg, SystemPart};
+use crate::state::stage_contract::AppHandle;
+use crate::widgets::button::toggle;
+use crate::widgets::form::Form;
 
 /// The properties of the dialog.
 #[derive(Clone, PartialEq, Properties)]

@@ -2,25 +2,25 @@
 
 use std::rc::Rc;
 
-use netsplit_scenarios::load_setup;
-use netsplit_scenarios::region_presets::{PRESETS, Preset, add_region};
-use netsplit_scenarios::run_record::RunRecord;
+use netsplit_scenarios::document::run_record::RunRecord;
+use netsplit_scenarios::edit::load_setup;
+use netsplit_scenarios::edit::region_presets::{PRESETS, Preset, add_region};
 use netsplit_sim::conditions::Condition;
 use netsplit_sim::conditions::regions::Regions;
 use netsplit_sim::extension::Target;
 use netsplit_sim::id::NodeId;
 use netsplit_sim::limits;
 use netsplit_sim::time::SimDuration;
-use netsplit_view::fault_rules;
+use netsplit_view::text::fault_rules;
 use netsplit_words::{say, told};
 use web_sys::HtmlInputElement;
 use yew::prelude::{Event, Html, TargetCast, html};
 
-use crate::button::{ButtonStyle, button, icon_button, toggle};
-use crate::form::{Form, SOME_MILLIS, group, remark};
-use crate::icon::Icon;
-use crate::msg::Msg;
-use crate::session::Session;
+use crate::state::msg::Msg;
+use crate::state::session::Session;
+use crate::widgets::button::{ButtonStyle, button, icon_button, toggle};
+use crate::widgets::form::{Form, SOME_MILLIS, group, remark};
+use crate::widgets::icon::Icon;
 
 /// The round-trip time between a new region and the others.
 const APART: SimDuration = SimDuration::from_millis(80);

@@ -2,8 +2,8 @@
 
 use std::rc::Rc;
 
-use netsplit_scenarios::limits::NODES;
-use netsplit_scenarios::run_record::RunRecord;
+use netsplit_scenarios::document::limits::NODES;
+use netsplit_scenarios::document::run_record::RunRecord;
 use netsplit_sim::conditions::Condition;
 use netsplit_sim::conditions::capacity::{Capacity, ServiceTime};
 use netsplit_sim::describe::About;
@@ -14,10 +14,12 @@ use netsplit_words::{say, word};
 use yew::prelude::{Html, html};
 
 use super::load;
-use crate::button::toggle;
-use crate::form::{Form, MILLIS, SOME_MILLIS, Setter, Unit, all_told, delay, group, remark, typical};
-use crate::session::Session;
-use crate::stage::field::tick;
+use crate::state::session::Session;
+use crate::widgets::button::toggle;
+use crate::widgets::field::tick;
+use crate::widgets::form::{
+    Form, MILLIS, SOME_MILLIS, Setter, Unit, all_told, delay, group, remark, typical,
+};
 
 pub(super) fn draw(form: &Form, session: &Session) -> Html {
     let (record, topology) = (session.record(), session.run().topology());

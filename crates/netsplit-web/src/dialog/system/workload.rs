@@ -2,8 +2,8 @@
 
 use std::rc::Rc;
 
-use netsplit_scenarios::load_setup;
-use netsplit_scenarios::run_record::RunRecord;
+use netsplit_scenarios::document::run_record::RunRecord;
+use netsplit_scenarios::edit::load_setup;
 use netsplit_sim::extension::Users;
 use netsplit_sim::history::{Function, Operation, Value};
 use netsplit_sim::id::NodeId;
@@ -17,11 +17,11 @@ use yew::prelude::{Html, html};
 
 use super::clients::client;
 use super::load::{self, SHAPES, Shape};
-use crate::button::{ButtonStyle, button, icon_button};
-use crate::form::{
+use crate::widgets::button::{ButtonStyle, button, icon_button};
+use crate::widgets::form::{
     Form, MOMENT, PERCENT, SOME_MILLIS, Setter, Unit, all_told, delay, group, remark, typical,
 };
-use crate::icon::Icon;
+use crate::widgets::icon::Icon;
 
 /// The arrival pattern of requests.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

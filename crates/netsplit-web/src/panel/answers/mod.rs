@@ -6,19 +6,19 @@ mod table;
 use std::cell::RefCell;
 use std::rc::Rc;
 
-use netsplit_view::answers::{Answers, Clients, Operations, Question, Report, Split};
 use netsplit_view::format;
+use netsplit_view::metrics::answers::{Answers, Clients, Operations, Question, Report, Split};
 use netsplit_words::{say, word};
 use yew::prelude::{Callback, Component, Context, Html, html};
 
 use super::DetailsProps;
-use crate::address;
-use crate::button::{ButtonStyle, button, toggle};
-use crate::copying::{Clip, CopyButton};
-use crate::model::Model;
-use crate::msg::{Choices, Dialog, Msg, SystemPart};
-use crate::stage::field::choice;
-use crate::stage_contract::{AppHandle, Side};
+use crate::browser::address;
+use crate::state::model::Model;
+use crate::state::msg::{Choices, Dialog, Msg, SystemPart};
+use crate::state::stage_contract::{AppHandle, Side};
+use crate::widgets::button::{ButtonStyle, button, toggle};
+use crate::widgets::copying::{Clip, CopyButton};
+use crate::widgets::field::choice;
 
 use seeds::{COUNT, Seeds};
 

@@ -2,11 +2,11 @@
 
 use netsplit_explore::batch::{Batch, PointResults, Probe, Task};
 use netsplit_explore::sweep;
-use netsplit_scenarios::run_record::RunRecord;
-use netsplit_view::answers::{Answers, Question, Report};
+use netsplit_scenarios::document::run_record::RunRecord;
+use netsplit_view::metrics::answers::{Answers, Question, Report};
 
 use super::sides;
-use crate::model::Model;
+use crate::state::model::Model;
 use crate::workers::batch::BatchJob;
 
 /// The number of seeds.
@@ -71,10 +71,10 @@ impl Seeds {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::frame::Again;
-    use crate::model::cold_start;
-    use crate::msg::{Msg, Origin};
-    use crate::options::Options;
+    use crate::browser::frame::Again;
+    use crate::state::model::cold_start;
+    use crate::state::msg::{Msg, Origin};
+    use crate::state::options::Options;
 
     #[test]
     fn results_answer_other_cells_but_neither_other_operations_nor_another_record() {

@@ -1,7 +1,7 @@
 //! The tables of the Answers panel: the chosen clients by phase, and the chosen phase by clients.
 
-use netsplit_view::answers::{P50, P99, Question};
 use netsplit_view::format;
+use netsplit_view::metrics::answers::{P50, P99, Question};
 use netsplit_words::say;
 use yew::prelude::{Callback, Html, classes, html};
 

@@ -3,10 +3,10 @@
 use netsplit_words::say;
 use yew::prelude::{Html, html};
 
-use crate::button::{ButtonStyle, button};
-use crate::model::Model;
-use crate::msg::Msg;
-use crate::stage_contract::AppHandle;
+use crate::state::model::Model;
+use crate::state::msg::Msg;
+use crate::state::stage_contract::AppHandle;
+use crate::widgets::button::{ButtonStyle, button};
 
 /// The task, or why the link's exercise cannot be read.
 pub(super) fn task(model: &Model) -> Html {

@@ -6,7 +6,7 @@ mod reference;
 use std::collections::BTreeSet;
 
 use js_sys::Reflect;
-use netsplit_scenarios::code::{self, LOOKED_THROUGH};
+use netsplit_scenarios::edit::code::{self, LOOKED_THROUGH};
 use netsplit_sim::describe::ParamValue;
 use netsplit_sim::history::Moment;
 use netsplit_view::format;
@@ -15,14 +15,14 @@ use wasm_bindgen::JsValue;
 use yew::prelude::{Callback, Html, component, html, use_effect_with};
 
 use super::DetailsProps;
+use super::find::code_verdict::{CodeVerdict, use_code_verdict};
+use super::find::story::found_story;
 use crate::browser;
-use crate::button::{ButtonStyle, button, icon_button};
-use crate::find::code_verdict::{CodeVerdict, use_code_verdict};
-use crate::find::story::found_story;
-use crate::icon::Icon;
-use crate::model::{CompareWith, Model};
-use crate::msg::Msg;
-use crate::stage_contract::AppHandle;
+use crate::state::model::{CompareWith, Model};
+use crate::state::msg::Msg;
+use crate::state::stage_contract::AppHandle;
+use crate::widgets::button::{ButtonStyle, button, icon_button};
+use crate::widgets::icon::Icon;
 
 /// The panel.
 pub(crate) fn code(props: &DetailsProps) -> Html {

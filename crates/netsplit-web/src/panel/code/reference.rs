@@ -4,9 +4,9 @@ use netsplit_words::{say, told, word};
 use serde_json::{Value, json};
 use yew::prelude::{Html, html};
 
-use crate::button::{ButtonStyle, button};
-use crate::msg::Msg;
-use crate::stage_contract::AppHandle;
+use crate::state::msg::Msg;
+use crate::state::stage_contract::AppHandle;
+use crate::widgets::button::{ButtonStyle, button};
 
 /// A group of names that are used in the same way.
 struct Use {
@@ -275,9 +275,9 @@ pub(super) fn completions() -> String {
 
 #[cfg(test)]
 mod tests {
-    use netsplit_scenarios::code;
+    use netsplit_scenarios::document::run_record::RunRecord;
+    use netsplit_scenarios::edit::code;
     use netsplit_scenarios::open::open;
-    use netsplit_scenarios::run_record::RunRecord;
 
     use super::TOPICS;
 

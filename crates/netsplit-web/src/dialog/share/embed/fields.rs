@@ -6,10 +6,10 @@ use yew::prelude::{Callback, Event, Html, InputEvent, TargetCast, html};
 
 use super::form::{Form, Shape, Size};
 use super::{Choice, lock_name};
-use crate::options::choice::Named;
-use crate::options::locks::LOCKS;
-use crate::options::panels::PANELS;
-use crate::options::{Controls, Theme, Verdict};
+use crate::state::options::choice::Named;
+use crate::state::options::locks::LOCKS;
+use crate::state::options::panels::PANELS;
+use crate::state::options::{Controls, Theme, Verdict};
 
 /// All fields.
 pub(super) fn draw(form: &Form, choose: &Callback<Choice>) -> Html {

@@ -1,12 +1,12 @@
 //! The embed options that a teacher chooses, and the resulting URL and markup.
 
-use netsplit_scenarios::percent;
+use netsplit_scenarios::link::percent;
 
-use crate::msg::Panel;
-use crate::options::choice::Named;
-use crate::options::locks::LOCKS;
-use crate::options::panels::{PANELS, is_below};
-use crate::options::{Controls, Theme, Verdict, parse_speed};
+use crate::state::msg::Panel;
+use crate::state::options::choice::Named;
+use crate::state::options::locks::LOCKS;
+use crate::state::options::panels::{PANELS, is_below};
+use crate::state::options::{Controls, Theme, Verdict, parse_speed};
 
 /// The chosen options. The page's defaults are omitted from the URL.
 #[derive(Clone, Debug, Default, PartialEq)]
@@ -246,7 +246,7 @@ fn escaped(text: &str) -> String {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::options::Options;
+    use crate::state::options::Options;
 
     const PLACE: Place<'_> = Place {
         page: "https://example.org/netsplit/",

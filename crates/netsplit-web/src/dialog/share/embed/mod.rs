@@ -8,10 +8,10 @@ use yew::prelude::{Callback, Component, Context, Html, html};
 
 use super::SharingProps;
 use super::text::selectable;
-use crate::address;
-use crate::button::ButtonStyle;
-use crate::copying::{Clip, CopyButton};
-use crate::options::Lock;
+use crate::browser::address;
+use crate::state::options::Lock;
+use crate::widgets::button::ButtonStyle;
+use crate::widgets::copying::{Clip, CopyButton};
 
 use form::{Form, Place};
 

@@ -1,0 +1,7 @@
+//! Faults as entries of a fault schedule.
+
+#[doc(hidden)]
+pub mod crash_while_sending;
+pub mod profile;
+#[doc(hidden)]
+pub mod whole_faults;

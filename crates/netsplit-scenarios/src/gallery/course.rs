@@ -1,0 +1,81 @@
+//! The course order of lessons and scenarios, and a path through the course for beginners.
+
+use netsplit_words::word;
+
+/// The chapters, each with the topics that lessons and scenarios name.
+pub const ALL_CHAPTERS: &[(&str, &[&str])] = &[
+    (word!("Basics"), &["Start here", "Basics", "Fallacies"]),
+    (word!("Faults and partitions"), &["Partitions", "One-way walls", "Faults", "Failure detection"]),
+    (word!("Time and order"), &["Clocks", "Physical time", "Broadcast"]),
+    (word!("Leaders and locks"), &["Elections", "Locks"]),
+    (word!("Replication"), &["Replication"]),
+    (word!("Quorums"), &["Quorums"]),
+    (word!("Consistency and CAP"), &["CAP", "PACELC", "Reads", "Causality"]),
+    (word!("Consensus"), &["Raft", "The commit rule", "Consensus"]),
+    (word!("Byzantine faults"), &["Liars"]),
+    (word!("Transactions and retries"), &["Transactions", "Clients", "Exactly once"]),
+    (word!("Regions and load"), &["Regions", "Load"]),
+    (
+        word!("Services under load"),
+        &["Services", "Scaling", "Overload", "Queues and storage", "Caches and latency"],
+    ),
+    (word!("Peers and batch jobs"), &["Peers", "Blockchains", "Batch jobs"]),
+    (word!("Real incidents"), &["Incidents"]),
+    (word!("Write your own"), &["Write your own"]),
+];
+
+/// The chapters without those on services, peers and incidents. Its length is part of its type, so it cannot grow.
+#[deprecated(note = "use `ALL_CHAPTERS`")]
+pub const CHAPTERS: [(&str, &[&str]); 12] = {
+    let [a, b, c, d, e, f, g, h, i, j, k, .., last] = *ALL_CHAPTERS else { unreachable!() };
+    [a, b, c, d, e, f, g, h, i, j, k, last]
+};
+
+/// Lessons for readers who are new to the field. Each builds on the previous ones.
+pub const FOR_BEGINNERS: [&str; 6] =
+    ["what-is-a-distributed-system", "first-cut", "elections", "replication", "cap", "quorums"];
+
+/// The title of the chapter that a topic belongs to.
+pub fn chapter(topic: &str) -> Option<&'static str> {
+    ALL_CHAPTERS.iter().find(|(_, topics)| topics.contains(&topic)).map(|(title, _)| *title)
+}
+
+/// A one-sentence description of a scenario, for scenarios whose summary is longer.
+pub fn card(path: &str) -> Option<&'static str> {
+    include_str!("../../gallery/cards.txt")
+        .lines()
+        .find_map(|line| line.strip_prefix(path)?.strip_prefix(" = "))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::{gallery, lesson};
+
+    #[test]
+    fn every_topic_has_a_chapter_and_every_chapter_something_in_it() {
+        let lessons = lesson::all().iter().map(|item| item.topic);
+        let topics: Vec<_> = lessons.chain(gallery::gallery().iter().map(|item| item.topic)).collect();
+        for topic in &topics {
+            assert!(chapter(topic).is_some(), "add “{topic}” to one of the chapters");
+        }
+        for topic in ALL_CHAPTERS.iter().flat_map(|(_, topics)| *topics) {
+            assert!(topics.contains(topic), "nothing is about “{topic}”");
+        }
+    }
+
+    #[test]
+    fn every_scenario_has_one_sentence_for_its_card() {
+        for item in gallery::gallery() {
+            let sentence = card(item.path).unwrap_or(item.summary());
+            assert!(!sentence.contains(". "), "gallery/cards.txt needs one sentence for {}", item.path);
+        }
+    }
+
+    #[test]
+    fn the_path_is_made_of_lessons_that_need_no_paper() {
+        for name in FOR_BEGINNERS {
+            assert!(lesson::all().iter().any(|item| item.name == name && item.level < 3), "{name}");
+        }
+    }
+}

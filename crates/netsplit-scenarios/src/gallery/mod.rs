@@ -1,0 +1,106 @@
+//! The gallery: the scenarios bundled with the page, which the build script collects from `gallery/`.
+
+pub mod course;
+#[doc(hidden)]
+pub mod course_plan;
+pub mod search;
+
+use std::borrow::Cow;
+
+use serde_json::json;
+
+use crate::document::error::OpenError;
+use crate::document::run_record::RunRecord;
+use crate::registry;
+
+/// A gallery scenario.
+#[derive(Debug)]
+pub struct GalleryItem {
+    /// Its name in links: `raft/minority-leader`.
+    pub path: &'static str,
+    /// The number after `@` in links. Increment it with any change to what the link shows.
+    pub revision: u32,
+    /// A short title.
+    pub title: &'static str,
+    /// The topic that the scenario teaches.
+    pub topic: &'static str,
+    /// Difficulty, from 1 (introductory) to 3.
+    pub level: u8,
+    pub(crate) protocol: &'static str,
+    /// Its position in `SUMMARIES`, which only lazily loaded parts reach.
+    position: usize,
+    /// The position of its first revision among its protocol's documents. The later ones follow it.
+    first: usize,
+}
+
+impl GalleryItem {
+    /// A summary of at most three sentences.
+    pub fn summary(&self) -> &'static str {
+        SUMMARIES[self.position]
+    }
+
+    /// The scenario's run record.
+    pub fn record(&self) -> Result<RunRecord, OpenError> {
+        RunRecord::from_json(&self.document(self.revision))
+    }
+
+    /// The document of a revision that exists. Until its protocol is loaded, the document names only that, and
+    /// does not open.
+    pub(crate) fn document(&self, revision: u32) -> Cow<'static, str> {
+        match registry::find(self.protocol) {
+            Some(protocol) => protocol.documents[self.first + revision as usize - 1].into(),
+            None => json!({ "protocol": self.protocol }).to_string().into(),
+        }
+    }
+
+    /// The run record at this revision; `None` if the revision never existed.
+    pub fn record_at(&self, revision: u32) -> Option<Result<RunRecord, OpenError>> {
+        (1..=self.revision).contains(&revision).then(|| RunRecord::from_json(&self.document(revision)))
+    }
+}
+
+include!(concat!(env!("OUT_DIR"), "/gallery.rs"));
+
+/// The scenario that the page opens by default.
+pub const FIRST: &str = "raft/playground";
+
+/// All scenarios in course order: by topic, in order of first appearance, then by level.
+pub fn gallery() -> &'static [GalleryItem] {
+    ITEMS
+}
+
+/// Looks up a scenario by path.
+pub fn find(path: &str) -> Option<&'static GalleryItem> {
+    ITEMS.iter().find(|item| item.path == path)
+}
+
+/// The paths most similar to an unknown name.
+pub(crate) fn nearest(name: &str) -> Vec<&'static str> {
+    nearest_of(name, ITEMS.iter().map(|item| item.path))
+}
+
+/// The known names most similar to an unknown one.
+pub(crate) fn nearest_of(name: &str, known: impl Iterator<Item = &'static str>) -> Vec<&'static str> {
+    const MOST: usize = 3;
+    let name: String = name.chars().take(80).collect();
+    let mut nearest: Vec<&str> = known.collect();
+    nearest.sort_by_cached_key(|known| distance(known, &name));
+    nearest.truncate(MOST);
+    nearest
+}
+
+/// The Levenshtein edit distance.
+fn distance(left: &str, right: &str) -> usize {
+    let right: Vec<char> = right.chars().collect();
+    let mut row: Vec<usize> = (0..=right.len()).collect();
+    for (above, letter) in left.chars().enumerate() {
+        let mut diagonal = row[0];
+        row[0] = above + 1;
+        for (column, other) in right.iter().enumerate() {
+            let replaced = diagonal + usize::from(letter != *other);
+            diagonal = row[column + 1];
+            row[column + 1] = replaced.min(row[column] + 1).min(diagonal + 1);
+        }
+    }
+    row[right.len()]
+}

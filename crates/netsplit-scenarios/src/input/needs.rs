@@ -1,0 +1,130 @@
+//! Determines which protocols must be loaded before something can be opened. Only a release build of the page
+//! can be missing one.
+//!
+//! Unreadable input needs no protocol: opening it reports the error.
+
+use netsplit_parts::{AnyPart, Missing};
+use netsplit_protocols::script::LAZY_CLASSICS;
+use netsplit_words::Language;
+use serde_json::Value;
+
+use crate::link::codec;
+use crate::link::fragment::{Fragment, Source, parse_fragment};
+use crate::{gallery, lesson, open, registry};
+
+/// The lazily loaded part of each protocol, and that of the classics.
+pub fn parts() -> impl Iterator<Item = &'static dyn AnyPart> {
+    registry::names().filter_map(registry::part).chain([&LAZY_CLASSICS as &dyn AnyPart])
+}
+
+/// The part that holds the lessons in other languages than English.
+#[doc(hidden)]
+pub fn translations() -> &'static dyn AnyPart {
+    &lesson::TRANSLATED
+}
+
+/// Checks that all protocols are loaded, for code that may use any of them.
+pub fn all_protocols() -> Result<(), Missing> {
+    parts().find_map(AnyPart::missing).map_or(Ok(()), Err)
+}
+
+/// Checks that the protocols of a fragment's run and of its second run are loaded.
+pub fn of_fragment(fragment: &Fragment) -> Result<(), Missing> {
+    loaded(|| protocols_of(fragment))
+}
+
+/// Checks that the protocol of a document's run is loaded.
+pub fn of_document(document: &str) -> Result<(), Missing> {
+    loaded(|| protocol_in(document))
+}
+
+/// Checks that a lesson is loaded in the reader's language, with the protocols of all its steps.
+pub fn of_lesson(name: &str) -> Result<(), Missing> {
+    if netsplit_words::language() != Language::ENGLISH {
+        lesson::TRANSLATED.get()?;
+    }
+    loaded(|| protocols_of_lesson(name))
+}
+
+/// The protocol that a document names.
+pub(crate) struct Named {
+    pub(crate) protocol: String,
+    /// Its script, or the name of a classic.
+    code: Option<String>,
+}
+
+impl Named {
+    fn missing(&self) -> Option<Missing> {
+        registry::part(&self.protocol)?.missing().or_else(|| {
+            let is_lazy = registry::find(&self.protocol)?.texts?.is_lazy;
+            LAZY_CLASSICS.missing().filter(|_| self.code.as_deref().is_some_and(is_lazy))
+        })
+    }
+}
+
+/// Finding the names means parsing documents twice, so it is skipped once all protocols are loaded.
+fn loaded<Names: IntoIterator<Item = Named>>(names: impl FnOnce() -> Names) -> Result<(), Missing> {
+    all_protocols().or_else(|_| names().into_iter().find_map(|named| named.missing()).map_or(Ok(()), Err))
+}
+
+pub(crate) fn protocols_of(fragment: &Fragment) -> impl Iterator<Item = Named> {
+    [&fragment.source].into_iter().chain(&fragment.versus).filter_map(|source| match source {
+        Source::Gallery { path, .. } => protocol_of_item(path),
+        Source::Payload(payload) => protocol_in(&codec::decode(payload).ok()?),
+        Source::Bare | Source::Address(_) => None,
+    })
+}
+
+pub(crate) fn protocols_of_lesson(name: &str) -> Vec<Named> {
+    let lesson = lesson::find(name).and_then(lesson::LessonItem::english);
+    lesson.map(|lesson| lesson.scenarios().filter_map(protocol_of_item).collect()).unwrap_or_default()
+}
+
+fn protocol_of_item(path: &str) -> Option<Named> {
+    let item = gallery::find(path.split('@').next()?)?;
+    protocol_in(&item.document(item.revision))
+}
+
+/// A document that names no protocol uses the default one, which is always loaded. An exercise names it in its
+/// scenario.
+fn protocol_in(document: &str) -> Option<Named> {
+    let document = open::parse(document).ok()?;
+    let scenario = document.get("scenario").unwrap_or(&document);
+    let text = |value: &Value| value.as_str().map(str::to_owned);
+    Some(Named { protocol: text(&scenario["protocol"])?, code: text(&scenario["params"]["code"]) })
+}
+
+/// Whether a fragment opens a script: in its run, in the run next to it, or in a step of its lesson.
+pub fn is_opened_by(fragment: &str) -> bool {
+    let Ok(fragment) = parse_fragment(fragment) else { return false };
+    let of_lesson = fragment.lesson.iter().flat_map(|place| protocols_of_lesson(&place.name));
+    protocols_of(&fragment)
+        .chain(of_lesson)
+        .any(|named| registry::source::param_of(&named.protocol).is_some())
+}
+
+#[cfg(test)]
+mod tests {
+    use super::{protocols_of, protocols_of_lesson};
+    use crate::link::codec;
+    use crate::link::fragment::parse_fragment;
+
+    fn named_by(fragment: &str) -> Vec<String> {
+        protocols_of(&parse_fragment(fragment).unwrap()).map(|named| named.protocol).collect()
+    }
+
+    #[test]
+    fn a_fragment_needs_the_protocols_of_both_its_runs() {
+        let packed = codec::encode(r#"{"protocol":"pbft"}"#);
+        assert_eq!(named_by(&format!("#s={packed}&vs=script/new-protocol")), ["pbft", "script"]);
+    }
+
+    #[test]
+    fn what_cannot_be_opened_needs_nothing() {
+        for fragment in ["#scenario=pbft/no-such", "#s=z1.AAAA.00000000", "#src=https://example.org/run.json"]
+        {
+            assert_eq!(named_by(fragment), [""; 0], "{fragment}");
+        }
+        assert!(protocols_of_lesson("no-such").is_empty());
+    }
+}

@@ -1,9 +1,0 @@
-//! The parts of the document format that serde's derives on the types cannot express.
-
-pub(crate) mod cuts;
-mod intervention;
-pub(crate) mod param_times;
-mod reader;
-
-pub(crate) use intervention::{WrittenEntry, WrittenIntervention};
-pub(crate) use reader::{read, read_part};

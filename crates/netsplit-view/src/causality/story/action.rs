@@ -1,0 +1,65 @@
+//! What a node did in one event. A protocol's own notes are preferred, but role changes and messages suffice.
+
+use std::collections::BTreeSet;
+
+use netsplit_scenarios::edit::code;
+use netsplit_sim::describe::{Mark, Weight};
+use netsplit_sim::event::{Arrival, Event, EventKind};
+use netsplit_sim::id::{NodeId, Step};
+use netsplit_sim::run::Run;
+use netsplit_words::say;
+
+use crate::format;
+
+/// Describes the most important thing that a node did; `None` for an intervention, or if it only received.
+pub(super) fn told(run: &dyn Run, event: &Event) -> Option<String> {
+    let node = event.kind.node()?;
+    noted(run, event.step)
+        .or_else(|| new_role(run, event).map(|role| say!("{node} becomes {role}.", node, role)))
+        .or_else(|| sending(run, node, event.step))
+}
+
+/// Whether a node changed its role or did something notable.
+pub(super) fn is_milestone(run: &dyn Run, event: &Event) -> bool {
+    event.kind.node().is_some() && (new_role(run, event).is_some() || noted(run, event.step).is_some())
+}
+
+/// The role that a server took in this event.
+pub(super) fn new_role(run: &dyn Run, event: &Event) -> Option<&'static str> {
+    let roles = run.roles(event.kind.node()?);
+    let (_, role) = roles.get(roles.binary_search_by_key(&event.step, |(since, _)| since.step).ok()?)?;
+    run.about().roles.get(usize::from(*role)).map(|role| role.name)
+}
+
+/// The sentence of the step's last notable note, or of a marked one. Violations and printed lines do not count.
+pub(super) fn noted(run: &dyn Run, step: Step) -> Option<String> {
+    let about = run.about();
+    let notes = run.notes(step).iter().filter_map(|note| {
+        let rule = about.rules.get(usize::from(note.rule))?;
+        let is_notable = rule.weight == Weight::Notable && rule.mark != Some(Mark::Violation);
+        is_notable.then(|| (rule.mark.is_some(), about.sentence(note)))
+    });
+    let notes = notes.filter(|(_, sentence)| !code::printed(run, step).contains(sentence));
+    notes.max_by_key(|(is_marked, _)| *is_marked).map(|(_, sentence)| format::capital(&sentence))
+}
+
+/// Describes the handling of a message; `None` for any other event.
+pub(super) fn arrival(run: &dyn Run, event: &Event) -> Option<String> {
+    let EventKind::Deliver { message, kind, arrival: Arrival::Handled } = event.kind else { return None };
+    let (kind, from, to) = (kind_name(run, kind), message.link.from, message.link.to);
+    Some(say!("“{kind}” from {from} arrives at {to}.", kind, from, to))
+}
+
+pub(super) fn kind_name(run: &dyn Run, kind: u8) -> &'static str {
+    run.about().messages.get(usize::from(kind)).map_or("?", |kind| kind.name)
+}
+
+/// Names the first kind of message that the step sent, and all its recipients.
+fn sending(run: &dyn Run, node: NodeId, step: Step) -> Option<String> {
+    let sent = run.sent(step);
+    let kind = sent.first()?.kind;
+    let recipients =
+        BTreeSet::from_iter(sent.iter().filter(|sent| sent.kind == kind).map(|sent| sent.id.link.to));
+    let who = format::joined(&Vec::from_iter(recipients.iter().map(NodeId::to_string)));
+    Some(say!("{node} sends “{kind}” to {who}.", node, kind = kind_name(run, kind), who))
+}

@@ -1,0 +1,21 @@
+//! The released paths of modules that are in a folder. Code in this workspace uses the full path.
+
+pub use crate::causality::{cone, divergence, story};
+pub use crate::metrics::answers;
+pub use crate::panels::{
+    describe_state, inspector, log_markers, log_table, menu, no_effect, ring, store_table, why,
+};
+pub use crate::stage::{
+    board, flights, groups, layout, link_picture, node_picture, regions, retiming, scene, wall, wall_lines,
+    wall_picture, words_place,
+};
+pub use crate::svg::{outline, path_data};
+pub use crate::text::{
+    condition_text, first_look, fitting, intervention_text, outcome, script, sentence, verdict,
+};
+
+/// The old name of [`intervention_text`].
+#[deprecated(note = "renamed to `intervention_text`")]
+pub mod doing {
+    pub use crate::text::intervention_text::*;
+}

@@ -1,0 +1,100 @@
+//! The words for a run's faults.
+
+use netsplit_scenarios::measure::FaultPeriod;
+use netsplit_sim::conditions::regions::Regions;
+use netsplit_sim::extension::Target;
+use netsplit_sim::intervention::Intervention;
+use netsplit_sim::run::Run;
+use netsplit_sim::time::SimTime;
+use netsplit_words::say;
+
+use crate::stage::{graph, regions, wall};
+use crate::text::intervention_text;
+
+/// One fault.
+#[derive(Clone, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct Fault {
+    /// The clause that follows “while”: `Frankfurt was cut off`.
+    pub clause: String,
+    /// When it started.
+    pub from: SimTime,
+    /// When it ended, if it has.
+    pub to: Option<SimTime>,
+    /// The clause for many seeds, which differ in who leads.
+    pub(super) general_clause: String,
+    /// What the time to recover counts from: `after the pause`.
+    pub(super) since: &'static str,
+}
+
+impl Fault {
+    pub(super) fn of(period: &FaultPeriod, run: &dyn Run, regions: &Regions) -> Self {
+        let what = &run.script()[period.entry].what;
+        let rule = run.rule_of(period.entry).and_then(|rule| run.extension().faults.get(rule));
+        let clauses = match rule {
+            Some(rule) => victims(&rule.target, what, run, regions).map(|who| struck(what, &who)),
+            None => [clause(what, run, regions), clause(what, run, regions)],
+        };
+        let [clause, general_clause] = clauses.map(|text| graph::named(run, text));
+        let since = since(what, period.to.is_some());
+        Self { clause, from: period.from, to: period.to, general_clause, since }
+    }
+}
+
+/// Whom a rule struck in this run, and whom it strikes with any seed.
+fn victims(target: &Target, what: &Intervention, run: &dyn Run, regions: &Regions) -> [String; 2] {
+    let topology = run.topology();
+    let (server, region) = match what {
+        Intervention::Crash(id, _) | Intervention::Pause(id) => (Some(*id), Some(regions.of(*id))),
+        Intervention::SetWall(_, cuts) => (
+            topology.servers().find(|id| cuts.iter().all(|link| link.from == *id || link.to == *id)),
+            regions::cut_off_by(cuts, regions, topology),
+        ),
+        _ => (None, None),
+    };
+    let (own, general) = match target {
+        Target::Leader => (server.map(|id| say!("the leader {id}", id)), say!("the leader").to_owned()),
+        Target::LeaderRegion => (
+            region.and_then(|position| regions.0.get(position)).map(|region| region.name.clone()),
+            say!("the leader's region").to_owned(),
+        ),
+        named => (None, named.to_string()),
+    };
+    [own.unwrap_or_else(|| general.clone()), general]
+}
+
+/// The clause for one of the three things that rules do.
+fn struck(what: &Intervention, who: &str) -> String {
+    match what {
+        Intervention::Crash(..) => say!("{id} was down", id = who),
+        Intervention::Pause(_) => say!("{id} was paused", id = who),
+        _ => say!("{region} was cut off", region = who),
+    }
+}
+
+fn clause(what: &Intervention, run: &dyn Run, regions: &Regions) -> String {
+    match what {
+        Intervention::SetWall(_, cuts) => match regions::cut_off_by(cuts, regions, run.topology()) {
+            Some(position) => struck(what, &regions.0[position].name),
+            None => say!("the wall {wall} was up", wall = wall::name(cuts, run.topology())),
+        },
+        Intervention::Crash(id, _) | Intervention::Pause(id) => struck(what, &id.to_string()),
+        Intervention::SetDisk(id, _) => say!("{id}'s disk was slow", id),
+        Intervention::SetLink(link, _) => say!("the link {link} was changed", link),
+        Intervention::ChangeLinks(change) => {
+            say!("{group} were changed", group = intervention_text::link_group(change.group.as_ref(), run))
+        }
+        _ => say!("a fault was active").to_owned(),
+    }
+}
+
+fn since(what: &Intervention, has_ended: bool) -> &'static str {
+    match (what, has_ended) {
+        (Intervention::Crash(..), false) => say!("after the crash"),
+        (Intervention::Crash(..), true) => say!("after the restart"),
+        (Intervention::Pause(_), true) => say!("after the pause"),
+        (Intervention::SetWall(..), true) => say!("after the partition healed"),
+        (_, true) => say!("after the fault ended"),
+        (_, false) => say!("after the fault began"),
+    }
+}

@@ -1,0 +1,13 @@
+//! The contents of the panels and menus.
+
+pub mod describe_state;
+pub mod inspector;
+pub mod log_markers;
+pub mod log_table;
+pub mod menu;
+pub mod no_effect;
+pub mod ring;
+pub mod store_table;
+#[doc(hidden)]
+pub mod trace;
+pub mod why;

@@ -1,0 +1,90 @@
+//! The names of servers, on the stage and in texts.
+
+use netsplit_sim::describe::display::Presentation;
+use netsplit_sim::id::NodeId;
+use netsplit_sim::run::Run;
+use netsplit_words::say;
+
+use crate::format;
+use crate::stage::StagePicture;
+use crate::stage::graph::names::{protected, replaced, word};
+use crate::stage::layout::Sizes;
+use crate::stage::node_picture::has_small_name;
+use crate::svg::measure::{self, Weight};
+
+use super::Plan;
+
+/// A smaller server has no room for its number.
+const LEGIBLE: f64 = 6.5;
+/// The most characters of a label that are read aloud.
+const LONGEST_LABEL: usize = 120;
+
+/// The name that the protocol gives a server, if any.
+pub(super) fn given(presentation: &Presentation, id: NodeId) -> Option<&str> {
+    let name = presentation.names.get(usize::from(id.index()));
+    name.map(String::as_str).filter(|name| !id.is_client() && !name.is_empty())
+}
+
+/// A server's name, or else its id.
+pub(super) fn of(presentation: &Presentation, id: NodeId) -> String {
+    given(presentation, id).map_or_else(|| id.to_string(), str::to_owned)
+}
+
+/// The text with a name for each id that has one.
+pub(super) fn named(presentation: &Presentation, text: &str) -> String {
+    replaced(text, &|id, rest| Some((protected(given(presentation, id)?), word(rest).len())))
+}
+
+/// Whether a name fits into a server's outline. One that does not stands beside it.
+pub(super) fn fits_inside(name: &str, sizes: Sizes) -> bool {
+    // The font sizes of `.node-name` in stage.css.
+    let size = if has_small_name(name, sizes.node) { 11.2 } else { 14.4 };
+    measure::width(name, size, Weight::Strong) <= 2.0 * sizes.node - 3.0
+}
+
+/// As many of these names as fit, and the number of the others: `n1, n2 +3`.
+pub(super) fn listed(names: &[String], size: f64, room: f64) -> String {
+    let with = |count: usize| match names.len() - count {
+        0 => names.join(", "),
+        more => format!("{} +{more}", names[..count].join(", ")),
+    };
+    let fits = |text: &String| measure::width(text, size, Weight::Strong) <= room;
+    let longest = (1..=names.len()).rev().map(with).find(fits);
+    longest.unwrap_or_else(|| measure::clipped(&with(names.len().min(1)), size, Weight::Strong, room))
+}
+
+pub(super) fn annotate(run: &dyn Run, plan: &Plan, picture: &mut StagePicture) {
+    let (presentation, sizes) = (&*plan.presentation, plan.sizes);
+    for (node, server) in picture.nodes.iter_mut().zip(run.annotations().servers) {
+        if !server.label.is_empty() {
+            node.accessible.push_str(", ");
+            node.accessible.extend(server.label.chars().take(LONGEST_LABEL));
+        }
+        if !server.arrows.is_empty() {
+            node.accessible.push_str(", ");
+            node.accessible.push_str(&say!("points to {servers}", servers = format::names(server.arrows)));
+        }
+    }
+    for node in &mut picture.nodes {
+        match given(presentation, node.id) {
+            Some(name) if fits_inside(name, sizes) => name.clone_into(&mut node.name),
+            _ if sizes.node < LEGIBLE => node.name.clear(),
+            _ if sizes.is_tight() => node.name = (node.id.index() + 1).to_string(),
+            _ => {}
+        }
+    }
+    let texts = picture.nodes.iter_mut().map(|node| &mut node.accessible);
+    let texts = texts
+        .chain(picture.links.iter_mut().flat_map(|link| [&mut link.label, &mut link.accessible]))
+        .chain(picture.walls.iter_mut().map(|wall| &mut wall.label))
+        .chain(picture.sides.iter_mut().map(|side| &mut side.text));
+    for text in texts {
+        *text = named(presentation, text);
+    }
+    // What a server shows must be part of what it is called (WCAG 2.5.3).
+    for node in &mut picture.nodes {
+        if given(presentation, node.id).is_some_and(|name| !fits_inside(name, sizes)) {
+            node.accessible = format!("{}, {}", node.id, node.accessible);
+        }
+    }
+}

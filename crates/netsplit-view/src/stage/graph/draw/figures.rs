@@ -1,0 +1,90 @@
+//! The activity of a card's members in sum, and its wording.
+
+use netsplit_sim::describe::graph::{Activity, Graph};
+use netsplit_sim::run::{Run, Status};
+use netsplit_words::say;
+
+use crate::format::{self, rate_text};
+use crate::stage::graph::Card;
+
+/// What a card shows of its members that are in service.
+#[derive(Default)]
+pub(super) struct Figures {
+    rate: f32,
+    errors: f32,
+    queue: u64,
+    pub(super) utilization: Option<f32>,
+    pub(super) gauge: Option<(String, f32)>,
+    /// Whether all members have crashed.
+    pub(super) is_down: bool,
+}
+
+impl Figures {
+    pub(super) fn of(run: &dyn Run, card: &Card, graph: &Graph, activity: &Activity) -> Self {
+        let mut figures = Self::default();
+        if card.members.iter().all(|id| id.is_client()) {
+            // Clients receive no requests, so their card shows those that they send.
+            let edges = graph.edges.iter().zip(&activity.edges);
+            for (_, flow) in edges.filter(|(edge, _)| edge.from == card.group) {
+                figures.rate += flow.rate;
+                figures.errors += flow.errors;
+            }
+            return figures;
+        }
+        let alive = || card.members.iter().filter(|id| run.status(**id) != Status::Crashed);
+        let servers = alive().filter_map(|id| activity.servers.get(usize::from(id.index())));
+        let servers = Vec::from_iter(servers.filter(|server| !server.is_standby));
+        for server in &servers {
+            figures.rate += server.now.rate;
+            figures.errors += server.now.errors;
+            figures.queue += u64::from(server.now.queue);
+        }
+        let gauges = || servers.iter().filter_map(|server| server.gauge.as_ref());
+        let label = gauges().next().map(|(label, _)| label.clone());
+        figures.gauge = label.zip(mean(gauges().map(|(_, level)| *level)));
+        figures.utilization = mean(servers.iter().filter_map(|server| server.now.utilization));
+        figures.is_down = alive().next().is_none();
+        figures
+    }
+
+    pub(super) fn rate_text(&self) -> String {
+        flow(self.rate)
+    }
+
+    pub(super) fn queue_text(&self) -> Option<String> {
+        (self.queue > 0).then(|| say!("{count} waiting", count = format::grouped(self.queue)))
+    }
+
+    pub(super) fn gauge_text(&self) -> Option<String> {
+        self.gauge.as_ref().map(|(label, level)| format!("{label} {}", percent(*level)))
+    }
+
+    pub(super) fn error_share(&self) -> Option<f32> {
+        error_share(self.rate, self.errors)
+    }
+}
+
+fn mean(values: impl Iterator<Item = f32>) -> Option<f32> {
+    let (sum, count) = values.fold((0.0, 0_u16), |(sum, count), value| (sum + value, count + 1));
+    (count > 0).then(|| sum / f32::from(count))
+}
+
+/// The share of requests that fail, if it is at least one in a hundred.
+pub(super) fn error_share(rate: f32, errors: f32) -> Option<f32> {
+    (errors > 0.0 && errors >= rate / 100.0).then(|| errors / rate.max(errors))
+}
+
+pub(super) fn errors_text(share: f32) -> String {
+    say!("{share} errors", share = percent(share))
+}
+
+/// In whole percent, since decimals would flicker.
+pub(super) fn percent(share: f32) -> String {
+    format::percent(((share * 100.0).round() as u32).min(100) * 10_000)
+}
+
+/// A rate, without decimals from ten a second.
+pub(super) fn flow(rate: f32) -> String {
+    let steps = if rate < 10.0 { 10.0 } else { 1.0 };
+    rate_text((f64::from(rate) * steps).round() / steps)
+}

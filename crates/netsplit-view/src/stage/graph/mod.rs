@@ -1,0 +1,87 @@
+//! A run that has a [graph](netsplit_sim::describe::graph) as an architecture diagram: a card for each group,
+//! with its members inside as ordinary nodes, and an arrow for each edge.
+//!
+//! The scene of such a run has a [`Diagram`] in its layout (`scene.layout.diagram()`). [`at_of`] and [`point_of`]
+//! convert between stage points and the `at` that pins a card.
+//!
+//! The layout is the usual layered one. The crates for it (`dagre`, `graphlay`) are young, and they take boxes of
+//! given sizes and return a drawing of any size. The stage neither scrolls nor zooms, so most of the work here is
+//! the reverse: fitting cards into a given size. What a crate would replace is the fifty lines of `tiers`.
+
+mod area;
+mod arrow;
+mod card;
+mod diagram;
+mod draw;
+mod fit;
+mod grid;
+mod members;
+pub(crate) mod names;
+mod packing;
+mod picking;
+#[cfg(test)]
+mod tests;
+mod tiers;
+
+use netsplit_parts::{LazyPart, lazy};
+use netsplit_sim::describe::graph::Graph;
+use netsplit_sim::run::Run;
+
+use super::board::Board;
+use super::display;
+use super::scene::Scene;
+use crate::stage::StagePicture;
+
+pub use area::Area;
+pub use card::Card;
+pub use diagram::{Diagram, at_of, point_of};
+pub use draw::Drawing;
+pub(crate) use fit::refit_walls;
+
+/// The entries to the code for graphs.
+pub struct Graphs {
+    fit: fn(&dyn Run, &mut Scene),
+    picture: fn(&dyn Run, &Scene, &Diagram) -> StagePicture,
+    draw: fn(&dyn Run, &Diagram, &Board) -> Drawing,
+    named: fn(&Graph, &str) -> String,
+}
+
+/// The code for graphs. Until it is loaded, the functions below treat a run as if it had no graph.
+pub static GRAPHS: LazyPart<Graphs> = lazy!(
+    graphs in services: Graphs =
+        Graphs { fit: fit::fit, picture: members::picture, draw: draw::draw, named: names::named }
+);
+
+/// The scene with the run's diagram in its layout, if the run has a graph, or with the plan of its presentation.
+pub fn fitted(run: &dyn Run, mut scene: Scene) -> Scene {
+    if let Ok(graphs) = GRAPHS.get() {
+        (graphs.fit)(run, &mut scene);
+    }
+    display::fit(run, &mut scene);
+    scene
+}
+
+/// The nodes, links and walls of a scene that has a diagram.
+pub(crate) fn picture(run: &dyn Run, scene: &Scene) -> Option<StagePicture> {
+    Some((GRAPHS.get().ok()?.picture)(run, scene, scene.layout.diagram()?))
+}
+
+/// The cards and arrows of a scene that has a diagram.
+pub fn drawing(run: &dyn Run, scene: &Scene, board: &Board) -> Option<Drawing> {
+    Some((GRAPHS.get().ok()?.draw)(run, scene.layout.diagram()?, board))
+}
+
+/// A text for readers, with the names of the graph or the presentation in place of `n1` and `c1`. Applying it
+/// twice changes nothing more.
+pub fn named(run: &dyn Run, mut text: String) -> String {
+    rename(run, &mut text);
+    text
+}
+
+/// Like [`named`], in place.
+pub fn rename(run: &dyn Run, text: &mut String) {
+    if let (Some(graph), Ok(graphs)) = (run.graph(), GRAPHS.get()) {
+        *text = (graphs.named)(&graph, text);
+    }
+    display::rename(run, text);
+}

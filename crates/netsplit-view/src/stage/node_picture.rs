@@ -1,0 +1,376 @@
+//! The view model of a server or client on the stage.
+
+use netsplit_sim::describe::{LogCell, LogPanel, NodeView, Panel, Role, Shape, Tone};
+use netsplit_sim::history::OpRow;
+use netsplit_sim::id::{NodeId, Step};
+use netsplit_sim::run::{Run, Status};
+use netsplit_sim::time::{SimDuration, SimTime};
+use netsplit_words::{say, word};
+
+use super::client_group::ClientGroup;
+use super::layout::Sizes;
+use super::scene::Scene;
+use crate::format;
+use crate::geometry::Point;
+use crate::svg::path_data::text_width;
+
+/// A server.
+#[derive(Clone, Debug, PartialEq)]
+pub struct NodePicture {
+    /// Identifies the server.
+    pub id: NodeId,
+    /// `n1`.
+    pub name: String,
+    /// The position on the stage.
+    pub at: Point,
+    /// The role, shown by shape, letter and colour role.
+    pub role: RolePicture,
+    /// `term 3`.
+    pub badge: String,
+    /// Whether the server is running.
+    pub status: Status,
+    /// `crashed`, `paused`; empty while the server is running.
+    pub status_text: &'static str,
+    /// `clock +50 ms`, `clock 1.2 % fast`; `None` while the clock is accurate.
+    pub clock: Option<String>,
+    /// The timer drawn as an arc.
+    pub timer: Option<TimerArc>,
+    /// A summary of the stored data.
+    pub store: StorePicture,
+    /// `n3, follower, term 4, …` for screen readers.
+    pub accessible: String,
+}
+
+impl NodePicture {
+    /// The short caption under the name, for an outline of this radius. The part in parentheses is dropped if
+    /// the caption would be wider than the outline, and the whole caption if it would be illegible.
+    pub fn caption(&self, radius: f64) -> Option<&str> {
+        let words = match self.status_text {
+            "" if self.role.is_liar() => say!("liar"),
+            "" => self.badge.as_str(),
+            status => status,
+        };
+        let letter = if radius < 28.0 { 6.0 } else { 6.8 };
+        let fits = words.chars().count() as f64 * letter <= radius * 1.84;
+        let words = if fits { words } else { words.split(" (").next().unwrap_or(words) };
+        (radius >= 22.0 && !words.is_empty()).then_some(words)
+    }
+}
+
+/// A role, shown by shape, letter and colour role.
+#[derive(Clone, Copy, Debug, PartialEq)]
+pub struct RolePicture {
+    /// `leader`.
+    pub name: &'static str,
+    /// `L`.
+    pub letter: char,
+    /// Colour role.
+    pub tone: Tone,
+    /// Outline.
+    pub shape: Shape,
+}
+
+impl RolePicture {
+    /// Whether a server in this role does not follow the protocol.
+    #[doc(hidden)]
+    pub const fn is_liar(&self) -> bool {
+        self.letter == Role::LIAR
+    }
+}
+
+/// A running timer: draw `left(now)` of a full circle.
+#[derive(Clone, Copy, Debug, PartialEq)]
+pub struct TimerArc {
+    /// `election timer`.
+    pub name: &'static str,
+    /// When it was started.
+    pub set_at: SimTime,
+    /// When it expires.
+    pub due_at: SimTime,
+}
+
+impl TimerArc {
+    /// The fraction of time left, from 1 to 0.
+    pub fn left(&self, now: SimTime) -> f64 {
+        let whole = self.due_at.since(self.set_at).0.max(1) as f64;
+        (self.due_at.since(now).0 as f64 / whole).min(1.0)
+    }
+}
+
+/// A summary of a node's stored data.
+#[derive(Clone, Debug, PartialEq)]
+pub enum StorePicture {
+    /// Nothing to show.
+    Nothing,
+    /// The last entries of its log.
+    Log {
+        /// How many entries come before those shown.
+        earlier: u64,
+        /// The entries shown.
+        cells: Vec<CellPicture>,
+    },
+    /// The first rows of a table and how many more there are, or a named list as one row.
+    Rows {
+        /// `x D`.
+        rows: Vec<String>,
+        /// How many rows come after those shown.
+        more: u64,
+    },
+}
+
+/// A log entry.
+#[derive(Clone, Debug, PartialEq)]
+pub struct CellPicture {
+    /// Its index, starting at one.
+    pub index: u64,
+    /// `D`.
+    pub label: String,
+    /// The epoch as subscript digits: `₂`.
+    pub epoch: String,
+    /// Whether the node knows it to be final.
+    pub settled: bool,
+    /// Whether it is on disk.
+    pub durable: bool,
+    /// A full description of the entry.
+    pub title: String,
+}
+
+/// A client.
+#[derive(Clone, Debug, PartialEq)]
+pub struct ClientPicture {
+    /// Identifies the client.
+    pub id: NodeId,
+    /// `c1`.
+    pub name: String,
+    /// The position on the stage.
+    pub at: Point,
+    /// The role, shown by shape, letter and colour role.
+    pub role: RolePicture,
+    /// `x=D … pending`, `x=C ✓ 0.73 s`; empty before the first operation, or if there are too many clients.
+    /// For a group, its size or its load.
+    pub operation: String,
+    /// The status of that operation.
+    pub answer: Answer,
+    /// When the operation was invoked.
+    pub asked_at: Option<SimTime>,
+    /// The description for screen readers.
+    pub accessible: String,
+}
+
+/// The status of a client's last operation at the cursor.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub enum Answer {
+    /// The client has not sent a request yet.
+    #[default]
+    Idle,
+    /// No response yet.
+    Pending,
+    /// Done.
+    Done,
+    /// Rejected: the operation did not take effect.
+    Refused,
+    /// The client gave up; the operation may or may not have taken effect.
+    Unknown,
+}
+
+/// The view model of a server at the run's cursor.
+pub fn node(run: &dyn Run, scene: &Scene, id: NodeId) -> NodePicture {
+    let view = run.node(id);
+    let status = run.status(id);
+    let role = role(run, &view);
+    let clock = clock(run, id);
+    let store = store(&view, scene.layout.sizes(scene.size));
+    NodePicture {
+        id,
+        name: id.to_string(),
+        at: scene.layout.at(id),
+        status,
+        status_text: status_text(status),
+        timer: timer_arc(run, id),
+        accessible: accessible(id, role.name, &view, status, clock.as_deref()),
+        badge: view.badge,
+        role,
+        clock,
+        store,
+    }
+}
+
+/// The role of a participant.
+pub fn role(run: &dyn Run, view: &NodeView) -> RolePicture {
+    role_of(run, view.role)
+}
+
+/// The role at this index of [`About::roles`](netsplit_sim::describe::About::roles).
+pub(crate) fn role_of(run: &dyn Run, position: u16) -> RolePicture {
+    const UNKNOWN: Role = Role { name: word!("node"), letter: '?', tone: Tone::Plain, shape: Shape::Circle };
+    let role = run.about().roles.get(usize::from(position)).unwrap_or(&UNKNOWN);
+    RolePicture { name: role.name, letter: role.letter, tone: role.tone, shape: role.shape }
+}
+
+/// A one-word status label; empty for a running node.
+pub fn status_text(status: Status) -> &'static str {
+    match status {
+        Status::Up => "",
+        Status::Paused => say!("paused"),
+        Status::Crashed => say!("crashed"),
+    }
+}
+
+/// Describes a clock's drift or offset, if it has any.
+pub fn clock(run: &dyn Run, id: NodeId) -> Option<String> {
+    let (reads, drift) = run.clock(id);
+    let off = i128::from(reads.0) - i128::from(run.now().0);
+    if drift != 0 {
+        let share = format::percent(drift.unsigned_abs());
+        let fast =
+            if drift > 0 { say!("clock {share} fast", share) } else { say!("clock {share} slow", share) };
+        return Some(fast);
+    }
+    let length = SimDuration(u64::try_from(off.unsigned_abs()).unwrap_or(u64::MAX));
+    (off != 0).then(|| say!("clock {sign}{length}", sign = if off > 0 { '+' } else { '−' }, length))
+}
+
+fn timer_arc(run: &dyn Run, id: NodeId) -> Option<TimerArc> {
+    run.timers(id).into_iter().find_map(|timer| {
+        let kind = run.about().timers.get(usize::from(timer.timer.0)).filter(|kind| kind.on_stage)?;
+        Some(TimerArc { name: kind.name, set_at: timer.set_at, due_at: timer.due_at })
+    })
+}
+
+fn store(view: &NodeView, sizes: Sizes) -> StorePicture {
+    let room = sizes.cells;
+    match view.panels.first() {
+        Some(Panel::Log(log)) if log.list_name().is_some() => {
+            let letters = (room as f64 * sizes.cell / ROW_LETTER) as usize;
+            let row = list_row(log, letters);
+            row.map_or(StorePicture::Nothing, |row| StorePicture::Rows { rows: vec![row], more: 0 })
+        }
+        Some(Panel::Log(log)) if room > 0 && !log.entries.is_empty() => {
+            let shown = log.entries.len().min(room);
+            let cells = log.entries[log.entries.len() - shown..].iter().map(cell).collect();
+            StorePicture::Log { earlier: log.last - shown as u64, cells }
+        }
+        Some(Panel::Table(table)) if room > 0 && !table.rows.is_empty() => {
+            let shown = table.rows.len().min(2);
+            // Show only the key and its value; there is no room for the other columns.
+            let rows = table.rows[..shown].iter().map(|row| row[..row.len().min(2)].join(" ")).collect();
+            StorePicture::Rows { rows, more: (table.rows.len() - shown) as u64 }
+        }
+        _ => StorePicture::Nothing,
+    }
+}
+
+/// The width of a letter in a row below a server, in pixels.
+pub(crate) const ROW_LETTER: f64 = 6.8;
+
+/// A list's name with as many of its last items as fit: `votes: 1 3 4`, `log: … 8 9`, or else with its length:
+/// `log (9)`. `None` if the list is empty or nothing fits.
+fn list_row(list: &LogPanel, letters: usize) -> Option<String> {
+    let name = list.list_name().filter(|_| list.last > 0)?;
+    let items: Vec<&str> = list.entries.iter().map(|item| item.title.as_str()).collect();
+    // An item takes at least a letter and a space.
+    let tails = (1..=items.len().min(letters / 2)).rev().map(|count| {
+        let earlier = if (count as u64) < list.last { "… " } else { "" };
+        format!("{name}: {earlier}{}", items[items.len() - count..].join(" "))
+    });
+    tails.chain([format!("{name} ({})", list.last)]).find(|row| row.chars().count() <= letters)
+}
+
+/// Converts a log entry to a cell.
+pub fn cell(entry: &LogCell) -> CellPicture {
+    CellPicture {
+        index: entry.index,
+        label: entry.label.clone(),
+        epoch: format::subscript(entry.epoch),
+        settled: entry.settled,
+        durable: entry.durable,
+        title: entry.title.clone(),
+    }
+}
+
+fn accessible(id: NodeId, role: &str, view: &NodeView, status: Status, clock: Option<&str>) -> String {
+    let mut words = vec![id.to_string()];
+    match status {
+        Status::Up => words.push(role.to_owned()),
+        Status::Paused | Status::Crashed => words.push(status_text(status).to_owned()),
+    }
+    words.extend((!view.badge.is_empty()).then(|| view.badge.clone()));
+    words.extend(view.panels.iter().find_map(log_words));
+    words.extend(clock.map(str::to_owned));
+    words.join(", ")
+}
+
+fn log_words(panel: &Panel) -> Option<String> {
+    let Panel::Log(log) = panel else { return None };
+    Some(if let Some(name) = log.list_name() {
+        say!("{name}: {count, plural, one {# item} other {# items}}", name, count = format::grouped(log.last))
+    } else if log.last == 0 {
+        say!("empty log").to_owned()
+    } else {
+        let (count, settled) = (format::grouped(log.last), log.settled);
+        say!("{count, plural, one {# entry} other {# entries}}, {settled} final", count, settled)
+    })
+}
+
+/// The view model of a client at the run's cursor.
+pub fn client(run: &dyn Run, scene: &Scene, id: NodeId) -> ClientPicture {
+    let view = run.node(id);
+    let role = role(run, &view);
+    if let Some(group) = ClientGroup::of(run, &scene.layout, id) {
+        let (name, at, operation) = (group.name(), scene.layout.at(id), group.label());
+        let accessible =
+            if group.load.is_some() { format!("{}, {operation}", group.title()) } else { group.title() };
+        return ClientPicture {
+            id,
+            name,
+            at,
+            role,
+            operation,
+            answer: Answer::Done,
+            asked_at: None,
+            accessible,
+        };
+    }
+    let last = run.history().iter().rev().find(|row| row.client == id);
+    let (operation, answer) = last.map_or_else(Default::default, |row| operation_line(run, row, run.step()));
+    let accessible = match answer {
+        Answer::Idle => say!("{id}, client, no requests yet", id),
+        _ => say!("{id}, client, {operation}", id, operation),
+    };
+    // With more clients, the labels would overlap. The inspector still shows them.
+    let room_for = if scene.size.width < super::words_place::NARROW { 4 } else { 12 };
+    let operation = if scene.layout.drawn_clients().count() > room_for { String::new() } else { operation };
+    ClientPicture {
+        id,
+        name: id.to_string(),
+        at: scene.layout.at(id),
+        role,
+        operation,
+        answer,
+        asked_at: last.map(|row| row.invoked.time),
+        accessible,
+    }
+}
+
+/// An operation and its status after a step: `x=D ✓ 0.73 s`.
+pub(crate) fn operation_line(run: &dyn Run, row: &OpRow, step: Step) -> (String, Answer) {
+    use netsplit_sim::history::Outcome;
+    let Some((moment, outcome)) = row.returned_by(step) else {
+        return (
+            say!("{operation} … pending", operation = format::operation(&row.operation)),
+            Answer::Pending,
+        );
+    };
+    let answer = match outcome {
+        Outcome::Ok(_) | Outcome::Many(_) => Answer::Done,
+        Outcome::Fail => Answer::Refused,
+        Outcome::Info => Answer::Unknown,
+    };
+    let took = format::elapsed(moment.time.since(row.invoked.time));
+    (format!("{} {took}", format::answered(&row.operation, outcome, format::counts(run.history()))), answer)
+}
+
+/// Whether a name is set in the smaller font, in an outline of this radius.
+pub(crate) fn has_small_name(name: &str, radius: f64) -> bool {
+    radius < 18.0 || text_width(name, 15.0) > 2.0 * radius - 1.0
+}

@@ -1,0 +1,359 @@
+//! Places labels on the stage so that they cover nothing. Works in pixels, because text does not shrink with the stage.
+
+use super::board::Board;
+use super::layout::{Layout, Sizes};
+use super::node_picture::{ROW_LETTER, StorePicture};
+use super::wall_picture::SideText;
+use crate::geometry::{self, Point};
+use crate::stage::StagePicture;
+use crate::svg::path_data::{nudge, text_width};
+
+/// The font size of side labels.
+const SIDE_FONT: f64 = 13.0;
+/// The line height of side labels.
+pub(crate) const LINE: f64 = 16.0;
+/// Below this stage width, side labels take two lines.
+pub(crate) const NARROW: f64 = 560.0;
+/// The clearance between a label and a wall's line, which is thick.
+const BESIDE_WALL: f64 = 18.0;
+/// How far a label may move from its preferred position, in steps of [`STEP`].
+const REACH: i32 = 16;
+const STEP: f64 = 13.0;
+/// A label is omitted if more than this fraction of it would cover something: a small stage has no room for all labels.
+const MOST_COVERED: f64 = 0.05;
+
+/// A rectangle in pixels.
+#[derive(Clone, Copy, Debug, PartialEq)]
+pub struct Area {
+    /// Its upper left corner.
+    pub corner: Point,
+    /// Its width.
+    pub width: f64,
+    /// Its height.
+    pub height: f64,
+}
+
+impl Area {
+    /// The area centred on this point.
+    pub fn around(middle: Point, width: f64, height: f64) -> Self {
+        Self { corner: middle - Point::new(width / 2.0, height / 2.0), width, height }
+    }
+
+    /// The overlap of the two areas, in square pixels.
+    pub fn covered(&self, other: &Self) -> f64 {
+        let shared = |a: f64, long: f64, b: f64, other: f64| ((a + long).min(b + other) - a.max(b)).max(0.0);
+        shared(self.corner.x, self.width, other.corner.x, other.width)
+            * shared(self.corner.y, self.height, other.corner.y, other.height)
+    }
+
+    /// The distance between the two areas; zero if they touch.
+    fn gap(&self, other: &Self) -> f64 {
+        let apart = |a: f64, long: f64, b: f64, other: f64| (a - b - other).max(b - a - long).max(0.0);
+        apart(self.corner.x, self.width, other.corner.x, other.width).hypot(apart(
+            self.corner.y,
+            self.height,
+            other.corner.y,
+            other.height,
+        ))
+    }
+
+    /// How far the area extends beyond the box of a board.
+    fn outside(&self, board: &Board) -> f64 {
+        let (low, high) = (board.origin, board.to_px(Point::new(1_000.0, 1_000.0)));
+        (low.x + 6.0 - self.corner.x)
+            .max(self.corner.x + self.width + 6.0 - high.x)
+            .max(low.y - self.corner.y)
+            .max(self.corner.y + self.height - high.y)
+            .max(0.0)
+    }
+}
+
+/// The free space on a stage, and the position of the label for each side of its walls.
+#[derive(Clone, Debug)]
+pub struct WordsPlace<'board> {
+    board: &'board Board,
+    taken: Vec<Area>,
+    /// The centre of each side's label, if it fits. A small stage has no room for all of them.
+    pub sides: Vec<Option<Point>>,
+}
+
+impl<'board> WordsPlace<'board> {
+    /// Places the labels of these sides near their preferred positions. `walls` are the wall lines in pixels.
+    pub fn new(
+        picture: &StagePicture,
+        sides: &[SideText],
+        walls: &[Vec<Point>],
+        board: &'board Board,
+        sizes: Sizes,
+    ) -> Self {
+        Self::among(taken(picture, board, sizes), board).with_sides(sides, walls)
+    }
+
+    /// The same for the stage of a layout, keeping clear of its region names.
+    pub fn in_layout(
+        picture: &StagePicture,
+        sides: &[SideText],
+        walls: &[Vec<Point>],
+        board: &'board Board,
+        layout: &Layout,
+    ) -> Self {
+        const NAMES: f64 = 30.0;
+        let mut taken = taken(picture, board, layout.sizes(board.size));
+        taken.extend(layout.regions().map(|_| Area {
+            corner: board.origin,
+            width: board.size.width,
+            height: NAMES,
+        }));
+        taken.extend(
+            layout.reserved().iter().map(|area| Area { corner: board.origin + area.corner, ..*area }),
+        );
+        Self::among(taken, board).with_sides(sides, walls)
+    }
+
+    fn with_sides(self, sides: &[SideText], walls: &[Vec<Point>]) -> Self {
+        let (board, mut place) = (self.board, self);
+        for side in sides {
+            let lines = side_lines(&side.text, board);
+            let width = lines.iter().map(|line| text_width(line, SIDE_FONT)).fold(0.0, f64::max);
+            let height = LINE * lines.len() as f64 + 2.0;
+            let wanted = board.to_px(side.at);
+            let wanted = wanted + Point::new(nudge(wanted.x, width, board.element.width), 0.0);
+            let area = Area::around(place.free_place(wanted, width, height, walls), width, height);
+            let covered: f64 = place.taken.iter().map(|other| area.covered(other)).sum();
+            let fits = covered <= MOST_COVERED * width * height;
+            place.sides.push(fits.then(|| area.corner + Point::new(width / 2.0, height / 2.0)));
+            if fits {
+                place.taken.push(area);
+            }
+        }
+        place
+    }
+
+    /// A stage on which these areas are occupied.
+    pub(crate) fn among(taken: Vec<Area>, board: &'board Board) -> Self {
+        Self { board, taken, sides: Vec::new() }
+    }
+
+    /// The nearest position for a label of this size that covers nothing and is on the same side of every
+    /// wall. If there is none, the position that covers the least.
+    fn free_place(&self, wanted: Point, width: f64, height: f64, walls: &[Vec<Point>]) -> Point {
+        let mut best = (f64::INFINITY, wanted);
+        for ring in 0..=REACH {
+            for (column, row) in on_ring(ring) {
+                let at = wanted + Point::new(f64::from(column) * STEP, f64::from(row) * STEP);
+                let area = Area::around(at, width, height);
+                let covered: f64 = self.taken.iter().map(|other| area.covered(other)).sum();
+                let mut cost = covered + area.outside(self.board) * 1_000.0 + f64::from(ring);
+                // Checking walls is slower, and most positions are already ruled out without it.
+                if cost < best.0 {
+                    cost += walls.iter().map(|wall| across(wanted, at, width, wall)).sum::<f64>();
+                }
+                if cost < best.0 {
+                    best = (cost, at);
+                }
+            }
+            // Every position farther out is worse than a free one.
+            if best.0 <= f64::from(ring) {
+                break;
+            }
+        }
+        best.1
+    }
+
+    /// The upper left corner at which a wall label of this size covers the least. Later labels keep clear of
+    /// it. The label avoids the middle of the wall, where the wall is dragged.
+    pub fn label(&mut self, line: &[Point], width: f64, height: f64) -> Point {
+        const GRIP: f64 = 28.0;
+        self.taken.push(Area::around(super::wall::along(line, 0.5), GRIP, GRIP));
+        let mut best = (f64::NEG_INFINITY, Area::around(Point::default(), width, height));
+        // Search from the middle outwards, so that the most central position with enough clearance wins.
+        for step in 0..37 {
+            let aside = f64::from((step + 1) / 2) / 40.0;
+            let on_wall = super::wall::along(line, 0.5 + if step % 2 == 0 { aside } else { -aside });
+            let beside = [14.0, -14.0 - width].map(|x| Point::new(x, -height / 2.0));
+            let above_or_below = [14.0, -14.0 - height].map(|y| Point::new(-width / 2.0, y));
+            for offset in beside.into_iter().chain(above_or_below) {
+                let area = Area { corner: on_wall + offset, width, height };
+                let score = self.freedom(&area);
+                if score > best.0 + 4.0 {
+                    best = (score, area);
+                }
+            }
+        }
+        self.taken.push(best.1);
+        best.1.corner
+    }
+
+    /// The distance from this area to everything else; negative if it covers something or leaves the box.
+    fn freedom(&self, area: &Area) -> f64 {
+        let covered: f64 = self.taken.iter().map(|other| area.covered(other)).sum();
+        let bad = area.outside(self.board) * 10.0 + covered.sqrt();
+        if bad > 0.0 {
+            return -bad;
+        }
+        // This much clearance is enough; beyond it, prefer the middle of the wall, where the user looks.
+        self.taken.iter().map(|other| area.gap(other)).fold(30.0, f64::min)
+    }
+}
+
+/// Splits a side label into lines: two on a narrow stage, `2 of 5:` and `cannot commit`.
+pub(crate) fn side_lines<'text>(text: &'text str, board: &Board) -> Vec<&'text str> {
+    match text.find(": ").filter(|_| board.element.width < NARROW) {
+        Some(colon) => vec![&text[..=colon], &text[colon + 2..]],
+        None => vec![text],
+    }
+}
+
+/// Returns whether the stage is that of a phone in portrait orientation, with more vertical than horizontal room.
+fn is_tall(board: &Board) -> bool {
+    board.element.width < NARROW && board.element.height > board.element.width
+}
+
+/// Splits a client's operation and its status into lines: two on a tall stage, `x=D` and `✓ 68 ms`.
+pub(crate) fn operation_lines<'text>(text: &'text str, board: &Board) -> Vec<&'text str> {
+    match text.find(['✓', '✗', '…', '?']).filter(|at| *at > 0 && is_tall(board)) {
+        Some(mark) => vec![text[..mark].trim_end(), &text[mark..]],
+        None => match text.split_once(", ").filter(|_| is_tall(board)) {
+            Some((rate, in_flight)) => vec![rate, in_flight],
+            None => vec![text],
+        },
+    }
+}
+
+/// Returns whether the label of a client at this position goes above it. On a tall stage, a label below would
+/// cover a server's log. The top of the stage is taken by other text.
+pub(crate) fn is_above(at: Point, board: &Board) -> bool {
+    is_tall(board) && at.y > board.element.height * 0.3
+}
+
+/// The offsets whose Chebyshev distance from the origin is `ring`.
+fn on_ring(ring: i32) -> impl Iterator<Item = (i32, i32)> {
+    let edge = move |row: i32| if row.abs() == ring { 1 } else { (2 * ring).max(1) };
+    (-ring..=ring)
+        .flat_map(move |row| (-ring..=ring).step_by(edge(row) as usize).map(move |column| (column, row)))
+}
+
+/// The penalty for moving a label across a wall or placing it on one.
+fn across(from: Point, to: Point, width: f64, wall: &[Point]) -> f64 {
+    let crossed = geometry::first_meeting(from, to, wall).is_some();
+    let ends = [-0.5, -0.25, 0.0, 0.25, 0.5].map(|share| to + Point::new(width * share, 0.0));
+    let nearest = ends.into_iter().map(|p| geometry::distance_to_path(p, wall)).fold(f64::INFINITY, f64::min);
+    (if crossed { 100_000.0 } else { 0.0 }) + (BESIDE_WALL - nearest).max(0.0) * 100.0
+}
+
+/// The areas occupied by nodes and clients, including the labels beneath them. They do not depend on the
+/// label text, so that other labels stay in place as the run advances.
+fn taken(picture: &StagePicture, board: &Board, sizes: Sizes) -> Vec<Area> {
+    const ROW: f64 = 14.0;
+    let mut taken = Vec::new();
+    for node in &picture.nodes {
+        let at = board.to_px(node.at);
+        taken.push(Area::around(at, 2.0 * sizes.arc + 8.0, 2.0 * sizes.arc + 8.0));
+        let (width, height) = match &node.store {
+            StorePicture::Nothing => continue,
+            StorePicture::Log { .. } => (sizes.cell * sizes.cells as f64 + 24.0, 24.0),
+            StorePicture::Rows { rows, more } => {
+                let letters = rows.iter().map(|row| row.chars().count()).max().unwrap_or(0);
+                (
+                    (letters as f64 * ROW_LETTER).max(56.0),
+                    ROW * (rows.len() + usize::from(*more > 0)).max(1) as f64 + 6.0,
+                )
+            }
+        };
+        taken.push(Area::around(at + Point::new(0.0, sizes.arc + 5.0 + height / 2.0), width, height));
+    }
+    for client in &picture.clients {
+        let (width, height) = if is_tall(board) { (66.0, 34.0) } else { (130.0, 18.0) };
+        let at = board.to_px(client.at);
+        taken.push(Area::around(at, 2.0 * sizes.client + 10.0, 2.0 * sizes.client + 10.0));
+        let aside = nudge(at.x, width, board.element.width);
+        let below = sizes.client + 6.0 + height / 2.0;
+        let middle = at + Point::new(aside, if is_above(at, board) { -below } else { below });
+        taken.push(Area::around(middle, width, height));
+    }
+    taken
+}
+
+#[cfg(test)]
+mod tests {
+    use netsplit_scenarios::gallery::{GalleryItem, gallery};
+    use netsplit_scenarios::open::open;
+    use netsplit_sim::id::WallId;
+    use netsplit_sim::intervention::Intervention;
+    use netsplit_sim::run::Run;
+    use netsplit_sim::time::SimTime;
+
+    use super::*;
+    use crate::stage::layout::{Layout, StageSize};
+    use crate::stage::scene::{Scene, Sketches};
+    use crate::stage::wall_lines::wall_lines;
+    use crate::stage::{self, wall};
+
+    /// A run with a wall drawn at this angle, and how it is laid out on this board.
+    fn divided(item: &GalleryItem, board: &Board, turn: f64) -> (Box<dyn Run>, Scene) {
+        let record = item.record().expect("it opens");
+        let mut run = open(&record).expect("it runs");
+        run.seek(SimTime::from_millis(400)).expect("it goes on");
+        let topology = run.topology();
+        let homes: Vec<_> = record.scenario.clients.iter().map(|client| client.home).collect();
+        let layout = Layout::new(topology, &homes);
+        let mut scene = Scene { layout, sketches: Sketches::new(), size: board.size };
+        let sketch =
+            wall::turned(&wall::palette(Point::new(480.0, 500.0), false), StageSize::default(), turn);
+        let cuts = wall::cuts(&sketch, &scene.layout, topology);
+        run.intervene(Intervention::SetWall(WallId(0), cuts)).expect("it stands");
+        scene.sketches.insert(WallId(0), sketch);
+        (run, scene)
+    }
+
+    #[test]
+    fn words_about_sides_and_walls_cover_nothing_where_there_is_room() {
+        for (width, height) in [(1_044.0, 582.0), (522.0, 470.0), (390.0, 600.0)] {
+            let board = Board::new(width, height);
+            let logs_and_tables = gallery()
+                .iter()
+                .filter(|item| item.path.ends_with("/playground") || item.path.ends_with("/cp-lab"));
+            for item in logs_and_tables {
+                let path = item.path;
+                for turn in 0..8 {
+                    let (run, scene) = divided(item, &board, f64::from(turn) * 0.4);
+                    let picture = stage::stage(&*run, &scene);
+                    let sizes = scene.layout.sizes(board.size);
+                    let lines: Vec<Vec<Point>> = scene
+                        .sketches
+                        .values()
+                        .map(|sketch| wall_lines(sketch, &scene.layout, &board).line)
+                        .collect();
+                    let mut words = WordsPlace::new(&picture, &picture.sides, &lines, &board, sizes);
+                    words.label(&lines[0], 170.0, 30.0);
+                    let nodes = taken(&picture, &board, sizes).len();
+                    // Skip the middle of the wall, which is not a label.
+                    let added = words.taken.iter().enumerate().skip(nodes);
+                    for (place, own) in added.filter(|(_, area)| area.width > 100.0) {
+                        let covered: f64 = words.taken[..place].iter().map(|other| own.covered(other)).sum();
+                        let share = covered / (own.width * own.height);
+                        // On a half-size stage and on a phone, some angles leave no room for all labels.
+                        let most = if width > 1_000.0 { 0.001 } else { 0.3 };
+                        assert!(share < most, "{path} at {width}, turned {turn}: {share:.2} of {own:?}");
+                    }
+                }
+            }
+        }
+    }
+
+    #[test]
+    fn a_ring_has_each_offset_once() {
+        let mut all: Vec<_> = (0..4).flat_map(on_ring).collect();
+        assert_eq!(all.len(), 49);
+        all.sort_unstable();
+        all.dedup();
+        assert_eq!(all.len(), 49);
+    }
+
+    #[test]
+    fn areas_know_what_they_share() {
+        let one = Area::around(Point::new(10.0, 10.0), 10.0, 10.0);
+        assert!((one.covered(&Area::around(Point::new(15.0, 10.0), 10.0, 10.0)) - 50.0).abs() < 1e-9);
+        assert!((one.gap(&Area::around(Point::new(30.0, 10.0), 10.0, 10.0)) - 10.0).abs() < 1e-9);
+    }
+}

@@ -1,0 +1,15 @@
+//! A run in words: its events, interventions, conditions and verdicts.
+
+pub mod condition_text;
+#[doc(hidden)]
+pub mod fault_rules;
+pub mod first_look;
+pub mod fitting;
+pub mod intervention_text;
+mod model_conflicts;
+pub mod outcome;
+pub mod script;
+pub mod sentence;
+#[doc(hidden)]
+pub mod source_link;
+pub mod verdict;

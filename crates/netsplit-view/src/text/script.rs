@@ -1,0 +1,72 @@
+//! The fault schedule as text: every intervention in the run.
+
+use netsplit_sim::event::{Event, EventKind};
+use netsplit_sim::id::Step;
+use netsplit_sim::intervention::NoEffect;
+use netsplit_sim::run::Run;
+use netsplit_sim::time::SimTime;
+
+use super::intervention_text;
+use crate::format;
+
+/// One intervention in the fault schedule.
+#[derive(Clone, Debug, PartialEq)]
+pub struct ScriptLine {
+    /// The index in the fault schedule.
+    pub index: usize,
+    /// The scheduled time.
+    pub at: SimTime,
+    /// `0.912 s`.
+    pub time: String,
+    /// A one-sentence description.
+    pub text: String,
+    /// Why the intervention had no effect, if it is known to have had none.
+    pub refused: Option<String>,
+    /// Whether the intervention is before the cursor.
+    pub past: bool,
+    /// The step at which it was applied, once known.
+    pub step: Option<Step>,
+}
+
+/// The whole fault schedule, in order.
+pub fn script(run: &dyn Run) -> Vec<ScriptLine> {
+    (0..run.script().len()).filter_map(|index| line(run, index)).collect()
+}
+
+/// The entries that no fault rule has added. They match the unmuted entries of the run's record.
+#[doc(hidden)]
+pub fn own(run: &dyn Run) -> Vec<ScriptLine> {
+    run.own_positions().filter_map(|index| line(run, index)).collect()
+}
+
+/// The last entries that fault rules have added and that are before the cursor, in order.
+#[doc(hidden)]
+pub fn of_rules(run: &dyn Run, most: usize) -> Vec<ScriptLine> {
+    let added = (0..run.applied()).rev().filter(|index| run.rule_of(*index).is_some());
+    let mut lines = Vec::from_iter(added.take(most).filter_map(|index| line(run, index)));
+    lines.reverse();
+    lines
+}
+
+fn line(run: &dyn Run, index: usize) -> Option<ScriptLine> {
+    let entry = run.script().get(index)?;
+    let applied = run.outcome(index);
+    let refused = applied.and_then(|applied| applied.refused).map(|reason| reason.to_string());
+    Some(ScriptLine {
+        index,
+        at: entry.at,
+        time: format::time(entry.at),
+        text: crate::stage::graph::named(run, intervention_text::told_at(run, index)?),
+        refused,
+        past: index < run.applied(),
+        step: applied.map(|applied| applied.moment.step),
+    })
+}
+
+/// Why an intervention had no effect, if it had none.
+pub fn refusal(event: &Event) -> Option<NoEffect> {
+    match event.kind {
+        EventKind::Intervene { refused, .. } => refused,
+        _ => None,
+    }
+}

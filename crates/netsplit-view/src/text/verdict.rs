@@ -1,0 +1,345 @@
+//! Verdicts at the cursor. They are claims, so their wording follows the interface's table.
+
+use std::collections::BTreeSet;
+
+use netsplit_scenarios::measure::answered_and_failed;
+use netsplit_sim::describe::{Assumption, Violation};
+use netsplit_sim::history::{Moment, OpRow, Outcome};
+use netsplit_sim::intervention::{CrashKind, Intervention, Scheduled};
+use netsplit_sim::run::Run;
+use netsplit_sim::time::SimDuration;
+use netsplit_words::say;
+
+use super::model_conflicts::conflicts;
+use crate::format;
+use crate::stage::wall;
+
+/// One claim.
+#[derive(Clone, Debug, PartialEq)]
+pub struct Chip {
+    /// The status of the claim.
+    pub mood: Mood,
+    /// The text of the claim.
+    pub text: String,
+    /// The moment that the claim refers to. A click seeks to it.
+    pub moment: Option<Moment>,
+    /// An extra sentence, such as what the property means or which rule is broken on purpose. May be empty.
+    pub meaning: String,
+    /// Whether the claim is about what clients observed, which the history shows.
+    pub history: bool,
+}
+
+/// The status of a claim.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Mood {
+    /// Nothing wrong so far.
+    Good,
+    /// Something is broken.
+    Bad,
+    /// A response is missing.
+    Waiting,
+    /// A caveat that applies to all claims.
+    Note,
+}
+
+/// All claims at the cursor, with caveats last. `flaws` are the names of the enabled flaws.
+pub fn chips<'a>(run: &dyn Run, flaws: impl IntoIterator<Item = &'a str>) -> Vec<Chip> {
+    chips_with(run, flaws, Vec::new())
+}
+
+/// All claims, including those about the client history in `judged`, which also count its operations.
+pub fn chips_with<'a>(
+    run: &dyn Run,
+    flaws: impl IntoIterator<Item = &'a str>,
+    judged: Vec<Chip>,
+) -> Vec<Chip> {
+    let mut chips = safety(run);
+    let counted = !judged.is_empty();
+    chips.extend(judged);
+    chips.extend(operations(run, counted));
+    chips.extend(modified(run, flaws));
+    chips.extend(assumptions(run));
+    chips.extend(outside_model(run));
+    chips
+}
+
+/// A claim that no safety property is violated, or else the first violation found of each violated property.
+fn safety(run: &dyn Run) -> Vec<Chip> {
+    let mut seen = BTreeSet::new();
+    let first = run.violations().iter().filter(|(_, found)| seen.insert(found.property));
+    let broken: Vec<Chip> = first.map(|(moment, found)| broken(run, *moment, found)).collect();
+    if broken.is_empty() { none_broken(run).into_iter().collect() } else { broken }
+}
+
+fn none_broken(run: &dyn Run) -> Option<Chip> {
+    let headline: Vec<_> = run.about().properties.iter().filter(|property| property.headline).collect();
+    let title = run.about().title;
+    let count = format::grouped(run.step().0);
+    let what = match headline.len() {
+        0 => return None,
+        1 => say!(
+            "“{property}” not violated in {count, plural, one {# event} other {# events}}",
+            property = headline[0].title,
+            count
+        ),
+        many if headline
+            .iter()
+            .any(|it| it.name.starts_with("finally-") || it.name.starts_with("eventually-")) =>
+        {
+            say!(
+                "{title}: {many} properties, none violated in {count, plural, one {# event} other {# events}}",
+                title,
+                many,
+                count
+            )
+        }
+        many => say!(
+            "{title}: {many} safety properties, none violated in {count, plural, one {# event} other {# events}}",
+            title,
+            many,
+            count
+        ),
+    };
+    let names: Vec<String> = headline.iter().map(|property| property.title.to_owned()).collect();
+    let meaning = format!("{}.", format::joined(&names));
+    Some(Chip { mood: Mood::Good, text: what, moment: None, meaning, history: false })
+}
+
+fn broken(run: &dyn Run, moment: Moment, found: &Violation) -> Chip {
+    let property = run.about().properties.get(usize::from(found.property));
+    let title = property.map_or(say!("A property"), |property| property.title);
+    let (at, note) = (moment.time, run.about().sentence(&found.note));
+    let text = match explanation(title, &note) {
+        Some(how) => say!("“{title}” violated at {at}: {how}", title, at, how = how.trim_end_matches('.')),
+        None => say!("“{title}” violated at {at}", title, at),
+    };
+    Chip {
+        mood: Mood::Bad,
+        text,
+        moment: Some(moment),
+        meaning: property.map_or_else(String::new, |property| property.meaning.to_owned()),
+        history: false,
+    }
+}
+
+/// What the note of a violation adds to the property's title, if anything. The note of a script's property
+/// repeats the title if the property has no comment.
+pub(crate) fn explanation<'a>(title: &str, note: &'a str) -> Option<&'a str> {
+    let after_title = note.strip_prefix(title).and_then(|rest| rest.strip_prefix(['.', ':']));
+    Some(after_title.unwrap_or(note).trim()).filter(|how| !how.is_empty())
+}
+
+/// The status of client operations: one claim each for the first few that have waited long, and the totals.
+fn operations(run: &dyn Run, counted: bool) -> Vec<Chip> {
+    const MOST: usize = 2;
+    let rows = run.history();
+    let patience = patience(run);
+    // Some of a load's many requests are always slow, so none of them gets a claim.
+    let long = |row: &&OpRow| {
+        row.returned_by(run.step()).is_none()
+            && run.now().since(row.invoked.time) >= patience
+            && run.extension().users(row.client).is_none()
+    };
+    let mut waiting: Vec<Chip> =
+        rows.iter().filter(long).take(MOST).map(|row| self::waiting(run, row)).collect();
+    let overdue = !waiting.is_empty();
+    if !counted {
+        waiting.extend(match request_counts(run) {
+            Some(counts) => total_of_requests(counts, overdue),
+            None => total(run, rows, overdue),
+        });
+    }
+    waiting
+}
+
+/// The numbers of answered and failed requests, if the history cannot tell them: it has evicted operations, or a
+/// load will make it do so.
+pub(crate) fn request_counts(run: &dyn Run) -> Option<(u64, u64)> {
+    (!run.extension().load.is_empty() || run.early_history().is_some()).then(|| answered_and_failed(run))
+}
+
+fn total_of_requests((answered, failed): (u64, u64), overdue: bool) -> Option<Chip> {
+    (answered + failed > 0).then(|| Chip {
+        mood: if overdue || failed > 0 { Mood::Waiting } else { Mood::Good },
+        text: say!(
+            "{answered} answered, {failed} failed",
+            answered = format::grouped(answered),
+            failed = format::grouped(failed)
+        ),
+        moment: None,
+        meaning: say!("Operations that clients have requested so far.").to_owned(),
+        history: false,
+    })
+}
+
+/// How long an operation may wait before it gets its own claim: a few round trips. Shorter waits are normal.
+fn patience(run: &dyn Run) -> SimDuration {
+    const WAYS: u64 = 8;
+    let link = wall::links(run.topology()).next();
+    let way = link.map_or(SimDuration::ZERO, |link| run.link_model(link).delay.median());
+    SimDuration(way.0.saturating_mul(WAYS))
+}
+
+fn waiting(run: &dyn Run, row: &OpRow) -> Chip {
+    let age = format::duration(run.now().since(row.invoked.time));
+    let what = format::function(row.operation.function);
+    Chip {
+        mood: Mood::Waiting,
+        text: say!("{client}'s {what}: no answer yet, {age}", client = row.client, what, age),
+        moment: Some(row.invoked),
+        meaning: say!(
+            "{operation} invoked at {time}.",
+            operation = format::operation(&row.operation),
+            time = row.invoked.time
+        ),
+        history: false,
+    }
+}
+
+fn total(run: &dyn Run, rows: &[OpRow], overdue: bool) -> Option<Chip> {
+    if rows.is_empty() {
+        return None;
+    }
+    let outcomes = rows.iter().map(|row| row.returned_by(run.step()).map(|(_, outcome)| outcome));
+    let (mut answered, mut given_up) = (0, 0);
+    for outcome in outcomes.flatten() {
+        *if outcome == Outcome::Info { &mut given_up } else { &mut answered } += 1;
+    }
+    let unanswered = rows.len() - answered;
+    let text = if unanswered == 0 {
+        say!("{answered} answered, 0 unanswered", answered)
+    } else {
+        say!(
+            "{answered} answered, {unanswered} unanswered (may or may not have happened)",
+            answered,
+            unanswered
+        )
+    };
+    Some(Chip {
+        mood: if overdue || given_up > 0 { Mood::Waiting } else { Mood::Good },
+        text,
+        moment: None,
+        meaning: say!("Operations that clients have requested so far.").to_owned(),
+        history: false,
+    })
+}
+
+fn modified<'a>(run: &dyn Run, flaws: impl IntoIterator<Item = &'a str>) -> Option<Chip> {
+    let described = run.about().flaws;
+    let meanings: Vec<&str> = flaws
+        .into_iter()
+        .map(|name| described.iter().find(|flaw| flaw.name == name).map_or(name, |flaw| flaw.meaning))
+        .collect();
+    (!meanings.is_empty()).then(|| Chip {
+        mood: Mood::Note,
+        text: say!("modified protocol").to_owned(),
+        moment: None,
+        meaning: meanings.join(" "),
+        history: false,
+    })
+}
+
+/// Faults that are present although the system model rules them out.
+fn outside_model(run: &dyn Run) -> Option<Chip> {
+    let faults = conflicts(run);
+    (!faults.is_empty()).then(|| Chip {
+        mood: Mood::Note,
+        text: say!("system model violated ({faults})", faults = format::joined(&faults)),
+        moment: None,
+        meaning: say!(
+            "The model prevents new faults of this kind, but does not end those that began before it applied. \
+             Its guarantees do not cover this run."
+        )
+        .to_owned(),
+        history: false,
+    })
+}
+
+/// Assumptions of the protocol that an intervention has violated or put at risk.
+fn assumptions(run: &dyn Run) -> Vec<Chip> {
+    let mut chips = lost_disks(run);
+    chips.extend(drift(run));
+    chips.extend(forged(run));
+    chips
+}
+
+/// The protocol's description of an assumption, if it makes that assumption.
+fn banner(run: &dyn Run, assumption: Assumption) -> Option<&'static str> {
+    let found = run.about().intolerable.iter().find(|(known, _)| *known == assumption);
+    found.map(|(_, banner)| *banner)
+}
+
+fn lost_disks(run: &dyn Run) -> Vec<Chip> {
+    let Some(banner) = banner(run, Assumption::StableStorage) else { return Vec::new() };
+    let mut seen = BTreeSet::new();
+    let done = run.script().iter().enumerate().take(run.applied());
+    let lost = done.filter_map(|(index, entry)| match entry.what {
+        Intervention::Crash(id, CrashKind::LoseDisk) => Some((index, id)),
+        _ => None,
+    });
+    lost.filter_map(|(index, id)| {
+        let applied = run.outcome(index).filter(|applied| applied.refused.is_none())?;
+        seen.insert(id).then(|| Chip {
+            mood: Mood::Note,
+            text: say!("assumption violated ({id}'s disk)", id),
+            moment: Some(applied.moment),
+            meaning: format!("{}.", format::capital(banner)),
+            history: false,
+        })
+    })
+    .collect()
+}
+
+/// The first message that was tampered with.
+fn forged(run: &dyn Run) -> Option<Chip> {
+    let banner = banner(run, Assumption::GenuineMessages)?;
+    let tampered = |(index, entry): (usize, &Scheduled)| {
+        let Intervention::Tamper(id, _) = entry.what else { return None };
+        let applied = run.outcome(index).filter(|applied| applied.refused.is_none())?;
+        Some((id, applied.moment))
+    };
+    let (id, moment) = run.script().iter().enumerate().take(run.applied()).find_map(tampered)?;
+    Some(Chip {
+        mood: Mood::Note,
+        text: say!("assumption violated (a message {link})", link = id.link),
+        moment: Some(moment),
+        meaning: format!("{}.", format::capital(banner)),
+        history: false,
+    })
+}
+
+/// Clocks that run, or have run, fast or slow. The tolerated drift is a parameter of the protocol, so this
+/// only reports that they drift.
+fn drift(run: &dyn Run) -> Option<Chip> {
+    let banner = banner(run, Assumption::BoundedDrift)?;
+    let made = run.script().iter().take(run.applied()).filter_map(|entry| match entry.what {
+        Intervention::ClockDrift(id, ppm) if ppm != 0 => Some(id),
+        _ => None,
+    });
+    let now = run.topology().servers().filter(|&id| run.clock(id).1 != 0);
+    let who = BTreeSet::from_iter(made.chain(now));
+    (!who.is_empty()).then(|| Chip {
+        mood: Mood::Note,
+        text: say!("clocks drift ({who})", who = format::names(who)),
+        moment: None,
+        meaning: format!("{}.", format::capital(banner)),
+        history: false,
+    })
+}
+
+#[cfg(test)]
+mod tests {
+    use super::explanation;
+
+    #[test]
+    fn an_explanation_does_not_repeat_the_title() {
+        for (note, how) in [
+            ("Always ready.", None),
+            ("Always ready: n2, n3.", Some("n2, n3.")),
+            ("Always ready servers answer.", Some("Always ready servers answer.")),
+            ("n2 is busy.", Some("n2 is busy.")),
+        ] {
+            assert_eq!(explanation("Always ready", note), how, "{note}");
+        }
+    }
+}

@@ -1,0 +1,159 @@
+//! Small browser services. Any of them may be denied, and none is required.
+
+pub mod address;
+pub mod delayed_task;
+pub mod frame;
+pub mod frame_schedule;
+pub mod language;
+pub(crate) mod loading;
+pub mod panic_hook;
+pub mod size;
+pub mod slices;
+
+use js_sys::Array;
+use netsplit_words::say;
+use wasm_bindgen::{JsCast, JsValue};
+use web_sys::{
+    Blob, BlobPropertyBag, Document, HtmlAnchorElement, HtmlDialogElement, HtmlElement,
+    ScrollIntoViewOptions, ScrollLogicalPosition, Url,
+};
+
+/// A random seed that is short enough to read aloud.
+pub fn fresh_seed() -> u64 {
+    (js_sys::Math::random() * 1e6) as u64
+}
+
+/// Shows or hides the loading indicator at the top of the page.
+pub fn set_busy(is_busy: bool) {
+    if let Some(body) = document().and_then(|document| document.body()) {
+        // Setting this attribute cannot fail.
+        let _set = body.set_attribute("aria-busy", if is_busy { "true" } else { "false" });
+    }
+}
+
+/// The document.
+pub fn document() -> Option<Document> {
+    web_sys::window().and_then(|window| window.document())
+}
+
+/// Shows the dialog that was just put into the document, and gives a new popover the focus.
+pub fn show_dialog() {
+    let found = |selector| document().and_then(|document| document.query_selector(selector).ok().flatten());
+    if let Some(dialog) = found("dialog.modal:not([open])") {
+        // Showing a dialog that is already open fails, which is harmless.
+        let _shown = dialog.unchecked_into::<HtmlDialogElement>().show_modal();
+    }
+    if let Some(popover) = found(".popover:not(:focus-within):not([data-shown])") {
+        // Focus only once: a popover that loses the focus is about to close.
+        let _marked = popover.set_attribute("data-shown", "");
+        let _taken = popover.unchecked_into::<HtmlElement>().focus();
+    }
+}
+
+/// Scrolls as little as needed to make the element with this id visible.
+pub fn bring_into_view(id: &str) {
+    if let Some(element) = document().and_then(|document| document.get_element_by_id(id)) {
+        let options = ScrollIntoViewOptions::new();
+        options.set_block(ScrollLogicalPosition::Nearest);
+        element.scroll_into_view_with_scroll_into_view_options(&options);
+    }
+}
+
+/// Loads the editor for protocol scripts, which is a separate file. Without it, scripts appear in a plain text box.
+pub fn bring_editor() {
+    const ID: &str = "editor";
+    let Some(document) = document().filter(|document| document.get_element_by_id(ID).is_none()) else {
+        return;
+    };
+    let named = document.query_selector("meta[name=editor]").ok().flatten();
+    let file = named.and_then(|meta| meta.get_attribute("content"));
+    let made = document.create_element("script").ok().zip(document.head()).zip(file);
+    if let Some(((script, head), file)) = made {
+        // Setting these attributes cannot fail, and the head accepts any element.
+        let set = [("id", ID), ("type", "module"), ("src", &*file)]
+            .map(|(name, value)| script.set_attribute(name, value));
+        let _brought = set.into_iter().all(|set| set.is_ok()).then(|| head.append_child(&script));
+    }
+}
+
+/// Closes the open dialog.
+pub fn close_dialog() {
+    let shown = document().and_then(|document| document.query_selector("dialog.modal[open]").ok().flatten());
+    if let Some(dialog) = shown {
+        dialog.unchecked_into::<HtmlDialogElement>().close();
+    }
+}
+
+/// Sets the window title from the run that is shown.
+pub fn set_title(run: &str) {
+    // Browsers trim a leading space before the dash, so the title would never compare equal.
+    let title = if run.is_empty() { "Netsplit".to_owned() } else { say!("{run} – Netsplit", run) };
+    if let Some(document) = document()
+        && document.title() != title
+    {
+        document.set_title(&title);
+    }
+}
+
+/// Declares the language of the page, for screen readers, hyphenation and translation tools.
+pub fn set_language(code: &str) {
+    if let Some(root) = document().and_then(|document| document.document_element()) {
+        // Setting this attribute cannot fail.
+        let _set = root.set_attribute("lang", code);
+    }
+}
+
+/// Offers text as a file download.
+pub fn download(name: &str, text: &str) -> Result<(), JsValue> {
+    let parts = Array::of1(&JsValue::from_str(text));
+    let kind = BlobPropertyBag::new();
+    kind.set_type("application/json");
+    let blob = Blob::new_with_str_sequence_and_options(&parts, &kind)?;
+    let url = Url::create_object_url_with_blob(&blob)?;
+    let document = document().ok_or(JsValue::NULL)?;
+    let anchor: HtmlAnchorElement = document.create_element("a")?.unchecked_into();
+    anchor.set_href(&url);
+    anchor.set_download(name);
+    anchor.click();
+    Url::revoke_object_url(&url)
+}
+
+/// Sets the size of text and controls, in percent. Everything that contains text is sized relative to the root font.
+pub fn set_zoom(percent: u32) {
+    let root = document().and_then(|document| document.document_element());
+    if let Some(root) = root.and_then(|root| root.dyn_into::<HtmlElement>().ok()) {
+        // If this fails, text keeps its size.
+        let _set = root.style().set_property("font-size", &[&percent.to_string(), "%"].concat());
+    }
+}
+
+/// The value that this site has stored under a key, if storage is available.
+pub fn stored(key: &str) -> Option<String> {
+    storage()?.get_item(key).ok().flatten()
+}
+
+/// Stores a value for later visits. Returns whether the browser accepted it.
+pub fn store(key: &str, value: &str) -> bool {
+    storage().is_some_and(|storage| storage.set_item(key, value).is_ok())
+}
+
+/// Sandboxes and privacy settings deny access.
+fn storage() -> Option<web_sys::Storage> {
+    web_sys::window()?.local_storage().ok().flatten()
+}
+
+/// A media query that can be watched for changes.
+pub fn media(query: &str) -> Option<web_sys::MediaQueryList> {
+    web_sys::window()?.match_media(query).ok().flatten()
+}
+
+/// Returns whether a media query currently matches.
+pub fn matches(query: &str) -> bool {
+    media(query).is_some_and(|list| list.matches())
+}
+
+/// The origin of an https URL.
+pub fn origin(address: &str) -> Option<String> {
+    let url = Url::new(address).ok()?;
+    (url.protocol() == "https:").then(|| url.origin())
+}

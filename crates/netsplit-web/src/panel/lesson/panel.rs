@@ -1,0 +1,207 @@
+//! The lesson panel beside the stage: the current position, the text of the step, and navigation.
+
+use netsplit_scenarios::lesson::all;
+use netsplit_scenarios::lesson::content::LessonPlace;
+use netsplit_words::{say, told};
+use web_sys::HtmlElement;
+use yew::prelude::{
+    Callback, Html, NodeRef, Properties, component, html, use_effect_with, use_mut_ref, use_node_ref,
+};
+
+use super::{prose, sheet};
+use crate::browser::{self, address};
+use crate::state::model::Model;
+use crate::state::model::teaching::change::{LessonChange, Spot};
+use crate::state::model::teaching::learning::Learning;
+use crate::state::msg::{Dialog, Msg};
+use crate::state::stage_contract::{AppHandle, Side};
+use crate::widgets::copying::{Clip, CopyButton};
+
+/// The properties of the lesson panel.
+#[derive(Clone, PartialEq, Properties)]
+pub struct LessonProps {
+    /// The model and its messages.
+    pub app: AppHandle,
+    /// Increases when the run or the lesson changes what it shows.
+    pub revision: u64,
+}
+
+/// The lesson that is open.
+#[component]
+pub fn LessonPanel(props: &LessonProps) -> Html {
+    let heading = use_node_ref();
+    let before = use_mut_ref(|| None);
+    let revealed = use_mut_ref(|| None);
+    let reveals = props.app.read(|model| model.lesson().and_then(Learning::reveals));
+    use_effect_with(reveals, move |reveals| {
+        // The answer appears below the question, often out of view.
+        let told = revealed.replace(*reveals).filter(|_| reveals.is_none());
+        if let Some(spot) = told {
+            browser::bring_into_view(&id(spot, "because"));
+        }
+    });
+    let place = props.app.read(|model| model.lesson().map(Learning::place));
+    let target = heading.clone();
+    use_effect_with(place, move |place| {
+        // Move the focus to the heading when the step changes, but not when a lesson is first opened.
+        let turned = before.borrow().as_ref().is_some_and(|before| before != place);
+        before.replace(Some(place.clone()));
+        if let Some(heading) = target.cast::<HtmlElement>().filter(|_| turned) {
+            let _taken = heading.focus();
+        }
+    });
+    props.app.read(|model| match model.lesson() {
+        Some(learning) => draw(&props.app, learning, &heading),
+        None => Html::default(),
+    })
+}
+
+fn draw(app: &AppHandle, learning: &Learning, heading: &NodeRef) -> Html {
+    let (step, lesson) = (learning.step(), learning.lesson());
+    let part = learning.shown();
+    let intro = if step == 0 { prose::blocks(app, learning, None, &lesson.intro) } else { Html::default() };
+    html! {
+        <article class="lesson">
+            <p class="soft lesson-where">{ where_one_is(learning) }</p>
+            <h3 ref={heading} tabindex="-1">{ &part.title }</h3>
+            if !learning.shows_its_run() { { elsewhere(app, step) } }
+            { intro }
+            { prose::blocks(app, learning, Some(step), &part.body) }
+            { ways(app, step, lesson.steps.len()) }
+            if step + 1 == lesson.steps.len() { { next_lesson(app, &lesson.name) } }
+            { all_steps(app, learning) }
+        </article>
+    }
+}
+
+fn where_one_is(learning: &Learning) -> String {
+    let (title, number, of) = (&learning.lesson().title, learning.step() + 1, learning.lesson().steps.len());
+    say!("{title} · step {number} of {of}", title, number, of)
+}
+
+/// A notice that the page shows a different run.
+fn elsewhere(app: &AppHandle, step: usize) -> Html {
+    html! {
+        <p class="lesson-away">
+            { say!("The page is not showing this step’s run.") }{ " " }
+            <button type="button" class="do" onclick={app.sends(Msg::Lesson(LessonChange::Step(step)))}>
+                { say!("Back to this step’s run") }
+            </button>
+        </p>
+    }
+}
+
+/// The Back button, a progress bar and the Next button.
+fn ways(app: &AppHandle, step: usize, of: usize) -> Html {
+    let to = |step: usize| app.sends(Msg::Lesson(LessonChange::Step(step)));
+    html! {
+        <nav class="lesson-ways" aria-label={say!("Steps of the lesson")}>
+            if step > 0 {
+                <button type="button" class="button framed" onclick={to(step - 1)}>{ say!("Back") }</button>
+            }
+            <progress max={of.to_string()} value={(step + 1).to_string()} aria-label={say!("Progress")} />
+            if step + 1 < of {
+                <button type="button" class="button primary" onclick={to(step + 1)}>{ say!("Next") }</button>
+            }
+        </nav>
+    }
+}
+
+/// What comes after the last step: the next lesson of the course, or the list of all.
+fn next_lesson(app: &AppHandle, name: &str) -> Html {
+    let next = all().iter().skip_while(|item| item.name != name).nth(1);
+    let (words, msg) = match next {
+        Some(item) => {
+            let place = LessonPlace { name: item.name.to_owned(), step: None };
+            (say!("Next lesson: {title}", title = told(item.title)), Msg::Lesson(LessonChange::Open(place)))
+        }
+        None => (say!("All lessons").to_owned(), Msg::OpenDialog(Dialog::Gallery)),
+    };
+    html! {
+        <p class="lesson-next">
+            { say!("That was the last step.") }{ " " }
+            <button type="button" class="button primary" onclick={app.sends(msg)}>{ words }</button>
+        </p>
+    }
+}
+
+/// The list of steps, and buttons to restart this step's run, export the answers and close the lesson.
+fn all_steps(app: &AppHandle, learning: &Learning) -> Html {
+    let steps = learning.lesson().steps.iter().enumerate().map(|(number, step)| {
+        let current = (number == learning.step()).then_some("step");
+        html! {
+            <li>
+                <button type="button" class="named" aria-current={current} onclick={app.sends(Msg::Lesson(LessonChange::Step(number)))}>
+                    { &step.title }
+                </button>
+            </li>
+        }
+    });
+    html! {
+        <details class="lesson-more">
+            <summary>{ say!("All steps, answers, and more") }</summary>
+            <ol>{ for steps }</ol>
+            <div class="lesson-deeds">
+                { control(app, say!("Restart this step’s run"), Msg::Lesson(LessonChange::Again)) }
+                { sheet_buttons(app, learning) }
+                { whole_page() }
+                { control(app, say!("Close the lesson"), Msg::Lesson(LessonChange::Close)) }
+            </div>
+        </details>
+    }
+}
+
+fn control(app: &AppHandle, words: &'static str, msg: Msg) -> Html {
+    html! { <button type="button" class="button framed" onclick={app.sends(msg)}>{ words }</button> }
+}
+
+fn sheet_buttons(app: &AppHandle, learning: &Learning) -> Html {
+    let copy = {
+        let app = app.clone();
+        Callback::from(move |()| Some(Clip::Text(answers(&app))))
+    };
+    let name = ["netsplit-", &learning.lesson().name, ".md"].concat();
+    let save = {
+        let app = app.clone();
+        move |_| {
+            if browser::download(&name, &answers(&app)).is_err() {
+                app.send(Msg::Warn(say!("This browser cannot save files here; copy instead.").to_owned()));
+            }
+        }
+    };
+    html! {
+        <>
+            <CopyButton words={say!("Copy the answer sheet")} what={copy} done={say!("The answer sheet was copied.")} />
+            <button type="button" class="button framed" onclick={save}>{ say!("Save the answer sheet") }</button>
+        </>
+    }
+}
+
+fn answers(app: &AppHandle) -> String {
+    let write = |model: &Model| {
+        let first = model.sides().side(Side::First);
+        let mut position = first.position();
+        position.fingerprint = first.fingerprint(first.run().step()).ok();
+        let link = model.fragment(&position);
+        let digest = first.run().digest();
+        model.lesson().map(|learning| sheet::sheet(learning, &address::page(), &link, digest))
+    };
+    app.read(write).unwrap_or_default()
+}
+
+/// A link that downloads the page with all lessons as one file, if the page is served over HTTP.
+fn whole_page() -> Html {
+    if !address::page().starts_with("http") {
+        return Html::default();
+    }
+    html! {
+        <a class="button framed" href="netsplit.html" download="netsplit.html">
+            { say!("Save the page with all lessons as one file") }
+        </a>
+    }
+}
+
+/// Builds a DOM id from the lesson block that the element belongs to.
+pub(super) fn id(spot: Spot, part: &str) -> String {
+    format!("lesson-{}-{}-{part}", spot.step + 1, spot.block + 1)
+}

@@ -1,0 +1,43 @@
+//! The page's side of a session with a host page.
+
+use netsplit_parts::Missing;
+use yew::html::Scope;
+
+use super::{App, Wake};
+use crate::browser::loading;
+use crate::embed::host_session::{self, HostSession, HostSessionEvent};
+
+impl App {
+    /// Starts the session, handles the host's requests, and reports changes to it.
+    pub(crate) fn serve_host(&mut self, link: &Scope<Self>) {
+        let begin = || self.handle.read(|model| HostSession::begin(model, &link.callback(Wake::HostSession)));
+        let Some(mut visit) = self.visit.take().or_else(begin) else { return };
+        if let Err(part) = self.hear_host(&mut visit) {
+            loading::request(part);
+        }
+        self.handle.read(|model| visit.follow(model));
+        self.visit = Some(visit);
+    }
+
+    /// Handles events in order, even if one must wait for a part: a host that sends `load` and then `play`
+    /// means to play the run it loaded.
+    fn hear_host(&mut self, visit: &mut HostSession) -> Result<(), Missing> {
+        loop {
+            if let Some(HostSessionEvent::Heard(asked)) = self.from_host.front() {
+                host_session::needs(asked)?;
+            }
+            match self.from_host.pop_front() {
+                None => return Ok(()),
+                Some(HostSessionEvent::Heard(asked)) => {
+                    let effects = self.handle.write(|model| visit.hear(asked, model));
+                    self.perform(effects);
+                }
+                Some(HostSessionEvent::Seen(true)) => self.frames.release(),
+                Some(HostSessionEvent::Seen(false)) => self.frames.hold(),
+                Some(HostSessionEvent::High(height)) => visit.high(height),
+                Some(HostSessionEvent::Report) => self.handle.read(|model| visit.report(model)),
+                Some(HostSessionEvent::Leave) => self.handle.read(|model| visit.leave(model)),
+            }
+        }
+    }
+}

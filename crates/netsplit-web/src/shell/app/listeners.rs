@@ -1,0 +1,180 @@
+//! Listeners for events from outside the page's components: URL, keyboard, size and system preferences.
+
+use gloo::events::{EventListener, EventListenerOptions};
+use wasm_bindgen::JsCast;
+use web_sys::{Element, Event, EventTarget, KeyboardEvent, MediaQueryList, MessageEvent, Window};
+use yew::html::Scope;
+
+use super::{App, Wake};
+use crate::browser::{self, loading};
+use crate::embed::host::heard;
+use crate::embed::host_session::HostSessionEvent;
+use crate::embed::keyboard_exit::leave;
+use crate::embed::keys::pass_on;
+use crate::files::drop_overlay;
+use crate::state::msg::{Choices, Dialog, Msg, Origin};
+use crate::state::options::Motion;
+use crate::state::stage_contract::AppHandle;
+
+/// Matches if the system prefers reduced motion.
+pub(super) const STILL: &str = "(prefers-reduced-motion: reduce)";
+/// Matches if the drawer and side panel do not fit beside the stage.
+pub(super) const COMPACT: &str = "(max-width: 760px)";
+/// Matches if an iframe has room for an open panel below its stage.
+const TALL: &str = "(min-height: 600px)";
+/// Elements that Space activates or scrolls.
+const USES_SPACE: &str = "button, summary, .panel-content";
+
+/// Keeps the listeners registered for the lifetime of the page.
+pub(super) struct Listeners {
+    kept: Vec<EventListener>,
+}
+
+/// Registers all listeners.
+pub(super) fn listen(app: &AppHandle, link: &Scope<App>) -> Listeners {
+    let mut listeners = Listeners { kept: Vec::new() };
+    let Some(window) = web_sys::window() else { return listeners };
+    for name in ["hashchange", "popstate"] {
+        let app = app.clone();
+        listeners.add(&window, name, move |_| app.send(Msg::Open(String::new(), Origin::Address)));
+    }
+    {
+        let app = app.clone();
+        listeners.add(&window, "keydown", move |event| {
+            if let Some(event) = event.dyn_ref::<KeyboardEvent>() {
+                key(&app, event);
+            }
+        });
+    }
+    for name in drop_overlay::EVENTS {
+        let app = app.clone();
+        listeners.add(&window, name, move |event| {
+            if drop_overlay::dragged(&app, event) {
+                event.prevent_default();
+            }
+        });
+    }
+    if app.read(|model| model.options().embed) {
+        listeners.visit(&window, link);
+    }
+    listeners.media(app, COMPACT, Msg::Compact);
+    if app.read(|model| model.options().embed) && browser::matches(TALL) {
+        app.send(Msg::ShowChosen);
+    }
+    listeners.add(&window, "online", |_| loading::retry());
+    if app.read(|model| model.options().motion == Motion::Auto) {
+        listeners.media(app, STILL, Msg::Still);
+    }
+    listeners
+}
+
+impl Listeners {
+    fn add(&mut self, target: &EventTarget, name: &'static str, mut hear: impl FnMut(&Event) + 'static) {
+        let options = EventListenerOptions::enable_prevent_default();
+        self.kept.push(EventListener::new_with_options(target, name, options, move |event| hear(event)));
+    }
+
+    /// Listens for messages from the host page and for the end of the session.
+    fn visit(&mut self, window: &Window, link: &Scope<App>) {
+        let (hear, leave) = (link.clone(), link.clone());
+        self.add(window, "message", move |event| {
+            if let Some(asked) = event.dyn_ref::<MessageEvent>().and_then(heard) {
+                hear.send_message(Wake::HostSession(HostSessionEvent::Heard(asked)));
+            }
+        });
+        self.add(window, "pagehide", move |_| leave.send_message(Wake::HostSession(HostSessionEvent::Leave)));
+    }
+
+    /// Sends a message whenever the result of a media query changes.
+    fn media(&mut self, app: &AppHandle, query: &str, msg: fn(bool) -> Msg) {
+        let Some(list) = browser::media(query) else { return };
+        let app = app.clone();
+        self.add(list.unchecked_ref(), "change", move |event| {
+            let list = event.target().and_then(|target| target.dyn_into::<MediaQueryList>().ok());
+            if let Some(list) = list {
+                app.send(msg(list.matches()));
+            }
+        });
+    }
+}
+
+/// Alt+K, J, L and R work anywhere, as do Ctrl+Z and Y. Space, comma and full stop work only where they have
+/// no other meaning.
+fn key(app: &AppHandle, event: &KeyboardEvent) {
+    if event.default_prevented() || leave(app, event) {
+        return;
+    }
+    let msg = match (event.ctrl_key() || event.meta_key(), event.alt_key()) {
+        (true, true) => None,
+        (true, false) => with_control(event),
+        (false, true) => anywhere(&event.code()),
+        (false, false) if event.key() == "Escape" => restore(app, event),
+        (false, false) => in_place(event, app.read(|model| model.options().embed)),
+    };
+    match msg {
+        Some(msg) => {
+            event.prevent_default();
+            app.send(msg);
+        }
+        None => pass_on(app, event),
+    }
+}
+
+/// Escape brings the stage back if the drawer fills the page, unless it closes a dialog or a popover.
+fn restore(app: &AppHandle, event: &KeyboardEvent) -> Option<Msg> {
+    if focus(event).is_some_and(|focus| within(&focus, "dialog, .popover")) {
+        return None;
+    }
+    let (fills, choices) = app.read(|model| (model.ui().fills_page(), model.ui().choices));
+    fills.then_some(Msg::Choose(Choices { fills: false, ..choices }))
+}
+
+fn anywhere(code: &str) -> Option<Msg> {
+    match code {
+        "KeyK" => Some(Msg::TogglePlay),
+        "KeyL" => Some(Msg::StepForward),
+        "KeyJ" => Some(Msg::StepBack),
+        "KeyR" => Some(Msg::Reset),
+        _ => None,
+    }
+}
+
+/// Undo and redo, except in text fields, where the browser handles them.
+fn with_control(event: &KeyboardEvent) -> Option<Msg> {
+    if focus(event)
+        .is_some_and(|focus| within(&focus, "input:not([type=checkbox]):not([type=range]), textarea, dialog"))
+    {
+        return None;
+    }
+    match (event.key().to_ascii_lowercase().as_str(), event.shift_key()) {
+        ("z", false) => Some(Msg::Undo),
+        ("z", true) | ("y", false) => Some(Msg::Redo),
+        _ => None,
+    }
+}
+
+fn focus(event: &KeyboardEvent) -> Option<Element> {
+    event.target().and_then(|target| target.dyn_into().ok())
+}
+
+fn in_place(event: &KeyboardEvent, embedded: bool) -> Option<Msg> {
+    let focus = focus(event);
+    let is_in = |selector| focus.as_ref().is_some_and(|focus| within(focus, selector));
+    if is_in("input, textarea, select, dialog") {
+        return None;
+    }
+    // Outside the stage, an embedded page leaves the keys to its host, which may turn slides with them.
+    let controls_playback = !embedded || is_in(".area-stage");
+    match event.key().as_str() {
+        "?" => Some(Msg::OpenDialog(Dialog::Help)),
+        " " if controls_playback && !is_in(USES_SPACE) => Some(Msg::TogglePlay),
+        "," if controls_playback => Some(Msg::StepBack),
+        "." if controls_playback => Some(Msg::StepForward),
+        _ => None,
+    }
+}
+
+// Not an HTML element: nodes, links and walls are SVG.
+fn within(element: &Element, selector: &str) -> bool {
+    element.closest(selector).is_ok_and(|found| found.is_some())
+}

@@ -1,0 +1,8 @@
+//! The root component, and what frames the stage and the panels.
+
+pub mod app;
+pub mod header;
+pub mod seed;
+#[cfg(test)]
+mod still_picture;
+pub mod text_view;

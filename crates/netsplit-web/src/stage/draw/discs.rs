@@ -1,0 +1,126 @@
+//! The lettered discs that represent messages. Each is drawn once and then copied, since drawing letters
+//! costs more than everything else on the canvas.
+
+use std::f64::consts::TAU;
+
+use netsplit_sim::describe::Tone;
+use netsplit_view::geometry::Point;
+use netsplit_view::stage::flights::{Dot, DotLook};
+use netsplit_view::svg::path_data as svg;
+use wasm_bindgen::JsCast;
+use web_sys::{CanvasRenderingContext2d, HtmlCanvasElement, window};
+
+use super::colours::Colours;
+
+/// A cache of drawn discs, all of one size.
+#[derive(Default)]
+pub struct Discs {
+    known: Vec<(Kind, HtmlCanvasElement)>,
+    radius: f64,
+    ratio: f64,
+}
+
+/// The values that determine a disc's appearance.
+type Kind = (char, Tone, DotLook);
+
+/// Smaller discs have no room for a letter.
+const LEAST_WITH_LETTER: f64 = 6.0;
+
+impl Discs {
+    /// Clears the cache after a change of colours.
+    pub fn clear(&mut self) {
+        self.known.clear();
+    }
+
+    /// Sets the radius and the device pixel ratio.
+    pub fn fit(&mut self, radius: f64, ratio: f64) {
+        if (self.radius, self.ratio) != (radius, ratio) {
+            (self.radius, self.ratio) = (radius, ratio);
+            self.clear();
+        }
+    }
+
+    /// Draws a message's disc centred at `at`.
+    pub fn draw(&mut self, context: &CanvasRenderingContext2d, dot: &Dot, at: Point, colours: &Colours) {
+        let kind = (dot.letter, dot.tone, dot.look);
+        let place = match self.known.iter().position(|(known, _)| *known == kind) {
+            Some(place) => place,
+            None => {
+                let Some(canvas) = self.drawn(dot, colours) else { return };
+                self.known.push((kind, canvas));
+                self.known.len() - 1
+            }
+        };
+        let side = f64::from(self.pixels()) / self.ratio;
+        // Snap to device pixels, or the letter would be blurred.
+        let sharp = |middle: f64| ((middle - side / 2.0) * self.ratio).round() / self.ratio;
+        // Copying a canvas of nonzero size cannot fail.
+        let _ = context.draw_image_with_html_canvas_element_and_dw_and_dh(
+            &self.known[place].1,
+            sharp(at.x),
+            sharp(at.y),
+            side,
+            side,
+        );
+    }
+
+    /// The side length of a canvas that fits a disc with a ring around it, in device pixels.
+    fn pixels(&self) -> u32 {
+        (2.0 * (self.radius + 5.0) * self.ratio).ceil().clamp(1.0, 1_024.0) as u32
+    }
+
+    fn drawn(&self, dot: &Dot, colours: &Colours) -> Option<HtmlCanvasElement> {
+        let (fill, on_fill) = colours.dot(dot);
+        let canvas = window()?.document()?.create_element("canvas").ok()?;
+        let canvas: HtmlCanvasElement = canvas.dyn_into().ok()?;
+        canvas.set_width(self.pixels());
+        canvas.set_height(self.pixels());
+        let context: CanvasRenderingContext2d = canvas.get_context("2d").ok()??.dyn_into().ok()?;
+        let middle = f64::from(self.pixels()) / 2.0;
+        // This transformation cannot fail with finite numbers.
+        let _ = context.set_transform(self.ratio, 0.0, 0.0, self.ratio, middle, middle);
+        disc(&context, dot.look, self.radius, fill, &colours.stage);
+        if self.radius >= LEAST_WITH_LETTER {
+            set_font(&context, self.radius);
+            context.set_fill_style_str(if is_hollow(dot.look) { colours.ink.as_str() } else { on_fill });
+            // Drawing a letter or a digit cannot fail.
+            let _ = context.fill_text(dot.letter.encode_utf8(&mut [0; 4]), 0.0, 0.5);
+        }
+        Some(canvas)
+    }
+}
+
+/// Draws a filled disc for a message in flight, a ring for a duplicate, and two rings for a held message.
+fn disc(context: &CanvasRenderingContext2d, look: DotLook, radius: f64, colour: &str, stage: &str) {
+    circle(context, radius);
+    context.set_fill_style_str(if is_hollow(look) { stage } else { colour });
+    context.fill();
+    if is_hollow(look) {
+        context.set_stroke_style_str(colour);
+        context.set_line_width(2.2);
+        circle(context, radius - 1.0);
+        context.stroke();
+    }
+    if look == DotLook::Held {
+        context.set_line_width(1.4);
+        circle(context, radius + 3.0);
+        context.stroke();
+    }
+}
+
+fn circle(context: &CanvasRenderingContext2d, radius: f64) {
+    context.begin_path();
+    // Drawing a circle with a positive radius cannot fail.
+    let _ = context.arc(0.0, 0.0, radius.max(0.0), 0.0, TAU);
+}
+
+const fn is_hollow(look: DotLook) -> bool {
+    matches!(look, DotLook::Duplicate | DotLook::Held)
+}
+
+/// Sets the font for letters on discs of this radius and for the numbers beside them.
+pub fn set_font(context: &CanvasRenderingContext2d, radius: f64) {
+    context.set_font(&["700 ", &svg::num(radius * 1.08), "px system-ui, sans-serif"].concat());
+    context.set_text_align("center");
+    context.set_text_baseline("middle");
+}

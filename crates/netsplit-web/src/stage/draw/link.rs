@@ -1,0 +1,47 @@
+//! A link: one line per pair, with what each direction does to messages.
+
+use netsplit_sim::id::Link as LinkId;
+use netsplit_view::drawing::link;
+use netsplit_view::geometry::Point;
+use netsplit_view::stage::link_picture::LinkPicture;
+use yew::prelude::{Html, Properties, classes, component, html};
+
+use crate::stage::input::grip_name::GripName;
+use crate::widgets::drawing::{drawn, part};
+use netsplit_view::svg::path_data as svg;
+
+/// The properties of a link.
+#[derive(Clone, PartialEq, Properties)]
+pub struct LinkProps {
+    /// The link.
+    pub picture: LinkPicture,
+    /// Its ends, in pixels.
+    pub ends: (Point, Point),
+    /// Whether it is selected.
+    pub selected: bool,
+    /// Whether the wall being drawn would cut it.
+    pub will_cut: bool,
+    /// Whether it is the current tab stop.
+    pub stop: bool,
+}
+
+/// A link.
+#[component]
+pub fn Link(props: &LinkProps) -> Html {
+    let LinkProps { picture, ends: (a, b), .. } = props;
+    let class = classes!(
+        "link",
+        link::state(picture).to_vec(),
+        props.will_cut.then_some("will-cut"),
+        props.selected.then_some("is-selected"),
+    );
+    let grip = GripName::Link(LinkId::new(picture.a, picture.b)).to_string();
+    html! {
+        <g {class} data-grip={grip} role="button" aria-haspopup="menu"
+            tabindex={if props.stop { "0" } else { "-1" }} aria-label={picture.accessible.clone()}>
+            <path class="link-hit" d={svg::path(&[*a, *b], false)} />
+            { drawn(link::line(picture, *a, *b)) }
+            { part(link::note(picture, *a, *b)) }
+        </g>
+    }
+}

@@ -1,0 +1,271 @@
+//! The layers of the drawing, from links at the bottom to messages on top.
+
+pub mod brush;
+pub mod client;
+pub mod colours;
+pub mod dim;
+mod discs;
+pub mod flight_stops;
+pub mod link;
+pub mod node;
+pub mod wall_view;
+
+use netsplit_sim::id::{Link as LinkId, NodeId, WallId};
+use netsplit_view::drawing::{region, wall as drawing};
+use netsplit_view::geometry::Point;
+use netsplit_view::stage::link_picture::LinkPicture;
+use netsplit_view::stage::wall_picture::{SideText, WallPicture};
+use yew::prelude::{Html, html};
+
+use self::client::{ClientProps, client};
+use self::flight_stops::{FlightProps, flight_stops};
+use self::link::Link;
+use self::node::Node;
+use self::wall_view::{WallProps, WallState, wall};
+use super::input::controller::StageController;
+use super::input::grip_name::{GripName, Stop};
+use super::look::GesturePreview;
+use super::shown::StageSnapshot;
+use crate::state::msg::Selection;
+use crate::widgets::drawing::{drawn, part};
+use netsplit_view::stage::wall_lines::{WallLines, wall_lines};
+use netsplit_view::stage::words_place::WordsPlace;
+use netsplit_view::svg::path_data as svg;
+
+/// The inputs for drawing the layers.
+pub struct Layers<'a> {
+    /// The geometry and the interaction state.
+    pub controller: &'a StageController,
+    /// The displayed state of the run.
+    pub shown: &'a StageSnapshot,
+    /// The preview of a wall in progress.
+    pub look: &'a GesturePreview,
+    /// The current selection.
+    pub selection: Option<Selection>,
+}
+
+impl Layers<'_> {
+    /// Renders all layers in drawing order.
+    pub fn draw(&self) -> Html {
+        html! {
+            <>
+                { self.regions() }
+                { self.structure() }
+                <g>{ self.links(false) }</g>
+                <g>{ for self.shown.picture.walls.iter().map(|wall| self.wall(wall)) }</g>
+                { self.ghost() }
+                { self.labels_and_figure() }
+                { self.queues() }
+                <g>{ for self.shown.picture.nodes.iter().map(|node| self.node(node)) }</g>
+                <g>{ for self.shown.picture.clients.iter().map(|client| self.client(client)) }</g>
+                <g aria-hidden="true">{ self.words_about_sides() }</g>
+                { self.flights() }
+                { self.retiming() }
+            </>
+        }
+    }
+
+    fn regions(&self) -> Html {
+        let regions = self.controller.scene.layout.regions();
+        regions.map_or_else(Html::default, |all| part(region::areas(all, &self.controller.board, false)))
+    }
+
+    /// The cards and arrows, or the ring or tree, over the links that they stand for.
+    fn structure(&self) -> Html {
+        let content = match (&self.shown.graph, &self.shown.display) {
+            (Some(graph), _) => &graph.content,
+            (None, Some(display)) => &display.lines,
+            (None, None) => return Html::default(),
+        };
+        html! {
+            <>
+                <g class="outer-links">{ self.links(true) }</g>
+                { part(content.clone()) }
+            </>
+        }
+    }
+
+    fn labels_and_figure(&self) -> Html {
+        self.shown.display.as_ref().map_or_else(Html::default, |display| part(display.words.clone()))
+    }
+
+    /// The links that the structure stands for, or all others.
+    fn links(&self, implied: bool) -> Html {
+        let layout = &self.controller.scene.layout;
+        let links = self
+            .shown
+            .picture
+            .links
+            .iter()
+            .filter(|link| layout.is_implied(LinkId::new(link.a, link.b)) == implied);
+        links.map(|link| self.link(link)).collect()
+    }
+
+    fn queues(&self) -> Html {
+        if self.shown.queues.is_empty() { Html::default() } else { drawn(self.shown.queues.clone()) }
+    }
+
+    /// The element of a tab stop that receives focus on Tab.
+    fn tab(&self, stop: Stop) -> Option<GripName> {
+        let picture = &self.shown.picture;
+        let there = |name: &GripName| match *name {
+            GripName::Node(id) => {
+                picture.nodes.iter().any(|n| n.id == id) || picture.clients.iter().any(|c| c.id == id)
+            }
+            GripName::Link(link) => picture.links.iter().any(|l| LinkId::new(l.a, l.b) == link),
+            GripName::Wall(id) => picture.walls.iter().any(|wall| wall.id == id),
+            _ => true,
+        };
+        let first = || match stop {
+            Stop::Net => picture.nodes.first().map(|node| GripName::Node(node.id)),
+            Stop::Walls => picture.walls.first().map(|wall| GripName::Wall(wall.id)),
+            Stop::Flights => None,
+        };
+        self.controller.hand.stops[stop as usize].filter(there).or_else(first)
+    }
+
+    fn is_tab(&self, name: GripName) -> bool {
+        name.stop().and_then(|stop| self.tab(stop)) == Some(name)
+    }
+
+    fn link(&self, picture: &LinkPicture) -> Html {
+        let id = LinkId::new(picture.a, picture.b);
+        let board = &self.controller.board;
+        let name = GripName::Link(id);
+        let will_cut = self.look.cuts.contains(&id) || self.look.cuts.contains(&id.reversed());
+        let selected =
+            matches!(self.selection, Some(Selection::Link(link)) if link == id || link == id.reversed());
+        html! {
+            <Link key={name.to_string()} picture={picture.clone()} {selected} {will_cut} stop={self.is_tab(name)}
+                ends={(board.to_px(picture.from), board.to_px(picture.to))} />
+        }
+    }
+
+    fn wall(&self, picture: &WallPicture) -> Html {
+        let lifted = self.look.lifted == Some(picture.id);
+        let (pieces, name, stance) = match &self.look.ghost {
+            // A wall grabbed with the keyboard remains the same element, so that it keeps the focus.
+            Some((lines, name, WallState::Grabbed)) if lifted => {
+                (vec![lines.clone()], name.clone(), WallState::Grabbed)
+            }
+            _ => {
+                let Some(pieces) = self.pieces(picture.id) else { return Html::default() };
+                (pieces, picture.name.clone(), if lifted { WallState::Left } else { WallState::Standing })
+            }
+        };
+        wall(&WallProps {
+            id: Some(picture.id),
+            pieces,
+            size: self.controller.board.element,
+            name,
+            stance,
+            selected: self.selection == Some(Selection::Wall(picture.id)),
+            stop: self.is_tab(GripName::Wall(picture.id)),
+        })
+    }
+
+    /// A wall's bars, or else its line; `None` if it has neither.
+    fn pieces(&self, id: WallId) -> Option<Vec<WallLines>> {
+        let StageController { scene, board, .. } = self.controller;
+        let line = || scene.sketches.get(&id).map(|sketch| vec![wall_lines(sketch, &scene.layout, board)]);
+        self.shown.bars.get(&id).cloned().or_else(line)
+    }
+
+    fn ghost(&self) -> Html {
+        match &self.look.ghost {
+            Some((lines, name, stance @ (WallState::Ghost | WallState::Leaving))) => wall(&WallProps {
+                id: None,
+                pieces: vec![lines.clone()],
+                size: self.controller.board.element,
+                name: name.clone(),
+                stance: *stance,
+                selected: false,
+                stop: false,
+            }),
+            _ => Html::default(),
+        }
+    }
+
+    /// What each side can do: for the wall in progress if there is one, otherwise for the active walls.
+    fn sides(&self) -> &[SideText] {
+        if self.look.ghost.is_some() { &self.look.sides } else { &self.shown.picture.sides }
+    }
+
+    fn words_about_sides(&self) -> Html {
+        let sides = self.sides();
+        if sides.is_empty() {
+            return Html::default();
+        }
+        let StageController { scene, board, .. } = self.controller;
+        let mut walls = self.controller.wall_lines(self.look.lifted);
+        walls.extend(self.look.ghost.iter().map(|(lines, ..)| lines.line.clone()));
+        let place = WordsPlace::in_layout(&self.shown.picture, sides, &walls, board, &scene.layout);
+        let placed = sides
+            .iter()
+            .zip(place.sides)
+            .filter_map(|(side, at)| Some(drawing::side(side, at?, board).into()));
+        drawn(placed.collect())
+    }
+
+    /// The dragged message: its position, its remaining path, and when it would arrive.
+    fn retiming(&self) -> Html {
+        let Some(retiming) = &self.look.retiming else { return Html::default() };
+        let board = &self.controller.board;
+        let (at, end) = (board.to_px(retiming.place), board.to_px(retiming.end));
+        let label =
+            board.keep_inside(at - Point::new(0.0, 22.0), svg::text_width(&retiming.label, 13.0), 20.0);
+        html! {
+            <g class="retiming" aria-hidden="true">
+                <line x1={svg::num(at.x)} y1={svg::num(at.y)} x2={svg::num(end.x)} y2={svg::num(end.y)} />
+                <circle cx={svg::num(at.x)} cy={svg::num(at.y)} r="12" />
+                <text x={svg::num(label.x)} y={svg::num(label.y)}>{ &retiming.label }</text>
+            </g>
+        }
+    }
+
+    fn is_selected(&self, id: NodeId) -> bool {
+        self.selection == Some(Selection::Node(id)) || self.controller.hand.first == Some(id)
+    }
+
+    fn node(&self, picture: &netsplit_view::stage::node_picture::NodePicture) -> Html {
+        let id = picture.id;
+        let controller = self.controller;
+        let standby = self.shown.graph.as_ref().is_some_and(|graph| graph.standby.contains(&id));
+        let door = self.shown.picture.walls.iter().any(|wall| wall.doors.contains(&id));
+        html! {
+            <Node key={id.to_string()} picture={picture.clone()} at={controller.board.to_px(picture.at)} {door}
+                sizes={controller.scene.layout.sizes(controller.scene.size)} selected={self.is_selected(id)}
+                group={self.look.groups.get(&id).copied()} stop={self.is_tab(GripName::Node(id))}
+                dim={self.shown.dim.nodes.contains(&id)} {standby} />
+        }
+    }
+
+    fn client(&self, picture: &netsplit_view::stage::node_picture::ClientPicture) -> Html {
+        let id = picture.id;
+        let controller = self.controller;
+        let layout = &controller.scene.layout;
+        client(&ClientProps {
+            picture: picture.clone(),
+            board: controller.board,
+            sizes: layout.sizes(controller.scene.size),
+            is_many: layout.is_group(id),
+            selected: layout.members(id).any(|member| self.is_selected(member)),
+            group: self.look.groups.get(&id).copied(),
+            stop: self.is_tab(GripName::Node(id)),
+            dim: layout.members(id).all(|member| self.shown.dim.nodes.contains(&member)),
+        })
+    }
+
+    fn flights(&self) -> Html {
+        let stop = match self.controller.hand.stops[Stop::Flights as usize] {
+            Some(GripName::Message(id)) => Some(id),
+            _ => None,
+        };
+        let selected = match self.selection {
+            Some(Selection::Message(id)) => Some(id),
+            _ => None,
+        };
+        let radius = self.controller.scene.layout.sizes(self.controller.scene.size).dot;
+        flight_stops(&FlightProps { stops: &self.shown.flights, stop, selected, radius })
+    }
+}

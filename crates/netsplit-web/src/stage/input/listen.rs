@@ -1,0 +1,131 @@
+//! Pointer listeners, attached to the whole document so that a drag can start in the palette and end anywhere.
+
+use std::cell::RefCell;
+use std::rc::Rc;
+
+use gloo::events::EventListener;
+use netsplit_view::geometry::Point;
+use wasm_bindgen::JsCast;
+use web_sys::{Document, Event, KeyboardEvent, MouseEvent, PointerEvent, window};
+use yew::prelude::{hook, use_effect_with, use_mut_ref};
+
+use super::controller::StageController;
+use super::gesture::PressTarget;
+use super::grip_name::GripName;
+use crate::stage::dom;
+use crate::state::msg::Selection;
+
+/// The controller of the last render, for listeners that live as long as the stage.
+type Latest = Rc<RefCell<Option<StageController>>>;
+
+/// Listens for as long as the component lives.
+#[hook]
+pub fn use_pointer(controller: &StageController) {
+    let latest: Latest = use_mut_ref(|| None);
+    *latest.borrow_mut() = Some(controller.clone());
+    use_effect_with((), move |()| {
+        let listeners = listen(&latest);
+        move || drop(listeners)
+    });
+}
+
+fn listen(latest: &Latest) -> Vec<EventListener> {
+    let Some(document) = window().and_then(|window| window.document()) else { return Vec::new() };
+    let pointer = |name, handle: fn(&StageController, &PointerEvent)| {
+        listener(&document, name, latest, move |controller, event| {
+            if let Some(event) = event.dyn_ref::<PointerEvent>().filter(|event| event.is_primary()) {
+                handle(controller, event);
+            }
+        })
+    };
+    vec![
+        pointer("pointerdown", press),
+        pointer("pointermove", drag),
+        pointer("pointerup", release),
+        pointer("pointercancel", |controller, _| controller.interrupt()),
+        listener(&document, "keydown", latest, escape),
+    ]
+}
+
+fn listener(
+    document: &Document,
+    name: &'static str,
+    latest: &Latest,
+    handle: impl Fn(&StageController, &Event) + 'static,
+) -> EventListener {
+    let latest = latest.clone();
+    EventListener::new(document, name, move |event| {
+        // The handler may trigger a render, which stores a new controller here.
+        let controller = latest.borrow().clone();
+        if let Some(controller) = controller {
+            handle(&controller, event);
+        }
+    })
+}
+
+fn press(controller: &StageController, event: &PointerEvent) {
+    let in_menu = dom::is_inside(event, ".stage-menu");
+    if controller.hand.open.is_some() && !in_menu {
+        controller.close(false);
+    }
+    if event.button() != 0 || in_menu || dom::is_inside(event, ".wall-label button") {
+        return;
+    }
+    let name = dom::grip_of_event(event);
+    let from_palette = matches!(name, Some(GripName::Palette(_)));
+    let on_stage = || dom::is_inside(event, ".stage-svg, .wall-label") && dom::is_of(&controller.root, event);
+    // A wall dragged from the palette may go to either of two stages.
+    if !from_palette && !on_stage() {
+        return;
+    }
+    let Some(at) = dom::pixel(&controller.root, event) else { return };
+    let grip = controller.grip(name, at);
+    controller.gesture.borrow_mut().press(grip, controller.pen(grip), at);
+}
+
+fn drag(controller: &StageController, event: &PointerEvent) {
+    if !controller.gesture.borrow().is_held() {
+        return;
+    }
+    let Some(at) = dom::pixel(&controller.root, event) else { return };
+    let was_moved = controller.gesture.borrow().is_moved();
+    let moved = controller.gesture.borrow_mut().drag(at, controller.board.is_off(at));
+    if moved {
+        if !was_moved {
+            // Capture only now: a press that does not move must remain a click on the pressed item.
+            dom::capture(&controller.root, event.pointer_id());
+        }
+        controller.show_preview();
+    }
+}
+
+fn release(controller: &StageController, event: &PointerEvent) {
+    if !controller.gesture.borrow().is_held() {
+        return;
+    }
+    if let Some(at) = dom::pixel(&controller.root, event) {
+        controller.gesture.borrow_mut().drag(at, controller.board.is_off(at));
+    }
+    controller.finish();
+}
+
+fn escape(controller: &StageController, event: &Event) {
+    let key = event.dyn_ref::<KeyboardEvent>().map(KeyboardEvent::key);
+    if key.as_deref() == Some("Escape") && controller.gesture.borrow().is_held() {
+        event.stop_propagation();
+        controller.interrupt();
+    }
+}
+
+/// The target and position of a right click or long press.
+pub fn asked_for_menu(controller: &StageController, event: &MouseEvent) -> Option<(Selection, Point)> {
+    let at = dom::pixel(&controller.root, event)?;
+    let selection = match controller.grip(dom::grip_of_event(event), at) {
+        PressTarget::Ground | PressTarget::Palette(_) => return None,
+        PressTarget::Node(id) => Selection::Node(id),
+        PressTarget::Link(link) => Selection::Link(link),
+        PressTarget::Message(id) => Selection::Message(id),
+        PressTarget::Wall(id) | PressTarget::Handle { wall: id, .. } => Selection::Wall(id),
+    };
+    Some((selection, at))
+}

@@ -1,0 +1,100 @@
+//! Converts the user's drawing, in pixels, to a wall's sketch, in stage coordinates.
+
+use netsplit_scenarios::document::sketch::Sketch;
+use netsplit_view::geometry::Point;
+use netsplit_view::stage::wall;
+
+use super::gesture::{Drawn, Edit, WallDirection};
+use netsplit_view::stage::board::Board;
+
+/// A palette wall is tilted slightly so that it does not run along a row of nodes.
+const LEAN: f64 = 0.16;
+/// Half the length of the stored segment of a palette wall; it is extended to the edges when drawn.
+const HALF: f64 = 160.0;
+
+/// Returns the sketch that results from an edit; `standing` is the wall's previous sketch, if any. Returns
+/// `None` for a zero-length stroke or a wall that was never drawn.
+pub fn sketch_of(edit: &Edit, board: &Board, standing: Option<&Sketch>) -> Option<Sketch> {
+    match edit {
+        Edit::New { way, drawn } => drawn_anew(drawn, *way == WallDirection::One, board),
+        Edit::Reshape { about, angle, by, .. } => {
+            let place = |p: Point| board.to_stage(board.to_px(p).turned(*about, *angle) + *by);
+            standing.map(|sketch| placed(sketch, place))
+        }
+    }
+}
+
+fn drawn_anew(drawn: &Drawn, one_way: bool, board: &Board) -> Option<Sketch> {
+    let to_stage = |points: &[Point]| points.iter().map(|&px| board.to_stage(px)).collect::<Vec<_>>();
+    match drawn {
+        Drawn::Line(through) => {
+            let arm = Point::new(-LEAN.sin(), LEAN.cos()) * HALF;
+            let upright = wall::palette(board.to_stage(*through), one_way);
+            let ends = to_stage(&[*through - arm, *through + arm]).into_iter().map(whole);
+            Some(Sketch { path: ends.collect(), ..upright })
+        }
+        Drawn::Stroke(points) => wall::stroke(&to_stage(points), one_way),
+        Drawn::Lasso(points) => wall::lasso(&to_stage(points), one_way),
+    }
+}
+
+/// Returns the sketch with `place` applied to every point.
+fn placed(sketch: &Sketch, place: impl Fn(Point) -> Point) -> Sketch {
+    let path = wall::points(sketch).into_iter().map(place);
+    Sketch { path: path.map(whole).collect(), ..sketch.clone() }
+}
+
+/// Rounds a point to whole thousandths and clamps it to a reasonable range.
+fn whole(p: Point) -> (i32, i32) {
+    let whole = |v: f64| v.round().clamp(-2_000.0, 3_000.0) as i32;
+    (whole(p.x), whole(p.y))
+}
+
+#[cfg(test)]
+mod tests {
+    use netsplit_sim::id::WallId;
+    use netsplit_view::stage::wall::Side;
+
+    use super::*;
+
+    fn board() -> Board {
+        Board::new(1044.0, 582.0)
+    }
+
+    fn palette_wall(at: Point) -> Sketch {
+        let edit = Edit::New { way: WallDirection::One, drawn: Drawn::Line(at) };
+        sketch_of(&edit, &board(), None).expect("a line has length")
+    }
+
+    #[test]
+    fn a_palette_wall_runs_downwards_through_the_pointer() {
+        let sketch = palette_wall(Point::new(522.0, 300.0));
+        assert!(sketch.one_way && !wall::is_closed(&sketch));
+        assert!(sketch.path[0].1 < sketch.path[1].1, "{:?}", sketch.path);
+        // Facing down the screen, the left side is towards the screen's right edge.
+        assert_eq!(wall::side_of(&sketch, Point::new(900.0, 500.0)), Side::Left);
+        assert_eq!(wall::side_of(&sketch, Point::new(100.0, 500.0)), Side::Right);
+    }
+
+    #[test]
+    fn a_wall_that_is_moved_keeps_its_doors_and_direction() {
+        let mut standing = palette_wall(Point::new(522.0, 300.0));
+        standing.flipped = true;
+        standing.doors.push(netsplit_sim::id::NodeId::server(2));
+        let by = Point::new(104.4, 0.0);
+        let edit = Edit::Reshape { wall: WallId(0), about: Point::default(), angle: 0.0, by };
+        let moved = sketch_of(&edit, &board(), Some(&standing)).expect("it was drawn");
+        assert_eq!(moved.path[0].0, standing.path[0].0 + 100);
+        assert_eq!((moved.flipped, &moved.doors), (true, &standing.doors));
+    }
+
+    #[test]
+    fn a_quarter_turn_makes_a_lying_wall_of_a_standing_one() {
+        let centre = Point::new(522.0, 300.0);
+        let standing = palette_wall(centre);
+        let angle = std::f64::consts::FRAC_PI_2 - LEAN;
+        let edit = Edit::Reshape { wall: WallId(0), about: centre, angle, by: Point::default() };
+        let turned = sketch_of(&edit, &board(), Some(&standing)).expect("it was drawn");
+        assert!((turned.path[0].1 - turned.path[1].1).abs() <= 2, "{:?}", turned.path);
+    }
+}

@@ -1,0 +1,144 @@
+//! Checks a run's history as the cursor moves.
+
+use std::sync::Arc;
+
+use netsplit_checkers::verdict::Consistency;
+use netsplit_scenarios::registry::judge;
+use netsplit_sim::id::Step;
+use netsplit_sim::run::Run;
+use netsplit_view::history::Account;
+use netsplit_view::history::claims::{self, Standing};
+use netsplit_view::history::coverage::Coverage;
+use netsplit_view::text::verdict::Chip;
+
+use super::fingerprint::HistoryFingerprint;
+use super::incremental::IncrementalCheck;
+use super::judge::{HistoryToCheck, Judge, Searched};
+
+/// The results known for a run's history up to its cursor.
+#[derive(Default)]
+pub struct LiveResults {
+    judge: Judge,
+    here: Option<(HistorySummary, HistoryToCheck)>,
+    /// The number of frames since the history was last read.
+    waited: usize,
+    /// The incremental check that extends that history during playback.
+    incremental: Option<IncrementalCheck>,
+    /// Whether an incremental check was already attempted after that history. A retry would give the same result.
+    has_tried: bool,
+}
+
+/// A history with at least this many operations is not rechecked from scratch after every response during playback.
+const LONG: usize = 400;
+
+/// Without an incremental check, the whole history is reread, which takes time proportional to its length.
+/// During playback, reads are therefore spaced out by one frame per `PER_FRAME` operations.
+const PER_FRAME: usize = 400;
+
+/// A summary of the history up to the cursor, used to detect changes.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+struct HistorySummary {
+    print: HistoryFingerprint,
+    asked: usize,
+    ended: usize,
+    is_partial: bool,
+}
+
+impl LiveResults {
+    /// Sets the claims to check, the headline claim first.
+    pub fn ask(&mut self, asked: Vec<Consistency>) {
+        self.incremental.take_if(|_| asked != self.judge.asked());
+        self.judge.ask(asked);
+    }
+
+    /// The claims being checked.
+    pub fn asked(&self) -> &[Consistency] {
+        self.judge.asked()
+    }
+
+    /// The history that was last read. It extends to the cursor unless the run is playing.
+    pub fn here(&self) -> Option<&HistoryToCheck> {
+        self.here.as_ref().map(|(_, here)| here)
+    }
+
+    /// The input for the history's view model.
+    pub fn account(&self, run: &dyn Run) -> Option<Account> {
+        self.here().map(|here| Account::of_run(run, Arc::clone(&here.history)))
+    }
+
+    /// The status of a claim at the cursor.
+    pub fn standing(&self, run: &dyn Run, what: Consistency) -> Standing<'_> {
+        match self.here() {
+            Some(here) => self.judge.standing(what, here, &is_past(run)),
+            None => Standing::Nothing,
+        }
+    }
+
+    /// The claims that the stage shows, for the first claim being checked.
+    pub fn claims(&self, run: &dyn Run) -> Vec<Chip> {
+        let Some(&what) = self.asked().first() else { return Vec::new() };
+        if let Some(counts) = self.incremental.as_ref().and_then(IncrementalCheck::counts) {
+            return claims::claims_without_violation(run, what, counts);
+        }
+        let claims = |account| claims::claims(run, &account, what, self.standing(run, what));
+        self.account(run).map(claims).unwrap_or_default()
+    }
+
+    /// Follows the cursor, and searches while `goes_on` returns true. If `plays` is set, the result may lag
+    /// slightly behind the run.
+    pub fn follow(&mut self, run: &dyn Run, plays: bool, goes_on: &dyn Fn() -> bool) -> Searched {
+        self.waited += 1;
+        let before = self.incremental.as_ref().map(IncrementalCheck::counts);
+        // Eviction renumbers the rows, which an incremental check cannot follow.
+        let may_extend = plays && run.early_history().is_none();
+        self.incremental =
+            self.incremental.take().filter(|_| may_extend).and_then(|incremental| incremental.follow(run));
+        if let Some(incremental) = &self.incremental {
+            return Searched { pending: false, found: before != Some(incremental.counts()) };
+        }
+        let known = self.here.as_ref().map_or(0, |(seen, _)| seen.asked);
+        // The verdict must not lag behind what it is said to cover.
+        let is_partial = Coverage::of(run).is_partial;
+        let is_outdated = self.here.as_ref().is_some_and(|(seen, _)| seen.is_partial != is_partial);
+        let moved = (!plays || is_outdated || self.waited > known / PER_FRAME) && self.come(run);
+        let Some((_, here)) = &self.here else { return Searched::default() };
+        let searched = self.judge.search(here, &is_past(run), goes_on);
+        if may_extend && !searched.pending && !self.has_tried && here.history.operations().len() >= LONG {
+            self.has_tried = true;
+            self.incremental = self.begin_incremental(run, here);
+        }
+        Searched { found: moved || searched.found || before.is_some(), ..searched }
+    }
+
+    /// Requires a single claim: the history panel checks several, and needs the whole history.
+    fn begin_incremental(&self, run: &dyn Run, here: &HistoryToCheck) -> Option<IncrementalCheck> {
+        let &[what] = self.asked() else { return None };
+        let Standing::Known(verdict) = self.standing(run, what) else { return None };
+        IncrementalCheck::after(what, here, verdict, run)
+    }
+
+    /// Reads the part of the history that can be checked, and returns whether it changed.
+    fn come(&mut self, run: &dyn Run) -> bool {
+        (self.waited, self.has_tried) = (0, false);
+        let coverage = Coverage::of(run);
+        let (rows, step) = (coverage.rows, coverage.end.step);
+        let print = HistoryFingerprint::of(rows, step);
+        let ended = rows.iter().filter(|row| row.returned_by(step).is_some()).count();
+        let seen = HistorySummary { print, asked: rows.len(), ended, is_partial: coverage.is_partial };
+        if self.here.as_ref().is_some_and(|(before, _)| *before == seen) {
+            return false;
+        }
+        // Drop the old history first, so that the new one can reuse its memory.
+        self.here = None;
+        let history = Coverage::history(run).map(Arc::new);
+        self.here = history
+            .map(|history| (seen, HistoryToCheck { print, step, history, sessions: judge::sessions(run) }));
+        true
+    }
+}
+
+/// Returns a test for whether the history after some step is a prefix of the one that is checked.
+fn is_past(run: &dyn Run) -> impl Fn(Step, HistoryFingerprint) -> bool {
+    let Coverage { rows, end, .. } = Coverage::of(run);
+    move |step, print| step <= end.step && HistoryFingerprint::of(rows, step) == print
+}

@@ -1,0 +1,15 @@
+//! The page's state and the messages that change it. Nothing here imports a component.
+
+pub mod course_progress;
+pub mod decimal;
+pub mod judging;
+pub mod model;
+pub mod msg;
+pub mod offline;
+pub mod options;
+pub mod own_protocols;
+pub mod parameter;
+pub mod playback;
+pub mod search;
+pub mod session;
+pub mod stage_contract;

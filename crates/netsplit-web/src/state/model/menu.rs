@@ -1,0 +1,81 @@
+//! The page's context menus: the view model's items, the page's own, and the locks on both.
+
+use netsplit_sim::id::{NodeId, WallId};
+use netsplit_sim::intervention::Intervention;
+use netsplit_view::panels::menu::{self, Action, Item, Menu};
+use netsplit_view::stage::scene::Scene;
+use netsplit_view::stage::wall::owns_wall;
+use netsplit_words::say;
+
+use super::Model;
+use super::locking::{lock_of_action, wall_of_rule};
+use crate::state::msg::Selection;
+use crate::state::options::Lock;
+use crate::state::stage_contract::Side;
+
+/// What an item of a menu does.
+#[derive(Clone, Debug, PartialEq)]
+pub enum MenuAction {
+    /// An action of the view model.
+    View(Action),
+    /// Crashes this server during a broadcast.
+    CrashWhileSending(NodeId),
+}
+
+impl Model {
+    /// The menu for the selection; locked items show the reason.
+    pub fn menu(&self, side: Side, scene: &Scene, of: Selection) -> Option<Menu<MenuAction>> {
+        let Menu { title, groups } = menu::menu(self.sides.side(side).run(), scene, of)?;
+        let mut menu: Menu<MenuAction> = Menu { title, groups: groups.into_iter().map(page_items).collect() };
+        for item in menu.groups.iter_mut().flatten() {
+            let lock = match &item.action {
+                MenuAction::View(action) => lock_of_action(action),
+                MenuAction::CrashWhileSending(_) => Some(Lock::Faults),
+            };
+            let of_rule =
+                changed_wall(&item.action).filter(|wall| owns_wall(self.sides.side(side).run(), *wall));
+            let locked = lock.and_then(|lock| self.closed(lock)).or(of_rule.map(|_| wall_of_rule()));
+            item.disabled = locked.map(str::to_owned).or(item.disabled.take());
+        }
+        Some(menu)
+    }
+}
+
+/// The wall that an action changes or removes.
+fn changed_wall(action: &MenuAction) -> Option<WallId> {
+    match action {
+        MenuAction::View(
+            Action::Intervene {
+                what: Intervention::SetWall(wall, _) | Intervention::RemoveWall(wall), ..
+            }
+            | Action::EditWall(wall)
+            | Action::EditLinksOf(wall)
+            | Action::Grab(Selection::Wall(wall)),
+        ) => Some(*wall),
+        _ => None,
+    }
+}
+
+/// A group of the view model's items, with the crash while sending after the first crash.
+fn page_items(group: Vec<Item>) -> Vec<Item<MenuAction>> {
+    let while_sending = group.first().and_then(crash_while_sending);
+    let mut items = group.into_iter().map(|Item { label, key, action, disabled }| Item {
+        label,
+        key,
+        action: MenuAction::View(action),
+        disabled,
+    });
+    let first = items.next();
+    first.into_iter().chain(while_sending).chain(items).collect()
+}
+
+/// The item that goes with a plain crash, and is disabled whenever that is; `None` for any other item.
+fn crash_while_sending(item: &Item) -> Option<Item<MenuAction>> {
+    let Action::Intervene { what: Intervention::Crash(server, _), .. } = item.action else { return None };
+    Some(Item {
+        label: say!("Crash while sending").to_owned(),
+        key: "",
+        action: MenuAction::CrashWhileSending(server),
+        disabled: item.disabled.clone(),
+    })
+}

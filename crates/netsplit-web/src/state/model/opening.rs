@@ -1,0 +1,341 @@
+//! Opening a fragment or a document as a run. On failure, a notice is shown and the current run is unchanged.
+
+use netsplit_parts::Missing;
+use netsplit_scenarios::document::error::{LinkError, OpenError};
+use netsplit_scenarios::edit::code;
+use netsplit_scenarios::exercise::is_exercise;
+use netsplit_scenarios::gallery;
+use netsplit_scenarios::input::needs;
+use netsplit_scenarios::link::fingerprint::Departure;
+use netsplit_scenarios::link::fragment::{Fragment, Source, parse_fragment};
+use netsplit_scenarios::link::{self, Opened, Position};
+use netsplit_sim::id::{NodeId, Step};
+use netsplit_sim::run::Stopped;
+use netsplit_view::format;
+use netsplit_words::say;
+
+use super::{Address, Effects, Model, NoticeTone, Offer, Ui, Versus};
+use crate::browser::language;
+use crate::parts::{CONTROLS, LESSONS};
+use crate::state::judging::LiveResults;
+use crate::state::msg::{Dialog, Msg, Origin, Panel};
+use crate::state::options::{Motion, Options};
+use crate::state::playback::{Drive, Playback};
+use crate::state::session::{Act, Session};
+use crate::state::stage_contract::Side;
+
+/// The actions offered when a link cannot be opened.
+const WAYS_OUT: &[Offer] = &[Offer::Paste, Offer::Gallery, Offer::StartEmpty];
+
+/// Start time of the page without a link, in microseconds: the cluster has a leader, and a client has just
+/// sent a write request.
+const AT_WORK: u64 = 523_338;
+
+/// Builds the model that the URL asks for. A bad link gives the first scenario, paused at its start, with an
+/// error notice; it never silently opens something else.
+pub fn cold_start(fragment: &str, options: Options, still: bool) -> Model {
+    let still = match options.motion {
+        Motion::Auto => still,
+        Motion::Reduce => true,
+        Motion::Full => false,
+    };
+    let first = link::load(&Fragment::default()).and_then(|opened| Ok(Session::new(opened, Vec::new())?));
+    let session = first.expect("a test opens the first scenario of the gallery");
+    let mut model = Model {
+        playback: Playback::new(session.scenario().speed, still),
+        sides: super::Sides { active: session, versus: None, act: Act::default() },
+        live: LiveResults::default(),
+        import: None,
+        lesson: None,
+        met: Vec::new(),
+        ui: Ui::opened(&options),
+        options,
+        telling: super::announcements::Announcer::default(),
+        ran_lines: super::ran_lines::RanLines::default(),
+        revision: 0,
+        runs: 0,
+    };
+    for warning in model.options.warnings.clone() {
+        model.ui.warn(warning);
+    }
+    if let Err(part) = model.open(fragment, Origin::Start) {
+        model.ui.postpone(part, Msg::Open(fragment.to_owned(), Origin::Start));
+    }
+    model
+}
+
+/// Checks which part must be loaded to open a fragment or, without a fragment, the document.
+pub fn needs_to_open(fragment: &str, document: Option<&str>) -> Result<(), Missing> {
+    match document.filter(|_| fragment.len() <= 1) {
+        Some(document) => CONTROLS.get().and(needs::of_document(document)),
+        None => parse_fragment(fragment).map_or(Ok(()), |fragment| needs_of(&fragment)),
+    }
+}
+
+fn needs_of(fragment: &Fragment) -> Result<(), Missing> {
+    if let Some(place) = &fragment.lesson {
+        (LESSONS.get()?.needs)(&place.name)?;
+    }
+    needs::of_fragment(fragment)
+}
+
+impl Model {
+    /// Opens what a fragment names.
+    pub(super) fn open(&mut self, text: &str, origin: Origin) -> Result<Effects, Missing> {
+        let mut fragment = match parse_fragment(text) {
+            Ok(fragment) => fragment,
+            Err(error) => return Ok(self.ui.refuse(&error.to_string())),
+        };
+        if let Source::Address(address) = fragment.source {
+            self.ui.dialog = Some(Dialog::Fetch { address, fragment: text.to_owned() });
+            return Ok(Effects::default());
+        }
+        needs_of(&fragment)?;
+        let question = fragment.take_question();
+        let draft = fragment.take_draft();
+        let remarks = fragment.remarks();
+        let effects = match fragment.lesson.clone() {
+            Some(place) => (LESSONS.get()?.open)(self, &place, fragment, origin),
+            None => self.open_run(fragment, origin),
+        };
+        // A link that was refused leaves the previous run, to which the draft does not belong.
+        if let Some(draft) = draft.filter(|_| effects.link) {
+            self.open_draft(draft);
+        }
+        if let Some(question) = question {
+            self.show_answer(&question);
+        }
+        for remark in remarks {
+            self.ui.notify(NoticeTone::Told, remark, &[]);
+        }
+        Ok(effects)
+    }
+
+    fn open_draft(&mut self, draft: Result<String, LinkError>) {
+        match draft {
+            // Sent as a message, which waits for the part that checks scripts. It has no effects.
+            Ok(text) => {
+                self.apply(Msg::RestoreDraft(text));
+            }
+            Err(error) => self.ui.warn(say!("The run was opened without its draft: {error}.", error)),
+        }
+    }
+
+    /// Opens the run that a fragment names.
+    pub(super) fn open_run(&mut self, fragment: Fragment, origin: Origin) -> Effects {
+        let mut opened = match link::load(&fragment) {
+            Ok(opened) => opened,
+            Err(error) => return self.ui.refuse(&error.to_string()),
+        };
+        let is_bare = fragment.source == Source::Bare && opened.position == Position::default();
+        if is_bare {
+            opened.position.micros = Some(AT_WORK);
+        }
+        let plays = self.options.play.unwrap_or(plays_at_once(&fragment) && !self.options.embed);
+        let effects = self.take(opened, fragment.unknown, plays, origin);
+        if is_bare && !self.options.embed {
+            self.ui.greet(&self.sides.active);
+        }
+        effects
+    }
+
+    /// Opens a document at the position given by the fragment that named it. It never autoplays, because its
+    /// author is untrusted.
+    pub(super) fn open_document(&mut self, text: &str, fragment: &str) -> Result<Effects, Missing> {
+        let fragment = parse_fragment(fragment);
+        needs::of_document(text)?;
+        if is_exercise(text) {
+            return self.open_exercise(text);
+        }
+        fragment.iter().try_for_each(needs::of_fragment)?;
+        let opened = fragment.and_then(|fragment| Ok((link::load_text(&fragment, text)?, fragment.unknown)));
+        Ok(match opened {
+            Ok((opened, unknown)) => self.take(opened, unknown, false, Origin::Inside),
+            Err(error) => self.ui.refuse(&error.to_string()),
+        })
+    }
+
+    /// Opens a document that the page has made from a map. It contains no script, so it may play at once.
+    pub(super) fn open_imported(&mut self, document: &str, remarks: String) -> Result<Effects, Missing> {
+        let runs = self.runs;
+        let effects = self.open_document(document, "#")?;
+        if self.runs == runs {
+            return Ok(effects);
+        }
+        if !remarks.is_empty() {
+            self.ui.notify(NoticeTone::Listed, remarks, &[]);
+        }
+        Ok(self.begin(true, Origin::Inside))
+    }
+
+    fn take(
+        &mut self,
+        opened: Opened,
+        unknown: Vec<(String, Option<String>)>,
+        plays: bool,
+        origin: Origin,
+    ) -> Effects {
+        let position = opened.position.clone();
+        let (mut session, versus) = match open_pair(opened, unknown) {
+            Ok(pair) => pair,
+            Err(error) => return self.ui.refuse(&error.to_string()),
+        };
+        let found = go_to(&mut session, &position);
+        let speed = self.options.speed.unwrap_or(session.scenario().speed);
+        let skip_quiet = self.playback.skip_quiet;
+        self.playback = Playback::new(speed, self.playback.still);
+        self.playback.skip_quiet = skip_quiet;
+        self.take_up(Side::First);
+        let before = std::mem::replace(&mut self.sides.active, session);
+        self.leave_lesson_run(before);
+        self.sides.versus = versus;
+        self.runs += 1;
+        self.telling = super::announcements::Announcer::default();
+        self.ui.forget_run(self.sides.active.record());
+        self.ui.swap_log_and_traces(&self.sides.active);
+        self.show_text();
+        self.ui.opened_at = self.sides.active.run().now();
+        self.ui.notices.retain(|notice| notice.offers.is_empty());
+        self.ui.tell_of_opening(&self.sides.active, &self.options, found);
+        self.begin(plays, origin)
+    }
+
+    /// For a scripted protocol, shows the source code beside the stage, and the event list if it has no logs.
+    fn show_text(&mut self) {
+        let is_text = self.shown_panels().has(Panel::Code);
+        self.ui.side = match self.ui.side {
+            Some(panel) if is_text && panel != Panel::Lesson => Some(Panel::Code),
+            Some(Panel::Code) if !is_text => Some(Panel::Inspector),
+            side => side,
+        };
+        // A phone shows no panel by itself, but a new protocol is nothing without its editor.
+        let is_new =
+            gallery::find(code::NEW).is_some_and(|new| new.title == self.sides.active.scenario().title);
+        if is_text && is_new && self.ui.compact && !self.options.embed {
+            self.ui.sheet = Some(Panel::Code);
+        }
+        let keeps_nothing = || self.sides.active.run().node(NodeId::server(0)).panels.is_empty();
+        if is_text && self.ui.drawer == Some(Panel::Log) && keeps_nothing() {
+            self.ui.drawer = Some(Panel::Events);
+        }
+    }
+
+    /// Starts playback if this link autoplays and motion is not reduced.
+    fn begin(&mut self, plays: bool, origin: Origin) -> Effects {
+        if plays && !self.playback.still {
+            self.playback.go(Drive::Play);
+        }
+        let address = match origin {
+            Origin::Inside => Address::Push,
+            Origin::Host => Address::Replace,
+            Origin::Start | Origin::Address => Address::Keep,
+        };
+        Effects { frames: self.playback.playing(), link: true, address, theme: false }
+    }
+}
+
+impl Ui {
+    /// The initial UI state.
+    fn opened(options: &Options) -> Self {
+        let panels = options.shown_panels();
+        Self {
+            theme: options.theme,
+            drawer: panels.first_like(Panel::Log),
+            side: panels.first_like(Panel::Inspector),
+            ..Self::default()
+        }
+    }
+
+    pub(super) fn refuse(&mut self, sentence: &str) -> Effects {
+        let text = say!("{error}. The run on the page is unchanged.", error = format::capital(sentence));
+        self.notify(NoticeTone::Bad, text, WAYS_OUT);
+        Effects::default()
+    }
+
+    /// The log and the traces share a place, and a run has only one of them.
+    pub(super) fn swap_log_and_traces(&mut self, session: &Session) {
+        let there = if session.run().graph().is_some() { Panel::Traces } else { Panel::Log };
+        for place in [&mut self.drawer, &mut self.sheet] {
+            if matches!(place, Some(Panel::Log | Panel::Traces)) {
+                *place = Some(there);
+            }
+        }
+    }
+
+    fn tell_of_opening(&mut self, session: &Session, options: &Options, found: Result<(), String>) {
+        if let Some(badge) = session.badge() {
+            self.notify(NoticeTone::Told, badge.sentence(), &[]);
+        }
+        if let Err(sentence) = found {
+            self.warn(sentence);
+        }
+        self.tell_of_idle_locks(session, options);
+        let title = language::of_document(&session.scenario().title);
+        self.tell(say!("Opened: {title}.", title));
+    }
+
+    /// Warns about locks that match nothing, since they are errors in the link.
+    fn tell_of_idle_locks(&mut self, session: &Session, options: &Options) {
+        let about = session.run().about();
+        for name in options.locks.idle(about.params) {
+            let protocol = about.title;
+            self.warn(say!(
+                "The URL locks {name}, but {protocol} has no parameter with that name.",
+                name,
+                protocol
+            ));
+        }
+    }
+}
+
+/// The run that a link names, and the comparison run if there is one.
+fn open_pair(
+    mut opened: Opened,
+    unknown: Vec<(String, Option<String>)>,
+) -> Result<(Session, Option<Versus>), OpenError> {
+    let second = opened.versus.take();
+    let session = Session::new(opened, unknown)?;
+    let versus = second.map(Session::of_read).transpose()?.map(Versus::new);
+    Ok((session, versus))
+}
+
+/// The page without a link and a scenario without a position autoplay; complete runs open paused at their position.
+fn plays_at_once(fragment: &Fragment) -> bool {
+    let positioned = fragment.t.is_some() || fragment.step.is_some();
+    matches!(fragment.source, Source::Bare | Source::Gallery { .. }) && !positioned
+}
+
+/// Moves the cursor to the link's position, and compares the run with what the link's author saw. A run that
+/// is flagged as possibly different need not have the same steps.
+fn go_to(session: &mut Session, position: &Position) -> Result<(), String> {
+    let found = session.go_to(position);
+    if matches!(found, Err(Stopped::NoSuchStep { .. })) && session.badge().is_some() {
+        return go_to(session, &position.by_time());
+    }
+    found
+        .and_then(|()| departure(session, position))
+        .map_err(|stopped| say!("{error}.", error = format::capital(&stopped.to_string())))?
+        .map_or(Ok(()), Err)
+}
+
+/// Describes where this replay diverges from what the link's author saw, if it does.
+fn departure(session: &Session, position: &Position) -> Result<Option<String>, Stopped> {
+    let Some((step, saw)) = position.step.map(Step).zip(position.fingerprint) else { return Ok(None) };
+    let replayed = session.fingerprint(step)?;
+    Ok(saw.departure(&replayed, step).map(|departure| departed(&departure)))
+}
+
+fn departed(departure: &Departure) -> String {
+    let Some(agreed) = departure.agreed else {
+        return say!(
+            "This run is not the one that the author of the link saw: the two differ from the start."
+        )
+        .to_owned();
+    };
+    say!(
+        "This run is not the one that the author of the link saw: the two diverge between steps {agreed} \
+         and {differs}.",
+        agreed = agreed.0,
+        differs = departure.differs.0,
+    )
+}

@@ -1,0 +1,111 @@
+//! Changing the system itself: regions, clients, capacity, the model. The run is recomputed up to the same
+//! moment, so that a user who is viewing an answer sees it change.
+
+use netsplit_scenarios::document::run_record::RunRecord;
+use netsplit_scenarios::edit::rules;
+use netsplit_sim::extension::{Action, FaultRule, Target};
+use netsplit_sim::intervention::Intervention;
+use netsplit_sim::time::SimTime;
+use netsplit_view::format;
+use netsplit_view::metrics::answers::Question;
+use netsplit_view::stage::layout::Layout;
+use netsplit_view::stage::regions::{self, OUTAGE};
+use netsplit_view::stage::wall;
+use netsplit_words::say;
+
+use super::teaching::wall_lines;
+use super::{Effects, Model, NoticeTone, Ui};
+use crate::state::msg::Panel;
+use crate::state::playback::Drive;
+use crate::state::session::{Place, Session, end_of_micro};
+
+impl Ui {
+    /// The question whose answer is shown.
+    pub(super) fn shown_question(&self) -> Option<Question> {
+        let below = if self.compact { self.sheet } else { self.drawer };
+        (below == Some(Panel::Answers)).then_some(self.choices.question)
+    }
+}
+
+impl Model {
+    pub(super) fn set_up(&mut self, edit: &dyn Fn(&mut RunRecord)) -> Effects {
+        self.set_up_and_go(edit, self.bound_for())
+    }
+
+    pub(super) fn show_outage(&mut self, region: Option<usize>) -> Effects {
+        self.ui.dialog = None;
+        self.ui.open(Panel::Answers);
+        let operations = self.ui.choices.question.operations;
+        self.ui.choices.question = Question { operations, ..Question::default() };
+        self.set_up_and_go(&|record| set_outage(record, region), OUTAGE[2])
+    }
+
+    fn set_up_and_go(&mut self, edit: &dyn Fn(&mut RunRecord), to: SimTime) -> Effects {
+        let beside = self.sides.shared_setup(&|_, _| true);
+        if let Err(error) = change(&mut self.sides.active, edit) {
+            self.ui.warn(say!("{error}. The run is unchanged.", error = format::capital(&error)));
+            return Effects::default();
+        }
+        let there = self.sides.change_beside(beside, |session, ()| change(session, edit));
+        self.changed_in(None, there);
+        self.ui.forget_steps();
+        self.playback.go(Drive::Rest);
+        self.changed(Some(Place::At(end_of_micro(to))))
+    }
+
+    /// Shows the answer to the question in a link.
+    pub(super) fn show_answer(&mut self, asked: &str) {
+        match asked.parse() {
+            Ok(question) => {
+                self.ui.choices.question = question;
+                if self.shown_panels().has(Panel::Answers) {
+                    // Whether the page is small may not be known yet.
+                    (self.ui.drawer, self.ui.sheet) = (Some(Panel::Answers), Some(Panel::Answers));
+                }
+            }
+            Err(bad) => self.ui.notify(NoticeTone::Told, bad.to_string(), &[]),
+        }
+    }
+}
+
+pub(super) fn change(session: &mut Session, edit: &dyn Fn(&mut RunRecord)) -> Result<(), String> {
+    let mut record = RunRecord { expect: Vec::new(), ..session.record().clone() };
+    edit(&mut record);
+    regions::follow_with_walls(session.record(), &mut record);
+    let layout = session.layout().following(&record);
+    if layout != *session.layout() {
+        redraw_walls(&mut record, &layout);
+    }
+    session.replace(record).map_err(|error| error.to_string())
+}
+
+/// Redraws walls around nodes that have moved, so that they cut the same links as before.
+fn redraw_walls(record: &mut RunRecord, layout: &Layout) {
+    for entry in &mut record.script {
+        if let (Intervention::SetWall(_, cuts), Some(sketch)) = (&entry.what, &entry.sketch)
+            && wall::cuts(sketch, layout, layout.topology()) != *cuts
+        {
+            entry.sketch = wall_lines::sketch(cuts, layout);
+        }
+    }
+}
+
+/// The servers of the leader's region are down during the [`OUTAGE`].
+fn leader_outage() -> FaultRule {
+    let mut rule = FaultRule::new(Action::Crash, Target::LeaderRegion, OUTAGE[0]);
+    rule.lasts = Some(OUTAGE[1].since(OUTAGE[0]));
+    rule
+}
+
+/// Replaces the run's outage with a cut around the region at this position or, without one, with a crash of the
+/// leader's region.
+fn set_outage(record: &mut RunRecord, region: Option<usize>) {
+    if let Some(position) = region {
+        rules::remove(record, &leader_outage());
+        regions::add_outage(record, position);
+    } else {
+        regions::remove_outage(record);
+        record.scenario.until = record.scenario.until.max(OUTAGE[2]);
+        rules::put(record, None, &leader_outage());
+    }
+}

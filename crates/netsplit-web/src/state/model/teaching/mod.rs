@@ -1,0 +1,211 @@
+//! How a lesson drives the page.
+//!
+//! | concept | module |
+//! |---|---|
+//! | opening a lesson, and inline controls in its prose | here |
+//! | its steps and their runs | `steps` |
+//! | its predictions | `predictions` |
+//! | its goals: which are met, and the links that prove it | `goals`, `met` |
+//! | the user's position and answers | [`learning`] |
+//! | how a lesson's walls are drawn | `wall_lines` |
+//! | its commands and reported results | [`change`] |
+
+pub mod change;
+pub mod goal_progress;
+mod goals;
+pub mod learning;
+mod predictions;
+mod steps;
+pub(crate) mod wall_lines;
+
+use netsplit_parts::Missing;
+use netsplit_scenarios::edit::code;
+use netsplit_scenarios::input::needs;
+use netsplit_scenarios::lesson::action::LessonAction;
+use netsplit_scenarios::lesson::content::LessonPlace;
+use netsplit_scenarios::lesson::student::Student;
+use netsplit_scenarios::lesson::{Control, LessonItem, find};
+use netsplit_scenarios::link::fragment::{Fragment, Source};
+use netsplit_sim::id::Step;
+use netsplit_sim::intervention::Intervention;
+use netsplit_words::say;
+
+use self::change::{GoalMet, LessonChange};
+use self::learning::Learning;
+use self::wall_lines::{sketch, with_wall_lines};
+use super::{Effects, Model, Ui};
+use crate::state::msg::{Msg, Origin, Panel, Selection};
+use crate::state::options::{PANELS, Panels};
+use crate::state::stage_contract::Side;
+
+impl Model {
+    /// The lesson that is open.
+    pub fn lesson(&self) -> Option<&Learning> {
+        self.lesson.as_ref()
+    }
+
+    /// The goals met since the page was loaded, oldest first.
+    pub fn met(&self) -> &[GoalMet] {
+        &self.met
+    }
+
+    /// Whether a prediction of the lesson's step is still open.
+    pub fn predicts(&self) -> bool {
+        self.lesson.as_ref().is_some_and(Learning::predicts)
+    }
+
+    /// The available panels. They include the lesson panel while a lesson is open and the code panel for a
+    /// scripted protocol, unless the URL excludes them. In a system that is a graph, traces replace the log.
+    pub fn shown_panels(&self) -> Panels {
+        let wanted = |panel| self.options.panels.as_ref().is_none_or(|panels| panels.has(panel));
+        let panels = self.options.shown_panels();
+        let panels = panels.with(Panel::Lesson, self.lesson.is_some() && wanted(Panel::Lesson));
+        let panels = if self.sides.active.run().graph().is_some() {
+            let has_traces = panels.has(Panel::Traces) || panels.has(Panel::Log);
+            panels.with(Panel::Traces, has_traces).with(Panel::Log, false)
+        } else {
+            panels.with(Panel::Traces, false)
+        };
+        let is_text = code::param(self.sides.active.scenario()).is_some();
+        panels.with(Panel::Code, is_text && wanted(Panel::Code)).with(Panel::Find, self.has_find_tab())
+    }
+
+    /// Opens a lesson, or a run that belongs to one.
+    pub(crate) fn open_lesson(&mut self, place: &LessonPlace, fragment: Fragment, origin: Origin) -> Effects {
+        let student = fragment.student.as_deref().and_then(Student::new);
+        if let Err(sentence) = self.begin_lesson(place, student) {
+            return self.ui.refuse(&sentence);
+        }
+        let step = place.step.map_or(0, |step| usize::from(step) - 1);
+        if fragment.source == Source::Bare {
+            return self.enter(step, origin);
+        }
+        let effects = self.open_run(fragment, origin);
+        if let Some(learning) = &mut self.lesson {
+            learning.step = step;
+            // A run that qualifies for one of the step's goals, or is the step's own, is treated as the step's run.
+            let run_of = learning.lesson().run_of(step);
+            learning.shows = learning.is_about(run_of, self.sides.active.record()).then_some(run_of);
+        }
+        self.ui.open(Panel::Lesson);
+        effects
+    }
+
+    /// Starts a lesson unless it is already open. Returns an error for an invalid name or step.
+    fn begin_lesson(&mut self, place: &LessonPlace, student: Option<Student>) -> Result<(), String> {
+        let lesson = find(&place.name).and_then(LessonItem::lesson).map_err(|error| error.to_string())?;
+        let steps = lesson.steps.len();
+        if place.step.is_some_and(|step| usize::from(step) > steps) {
+            return Err(say!("the lesson “{name}” has {steps} steps", name = &lesson.name, steps));
+        }
+        let same = |open: &Learning| open.lesson().name == lesson.name && open.student() == student.as_ref();
+        if !self.lesson.as_ref().is_some_and(same) {
+            self.lesson = Some(Learning::new(lesson, student));
+        }
+        // The lesson says what to look at from now on.
+        self.ui.notices.retain(|notice| notice.offers.is_empty());
+        Ok(())
+    }
+
+    /// Handles a command from the lesson panel.
+    pub(crate) fn change_lesson(&mut self, change: LessonChange) -> Result<Effects, Missing> {
+        if let LessonChange::Open(place) = &change {
+            needs::of_lesson(&place.name)?;
+        }
+        // A lesson is about the first of two runs.
+        self.take_up(Side::First);
+        Ok(match change {
+            LessonChange::Open(place) => {
+                let student =
+                    self.lesson.as_ref().and_then(|open| open.student().map(|who| who.id().to_owned()));
+                self.open_lesson(&place, Fragment { student, ..Fragment::default() }, Origin::Inside)
+            }
+            LessonChange::Step(step) => self.enter(step, Origin::Inside),
+            LessonChange::Again => self.begin_step_again(),
+            LessonChange::Choose(spot, choice) => self.choose(spot, choice),
+            LessonChange::Reveal(spot) => self.reveal(spot),
+            LessonChange::Answer(spot, text) => {
+                if let Some(learning) = &mut self.lesson {
+                    learning.answers.insert(spot, text);
+                }
+                Effects::default()
+            }
+            LessonChange::Do(control) => self.control(control),
+            LessonChange::Close => {
+                self.lesson = None;
+                self.revision += 1;
+                self.ui.show(Ui::put_lesson_away)
+            }
+        })
+    }
+
+    /// Runs an inline control from the prose, as if the user had performed the action.
+    fn control(&mut self, control: Control) -> Effects {
+        let about = self.sides.active.run().about();
+        match control {
+            Control::Set(name, value) => match about.params.iter().find(|param| param.name == name) {
+                Some(param) => self.apply(Msg::Param(param.name, value)),
+                None => self.ui.refuse(&say!("this run has no parameter {name}", name)),
+            },
+            Control::Flaw(name, on) => match about.flaws.iter().find(|flaw| flaw.name == name) {
+                Some(flaw) => self.apply(Msg::Flaw(flaw.name, on)),
+                None => self.ui.refuse(&say!("this run has no flaw {name}", name)),
+            },
+            Control::Seed(seed) => self.apply(Msg::Seed(seed)),
+            Control::Go(at) => self.apply(Msg::Seek(at)),
+            Control::Step(step) => self.apply(Msg::SeekStep(Step(step))),
+            Control::Play(None) => self.play(),
+            Control::Play(Some(to)) => self.hurry_to(to),
+            Control::Rest => self.rest(),
+            Control::Reset => self.begin_step_again(),
+            Control::Select(id) => self.apply(Msg::Select(Some(Selection::Node(id)))),
+            Control::Show(name) => {
+                let panel = PANELS.iter().find(|(known, _)| *known == name);
+                self.ui.show(|ui| panel.into_iter().for_each(|(_, panel)| ui.open(*panel)))
+            }
+            Control::Do(action) => self.perform(&action),
+        }
+    }
+
+    fn perform(&mut self, action: &LessonAction) -> Effects {
+        let wanted = action.interventions(self.sides.active.record(), self.sides.active.run());
+        if wanted.is_empty() {
+            return self.ui.show(|ui| ui.tell(say!("There is nothing here to apply this to.").to_owned()));
+        }
+        let mut effects = Effects::default();
+        for what in wanted {
+            let sketch = match &what {
+                Intervention::SetWall(_, cuts) => sketch(cuts, self.sides.active.layout()),
+                _ => None,
+            };
+            effects = self.apply(Msg::Intervene { what, sketch });
+        }
+        effects
+    }
+
+    /// Adds the lesson to a fragment for the current run. For a step's unmodified run, the lesson alone identifies it.
+    pub(super) fn with_lesson(&self, mut fragment: Fragment) -> Fragment {
+        let Some(learning) = &self.lesson else { return fragment };
+        let unmoved = (fragment.t, fragment.step) == (None, None) && fragment.versus.is_none();
+        if unmoved && learning.shows_its_run() {
+            let original = learning.original(learning.step()).map(with_wall_lines);
+            if original.is_some_and(|original| original == *self.sides.active.record()) {
+                (fragment.source, fragment.seed) = (Source::Bare, None);
+            }
+        }
+        fragment.lesson = Some(learning.place());
+        fragment.student = learning.student().map(|student| student.id().to_owned());
+        fragment
+    }
+}
+
+impl Ui {
+    fn put_lesson_away(&mut self) {
+        if self.side == Some(Panel::Lesson) {
+            self.side = Some(Panel::Inspector);
+        }
+        if self.sheet == Some(Panel::Lesson) {
+            self.sheet = None;
+        }
+    }
+}

@@ -1,0 +1,35 @@
+//! Draws the walls that a lesson creates: a lesson specifies sides, not lines.
+
+use std::collections::BTreeSet;
+
+use netsplit_scenarios::document::run_record::RunRecord;
+use netsplit_scenarios::document::sketch::{Sketch, WallShape};
+use netsplit_sim::id::{Link, NodeId};
+use netsplit_sim::intervention::Intervention;
+use netsplit_view::stage::groups;
+use netsplit_view::stage::layout::Layout;
+
+/// Adds a drawing to each wall that has none, if a line can separate exactly its sides.
+pub fn with_wall_lines(mut record: RunRecord) -> RunRecord {
+    let layout = Layout::of(&record);
+    for entry in &mut record.script {
+        if let (Intervention::SetWall(_, cuts), None) = (&entry.what, &entry.sketch) {
+            entry.sketch = sketch(cuts, &layout);
+        }
+    }
+    record
+}
+
+/// A line that cuts exactly these links in the current layout, if there is one.
+pub fn sketch(cuts: &BTreeSet<Link>, layout: &Layout) -> Option<Sketch> {
+    // A server's links reveal the whole other side; a client has no links to other clients.
+    let first = cuts.iter().find(|link| !link.from.is_client())?.from;
+    let across = |id: NodeId| cuts.contains(&Link::new(first, id)) || cuts.contains(&Link::new(id, first));
+    let mentioned = |id: NodeId| cuts.iter().any(|link| link.from == id || link.to == id);
+    let everyone: Vec<NodeId> = layout.topology().everyone().collect();
+    let left = everyone.iter().copied().filter(|id| mentioned(*id) && !across(*id)).collect();
+    let doors = everyone.into_iter().filter(|id| !mentioned(*id)).collect();
+    let one_way = !cuts.iter().all(|link| cuts.contains(&link.reversed()));
+    let kind = Sketch { path: Vec::new(), shape: WallShape::Line, one_way, flipped: false, doors };
+    groups::separating(cuts, &left, &kind, layout)
+}

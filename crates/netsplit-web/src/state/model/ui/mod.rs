@@ -1,0 +1,156 @@
+//! Which parts of the run are shown, and how.
+
+pub mod causal_filter;
+pub mod diagram;
+pub mod history_view;
+pub(crate) mod notice;
+pub(crate) mod timeline_window;
+
+use netsplit_parts::Missing;
+use netsplit_scenarios::document::run_record::RunRecord;
+use netsplit_sim::time::SimTime;
+use netsplit_view::metrics::answers::Question;
+use netsplit_view::panels::why::WhyAnswer;
+use netsplit_view::timeline::Window;
+
+use self::diagram::Diagram;
+use self::history_view::HistoryViewState;
+use super::map_editing::MapEditing;
+use super::{Notice, Prediction};
+use crate::state::msg::{Choices, Dialog, Msg, Panel, Popover, Selection, Tool};
+use crate::state::options::Theme;
+
+/// A script that cannot run yet; the last valid one keeps running.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Draft {
+    /// The source code.
+    pub text: String,
+    /// The error and its location.
+    pub mistake: String,
+}
+
+/// The UI state: which parts of the run are shown, and how.
+#[derive(Clone, Debug, PartialEq)]
+pub struct Ui {
+    /// The current selection.
+    pub selection: Option<Selection>,
+    /// The moment at which the run was opened.
+    pub opened_at: SimTime,
+    /// The selected tool.
+    pub tool: Tool,
+    /// The dialog that is open.
+    pub dialog: Option<Dialog>,
+    /// The panel in the drawer; `None` if closed.
+    pub drawer: Option<Panel>,
+    /// The content of the side panel; `None` if closed.
+    pub side: Option<Panel>,
+    /// The panel in the sheet; `None` if closed.
+    pub sheet: Option<Panel>,
+    /// Whether drawer and side panel are one sheet.
+    pub compact: bool,
+    /// The open popover.
+    pub popover: Option<Popover>,
+    /// The time range that the timeline shows; if `None`, it follows the run.
+    pub zoom: Option<Window>,
+    /// The fault schedule entry that is being edited.
+    pub line: Option<usize>,
+    /// The script being edited, while it has an error.
+    pub draft: Option<Draft>,
+    /// The state of editing a service map, while that mode is on.
+    pub map_editing: Option<MapEditing>,
+    /// The last answer to a question.
+    pub why: Option<WhyAnswer>,
+    /// View state of the space-time diagram.
+    pub diagram: Diagram,
+    /// View state of the history.
+    pub looking: HistoryViewState,
+    /// View options for the contents of the drawer and the sheet.
+    pub choices: Choices,
+    /// Light or dark.
+    pub theme: Theme,
+    /// The user's prediction for this run, once made.
+    pub predicted: Option<Prediction>,
+    /// Notices about errors and discarded work, oldest first.
+    pub notices: Vec<Notice>,
+    /// The number of announcements so far, and the current text of the live region.
+    pub told: (u32, String),
+    /// The interrupting announcement, for a property violation.
+    pub urgent: (u32, String),
+    pub(super) next_notice: u32,
+    /// Whether *Find a run* has been opened, which gives it a tab.
+    pub(super) has_opened_find: bool,
+    /// See [`waiting`](super::waiting).
+    pub(super) waiting: Vec<(Missing, Msg)>,
+}
+
+impl Default for Ui {
+    fn default() -> Self {
+        Self {
+            selection: None,
+            opened_at: SimTime::ZERO,
+            tool: Tool::default(),
+            dialog: None,
+            drawer: Some(Panel::Log),
+            side: Some(Panel::Inspector),
+            sheet: None,
+            compact: false,
+            popover: None,
+            zoom: None,
+            line: None,
+            draft: None,
+            map_editing: None,
+            why: None,
+            diagram: Diagram::default(),
+            looking: HistoryViewState::default(),
+            choices: Choices::default(),
+            theme: Theme::default(),
+            predicted: None,
+            notices: Vec::new(),
+            told: (0, String::new()),
+            urgent: (0, String::new()),
+            next_notice: 0,
+            has_opened_find: false,
+            waiting: Vec::new(),
+        }
+    }
+}
+
+impl Ui {
+    /// The panel shown in the inspector's position.
+    pub fn shown_beside(&self) -> Option<Panel> {
+        if self.compact { self.sheet } else { self.side }
+    }
+
+    /// Whether the drawer or the sheet is open and takes the place of the stage.
+    pub fn fills_page(&self) -> bool {
+        self.choices.fills && if self.compact { self.sheet.is_some() } else { self.drawer.is_some() }
+    }
+
+    /// Discards state tied to steps of the previously active run. A selected node exists in the other run
+    /// too, so it stays selected.
+    pub(super) fn forget_steps(&mut self) {
+        let by_step = matches!(self.selection, Some(Selection::Event(_) | Selection::Operation(_)));
+        self.selection = self.selection.filter(|_| !by_step);
+        self.line = None;
+        self.why = None;
+        self.diagram.forget_run();
+        self.looking = HistoryViewState::default();
+    }
+
+    /// Discards the state that belongs to the previous run, which `record` replaces.
+    pub(super) fn forget_run(&mut self, record: &RunRecord) {
+        self.selection = None;
+        self.dialog = None;
+        self.zoom = None;
+        self.line = None;
+        self.draft = None;
+        self.map_editing = None;
+        self.why = None;
+        self.predicted = None;
+        self.waiting.clear();
+        self.diagram.forget_run();
+        self.looking = HistoryViewState::default();
+        let question = Question::opening(record);
+        self.choices = Choices { height: self.choices.height, question, ..Choices::default() };
+    }
+}

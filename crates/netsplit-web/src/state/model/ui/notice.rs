@@ -1,0 +1,112 @@
+//! Notices: one sentence about an error or discarded work, with possible actions.
+
+use netsplit_view::text::first_look::first_look;
+use netsplit_words::say;
+
+use crate::state::model::Ui;
+use crate::state::options::Options;
+use crate::state::session::Session;
+
+/// A message at the top of the page.
+#[derive(Clone, Debug, PartialEq)]
+pub struct Notice {
+    /// Identifies the notice.
+    pub id: u32,
+    /// Whether something went wrong.
+    pub tone: NoticeTone,
+    /// The message.
+    pub text: String,
+    /// The actions offered.
+    pub offers: &'static [Offer],
+}
+
+/// Whether something went wrong.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum NoticeTone {
+    /// An error.
+    Bad,
+    /// Information only.
+    Told,
+    /// Information only, with an item on each line.
+    Listed,
+}
+
+/// An action that a notice offers.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Offer {
+    /// Undo the last change.
+    Undo,
+    /// Paste another link or a document.
+    Paste,
+    /// Open the first scenario of the gallery.
+    StartEmpty,
+    /// Choose from the gallery.
+    Gallery,
+    /// Reload to switch to a new version of the page.
+    Renew,
+    /// Open the first lesson.
+    FirstLesson,
+}
+
+/// The actions of the greeting for new users; they also identify that notice.
+const FIRST_STEPS: &[Offer] = &[Offer::FirstLesson];
+
+/// Maximum number of notices kept; the oldest are evicted.
+const MOST_NOTICES: usize = 3;
+
+impl Ui {
+    /// The one notice that is shown: the newest, since it answers the user's last action. Dismissing it reveals
+    /// the previous one. The greeting comes last, so that it never hides an error in the address.
+    pub fn shown_notice(&self) -> Option<&Notice> {
+        self.notices.iter().max_by_key(|notice| (notice.offers != FIRST_STEPS, notice.id))
+    }
+
+    /// Shows a notice, replacing any with the same text.
+    pub(crate) fn notify(&mut self, tone: NoticeTone, text: String, offers: &'static [Offer]) {
+        self.notices.retain(|notice| notice.text != text && !notice.offers.contains(&Offer::Undo));
+        if self.notices.len() >= MOST_NOTICES {
+            self.notices.remove(0);
+        }
+        let id = self.next_notice;
+        self.next_notice += 1;
+        self.tell(text.clone());
+        self.notices.push(Notice { id, tone, text, offers });
+    }
+
+    /// Announces that a new version of the page is available. It is not activated until the user asks for it.
+    pub(crate) fn offer_new_version(&mut self) {
+        let text =
+            say!("A new version of Netsplit is available. Reloading returns you to this moment of this run.");
+        self.notify(NoticeTone::Told, text.to_owned(), &[Offer::Renew]);
+    }
+
+    /// Announces a message in the live region.
+    pub(crate) fn tell(&mut self, text: String) {
+        self.told = (self.told.0.wrapping_add(1), text);
+    }
+
+    /// Shows an error notice.
+    pub(crate) fn warn(&mut self, text: String) {
+        self.notify(NoticeTone::Bad, text, &[]);
+    }
+
+    /// Drops the remarks and errors about a previous run. Offers and warnings about the URL still apply.
+    pub(crate) fn drop_notices_before(&mut self, options: &Options, first_id: u32) {
+        let warnings = &options.warnings;
+        self.notices.retain(|notice| {
+            notice.id >= first_id || !notice.offers.is_empty() || warnings.contains(&notice.text)
+        });
+    }
+
+    /// Tells a user who arrived without a link what to look at.
+    pub(crate) fn greet(&mut self, session: &Session) {
+        self.notify(NoticeTone::Told, first_look(session.run()), FIRST_STEPS);
+    }
+
+    /// Keeps the greeting up to date while it is shown.
+    pub(crate) fn renew_greeting(&mut self, session: &Session) {
+        if let Some(greeting) = self.notices.iter_mut().find(|notice| notice.offers == FIRST_STEPS) {
+            greeting.text = first_look(session.run());
+        }
+    }
+}

@@ -1,0 +1,49 @@
+//! Messages that need a [part](crate::parts) of the page that is not loaded yet. They are handled once it is.
+//! After the controls have loaded, other messages are meanwhile applied to the current run.
+
+use netsplit_parts::Missing;
+
+use super::{Effects, Model, Ui};
+use crate::parts::{CHECKERS, CONTROLS, DIALOGS};
+use crate::state::msg::Msg;
+
+fn opens(msg: &Msg) -> bool {
+    matches!(msg, Msg::Open(..) | Msg::OpenDocument { .. } | Msg::OpenImported { .. })
+}
+
+impl Ui {
+    /// Queues a message until this part is loaded. A later request to open something replaces an earlier one.
+    pub(super) fn postpone(&mut self, part: Missing, msg: Msg) -> Effects {
+        self.waiting.retain(|(_, earlier)| !(opens(earlier) && opens(&msg)));
+        self.waiting.push((part, msg));
+        Effects::default()
+    }
+
+    /// Returns whether another run will be shown once its parts are loaded.
+    pub fn is_opening(&self) -> bool {
+        self.waiting.iter().any(|(_, msg)| opens(msg))
+    }
+}
+
+impl Model {
+    /// The parts that queued messages wait for, and those needed to analyse the runs that are shown.
+    pub fn awaited(&self) -> Vec<Missing> {
+        let is_judged = self.lesson.is_some() || self.sides.active.run().topology().clients > 0;
+        // Load the controls first: nearly every user action waits for them.
+        let verdicts = CONTROLS.get().and(CHECKERS.get()).err().filter(|_| is_judged);
+        let parting = CONTROLS.get().and(DIALOGS.get()).err().filter(|_| self.sides.versus.is_some());
+        self.ui.waiting.iter().map(|(part, _)| *part).chain(verdicts).chain(parting).collect()
+    }
+
+    /// Removes and returns the oldest message whose part has loaded.
+    pub fn take_ready(&mut self) -> Option<Msg> {
+        let ready = self.ui.waiting.iter().position(|(part, _)| part.0.missing().is_none())?;
+        Some(self.ui.waiting.remove(ready).1)
+    }
+
+    /// Called when a part has loaded, so that more of the same run can be shown and analysed.
+    pub fn refresh(&mut self) -> Effects {
+        self.revision += 1;
+        self.follow_up(Effects::default())
+    }
+}

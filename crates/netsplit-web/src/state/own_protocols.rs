@@ -1,0 +1,108 @@
+//! The protocols that the user has edited in this browser, which the gallery offers again.
+//!
+//! The list is a convenience: the current script is always in the link, so nothing depends on storage.
+
+use netsplit_scenarios::document::limits;
+use netsplit_scenarios::link::Position;
+use serde_json::{Value, json};
+
+use super::model::Model;
+use super::model::teaching::learning::Learning;
+use crate::browser;
+
+/// The key of the list in local storage.
+const KEY: &str = "netsplit-protocols";
+/// Maximum number of protocols; the one that was edited longest ago is dropped first.
+pub const MOST: usize = 20;
+
+/// A protocol as it was last edited.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct OwnProtocol {
+    /// The script, which may have an error.
+    pub code: String,
+    /// The fragment that opens it.
+    pub fragment: String,
+}
+
+impl OwnProtocol {
+    /// The protocol in the editor, if it belongs in the list. An embedded page shares its storage with all
+    /// other embeds of the site, so it keeps nothing; the edits that a lesson asks for are not the user's own.
+    pub fn of(model: &Model) -> Option<Self> {
+        if model.options().embed || model.lesson().is_some_and(Learning::shows_its_run) {
+            return None;
+        }
+        let fits = |code: &String| !code.trim().is_empty() && code.len() <= limits::FRAGMENT_BYTES;
+        let code = model.code_in_editor().filter(fits)?;
+        Some(Self { code, fragment: model.fragment(&Position::default()) })
+    }
+}
+
+/// The list, most recently edited first.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct OwnProtocols(Vec<OwnProtocol>);
+
+impl OwnProtocols {
+    /// Reads the stored form. Anything else counts as an empty list, since other pages of a site can write there.
+    pub fn from_json(json: &str) -> Self {
+        let pairs: Vec<(String, String)> = serde_json::from_str(json).unwrap_or_default();
+        Self(pairs.into_iter().map(|(code, fragment)| OwnProtocol { code, fragment }).collect())
+    }
+
+    /// The stored form: a list of pairs of a script and its fragment.
+    pub fn to_json(&self) -> String {
+        self.0.iter().map(|own| json!([own.code, own.fragment])).collect::<Value>().to_string()
+    }
+
+    /// All protocols.
+    pub fn all(&self) -> &[OwnProtocol] {
+        &self.0
+    }
+
+    /// Puts a protocol first.
+    pub fn add(&mut self, protocol: OwnProtocol) {
+        self.remove(&protocol.code);
+        self.0.insert(0, protocol);
+        self.0.truncate(MOST);
+    }
+
+    /// Removes the protocol with this script.
+    pub fn remove(&mut self, code: &str) {
+        self.0.retain(|own| own.code != code);
+    }
+
+    /// Records an edit of the script `before`. An entry is found by its script, so it is the same entry after
+    /// a reload. An edit that replaces most of a script starts a new entry and leaves the old one.
+    pub fn note_edit(&mut self, before: &str, edited: OwnProtocol) {
+        if keeps_half(before, &edited.code) {
+            self.remove(before);
+        }
+        self.add(edited);
+    }
+
+    /// The stored list; empty if storage is unavailable.
+    pub(crate) fn load() -> Self {
+        browser::stored(KEY).map(|json| Self::from_json(&json)).unwrap_or_default()
+    }
+
+    /// Changes the stored list, which another tab may have changed too. Returns whether it was stored.
+    pub(crate) fn update(change: impl FnOnce(&mut Self)) -> bool {
+        let mut list = Self::load();
+        change(&mut list);
+        browser::store(KEY, &list.to_json())
+    }
+}
+
+/// Stores the protocol in the editor, whose script was `before` until the last edit.
+pub(crate) fn keep(model: &Model, before: &str) {
+    if let Some(edited) = OwnProtocol::of(model) {
+        // A warning on every keystroke would not help where storage is denied; the link has the script.
+        let _stored = OwnProtocols::update(|list| list.note_edit(before, edited));
+    }
+}
+
+/// Whether the text that is unchanged at the start and at the end is at least half of `before`.
+fn keeps_half(before: &str, after: &str) -> bool {
+    let start = before.bytes().zip(after.bytes()).take_while(|(old, new)| old == new).count();
+    let end = before.bytes().rev().zip(after.bytes().rev()).take_while(|(old, new)| old == new).count();
+    2 * (start + end).min(after.len()) >= before.len()
+}

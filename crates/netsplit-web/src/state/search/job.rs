@@ -1,0 +1,277 @@
+//! One search on the page: it retries the last failure, makes runs, shrinks the first finding and replays it for
+//! its story. All of this advances in small pieces, and none of it needs a browser.
+
+use std::rc::Rc;
+
+use netsplit_explore::find::{FindError, Finding, Goal, Options, Search, Shrink, Trial};
+use netsplit_scenarios::document::run_record::RunRecord;
+use netsplit_scenarios::edit::code;
+use netsplit_scenarios::open::open;
+use netsplit_sim::history::Moment;
+use netsplit_sim::id::Step;
+use netsplit_sim::run::{Progress, Run};
+use netsplit_view::causality::story::story;
+use netsplit_view::stage::graph::named;
+
+use super::runs::Runs;
+use crate::browser::frame::Again;
+use crate::state::model::teaching::wall_lines::with_wall_lines;
+use crate::state::session::{FoundRun, with_protocol_of};
+use crate::workers::driver::Work;
+use crate::workers::loans::Loans;
+use crate::workers::message::{JobRequest, RunRequest};
+
+/// Steps per piece of work. A step of a script can take 0.2 ms, and one of a compiled protocol a hundredth of that.
+const SCRIPT_PIECE: u32 = 8;
+const COMPILED_PIECE: u32 = 256;
+
+/// A search and how far it has come.
+pub struct Job {
+    subject: Rc<RunRecord>,
+    options: Options,
+    /// An error ends the job.
+    runs: Result<Runs, FindError>,
+    phase: Phase,
+    /// Steps per piece of work.
+    piece: u32,
+    /// The latest finding of this job, or of one before an edit.
+    last_failure: Option<Finding>,
+    /// Whether the user waits to see the found run.
+    is_requested: bool,
+}
+
+enum Phase {
+    /// Trying the last failure of an earlier job.
+    Retrying(Box<Trial>),
+    Searching,
+    Cancelled,
+    Shrinking(Box<Shrink>),
+    /// Bringing the run of the finding to its failure, where its story can be told.
+    Replaying(Box<Finding>, Box<dyn Run>),
+    Found(Rc<FoundRun>),
+}
+
+/// What a job has to show.
+#[derive(Clone, Copy)]
+pub enum Status<'a> {
+    /// Runs are being made.
+    Searching(&'a Runs),
+    /// The user has stopped the runs.
+    Cancelled(&'a Runs),
+    /// All runs are made, and none is left to show.
+    Exhausted(&'a Runs),
+    /// A run meets the goal, but is not ready to be shown.
+    Shrinking,
+    /// A run is ready to be shown.
+    Found(&'a Rc<FoundRun>),
+    /// The search cannot start or continue.
+    Failed(&'a FindError),
+}
+
+impl Job {
+    /// Prepares a search of at most `count` runs.
+    pub fn new(subject: Rc<RunRecord>, options: Options, count: u64) -> Self {
+        Self {
+            runs: Search::new(&subject, &options).map(|search| Runs::new(search, count)),
+            piece: if code::param(&subject.scenario).is_some() { SCRIPT_PIECE } else { COMPILED_PIECE },
+            subject,
+            options,
+            phase: Phase::Searching,
+            last_failure: None,
+            is_requested: false,
+        }
+    }
+
+    /// Begins with the last failure of an earlier job, if that differed only in code, parameters or flaws.
+    pub fn retry(&mut self, earlier: &Self) {
+        let is_related = with_protocol_of(&earlier.subject, &self.subject) == *self.subject;
+        let can_retry = |finding: &&Finding| is_related && finding.goal != Goal::Abort;
+        let Some(finding) = earlier.last_failure.as_ref().filter(can_retry) else { return };
+        self.last_failure = Some(finding.clone());
+        if let Some(trial) = self.runs.as_ref().ok().and_then(|runs| runs.search().retry(finding)) {
+            self.phase = Phase::Retrying(Box::new(trial));
+        }
+    }
+
+    /// The run that the search varies.
+    pub fn subject(&self) -> &Rc<RunRecord> {
+        &self.subject
+    }
+
+    /// The goal and the faults.
+    pub fn options(&self) -> &Options {
+        &self.options
+    }
+
+    /// What there is to show.
+    pub fn status(&self) -> Status<'_> {
+        let runs = match &self.runs {
+            Ok(runs) => runs,
+            Err(error) => return Status::Failed(error),
+        };
+        match &self.phase {
+            Phase::Found(found) => Status::Found(found),
+            Phase::Shrinking(_) | Phase::Replaying(..) => Status::Shrinking,
+            Phase::Cancelled => Status::Cancelled(runs),
+            Phase::Searching if runs.results().is_over() && runs.results().finding().is_none() => {
+                Status::Exhausted(runs)
+            }
+            Phase::Searching | Phase::Retrying(_) => Status::Searching(runs),
+        }
+    }
+
+    /// Whether work remains, here or in workers.
+    pub fn is_busy(&self) -> bool {
+        matches!(self.status(), Status::Searching(_) | Status::Shrinking)
+    }
+
+    /// Whether the search has had a finding, even one that it has skipped since.
+    pub fn has_found(&self) -> bool {
+        self.last_failure.is_some()
+    }
+
+    /// The runs, for exchanging them with workers; `None` after an error.
+    pub fn runs_mut(&mut self) -> Option<&mut Runs> {
+        self.runs.as_mut().ok()
+    }
+
+    /// Stops. A finding that is being shrunk is kept as it is by now.
+    pub fn cancel(&mut self) {
+        self.is_requested = false;
+        match &self.phase {
+            Phase::Retrying(_) | Phase::Searching => self.phase = Phase::Cancelled,
+            Phase::Shrinking(shrink) => match replaying(shrink.best().clone()) {
+                Ok(phase) => self.phase = phase,
+                Err(error) => self.runs = Err(error),
+            },
+            Phase::Cancelled | Phase::Replaying(..) | Phase::Found(_) => {}
+        }
+    }
+
+    /// Continues after a cancellation, or after a finding to look for another.
+    pub fn resume(&mut self) {
+        if let (Phase::Found(_), Ok(runs)) = (&self.phase, &mut self.runs) {
+            runs.skip_finding();
+        }
+        if matches!(self.phase, Phase::Found(_) | Phase::Cancelled) {
+            self.phase = Phase::Searching;
+        }
+    }
+
+    /// Notes that the user wants to see the found run as soon as there is one.
+    pub fn request(&mut self) {
+        self.is_requested = true;
+    }
+
+    /// Whether a request to see the found run is still open.
+    pub fn is_requested(&self) -> bool {
+        self.is_requested
+    }
+
+    /// The found run, once for each request.
+    pub fn take_requested(&mut self) -> Option<Rc<FoundRun>> {
+        let Phase::Found(found) = &self.phase else { return None };
+        std::mem::take(&mut self.is_requested).then(|| Rc::clone(found))
+    }
+
+    /// Does one piece of work. Returns whether this thread has more to do; workers may be busy even if not.
+    pub fn advance(&mut self) -> Again {
+        match self.work() {
+            Ok(true) => Again::Yes,
+            Ok(false) => Again::No,
+            Err(error) => {
+                self.runs = Err(error);
+                Again::No
+            }
+        }
+    }
+
+    fn work(&mut self) -> Result<bool, FindError> {
+        let Ok(runs) = &mut self.runs else { return Ok(false) };
+        self.phase = match &mut self.phase {
+            Phase::Cancelled | Phase::Found(_) => return Ok(false),
+            Phase::Retrying(trial) => match trial.advance(self.piece).map(|outcome| outcome.finding) {
+                None => return Ok(true),
+                Some(None) => Phase::Searching,
+                Some(Some(finding)) => shrinking(runs.search(), finding)?,
+            },
+            Phase::Searching => match runs.results().finding().cloned() {
+                None => return runs.advance(self.piece),
+                Some(finding) => shrinking(runs.search(), finding)?,
+            },
+            Phase::Shrinking(shrink) => {
+                if !shrink.advance(self.piece) {
+                    return Ok(true);
+                }
+                replaying(shrink.best().clone())?
+            }
+            Phase::Replaying(finding, run) => {
+                // If the replay stops early, the story ends there, and opening the run reports the reason.
+                if run.run_to_step(Step(finding.step), self.piece) == Ok(Progress::Underway) {
+                    return Ok(true);
+                }
+                self.last_failure = Some(Finding::clone(finding));
+                Phase::Found(Rc::new(found_run(&self.subject, runs.search(), finding, &**run)))
+            }
+        };
+        Ok(true)
+    }
+}
+
+impl Work for Job {
+    fn is_busy(&self) -> bool {
+        self.is_busy()
+    }
+
+    fn advance(&mut self) -> Again {
+        self.advance()
+    }
+
+    fn has_runs(&self) -> bool {
+        matches!(self.status(), Status::Searching(_))
+    }
+
+    fn request(&self) -> JobRequest {
+        JobRequest::search(&self.subject, &self.options)
+    }
+
+    fn loans(&mut self) -> Option<&mut Loans> {
+        self.runs_mut().map(|runs| &mut runs.loans)
+    }
+
+    fn lend(&mut self) -> Option<(usize, RunRequest)> {
+        self.runs_mut()?.lend().map(|(worker, run)| (worker, RunRequest::new(run, None)))
+    }
+
+    fn receive(&mut self, worker: usize, _run: u64, outcome: &str) -> serde_json::Result<()> {
+        if let Some(runs) = self.runs_mut() {
+            runs.receive(worker, serde_json::from_str(outcome)?);
+        }
+        Ok(())
+    }
+}
+
+fn shrinking(search: &Search, finding: Finding) -> Result<Phase, FindError> {
+    // Shrinking would repeat a worker's panic on this thread, where it ends the page.
+    if finding.goal == Goal::Abort {
+        return replaying(finding);
+    }
+    Ok(Phase::Shrinking(Box::new(search.shrink(finding))))
+}
+
+fn replaying(finding: Finding) -> Result<Phase, FindError> {
+    let run = open(&finding.record)?;
+    Ok(Phase::Replaying(Box::new(finding), run))
+}
+
+/// `run` is the run of the finding, with the cursor at the failure.
+fn found_run(subject: &Rc<RunRecord>, search: &Search, finding: &Finding, run: &dyn Run) -> FoundRun {
+    FoundRun {
+        subject: Rc::clone(subject),
+        record: with_wall_lines(finding.record.clone()),
+        story: story(run).into_iter().map(|line| (line.moment, line.text)).collect(),
+        moment: Moment { step: Step(finding.step), time: finding.time },
+        sentence: named(run, finding.sentence.clone()),
+        broken_assumptions: search.broken_assumptions(finding),
+    }
+}

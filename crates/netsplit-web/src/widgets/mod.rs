@@ -1,0 +1,13 @@
+//! Small components that several parts of the page use.
+
+pub(crate) mod actions;
+pub mod button;
+pub mod citation;
+pub mod copying;
+pub mod drawing;
+pub mod field;
+pub(crate) mod form;
+pub mod icon;
+pub mod notices;
+pub mod popover;
+pub mod tone;

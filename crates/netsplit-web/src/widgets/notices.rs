@@ -1,0 +1,95 @@
+//! Notices at the top of the page: what happened, and the possible actions.
+
+use netsplit_scenarios::gallery;
+use netsplit_words::say;
+use yew::prelude::{Callback, Html, MouseEvent, classes, html};
+
+use super::button::{ButtonStyle, button, icon_button};
+use super::icon::Icon;
+use crate::browser::loading;
+use crate::parts::CONTROLS;
+use crate::state::model::{Notice, NoticeTone, Offer, Ui};
+use crate::state::msg::{Dialog, Msg, Origin};
+use crate::state::offline;
+use crate::state::stage_contract::AppHandle;
+
+/// Renders one notice at a time, because each takes its height from the stage.
+pub fn notices(app: &AppHandle, ui: &Ui) -> Html {
+    let waiting = ui.notices.len().saturating_sub(1);
+    let shown = not_loaded(app).or_else(|| ui.shown_notice().map(|notice| line(app, notice, waiting)));
+    html! {
+        <section class="notices" aria-label={say!("Notices")}>
+            { shown.unwrap_or_default() }
+        </section>
+    }
+}
+
+/// The placeholder in a dialog whose part is not loaded yet.
+pub(crate) fn awaited(app: &AppHandle) -> Html {
+    let progress = || html! { <progress aria-label={say!("Loading…")} /> };
+    html! { <div class="awaited">{ not_loaded(app).unwrap_or_else(progress) }</div> }
+}
+
+/// The notice shown while a required part of the page has failed to load. After a site update the old files
+/// are gone, and only reloading helps.
+fn not_loaded(app: &AppHandle) -> Option<Html> {
+    loading::failure()?;
+    let text = say!("Part of the page failed to load: the connection may be down, or the site was updated.");
+    let keeps_the_run = CONTROLS.get().is_ok() || !app.read(|model| model.sides().can_undo());
+    Some(html! {
+        <div class="notice bad" role="alert">
+            <p class="what">{ text }</p>
+            <div class="remedies">
+                { button(ButtonStyle::Framed, say!("Try again"), Callback::from(|_| loading::retry())) }
+                if keeps_the_run { { offered(app, Offer::Renew) } }
+            </div>
+        </div>
+    })
+}
+
+/// `waiting` is the number of notices behind this one.
+fn line(app: &AppHandle, notice: &Notice, waiting: usize) -> Html {
+    let tone = match notice.tone {
+        NoticeTone::Bad => "bad",
+        NoticeTone::Told | NoticeTone::Listed => "told",
+    };
+    html! {
+        <div class={classes!("notice", tone)}>
+            if notice.tone == NoticeTone::Listed {
+                // A long list scrolls, so the keyboard must reach it.
+                <ul class="what remarks" tabindex="0" aria-label={say!("Remarks on the import")}>
+                    { for notice.text.lines().map(|remark| html! { <li>{ remark }</li> }) }
+                </ul>
+            } else {
+                <p class="what">{ &notice.text }</p>
+            }
+            { for notice.offers.iter().map(|offer| offered(app, *offer)) }
+            if waiting > 0 {
+                <span class="soft">{ say!("{waiting, plural, one {# more notice} other {# more notices}}", waiting) }</span>
+            }
+            { icon_button(Icon::Close, say!("Dismiss"), app.sends(Msg::Dismiss(notice.id))) }
+        </div>
+    }
+}
+
+fn offered(app: &AppHandle, offer: Offer) -> Html {
+    let (words, onclick) = match offer {
+        Offer::Undo => (say!("Undo"), app.sends(Msg::Undo)),
+        Offer::Paste => (say!("Paste another link"), app.sends(Msg::OpenDialog(Dialog::Paste))),
+        Offer::Gallery => (say!("Choose a scenario"), app.sends(Msg::OpenDialog(Dialog::Gallery))),
+        Offer::StartEmpty => (
+            say!("Start with an untouched cluster"),
+            app.sends(Msg::Open(["#scenario=", gallery::FIRST].concat(), Origin::Inside)),
+        ),
+        Offer::Renew => (say!("Reload"), renews(app)),
+        Offer::FirstLesson => {
+            (say!("First lesson"), app.sends(Msg::Open("#lesson=first-cut".to_owned(), Origin::Inside)))
+        }
+    };
+    button(ButtonStyle::Framed, words, onclick)
+}
+
+fn renews(app: &AppHandle) -> Callback<MouseEvent> {
+    let app = app.clone();
+    Callback::from(move |_| offline::renew(&app))
+}

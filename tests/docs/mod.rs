@@ -1,0 +1,9 @@
+//! The documentation and the translations agree with the code.
+
+mod addresses;
+mod library;
+mod limits;
+mod links;
+mod protocol_pages;
+mod scenario_format;
+mod words;

@@ -1,0 +1,6 @@
+//! Layout, accessibility and languages.
+
+mod access;
+pub(crate) mod look;
+mod translation;
+mod words;

@@ -1,0 +1,34 @@
+//! The page under a browser's page translation, which replaces text nodes.
+
+use crate::harness::{Page, tell};
+
+const TRANSLATOR: &str = include_str!("../translator.js");
+const START: &str = "#scenario=raft/minority-leader&step=200";
+const TEXT: &str = "document.querySelector('.app').textContent";
+
+#[tokio::test]
+async fn a_translated_page_says_the_same_as_an_untranslated_one() {
+    tell("page-translation", async |story| {
+        let (plain, translated) = (story.open(START).await, story.open(START).await);
+        translated.script(TRANSLATOR).await;
+        for page in [&plain, &translated] {
+            change_texts(page).await;
+        }
+        let expected = plain.at_rest(TEXT).await;
+        translated.until("every text is current", &format!("{TEXT} === {expected}")).await;
+        translated.until("new text is translated", "document.querySelector('.stage-say p font')").await;
+    })
+    .await;
+}
+
+/// Makes the page update, insert and remove text.
+async fn change_texts(page: &Page) {
+    page.until_step(200).await;
+    page.click("document.getElementById('tab-events')").await;
+    page.keys(&["Alt+l"; 20]).await;
+    page.until_step(220).await;
+    page.crash_by_menu("n2").await;
+    page.click("document.getElementById('tab-script')").await;
+    page.keys(&["Alt+l"; 5]).await;
+    page.until_step(226).await;
+}

@@ -1,0 +1,7 @@
+//! Loading the page, also when that fails.
+
+mod failure;
+#[cfg(feature = "bench")]
+mod figures;
+mod offline;
+mod parts;

@@ -1,0 +1,5 @@
+//! Service maps.
+
+mod flowchart;
+mod map_editor;
+mod service_map;

@@ -1,0 +1,11 @@
+//! The panels and dialogs.
+
+mod charts;
+mod code;
+mod find;
+mod log_table;
+mod metrics;
+mod spacetime;
+mod sweeps;
+mod system;
+mod workers;

@@ -1,0 +1,8 @@
+//! Links, files, pictures and embeds.
+
+mod bad_links;
+pub(crate) mod command_line;
+mod embed;
+mod import;
+mod opening;
+mod pictures;

@@ -1,0 +1,12 @@
+//! Walls, labs and time on the stage.
+
+mod both_runs;
+mod cap_lab;
+mod frames;
+mod labs;
+mod partition;
+mod rest;
+mod time;
+mod time_and_peers;
+pub(crate) mod time_machine;
+mod undo;

@@ -1,0 +1,8 @@
+//! The gallery, lessons, exercises and course material.
+
+#[cfg(feature = "long")]
+mod courses;
+mod exercise;
+mod gallery;
+mod lesson;
+mod lesson_instructions;

@@ -1,0 +1,5 @@
+//! Features of a run that span several crates.
+
+mod fault_rules;
+mod script_display;
+mod travel;

@@ -1,0 +1,117 @@
+//! The exercises in `exercises/` are made from the solutions in `tests/exercises/`, and tell right from wrong.
+
+use std::path::{Path, PathBuf};
+use std::{env, fs};
+
+use netsplit_explore::find::{Finding, Goal, Options, Search};
+use netsplit_scenarios::document::run_record::RunRecord;
+use netsplit_scenarios::edit::code;
+use netsplit_scenarios::exercise::{Exercise, shipped};
+use netsplit_seeds::is_full;
+use rayon::prelude::{IntoParallelRefIterator, ParallelIterator};
+use serde_json::{Map, Value};
+
+/// The number of runs in which the default tier tries a reference solution.
+const FEW_RUNS: u64 = 30;
+
+/// A reference solution, its settings, and the exercise that they make.
+struct Source {
+    name: String,
+    solution: String,
+    settings: toml::Table,
+    exercise: Exercise,
+}
+
+fn folder(name: &str) -> PathBuf {
+    Path::new(env!("CARGO_MANIFEST_DIR")).join(name)
+}
+
+/// All sources, from easy to hard.
+fn sources() -> Vec<Source> {
+    let entries = fs::read_dir(folder("exercises")).expect("the folder can be listed");
+    let files = entries.map(|entry| entry.expect("an entry can be read").path());
+    let solutions = files.filter(|file| code::is_named_so(&file.to_string_lossy()));
+    let mut sources = Vec::from_iter(solutions.map(|file| Source::read(&file)));
+    sources.sort_by_key(|source| (source.settings["level"].as_integer(), source.name.clone()));
+    sources
+}
+
+impl Source {
+    fn read(file: &Path) -> Self {
+        let name = file.file_stem().expect("it has a name").to_string_lossy().into_owned();
+        let solution = fs::read_to_string(file).expect(&name);
+        let settings: toml::Table =
+            fs::read_to_string(file.with_extension("toml")).expect(&name).parse().expect(&name);
+        let [level, nodes, runs] = ["level", "nodes", "runs"].map(|it| settings[it].as_integer().expect(it));
+        let with = settings.get("with").and_then(toml::Value::as_str).unwrap_or("{}");
+        let mut document: Map<String, Value> =
+            serde_json::from_str(&code::document(&solution, nodes as u16)).expect("a document is JSON");
+        document.extend(serde_json::from_str::<Map<String, Value>>(with).expect(with));
+        let record = RunRecord::from_json(&Value::from(document).to_string()).expect(&name);
+        let exercise = Exercise::from_solution(&record, runs as u64).expect(&name).at_level(level as u8);
+        Self { name, solution, settings, exercise }
+    }
+
+    /// The first failure of a script within this many runs.
+    fn failure(&self, script: &str, runs: u64) -> Option<Finding> {
+        let record = self.exercise.record_with(self.exercise.text_in(script)).expect(&self.name);
+        let results = Search::new(&record, &Options::default()).and_then(|search| search.run(runs));
+        let results = results.expect(&self.name);
+        assert_eq!(results.undecided(), 0, "{}", self.name);
+        results.finding().cloned()
+    }
+
+    /// An error in the script would show nothing about the checks.
+    fn assert_is_caught(&self, script: &str, what: &str) {
+        let name = &self.name;
+        let failure =
+            self.failure(script, self.exercise.runs()).unwrap_or_else(|| panic!("{name}: {what} passes"));
+        let errors = [Goal::Abort, Goal::Property("no-mistake".to_owned())];
+        assert!(!errors.contains(&failure.goal), "{name}: {what}: {}", failure.sentence);
+    }
+}
+
+#[test]
+fn the_files_are_made_from_the_reference_solutions() {
+    for Source { name, exercise, .. } in sources() {
+        let file = folder("../exercises").join(format!("{name}.json"));
+        if env::var_os("UPDATE_GOLDEN").is_some() {
+            fs::write(&file, exercise.to_json()).expect("the file can be written");
+        }
+        assert_eq!(fs::read_to_string(file).ok(), Some(exercise.to_json()), "run `cargo xtask accept`");
+    }
+}
+
+#[test]
+fn all_thirteen_are_shipped_from_easy_to_hard() {
+    let sources = sources();
+    assert_eq!((sources.len(), shipped::all().len()), (13, 13));
+    for (listed, source) in shipped::all().iter().zip(sources) {
+        assert_eq!((listed.name, listed.title), (&*source.name, source.exercise.title()));
+        assert!(!listed.summary.is_empty(), "{}", listed.name);
+        assert_eq!(shipped::document(listed.name).map(Exercise::from_json), Some(Ok(source.exercise)));
+    }
+}
+
+#[test]
+fn every_reference_solution_passes_and_its_skeleton_fails() {
+    sources().par_iter().for_each(|source| {
+        let runs = if is_full() { source.exercise.runs() } else { FEW_RUNS };
+        let failure = source.failure(&source.solution, runs).map(|failure| failure.sentence);
+        assert_eq!(failure, None, "{}", source.name);
+        source.assert_is_caught(source.exercise.skeleton(), "the skeleton");
+    });
+}
+
+#[test]
+fn three_plausible_wrong_solutions_of_each_exercise_fail() {
+    sources().par_iter().for_each(|source| {
+        let edits = source.settings["wrong"].as_array().expect("a list of edits");
+        assert!(edits.len() >= 3, "{}", source.name);
+        for edit in edits {
+            let [name, old, new] = ["name", "old", "new"].map(|it| edit[it].as_str().expect(it));
+            assert_eq!(source.solution.matches(old).count(), 1, "{name}: the edit must apply in one place");
+            source.assert_is_caught(&source.solution.replace(old, new), name);
+        }
+    });
+}

@@ -1,0 +1,7 @@
+//! Lessons, goals, exercises and incidents do what their texts say.
+
+mod exercises;
+mod goals;
+mod incidents;
+mod lesson_maps;
+mod lessons;
