@@ -1,5 +1,5 @@
 //! The one definition of every measure of requests, for the page, sweeps and the terminal.
-//! `docs/regions-and-load.md` states them for users.
+//! `docs/measuring.md` states them for users.
 //!
 //! All of them are computed from a run's [`Telemetry`], so they need no history.
 
