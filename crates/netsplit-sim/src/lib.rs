@@ -52,6 +52,7 @@ mod queue;
 pub mod random;
 pub mod run;
 pub mod setup;
+mod sorted;
 pub mod telemetry;
 pub mod time;
 pub mod workload;

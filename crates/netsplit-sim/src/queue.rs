@@ -106,6 +106,7 @@ const CHILDREN: usize = 4;
 
 impl<T> Queue<T> {
     /// Adds an event.
+    #[inline(always)]
     pub(crate) fn push(&mut self, key: Key, payload: T) -> Slot {
         let at = self.heap.len();
         let held = HeapSlot { payload: Some(payload), at: at as u32 };

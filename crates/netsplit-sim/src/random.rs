@@ -100,6 +100,7 @@ pub struct Draw(SplitMix64);
 
 impl Draw {
     /// Creates the draw for this key. Equal keys give equal draws on every machine and in every version.
+    #[inline(always)]
     pub fn keyed(seed: u64, stream: Stream, purpose: Purpose, index: u64) -> Self {
         // Mix each word before adding the next, so that two keys still diverge when their differences in two
         // words would cancel out.

@@ -10,6 +10,7 @@ use crate::extension::FaultRule;
 use crate::id::{NodeId, WallId};
 use crate::intervention::Scheduled;
 use crate::run::Status;
+use crate::sorted::sorted;
 use crate::time::SimTime;
 
 use super::timeline::Timeline;
@@ -38,8 +39,7 @@ impl Strikes {
         for (rule, fault) in rules.iter().enumerate() {
             all.extend(fault.times(until).map(|at| Strike { at, rule }));
         }
-        all.sort_unstable();
-        Self { all: all.into(), added: 0 }
+        Self { all: sorted(all).into(), added: 0 }
     }
 
     /// The time of the first strike that has no entries yet.

@@ -26,8 +26,14 @@ pub(super) trait AnyWorld: Any {
     fn role(&self, server: NodeId) -> u16;
     /// Checks the properties after the boot.
     fn check_start(&mut self, found: &mut Vec<Violation>);
-    /// Checks the properties after a step that ran at `touched`.
-    fn check_step(&mut self, touched: Option<NodeId>, notes: &[Note], found: &mut Vec<Violation>);
+    /// Checks the properties after a step that ran at `touched`. Returns its role if it is a server, which saves an
+    /// indirect call for each event.
+    fn check_step(
+        &mut self,
+        touched: Option<NodeId>,
+        notes: &[Note],
+        found: &mut Vec<Violation>,
+    ) -> Option<u16>;
     /// Boots the same servers and clients again, under other initial conditions.
     fn reboot(&self, initial: &[Scheduled], report: &mut StepReport) -> Box<dyn AnyWorld>;
     /// Deduplicates equal data across disks.
@@ -62,6 +68,7 @@ impl<P: Describe, O: Properties<P>> AnyWorld for Observed<P, O> {
         P::about_of(self.world.config())
     }
 
+    #[inline]
     fn role(&self, server: NodeId) -> u16 {
         P::role(self.world.config_of(server), self.world.server(server))
     }
@@ -72,11 +79,17 @@ impl<P: Describe, O: Properties<P>> AnyWorld for Observed<P, O> {
         }
     }
 
-    fn check_step(&mut self, touched: Option<NodeId>, notes: &[Note], found: &mut Vec<Violation>) {
+    fn check_step(
+        &mut self,
+        touched: Option<NodeId>,
+        notes: &[Note],
+        found: &mut Vec<Violation>,
+    ) -> Option<u16> {
         if let Some(watch) = &mut self.watch {
             watch.on_notes(&self.world, notes, found);
             watch.after_step(&self.world, touched, found);
         }
+        touched.filter(|id| !id.is_client()).map(|id| self.role(id))
     }
 
     fn reboot(&self, initial: &[Scheduled], report: &mut StepReport) -> Box<dyn AnyWorld> {

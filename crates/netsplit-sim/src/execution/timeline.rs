@@ -1,7 +1,7 @@
 //! The cursor of a run: merges events with the fault schedule, checks and logs each step, and seeks.
 
 use crate::describe::{About, Violation};
-use crate::event::StepReport;
+use crate::event::{Event, StepReport};
 use crate::history::Moment;
 use crate::id::{NodeId, Step};
 use crate::intervention::Scheduled;
@@ -177,16 +177,15 @@ impl Timeline {
         }
         let touched = self.step_world()?;
         self.here.count(&self.report);
-        let kernel = self.here.kernel();
-        let is_keyframe_due = kernel.step_count() == self.keyframe_due;
-        self.cursor = self.cursor.max(kernel.now());
+        let Some(Event { step, time, .. }) = self.report.event else { return Ok(()) };
+        self.cursor = self.cursor.max(time);
         self.found.clear();
-        self.here.world.check_step(touched, &self.report.notes, &mut self.found);
+        let role = self.here.world.check_step(touched, &self.report.notes, &mut self.found);
         let is_news = self.log.record(self.about, &self.script, &self.report, &self.found);
-        if let Some(id) = touched.filter(|id| is_news && !id.is_client()) {
-            self.log.record_role(id, self.here.world.role(id));
+        if is_news && let Some((id, role)) = touched.zip(role) {
+            self.log.record_role(id, role);
         }
-        if is_keyframe_due { self.at_keyframe() } else { Ok(()) }
+        if step == self.keyframe_due { self.at_keyframe() } else { Ok(()) }
     }
 
     fn step_world(&mut self) -> Result<Option<NodeId>, Stopped> {

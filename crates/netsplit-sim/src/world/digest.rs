@@ -1,6 +1,7 @@
 //! The digest of a world, covering every step so far and all state that can still affect the run.
 
 use crate::encode::{Digest, Encode, Encoder};
+use crate::sorted::sorted;
 
 use super::flight::{Flight, by_identity};
 use super::kernel::{Kernel, Pending};
@@ -69,8 +70,7 @@ impl Kernel {
             flight.encode(out);
         }
         (requests.len() as u64).encode(out);
-        requests.sort_unstable();
-        for request in requests {
+        for request in sorted(requests) {
             request.encode(out);
         }
     }

@@ -80,6 +80,7 @@ impl Kernel {
         }
     }
 
+    #[inline(always)]
     fn deliver(&mut self, flight: Flight, report: &mut StepReport) -> (EventKind, Option<Step>) {
         let (id, kind, cause) = (flight.id, flight.message.kind, flight.cause);
         let [from, to] = flight.ends();
@@ -204,6 +205,7 @@ impl Kernel {
     }
 
     /// Handles an item that was deferred while the server was paused.
+    #[cold]
     fn handle_waiting(
         &mut self,
         node: NodeId,

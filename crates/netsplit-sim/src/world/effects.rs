@@ -150,13 +150,14 @@ impl Kernel {
         }
         let user = [from, send.to].into_iter().find(|id| id.is_user());
         let link = Link::new(self.place(from), self.place(send.to));
-        let (flight, duplicate) = self.links.send(link, send.message, self.now, cause);
-        self.launch(Flight { user, ..flight }, report);
+        let (flight, duplicate) = self.links.send(link, user, send.message, self.now, cause);
+        self.launch(flight, report);
         if let Some(duplicate) = duplicate {
-            self.launch(Flight { user, ..duplicate }, report);
+            self.launch(*duplicate, report);
         }
     }
 
+    #[inline(always)]
     fn launch(&mut self, flight: Flight, report: &mut StepReport) {
         report.tell_sent(flight.sent(), flight.message.wire_size);
         match flight.fate {
@@ -166,6 +167,7 @@ impl Kernel {
     }
 
     /// Schedules a flight to arrive at its `deliver_at`.
+    #[inline(always)]
     pub(super) fn enqueue(&mut self, flight: Flight) {
         let topology = self.fixed.topology;
         let (to, from) = (topology.position(flight.id.link.to), topology.position(flight.id.link.from));

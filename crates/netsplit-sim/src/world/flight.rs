@@ -4,6 +4,7 @@ use crate::encode::{Encode, Encoder};
 use crate::event::{Fate, Sent};
 use crate::id::{MessageId, NodeId, Step};
 use crate::run::FlightView;
+use crate::sorted::sorted;
 use crate::time::SimTime;
 
 use super::payload::Payload;
@@ -80,10 +81,10 @@ impl Flight {
     }
 }
 
-/// Sorts flights by id. With cached keys, the sort takes much less code in the initial download.
-pub(super) fn by_identity(mut flights: Vec<&Flight>) -> impl Iterator<Item = &Flight> {
-    flights.sort_by_cached_key(|flight| flight.id);
-    flights.into_iter()
+/// Sorts flights by id.
+pub(super) fn by_identity(flights: Vec<&Flight>) -> impl Iterator<Item = &Flight> {
+    let order = sorted(flights.iter().map(|flight| flight.id).zip(0..flights.len()).collect());
+    order.into_iter().map(move |(_, index)| flights[index])
 }
 
 impl Encode for Flight {

@@ -12,7 +12,7 @@ use crate::encode::{Encode, Encoder};
 use crate::event::{Fate, Loss};
 use crate::extension::Access;
 use crate::footprint::Footprint;
-use crate::id::{Link, MessageId, Step, Topology, WallId};
+use crate::id::{Link, MessageId, NodeId, Step, Topology, WallId};
 use crate::latency::Delay;
 use crate::network::{LinkChange, LinkModel};
 use crate::random::{Draw, Purpose, Stream};
@@ -189,10 +189,11 @@ impl Links {
     pub(super) fn send(
         &mut self,
         link: Link,
+        user: Option<NodeId>,
         message: Payload,
         now: SimTime,
         cause: Step,
-    ) -> (Flight, Option<Flight>) {
+    ) -> (Flight, Option<Box<Flight>>) {
         let seed = self.seed;
         let leg = self.legs.get(usize::from(message.kind)).and_then(Option::as_ref);
         let state = &mut Rc::make_mut(&mut self.states)[position(self.topology, link)];
@@ -220,7 +221,7 @@ impl Links {
         } else {
             Fate::Deliver
         };
-        let mut fly = |copy: u32, message: Payload| {
+        let mut arrival = |copy: u32| {
             // Every message takes at least a nanosecond, so that every instant ends.
             let own = leg.map_or(SimDuration::ZERO, |leg| leg.sample(&mut draw(Purpose::Leg(copy))));
             let delay = (model.delay.sample(&mut draw(Purpose::Delay(copy))) + own).max(SimDuration(1));
@@ -233,14 +234,19 @@ impl Links {
                 deliver_at = deliver_at.max(state.last_arrival);
                 state.last_arrival = deliver_at;
             }
-            let id = MessageId { link, index, copy };
-            Flight { id, message, user: None, sent_at: now, deliver_at, cause, fate, retimed: (now, 0) }
+            deliver_at
         };
         let twice = model.duplicate_ppm > 0
             && fate == Fate::Deliver
             && draw(Purpose::Duplicate).chance(model.duplicate_ppm);
-        let duplicate = twice.then(|| message.clone());
-        (fly(0, message), duplicate.map(|message| fly(1, message)))
+        let flight = |copy, deliver_at, message| {
+            let id = MessageId { link, index, copy };
+            Flight { id, message, user, sent_at: now, deliver_at, cause, fate, retimed: (now, 0) }
+        };
+        let first = arrival(0);
+        // In WebAssembly, each move of a flight is a call out of the module, even of one that is absent.
+        let duplicate = twice.then(|| Box::new(flight(1, arrival(1), message.clone())));
+        (flight(0, first, message), duplicate)
     }
 
     fn state(&self, link: Link) -> &LinkState {

@@ -52,6 +52,7 @@ impl<M: Message> Envelopes<M> {
         Self { spare: Vec::new() }
     }
 
+    #[inline(always)]
     pub(super) fn wrap(&mut self, message: M) -> Payload {
         let (kind, wire_size) = (message.kind(), message.wire_size());
         let mut envelope = self.spare.pop().unwrap_or_else(|| Rc::new(Envelope(None)));
@@ -60,6 +61,7 @@ impl<M: Message> Envelopes<M> {
     }
 
     /// Takes the message out, or copies it if a keyframe or a duplicate still needs it.
+    #[inline(always)]
     pub(super) fn open(&mut self, payload: Payload) -> M {
         let content: Rc<dyn Any> = payload.content;
         let mut envelope = content.downcast::<Envelope<M>>().expect("a world has one type of message");

@@ -77,6 +77,7 @@ impl<P: Protocol> ProtocolState<P> {
     }
 
     /// Passes the effects of the handler that just ran to the kernel.
+    #[inline(always)]
     fn hand_over(&mut self, output: &mut Output) {
         for Send { to, message, after_sync } in self.effects.sends.drain(..) {
             output.sends.push(Send { to, message: self.envelopes.wrap(message), after_sync });

@@ -104,6 +104,7 @@ impl Log {
         }
     }
 
+    #[inline(always)]
     fn record_rows(&mut self, about: &About, report: &StepReport, moment: Moment) {
         for sent in &report.sent {
             self.sent_by_kind[usize::from(sent.kind)] += 1;
