@@ -55,11 +55,12 @@ fn count_marks(run: &dyn Run, kind: Mark, node: Option<NodeId>, after: SimTime, 
 /// Counts the running servers whose field `name` shows `is`. With `differ`, counts their distinct values of
 /// that field instead.
 fn count_together(run: &dyn Run, name: &str, is: &str, differ: Option<&str>) -> u32 {
-    let alike = servers_showing(run, name, is);
-    match differ {
-        None => alike.count() as u32,
+    let alike = Vec::from_iter(servers_showing(run, name, is));
+    // A goal asks after every event, and a field costs a whole view of the server.
+    match differ.filter(|_| alike.len() > 1) {
+        None => alike.len() as u32,
         Some(other) => {
-            let mut texts: Vec<String> = alike.map(|id| field(run, id, other)).collect();
+            let mut texts: Vec<String> = alike.into_iter().map(|id| field(run, id, other)).collect();
             texts.sort();
             texts.dedup();
             texts.len() as u32
