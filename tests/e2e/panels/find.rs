@@ -5,7 +5,7 @@ use serde_json::json;
 use crate::harness::{Page, tell};
 use crate::sharing::command_line::digest_in_the_terminal;
 
-const ELECTION: &str = include_str!("../forgetful_election.rhai");
+const ELECTION: &str = include_str!("forgetful_election.rhai");
 const EDITOR: &str = "document.querySelector('script-editor')";
 const LAST_LINE: &str = "all('.story button').at(-1)";
 

@@ -47,7 +47,7 @@ fn ask_both_sweeps_answers_and_the_bands_agree() {
     let (measures, file) = ("p99,outage,utilisation", file_with("agreeing.jsonl", ""));
     let asked = json(&output("ask", &["--of", "all", "--json"]));
     let varied = json(&output("sweep", &["--vary", "nodes=3", "--measure", measures, "--json"]));
-    let outliers = output("sweep", &["--measure", measures, "--judge", "none", "--out", &file]);
+    let outliers = output("sweep", &["--measure", measures, "--steps", "1000", "--out", &file]);
     let rows = Vec::from_iter(std::fs::read_to_string(&file).expect("it was written").lines().map(json));
     let of_seeds = |column: &str| [0, 1].map(|seed| rows[seed][column].as_f64().expect(column));
 

@@ -77,6 +77,8 @@ const PROMISES: &[Promise] = &[
         word!("A client that retries at a server of a running majority is answered, if walls divide the network cleanly: no link is cut one way only, and no server reaches both sides.")),
     safety("primary-backup", (Synchronous, Reliable, CrashStop),
         word!("There is at most one primary.")),
+    liveness("gossip", (Asynchronous, FairLossy, CrashRecovery),
+        word!("Most servers usually learn of a write, unless those that spread it crash or are behind a wall: then it may reach no others.")),
     safety("paxos ben-or two-phase-commit", (Asynchronous, FairLossy, CrashRecovery),
         word!("No two servers decide differently.")),
     liveness("paxos", (PartiallySynchronous, FairLossy, CrashRecovery),

@@ -1,4 +1,4 @@
-//! The stage at the cursor: everything on it except messages in flight.
+//! The stage at the cursor. A [`StagePicture`] has everything on it except the messages in [`flights`].
 
 pub mod board;
 pub(crate) mod client_group;

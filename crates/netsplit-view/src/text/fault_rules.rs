@@ -3,7 +3,6 @@
 use netsplit_scenarios::document::run_record::RunRecord;
 use netsplit_sim::describe::{About, Tone};
 use netsplit_sim::extension::{Action, FaultRule, Target};
-use netsplit_sim::run::Run;
 use netsplit_sim::time::{SimDuration, SimTime};
 use netsplit_words::say;
 

@@ -3,12 +3,11 @@
 //! | concept | module |
 //! |---|---|
 //! | the component, and what it shows | [`root`], [`look`], [`words`] |
-//! | drawing nodes, clients, links and walls | [`node`], [`client`], [`link`], [`wall_view`], [`wall_label`], [`flight_stops`] |
-//! | dimming | [`dim`] |
-//! | per-frame animation | [`brush`], [`colours`] |
-//! | from pointer and keys to messages | [`listen`], [`gesture`], [`stroke`], [`wall_sketch`], [`keys`], [`roving`], [`tool_click`], [`controller`], [`controller_keys`], [`hand`] |
-//! | tools, menus, forms, the partition dialog | [`palette`], [`tool_bar`], [`invitation`], [`menu_view`], [`forms`], [`link_form`], [`clock_form`], [`request_form`], [`retime_form`], [`partition`] |
-//! | pixels, the DOM | [`size`], [`place`], [`icon`], [`dom`], [`grip_name`]; code shared with standalone images is in `netsplit_view::{board, outline, path_data, wall_lines}` |
+//! | drawing nodes, clients, links, walls and messages | [`draw`] |
+//! | from pointer and keys to messages | [`input`] |
+//! | tools, menus and forms | [`palette`], [`tool_bar`], [`invitation`], [`menu_view`], [`forms`] |
+//! | editing a service map | `map_editor` |
+//! | pixels, the DOM | [`place`], [`icon`], [`dom`] |
 
 pub mod dom;
 pub mod draw;

@@ -13,7 +13,7 @@ use crate::harness::{Page, Story, tell};
 use views::{MOMENT, VIEWS, View};
 
 /// Helpers that find untranslated text and boxes that are too small.
-const LOOK: &str = include_str!("../../words/words.js");
+const LOOK: &str = include_str!("words.js");
 const SIZES: [(u32, u32); 3] = [(1440, 900), (1024, 768), (390, 844)];
 
 /// Runs a script on these views in one language, and returns each finding once, with the first view that has it.

@@ -7,7 +7,7 @@ use crate::harness::{Page, tell};
 use super::views::{EMBEDS, MOMENT, VIEWS, View};
 use super::{open, texts};
 
-const OVERLAPS: &str = include_str!("../../words/overlaps.js");
+const OVERLAPS: &str = include_str!("overlaps.js");
 const SIZES: [(u32, u32); 4] = [(1920, 1080), (1440, 900), (1024, 768), (390, 844)];
 /// Sizes of frames embedded in other pages.
 const FRAMES: [(u32, u32); 6] = [(960, 600), (720, 480), (640, 400), (480, 320), (400, 300), (320, 180)];

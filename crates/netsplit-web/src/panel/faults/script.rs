@@ -16,6 +16,7 @@ use crate::state::msg::Msg;
 use crate::state::options::Lock;
 use crate::state::session::Session;
 use crate::state::stage_contract::AppHandle;
+use crate::widgets::actions::find_a_run;
 use crate::widgets::button::{ButtonStyle, icon_key};
 use crate::widgets::icon::Icon;
 
@@ -59,7 +60,7 @@ fn draw(app: &AppHandle, model: &Model) -> Html {
             <fieldset class="lockable" disabled={locked.is_some()}>
                 { more_faults::add(app) }
                 { random_faults::random_faults(app) }
-                { crate::widgets::actions::find_a_run(app, ButtonStyle::Framed.class()) }
+                { find_a_run(app, ButtonStyle::Framed.class()) }
             </fieldset>
             { fault_rules::section(app, model) }
         </>
