@@ -67,7 +67,8 @@ fn within(run: &dyn Run, entries: usize) -> Vec<Fault<'_>> {
     let mut lasting: Vec<usize> = Vec::new();
     for (entry, scheduled) in run.script().iter().enumerate().take(entries) {
         let was_refused = run.outcome(entry).is_some_and(|applied| applied.refused.is_some());
-        let Some(change) = scheduled.what.fault_change().filter(|_| !was_refused) else { continue };
+        let Some(mut change) = scheduled.what.fault_change().filter(|_| !was_refused) else { continue };
+        change.starts = change.starts && !run.sets_original_values(&scheduled.what);
         let here = Boundary { entry, at: scheduled.at };
         lasting.retain(|index| {
             let fault = &mut faults[*index];
@@ -96,12 +97,26 @@ impl Change<'_> {
         use FaultKind::{Crash, Link, Links, Pause};
         match (fault, self.kind) {
             (Pause(paused), Crash(crashed)) => self.starts && paused == crashed,
-            (Link(link), Links(change)) => !self.starts && change.kind().is_none() && change.covers(link),
+            (Link(link), Links(change)) => {
+                change.restores() && change.kind().is_none() && change.covers(link)
+            }
             // Changes to a group add up, so only a repair ends them.
-            (Links(one), Links(other)) => !self.starts && (other.group.is_none() || one.group == other.group),
+            (Links(one), Links(other)) => !self.starts && overrides(other, one),
             (one, other) => one == other,
         }
     }
+}
+
+/// Whether `later` leaves nothing of `earlier`.
+fn overrides(later: &LinkChange, earlier: &LinkChange) -> bool {
+    if later.restores() {
+        return later.group.is_none() || later.group == earlier.group;
+    }
+    // A change to one kind of message takes precedence over later values for all links.
+    (later.group == earlier.group || later.group.is_none() && earlier.kind().is_none())
+        && (later.delay.is_some() || earlier.delay.is_none())
+        && (later.loss_ppm.is_some() || earlier.loss_ppm.is_none())
+        && (later.bandwidth.is_some() || earlier.bandwidth.is_none())
 }
 
 #[doc(hidden)]

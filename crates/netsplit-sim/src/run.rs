@@ -189,6 +189,11 @@ pub trait Run {
     fn link_model(&self, link: Link) -> &LinkModel;
     /// Whether the link still has the model that the scenario gave it.
     fn link_is_original(&self, link: Link) -> bool;
+    /// Whether an intervention gives a disk or some links only values that they have without any fault.
+    #[doc(hidden)]
+    fn sets_original_values(&self, _what: &Intervention) -> bool {
+        false
+    }
     /// The replicas' contents by key; empty if the protocol does not report them.
     fn replicas(&self) -> Replicas;
     /// What these servers can do among themselves.

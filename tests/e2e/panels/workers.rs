@@ -30,6 +30,12 @@ async fn a_worker_loads_a_lazy_protocol_and_makes_runs_of_a_search_and_of_a_batc
         page.script("button(/^Run them$/).click()").await;
         page.until("a worker has measured a seed", "outcomes.some((outcome) => outcome.Ok?.readings.length)")
             .await;
+
+        page.click("button(/^Events$/)").await;
+        page.until("the panel is gone", "!document.querySelector('.seeds-tools')").await;
+        page.click("button(/^Metrics$/)").await;
+        page.until("the results have outlived their panel", "document.querySelector('.seeds-spreads .bar')")
+            .await;
     })
     .await;
 }

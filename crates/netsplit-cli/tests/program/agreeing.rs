@@ -78,3 +78,22 @@ fn ask_both_sweeps_answers_and_the_bands_agree() {
         faults
     );
 }
+
+#[test]
+fn a_fault_ends_when_all_of_its_values_are_set_back() {
+    for (fault, later, ends) in [
+        (r#""links": {"loss": 9}"#, r#""links": {"loss": 0}"#, true),
+        (r#""links": {"loss": 9, "bandwidth": 99999}"#, r#""links": {"loss": 0}"#, false),
+        (
+            r#""disk": {"node": "n1", "delay": {"constant": "9ms"}}"#,
+            r#""disk": {"node": "n1", "delay": {"constant": "2ms"}}"#,
+            true,
+        ),
+    ] {
+        let document =
+            format!(r#"{{"script": [{{"at": 1, "do": {{{fault}}}}}, {{"at": 2, "do": {{{later}}}}}]}}"#);
+        let run = open(&RunRecord::from_json(&document).expect("it is valid")).expect("it opens");
+        let bands = timeline(&*run, Window::whole(&*run), 10.0).bands;
+        assert_eq!(Vec::from_iter(bands.iter().map(|band| band.to)), [ends.then_some(SimTime(2))], "{fault}");
+    }
+}

@@ -299,6 +299,10 @@ impl<P: Describe, O: Properties<P>> Run for Execution<P, O> {
         self.kernel().links().model(link)
     }
 
+    fn sets_original_values(&self, what: &Intervention) -> bool {
+        self.kernel().sets_original_values(what)
+    }
+
     fn link_is_original(&self, link: Link) -> bool {
         self.kernel().links().is_original(link)
     }

@@ -51,6 +51,16 @@ impl Kernel {
         what.target()
     }
 
+    /// See [`Run::sets_original_values`](crate::run::Run::sets_original_values).
+    pub(crate) fn sets_original_values(&self, what: &Intervention) -> bool {
+        match what {
+            Intervention::SetDisk(_, Some(delay)) => *delay == self.setup().disk,
+            Intervention::SetLink(link, model) => model == self.links.original(*link),
+            Intervention::ChangeLinks(change) => self.links.keeps_originals(change),
+            _ => false,
+        }
+    }
+
     fn apply(&mut self, what: &Intervention, report: &mut StepReport) -> Applied {
         if self.links.system_model().rules_out(what, self.now) && !self.is_unsent(what) {
             return Err(NoEffect::OutsideModel);

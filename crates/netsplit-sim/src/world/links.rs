@@ -131,6 +131,18 @@ impl Links {
         conditions.change(change, self.topology, Rc::make_mut(&mut self.states).as_mut_slice())
     }
 
+    pub(super) fn original(&self, link: Link) -> &LinkModel {
+        &self.state(link).original
+    }
+
+    /// Whether a change has no effect on links in their original state.
+    pub(super) fn keeps_originals(&self, change: &LinkChange) -> bool {
+        let mut originals = conditions::every_link(self.topology)
+            .filter(|link| link.from != link.to && change.covers(*link))
+            .map(|link| self.original(link));
+        originals.all(|original| change.applied_to(original) == *original)
+    }
+
     pub(super) fn held(&self) -> impl Iterator<Item = &Flight> {
         self.held.iter()
     }

@@ -79,7 +79,7 @@ pub enum BandKind {
     Pause(NodeId),
     /// A clock drifts.
     Clock(NodeId),
-    /// A link deviates from its initial configuration. For a group of links it is the first of them, and for a slow
+    /// A link deviates from its initial configuration. For a group of links it is the first of them, and for a
     /// disk it leads from the server to itself.
     Link(Link),
 }
@@ -211,7 +211,7 @@ pub(crate) fn band_of(run: &dyn Run, fault: Fault<'_>) -> Option<(BandKind, Stri
         FaultKind::Crash(id) => (BandKind::Crash(id), say!("{id} crashed", id)),
         FaultKind::Pause(id) => (BandKind::Pause(id), say!("{id} paused", id)),
         FaultKind::Drift(id) => (BandKind::Clock(id), say!("{id}'s clock drifts", id)),
-        FaultKind::Disk(id) => (BandKind::Link(Link { from: id, to: id }), say!("{id}'s disk is slow", id)),
+        FaultKind::Disk(id) => (BandKind::Link(Link { from: id, to: id }), say!("{id}'s disk changed", id)),
         FaultKind::Link(link) => (BandKind::Link(link), say!("{link} changed", link)),
         FaultKind::Links(_) if fault.start.at == SimTime::ZERO && fault.end.is_none() => return None,
         FaultKind::Links(change) => {

@@ -77,6 +77,6 @@ impl LinkConditions {
 }
 
 /// All links, in the same order as their states.
-fn every_link(topology: Topology) -> impl Iterator<Item = Link> {
+pub(super) fn every_link(topology: Topology) -> impl Iterator<Item = Link> {
     topology.everyone().flat_map(move |from| topology.everyone().map(move |to| Link { from, to }))
 }

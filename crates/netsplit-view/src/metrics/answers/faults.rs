@@ -79,7 +79,7 @@ fn clause(what: &Intervention, run: &dyn Run, regions: &Regions) -> String {
             None => say!("the wall {wall} was up", wall = wall::name(cuts, run.topology())),
         },
         Intervention::Crash(id, _) | Intervention::Pause(id) => struck(what, &id.to_string()),
-        Intervention::SetDisk(id, _) => say!("{id}'s disk was slow", id),
+        Intervention::SetDisk(id, _) => say!("{id}'s disk was changed", id),
         Intervention::SetLink(link, _) => say!("the link {link} was changed", link),
         Intervention::ChangeLinks(change) => {
             say!("{group} were changed", group = intervention_text::link_group(change.group.as_ref(), run))

@@ -22,6 +22,11 @@ use crate::widgets::field::choice;
 
 use seeds::{COUNT, Seeds};
 
+thread_local! {
+    /// They outlive the component, so that a look at another panel does not cost the results.
+    static SEEDS: Rc<RefCell<Option<Seeds>>> = Rc::default();
+}
+
 /// The panel.
 pub(crate) fn answers(props: &DetailsProps) -> Html {
     html! { <AnswersPanel ..props.clone() /> }
@@ -82,8 +87,19 @@ impl Component for AnswersPanel {
     type Message = SeedsMsg;
     type Properties = DetailsProps;
 
-    fn create(_ctx: &Context<Self>) -> Self {
-        Self { seeds: Rc::default() }
+    fn create(ctx: &Context<Self>) -> Self {
+        let mut panel = Self { seeds: SEEDS.with(Rc::clone) };
+        panel.changed(ctx, ctx.props());
+        if let Some(seeds) = &mut *panel.seeds.borrow_mut() {
+            seeds.job.resume(ctx.link().callback(|()| SeedsMsg::Progress));
+        }
+        panel
+    }
+
+    fn destroy(&mut self, _ctx: &Context<Self>) {
+        if let Some(seeds) = &mut *self.seeds.borrow_mut() {
+            seeds.job.pause();
+        }
     }
 
     fn update(&mut self, ctx: &Context<Self>, message: SeedsMsg) -> bool {

@@ -1,6 +1,7 @@
 //! Runs the scenario over many seeds, and shows the distributions of its metrics with links to
 //! outlier seeds.
 
+use std::cell::Cell;
 use std::error::Error;
 use std::rc::Rc;
 
@@ -30,6 +31,11 @@ const COUNTS: [u64; 4] = [100, 300, 1_000, 3_000];
 const LINEARIZABLE: Claim = Claim("linearizable");
 /// The step budget for one check of one history.
 const BUDGET: Budget = Budget(20_000);
+
+thread_local! {
+    /// The state while another panel is shown, and the run that it belongs to.
+    static PARKED: Cell<Option<(Rc<RunRecord>, ManySeeds)>> = const { Cell::new(None) };
+}
 
 /// The properties of the seed sweep component.
 #[derive(Clone, PartialEq, Properties)]
@@ -75,8 +81,23 @@ impl Component for ManySeeds {
     type Message = SeedsMsg;
     type Properties = SeedsProps;
 
-    fn create(_ctx: &Context<Self>) -> Self {
-        Self { count: COUNTS[0], sweep: None }
+    fn create(ctx: &Context<Self>) -> Self {
+        let parked = PARKED.take().filter(|(record, _)| *record == ctx.props().record);
+        let mut seeds = parked.map_or(Self { count: COUNTS[0], sweep: None }, |(_, seeds)| seeds);
+        if let Some(Ok(sweep)) = &mut seeds.sweep {
+            sweep.job.resume(ctx.link().callback(|()| SeedsMsg::Progress));
+        }
+        seeds
+    }
+
+    fn destroy(&mut self, ctx: &Context<Self>) {
+        if let Some(Ok(sweep)) = &mut self.sweep {
+            sweep.job.pause();
+        }
+        PARKED.set(Some((
+            Rc::clone(&ctx.props().record),
+            Self { count: self.count, sweep: self.sweep.take() },
+        )));
     }
 
     fn update(&mut self, ctx: &Context<Self>, heard: SeedsMsg) -> bool {

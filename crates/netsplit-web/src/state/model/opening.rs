@@ -271,6 +271,7 @@ impl Ui {
         }
         self.tell_of_idle_locks(session, options);
         let title = language::of_document(&session.scenario().title);
+        let title = if title.is_empty() { session.run().about().title } else { title };
         self.tell(say!("Opened: {title}.", title));
     }
 
