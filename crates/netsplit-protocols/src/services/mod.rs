@@ -1,6 +1,6 @@
 //! A service map: balancers, services, caches, databases and queues, as a [`Map`](netsplit_map::Map) describes them.
 //!
-//! Every server is an [`Instance`] of one part. A request becomes a *job* there: it waits for a worker, takes
+//! Every server is an `Instance` of one part. A request becomes a *job* there: it waits for a worker, takes
 //! some time, makes the part's *calls*, and is answered. A call consists of one or more *attempts*.
 //!
 //! | topic | file |

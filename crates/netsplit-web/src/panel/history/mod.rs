@@ -3,7 +3,7 @@
 //! | concept | module |
 //! |---|---|
 //! | the view state, and changes to it | `model/history_view.rs` |
-//! | a history from a file | `model/import.rs`; importing it: [`bring`] |
+//! | a history from a file | `model/import.rs`; importing it: [`files::bring`](crate::files::bring) |
 //! | the panel's data, read in one pass | [`shown`] |
 //! | the component | [`root`] |
 //! | the header: claims, verdict, proof | [`head`] |
