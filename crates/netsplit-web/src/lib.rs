@@ -42,7 +42,7 @@ use crate::shell::app;
 use crate::state::model;
 
 /// Mounts the page in `#app`, or in the body if there is no such element, once the language is determined and
-/// the parts that its URL needs are loaded. In a web worker, serves searches instead.
+/// the parts that its URL needs are loaded. In a web worker, makes runs for the page instead.
 pub fn start() {
     if web_sys::window().is_none() {
         return workers::serve::start();

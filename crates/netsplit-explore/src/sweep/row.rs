@@ -52,7 +52,7 @@ pub struct Row {
 pub enum Ended {
     /// The run reached its end.
     Complete,
-    /// Too many events occurred at one instant.
+    /// The run stopped early, as when too many events occur at one instant.
     Livelock,
     /// The run had more operations than are retained, so they are not counted.
     TooMany,

@@ -70,7 +70,7 @@ impl Answered {
     }
 }
 
-/// It is a component because it owns the runs of other seeds.
+/// It is a component because it drives the runs of other seeds.
 struct AnswersPanel {
     seeds: Rc<RefCell<Option<Seeds>>>,
 }

@@ -46,7 +46,7 @@ use super::options::Options;
 use super::playback::{Drive, Playback};
 use super::session::{Place, Session};
 
-/// Everything the page shows. Each field has the methods that change it alone; those here involve several.
+/// Everything the page shows. A new method that needs only one field belongs to the type of that field.
 pub struct Model {
     sides: Sides,
     live: LiveResults,
