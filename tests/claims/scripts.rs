@@ -162,3 +162,14 @@ fn a_saga_books_all_or_nothing_in_the_end() {
             .map_or(Ok(()), |name| Err(name.to_owned()))
     });
 }
+
+#[test]
+fn duplicated_redirects_do_not_multiply_for_ever() {
+    let document = r#"{"protocol": "script", "nodes": 2, "until": "2s",
+        "params": {"code": "fn on_request(r) { redirect(r, 3 - me); }"},
+        "network": {"link": {"duplicate": 1000000}},
+        "clients": [{"workload": {"script": [{"at": 0, "op": {"read": {"key": 0}}}]}}]}"#;
+    let mut run = open(&RunRecord::from_json(document).expect("it is valid")).expect("it opens");
+    run.run_until(run.until(), 100_000).expect("it runs");
+    assert_eq!(run.now(), run.until());
+}

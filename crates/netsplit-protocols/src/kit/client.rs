@@ -35,6 +35,10 @@ pub enum Answer {
     Ask(NodeId),
 }
 
+/// Redirects that one operation follows. A network that duplicates messages makes them multiply while servers point
+/// at each other.
+const MOST_REDIRECTS: u16 = 10_000;
+
 /// The state of a client.
 #[derive(Clone, Debug, Encode, Footprint)]
 pub struct Client {
@@ -43,6 +47,9 @@ pub struct Client {
     serial: u32,
     /// The server that was last sent the pending operation, and that operation.
     pending: Option<(NodeId, Operation)>,
+    /// The redirects that this operation has followed. The digest has them as messages.
+    #[encode(skip)]
+    redirects: u16,
 }
 
 /// A protocol that uses this client.
@@ -160,11 +167,12 @@ impl<P: HasClients> protocol::Client<P> for Client {
     }
 
     fn boot(home: NodeId, _ctx: &mut ClientContext<'_, P>) -> Self {
-        Self { server: home, serial: 0, pending: None }
+        Self { server: home, serial: 0, pending: None, redirects: 0 }
     }
 
     fn on_request(&mut self, operation: Operation, via: Option<NodeId>, ctx: &mut ClientContext<'_, P>) {
         self.serial += 1;
+        self.redirects = 0;
         let asked = via.unwrap_or(self.server);
         self.pending = Some((asked, operation));
         let (said, value) = match operation.function {
@@ -185,7 +193,11 @@ impl<P: HasClients> protocol::Client<P> for Client {
         let Some((_, operation)) = self.pending else { return };
         let told = [node(ctx.me), node(from), operation.key.into()];
         let (said, value, outcome) = match answer {
-            Answer::Ask(server) => return self.turn_to(server, ClientNote::Follow, ctx),
+            Answer::Ask(_) if self.redirects == MOST_REDIRECTS => return,
+            Answer::Ask(server) => {
+                self.redirects += 1;
+                return self.turn_to(server, ClientNote::Follow, ctx);
+            }
             Answer::Refused => (ClientNote::Refused, Value::Absent, Outcome::Fail),
             Answer::Done(value) if operation.function == Function::Read => {
                 (ClientNote::ReadDone, value, Outcome::Ok(value))
