@@ -1,7 +1,7 @@
 //! Messages as slanted arrows, from the sender's lane to the receiver's lane or to where they were lost.
 
 use netsplit_sim::describe::Tone;
-use netsplit_sim::event::{Arrival, Event, EventKind, Fate, Sent};
+use netsplit_sim::event::{Event, EventKind, Fate, Sent};
 use netsplit_sim::history::Moment;
 use netsplit_sim::id::{MessageId, NodeId, Step};
 use netsplit_sim::time::SimTime;
@@ -72,8 +72,8 @@ pub(super) fn arrows(
     let weaver = ArrowBuilder { shown, scale, order, messages, holes: shown.has_holes() };
     let (mut arrows, mut late) = (Vec::new(), Vec::new());
     for event in shown.kept() {
-        let EventKind::Deliver { message, kind, arrival } = event.kind else { continue };
-        match weaver.arrival(event, message, kind, arrival) {
+        let EventKind::Deliver { message, kind, .. } = event.kind else { continue };
+        match weaver.arrival(event, message, kind) {
             Some(arrow) => arrows.push(arrow),
             None => late.push(event.step),
         }
@@ -97,12 +97,12 @@ struct ArrowBuilder<'a> {
 
 impl ArrowBuilder<'_> {
     /// The arrow of the message that this event delivers; `None` if the arrow already ends where the message waited.
-    fn arrival(&self, event: &Event, id: MessageId, kind: u8, arrival: Arrival) -> Option<Arrow> {
+    fn arrival(&self, event: &Event, id: MessageId, kind: u8) -> Option<Arrow> {
         let Some(course) = self.messages.delivered(id, event) else {
             let arrow = self.arrow(id, kind, &Course::tail(event.time), &Ended::by(event))?;
             return Some(Arrow { stub: true, ..arrow });
         };
-        if arrival == Arrival::Handled && course.arrives() != Some(event.time) {
+        if course.arrives() != Some(event.time) {
             return None;
         }
         self.arrow(id, kind, &course, &Ended::by(event))
