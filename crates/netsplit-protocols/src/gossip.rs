@@ -166,21 +166,29 @@ properties! {
 
 /// Checks the properties against the disks.
 #[derive(Clone, Debug, Footprint)]
-pub struct GossipProperties(Vec<Store>, Broken);
+pub struct GossipProperties(Vec<Store>, Findings);
 
 impl Properties<Gossip> for GossipProperties {
     fn new(_config: &Config, topology: Topology) -> Self {
-        Self(vec![Store::default(); usize::from(topology.servers)], Broken::default())
+        Self(vec![Store::default(); usize::from(topology.servers)], Findings::default())
     }
 
     fn after_step(&mut self, world: &World<Gossip>, touched: Option<NodeId>, found: &mut Vec<Violation>) {
         let Some(id) = touched.filter(|id| !id.is_client()) else { return };
         let (before, now) = (&mut self.0[usize::from(id.index())], world.durable(id));
+        let mut report = self.1.report(found);
+        if before.behind(now).is_some() {
+            report.tested(property::NEWER_STAYS);
+        }
         if let Some(key) = now.behind(before) {
             let note = Note::new(OLDER_WON, [node(id), u64::from(key)]);
-            self.1.report(found).violated(property::NEWER_STAYS, note);
+            report.violated(property::NEWER_STAYS, note);
         }
         *before = now.clone();
+    }
+
+    fn check_status(&self, _world: &World<Gossip>, property: u16) -> CheckStatus {
+        self.1.status(property)
     }
 }
 

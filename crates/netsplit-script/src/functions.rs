@@ -32,7 +32,7 @@ pub(crate) struct Running {
     pub(crate) printed: Vec<u64>,
     /// What the running property can see.
     pub(crate) scene: Option<Rc<Scene>>,
-    /// Set when the running property calls `fail`.
+    /// Set when the running property calls `fail` or `not_checked`.
     pub(crate) failure: Option<Finding>,
 }
 
@@ -55,6 +55,7 @@ pub(crate) fn register(engine: &mut Engine, running: &Shared, meter: &Rc<Meter>)
     timers(engine, running);
     chance(engine, running, meter);
     saying(engine, running);
+    giving_up(engine, running);
     printing(engine, running);
     answering(engine, running);
     variables(engine, running, meter);
@@ -252,6 +253,18 @@ fn saying(engine: &mut Engine, running: &Shared) {
             Err(meter::fatal(say!("fail can only be used in a property")))
         });
     }
+}
+
+/// `not_checked("Every member has crashed.")`, which ends a property without a result.
+fn giving_up(engine: &mut Engine, running: &Shared) {
+    let shared = Rc::clone(running);
+    engine.register_fn("not_checked", move |reason: ImmutableString| -> RhaiResult {
+        let mut running = shared.borrow_mut();
+        if running.scene.is_some() {
+            running.failure = Some(Finding::NotChecked(note::text(&reason)));
+        }
+        Err(meter::fatal(say!("not_checked can only be used in a property")))
+    });
 }
 
 /// Converts an argument of a sentence to what its placeholder expects.

@@ -111,4 +111,6 @@ pub enum Finding {
     FailsWith(u16, [i64; 4]),
     /// It called `fail` with a computed string, given here as an argument for `{text}`.
     FailsWithText(u64),
+    /// It called `not_checked` with a reason, given here as an argument for `{text}`.
+    NotChecked(u64),
 }

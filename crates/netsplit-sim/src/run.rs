@@ -24,6 +24,7 @@ use crate::intervention::{BadIntervention, Intervention, NoEffect, Scheduled};
 use crate::load::Load;
 use crate::network::LinkModel;
 use crate::note::Note;
+use crate::property::CheckStatus;
 use crate::telemetry::{InFlight, Telemetry};
 use crate::time::SimTime;
 
@@ -122,6 +123,10 @@ pub trait Run {
     fn outcome(&self, index: usize) -> Option<Applied>;
     /// Violations found up to the cursor.
     fn violations(&self) -> &[(Moment, Violation)];
+    /// How far the property at this position of [`About::properties`] has been checked up to the cursor.
+    fn check_status(&self, _property: u16) -> CheckStatus {
+        CheckStatus::Checked
+    }
     /// Operations invoked up to the cursor; see [`OpRow::returned_by`] for their outcome at that point.
     fn history(&self) -> &[OpRow];
     /// The operations in the history that were invoked later than requested, in order.

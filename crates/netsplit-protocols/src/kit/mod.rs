@@ -9,7 +9,8 @@
 //! | the key-value state that operations are executed on | `key_values.rs` |
 //! | a long vector that is cheap to clone | `cow_vec.rs` |
 //! | booting a run | `boots.rs` |
-//! | reporting each violated property once | `findings.rs` |
+//! | which properties are violated, tested or not checked | `findings.rs` |
+//! | the servers that properties see | `cluster.rs` |
 //! | formatting state and operations | `shown.rs` |
 //! | questions about a request | `questions.rs` |
 //! | reachability and message outcomes, for answering questions | `past.rs` |
@@ -17,6 +18,7 @@
 
 pub(crate) mod boots;
 pub(crate) mod client;
+pub(crate) mod cluster;
 pub(crate) mod cow_vec;
 pub(crate) mod findings;
 pub(crate) mod key_values;

@@ -12,7 +12,7 @@ pub(crate) use netsplit_sim::footprint::Footprint;
 pub(crate) use netsplit_sim::history::Function;
 pub(crate) use netsplit_sim::id::{NodeId, TimerName, Topology};
 pub(crate) use netsplit_sim::note::{Note, node};
-pub(crate) use netsplit_sim::property::Properties;
+pub(crate) use netsplit_sim::property::{CheckStatus, Properties};
 pub(crate) use netsplit_sim::protocol::{Protocol, Server};
 pub(crate) use netsplit_sim::time::SimDuration;
 pub(crate) use netsplit_sim::world::World;
@@ -20,7 +20,7 @@ pub(crate) use netsplit_words::say;
 
 pub(crate) use super::boots::boots;
 pub(crate) use super::client::{Client, ClientMessage, clients, rules_with_clients};
-pub(crate) use super::findings::Broken;
+pub(crate) use super::findings::Findings;
 pub(crate) use super::params::{MS, count, duration, flaws, params};
 pub(crate) use super::shown::each_answers;
 pub(crate) use super::store::{Store, Update, replicas};

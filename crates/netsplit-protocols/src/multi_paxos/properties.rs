@@ -7,7 +7,7 @@ use netsplit_sim::describe::Violation;
 use netsplit_sim::footprint::Footprint;
 use netsplit_sim::id::{NodeId, Topology};
 use netsplit_sim::note::{Note, node};
-use netsplit_sim::property::Properties;
+use netsplit_sim::property::{CheckStatus, Properties};
 use netsplit_sim::world::World;
 
 use super::about::property;
@@ -16,7 +16,7 @@ use super::config::Config;
 use super::disk::{Command, Disk, Proposal};
 use super::{MultiPaxos, rules};
 use crate::kit::cow_vec::CowVec;
-use crate::kit::findings::{Broken, Report};
+use crate::kit::findings::{Findings, Report};
 use crate::quorum::ServerSet;
 
 /// Checks the properties against the disks.
@@ -30,7 +30,7 @@ pub struct PaxosProperties {
     /// different value.
     accepted: BTreeMap<(u64, Ballot), (Command, ServerSet)>,
     chosen: ChosenValues,
-    broken: Broken,
+    findings: Findings,
 }
 
 #[derive(Clone, Debug, Default, Footprint)]
@@ -72,25 +72,32 @@ impl Properties<MultiPaxos> for PaxosProperties {
             seen: vec![ObservedServer::default(); usize::from(topology.servers)],
             accepted: BTreeMap::new(),
             chosen: ChosenValues::default(),
-            broken: Broken::default(),
+            findings: Findings::default(),
         }
     }
 
     fn after_step(&mut self, world: &World<MultiPaxos>, touched: Option<NodeId>, found: &mut Vec<Violation>) {
         let Some(id) = touched.filter(|id| !id.is_client()) else { return };
-        let mut broken = std::mem::take(&mut self.broken);
-        let mut report = broken.report(found);
+        let mut findings = std::mem::take(&mut self.findings);
+        let mut report = findings.report(found);
         self.check_promise(id, world.durable(id), &mut report);
         self.check_overwritten(id, world.disk(id), world.durable(id), &mut report);
         self.check_accepted(id, world.durable(id), &mut report);
         self.check_learned(id, world.disk(id), &mut report);
-        self.broken = broken;
+        self.findings = findings;
+    }
+
+    fn check_status(&self, _world: &World<MultiPaxos>, property: u16) -> CheckStatus {
+        self.findings.status(property)
     }
 }
 
 impl PaxosProperties {
     fn check_promise(&mut self, id: NodeId, disk: &Disk, report: &mut Report<'_>) {
         let before = &mut self.seen[usize::from(id.index())];
+        if disk.promised != before.promised {
+            report.tested(property::PROMISES_KEPT);
+        }
         if disk.promised < before.promised {
             let note = Note::new(rules::FORGOT_PROMISE, [node(id), before.promised.round.into()]);
             report.violated(property::PROMISES_KEPT, note);
@@ -146,6 +153,7 @@ impl PaxosProperties {
             return;
         }
         let (proposed, by) = self.accepted.entry((index, ballot)).or_insert((command, ServerSet::default()));
+        report.tested(property::ONE_PROPOSAL);
         if *proposed != command {
             let note = Note::new(rules::TWO_PROPOSALS, [node(ballot.proposer), index, ballot.round.into()]);
             report.violated(property::ONE_PROPOSAL, note);
@@ -155,6 +163,7 @@ impl PaxosProperties {
         if by.count() < self.quorum {
             return;
         }
+        report.tested(property::ONE_VALUE);
         if self.chosen.get(index).is_some() {
             report.violated(property::ONE_VALUE, Note::new(rules::CHOSEN_TWICE, [index, node(id)]));
             return;
@@ -167,6 +176,9 @@ impl PaxosProperties {
     fn check_learned(&mut self, id: NodeId, disk: &Disk, report: &mut Report<'_>) {
         let before = &mut self.seen[usize::from(id.index())].learned;
         let now = disk.chosen.last_index();
+        if now > *before {
+            report.tested(property::ONLY_CHOSEN_LEARNED);
+        }
         let wrong = (*before + 1..=now).find(|index| disk.chosen.get(*index) != self.chosen.get(*index));
         if let Some(index) = wrong {
             let note = Note::new(rules::LEARNED_UNCHOSEN, [node(id), index]);

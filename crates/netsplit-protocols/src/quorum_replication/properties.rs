@@ -8,27 +8,30 @@ use netsplit_sim::footprint::Footprint;
 use netsplit_sim::history::Value;
 use netsplit_sim::id::{NodeId, Topology};
 use netsplit_sim::note::{Note, node};
-use netsplit_sim::property::Properties;
+use netsplit_sim::property::{CheckStatus, Properties};
 use netsplit_sim::world::World;
+use netsplit_words::word;
 
 use super::QuorumReplication;
 use super::about::property;
-use super::config::Config;
+use super::config::{Config, Quorum};
 use super::disk::{Hints, Kept};
 use super::object::{Object, Reconciliation, Stored};
 use super::rules;
 use super::server::Server;
 use super::trail::Acknowledged;
-use crate::kit::findings::{Broken, Report};
+use crate::kit::cluster::Cluster;
+use crate::kit::findings::{Findings, Report};
 use crate::version_vector::Version;
+
+const UNSYNCED: &str = word!("A server has crashed, and writes are not synced.");
 
 /// Checks the properties of a run.
 #[derive(Clone, Debug, Footprint)]
 pub struct QuorumProperties {
     /// Each server's state after its last event.
     servers: Vec<ObservedServer>,
-    /// The properties violated so far.
-    broken: Broken,
+    findings: Findings,
 }
 
 /// The last observed state of a server.
@@ -48,18 +51,40 @@ impl Footprint for ObservedServer {
     }
 }
 
-type Worlds<'a> = &'a World<QuorumReplication>;
+type Servers<'a> = &'a dyn Cluster<QuorumReplication>;
 
 impl Properties<QuorumReplication> for QuorumProperties {
     fn new(_config: &Config, topology: Topology) -> Self {
         Self {
             servers: vec![ObservedServer::default(); usize::from(topology.servers)],
-            broken: Broken::default(),
+            findings: Findings::default(),
         }
     }
 
-    fn after_step(&mut self, world: Worlds<'_>, touched: Option<NodeId>, found: &mut Vec<Violation>) {
-        let Some(id) = touched.filter(|id| !id.is_client()) else { return };
+    fn after_step(
+        &mut self,
+        world: &World<QuorumReplication>,
+        touched: Option<NodeId>,
+        found: &mut Vec<Violation>,
+    ) {
+        if let Some(id) = touched.filter(|id| !id.is_client()) {
+            self.check(world, id, found);
+        }
+    }
+
+    fn check_status(&self, world: &World<QuorumReplication>, property: u16) -> CheckStatus {
+        let applies = match property {
+            property::HINTS_KEPT => world.config().quorum == Quorum::Sloppy,
+            property::SIBLINGS_CONCURRENT => world.config().reconciliation != Reconciliation::LastWriterWins,
+            _ => true,
+        };
+        if applies { self.findings.status(property) } else { CheckStatus::Inapplicable }
+    }
+}
+
+impl QuorumProperties {
+    /// Checks a step of this server.
+    pub(crate) fn check(&mut self, world: Servers<'_>, id: NodeId, found: &mut Vec<Violation>) {
         let Some(server) = world.server(id) else { return };
         let incarnation = world.incarnation(id);
         let seen = &mut self.servers[usize::from(id.index())];
@@ -70,8 +95,10 @@ impl Properties<QuorumReplication> for QuorumProperties {
         // Hints that were not yet durable were never acknowledged, so a crash may lose them.
         let before = if reborn { seen.durable.clone() } else { seen.hints.clone() };
         (seen.hints, seen.durable) = (hints.clone(), durable.clone());
-        let mut report = self.broken.report(found);
-        if !Rc::ptr_eq(&before, hints) && (!reborn || world.config().sync_writes) {
+        let mut report = self.findings.report(found);
+        if reborn && !world.config().sync_writes {
+            report.not_checked(property::HINTS_KEPT, UNSYNCED);
+        } else if !Rc::ptr_eq(&before, hints) {
             check_hints(world, id, &before, hints, &mut report);
         }
         if fresh {
@@ -80,7 +107,7 @@ impl Properties<QuorumReplication> for QuorumProperties {
     }
 }
 
-fn check_trail(world: Worlds<'_>, id: NodeId, server: &Server, report: &mut Report<'_>) {
+fn check_trail(world: Servers<'_>, id: NodeId, server: &Server, report: &mut Report<'_>) {
     for (key, before) in &server.trail.changed {
         let now = kept(world, server, id).store.get(*key);
         check_advance(world.config().reconciliation, id, *key, before, &now, report);
@@ -101,6 +128,9 @@ fn check_advance(
     now: &Object,
     report: &mut Report<'_>,
 ) {
+    if !before.versions().is_empty() {
+        report.tested(property::VERSIONS_ADVANCE);
+    }
     if rule.covers(now, before) {
         return;
     }
@@ -113,17 +143,21 @@ fn check_advance(
 fn check_siblings(id: NodeId, key: u32, now: &Object, report: &mut Report<'_>) {
     let versions = now.versions();
     let follows = |one: &Version<Stored>| versions.iter().any(|other| other.follows(one));
-    if versions.len() > 1 && versions.iter().any(follows) {
+    if versions.len() < 2 {
+        return;
+    }
+    report.tested(property::SIBLINGS_CONCURRENT);
+    if versions.iter().any(follows) {
         let note = Note::new(rules::SIBLING_FOLLOWS, [node(id), u64::from(key)]);
         report.violated(property::SIBLINGS_CONCURRENT, note);
     }
 }
 
 /// No two values have the same dot, on this server or any other.
-fn check_names(world: Worlds<'_>, id: NodeId, key: u32, now: &Object, report: &mut Report<'_>) {
+fn check_names(world: Servers<'_>, id: NodeId, key: u32, now: &Object, report: &mut Report<'_>) {
     for other in world.topology().servers().filter(|other| *other != id) {
-        let Some(server) = world.server(other) else { continue };
-        let Some(theirs) = kept(world, server, other).store.find(key) else { continue };
+        let Some(theirs) = held(world, other).store.find(key) else { continue };
+        report.tested(property::NAMES_UNIQUE);
         if theirs.versions().iter().any(|version| contradicts(version, now)) {
             let note = Note::new(rules::SAME_NAME, [node(id), node(other), u64::from(key)]);
             report.violated(property::NAMES_UNIQUE, note);
@@ -133,12 +167,14 @@ fn check_names(world: Worlds<'_>, id: NodeId, key: u32, now: &Object, report: &m
 
 /// §4.5: an acknowledged write is on as many disks as were counted, including those of stand-ins. After a
 /// ring change, two of the counted servers may have handed their copies to the same server.
-fn check_stored(world: Worlds<'_>, id: NodeId, acknowledged: &Acknowledged, report: &mut Report<'_>) {
+fn check_stored(world: Servers<'_>, id: NodeId, acknowledged: &Acknowledged, report: &mut Report<'_>) {
     let rule = world.config().reconciliation;
     let Acknowledged { key, object, by } = acknowledged;
     if world.topology().servers().any(|id| !world.disk(id).membership.is_unknown()) {
-        return;
+        let reason = word!("The ring has changed, so two copies may have moved to one server.");
+        return report.not_checked(property::ACKNOWLEDGED_STORED, reason);
     }
+    report.tested(property::ACKNOWLEDGED_STORED);
     let has = |id: &NodeId| world.durable(*id).known(*key).any(|known| rule.covers(known, object));
     let count = world.topology().servers().filter(has).count() as u64;
     if count < u64::from(*by) {
@@ -150,26 +186,32 @@ fn check_stored(world: Worlds<'_>, id: NodeId, acknowledged: &Acknowledged, repo
 /// §4.6: a hint is discarded only once its home replica has its contents. If the home replica is down, its
 /// disk is checked. If memory is trusted, a home replica that has crashed may have had the contents and lost
 /// them.
-fn check_hints(world: Worlds<'_>, id: NodeId, before: &Hints, now: &Hints, report: &mut Report<'_>) {
+fn check_hints(world: Servers<'_>, id: NodeId, before: &Hints, now: &Hints, report: &mut Report<'_>) {
     let rule = world.config().reconciliation;
     for ((home, key), hint) in before {
         let crashed = world.incarnation(*home) > 0 || world.server(*home).is_none();
-        if now.contains_key(&(*home, *key)) || (crashed && !world.config().sync_writes) {
+        if now.contains_key(&(*home, *key)) {
             continue;
         }
-        let at_home = match world.server(*home) {
-            Some(server) => kept(world, server, *home),
-            None => world.disk(*home),
-        };
-        if !at_home.store.find(*key).is_some_and(|held| rule.covers(held, hint)) {
+        if crashed && !world.config().sync_writes {
+            report.not_checked(property::HINTS_KEPT, UNSYNCED);
+            continue;
+        }
+        report.tested(property::HINTS_KEPT);
+        if !held(world, *home).store.find(*key).is_some_and(|held| rule.covers(held, hint)) {
             let note = Note::new(rules::HINT_LOST, [node(id), u64::from(*key), node(*home)]);
             report.violated(property::HINTS_KEPT, note);
         }
     }
 }
 
-fn kept<'a>(world: Worlds<'a>, server: &'a Server, id: NodeId) -> &'a Kept {
+fn kept<'a>(world: Servers<'a>, server: &'a Server, id: NodeId) -> &'a Kept {
     if world.config().sync_writes { world.disk(id) } else { &server.memory }
+}
+
+/// What a server has, whether it is running or not.
+fn held(world: Servers<'_>, id: NodeId) -> &Kept {
+    world.server(id).map_or(world.disk(id), |server| kept(world, server, id))
 }
 
 fn contradicts(version: &Version<Stored>, object: &Object) -> bool {

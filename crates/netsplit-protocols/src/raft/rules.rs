@@ -12,10 +12,11 @@ rules! {
     notable PRE_VOTE_WON ("dissertation §9.6"): "{node} could win, and asks all others for their votes in term {n}.";
     routine PRE_VOTE_GRANT ("dissertation §9.6"): "{node} would vote for {node} in term {n}.";
     notable PRE_VOTE_REFUSE_LEADER ("dissertation §9.6"):
-        "{node} has recently heard from a leader and would not vote for {node}.";
+        "{node} believes that there still is a leader and would not vote for {node}.";
     notable PRE_VOTE_REFUSE_LOG ("dissertation §9.6"):
         "{node} would not vote for {node}, whose log is less up-to-date than its own.";
-    notable DISREGARD_REQUEST_VOTE ("§6"): "{node} has recently heard from a leader and ignores {node}'s RequestVote.";
+    notable DISREGARD_REQUEST_VOTE ("§6"):
+        "{node} believes that there still is a leader and ignores {node}'s RequestVote.";
     notable GRANT_VOTE ("§5.2"): "{node} votes for {node} in term {n}.";
     notable REFUSE_VOTE_GIVEN ("§5.2"): "{node} denies {node} its vote: in term {n} it already voted for {node}.";
     notable REFUSE_VOTE_LOG ("§5.4.1"):

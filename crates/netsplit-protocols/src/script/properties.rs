@@ -18,7 +18,7 @@ use crate::kit::prelude::*;
 /// Checks the states of all servers.
 #[derive(Clone, Debug, Footprint)]
 pub struct ScriptProperties {
-    broken: Broken,
+    findings: Findings,
     /// The progress of each of the script's properties.
     checks: Vec<Check>,
     /// The state of each server when the properties were last evaluated. Many events change no state, and
@@ -41,6 +41,8 @@ struct Check {
     /// Since when the property has been false, and why it is false now.
     failing: Option<(SimTime, Finding)>,
     has_held: bool,
+    /// Why it gave up, as an argument for `{text}`. Only a liveness property can make up for that later.
+    skipped: Option<u64>,
     /// Set after a violation or an error, since only the first is reported.
     is_over: bool,
 }
@@ -56,7 +58,7 @@ pub(super) const NO_MISTAKE: u16 = 0;
 impl Properties<Scripted> for ScriptProperties {
     fn new(config: &Config, topology: Topology) -> Self {
         Self {
-            broken: Broken::default(),
+            findings: Findings::default(),
             checks: vec![Check::default(); config.script.names().properties.len()],
             states: Vec::new(),
             evaluated_at: SimTime::ZERO,
@@ -77,7 +79,7 @@ impl Properties<Scripted> for ScriptProperties {
         let server = touched.filter(|id| !id.is_client());
         if let Some((id, stopped)) = server.and_then(|id| Some((id, world.server(id)?.error()?))) {
             let note = Note::new(rules::MISTAKE, [node(id), note::text(&stopped)]);
-            self.broken.report(found).violated(NO_MISTAKE, note);
+            self.findings.report(found).violated(NO_MISTAKE, note);
         }
         if self.checks.iter().all(|check| check.is_over) {
             return;
@@ -92,6 +94,22 @@ impl Properties<Scripted> for ScriptProperties {
 
     fn plot(&self, now: SimTime) -> Plot {
         self.recorder.plot(now)
+    }
+
+    fn check_status(&self, world: &World<Scripted>, property: u16) -> CheckStatus {
+        let Some(index) = usize::from(property).checked_sub(1) else { return CheckStatus::Checked };
+        let config = world.config();
+        match self.checks.get(index).copied().unwrap_or_default() {
+            Check { is_over: true, .. } => {
+                CheckStatus::NotChecked(say!("An error stopped the check.").to_owned())
+            }
+            Check { skipped: Some(reason), .. } => CheckStatus::NotChecked(translated(note::text_of(reason))),
+            Check { failing: Some((_, finding)), .. } => CheckStatus::Pending(
+                config.described.about.spoken().sentence(&explain(&config.script, index, finding)),
+            ),
+            Check { has_held: true, .. } => CheckStatus::Checked,
+            Check { .. } => CheckStatus::Untested,
+        }
     }
 }
 
@@ -121,7 +139,7 @@ impl ScriptProperties {
         let scene = Rc::new(scene::of(world, self.event(world, id)));
         let mut error = |error: ScriptError| {
             let note = Note::new(rules::PROPERTY_ERROR, [note::text(&error.to_string())]);
-            self.broken.report(found).violated(NO_MISTAKE, note);
+            self.findings.report(found).violated(NO_MISTAKE, note);
         };
         if let Some(Err(failed)) = self.memory.as_mut().map(|memory| script.remember(&scene, memory)) {
             self.memory = None;
@@ -131,7 +149,11 @@ impl ScriptProperties {
             return self.checks.iter_mut().for_each(|it| it.is_over = true);
         };
         for (index, check) in self.checks.iter_mut().enumerate().filter(|(_, check)| !check.is_over) {
+            if script.names().properties[index].expected == Expected::Eventually {
+                check.skipped = None;
+            }
             match script.check(index, &scene, memory) {
+                Ok(Finding::NotChecked(reason)) => (check.failing, check.skipped) = (None, Some(reason)),
                 Ok(Finding::Holds) => (check.failing, check.has_held) = (None, true),
                 Ok(finding) => {
                     check.failing = Some((check.failing.map_or(world.now(), |(since, _)| since), finding));
@@ -170,7 +192,7 @@ impl ScriptProperties {
                 || is_last && at_server && !check.has_held && self.last_fault == SimTime::ZERO && !self.is_disturbed;
             if is_violated {
                 self.checks[index].is_over = true;
-                self.broken
+                self.findings
                     .report(found)
                     .violated(NO_MISTAKE + 1 + index as u16, explain(script, index, finding));
             }
@@ -192,4 +214,9 @@ fn explain(script: &Script, property: usize, finding: Finding) -> Note {
         Finding::FailsWithText(text) => Note::new(rules::FAILED, [text]),
         _ => Note::new(first + (sentences.len() + property) as u16, []),
     }
+}
+
+/// The reasons that classics give have translations.
+fn translated(reason: String) -> String {
+    netsplit_words::found(&reason).map_or(reason, str::to_owned)
 }

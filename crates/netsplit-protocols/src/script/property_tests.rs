@@ -1,6 +1,7 @@
 //! What a script's properties can see and state.
 
 use netsplit_sim::intervention::{CrashKind, Intervention};
+use netsplit_sim::property::CheckStatus;
 use netsplit_sim::run::Run;
 use netsplit_sim::time::SimTime;
 
@@ -144,5 +145,24 @@ fn what_a_property_changes_reaches_neither_the_others_nor_its_next_call() {
     "#;
     let mut lab = lab(3, text);
     lab.pass(ms(500));
+    assert_eq!(violations(&lab), []);
+}
+
+#[test]
+fn a_safety_property_that_gave_up_stays_unchecked_and_a_liveness_property_recovers() {
+    let text = r#"
+        fn all_up(nodes) { if nodes.len() < 3 { not_checked("One is down."); } true }
+        fn always_up(nodes) { all_up(nodes) }
+        fn finally_up(nodes) { all_up(nodes) }
+        fn finally_three(nodes) { if nodes.len() < 3 { fail("Only {n}.", nodes.len()); } }
+    "#;
+    let statuses = |lab: &Lab| [1, 2, 3].map(|property| lab.run.check_status(property));
+    let (checked, skipped) = (|| CheckStatus::Checked, || CheckStatus::NotChecked("One is down.".to_owned()));
+    let mut lab = lab(3, text);
+    assert_eq!(statuses(&lab), [checked(), checked(), checked()]);
+    lab.pass(ms(100)).crash(n(2), CrashKind::KeepWritten);
+    assert_eq!(statuses(&lab), [skipped(), skipped(), CheckStatus::Pending("Only 2.".to_owned())]);
+    lab.act(Intervention::Restart(n(2)));
+    assert_eq!(statuses(&lab), [skipped(), checked(), checked()]);
     assert_eq!(violations(&lab), []);
 }

@@ -66,6 +66,7 @@ rules! {
     violation DATA_LOST: "The disk of {node} held the only copy of an acknowledged write.";
     violation OVER_THE_RATE: "{node} admitted more requests than its rate and burst allow.";
     violation STALE_READ: "Request {n} read that {key} is {value}, although a later write had been acknowledged.";
+    violation CLUSTER_BROKEN: "{text}, which violates “{text}”.";
 }
 
 roles! {
@@ -89,6 +90,7 @@ properties! {
     headline NOTHING_LOST, "No order is lost":
         "A write that a primary, a queue or a log has acknowledged survives failovers and lost disks.";
     law RATE_LIMIT, "The rate limit holds": "In any time t, a rate limiter admits at most burst + rate · t requests.";
+    headline CLUSTERS_SAFE, "Clusters are safe": "Each Raft or quorum cluster keeps the properties of its protocol.";
     headline FRESH_READS, "No stale reads": "A read never returns a value that an acknowledged write had replaced.";
 }
 

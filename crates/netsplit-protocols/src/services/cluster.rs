@@ -36,6 +36,7 @@ pub(super) trait Hosted: Describe {
     fn params(replicas: u64) -> Vec<(&'static str, ParamValue)>;
     fn configs(wiring: &Wiring) -> Option<&Configs<Self>>;
     fn guests(instance: &mut Instance) -> &mut Guests<Self::Server, Self::Client>;
+    fn server_in(instance: &Instance) -> Option<&Self::Server>;
     fn message_with(envelope: Rc<Envelope<Self::Message>>) -> Message;
     fn task(guest: NodeId, timer: TimerName) -> Task;
     /// Runs a server's handler. This is not generic, because [`Contains`] holds only for the two disks.
@@ -61,6 +62,10 @@ macro_rules! hosted {
 
             fn guests(instance: &mut Instance) -> &mut Guests<Self::Server, Self::Client> {
                 &mut instance.$field
+            }
+
+            fn server_in(instance: &Instance) -> Option<&Self::Server> {
+                instance.$field.server.as_deref()
             }
 
             fn message_with(envelope: Rc<Envelope<Self::Message>>) -> Message {

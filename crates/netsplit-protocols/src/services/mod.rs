@@ -12,7 +12,7 @@
 //! | which instance is called | `routing.rs`, `balancer.rs`, `autoscaler.rs` |
 //! | what each kind of part adds | `user.rs`, `limiter.rs`, `cache.rs`, `database.rs`, `queue.rs`, `log.rs` |
 //! | Raft or quorums behind a database | `cluster.rs` |
-//! | verdicts | `properties.rs` |
+//! | verdicts | `properties.rs`, `cluster_properties.rs` |
 //! | what the page shows | `describe.rs`, `meter.rs`, `graph.rs`, `traces.rs` |
 
 mod about;
@@ -23,6 +23,7 @@ mod breaker;
 mod cache;
 mod calls;
 mod cluster;
+mod cluster_properties;
 mod config;
 mod database;
 mod describe;

@@ -2,28 +2,30 @@
 
 use std::collections::{BTreeMap, VecDeque};
 
-use netsplit_map::Kind;
+use netsplit_map::{Kind, Part, Replication};
 use netsplit_sim::describe::{Violation, value_arg};
 use netsplit_sim::footprint::Footprint;
 use netsplit_sim::history::Value;
 use netsplit_sim::id::{NodeId, Topology};
 use netsplit_sim::note::{Note, node};
-use netsplit_sim::property::Properties;
+use netsplit_sim::property::{CheckStatus, Properties};
 use netsplit_sim::run::Status;
 use netsplit_sim::time::SimTime;
 use netsplit_sim::world::World;
+use netsplit_words::word;
 
 use super::Services;
 use super::about::{
     ADMIT, CHARGE, CHARGED_TWICE, DATA_LOST, OVER_THE_RATE, REBUILT, STALE_READ, STORED, TAKE_OVER,
     USER_FRESH_READ_DONE, USER_WRITE_DONE, WRITE_LOST, property,
 };
+use super::cluster_properties::ClusterProperties;
 use super::config::Config;
 use super::database::{Table, Version};
 use super::order_set::OrderSet;
-use crate::kit::findings::Broken;
+use crate::kit::findings::Findings;
 
-/// The replaced values of a key that are remembered. A read that returns an older one is not noticed.
+/// The replaced values of a key that are remembered. A read that returns an older one is not checked.
 const REPLACED: usize = 64;
 
 #[derive(Clone, Debug, Default, Footprint)]
@@ -34,7 +36,8 @@ pub struct ServiceProperties {
     servers: Vec<Seen>,
     /// By key, if reads must be fresh.
     keys: Option<BTreeMap<u32, Writes>>,
-    broken: Broken,
+    clusters: ClusterProperties,
+    findings: Findings,
 }
 
 #[derive(Clone, Copy, Debug, Default, Footprint)]
@@ -58,6 +61,8 @@ struct Writes {
     latest: Vec<(u64, SimTime)>,
     /// The others, each with the time at which a write that followed it was acknowledged.
     replaced: VecDeque<(u64, SimTime)>,
+    /// The highest of the values that no longer fit into `replaced`.
+    forgotten: Option<u64>,
 }
 
 impl Properties<Services> for ServiceProperties {
@@ -66,7 +71,8 @@ impl Properties<Services> for ServiceProperties {
             charged: vec![OrderSet::default(); config.map.parts.len()],
             servers: vec![Seen::default(); usize::from(topology.servers)],
             keys: config.expects_fresh_reads().then(BTreeMap::new),
-            broken: Broken::default(),
+            clusters: ClusterProperties::default(),
+            findings: Findings::default(),
         }
     }
 
@@ -74,27 +80,36 @@ impl Properties<Services> for ServiceProperties {
         let (config, now) = (world.config(), world.now());
         for Note { rule, args } in notes {
             let id = NodeId::from_raw(args[0] as u16);
-            let violation = match *rule {
-                CHARGE => self.check_charge(config, id, args[1]),
+            let (property, violation) = match *rule {
+                CHARGE => (property::CHARGED_ONCE, self.check_charge(config, id, args[1])),
                 STORED => {
                     self.seen(id).acknowledged = Version::from_argument(args[1]);
-                    self.check_failovers(config, id)
+                    (property::NOTHING_LOST, self.check_failovers(config, id))
                 }
                 TAKE_OVER => {
                     self.seen(id).took_over = Some((args[2] as u32, Version::from_argument(args[3])));
-                    self.check_failovers(config, id)
+                    (property::NOTHING_LOST, self.check_failovers(config, id))
                 }
-                REBUILT => self.check_copy(id, &world.disk(id).table),
-                ADMIT => self.check_rate(id, args[2], args[3], now),
+                REBUILT => (property::NOTHING_LOST, self.check_copy(id, &world.disk(id).table)),
+                ADMIT => (property::RATE_LIMIT, self.check_rate(id, args[2], args[3], now)),
                 USER_WRITE_DONE => {
                     self.record_write(*args, now);
-                    None
+                    continue;
                 }
-                USER_FRESH_READ_DONE => self.check_read(*args, now),
-                _ => None,
+                USER_FRESH_READ_DONE if self.may_have_forgotten(*args) => {
+                    let reason = word!(
+                        "A read returned a value that may be older than the writes that are remembered."
+                    );
+                    self.findings.report(found).not_checked(property::FRESH_READS, reason);
+                    continue;
+                }
+                USER_FRESH_READ_DONE => (property::FRESH_READS, self.check_read(*args, now)),
+                _ => continue,
             };
-            if let Some((property, note)) = violation {
-                self.broken.report(found).violated(property, note);
+            let mut report = self.findings.report(found);
+            report.tested(property);
+            if let Some(note) = violation {
+                report.violated(property, note);
             }
         }
     }
@@ -103,12 +118,24 @@ impl Properties<Services> for ServiceProperties {
         let Some(id) = touched.filter(|id| !id.is_client()) else { return };
         let (config, disk) = (world.config(), world.durable(id));
         let has_no_disk = world.has_lost_disk(id) && world.status(id) == Status::Crashed;
-        let is_lost = match config.part(config.part_of(id)).kind {
+        let (part, mut report) = (config.part(config.part_of(id)), self.findings.report(found));
+        let is_lost = match part.kind {
             Kind::Queue | Kind::Log => {
                 let holds_orders = !disk.jobs.is_empty() || disk.events.last().is_some();
-                std::mem::replace(&mut self.seen(id).holds_orders, holds_orders)
+                if holds_orders {
+                    report.tested(property::NOTHING_LOST);
+                }
+                std::mem::replace(&mut self.servers[usize::from(id.index())].holds_orders, holds_orders)
                     && !holds_orders
                     && has_no_disk
+            }
+            Kind::Database if is_cluster(part) => {
+                self.clusters.check(world, id, &mut report);
+                if has_no_disk {
+                    let reason = word!("A cluster has lost a disk, and its writes are not tracked.");
+                    report.not_checked(property::NOTHING_LOST, reason);
+                }
+                false
             }
             Kind::Database if has_no_disk => {
                 let shard = config.shard_of(id).0.iter();
@@ -119,9 +146,25 @@ impl Properties<Services> for ServiceProperties {
             _ => false,
         };
         if is_lost {
-            self.broken.report(found).violated(property::NOTHING_LOST, Note::new(DATA_LOST, [node(id)]));
+            report.violated(property::NOTHING_LOST, Note::new(DATA_LOST, [node(id)]));
         }
     }
+
+    fn check_status(&self, world: &World<Services>, property: u16) -> CheckStatus {
+        let map = &world.config().map;
+        let applies = map.parts.iter().chain(&map.changes).any(|part| match property {
+            property::CHARGED_ONCE => part.charges,
+            property::NOTHING_LOST => matches!(part.kind, Kind::Database | Kind::Queue | Kind::Log),
+            property::RATE_LIMIT => part.kind == Kind::Limiter,
+            property::CLUSTERS_SAFE => is_cluster(part),
+            _ => true,
+        });
+        if applies { self.findings.status(property) } else { CheckStatus::Inapplicable }
+    }
+}
+
+fn is_cluster(part: &Part) -> bool {
+    matches!(part.replication, Replication::Raft | Replication::Quorum)
 }
 
 impl ServiceProperties {
@@ -129,56 +172,67 @@ impl ServiceProperties {
         &mut self.servers[usize::from(id.index())]
     }
 
-    fn check_charge(&mut self, config: &Config, id: NodeId, order: u64) -> Option<(u16, Note)> {
+    fn check_charge(&mut self, config: &Config, id: NodeId, order: u64) -> Option<Note> {
         let is_first = self.charged[usize::from(config.part_of(id))].insert(order as i64);
-        (!is_first).then(|| (property::CHARGED_ONCE, Note::new(CHARGED_TWICE, [node(id), order])))
+        (!is_first).then(|| Note::new(CHARGED_TWICE, [node(id), order]))
     }
 
     /// A replica has a prefix of its primary's history. So a write is lost if a later epoch began before it.
-    fn check_failovers(&self, config: &Config, id: NodeId) -> Option<(u16, Note)> {
+    fn check_failovers(&self, config: &Config, id: NodeId) -> Option<Note> {
         let shard = config.shard_of(id).0.iter().map(|id| (*id, &self.servers[usize::from(id.index())]));
         shard.clone().find_map(|(new, seen)| {
             let (epoch, had) = seen.took_over?;
             let (old, _) =
                 shard.clone().find(|(_, old)| old.acknowledged.epoch < epoch && old.acknowledged > had)?;
-            Some((property::NOTHING_LOST, Note::new(WRITE_LOST, [node(old), node(new)])))
+            Some(Note::new(WRITE_LOST, [node(old), node(new)]))
         })
     }
 
     /// A primary that is rebuilt before anybody takes over is the primary again, with whatever it has copied.
-    fn check_copy(&self, id: NodeId, copy: &Table) -> Option<(u16, Note)> {
+    fn check_copy(&self, id: NodeId, copy: &Table) -> Option<Note> {
         let acknowledged = self.servers[usize::from(id.index())].acknowledged;
         let is_lost = acknowledged.epoch == copy.epoch && acknowledged > copy.latest;
-        is_lost.then(|| (property::NOTHING_LOST, Note::new(WRITE_LOST, [node(id), node(id)])))
+        is_lost.then(|| Note::new(WRITE_LOST, [node(id), node(id)]))
     }
 
     /// The generic cell rate algorithm, in true time: another way to state the bound than the limiter's bucket.
-    fn check_rate(&mut self, id: NodeId, rate: u64, burst: u64, now: SimTime) -> Option<(u16, Note)> {
+    fn check_rate(&mut self, id: NodeId, rate: u64, burst: u64, now: SimTime) -> Option<Note> {
         const SECOND: u64 = 1_000_000_000;
         let Seen { earned_at, limit, .. } = self.seen(id);
         // A change of the rate or the burst starts a new bound.
         let earlier = if std::mem::replace(limit, (rate, burst)) == (rate, burst) { *earned_at } else { 0 };
         *earned_at = earlier.max(now.0 * rate).min(now.0 * rate + burst * SECOND) + SECOND;
         let is_over = *earned_at > now.0 * rate + burst * SECOND;
-        is_over.then(|| (property::RATE_LIMIT, Note::new(OVER_THE_RATE, [node(id)])))
+        is_over.then(|| Note::new(OVER_THE_RATE, [node(id)]))
     }
 
     fn record_write(&mut self, [_, key, value, took]: [u64; 4], now: SimTime) {
         let Some(keys) = &mut self.keys else { return };
-        let never_written =
-            || Writes { latest: vec![(value_arg(Value::Absent), SimTime::ZERO)], replaced: VecDeque::new() };
-        let Writes { latest, replaced } = keys.entry(key as u32).or_insert_with(never_written);
+        let never_written = || Writes {
+            latest: vec![(value_arg(Value::Absent), SimTime::ZERO)],
+            replaced: VecDeque::new(),
+            forgotten: None,
+        };
+        let Writes { latest, replaced, forgotten } = keys.entry(key as u32).or_insert_with(never_written);
         let sent = SimTime(now.0.saturating_sub(took));
         replaced.extend(latest.extract_if(.., |(_, at)| *at <= sent).map(|(older, _)| (older, now)));
         replaced.retain(|(older, _)| *older != value);
-        replaced.drain(..replaced.len().saturating_sub(REPLACED));
+        let oldest = replaced.drain(..replaced.len().saturating_sub(REPLACED));
+        *forgotten = oldest.map(|(value, _)| value).chain(*forgotten).max();
         latest.push((value, now));
     }
 
-    fn check_read(&self, [request, key, value, took]: [u64; 4], now: SimTime) -> Option<(u16, Note)> {
+    fn may_have_forgotten(&self, [_, key, value, _]: [u64; 4]) -> bool {
+        self.keys.as_ref().and_then(|keys| keys.get(&(key as u32))).is_some_and(|writes| {
+            Some(value) <= writes.forgotten
+                && writes.latest.iter().chain(&writes.replaced).all(|(known, _)| *known != value)
+        })
+    }
+
+    fn check_read(&self, [request, key, value, took]: [u64; 4], now: SimTime) -> Option<Note> {
         let sent = SimTime(now.0.saturating_sub(took));
         let replaced = &self.keys.as_ref()?.get(&(key as u32))?.replaced;
         let is_stale = replaced.iter().any(|(older, at)| *older == value && *at < sent);
-        is_stale.then(|| (property::FRESH_READS, Note::new(STALE_READ, [request, key, value])))
+        is_stale.then(|| Note::new(STALE_READ, [request, key, value]))
     }
 }

@@ -96,7 +96,7 @@ impl Script {
         }
     }
 
-    /// Runs a function that sees a scene. Also returns the finding, if it called `fail`.
+    /// Runs a function that sees a scene. Also returns the finding, if it called `fail` or `not_checked`.
     fn observe(
         &self,
         function: &str,

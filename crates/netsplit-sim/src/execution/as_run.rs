@@ -20,7 +20,7 @@ use crate::intervention::{BadIntervention, Intervention, Scheduled};
 use crate::load::Load;
 use crate::network::LinkModel;
 use crate::note::Note;
-use crate::property::Properties;
+use crate::property::{CheckStatus, Properties};
 use crate::run::{Applied, FlightView, Limits, Marked, Memory, Progress, Run, Status, Stopped, Traffic};
 use crate::telemetry::{InFlight, Telemetry};
 use crate::time::SimTime;
@@ -212,6 +212,11 @@ impl<P: Describe, O: Properties<P>> Run for Execution<P, O> {
 
     fn violations(&self) -> &[(Moment, Violation)] {
         self.timeline.log.violations_until(self.step())
+    }
+
+    fn check_status(&self, property: u16) -> CheckStatus {
+        let watch = self.observed().watch.as_ref();
+        watch.map_or(CheckStatus::Untested, |watch| watch.check_status(self.world(), property))
     }
 
     fn history(&self) -> &[OpRow] {

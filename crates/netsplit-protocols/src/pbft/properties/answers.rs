@@ -32,6 +32,7 @@ impl Answers {
     /// Checks the result that a client has accepted.
     pub(super) fn check_client(&self, world: &World<Pbft>, id: NodeId, report: &mut Report<'_>) {
         let Some((timestamp, answer)) = world.client(id).believed else { return };
+        report.tested(property::TRUE_ANSWERS);
         // A correct result stays correct, even if a later request has been executed since.
         let is_true =
             self.0.get(&id).is_some_and(|known| known.0 > timestamp || *known == (timestamp, answer));

@@ -11,15 +11,16 @@ use netsplit_sim::describe::Violation;
 use netsplit_sim::footprint::Footprint;
 use netsplit_sim::id::{NodeId, Topology};
 use netsplit_sim::note::{Note, node};
-use netsplit_sim::property::Properties;
+use netsplit_sim::property::{CheckStatus, Properties};
 use netsplit_sim::world::World;
+use netsplit_words::say;
 
 use super::Pbft;
 use super::about::property;
 use super::config::{Behaviour, Config};
 use super::rules;
 use super::types::View;
-use crate::kit::findings::{Broken, Report};
+use crate::kit::findings::{Findings, Report};
 
 use answers::Answers;
 use numbers::Numbers;
@@ -33,8 +34,7 @@ pub struct PbftProperties {
     numbers: Numbers,
     /// The results that honest servers have produced.
     answers: Answers,
-    /// The properties violated so far.
-    broken: Broken,
+    findings: Findings,
 }
 
 impl Properties<Pbft> for PbftProperties {
@@ -43,13 +43,13 @@ impl Properties<Pbft> for PbftProperties {
             views: vec![View::default(); usize::from(topology.servers)],
             numbers: Numbers::default(),
             answers: Answers::default(),
-            broken: Broken::default(),
+            findings: Findings::default(),
         }
     }
 
     fn after_step(&mut self, world: &World<Pbft>, touched: Option<NodeId>, found: &mut Vec<Violation>) {
         let Some(id) = touched else { return };
-        let mut report = self.broken.report(found);
+        let mut report = self.findings.report(found);
         if id.is_client() {
             self.answers.check_client(world, id, &mut report);
         } else if is_honest(world, id) {
@@ -57,6 +57,14 @@ impl Properties<Pbft> for PbftProperties {
             self.numbers.check(world, id, &mut report);
             self.answers.learn(world, id);
         }
+    }
+
+    fn check_status(&self, world: &World<Pbft>, property: u16) -> CheckStatus {
+        let compares_servers = matches!(property, property::ONE_REQUEST | property::ONE_PREPARED);
+        if compares_servers && honest(world).count() < 2 {
+            return CheckStatus::NotChecked(say!("Fewer than two servers are honest.").to_owned());
+        }
+        self.findings.status(property)
     }
 }
 
@@ -73,6 +81,9 @@ fn honest(world: &World<Pbft>) -> impl Iterator<Item = NodeId> {
 /// §4.4: the view on a server's disk never decreases.
 fn check_view(latest: &mut View, world: &World<Pbft>, id: NodeId, report: &mut Report<'_>) {
     let now = world.durable(id).view;
+    if now != *latest {
+        report.tested(property::VIEWS_INCREASE);
+    }
     if now < *latest {
         let note = Note::new(rules::VIEW_FELL, [node(id), latest.0, now.0]);
         report.violated(property::VIEWS_INCREASE, note);

@@ -42,6 +42,7 @@ impl Numbers {
     fn check_prepared(&mut self, id: NodeId, entry: &Entry, report: &mut Report<'_>) {
         let Some(Certificate { proposal, .. }) = entry.prepared else { return };
         let Proposal { view, number, request } = proposal;
+        report.tested(property::ONE_PREPARED);
         if *self.prepared.entry((number, view)).or_insert(request) != request {
             let note = Note::new(rules::PREPARED_DIFFERENTLY, [node(id), number.0, view.0]);
             report.violated(property::ONE_PREPARED, note);
@@ -56,6 +57,7 @@ impl Numbers {
             self.committed.insert(proposal.number, (id, proposal));
             return true;
         };
+        report.tested(property::ONE_REQUEST);
         if known.request != proposal.request {
             let note = Note::new(rules::EXECUTED_DIFFERENTLY, [node(*first), node(id), proposal.number.0]);
             report.violated(property::ONE_REQUEST, note);
@@ -67,6 +69,7 @@ impl Numbers {
     fn check_accepted(&self, id: NodeId, entry: &Entry, report: &mut Report<'_>) {
         let Some(accepted) = entry.accepted else { return };
         let Some((_, committed)) = self.committed.get(&accepted.number) else { return };
+        report.tested(property::COMMITTED_STAYS);
         if accepted.view > committed.view && accepted.request != committed.request {
             let note = Note::new(rules::COMMITTED_LOST, [node(id), accepted.number.0, accepted.view.0]);
             report.violated(property::COMMITTED_STAYS, note);

@@ -131,6 +131,7 @@ impl Committed {
                 self.facts.push(Fact { by: reign.term, hash });
             }
             if reached > known {
+                report.tested(property::LEADER_COMPLETENESS);
                 let later = self.reigns.iter().filter(|(_, other)| other.term > reign.term);
                 for (other, later) in later {
                     let log = &step.world.disk(*other).log;
@@ -143,7 +144,11 @@ impl Committed {
     /// Checks that the entries a server considers committed really are.
     fn check_belief(&self, step: &Change<'_>, report: &mut Report<'_>) {
         let believed = step.now.commit_index;
-        if believed > step.before.commit_index && !self.agrees(&step.world.disk(step.id).log, believed) {
+        if believed <= step.before.commit_index {
+            return;
+        }
+        report.tested(property::COMMIT_INDEX_TRUE);
+        if !self.agrees(&step.world.disk(step.id).log, believed) {
             let note = Note::new(rules::TOOK_FOR_COMMITTED, [node(step.id), believed.0]);
             report.violated(property::COMMIT_INDEX_TRUE, note);
         }

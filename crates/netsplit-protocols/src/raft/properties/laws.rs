@@ -21,6 +21,7 @@ fn terms_increase(step: &Change<'_>, report: &mut Report<'_>) {
     } else {
         (step.before.durable_term, step.now.durable_term)
     };
+    report.tested(property::TERMS_MONOTONE);
     if now < before {
         let note = Note::new(rules::TERM_FELL, [node(step.id), before.0, now.0]);
         report.violated(property::TERMS_MONOTONE, note);
@@ -29,6 +30,9 @@ fn terms_increase(step: &Change<'_>, report: &mut Report<'_>) {
 
 /// §5.2: each server votes for at most one candidate in a given term.
 fn one_vote_per_term(step: &Change<'_>, report: &mut Report<'_>) {
+    if step.now.vote.is_some() {
+        report.tested(property::ONE_VOTE_PER_TERM);
+    }
     if let (Some((before_term, before)), Some((term, now))) = (step.before.vote, step.now.vote)
         && before_term == term
         && before != now
@@ -41,6 +45,9 @@ fn one_vote_per_term(step: &Change<'_>, report: &mut Report<'_>) {
 /// Figure 2: commit_index increases monotonically, in memory and hence until a crash.
 fn commit_index_increases(step: &Change<'_>, report: &mut Report<'_>) {
     let (before, now) = (step.before.commit_index, step.now.commit_index);
+    if now != before {
+        report.tested(property::COMMIT_INDEX_MONOTONE);
+    }
     if step.kept_memory() && now < before {
         let note = Note::new(rules::COMMIT_FELL, [node(step.id), before.0, now.0]);
         report.violated(property::COMMIT_INDEX_MONOTONE, note);

@@ -22,6 +22,7 @@ impl Leaders {
         if !step.now.leads {
             return;
         }
+        report.tested(property::ELECTION_SAFETY);
         let term = step.now.term;
         match self.0.get(&term) {
             None => {

@@ -15,6 +15,9 @@ use crate::raft::types::LogIndex;
 pub(super) fn check_append_only(step: &Change<'_>, report: &mut Report<'_>) {
     let led_on =
         step.kept_memory() && (step.before.leads && step.now.leads) && step.before.term == step.now.term;
+    if led_on {
+        report.tested(property::LEADER_APPEND_ONLY);
+    }
     if led_on && !step.before.log.is_prefix_of(&step.world.disk(step.id).log) {
         let values = [node(step.id), step.now.term.0, step.before.log.index.0];
         report.violated(property::LEADER_APPEND_ONLY, Note::new(rules::LEADER_REWROTE, values));
@@ -28,6 +31,7 @@ pub(super) fn check_matching(step: &Change<'_>, report: &mut Report<'_>) {
         return;
     }
     let log = &step.world.disk(step.id).log;
+    report.tested(property::LOG_MATCHING);
     let grew = step.before.log.is_prefix_of(log);
     let known = if grew { step.before.log.index } else { LogIndex::NONE };
     for other in step.world.topology().servers().filter(|other| *other != step.id) {
@@ -65,6 +69,7 @@ impl Applied {
             return;
         }
         let log = &step.world.disk(step.id).log;
+        report.tested(property::STATE_MACHINE_SAFETY);
         let both = LogIndex::NONE.plus(self.0.len()).min(step.now.last_applied);
         if self.hash_at(both) != log.hash_at(both) {
             let differs = |index: &LogIndex| self.hash_at(*index) != log.hash_at(*index);

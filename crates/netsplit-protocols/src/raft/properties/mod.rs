@@ -15,12 +15,13 @@ mod tests;
 use netsplit_sim::describe::Violation;
 use netsplit_sim::footprint::Footprint;
 use netsplit_sim::id::{NodeId, Topology};
-use netsplit_sim::property::Properties;
+use netsplit_sim::property::{CheckStatus, Properties};
 use netsplit_sim::world::World;
 
 use super::Raft;
 use super::config::Config;
-use crate::kit::findings::{Broken, Report};
+use crate::kit::cluster::Cluster;
+use crate::kit::findings::{Findings, Report};
 
 use committed::Committed;
 use leaders::Leaders;
@@ -38,8 +39,7 @@ pub struct RaftProperties {
     committed: Committed,
     /// The log that was applied up to each index.
     applied: Applied,
-    /// The properties found to be violated.
-    broken: Broken,
+    findings: Findings,
 }
 
 impl Properties<Raft> for RaftProperties {
@@ -49,7 +49,7 @@ impl Properties<Raft> for RaftProperties {
             leaders: Leaders::default(),
             committed: Committed::new(topology),
             applied: Applied::default(),
-            broken: Broken::default(),
+            findings: Findings::default(),
         }
     }
 
@@ -58,17 +58,22 @@ impl Properties<Raft> for RaftProperties {
             self.check(world, id, found);
         }
     }
+
+    fn check_status(&self, _world: &World<Raft>, property: u16) -> CheckStatus {
+        self.findings.status(property)
+    }
 }
 
 impl RaftProperties {
-    fn check(&mut self, world: &World<Raft>, id: NodeId, found: &mut Vec<Violation>) {
+    /// Checks a step of this server.
+    pub(crate) fn check(&mut self, world: &impl Cluster<Raft>, id: NodeId, found: &mut Vec<Violation>) {
         let before = &mut self.servers[usize::from(id.index())];
         let now = Summary::of(world, id, before);
         if now == *before {
             return;
         }
         let step = Change { world, id, before: std::mem::replace(before, now), now };
-        let mut report = self.broken.report(found);
+        let mut report = self.findings.report(found);
         laws::check(&step, &mut report);
         logs::check_append_only(&step, &mut report);
         logs::check_matching(&step, &mut report);
@@ -80,7 +85,7 @@ impl RaftProperties {
 
 /// One server before and after an event that changed it.
 struct Change<'a> {
-    world: &'a World<Raft>,
+    world: &'a dyn Cluster<Raft>,
     id: NodeId,
     before: Summary,
     now: Summary,

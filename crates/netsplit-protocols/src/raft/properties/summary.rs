@@ -3,8 +3,8 @@
 use netsplit_sim::encode::Digest;
 use netsplit_sim::footprint::Footprint;
 use netsplit_sim::id::NodeId;
-use netsplit_sim::world::World;
 
+use crate::kit::cluster::Cluster;
 use crate::raft::Raft;
 use crate::raft::log::Log;
 use crate::raft::server::Role;
@@ -48,7 +48,7 @@ pub(super) struct Summary {
 
 impl Summary {
     /// Summarizes the server's current state; `before` is its previous summary.
-    pub(super) fn of(world: &World<Raft>, id: NodeId, before: &Self) -> Self {
+    pub(super) fn of(world: &impl Cluster<Raft>, id: NodeId, before: &Self) -> Self {
         let (live, durable, server) = (world.disk(id), world.durable(id), world.server(id));
         let vote = durable.voted_for.map(|candidate| (durable.current_term, candidate));
         let is_newer = |(term, _): &(Term, NodeId)| before.vote.is_none_or(|(voted, _)| *term >= voted);

@@ -100,8 +100,8 @@ fn a_server_that_asks_for_pre_votes_hears_who_still_believes_in_the_leader() {
         &expect![[r#"
             Why is n3 not the leader?
               n3 is asking whether it could win term 2. It has 1 of the 2 votes it needs, from n3. §5.2
-              0.035 s: n1 has recently heard from a leader and would not vote for n3. dissertation §9.6
-              0.035 s: n2 has recently heard from a leader and would not vote for n3. dissertation §9.6
+              0.035 s: n1 believes that there still is a leader and would not vote for n3. dissertation §9.6
+              0.035 s: n2 believes that there still is a leader and would not vote for n3. dissertation §9.6
         "#]],
     );
 }

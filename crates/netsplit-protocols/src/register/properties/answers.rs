@@ -34,6 +34,7 @@ fn acknowledged_on_majority(world: &World<Register>, told: &LastResponse, tag: T
     }
     let holds = |id| world.durable(id).state(key, config.kind).tag() >= Some(tag);
     let disks = world.topology().servers().filter(|id| holds(*id)).count() as u32;
+    report.tested(property::ACKNOWLEDGED_ON_MAJORITY);
     if disks < config.majority() {
         let values = [node(told.id.client), tag.number, key.into(), disks.into()];
         report.violated(property::ACKNOWLEDGED_ON_MAJORITY, Note::new(rules::NOT_ON_MAJORITY, values));
@@ -47,6 +48,7 @@ fn failed_nowhere_stored(world: &World<Register>, told: &LastResponse, report: &
         let tag = world.disk(id).state(key, world.config().kind).tag();
         tag.is_some_and(|tag| tag.writer == Some(told.id))
     };
+    report.tested(property::FAILED_NOWHERE_STORED);
     if let Some(id) = world.topology().servers().find(|id| holds(*id)) {
         let values = [node(told.id.client), key.into(), node(id)];
         report.violated(property::FAILED_NOWHERE_STORED, Note::new(rules::FAILED_BUT_STORED, values));

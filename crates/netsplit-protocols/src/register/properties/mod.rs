@@ -1,4 +1,4 @@
-//! The invariants checked after every event. A property that concerns one design holds trivially in the others.
+//! The invariants checked after every event. Each applies to some of the designs.
 
 mod answers;
 mod primaries;
@@ -11,13 +11,15 @@ use std::collections::BTreeMap;
 use netsplit_sim::describe::Violation;
 use netsplit_sim::footprint::Footprint;
 use netsplit_sim::id::{NodeId, Topology};
-use netsplit_sim::property::Properties;
+use netsplit_sim::property::{CheckStatus, Properties};
 use netsplit_sim::world::World;
 
 use super::Register;
+use super::about::property;
 use super::client::LastResponse;
-use super::config::Config;
-use crate::kit::findings::{Broken, Report};
+use super::config::{Config, Design};
+use super::state::Kind;
+use crate::kit::findings::{Findings, Report};
 
 use primaries::Acknowledged;
 use replicas::Replica;
@@ -31,8 +33,7 @@ pub struct RegisterProperties {
     told: BTreeMap<NodeId, LastResponse>,
     /// The latest acknowledged update of each client. Used only with a primary.
     acknowledged: Acknowledged,
-    /// The properties found to be violated.
-    broken: Broken,
+    findings: Findings,
 }
 
 impl Properties<Register> for RegisterProperties {
@@ -41,13 +42,13 @@ impl Properties<Register> for RegisterProperties {
             replicas: vec![Replica::default(); usize::from(topology.servers)],
             told: BTreeMap::new(),
             acknowledged: Acknowledged::default(),
-            broken: Broken::default(),
+            findings: Findings::default(),
         }
     }
 
     fn after_step(&mut self, world: &World<Register>, touched: Option<NodeId>, found: &mut Vec<Violation>) {
         let Some(id) = touched else { return };
-        let mut report = self.broken.report(found);
+        let mut report = self.findings.report(found);
         if id.is_client() {
             if let Some(told) = world.client(id).told
                 && self.told.insert(id, told) != Some(told)
@@ -62,5 +63,16 @@ impl Properties<Register> for RegisterProperties {
             self.acknowledged.check(world, id, &mut report);
         }
         self.replicas[usize::from(id.index())].check(world, id, &mut report);
+    }
+
+    fn check_status(&self, world: &World<Register>, property: u16) -> CheckStatus {
+        let Config { design, kind, .. } = *world.config();
+        let applies = match property {
+            property::ONE_PRIMARY | property::PRIMARY_HAS_ACKNOWLEDGED => design == Design::Ca,
+            property::REPLICAS_ONLY_GROW => design != Design::Ca,
+            property::NOTHING_INVENTED => matches!(kind, Kind::Counter | Kind::Siblings | Kind::Set),
+            _ => design == Design::Cp,
+        };
+        if applies { self.findings.status(property) } else { CheckStatus::Inapplicable }
     }
 }

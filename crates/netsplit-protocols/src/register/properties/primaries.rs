@@ -24,6 +24,7 @@ pub(super) fn leads(world: &World<Register>, id: NodeId) -> bool {
 
 /// At most one server acts as primary.
 pub(super) fn check_only_one(world: &World<Register>, id: NodeId, report: &mut Report<'_>) {
+    report.tested(property::ONE_PRIMARY);
     if let Some(other) = world.topology().servers().find(|other| *other != id && leads(world, *other)) {
         let note = Note::new(rules::TWO_PRIMARIES, [node(other), node(id)]);
         report.violated(property::ONE_PRIMARY, note);
@@ -40,6 +41,7 @@ impl Acknowledged {
         let is_done = told.tag.is_some() && told.operation.function != Function::Read;
         if world.config().design == Design::Ca && is_done {
             self.0.insert(told.id.client, told.id.serial);
+            report.tested(property::PRIMARY_HAS_ACKNOWLEDGED);
             let primaries = world.topology().servers().filter(|id| leads(world, *id));
             primaries.for_each(|id| self.check(world, id, report));
         }

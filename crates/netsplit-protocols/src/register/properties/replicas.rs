@@ -33,6 +33,7 @@ impl Replica {
         }
         self.writes = durable.writes;
         for (key, before) in self.store.iter() {
+            report.tested(property::REPLICAS_ONLY_GROW);
             if !durable.state(*key, world.config().kind).covers(before) {
                 let note = Note::new(rules::REPLICA_SHRANK, [node(id), u64::from(*key)]);
                 report.violated(property::REPLICAS_ONLY_GROW, note);
@@ -52,6 +53,7 @@ impl Replica {
 fn one_value_per_tag(world: &World<Register>, id: NodeId, key: u32, now: &State, report: &mut Report<'_>) {
     let State::Tagged(Tagged { tag, value }) = now else { return };
     for other in world.topology().servers().filter(|other| *other != id) {
+        report.tested(property::ONE_VALUE_PER_TAG);
         if let State::Tagged(theirs) = world.durable(other).state(key, Kind::Tagged)
             && theirs.tag == *tag
             && theirs.value != *value
@@ -75,6 +77,7 @@ fn nothing_invented(world: &World<Register>, id: NodeId, key: u32, now: &State, 
             (State::Set(now), State::Set(own)) => more(now.seen(), own.seen(), owner),
             _ => false,
         };
+        report.tested(property::NOTHING_INVENTED);
         if invented {
             let values = [node(id), key.into(), node(owner), node(owner)];
             report.violated(property::NOTHING_INVENTED, Note::new(rules::INVENTED, values));

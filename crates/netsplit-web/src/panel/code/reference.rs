@@ -232,6 +232,11 @@ const PROPERTIES: &[Use] = &[
         meaning: word!("Ends a property as violated, and says why."),
     },
     Use {
+        names: &["not_checked"],
+        example: "not_checked(\"Too many crashes.\")",
+        meaning: word!("Ends a property without a result, and says why. It then gets no tick."),
+    },
+    Use {
         names: &["disks", "crashed"],
         example: "disks, crashed",
         meaning: word!("In a property: the disks of all servers, and of the crashed ones."),
