@@ -111,10 +111,10 @@ pub struct History {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Error)]
 pub enum NotAHistory {
     /// An operation ends before it starts.
-    #[error("operation {0} ends before it starts")]
+    #[error("operation {} ends before it starts", _0 + 1)]
     EndsBeforeItBegins(Row),
     /// A process has two operations in flight.
-    #[error("operation {row} of process {} starts before operation {other} of the same process has ended", process.0)]
+    #[error("operation {} of process {} starts before operation {} of the same process has ended", row + 1, process.0, other + 1)]
     Overlaps {
         /// The later operation.
         row: Row,
@@ -124,8 +124,8 @@ pub enum NotAHistory {
         process: Process,
     },
     /// A process continues after an operation of unknown outcome.
-    #[error("operation {row} belongs to process {}, which ended with operation {other}: its outcome is unknown, \
-             so later operations need a new process", process.0)]
+    #[error("operation {} belongs to process {}, which ended with operation {}: its outcome is unknown, \
+             so later operations need a new process", row + 1, process.0, other + 1)]
     Reappears {
         /// The later operation.
         row: Row,

@@ -48,7 +48,11 @@ fn searched(record: &RunRecord, runs: u64, seed: u64) -> Result<Grade, FindError
     let reason = match &failure {
         Some(failure) => failure.sentence.clone(),
         None if is_decided => results.summary(),
-        None => say!("{undecided} of {runs} runs were too long to be judged.", undecided, runs),
+        None => say!(
+            "{undecided} of {runs} runs could not be judged: they were too long, or a check gave up.",
+            undecided,
+            runs
+        ),
     };
     Ok(Grade { has_passed: failure.is_none() && is_decided, runs, reason, failure })
 }

@@ -1,6 +1,7 @@
 //! Detects the format of user input from its content rather than its file name, for the page and the command line.
 
 use netsplit_map::mermaid::is_flowchart;
+use netsplit_scenarios::document::json;
 use netsplit_scenarios::input::links_in_text::first_link;
 use netsplit_words::say;
 
@@ -50,8 +51,10 @@ impl Content {
             Self::Trace
         } else if begins_with("Partitions") {
             Self::ExplainedHistory
-        } else if begins_with("parts") || begins_with("changes") {
+        } else if begins_with("parts") || begins_with("changes") || is_map(text) {
             Self::Map
+        } else if text.starts_with('/') && json::strict(text).trim_start().starts_with('{') {
+            Self::Document
         } else if is_flowchart(text) && !is_markdown_with_link(text) {
             Self::Flowchart
         } else if text.starts_with("sequenceDiagram") {
@@ -88,6 +91,10 @@ impl Content {
             _ => None,
         }
     }
+}
+
+fn is_map(text: &str) -> bool {
+    text.contains("\"parts\"") && json::parse(text).is_ok_and(|document| document.get("parts").is_some())
 }
 
 /// A text that links to a run opens that run, whatever diagrams it also has.

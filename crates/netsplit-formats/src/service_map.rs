@@ -1,8 +1,9 @@
 //! Files that hold only a service map: a Mermaid flowchart, or the map's JSON.
 
 use netsplit_map::{Map, Problem, mermaid};
-use netsplit_scenarios::document::Scenario;
 use netsplit_scenarios::document::run_record::RunRecord;
+use netsplit_scenarios::document::{Scenario, json};
+use netsplit_scenarios::input::warnings;
 use netsplit_words::say;
 use serde_json::Value;
 
@@ -10,15 +11,30 @@ use crate::content::Content;
 
 /// A run of the map in a text, with the default load, and remarks on what was guessed, repaired or skipped.
 pub fn read(text: &str) -> Result<(RunRecord, Vec<String>), Problem> {
-    let (map, title, remarks) = if Content::of(text) == Content::Map {
-        let map = Map::parse(text.trim_start_matches('\u{feff}'))?;
-        let remarks = map.warnings().iter().map(|warning| format!("{warning}.")).collect();
-        (map, None, remarks)
-    } else {
-        let imported = mermaid::import(text)?;
-        (imported.map, imported.title, imported.remarks)
+    if Content::of(text) == Content::Map {
+        return read_json(text.trim_start_matches('\u{feff}'));
+    }
+    let imported = mermaid::import(text)?;
+    Ok((record(imported.title.as_deref(), &imported.map)?, imported.remarks))
+}
+
+fn read_json(text: &str) -> Result<(RunRecord, Vec<String>), Problem> {
+    let problem = |text| Problem { part: None, call: None, text };
+    let mut document = json::parse(text).map_err(|error| problem(error.to_string()))?;
+    let title = match document.as_object_mut().and_then(|fields| fields.remove("title")) {
+        None => None,
+        Some(Value::String(title)) => Some(title),
+        Some(_) => return Err(problem(say!("`title` must be a string").to_owned())),
     };
-    Ok((RunRecord::from_map(title.as_deref().unwrap_or(say!("Service map")), &map)?, remarks))
+    let map = Map::from_json(&document)?;
+    let record = record(title.as_deref(), &map)?;
+    let mut remarks = warnings::of_file(text, &record);
+    remarks.extend(map.warnings().iter().map(|warning| format!("{warning}.")));
+    Ok((record, remarks))
+}
+
+fn record(title: Option<&str>, map: &Map) -> Result<RunRecord, Problem> {
+    RunRecord::from_map(title.unwrap_or(say!("Service map")), map)
 }
 
 /// The map of a scenario as a flowchart with its title; `None` if it has no map.

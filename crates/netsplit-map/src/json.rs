@@ -15,6 +15,7 @@ use serde::de::DeserializeOwned;
 use serde::{Serialize, Serializer};
 use serde_json::{Value, json};
 
+use crate::settings::allowed::{allowed, one_of};
 use crate::{Call, Kind, MOST_CHANGES, MOST_CLIENTS, MOST_SERVERS, Map, Part, Problem};
 
 impl Map {
@@ -62,7 +63,13 @@ impl Part {
         let (Some(fields), Some(name)) = (json.as_object(), json["name"].as_str()) else {
             return Err(Problem::of_map(say!("every part needs a `name` and a `kind`")));
         };
-        let kind = read("kind", json["kind"].clone()).map_err(|text| Problem::of_part(name, text))?;
+        let kind = serde_json::from_value(json["kind"].clone()).map_err(|_| {
+            let kinds = Kind::ALL.map(|kind| written(&kind));
+            Problem::of_part(
+                name,
+                wrong("kind", &one_of(kinds.iter().filter_map(Value::as_str)), &json["kind"]),
+            )
+        })?;
         let mut part = Self::new(name, kind);
         for (setting, value) in fields {
             match setting.as_str() {
@@ -152,12 +159,13 @@ fn with<T: Serialize + DeserializeOwned>(
         });
     }
     let mut json = written(all);
-    json[setting] = value;
-    read(setting, json)
+    json[setting] = value.clone();
+    serde_json::from_value(json).map_err(|_| wrong(setting, &allowed(setting), &value))
 }
 
-fn read<T: DeserializeOwned>(setting: &str, json: Value) -> Result<T, String> {
-    serde_json::from_value(json).map_err(|error| format!("`{setting}`: {error}"))
+fn wrong(setting: &str, allowed: &str, given: &Value) -> String {
+    let given: String = given.to_string().chars().take(60).collect();
+    say!("`{setting}` must be {allowed}, not {given}", setting, allowed, given)
 }
 
 fn written(value: &impl Serialize) -> Value {

@@ -1,5 +1,6 @@
-//! The one table of settings, from which the forms and the JSON Schema are generated.
+//! The one table of settings, from which the forms, the errors and the JSON Schema are generated.
 
+pub(crate) mod allowed;
 mod calls;
 pub(crate) mod form;
 mod parts;

@@ -15,7 +15,7 @@
 //! | [`edit`] | changes to a record: participants, conditions, load, code and service maps |
 //! | [`exercise`] | programming exercises |
 //! | [`lesson`] | lessons, their goals, and links as solutions |
-//! | [`input`] | text encodings, links inside other text, and the code that a link needs |
+//! | [`input`] | text encodings, links inside other text, the code that a link needs, and warnings about a file |
 //!
 //! From a link to a run and back:
 //!

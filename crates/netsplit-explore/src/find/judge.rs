@@ -8,11 +8,13 @@ use netsplit_scenarios::document::Scenario;
 use netsplit_scenarios::document::expectation::{Claim, Expectation};
 use netsplit_scenarios::expect::{Tally, missing_now};
 use netsplit_scenarios::faults::whole_faults::is_fault;
+use netsplit_scenarios::registry::blind_spots::check_status;
 use netsplit_scenarios::registry::judge::{history, model, sessions};
 use netsplit_sim::describe::{Tone, Violation};
 use netsplit_sim::event::EventKind;
 use netsplit_sim::history::{Moment, OpRow, Outcome};
 use netsplit_sim::id::NodeId;
+use netsplit_sim::property::CheckStatus;
 use netsplit_sim::run::{Run, Status};
 use netsplit_sim::time::{SimDuration, SimTime};
 use netsplit_words::say;
@@ -41,7 +43,7 @@ pub(super) struct Judge {
     consistency: Option<Consistency>,
     /// Whether the run's faults and length allow liveness to be judged.
     judges_liveness: bool,
-    /// Whether the checker gave up on the history.
+    /// Whether the checker of the history or a property gave up.
     pub(super) is_undecided: bool,
     tally: Tally,
     /// The round in which each server last stood as a candidate, since the last election.
@@ -76,6 +78,7 @@ impl Judge {
 
     /// Checks the goals that need the whole run.
     pub(super) fn at_end(&mut self, run: &dyn Run, scenario: &Scenario) -> Option<Met> {
+        self.is_undecided = self.has_unchecked_property(run, scenario);
         let calm = run.script().iter().rfind(|entry| is_fault(&entry.what)).map_or(SimTime::ZERO, |it| it.at);
         let stalled =
             |judge: &Self| judge.violation(run, |_, at| judge.judges_liveness && at >= calm + GRACE);
@@ -104,6 +107,17 @@ impl Judge {
             }
             _ => None,
         }
+    }
+
+    fn has_unchecked_property(&self, run: &dyn Run, scenario: &Scenario) -> bool {
+        (0..).zip(run.about().properties).any(|(index, property)| {
+            let is_wanted = match &self.goal {
+                Goal::Failure => self.judges_liveness || !is_liveness(property.name),
+                Goal::Property(name) => name == property.name,
+                _ => false,
+            };
+            is_wanted && matches!(check_status(run, scenario, index), CheckStatus::NotChecked(_))
+        })
     }
 
     fn met(&self, moment: Moment, sentence: String) -> Met {
@@ -137,7 +151,7 @@ impl Judge {
         let sessions = sessions(run);
         let verdict = |by: Moment| Some(judge_with(claim, &history(run, by.step)?, &sessions, BUDGET));
         let whole = verdict(here(run));
-        self.is_undecided = matches!(whole, None | Some(Verdict::Unknown(_)));
+        self.is_undecided |= matches!(whole, None | Some(Verdict::Unknown(_)));
         if !matches!(whole, Some(Verdict::Violation(_))) {
             return None;
         }

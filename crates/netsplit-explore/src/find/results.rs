@@ -2,10 +2,11 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use netsplit_scenarios::faults::types::labels;
 use netsplit_words::{grouped, say};
 
 use super::finding::Finding;
-use super::search::{Search, labels};
+use super::search::Search;
 use super::trial::Outcome;
 use crate::sweep::Shard;
 

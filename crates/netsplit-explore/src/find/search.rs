@@ -6,11 +6,11 @@ use netsplit_scenarios::document::error::OpenError;
 use netsplit_scenarios::document::limits;
 use netsplit_scenarios::document::run_record::RunRecord;
 use netsplit_scenarios::edit::{code, service_map};
+use netsplit_scenarios::faults::types::{fault_types, labels};
 use netsplit_scenarios::faults::whole_faults::is_fault;
 use netsplit_scenarios::open::{check, open};
 use netsplit_scenarios::registry::tolerance::{FaultType, FaultTypes, Tolerance, UnknownName};
 use netsplit_sim::extension::Rate;
-use netsplit_sim::intervention::{CrashKind, Intervention};
 use netsplit_sim::run::{Progress, Run};
 use netsplit_sim::time::{SimDuration, SimTime};
 use netsplit_sim::workload::Workload;
@@ -189,7 +189,7 @@ impl Search {
 
     /// Starts a given run, to see whether it meets the goal.
     pub fn replay(&self, record: RunRecord) -> Result<Trial, FindError> {
-        let is_within = |faults: &FaultTypes| fault_types(&record).is_subset(faults);
+        let is_within = |faults: &FaultTypes| fault_types(&record.scheduled()).is_subset(faults);
         let judges_liveness = self.faults_for_liveness.as_ref().is_some_and(is_within);
         let judge = Judge::new(self.goal.clone(), self.tolerance.consistency, judges_liveness);
         Ok(Trial::new(0, record, judge, None, false)?)
@@ -199,8 +199,8 @@ impl Search {
     /// longer applies, for example because the script now tolerates fewer faults.
     pub fn retry(&self, earlier: &Finding) -> Option<Trial> {
         let (mut record, now) = (earlier.record.clone(), &self.base.scenario);
-        let applies =
-            record.scenario.protocol == now.protocol && fault_types(&record).is_subset(&self.faults);
+        let applies = record.scenario.protocol == now.protocol
+            && fault_types(&record.scheduled()).is_subset(&self.faults);
         (record.scenario.params, record.scenario.flaws) = (now.params.clone(), now.flaws.clone());
         // The load is stored among the parameters, but belongs to the clients that shrinking has left.
         let mut extension = earlier.record.scenario.extension();
@@ -235,19 +235,8 @@ impl Search {
     pub fn broken_assumptions(&self, finding: &Finding) -> Option<String> {
         let tolerated =
             if finding.goal.is_liveness() { &self.tolerance.liveness } else { &self.tolerance.safety };
-        let faults = labels(&(&fault_types(&finding.record) - tolerated));
+        let faults = labels(&(&fault_types(&finding.record.scheduled()) - tolerated));
         (!faults.is_empty()).then(|| say!("This run has {faults}, which the protocol assumes away.", faults))
-    }
-}
-
-/// The labels of these types, as a list in a sentence.
-pub(super) fn labels(faults: &FaultTypes) -> String {
-    let labels = Vec::from_iter(faults.iter().map(|fault| fault.label()));
-    match labels.split_last() {
-        Some((last, others)) if !others.is_empty() => {
-            say!("{others} and {last}", others = others.join(", "), last)
-        }
-        _ => labels.concat(),
     }
 }
 
@@ -309,27 +298,4 @@ fn longest_timeout(run: &mut dyn Run) -> SimDuration {
     }
     let ms = SimDuration::from_millis;
     longest.unwrap_or(ms(300)).clamp(ms(100), ms(3_000))
-}
-
-/// The types of fault in a record.
-fn fault_types(record: &RunRecord) -> FaultTypes {
-    let faults = netsplit_scenarios::faults::crash_while_sending::faults(&record.script);
-    let types = faults.filter_map(|entries| match &record.script[entries.start].what {
-        Intervention::Crash(_, CrashKind::KeepWritten) => Some(FaultType::Crash),
-        Intervention::Crash(_, CrashKind::LoseUnsynced) | Intervention::SetDisk(..) => {
-            Some(FaultType::PowerLoss)
-        }
-        Intervention::Crash(_, CrashKind::LoseDisk) => Some(FaultType::DiskLoss),
-        Intervention::Restart(_) => Some(FaultType::Restart),
-        Intervention::Pause(_) => Some(FaultType::Pause),
-        Intervention::SetWall(..) => Some(FaultType::Wall),
-        Intervention::Drop(_) => Some(FaultType::Loss),
-        Intervention::Duplicate(_) => Some(FaultType::Duplication),
-        Intervention::ChangeLinks(_) | Intervention::SetLink(..) => Some(FaultType::Delay),
-        Intervention::Retime(..) | Intervention::DeliverNow(_) => Some(FaultType::Reordering),
-        Intervention::FireTimer(..) => Some(FaultType::Timer),
-        Intervention::ClockOffset(..) | Intervention::ClockDrift(..) => Some(FaultType::Clock),
-        _ => None,
-    });
-    types.collect()
 }

@@ -42,7 +42,7 @@ pub struct Outcome {
     pub run: u64,
     /// Set if the run meets the goal.
     pub finding: Option<Finding>,
-    /// Whether the run or its history was too long to be judged in full.
+    /// Whether the run or its history was too long to be judged in full, or a property gave up.
     pub is_undecided: bool,
     /// The lines of the script that ran.
     pub lines: BTreeSet<usize>,

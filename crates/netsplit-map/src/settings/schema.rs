@@ -94,6 +94,9 @@ fn schema() -> Value {
         |most: usize| json!({ "type": "array", "items": { "$ref": "#/$defs/part" }, "maxItems": most });
     let lists = json!({ "parts": parts(MOST_SERVERS + MOST_CLIENTS), "changes": parts(MOST_CHANGES) });
     let mut schema = object(lists, &["parts"]);
+    for name in ["$schema", "title"] {
+        schema["properties"][name] = json!({ "type": "string", "description": "Only in a file of its own." });
+    }
     schema["$schema"] = "https://json-schema.org/draft/2020-12/schema".into();
     schema["title"] = "Netsplit service map".into();
     schema["description"] =

@@ -9,7 +9,7 @@ use super::versions::SCHEMA;
 #[derive(Clone, Debug, PartialEq, Eq, Error)]
 pub enum OpenError {
     /// The document is not valid JSON.
-    #[error("{}", say!("this is not a scenario: invalid JSON at line {line}, column {column}", line, column))]
+    #[error("{}", say!("this is not a scenario: invalid JSON at line {line}, column {column}; look there for a missing comma, double quote or bracket", line, column))]
     NotJson {
         /// Line number, starting at one.
         line: usize,
@@ -134,7 +134,7 @@ pub enum LinkError {
 }
 
 /// A field's path, such as `clients.home`; at the top level, only the name.
-fn path(place: &str, name: &str) -> String {
+pub(crate) fn path(place: &str, name: &str) -> String {
     if place.is_empty() { name.to_owned() } else { [place, ".", name].concat() }
 }
 

@@ -4,17 +4,19 @@
 //! student edits the script, which makes every later link a solution.
 
 use netsplit_protocols::script;
-use serde::{Deserialize, Serialize};
+use netsplit_sim::bounded::{Whole, whole};
+use serde::{Deserialize, Deserializer, Serialize};
 use serde_json::{Map, Value, json};
 
-use super::{CODE, Exercise, ExerciseError, program};
-use crate::document::error::{OpenError, clip};
+use super::{CODE, Exercise, ExerciseError, MOST_RUNS, program};
+use crate::document::error::OpenError;
+use crate::document::json;
 use crate::document::run_record::RunRecord;
+use crate::document::written_form::read;
 use crate::edit::code;
 use crate::link::fragment::Fragment;
 use crate::link::unknown_items::EXERCISE;
 use crate::link::{self, Position, codec};
-use crate::open;
 
 /// The version of the format.
 const VERSION: u64 = 1;
@@ -26,10 +28,12 @@ const PLAIN: &str = "a document is a JSON object with strings as keys";
 #[serde(deny_unknown_fields)]
 struct Document {
     /// The version.
+    #[serde(deserialize_with = "whole::<0, VERSION, _, _>")]
     exercise: u64,
     task: String,
-    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[serde(deserialize_with = "level", skip_serializing_if = "Option::is_none")]
     level: Option<u8>,
+    #[serde(deserialize_with = "whole::<1, MOST_RUNS, _, _>")]
     runs: u64,
     skeleton: String,
     checks: String,
@@ -37,9 +41,13 @@ struct Document {
     scenario: Map<String, Value>,
 }
 
+fn level<'de, D: Deserializer<'de>>(from: D) -> Result<Option<u8>, D::Error> {
+    Whole { of: "", min: 0, max: u8::MAX.into() }.read_or_null(from)
+}
+
 /// Whether a document is meant to be an exercise rather than a run.
 pub fn is_exercise(document: &str) -> bool {
-    open::parse(document).is_ok_and(|document| document.get(EXERCISE).is_some())
+    json::parse(document).is_ok_and(|document| document.get(EXERCISE).is_some())
 }
 
 impl Exercise {
@@ -48,12 +56,12 @@ impl Exercise {
         if text.len() > BYTES {
             return Err(OpenError::TooLarge(BYTES).into());
         }
-        let document = open::parse(text)?;
+        let document = json::parse(text)?;
         if document.get(EXERCISE).and_then(Value::as_u64).is_some_and(|version| version > VERSION) {
             return Err(ExerciseError::Newer);
         }
-        let Document { task, level, runs, skeleton, checks, scenario, .. } = serde_json::from_value(document)
-            .map_err(|error| ExerciseError::Malformed(clip(&error.to_string())))?;
+        let Document { task, level, runs, skeleton, checks, scenario, .. } =
+            read(&document).map_err(|error| ExerciseError::Malformed(error.to_string()))?;
         let record = record_of(scenario, &program(&skeleton, &checks))?;
         Self { task, level, runs, skeleton, checks, record }.validated()
     }

@@ -98,5 +98,5 @@ pub(crate) fn moment(expectation: &Expectation) -> Option<SimTime> {
 }
 
 fn listed(unmet: &[Unmet]) -> String {
-    unmet.iter().map(Unmet::to_string).collect::<Vec<_>>().join("; ")
+    unmet.iter().map(|unmet| unmet.found.as_str()).collect::<Vec<_>>().join("; ")
 }

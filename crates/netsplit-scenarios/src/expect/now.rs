@@ -4,7 +4,8 @@ use netsplit_checkers::history::Key;
 use netsplit_checkers::history::Value as Stored;
 use netsplit_checkers::lost::{self, Count, Finals};
 use netsplit_checkers::search::{self, Budget};
-use netsplit_sim::history::{OpRow, Outcome};
+use netsplit_sim::describe::shown_value;
+use netsplit_sim::history::{OpRow, Outcome, Value};
 use netsplit_sim::id::NodeId;
 use netsplit_sim::run::Run;
 use netsplit_sim::time::SimDuration;
@@ -97,9 +98,22 @@ fn missing_outcome(run: &dyn Run, client: NodeId, n: u32, expected: &ExpectedOut
     let row = run.history().iter().filter(|row| row.client == client).nth(n as usize - 1);
     let Some(row) = row else { return Some("no such operation".to_owned()) };
     (!is_outcome(run, row, expected)).then(|| match row.returned_by(run.step()) {
-        Some((moment, outcome)) => format!("{outcome:?} at {}", moment.time),
+        Some((moment, outcome)) => format!("{} at {}", in_words(&outcome), moment.time),
         None => "no answer".to_owned(),
     })
+}
+
+fn in_words(outcome: &Outcome) -> String {
+    match outcome {
+        Outcome::Ok(Value::Absent) => "an answer without a value".to_owned(),
+        Outcome::Ok(value) => format!("the answer {}", shown_value(*value)),
+        Outcome::Many(numbers) => {
+            let values = Vec::from_iter(numbers.iter().map(|number| shown_value(Value::Number(*number))));
+            format!("the answer {{{}}}", values.join(", "))
+        }
+        Outcome::Fail => "a refusal".to_owned(),
+        Outcome::Info => "a timeout".to_owned(),
+    }
 }
 
 pub(super) fn is_outcome(run: &dyn Run, row: &OpRow, expected: &ExpectedOutcome) -> bool {

@@ -4,4 +4,6 @@
 pub mod crash_while_sending;
 pub mod profile;
 #[doc(hidden)]
+pub mod types;
+#[doc(hidden)]
 pub mod whole_faults;

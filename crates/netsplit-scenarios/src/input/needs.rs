@@ -8,9 +8,10 @@ use netsplit_protocols::script::LAZY_CLASSICS;
 use netsplit_words::Language;
 use serde_json::Value;
 
+use crate::document::json;
 use crate::link::codec;
 use crate::link::fragment::{Fragment, Source, parse_fragment};
-use crate::{gallery, lesson, open, registry};
+use crate::{gallery, lesson, registry};
 
 /// The lazily loaded part of each protocol, and that of the classics.
 pub fn parts() -> impl Iterator<Item = &'static dyn AnyPart> {
@@ -88,7 +89,7 @@ fn protocol_of_item(path: &str) -> Option<Named> {
 /// A document that names no protocol uses the default one, which is always loaded. An exercise names it in its
 /// scenario.
 fn protocol_in(document: &str) -> Option<Named> {
-    let document = open::parse(document).ok()?;
+    let document = json::parse(document).ok()?;
     let scenario = document.get("scenario").unwrap_or(&document);
     let text = |value: &Value| value.as_str().map(str::to_owned);
     Some(Named { protocol: text(&scenario["protocol"])?, code: text(&scenario["params"]["code"]) })

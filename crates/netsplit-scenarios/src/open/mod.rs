@@ -1,5 +1,6 @@
 //! From text to a record, and from a record to a live run.
 
+mod names;
 pub(crate) mod param_times;
 mod validate;
 
@@ -17,6 +18,7 @@ use self::validate::bad_setting;
 use crate::document::defaults::Defaults;
 use crate::document::error::OpenError;
 use crate::document::expectation::Expectation;
+use crate::document::json::parse;
 use crate::document::run_record::{Entry, RunRecord};
 use crate::document::versions::{self, ENGINE, SCHEMA};
 use crate::document::written_form::read_part;
@@ -119,8 +121,10 @@ impl RunRecord {
         versions::upgrade(&document)?;
         validate::derive_participants(&mut document)?;
         Defaults::frozen().fill(&mut document);
+        let names = names::take(&mut document);
         let mut record = read_record(&document)?;
         resolve_param_times(&mut record.scenario);
+        names::resolve(&names, &mut record)?;
         validate::validate(&record)?;
         Ok(record)
     }
@@ -180,32 +184,4 @@ fn of_a_scenario(error: OpenError) -> OpenError {
         }
         error => error,
     }
-}
-
-pub(crate) fn parse(text: &str) -> Result<Value, OpenError> {
-    if text.len() > limits::DOCUMENT_BYTES {
-        return Err(OpenError::TooLarge(limits::DOCUMENT_BYTES));
-    }
-    if depth(text) > limits::DEPTH {
-        return Err(OpenError::TooDeep(limits::DEPTH));
-    }
-    serde_json::from_str(text)
-        .map_err(|error| OpenError::NotJson { line: error.line(), column: error.column() })
-}
-
-/// The maximum bracket nesting depth of `text`, ignoring brackets inside strings.
-fn depth(text: &str) -> usize {
-    let (mut depth, mut deepest, mut quoted, mut escaped) = (0_usize, 0, false, false);
-    for byte in text.bytes() {
-        match byte {
-            _ if escaped => escaped = false,
-            b'\\' if quoted => escaped = true,
-            b'"' => quoted = !quoted,
-            b'[' | b'{' if !quoted => depth += 1,
-            b']' | b'}' if !quoted => depth = depth.saturating_sub(1),
-            _ => {}
-        }
-        deepest = deepest.max(depth);
-    }
-    deepest
 }

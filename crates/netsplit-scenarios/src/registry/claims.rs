@@ -18,12 +18,17 @@ pub(crate) struct Claims {
     pub(crate) variant: fn(&Scenario) -> String,
     /// What it tolerates with a record's parameters.
     pub(crate) tolerance: Tolerates,
+    /// Its parameters and flaws that have an effect only together with others.
+    pub(crate) requirements: &'static [Requirement],
 }
+
+/// Parameters and flaws, separated by spaces; another parameter; and the value that it must have.
+pub(crate) type Requirement = (&'static str, &'static str, &'static str);
 
 impl Claims {
     /// For a protocol without variants.
     pub(super) const fn new(promises: &'static [Promise], tolerance: Tolerates) -> Self {
-        Self { promises, variant: |scenario| scenario.protocol.clone(), tolerance }
+        Self { promises, variant: |scenario| scenario.protocol.clone(), tolerance, requirements: &[] }
     }
 }
 

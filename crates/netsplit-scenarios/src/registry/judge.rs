@@ -77,6 +77,15 @@ pub fn shown_claim(scenario: &Scenario) -> Option<Consistency> {
     named().or_else(|| headline(scenario))
 }
 
+/// The operations that a run's protocol supports with the scenario's parameters.
+#[doc(hidden)]
+pub fn supported(run: &dyn Run, scenario: &Scenario) -> Vec<Function> {
+    let model = model(scenario);
+    let request = |function| request(&history::Operation { function, ..history::Operation::read(0) });
+    let offered = run.about().functions.iter().copied();
+    offered.filter(|function| model.is_none_or(|model| model.has(&request(*function)))).collect()
+}
+
 /// The keys whose values differ between the replicas responsible for them.
 pub fn differing(replicas: &Replicas) -> Vec<u32> {
     let differs = |held: &BTreeMap<NodeId, Vec<i64>>| {

@@ -1,5 +1,7 @@
 //! The registry of protocols, one line each. The module of the same name says what the protocol claims.
 
+#[doc(hidden)]
+pub mod blind_spots;
 mod claims;
 mod gossip;
 pub mod judge;

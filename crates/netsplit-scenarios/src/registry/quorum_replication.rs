@@ -9,14 +9,15 @@ use netsplit_sim::describe::{ParamValue, Settings};
 use netsplit_sim::intervention::Intervention;
 use netsplit_words::word;
 
-use super::claims::{Claims, choice};
+use super::claims::{Claims, Requirement, choice};
 use super::judge;
 use super::promises::{Promise, liveness, safety};
 use super::tolerance::FaultType::PowerLoss;
 use super::tolerance::Tolerance;
 use crate::document::run_record::RunRecord;
 
-pub(super) const CLAIMS: Claims = Claims::new(PROMISES, |record| Ok(tolerance(record)));
+pub(super) const CLAIMS: Claims =
+    Claims { requirements: REQUIREMENTS, ..Claims::new(PROMISES, |record| Ok(tolerance(record))) };
 
 /// Reads are regular if every read quorum meets every write quorum, on a ring that no server joins or leaves.
 fn tolerance(record: &RunRecord) -> Tolerance {
@@ -36,6 +37,13 @@ fn tolerance(record: &RunRecord) -> Tolerance {
 pub(super) fn model(settings: &Settings) -> Model {
     if settings.choice("reconciliation") == "siblings" { Model::Siblings } else { Model::Register }
 }
+
+const REQUIREMENTS: &[Requirement] = &[
+    ("hinted_handoff hints-dropped", "quorum", "sloppy"),
+    ("anti_entropy_interval", "anti_entropy", "true"),
+    ("blind-repair", "read_repair", "true"),
+    ("ack-before-durable", "sync_writes", "true"),
+];
 
 #[rustfmt::skip]
 const PROMISES: &[Promise] = &[

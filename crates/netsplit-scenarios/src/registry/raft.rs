@@ -5,19 +5,22 @@ use netsplit_sim::conditions::system_model::Failures::CrashRecovery;
 use netsplit_sim::conditions::system_model::Timing::{Asynchronous, PartiallySynchronous};
 use netsplit_words::word;
 
-use super::claims::{Claims, choice, linearizable};
+use super::claims::{Claims, Requirement, choice, linearizable};
 use super::promises::{Promise, liveness, safety};
 use super::tolerance::FaultType::Timer;
 use super::tolerance::Tolerance;
 use crate::document::run_record::RunRecord;
 
-pub(super) const CLAIMS: Claims = Claims::new(PROMISES, |record| Ok(tolerance(record)));
+pub(super) const CLAIMS: Claims =
+    Claims { requirements: REQUIREMENTS, ..Claims::new(PROMISES, |record| Ok(tolerance(record))) };
 
 /// Local reads can be stale, and a lease relies on timers.
 fn tolerance(record: &RunRecord) -> Tolerance {
     let read_mode = choice(&record.scenario, "read_mode");
     linearizable(record, read_mode != "local").without(Timer, read_mode == "lease")
 }
+
+const REQUIREMENTS: &[Requirement] = &[("clock_drift_bound", "read_mode", "lease")];
 
 #[rustfmt::skip]
 const PROMISES: &[Promise] = &[

@@ -7,13 +7,14 @@ use netsplit_sim::conditions::system_model::Timing::{Asynchronous, PartiallySync
 use netsplit_sim::describe::Settings;
 use netsplit_words::word;
 
-use super::claims::{Claims, choice, linearizable};
+use super::claims::{Claims, Requirement, choice, linearizable};
 use super::promises::{Promise, liveness, safety};
 
 pub(super) const CLAIMS: Claims = Claims {
     promises: PROMISES,
     variant: |scenario| format!("register/{}", choice(scenario, "design")),
     tolerance: |record| Ok(linearizable(record, matches!(choice(&record.scenario, "design"), "cp" | "ca"))),
+    requirements: REQUIREMENTS,
 };
 
 /// The model of a replicated register. Only a primary supports compare-and-set, only merged data types
@@ -29,6 +30,15 @@ pub(super) fn model(settings: &Settings) -> Model {
         _ => Model::Register,
     }
 }
+
+const REQUIREMENTS: &[Requirement] = &[
+    ("read-without-write-back tag-without-client timeout-is-failure", "design", "cp"),
+    ("reconcile data_type anti_entropy_interval merge-by-sum", "design", "ap"),
+    ("data_type merge-by-sum", "reconcile", "crdt"),
+    ("merge-by-sum", "data_type", "counter"),
+    ("failover failover_timeout heartbeat_interval", "design", "ca"),
+    ("failover_timeout heartbeat_interval", "failover", "true"),
+];
 
 #[rustfmt::skip]
 const PROMISES: &[Promise] = &[

@@ -19,7 +19,8 @@ use crate::document::expectation::Claim;
 use crate::document::run_record::RunRecord;
 use crate::registry::source;
 
-pub(super) const CLAIMS: Claims = Claims { promises: PROMISES, variant: classic, tolerance };
+pub(super) const CLAIMS: Claims =
+    Claims { promises: PROMISES, variant: classic, tolerance, requirements: &[] };
 
 pub(super) const TEXTS: Texts = Texts {
     text_of: script::text_of,

@@ -1,0 +1,53 @@
+//! JSON as people type it: with comments, trailing commas, and a `$schema` for their editor.
+
+use serde_json::Value;
+
+use super::error::OpenError;
+use super::limits;
+
+/// Parses a document within its limits.
+pub fn parse(text: &str) -> Result<Value, OpenError> {
+    if text.len() > limits::DOCUMENT_BYTES {
+        return Err(OpenError::TooLarge(limits::DOCUMENT_BYTES));
+    }
+    let text = strict(text);
+    if depth(&text) > limits::DEPTH {
+        return Err(OpenError::TooDeep(limits::DEPTH));
+    }
+    let mut document: Value = serde_json::from_str(&text)
+        .map_err(|error| OpenError::NotJson { line: error.line(), column: error.column() })?;
+    if let Some(fields) = document.as_object_mut() {
+        fields.remove("$schema");
+    }
+    Ok(document)
+}
+
+/// Replaces comments and trailing commas with spaces. Everything else keeps its line and column.
+pub fn strict(text: &str) -> String {
+    let mut bytes = text.as_bytes().to_vec();
+    if json_strip_comments::strip_slice(&mut bytes).is_err() {
+        // The text has a stray slash, which the parser will report.
+        return text.to_owned();
+    }
+    for (at, _) in text.match_indices('\n') {
+        bytes[at] = b'\n';
+    }
+    String::from_utf8_lossy(&bytes).into_owned()
+}
+
+/// The maximum bracket nesting depth of `text`, ignoring brackets inside strings.
+fn depth(text: &str) -> usize {
+    let (mut depth, mut deepest, mut quoted, mut escaped) = (0_usize, 0, false, false);
+    for byte in text.bytes() {
+        match byte {
+            _ if escaped => escaped = false,
+            b'\\' if quoted => escaped = true,
+            b'"' => quoted = !quoted,
+            b'[' | b'{' if !quoted => depth += 1,
+            b']' | b'}' if !quoted => depth = depth.saturating_sub(1),
+            _ => {}
+        }
+        deepest = deepest.max(depth);
+    }
+    deepest
+}

@@ -1,0 +1,80 @@
+//! Settings and entries that cannot have an effect, whatever happens in the run.
+
+use netsplit_sim::describe::ParamValue;
+use netsplit_sim::workload::Workload;
+use netsplit_words::say;
+use serde_json::Value;
+
+use crate::document::Scenario;
+use crate::document::run_record::RunRecord;
+use crate::registry;
+
+/// Parameters and flaws whose requirements are not met. `written` has the parameters that the file names.
+pub(super) fn settings(written: &Value, scenario: &Scenario) -> Vec<String> {
+    let Some((about, claims)) = registry::about(&scenario.protocol).zip(registry::claims(&scenario.protocol))
+    else {
+        return Vec::new();
+    };
+    // A saved file names every parameter, so there only a changed value shows an intention.
+    let is_saved = about.params.iter().all(|param| written.get(param.name).is_some());
+    let chosen = about.params.iter().filter(|param| {
+        written.get(param.name).is_some()
+            && !(is_saved && scenario.params.get(param.name) == Some(&param.kind.default()))
+    });
+    let has = |param: &str, value: &str| {
+        let mut all = scenario.rollouts.iter().map(|rollout| &rollout.params).chain([&scenario.params]);
+        all.any(|params| match params.get(param) {
+            Some(ParamValue::Name(name)) => name == value,
+            Some(ParamValue::Switch(on)) => on.to_string() == value,
+            _ => false,
+        })
+    };
+    let warning = |name: &str| {
+        let mut own = claims.requirements.iter().filter(|(names, ..)| names.split(' ').any(|it| it == name));
+        let (_, param, value) = own.find(|(_, param, value)| !has(param, value))?;
+        Some(say!("{name} has no effect unless {param} is {value}.", name, param, value))
+    };
+    chosen
+        .map(|param| param.name)
+        .chain(scenario.flaws.iter().map(String::as_str))
+        .filter_map(warning)
+        .collect()
+}
+
+/// Reordering that lacks one of its two settings.
+pub(super) fn links(scenario: &Scenario) -> Option<String> {
+    let mut links = scenario.network.links.iter().map(|(_, link)| link).chain([&scenario.network.link]);
+    let is_half = links.any(|link| (link.reorder_ppm == 0) != (link.reorder_by.0 == 0));
+    is_half
+        .then(|| say!("A link's reorder and reorder_by have an effect only if both are above 0.").to_owned())
+}
+
+/// What would begin after the run has ended.
+pub(super) fn after_the_end(record: &RunRecord) -> Vec<String> {
+    let (extension, until) = (record.scenario.extension(), record.scenario.until);
+    let workloads = record.scenario.clients.iter().map(|client| match &client.workload {
+        Workload::Script(operations) => operations.iter().map(|(at, _)| *at).max().unwrap_or_default(),
+        Workload::Open { start, .. } | Workload::Closed { start, .. } | Workload::Pairs { start, .. } => {
+            *start
+        }
+    });
+    let lists: [(&str, Vec<_>); 4] = [
+        ("script", record.script.iter().map(|entry| entry.at).collect()),
+        ("faults", extension.faults.iter().map(|rule| rule.at).collect()),
+        ("load", extension.load.iter().map(|users| users.start).collect()),
+        ("clients", workloads.collect()),
+    ];
+    let mut warnings = Vec::new();
+    for (list, times) in lists {
+        for (index, at) in times.into_iter().enumerate().filter(|(_, at)| *at > until) {
+            let place = format!("{list}[{index}]");
+            warnings.push(say!(
+                "{place} would act at {at}, but the run ends at {until}; raise `until`.",
+                place,
+                at,
+                until
+            ));
+        }
+    }
+    warnings
+}

@@ -1,0 +1,39 @@
+//! What is doubtful in a file that opens: its author probably meant something else.
+
+mod inert;
+mod repeated_keys;
+mod times;
+
+use netsplit_words::say;
+
+use crate::document::json;
+use crate::document::run_record::RunRecord;
+
+/// Further warnings are only counted.
+const MOST: usize = 10;
+
+/// The warnings about the JSON of a scenario, a map or an exercise, given the record that was read from it.
+pub fn of_file(text: &str, record: &RunRecord) -> Vec<String> {
+    let (Ok(document), Ok(repeated)) = (json::parse(text), repeated_keys::find(&json::strict(text))) else {
+        // Such a text does not open, and the error says why.
+        return Vec::new();
+    };
+    let repeated = repeated
+        .iter()
+        .map(|place| say!("{place} is given twice, and only the last one counts; merge them.", place));
+    let mut warnings = Vec::from_iter(repeated);
+    warnings.extend(times::without_unit(&document, &record.scenario));
+    warnings.extend(inert::settings(&document["params"], &record.scenario));
+    warnings.extend(inert::links(&record.scenario));
+    warnings.extend(inert::after_the_end(record));
+    shortened(warnings)
+}
+
+/// The first warnings, and the number of the others.
+fn shortened(mut warnings: Vec<String>) -> Vec<String> {
+    if warnings.len() > MOST + 1 {
+        let count = warnings.split_off(MOST).len();
+        warnings.push(say!("There are {count} more warnings.", count));
+    }
+    warnings
+}

@@ -1,0 +1,64 @@
+//! Timers, orders and ways to tamper that a fault schedule gives by name. Only the protocol knows their numbers, and
+//! it is known only once the document has been read.
+
+use netsplit_sim::intervention::Intervention;
+use serde_json::Value;
+
+use crate::document::error::{OpenError, clip};
+use crate::document::run_record::RunRecord;
+use crate::registry;
+
+/// A name in an entry of the fault schedule.
+pub(super) struct Name {
+    entry: usize,
+    pointer: &'static str,
+    text: String,
+}
+
+/// Replaces each name with a provisional number.
+pub(super) fn take(document: &mut Value) -> Vec<Name> {
+    let mut names = Vec::new();
+    let script = document.get_mut("script").and_then(Value::as_array_mut);
+    for (entry, fields) in script.into_iter().flatten().enumerate() {
+        for pointer in ["/do/fire_timer/timer", "/do/order/order", "/do/tamper/how"] {
+            if let Some(value) = fields.pointer_mut(pointer)
+                && let Some(text) = value.as_str()
+            {
+                names.push(Name { entry, pointer, text: text.to_owned() });
+                *value = 0.into();
+            }
+        }
+    }
+    names
+}
+
+/// Puts the right numbers in their place.
+pub(super) fn resolve(names: &[Name], record: &mut RunRecord) -> Result<(), OpenError> {
+    // Validation reports why a protocol has no description.
+    let Some(about) = names.first().and_then(|_| registry::about_in(&record.scenario)) else { return Ok(()) };
+    for Name { entry, pointer, text } in names {
+        let (number, known): (_, Vec<_>) = match &mut record.script[*entry].what {
+            Intervention::FireTimer(_, timer) => {
+                (&mut timer.0, about.timers.iter().map(|it| it.name).collect())
+            }
+            Intervention::Order(_, order) => (&mut order.0, about.orders.iter().map(|it| it.name).collect()),
+            Intervention::Tamper(_, how) => (&mut how.0, about.tampers.iter().map(|it| it.name).collect()),
+            _ => continue,
+        };
+        let find = |ending| known.iter().position(|name| letters(name) == letters(text) + ending);
+        *number = find("").or_else(|| find("timer")).ok_or_else(|| OpenError::Bad {
+            place: format!("script[{entry}]{}", pointer.replace('/', ".")),
+            allowed: if known.is_empty() {
+                "a number".to_owned()
+            } else {
+                format!("one of {}", known.join(", "))
+            },
+            given: format!("“{}”", clip(text)),
+        })? as u8;
+    }
+    Ok(())
+}
+
+fn letters(name: &str) -> String {
+    name.replace([' ', '_', '-'], "").to_ascii_lowercase()
+}
