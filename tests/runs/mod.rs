@@ -2,4 +2,5 @@
 
 mod fault_rules;
 mod script_display;
+mod summaries;
 mod travel;

@@ -4,3 +4,4 @@ mod bugs;
 mod classic_bugs;
 mod find_figures;
 mod find_nothing;
+mod mutants;

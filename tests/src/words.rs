@@ -4,6 +4,7 @@ use std::collections::BTreeMap;
 use std::fs;
 use std::path::{Path, PathBuf};
 
+use netsplit_scenarios::edit::code;
 use netsplit_scenarios::gallery::course::card;
 use netsplit_scenarios::gallery::course_plan::weeks;
 use netsplit_scenarios::gallery::gallery;
@@ -71,10 +72,14 @@ fn sentences_of_texts() -> Vec<String> {
     // Links and lessons still open the earlier revisions.
     let records = items.flat_map(|item| (1..=item.revision).filter_map(|revision| item.record_at(revision)));
     let texts = records.flat_map(|record| {
-        open(&record.expect("a gallery scenario is valid")).expect("it opens").about().texts()
+        let record = record.expect("a gallery scenario is valid");
+        let source = code::text(&record.scenario).expect("it has a script");
+        let reasons = source.split("not_checked(").skip(1).filter_map(|call| call.split('"').nth(1));
+        let described = open(&record).expect("it opens").about().texts();
+        Vec::from_iter(reasons.chain(described).map(str::to_owned))
     });
-    let is_sentence = |text: &&str| text.starts_with(|first: char| first.is_uppercase() || first == '{');
-    texts.filter(is_sentence).map(str::to_owned).collect()
+    let is_sentence = |text: &String| text.starts_with(|first: char| first.is_uppercase() || first == '{');
+    texts.filter(is_sentence).collect()
 }
 
 /// Reads a language's translation files in the same way as the build.

@@ -121,6 +121,9 @@ pub struct RunArguments {
     /// Print only the digest
     #[arg(long)]
     pub digest: bool,
+    /// Print the summary as one line of JSON
+    #[arg(long, conflicts_with = "digest")]
+    pub json: bool,
     /// Write the trace as JSON lines, one event per line
     #[arg(long, value_name = "FILE")]
     pub trace: Option<PathBuf>,
@@ -146,7 +149,7 @@ Examples:
 
 Exit codes:
   0  success
-  1  a protocol property or a consistency claim about a history was violated, expected or not;
+  1  a protocol property was violated, expected or not; or `check` or `sweep` found an inconsistent history;
      or `find` found a run; or a requirement of `ask` is not met
   2  bad usage: an invalid option, link, file, history or name
   3  the run did not finish (a livelock, too many events), a search was inconclusive, or an
@@ -157,11 +160,16 @@ const RUN_HELP: &str = "\
 A link runs up to the moment it points to, and the digest is the one that the page shows there.
 Anything else runs to the end, and the scenario's expectations are checked.
 
+The summary says whether the run is right, whether it serves its clients, and what was not checked.
+The exit code depends only on properties and expectations. To fail on an inconsistent history or
+an unserved client, add an expectation, use `netsplit check`, or read --json.
+
 Examples:
   netsplit run raft/figure-8-overwritten
   netsplit run '#scenario=raft/minority-leader&step=120' --digest
   netsplit run raft/minority-leader --seed 3 --until 2.5s --mermaid diagram.mmd
   netsplit run my-protocol.rhai --nodes 5 --watch
+  netsplit run register/cp-minority --json
   netsplit run shop.mmd --until 30s
   curl -s https://example.org/scenario.json | netsplit run - --shiviz log.txt
 

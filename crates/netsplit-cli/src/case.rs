@@ -75,7 +75,7 @@ impl Case {
         };
         let model = model.or_else(|| judge::model(scenario)).unwrap_or(Model::Register);
         if let Some(row) = history.operations().iter().position(|operation| !model.has(&operation.request)) {
-            bail!("operation {row} of this run is not supported by the model {}", model.name());
+            bail!("operation {} of this run is not supported by the model {}", row + 1, model.name());
         }
         let names = Names::of_run(&history);
         let account = Account::of_run(run, Arc::new(history));

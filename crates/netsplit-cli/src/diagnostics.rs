@@ -33,6 +33,11 @@ pub(crate) fn warnings(scenario: &Scenario, err: &mut dyn Write) -> Result<()> {
     Ok(())
 }
 
+/// Writes what is doubtful in a file that has been opened.
+pub(crate) fn remarks(remarks: &[String], err: &mut dyn Write) -> Result<()> {
+    Ok(remarks.iter().try_for_each(|remark| writeln!(err, "netsplit: {}", visible(remark)))?)
+}
+
 /// Replays the run, since a long one no longer has the notes of its first events.
 fn printed(run: &dyn Run, err: &mut dyn Write) -> Result<()> {
     let (mut again, mut shown) = (run.fork(), 0);

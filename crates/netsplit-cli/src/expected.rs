@@ -9,6 +9,7 @@ use netsplit_sim::describe::shown_value;
 use netsplit_sim::run::{Run, Stopped};
 use netsplit_sim::time::SimTime;
 use netsplit_view::format;
+use serde_json::{Value, json};
 
 /// An expectation that was checked.
 pub(crate) struct Checked<'a> {
@@ -34,6 +35,10 @@ impl Checked<'_> {
     /// Whether the run is as expected.
     pub(crate) fn is_met(&self) -> bool {
         self.found.is_none()
+    }
+
+    pub(crate) fn json(&self) -> Value {
+        json!({ "expected": self.expectation, "met": self.is_met(), "found": self.found })
     }
 
     /// Formats the result: `✓ election safety holds`, or a cross followed by the actual result.

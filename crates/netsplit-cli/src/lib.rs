@@ -42,6 +42,7 @@ mod search_report;
 mod source;
 mod staleness;
 mod study_report;
+mod summary;
 mod target;
 
 use std::ffi::OsString;

@@ -9,12 +9,12 @@ use netsplit_scenarios::link::fingerprint::Departure;
 use netsplit_sim::event::Event;
 use netsplit_sim::run::Run;
 use netsplit_view::format;
-use netsplit_view::history::coverage::early_verdict;
+use netsplit_view::summary::Summary;
 use netsplit_view::text::sentence;
-use netsplit_view::text::verdict::{self, Mood};
+use serde_json::json;
 
 use crate::expected::Checked;
-use crate::part_table;
+use crate::{part_table, summary};
 
 /// Describes an event in the page's wording.
 pub(crate) fn tell(run: &dyn Run, event: &Event) -> String {
@@ -56,16 +56,27 @@ impl Report<'_> {
         self.head(out)?;
         writeln!(out)?;
         part_table::write(self.run, out)?;
-        let flaws = self.opened.record.scenario.flaws.iter().map(String::as_str);
-        let early = early_verdict(self.run, &self.opened.record.scenario);
-        for chip in verdict::chips(self.run, flaws).into_iter().chain(early) {
-            writeln!(out, "{} {}", letter(chip.mood), chip.text)?;
-            if chip.mood != Mood::Good && !chip.meaning.is_empty() {
-                writeln!(out, "  {}", chip.meaning)?;
-            }
-        }
+        summary::write(&Summary::of(self.run, &self.opened.record), out)?;
         self.expectations(out)?;
         self.warnings(out)
+    }
+
+    /// Writes the report as one line of JSON.
+    pub(crate) fn json(&self, out: &mut dyn Write) -> io::Result<()> {
+        let (record, run) = (&self.opened.record, self.run);
+        let summary = Summary::of(run, record);
+        let report = json!({
+            "seed": record.scenario.seed.to_string(),
+            "time": run.now().0,
+            "step": run.step().0,
+            "digest": run.digest().to_string(),
+            "correctness": summary::answer(&summary.correctness),
+            "availability": summary.availability.as_ref().map(summary::answer),
+            "requests": summary::requests(summary.requests),
+            "caveats": Vec::from_iter(summary.caveats.iter().flat_map(|it| &it.findings).map(summary::finding)),
+            "expectations": Vec::from_iter(self.checked.iter().map(Checked::json)),
+        });
+        writeln!(out, "{report}")
     }
 
     fn head(&self, out: &mut dyn Write) -> io::Result<()> {
@@ -87,13 +98,15 @@ impl Report<'_> {
         let unmet = self.checked.iter().filter(|checked| !checked.is_met()).count();
         match (self.checked.len(), unmet) {
             (0, _) => return Ok(()),
+            (1, 0) => writeln!(out, "\nThe expectation of this scenario is met:")?,
+            (1, _) => writeln!(out, "\nThe expectation of this scenario is not met:")?,
             (all, 0) => writeln!(out, "\nAll {all} expectations of this scenario are met:")?,
             (all, _) => writeln!(out, "\n{unmet} of {all} expectations of this scenario are not met:")?,
         }
         self.checked.iter().try_for_each(|checked| writeln!(out, "  {}", checked.line()))
     }
 
-    fn warnings(&self, out: &mut dyn Write) -> io::Result<()> {
+    pub(crate) fn warnings(&self, out: &mut dyn Write) -> io::Result<()> {
         if let Some(badge) = self.opened.badge {
             writeln!(out, "\n! {}", badge.sentence())?;
         }
@@ -109,14 +122,5 @@ impl Report<'_> {
             )?;
         }
         Ok(())
-    }
-}
-
-fn letter(mood: Mood) -> char {
-    match mood {
-        Mood::Good => '✓',
-        Mood::Bad => '✗',
-        Mood::Waiting => '…',
-        Mood::Note => '!',
     }
 }

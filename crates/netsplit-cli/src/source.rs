@@ -11,7 +11,7 @@ use netsplit_formats::{service_map, trace};
 use netsplit_scenarios::document::limits;
 use netsplit_scenarios::edit::code;
 use netsplit_scenarios::input::links_in_text::first_link;
-use netsplit_scenarios::input::text;
+use netsplit_scenarios::input::{text, warnings};
 use netsplit_scenarios::link::fragment::{Fragment, Source, parse_fragment};
 use netsplit_scenarios::link::{self, Opened};
 
@@ -92,9 +92,7 @@ fn document(text: &str, err: &mut dyn Write) -> Result<Opened> {
         Content::Flowchart | Content::Map => {
             let (record, remarks) = service_map::read(text)
                 .map_err(|problem| anyhow!(diagnostics::visible(&problem.to_string())))?;
-            remarks
-                .iter()
-                .try_for_each(|remark| writeln!(err, "netsplit: {}", diagnostics::visible(remark)))?;
+            diagnostics::remarks(&remarks, err)?;
             return Ok(link::load_text(&Fragment::default(), &record.to_json())?);
         }
         Content::Trace => {
@@ -108,7 +106,9 @@ fn document(text: &str, err: &mut dyn Write) -> Result<Opened> {
             }
         }
     }
-    Ok(link::load_text(&Fragment::default(), text)?)
+    let opened = link::load_text(&Fragment::default(), text)?;
+    diagnostics::remarks(&warnings::of_file(text, &opened.record), err)?;
+    Ok(opened)
 }
 
 /// Opens a link or a gallery name.

@@ -13,6 +13,7 @@
 //! | [`causality`] | causal cones, the story of a failure, and where two runs diverge |
 //! | [`timeline`] | marks, and faults as bands |
 //! | [`history`] | the client history as intervals |
+//! | [`summary`] | whether a run is right, whether it serves, and what was not checked |
 //! | [`metrics`] | charts, distributions, sweeps and answers |
 //! | [`drawing`] | the shapes that the page and exported images share |
 //! | [`spacetime`] | the space-time diagram |
@@ -35,6 +36,7 @@ pub mod panels;
 pub mod picture;
 pub mod spacetime;
 pub mod stage;
+pub mod summary;
 pub mod svg;
 pub mod text;
 pub mod timeline;

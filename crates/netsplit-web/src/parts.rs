@@ -7,6 +7,7 @@
 //! shared by several splits gets a file for each combination of them.
 
 use netsplit_parts::{AnyPart, LazyPart, Missing, lazy};
+use netsplit_scenarios::document::run_record::RunRecord;
 use netsplit_scenarios::input::needs;
 use netsplit_scenarios::lesson::content::LessonPlace;
 use netsplit_scenarios::link::Position;
@@ -15,7 +16,8 @@ use netsplit_sim::run::Run;
 use netsplit_view::picture::{Options, Subject, What};
 use netsplit_view::stage::display::DISPLAYS;
 use netsplit_view::stage::graph::GRAPHS;
-use netsplit_view::text::verdict::Chip;
+use netsplit_view::summary::{self, Summary};
+use netsplit_view::text::outcome::Outcome;
 use yew::Html;
 use yew::html::Scope;
 
@@ -32,7 +34,7 @@ use crate::state::model::ui::history_view::HistoryViewChange;
 use crate::state::model::{CompareWith, Effects, Model};
 use crate::state::msg::{Dialog, Msg, Origin};
 use crate::state::own_protocols;
-use crate::state::stage_contract::AppHandle;
+use crate::state::stage_contract::{AppHandle, Side};
 use crate::transport::{self, Drag, TransportProps};
 use crate::{dialog, files, stage};
 
@@ -78,10 +80,12 @@ parts! {
         why: Panel = panel::why::why,
     }
 
-    /// Verdicts on client histories, and on the goals and predictions of a lesson.
+    /// The summary of a run, and the verdicts on the goals and predictions of a lesson.
     CHECKERS: Checkers = checkers in dialogs {
         search: fn(&mut Model, bool, GoesOn<'_>) -> bool = Model::search,
-        claims: fn(&LiveResults, &dyn Run) -> Vec<Chip> = LiveResults::claims,
+        summary: fn(&LiveResults, &dyn Run, &RunRecord) -> Summary = LiveResults::summary,
+        outcome: fn(&dyn Run, &RunRecord) -> Outcome = summary::outcome,
+        verdicts: fn(&Summary, &AppHandle, Side, Html) -> Html = stage::verdicts::verdicts,
         learn: fn(&mut Model, GoesOn<'_>) -> bool = Model::learn,
         missing: fn(&Goals, usize) -> Vec<String> = Goals::missing,
     }

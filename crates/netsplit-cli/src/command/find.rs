@@ -11,6 +11,7 @@ use netsplit_scenarios::link::fingerprint::Fingerprint;
 use netsplit_scenarios::link::{self, Position};
 use netsplit_scenarios::open::open;
 use netsplit_sim::id::Step;
+use netsplit_sim::property::CheckStatus;
 use netsplit_view::causality::story::story;
 
 use crate::arguments::FindArguments;
@@ -67,10 +68,14 @@ fn checked(arguments: &FindArguments, search: &Search, record: &RunRecord) -> Re
     if let Some(want) = arguments.want.as_deref().filter(|want| !is_default(want)) {
         return Ok(vec![want.to_owned()]);
     }
-    let about = open(record)?.about();
+    let run = open(record)?;
+    let about = run.about();
     let has_history = !record.scenario.clients.is_empty() && !about.functions.is_empty();
     let claim = search.tolerance().consistency.filter(|_| has_history);
-    let properties = about.properties.iter().map(|property| property.name.to_owned());
+    let applicable = (0..)
+        .zip(about.properties)
+        .filter(|(index, _)| run.check_status(*index) != CheckStatus::Inapplicable);
+    let properties = applicable.map(|(_, property)| property.name.to_owned());
     Ok(properties.chain(claim.map(|claim| format!("{} history", claim.name()))).collect())
 }
 

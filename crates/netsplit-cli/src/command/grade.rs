@@ -6,6 +6,7 @@ use std::path::Path;
 
 use anyhow::{Context, Result, bail};
 use netsplit_explore::grade::{Grade, grade};
+use netsplit_scenarios::document::json;
 use netsplit_scenarios::document::limits;
 use netsplit_scenarios::edit::code;
 use netsplit_scenarios::exercise::{Exercise, ExerciseError, shipped};
@@ -69,7 +70,7 @@ fn teachers_copy(what: &str) -> Result<(Exercise, String)> {
         (true, _) => read(Path::new(what))?,
         (false, document) => document.unwrap_or(what).to_owned(),
     };
-    if text.trim_start().starts_with('{') {
+    if json::strict(&text).trim_start().starts_with('{') {
         return Ok((Exercise::from_json(&text)?, String::new()));
     }
     let Some(link) = first_link(&text) else {

@@ -58,6 +58,7 @@ fn once(arguments: &RunArguments, out: &mut dyn Write, err: &mut dyn Write) -> R
             opened.record.scenario.clients.iter_mut().for_each(|client| client.home = None);
         }
     }
+    let has_expectations = !opened.record.expect.is_empty();
     let mut target = Target::settle(arguments.seed, arguments.until, &mut opened);
     let mut run = open(&opened.record)?;
     let mut progress = Progress::begin();
@@ -68,10 +69,21 @@ fn once(arguments: &RunArguments, out: &mut dyn Write, err: &mut dyn Write) -> R
     let expected = if target == Target::End { &opened.record.expect[..] } else { &[] };
     let checked = expected::check(&mut *run.fork(), &opened.record.scenario, expected)?;
     drop(progress);
+    if has_expectations && checked.is_empty() && !arguments.digest {
+        let why = match (&target, arguments.until) {
+            (_, Some(_)) => "they are about the whole run; leave out --until",
+            (Target::End, None) => "they are about the scenario's own seed; leave out --seed",
+            _ => "they are about the whole run, and the link points to a moment in it",
+        };
+        writeln!(err, "netsplit: the expectations were not checked: {why}")?;
+    }
     diagnostics::report(&opened.record.scenario, &*run, err)?;
     let report = Report { opened: &opened, run: &*run, checked: &checked, departure };
     if arguments.digest {
         report.digest(out)?;
+    } else if arguments.json {
+        report.json(out)?;
+        report.warnings(err)?;
     } else {
         report.whole(out)?;
     }

@@ -24,5 +24,7 @@ mod running;
 mod saved;
 mod shell;
 mod solving;
+mod summing_up;
+mod typed_files;
 mod varying;
 mod writing;

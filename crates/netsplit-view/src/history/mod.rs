@@ -18,6 +18,7 @@
 pub mod account;
 pub mod bands;
 pub mod bars;
+pub(crate) mod checked;
 pub mod claims;
 #[doc(hidden)]
 pub mod coverage;

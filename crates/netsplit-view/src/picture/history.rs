@@ -1,6 +1,7 @@
 //! The client history as a standalone image: the verdict, then the operations as intervals with their proof.
 
 use netsplit_checkers::history::Time;
+use netsplit_checkers::search::Budget;
 use netsplit_checkers::verdict::Consistency;
 use netsplit_words::say;
 
@@ -14,10 +15,10 @@ use crate::history::{self, HistoryPicture, Look};
 use crate::stage::layout::StageSize;
 use crate::svg::element::element;
 
-use super::judged::CheckedHistory;
 use super::markup::{Anchor, Markup, Tag, rect, text};
 use super::written::Writer;
 use super::{Options, Role, Subject, Theme};
+use crate::history::checked::CheckedHistory;
 use crate::svg::measure::Weight;
 
 /// Space for the process names on the left.
@@ -39,7 +40,7 @@ pub(super) struct Drawn {
 impl Drawn {
     /// Checks and lays out the client history up to the cursor.
     pub(super) fn of(subject: &Subject<'_>, options: &Options) -> Self {
-        let Some(judged) = CheckedHistory::of(subject) else {
+        let Some(judged) = CheckedHistory::of(subject.run, &subject.record.scenario, Budget::USUAL) else {
             let says = say!("There is no history to check.").to_owned();
             return Self { says, broken: false, picture: HistoryPicture::default() };
         };

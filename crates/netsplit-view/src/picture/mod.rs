@@ -28,7 +28,6 @@
 pub mod caption;
 mod diagram;
 mod history;
-mod judged;
 mod legend;
 pub mod markup;
 mod metrics;

@@ -36,7 +36,7 @@ fn broken(run: &dyn Run) -> Option<String> {
 
 /// The servers that believe they hold a leading role. `None` if no server ever had one, because having no
 /// leader is then normal.
-fn in_charge(run: &dyn Run) -> Option<String> {
+pub(crate) fn in_charge(run: &dyn Run) -> Option<String> {
     let leads =
         |role: &u16| run.about().roles.get(usize::from(*role)).is_some_and(|role| role.tone == Tone::Lead);
     let ever = |id| run.roles(id).iter().any(|(_, role)| leads(role));

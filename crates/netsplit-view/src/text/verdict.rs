@@ -57,7 +57,13 @@ pub fn chips_with<'a>(
     let counted = !judged.is_empty();
     chips.extend(judged);
     chips.extend(operations(run, counted));
-    chips.extend(modified(run, flaws));
+    chips.extend(caveats(run, flaws));
+    chips
+}
+
+/// The flaws, and the assumptions that faults have broken.
+pub(crate) fn caveats<'a>(run: &dyn Run, flaws: impl IntoIterator<Item = &'a str>) -> Vec<Chip> {
+    let mut chips = Vec::from_iter(modified(run, flaws));
     chips.extend(assumptions(run));
     chips.extend(outside_model(run));
     chips

@@ -25,10 +25,10 @@ mod region_label;
 pub mod root;
 pub mod shown;
 pub mod tool_bar;
+pub mod verdicts;
 pub mod wall_label;
 pub mod words;
 
 pub use self::forms::partition::{EditedWall, PartitionDialog};
 pub use palette::Palette;
 pub use root::Stage;
-pub use words::{About, claim, claimed};

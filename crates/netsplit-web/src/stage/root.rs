@@ -25,11 +25,11 @@ use super::input::{keys, tool_click};
 use super::look::look;
 use super::shown::StageSnapshot;
 use super::tool_bar::{self, ToolBarProps};
-use super::words::{About, claimed, head, legend};
+use super::words::{head, legend};
 use super::{dom, invitation, overlay, region_label};
 use crate::browser::loading::{need, when_possible};
 use crate::browser::size::use_size;
-use crate::parts::CONTROLS;
+use crate::parts::{CHECKERS, CONTROLS};
 use crate::state::msg::{Msg, Tool};
 use crate::state::options::Lock;
 use crate::state::stage_contract::{Redraw, StageProps};
@@ -139,10 +139,14 @@ fn stage(props: &StageProps, layers: &Layers<'_>, is_measured: bool, canvas: Nod
     // A crowd of servers is drawn like the members of a card.
     let is_small = shown.graph.is_some() || shown.scene.layout.sizes(shown.scene.size).is_tight();
     let doubt = if props.embedded { Html::default() } else { find_a_run(&props.app, "verdict-doubt") };
+    let verdicts = shown
+        .summary
+        .as_ref()
+        .and_then(|summary| Some((CHECKERS.get().ok()?.verdicts)(summary, &props.app, props.side, doubt)));
     html! {
         <div ref={controller.root.clone()} class={classes!("stage", shown.dim.blind.then_some("is-blind"))} data-tool={tool_name(props.tool)} onkeydown={on_key(controller)}
             onfocusin={on_focus(controller)} oncontextmenu={on_menu(controller)}>
-            { head(shown.headline.as_ref(), shown.papers, &shown.chips, &on_claim(controller), doubt) }
+            { head(shown.headline.as_ref(), shown.papers, verdicts) }
             <svg class={classes!("stage-svg", is_small.then_some("has-graph"))} role="group" aria-label={label}>
                 <rect class="stage-ground" width="100%" height="100%" />
                 { if is_measured { layers.draw() } else { Html::default() } }
@@ -195,11 +199,6 @@ const fn tool_name(tool: Tool) -> &'static str {
         Tool::Slow | Tool::Lose => "link",
         Tool::Crash | Tool::Pause | Tool::Request => "node",
     }
-}
-
-fn on_claim(controller: &StageController) -> Callback<About> {
-    let controller = controller.clone();
-    Callback::from(move |about: About| controller.send(claimed(about)))
 }
 
 fn on_key(controller: &StageController) -> Callback<KeyboardEvent> {

@@ -17,8 +17,8 @@ use netsplit_view::stage::node_picture::{StorePicture, TimerArc};
 use netsplit_view::stage::scene::Scene;
 use netsplit_view::stage::wall_lines::WallLines;
 use netsplit_view::stage::{self, LegendItem, LegendKind, StagePicture, display, wall_form};
+use netsplit_view::summary::Summary;
 use netsplit_view::text::sentence::{self, Headline};
-use netsplit_view::text::verdict::{self, Chip};
 
 use super::draw::dim::Dim;
 use super::draw::flight_stops::FlightStop;
@@ -46,8 +46,8 @@ pub struct StageSnapshot {
     pub headline: Option<Headline>,
     /// The papers that the headline may cite.
     pub papers: &'static [Paper],
-    /// The verdict chips.
-    pub chips: Vec<Chip>,
+    /// The summary, unless it is shown above the stage because there are two.
+    pub summary: Option<Rc<Summary>>,
     /// Roles and kinds of messages.
     pub legend: Vec<LegendItem>,
     /// The focusable messages; empty while the run plays.
@@ -80,9 +80,6 @@ impl StageSnapshot {
         }
         let picture = stage::stage(run, &scene);
         roles.extend(picture.nodes.iter().map(|node| node.role.name));
-        let flaws = session.scenario().flaws.iter().map(String::as_str);
-        let mut chips = verdict::chips_with(run, flaws, model.judged(side));
-        chips.iter_mut().for_each(|chip| graph::rename(run, &mut chip.text));
         let selected = match model.ui().selection {
             Some(Selection::Node(id)) if !id.is_client() => Some(id),
             _ => None,
@@ -99,7 +96,7 @@ impl StageSnapshot {
             display: display::drawing(run, &scene, board, selected),
             headline: sentence::headline(run),
             papers: run.papers(),
-            chips,
+            summary: model.sides().versus().is_none().then(|| model.summary(side)).flatten().map(Rc::new),
             legend: seen(stage::legend(run.about()), run, roles),
             flights: motion.map_or_else(Vec::new, |motion| flights(run, &scene, board, motion)),
             untouched: run.script().is_empty(),

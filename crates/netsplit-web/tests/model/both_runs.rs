@@ -75,7 +75,7 @@ fn lines(model: &Model) -> [usize; 2] {
 }
 
 fn verdicts(model: &Model) -> [String; 2] {
-    BOTH.map(|side| model.judged(side).first().map(|chip| chip.text.clone()).unwrap_or_default())
+    BOTH.map(|side| model.summary(side).map(|summary| summary.correctness.verdict.line()).unwrap_or_default())
 }
 
 fn notice(model: &Model) -> &str {
@@ -91,8 +91,8 @@ fn one_wall_cuts_both_and_each_has_its_verdict() {
     assert_eq!(BOTH.map(|side| model.sides().side(side).run().walls().len()), [1, 1]);
     seek(&mut model, 3_000);
     let [cp, ap] = verdicts(&model);
-    assert!(cp.starts_with("No linearizability violation so far"), "{cp}");
-    assert!(ap.starts_with("Not linearizable since"), "{ap}");
+    assert!(cp.starts_with("✓ Consistent so far"), "{cp}");
+    assert!(ap.starts_with("✗ Not consistent (never promised)"), "{ap}");
     assert!(model.ui().notices.is_empty(), "{:?}", model.ui().notices);
 }
 

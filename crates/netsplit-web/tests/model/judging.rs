@@ -7,7 +7,7 @@ use netsplit_sim::id::{NodeId, Step};
 use netsplit_sim::intervention::{CrashKind, Intervention};
 use netsplit_sim::time::SimTime;
 use netsplit_view::history::claims::{Standing, verdict};
-use netsplit_view::text::verdict::{Chip, Mood};
+use netsplit_view::summary::{Finding, Status};
 use netsplit_web::state::judging::LiveResults;
 use netsplit_web::state::model::ui::causal_filter::CausalFilter;
 use netsplit_web::state::model::ui::history_view::{HistoryViewChange, ViewportChange};
@@ -39,12 +39,13 @@ fn seek(model: &mut Model, at: SimTime) {
     settle(model);
 }
 
-fn chip(model: &Model, side: Side) -> Chip {
-    model.judged(side).into_iter().next().expect("something is claimed")
+fn consistency(model: &Model, side: Side) -> Finding {
+    let findings = model.summary(side).expect("all parts are loaded").correctness.findings;
+    findings.into_iter().find(|finding| finding.name == "linearizable").expect("it is checked")
 }
 
 fn says(model: &Model) -> String {
-    chip(model, Side::First).text
+    consistency(model, Side::First).line()
 }
 
 /// Returns a page with the cursor past the stale read, and the time of that read's response.
@@ -52,8 +53,8 @@ fn violated() -> (Model, SimTime) {
     let mut model = page(STALE);
     let until = model.session().run().until();
     seek(&mut model, until);
-    let claim = chip(&model, Side::First);
-    assert_eq!(claim.mood, Mood::Bad, "{}", claim.text);
+    let claim = consistency(&model, Side::First);
+    assert_eq!(claim.status, Status::Failed, "{}", claim.title);
     let moment = claim.moment.expect("it has a moment");
     (model, moment.time)
 }
@@ -64,14 +65,14 @@ fn the_verdict_follows_the_cursor_there_and_back() {
     let until = model.session().run().until();
     for (at, bad) in [(SimTime(0), false), (SimTime(since.0 - 1_000), false), (since, true), (until, true)] {
         seek(&mut model, at);
-        let claim = chip(&model, Side::First);
-        assert_eq!(claim.mood == Mood::Bad, bad, "at {at}: {}", claim.text);
+        let claim = consistency(&model, Side::First);
+        assert_eq!(claim.status == Status::Failed, bad, "at {at}: {}", claim.title);
     }
-    assert!(says(&model).starts_with("Not linearizable since "), "{}", says(&model));
+    assert!(says(&model).starts_with("✗ Not consistent (never promised): c"), "{}", says(&model));
     seek(&mut model, SimTime(0));
-    assert_eq!(says(&model), "Nothing to check yet");
+    assert_eq!(says(&model), "– Linearizability: no read has been answered");
     seek(&mut model, SimTime(since.0 - 1_000));
-    assert!(says(&model).starts_with("No linearizability violation so far: "), "{}", says(&model));
+    assert!(says(&model).ends_with("no read has been answered"), "{}", says(&model));
 }
 
 #[test]
@@ -100,9 +101,9 @@ fn what_was_found_in_one_branch_is_known_in_another_with_the_same_past() {
     seek(&mut model, SimTime(since.0 + 1_000));
     let what = Intervention::Crash(NodeId::server(0), CrashKind::KeepWritten);
     model.update(Msg::Intervene { what, sketch: None });
-    assert_eq!(chip(&model, Side::First).mood, Mood::Bad, "the stale read is in its past");
+    assert_eq!(consistency(&model, Side::First).status, Status::Failed, "the stale read is in its past");
     seek(&mut model, SimTime(since.0 - 1_000));
-    assert_ne!(chip(&model, Side::First).mood, Mood::Bad, "but not in the past of this moment");
+    assert_ne!(consistency(&model, Side::First).status, Status::Failed, "but not in the past of this moment");
 }
 
 #[test]
@@ -110,9 +111,9 @@ fn of_two_runs_each_has_its_own_verdict() {
     let (mut model, _) = violated();
     model.update(Msg::Compare(CompareWith::Seed(4)));
     settle(&mut model);
-    assert_eq!(chip(&model, Side::First).mood, Mood::Bad);
-    let second = chip(&model, Side::Second);
-    assert!(second.history && !second.text.is_empty());
+    assert_eq!(consistency(&model, Side::First).status, Status::Failed);
+    let second = consistency(&model, Side::Second);
+    assert!(second.is_in_history && second.status != Status::Pending);
     assert_ne!(
         model.live(Side::First).here().map(|here| here.print),
         model.live(Side::Second).here().map(|here| here.print),
@@ -202,11 +203,11 @@ const BUSY: &str = r#"{
 
 /// Plays `frames` frames at ×1. Returns, for each frame, the stage's verdict and the length of the most
 /// recently ingested history.
-fn play(model: &mut Model, frames: usize) -> Vec<(Chip, usize)> {
+fn play(model: &mut Model, frames: usize) -> Vec<(Finding, usize)> {
     let frame = |_| {
         model.tick(16.0, &|| 0.0);
         let taken_in = model.live(Side::First).here().map_or(0, |here| here.history.operations().len());
-        (chip(model, Side::First), taken_in)
+        (consistency(model, Side::First), taken_in)
     };
     (0..frames).map(frame).collect()
 }
@@ -225,12 +226,12 @@ fn a_long_history_that_plays_on_is_not_taken_in_again_and_has_the_verdict_of_the
     let mut model = playing(BUSY, SimTime::from_millis(60_000));
     let frames = play(&mut model, 2_000);
     let (first, last) = (&frames[0], &frames[frames.len() - 1]);
-    assert!(frames.iter().all(|(claim, taken_in)| claim.mood == Mood::Good && *taken_in == first.1));
+    assert!(frames.iter().all(|(claim, taken_in)| claim.status == Status::Ok && *taken_in == first.1));
     assert!(model.session().run().history().len() > first.1 + 300);
     let mut whole = LiveResults::default();
     whole.ask(model.live(Side::First).asked().to_vec());
     whole.follow(model.session().run(), false, &|| true);
-    assert_eq!(whole.claims(model.session().run())[0], last.0);
+    assert_eq!(whole.summary(model.session().run(), model.session().record()).correctness.verdict, last.0);
 }
 
 /// After a minute, a wall isolates the leader, which serves reads from its own store, together with a read-only client.
@@ -249,12 +250,12 @@ const STALE_AFTER_A_MINUTE: &str = r#"{
 fn a_violation_late_in_a_long_history_is_told_while_it_plays_and_stays() {
     let mut model = playing(STALE_AFTER_A_MINUTE, SimTime::from_millis(55_000));
     let frames = play(&mut model, 1_000);
-    assert!(frames[0].0.mood == Mood::Good && frames[0].1 > 400, "{:?}", frames[0]);
-    let since = frames.iter().position(|(claim, _)| claim.mood == Mood::Bad).expect("a read is stale");
+    assert!(frames[0].0.status == Status::Ok && frames[0].1 > 400, "{:?}", frames[0]);
+    let since = frames.iter().position(|(claim, _)| claim.status == Status::Failed).expect("a read is stale");
     assert!(frames[since..].iter().all(|frame| *frame == frames[since]), "nothing is taken in after it");
     model.update(Msg::TogglePlay);
     settle(&mut model);
-    assert_eq!(chip(&model, Side::First), frames[since].0);
+    assert_eq!(consistency(&model, Side::First), frames[since].0);
 }
 
 #[test]

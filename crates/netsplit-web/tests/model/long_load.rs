@@ -2,7 +2,7 @@
 
 use std::cell::Cell;
 
-use netsplit_view::text::verdict::Mood;
+use netsplit_view::summary::Status;
 use netsplit_web::state::model::{Model, cold_start};
 use netsplit_web::state::msg::{Choices, Msg, Panel};
 use netsplit_web::state::options::Options;
@@ -34,9 +34,9 @@ fn running_to_the_end_shows_its_progress_can_be_paused_and_ends_with_a_verdict_o
     model.update(Msg::Seek(until));
     assert!((0..100_000).any(|_| !model.tick(16.0, &clock).frames), "the cursor comes to rest");
     assert_eq!(model.session().run().now(), until);
-    let verdict = model.judged(Side::First).remove(0);
-    assert_eq!(verdict.mood, Mood::Note, "{}", verdict.text);
-    assert!(verdict.text.contains("in the first 20,000 operations"), "{}", verdict.text);
+    let verdict = model.summary(Side::First).and_then(|summary| summary.caveats).expect("it has one").verdict;
+    assert_eq!(verdict.status, Status::NotChecked, "{}", verdict.detail);
+    assert!(verdict.detail.contains("in the first 20,000 operations"), "{}", verdict.detail);
 }
 
 #[test]

@@ -1,4 +1,4 @@
-//! The text around the edge of the stage: the headline, the claims and the legend.
+//! The text around the edge of the stage: the headline, the verdicts and the legend.
 
 use netsplit_sim::describe::Paper;
 use netsplit_sim::run::Run;
@@ -6,12 +6,10 @@ use netsplit_words::say;
 
 use crate::geometry::Point;
 use crate::stage::node_picture::StorePicture;
-use crate::text::fitting::fitting;
+use crate::summary::{Finding, Status, Summary};
 use crate::text::sentence;
-use crate::text::verdict::{Chip, Mood, chips_with};
 
-use super::super::judged::CheckedHistory;
-use super::super::markup::{Anchor, Markup, circle, path, rect, text};
+use super::super::markup::{Anchor, Markup, rect, text};
 use super::super::{Role, Subject, legend};
 use super::DrawContext;
 use crate::svg::measure::{self, Weight};
@@ -25,21 +23,25 @@ pub(super) fn legend(markup: &mut Markup, ground: &DrawContext, run: &dyn Run) {
     legend::minor(markup, ground.theme, beside, cells, arcs);
 }
 
-/// Draws the headline and the claims.
+/// Draws the headline and the verdicts.
 pub(super) fn head(markup: &mut Markup, ground: &DrawContext, subject: &Subject<'_>) {
-    say(markup, ground, subject.run);
-    let flaws = subject.record.scenario.flaws.iter().map(String::as_str);
-    let mut chips = chips_with(subject.run, flaws, CheckedHistory::claims(subject));
-    chips.iter_mut().for_each(|chip| crate::stage::graph::rename(subject.run, &mut chip.text));
-    let mut top = 12.0;
-    for chip in fitting(&chips) {
-        claim(markup, ground, chip, top);
-        top += CLAIM + 6.0;
+    let summary = Summary::of(subject.run, subject.record);
+    let right = ground.board.element.width - 14.0;
+    let (mut left, mut room) = (right, right * 0.62);
+    if let Some(availability) = &summary.availability {
+        let width = card(markup, ground, &availability.verdict, left, room * 0.45) + GAP;
+        (left, room) = (left - width, room - width);
     }
+    left -= card(markup, ground, &summary.correctness.verdict, left, room);
+    if let Some(caveats) = &summary.caveats {
+        let line = text(Point::new(right, TOP + CARD + 16.0), Anchor::End).font(DETAIL, Weight::Plain);
+        let words = measure::clipped(&caveats.verdict.line(), DETAIL, Weight::Plain, right - left);
+        markup.words(line.fill(ground.theme.colour(Role::Soft)), &words);
+    }
+    say(markup, ground, subject.run, (left - 34.0).min(504.0));
 }
 
-fn say(markup: &mut Markup, ground: &DrawContext, run: &dyn Run) {
-    let room = (ground.board.element.width * 0.5).min(504.0);
+fn say(markup: &mut Markup, ground: &DrawContext, run: &dyn Run, room: f64) {
     let theme = ground.theme;
     let headline = sentence::headline(run);
     let (words, aside) = match &headline {
@@ -67,31 +69,38 @@ fn say(markup: &mut Markup, ground: &DrawContext, run: &dyn Run) {
     }
 }
 
-/// The height of a claim.
-const CLAIM: f64 = 24.0;
+/// The top and the height of a verdict's card, and the gap between two.
+const TOP: f64 = 12.0;
+const CARD: f64 = 42.0;
+const GAP: f64 = 8.0;
+/// The font sizes of its two lines.
+const TITLE: f64 = 13.5;
+const DETAIL: f64 = 12.0;
 
-fn claim(markup: &mut Markup, ground: &DrawContext, chip: &Chip, top: f64) {
-    const SIZE: f64 = 13.0;
-    let theme = ground.theme;
-    let right = ground.board.element.width - 14.0;
-    let room = (ground.board.element.width * 0.45).min(436.0);
-    let words = measure::clipped(&chip.text, SIZE, Weight::Plain, room);
-    let wide = measure::width(&words, SIZE, Weight::Plain);
-    let width = wide + 34.0;
-    let left = right - width;
-    let edge = theme.colour(if chip.mood == Mood::Bad { Role::Bad } else { Role::Line });
-    let frame = rect(Point::new(left, top), width, CLAIM).set("rx", "6");
-    markup.leaf(frame.fill(theme.colour(Role::Panel)).stroke(edge, 1.0));
-    let at = Point::new(left + 13.0, top + CLAIM / 2.0);
-    markup.leaf(
-        match chip.mood {
-            Mood::Good => circle(4.0).fill(theme.colour(Role::Ok)),
-            Mood::Bad => path("M0-5.6 5.6 0 0 5.6-5.6 0Z").fill(theme.colour(Role::Bad)),
-            Mood::Waiting => circle(3.0).line(theme.colour(Role::Soft), 2.0),
-            Mood::Note => path("M-3-3H3V3H-3Z").line(theme.colour(Role::Contend), 2.0),
-        }
-        .at(at),
-    );
-    let line = text(at + Point::new(11.0, 4.6), Anchor::Start).font(SIZE, Weight::Plain);
-    markup.words_within(line.fill(theme.colour(Role::Ink)), &words, wide);
+/// Draws a verdict that ends at `right`, and returns its width.
+fn card(markup: &mut Markup, ground: &DrawContext, verdict: &Finding, right: f64, room: f64) -> f64 {
+    const PADDING: f64 = 10.0;
+    let (ink, edge) = match verdict.status {
+        Status::Ok => (Role::OkText, Role::Line),
+        Status::Failed => (Role::BadText, Role::Bad),
+        Status::Degraded => (Role::Ink, Role::Lead),
+        _ => (Role::Soft, Role::Line),
+    };
+    let title = format!("{} {}", verdict.status.sign(), verdict.title);
+    let lines = [
+        (&title, TITLE, Weight::Strong, ink, 18.0),
+        (&verdict.detail, DETAIL, Weight::Plain, Role::Ink, 34.0),
+    ];
+    let widest =
+        lines.iter().map(|(line, size, weight, ..)| measure::width(line, *size, *weight)).fold(0.0, f64::max);
+    let inner = widest.ceil().min(room - 2.0 * PADDING);
+    let (theme, width) = (ground.theme, inner + 2.0 * PADDING);
+    let frame = rect(Point::new(right - width, TOP), width, CARD).set("rx", "8");
+    markup.leaf(frame.fill(theme.colour(Role::Panel)).stroke(theme.colour(edge), 1.0));
+    for (line, size, weight, colour, y) in lines.into_iter().filter(|(line, ..)| !line.is_empty()) {
+        let words = measure::clipped(line, size, weight, inner);
+        let tag = text(Point::new(right - width + PADDING, TOP + y), Anchor::Start).font(size, weight);
+        markup.words_within(tag.fill(theme.colour(colour)), &words, measure::width(&words, size, weight));
+    }
+    width
 }

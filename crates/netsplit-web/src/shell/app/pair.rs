@@ -3,12 +3,11 @@
 
 use netsplit_sim::run::Run;
 use netsplit_view::causality::divergence::Comparison;
-use netsplit_view::text::outcome::outcome;
-use netsplit_view::text::verdict::{Chip, Mood, chips_with};
 use netsplit_words::say;
-use yew::prelude::{Callback, Html, classes, html};
+use yew::prelude::{Html, classes, html};
 
-use crate::stage::{About, Stage, claim, claimed};
+use crate::parts::CHECKERS;
+use crate::stage::Stage;
 use crate::state::model::{Model, Versus, reach};
 use crate::state::msg::Msg;
 use crate::state::stage_contract::{AppHandle, Side, StageProps};
@@ -76,7 +75,9 @@ fn pane(model: &Model, stage: &StageProps, side: Side, name: &str) -> Html {
         Side::Second => ("second", say!("The second run: {name}", name)),
     };
     let in_hand = model.sides().in_hand() == side;
-    let verdicts = verdicts(model, side);
+    let verdicts = model.summary(side).and_then(|summary| {
+        Some((CHECKERS.get().ok()?.verdicts)(&summary, &stage.app, side, Html::default()))
+    });
     html! {
         <section class={classes!("pane", class, in_hand.then_some("in-hand"))} aria-label={title} key={class}>
             <header>
@@ -89,35 +90,11 @@ fn pane(model: &Model, stage: &StageProps, side: Side, name: &str) -> Html {
                 >
                     { name }
                 </button>
-                if verdicts.is_empty() {
-                    <span class="soft">{ outcome(model.sides().side(side).run()).text }</span>
-                } else {
-                    <ul class="pane-verdicts" aria-label={say!("Verdicts")}>
-                        { for verdicts.iter().map(|chip| claim(chip, &on_claim(&stage.app, side))) }
-                    </ul>
-                }
+                <ul class="pane-verdicts" aria-label={say!("Verdicts")}>{ verdicts }</ul>
             </header>
             <Stage ..StageProps { side, ..stage.clone() } />
         </section>
     }
-}
-
-/// The verdicts on the client history, after any other violations.
-fn verdicts(model: &Model, side: Side) -> Vec<Chip> {
-    let session = model.sides().side(side);
-    let flaws = session.scenario().flaws.iter().map(String::as_str);
-    let mut chips = chips_with(session.run(), flaws, model.judged(side));
-    chips.retain(|chip| chip.history || chip.mood == Mood::Bad);
-    chips.iter_mut().for_each(|chip| netsplit_view::stage::graph::rename(session.run(), &mut chip.text));
-    chips
-}
-
-fn on_claim(app: &AppHandle, side: Side) -> Callback<About> {
-    let app = app.clone();
-    Callback::from(move |about| {
-        app.send(Msg::TakeUp(side));
-        app.send(claimed(about));
-    })
 }
 
 /// Describes where the two runs diverge, with a button that seeks there.

@@ -3,13 +3,14 @@
 use std::sync::Arc;
 
 use netsplit_checkers::verdict::Consistency;
+use netsplit_scenarios::document::run_record::RunRecord;
 use netsplit_scenarios::registry::judge;
 use netsplit_sim::id::Step;
 use netsplit_sim::run::Run;
 use netsplit_view::history::Account;
-use netsplit_view::history::claims::{self, Standing};
+use netsplit_view::history::claims::Standing;
 use netsplit_view::history::coverage::Coverage;
-use netsplit_view::text::verdict::Chip;
+use netsplit_view::summary::{HistoryCheck, Summary};
 
 use super::fingerprint::HistoryFingerprint;
 use super::incremental::IncrementalCheck;
@@ -74,14 +75,15 @@ impl LiveResults {
         }
     }
 
-    /// The claims that the stage shows, for the first claim being checked.
-    pub fn claims(&self, run: &dyn Run) -> Vec<Chip> {
-        let Some(&what) = self.asked().first() else { return Vec::new() };
-        if let Some(counts) = self.incremental.as_ref().and_then(IncrementalCheck::counts) {
-            return claims::claims_without_violation(run, what, counts);
+    /// The run's summary, with the first claim being checked.
+    pub fn summary(&self, run: &dyn Run, record: &RunRecord) -> Summary {
+        let Some(&what) = self.asked().first() else { return Summary::with(run, record, None) };
+        if self.incremental.as_ref().and_then(IncrementalCheck::counts).is_some() {
+            return Summary::with(run, record, Some(HistoryCheck { what, search: None }));
         }
-        let claims = |account| claims::claims(run, &account, what, self.standing(run, what));
-        self.account(run).map(claims).unwrap_or_default()
+        let account = self.account(run);
+        let check = |account| HistoryCheck { what, search: Some((account, self.standing(run, what))) };
+        Summary::with(run, record, account.as_ref().map(check))
     }
 
     /// Follows the cursor, and searches while `goes_on` returns true. If `plays` is set, the result may lag

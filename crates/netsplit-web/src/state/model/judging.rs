@@ -6,7 +6,7 @@ use netsplit_checkers::verdict::Consistency;
 use netsplit_scenarios::registry::judge;
 use netsplit_sim::history::Moment;
 use netsplit_sim::id::Step;
-use netsplit_view::text::verdict::Chip;
+use netsplit_view::summary::Summary;
 use netsplit_words::say;
 
 use super::import::Import;
@@ -37,13 +37,10 @@ impl Model {
         self.import.as_ref()
     }
 
-    /// The claims that the stage shows for this side's client history; empty until the checkers are loaded.
-    pub fn judged(&self, side: Side) -> Vec<Chip> {
-        let (live, run) = (self.live(side), self.sides.side(side).run());
-        if run.topology().clients == 0 || self.sides.side(side).scenario().has_map() {
-            return Vec::new();
-        }
-        CHECKERS.get().map_or_else(|_| Vec::new(), |checkers| (checkers.claims)(live, run))
+    /// The summary of this side's run; `None` until the checkers are loaded.
+    pub fn summary(&self, side: Side) -> Option<Summary> {
+        let session = self.sides.side(side);
+        Some((CHECKERS.get().ok()?.summary)(self.live(side), session.run(), session.record()))
     }
 
     /// Searches for part of a frame. Returns whether work remains.

@@ -5,7 +5,7 @@ use netsplit_scenarios::document::error::{LinkError, OpenError};
 use netsplit_scenarios::edit::code;
 use netsplit_scenarios::exercise::is_exercise;
 use netsplit_scenarios::gallery;
-use netsplit_scenarios::input::needs;
+use netsplit_scenarios::input::{needs, warnings};
 use netsplit_scenarios::link::fingerprint::Departure;
 use netsplit_scenarios::link::fragment::{Fragment, Source, parse_fragment};
 use netsplit_scenarios::link::{self, Opened, Position};
@@ -142,6 +142,15 @@ impl Model {
     /// Opens a document at the position given by the fragment that named it. It never autoplays, because its
     /// author is untrusted.
     pub(super) fn open_document(&mut self, text: &str, fragment: &str) -> Result<Effects, Missing> {
+        let runs = self.runs;
+        let effects = self.open_json(text, fragment)?;
+        if self.runs != runs {
+            self.ui.list(warnings::of_file(text, self.sides.active.record()).join("\n"));
+        }
+        Ok(effects)
+    }
+
+    fn open_json(&mut self, text: &str, fragment: &str) -> Result<Effects, Missing> {
         let fragment = parse_fragment(fragment);
         needs::of_document(text)?;
         if is_exercise(text) {
@@ -158,13 +167,11 @@ impl Model {
     /// Opens a document that the page has made from a map. It contains no script, so it may play at once.
     pub(super) fn open_imported(&mut self, document: &str, remarks: String) -> Result<Effects, Missing> {
         let runs = self.runs;
-        let effects = self.open_document(document, "#")?;
+        let effects = self.open_json(document, "#")?;
         if self.runs == runs {
             return Ok(effects);
         }
-        if !remarks.is_empty() {
-            self.ui.notify(NoticeTone::Listed, remarks, &[]);
-        }
+        self.ui.list(remarks);
         Ok(self.begin(true, Origin::Inside))
     }
 
@@ -243,6 +250,13 @@ impl Ui {
             drawer: panels.first_like(Panel::Log),
             side: panels.first_like(Panel::Inspector),
             ..Self::default()
+        }
+    }
+
+    /// Shows the remarks about a file, one on each line.
+    fn list(&mut self, remarks: String) {
+        if !remarks.is_empty() {
+            self.notify(NoticeTone::Listed, remarks, &[]);
         }
     }
 

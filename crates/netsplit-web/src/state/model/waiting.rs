@@ -28,9 +28,8 @@ impl Ui {
 impl Model {
     /// The parts that queued messages wait for, and those needed to analyse the runs that are shown.
     pub fn awaited(&self) -> Vec<Missing> {
-        let is_judged = self.lesson.is_some() || self.sides.active.run().topology().clients > 0;
         // Load the controls first: nearly every user action waits for them.
-        let verdicts = CONTROLS.get().and(CHECKERS.get()).err().filter(|_| is_judged);
+        let verdicts = CONTROLS.get().and(CHECKERS.get()).err();
         let parting = CONTROLS.get().and(DIALOGS.get()).err().filter(|_| self.sides.versus.is_some());
         self.ui.waiting.iter().map(|(part, _)| *part).chain(verdicts).chain(parting).collect()
     }

@@ -10,10 +10,12 @@ use netsplit_sim::id::Step;
 use netsplit_sim::intervention::{BadIntervention, Intervention};
 use netsplit_sim::run::{Progress, Run, Stopped};
 use netsplit_sim::time::SimTime;
-use netsplit_view::text::outcome::{Outcome, outcome};
+use netsplit_view::text::outcome::Outcome;
+use netsplit_view::text::verdict::Mood;
 
 use super::FoundRun;
 use super::budget::{self, IDLE};
+use crate::parts::CHECKERS;
 
 /// Identifies a branch, even after it has been deleted and restored.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -114,7 +116,7 @@ impl Branch {
             Place::After(step) | Place::Within(_, step) => step < self.run.step(),
         };
         if back && self.run.step() >= self.run.known().step {
-            self.outcome = Some((self.run.step(), outcome(&*self.run)));
+            self.outcome = self.outcome_here();
         }
         match place {
             Place::At(time) => self.run.approach(time.min(self.run.until())),
@@ -222,7 +224,7 @@ impl Branch {
         let end = Place::At(known.time.max(self.furthest));
         // If the replay fails, keep the last observed outcome.
         if self.approach(end).and_then(|()| self.run_towards(end, u32::MAX)).is_ok() {
-            self.outcome = Some((self.run.step(), outcome(&*self.run)));
+            self.outcome = self.outcome_here();
         }
         self.run.limit(IDLE);
     }
@@ -231,8 +233,15 @@ impl Branch {
     pub fn outcome(&self) -> Outcome {
         match &self.outcome {
             Some((step, seen)) if *step >= self.run.known().step => seen.clone(),
-            _ => outcome(&*self.run),
+            _ => {
+                self.outcome_here().map_or(Outcome { mood: Mood::Waiting, text: String::new() }, |(_, it)| it)
+            }
         }
+    }
+
+    /// `None` until the checkers are loaded.
+    fn outcome_here(&self) -> Option<(Step, Outcome)> {
+        Some((self.run.step(), (CHECKERS.get().ok()?.outcome)(&*self.run, &self.record)))
     }
 
     /// The latest moment that has been viewed or is scheduled.

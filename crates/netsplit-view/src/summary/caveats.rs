@@ -1,0 +1,109 @@
+//! What was not checked, or had no effect: checks that gave up, broken assumptions, and ignored input.
+
+use std::collections::BTreeSet;
+
+use netsplit_scenarios::document::Scenario;
+use netsplit_scenarios::registry::judge;
+use netsplit_sim::intervention::{Intervention, NoEffect};
+use netsplit_sim::run::Run;
+use netsplit_words::say;
+
+use super::{Answer, Finding, Status};
+use crate::format;
+use crate::text::{intervention_text, verdict};
+
+/// Further entries without effect are only counted.
+const LISTED: usize = 10;
+
+/// `checks` are the findings about correctness.
+pub(super) fn answer(run: &dyn Run, scenario: &Scenario, checks: &[Finding]) -> Option<Answer> {
+    let skipped = checks.iter().filter(|check| check.status == Status::NotChecked);
+    let mut findings =
+        Vec::from_iter(skipped.map(|check| Finding {
+            title: say!("“{title}” not checked", title = check.title),
+            ..check.clone()
+        }));
+    for chip in verdict::caveats(run, scenario.flaws.iter().map(String::as_str)) {
+        findings.push(Finding {
+            moment: chip.moment,
+            ..caveat("assumption", &format::capital(&chip.text), &chip.meaning)
+        });
+    }
+    findings.extend(unsupported(run, scenario));
+    findings.extend(without_effect(run));
+    findings.extend(run.telemetry().load_stopped().map(|at| {
+        caveat(
+            "load-stopped",
+            &say!("The load stopped at {at}", at),
+            say!("it reached the limit of requests for this protocol"),
+        )
+    }));
+    let mut verdict = findings.first()?.clone();
+    if findings.len() > 1 {
+        verdict.detail = say!("and {count} more", count = findings.len() - 1);
+    }
+    Some(Answer { verdict, findings })
+}
+
+fn caveat(name: &'static str, title: &str, detail: &str) -> Finding {
+    Finding::new(name, Status::NotChecked, title, detail)
+}
+
+/// The operations that clients have asked for and the protocol does not have.
+fn unsupported(run: &dyn Run, scenario: &Scenario) -> Vec<Finding> {
+    let (supported, protocol) = (judge::supported(run, scenario), run.about().title);
+    let asked = run.history().iter().map(|row| row.operation.function);
+    let missing = BTreeSet::from_iter(asked.filter(|function| !supported.contains(function)));
+    let mut findings = Vec::from_iter(missing.into_iter().map(|function| {
+        let names = Vec::from_iter(supported.iter().map(|it| format::function(*it).to_owned()));
+        let detail = if names.is_empty() {
+            say!("{protocol} takes no requests", protocol)
+        } else {
+            say!(
+                "with these settings, {protocol} has {operations}",
+                protocol,
+                operations = format::joined(&names)
+            )
+        };
+        caveat(
+            "unsupported",
+            &say!("Unsupported operation ({what})", what = format::function(function)),
+            &detail,
+        )
+    }));
+    if !run.about().replica_choice && run.history().iter().any(|row| row.operation.replicas.is_some()) {
+        let detail = say!("{protocol} does not let an operation choose it", protocol);
+        findings.push(caveat("no-effect", say!("The number of replicas had no effect"), &detail));
+    }
+    findings
+}
+
+/// The entries of the fault schedule that changed nothing. Initial conditions may well state what is usual.
+fn without_effect(run: &dyn Run) -> Vec<Finding> {
+    let entries = run.script().iter().enumerate().take(run.applied());
+    let mut idle =
+        entries.filter(|(_, entry)| entry.what.condition().is_none()).filter_map(|(index, entry)| {
+            let applied = run.outcome(index)?;
+            let step = applied.moment.step;
+            let is_unheeded = matches!(entry.what, Intervention::Order(..))
+                && run.event(step).is_some()
+                && run.notes(step).is_empty()
+                && run.sent(step).is_empty();
+            Some((
+                entry,
+                applied.moment,
+                applied.refused.or(is_unheeded.then_some(NoEffect::NothingToChange))?,
+            ))
+        });
+    let mut findings = Vec::from_iter(idle.by_ref().take(LISTED).map(|(entry, moment, why)| {
+        let what = intervention_text::told(&entry.what, run, false);
+        let detail = say!("“{what}”, but {why}", what = what.trim_end_matches('.'), why);
+        Finding {
+            moment: Some(moment),
+            ..caveat("no-effect", &say!("No effect at {at}", at = moment.time), &detail)
+        }
+    }));
+    let count = idle.count();
+    findings.extend((count > 0).then(|| caveat("no-effect", &say!("{count} more had no effect", count), "")));
+    findings
+}

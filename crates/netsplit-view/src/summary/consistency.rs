@@ -1,0 +1,160 @@
+//! Findings about what clients saw: its consistency, lost writes, and whether the replicas agree.
+
+use netsplit_checkers::history::{Outcome, Request, Row};
+use netsplit_checkers::lost::{self, Fate};
+use netsplit_checkers::verdict::{Consistency, Reason, Verdict, Why, Witness};
+use netsplit_checkers::words::{self, Names};
+use netsplit_scenarios::registry::judge;
+use netsplit_sim::history::{Function, Outcome as Ended};
+use netsplit_sim::run::Run;
+use netsplit_words::say;
+
+use super::{Finding, Status};
+use crate::format;
+use crate::history::Account;
+use crate::history::claims::{self, Standing};
+use crate::history::coverage::Coverage;
+use crate::history::losses::Losses;
+
+/// How far the check of a client history has got.
+#[derive(Clone, Copy)]
+pub struct HistoryCheck<'a> {
+    /// The consistency model.
+    pub what: Consistency,
+    /// The operations that were searched, and the result. `None` if an incremental check has passed all of them.
+    pub search: Option<(&'a Account, Standing<'a>)>,
+}
+
+/// Whether the history has the model's consistency.
+pub(super) fn verdict(run: &dyn Run, HistoryCheck { what, search }: HistoryCheck<'_>) -> Finding {
+    let Coverage { rows, end, is_partial } = Coverage::of(run);
+    // During playback, the search of a long history lags behind the run.
+    let rows = rows.iter().take(search.map_or(usize::MAX, |(account, _)| account.operations().len()));
+    let answers = rows.filter_map(|row| Some((row.operation.function, row.returned_by(end.step)?.1)));
+    let served = answers.filter(|(_, outcome)| !matches!(outcome, Ended::Fail | Ended::Info));
+    // Writes alone cannot violate any model.
+    let is_tested = served.clone().any(|(function, _)| matches!(function, Function::Read | Function::Cas));
+    let open =
+        |status, detail: &str| Finding::new(what.name(), status, &format::capital(words::noun(what)), detail);
+    let finding = match search {
+        Some((account, Standing::Known(Verdict::Violation(witness)))) => violation(account, what, witness),
+        _ if !is_tested => open(Status::Untested, say!("no read has been answered")),
+        Some((account, Standing::Nothing | Standing::Checking)) => {
+            open(Status::Pending, &words::checking(account, account.until))
+        }
+        Some((account, Standing::Known(unknown @ Verdict::Unknown(_)))) => {
+            open(Status::NotChecked, &words::verdict(account, what, &account.history, unknown))
+        }
+        Some((account, _)) if is_partial => {
+            let (count, time) = (format::grouped(account.operations().len() as u64), end.time);
+            open(
+                Status::NotChecked,
+                &say!(
+                    "no violation in the first {count} operations, up to {time}; later ones are not kept",
+                    count,
+                    time
+                ),
+            )
+        }
+        _ => {
+            Finding::new(what.name(), Status::Ok, say!("Consistent so far"), &satisfied(what, served.count()))
+        }
+    };
+    Finding { is_in_history: true, ..finding }
+}
+
+fn satisfied(what: Consistency, answers: usize) -> String {
+    let count = format::grouped(answers as u64);
+    match what {
+        Consistency::Linearizable(_) => {
+            say!("{count, plural, one {# answer is} other {# answers are}} linearizable", count)
+        }
+        Consistency::Regular(_) => say!("regular: no read missed a write").to_owned(),
+        _ => say!(
+            "{model} holds for {count, plural, one {# answer} other {# answers}}",
+            model = words::noun(what),
+            count
+        ),
+    }
+}
+
+fn violation(account: &Account, what: Consistency, witness: &Witness) -> Finding {
+    let since = say!(
+        "{not} since {time}",
+        not = claims::not(what),
+        time = account.time(claims::since(account, witness.stuck))
+    );
+    let proof = words::proof(account, &account.history, witness);
+    Finding {
+        explanation: [since].into_iter().chain(proof).map(|sentence| sentence + ".").collect(),
+        moment: account.moments.get(witness.stuck).map(|(invoked, returned)| returned.unwrap_or(*invoked)),
+        ..Finding::new(what.name(), Status::Failed, say!("Not consistent"), &culprit(account, witness))
+    }
+}
+
+/// The operation that cannot be explained, in a few words.
+fn culprit(account: &Account, witness: &Witness) -> String {
+    let read_by = |row: Row| match &account.operations()[row].returned {
+        Some((_, Outcome::Ok(Some(value)))) => {
+            Some((account.process(account.operations()[row].process), account.value(value)))
+        }
+        _ => None,
+    };
+    let Some((client, value)) = read_by(witness.stuck) else {
+        return say!(
+            "no order explains {operation}",
+            operation = words::operation(account, &account.history, witness.stuck)
+        );
+    };
+    match witness.reasons.first() {
+        Some(Reason::NobodyWrote { .. }) => say!("{client} read {value}, which nobody wrote", client, value),
+        Some(Reason::Missed { read, missed, why: Why::Ended | Why::SameProcess | Why::Causally })
+            if *read == witness.stuck =>
+        {
+            match (&account.operations()[*missed].request, read_by(*missed)) {
+                (Request::Write(new) | Request::Cas { new, .. }, _) => say!(
+                    "{client} read {value} after {new} was written",
+                    client,
+                    value,
+                    new = account.value(new)
+                ),
+                (_, Some((other, new))) => {
+                    say!("{client} read {value} after {other} read {new}", client, value, other, new)
+                }
+                _ => say!("{client} read {value} and missed an update", client, value),
+            }
+        }
+        _ => say!("no order explains that {client} read {value}", client, value),
+    }
+}
+
+/// Acknowledged writes that are gone. One that a concurrent write has replaced is an ordinary overwrite.
+pub(super) fn lost_writes(run: &dyn Run, account: &Account) -> Option<Finding> {
+    let lost =
+        Losses::of(run, account)?.lost.into_iter().filter(|(_, fate)| matches!(fate, Fate::Lost { .. }));
+    let mut sentences = lost.map(|(row, fate)| lost::sentence(account, &account.history, row, fate) + ".");
+    let (first, explanation) = (sentences.next()?, Vec::from_iter(sentences));
+    let title = say!(
+        "{count, plural, one {# acknowledged write is} other {# acknowledged writes are}} lost",
+        count = 1 + explanation.len()
+    );
+    Some(Finding {
+        explanation,
+        is_in_history: true,
+        ..Finding::new("lost-writes", Status::Failed, &title, &first)
+    })
+}
+
+/// Whether the replicas agree, if the protocol shows what they hold.
+pub(super) fn replicas(run: &dyn Run) -> Option<Finding> {
+    let replicas = Some(run.replicas()).filter(|replicas| !replicas.is_empty())?;
+    Some(match judge::differing(&replicas).len() {
+        0 => Finding::new("replicas", Status::Ok, say!("Replicas now agree"), ""),
+        keys => Finding::new(
+            "replicas",
+            Status::Pending,
+            say!("Replicas differ"),
+            &say!("on {keys, plural, one {# key} other {# keys}}", keys),
+        ),
+    })
+}

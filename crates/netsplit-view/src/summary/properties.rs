@@ -1,0 +1,51 @@
+//! A finding for each property that applies to a run.
+
+use netsplit_scenarios::document::Scenario;
+use netsplit_scenarios::registry::blind_spots::check_status;
+use netsplit_sim::describe::Property;
+use netsplit_sim::property::CheckStatus;
+use netsplit_sim::run::Run;
+use netsplit_words::say;
+
+use super::{Finding, Status};
+use crate::text::verdict::explanation;
+
+/// The findings, with violations in the order of their times.
+pub(super) fn findings(run: &dyn Run, scenario: &Scenario) -> Vec<Finding> {
+    let all = (0..).zip(run.about().properties).filter_map(|(index, property)| {
+        let mut finding = violated(run, index, property)
+            .or_else(|| unviolated(check_status(run, scenario, index), property))?;
+        let meaning = explanation(property.title, property.meaning);
+        finding
+            .explanation
+            .extend(meaning.filter(|it| it.trim_end_matches('.') != finding.detail).map(str::to_owned));
+        Some(finding)
+    });
+    let mut findings = Vec::from_iter(all);
+    findings.sort_by_key(|finding| finding.moment);
+    findings
+}
+
+fn violated(run: &dyn Run, index: u16, property: &Property) -> Option<Finding> {
+    let (moment, violation) = run.violations().iter().find(|(_, found)| found.property == index)?;
+    let note = run.about().sentence(&violation.note);
+    let title = say!("“{title}” violated at {at}", title = property.title, at = moment.time);
+    let how = explanation(property.title, &note).unwrap_or_default();
+    Some(Finding { moment: Some(*moment), ..Finding::new(property.name, Status::Failed, &title, how) })
+}
+
+fn unviolated(status: CheckStatus, property: &Property) -> Option<Finding> {
+    let (status, detail) = match &status {
+        CheckStatus::Checked => (Status::Ok, ""),
+        CheckStatus::Untested => (Status::Untested, say!("nothing to check yet")),
+        CheckStatus::Pending(why) => (
+            Status::Pending,
+            explanation(property.title, why)
+                .filter(|_| why != property.meaning)
+                .unwrap_or(say!("not true yet")),
+        ),
+        CheckStatus::NotChecked(why) => (Status::NotChecked, why.as_str()),
+        _ => return None,
+    };
+    Some(Finding::new(property.name, status, property.title, detail))
+}

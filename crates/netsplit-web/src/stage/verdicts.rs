@@ -1,0 +1,82 @@
+//! The summary of a run: a card for each verdict, which opens what the verdict rests on.
+
+use netsplit_view::summary::{Answer, Finding, Status, Summary};
+use netsplit_words::say;
+use yew::prelude::{Html, html};
+
+use crate::state::model::ui::history_view::HistoryViewChange;
+use crate::state::msg::Msg;
+use crate::state::stage_contract::{AppHandle, Side};
+
+/// Renders the verdicts as list items. `doubt` is offered below those that have found nothing wrong.
+pub fn verdicts(summary: &Summary, app: &AppHandle, side: Side, doubt: Html) -> Html {
+    let card = |question: &'static str, answer: &Answer| {
+        let proof = Proof { id: format!("{question}-{}", side as u8), app, side };
+        html! { <li key={question} class={question}>{ proof.button(&answer.verdict) }{ proof.popover(answer) }</li> }
+    };
+    let doubts = summary.correctness.verdict.status != Status::Failed && doubt != Html::default();
+    let items = [
+        Some(card("correctness", &summary.correctness)),
+        summary.availability.as_ref().map(|answer| card("availability", answer)),
+        summary.caveats.as_ref().map(|answer| card("caveats", answer)),
+        doubts.then(|| html! { <li key="doubt" class="doubt">{ doubt }</li> }),
+    ];
+    items.into_iter().flatten().collect()
+}
+
+/// The popover of one verdict. The browser opens and closes it, and keeps it above the stage and inside the window.
+struct Proof<'a> {
+    id: String,
+    app: &'a AppHandle,
+    side: Side,
+}
+
+impl Proof<'_> {
+    fn button(&self, verdict: &Finding) -> Html {
+        html! {
+            <button type="button" class="outcome" data-status={verdict.status.name()} popovertarget={self.id.clone()}>
+                { words(verdict) }
+            </button>
+        }
+    }
+
+    fn popover(&self, Answer { verdict, findings, .. }: &Answer) -> Html {
+        let is_listed =
+            findings.iter().any(|it| it.name == verdict.name && it.explanation == verdict.explanation);
+        let rows = (!is_listed).then_some(verdict).into_iter().chain(findings);
+        html! {
+            <div class="proof" id={self.id.clone()} popover="auto" role="group" tabindex="0" aria-label={verdict.title.clone()}>
+                { for rows.map(|finding| self.row(finding)) }
+            </div>
+        }
+    }
+
+    fn row(&self, finding: &Finding) -> Html {
+        let target = match (finding.is_in_history, finding.moment) {
+            (true, moment) => {
+                let change = moment.map_or(HistoryViewChange::Show, HistoryViewChange::Moment);
+                Some((say!("Show in History"), Msg::History(change)))
+            }
+            (false, moment) => moment.map(|moment| (say!("Go to this moment"), Msg::SeekStep(moment.step))),
+        };
+        let link = target.map(|(label, msg)| {
+            let (app, side) = (self.app.clone(), self.side);
+            let onclick = move |_| {
+                app.send(Msg::TakeUp(side));
+                app.send(msg.clone());
+            };
+            html! { <button type="button" popovertarget={self.id.clone()} popovertargetaction="hide" {onclick}>{ label }</button> }
+        });
+        html! {
+            <div data-status={finding.status.name()}>
+                { words(finding) }
+                { for finding.explanation.iter().map(|sentence| html! { <p>{ sentence }</p> }) }
+                { link }
+            </div>
+        }
+    }
+}
+
+fn words(finding: &Finding) -> Html {
+    html! { <><b>{ format!("{} {}", finding.status.sign(), finding.title) }</b>{ " " }<span>{ &finding.detail }</span></> }
+}
