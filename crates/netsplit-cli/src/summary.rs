@@ -12,7 +12,7 @@ pub(crate) fn write(summary: &Summary, out: &mut dyn Write) -> io::Result<()> {
     let Answer { verdict, findings, .. } = &summary.correctness;
     write_finding(verdict, out)?;
     for finding in findings.iter().filter(|it| it.name != verdict.name) {
-        if matches!(finding.status, Status::Failed | Status::Pending) {
+        if matches!(finding.status, Status::Failed | Status::Degraded | Status::Pending) {
             write_finding(finding, out)?;
         }
     }

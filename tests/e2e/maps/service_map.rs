@@ -105,7 +105,7 @@ async fn a_search_finds_a_double_charge_and_an_idempotency_key_prevents_it() {
         page.click("button(/^Search$/)").await;
         let is_found = format!("/charged/.test({LAST_LINE}?.textContent)");
         page.until("the story ends in a double charge", &is_found).await;
-        page.until("so does the run", "document.querySelector('.stage-verdicts .is-bad')").await;
+        page.until("so does the run", "document.querySelector('.stage-verdicts .correctness > [data-status=failed]')").await;
         page.until("the story uses names", r"!/\b[nc]\d\b/.test(all('#found-story')[0].textContent)").await;
         page.picture("map-double-charge").await;
 
@@ -120,8 +120,8 @@ async fn a_search_finds_a_double_charge_and_an_idempotency_key_prevents_it() {
             page.click(control).await;
         }
         let is_good = format!(
-            "moment().time_ns >= {charged_twice} && all('.stage-verdicts .is-bad').length === 0 \
-             && all('.stage-verdicts .is-good').length > 0"
+            "moment().time_ns >= {charged_twice} && all('.stage-verdicts .correctness > [data-status=failed]').length === 0 \
+             && all('.stage-verdicts .correctness > [data-status=ok]').length > 0"
         );
         page.until("the same fault no longer charges twice", &is_good).await;
         page.picture("map-charged-once").await;

@@ -45,11 +45,10 @@ async fn one_comparison_changed_by_keys_makes_two_leaders_behind_a_wall_and_the_
         page.until("it runs", "all('.code-mistake').every((said) => !tidy(said.textContent))").await;
         page.until("the lower numbers lead", &format!("{} && {}", leads("n1"), leads("n3"))).await;
 
-        // Clicking the verdict seeks to the moment of the violation.
-        page.click(
-            "all('button.verdict').find((verdict) => /[Tt]wo leaders” violated/.test(verdict.textContent))",
-        )
-        .await;
+        // The proof of the verdict leads to the moment of the violation.
+        page.click("all('.outcome').find((verdict) => /[Tt]wo leaders” violated/.test(verdict.textContent))")
+            .await;
+        page.click("document.querySelector('.proof:popover-open button')").await;
         page.until("the moment is there", "moment().time_ns < 5600000000").await;
         let (there, text) = (page.moment().await, page.look(&format!("{EDITOR}.value")).await);
         let link = page.copy_link().await;

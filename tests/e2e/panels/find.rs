@@ -33,7 +33,11 @@ async fn a_pasted_election_fails_by_itself_is_shared_and_holds_once_it_is_fixed(
         page.click("button(/^Fails: show me$/)").await;
         page.until("the story ends in the failure", &format!("/is violated/.test({LAST_LINE}?.textContent)"))
             .await;
-        page.until("so does the run", "document.querySelector('.stage-verdicts .is-bad')").await;
+        page.until(
+            "so does the run",
+            "document.querySelector('.stage-verdicts .correctness > [data-status=failed]')",
+        )
+        .await;
         let failure = page.moment().await;
         page.picture("find-in-code").await;
 

@@ -21,12 +21,12 @@ async fn one_wall_drawn_by_pointer_parts_cp_and_ap_and_a_link_carries_both_with_
         page.play().await;
         page.until(
             "the available design answers wrongly",
-            &format!("/^violated: Not linearizable since/.test({VERDICTS}[1])"),
+            &format!("/^✗ Not consistent.*✓ Available/.test({VERDICTS}[1])"),
         )
         .await;
         page.pause().await;
         let said = verdicts(&page).await;
-        assert!(said[0].starts_with("holds so far: No linearizability violation so far"), "{said:?}");
+        assert!(said[0].starts_with("✓ Consistent so far"), "{said:?}");
 
         let here = digests(&page).await;
         let link = page.copy_link().await;
@@ -132,7 +132,7 @@ const VERDICTS: &str = "all('.pane-verdicts').map((list) => tidy(list.textConten
 const DIGESTS: &str = "(({ digest, digestB }) => [digest, digestB])(document.querySelector('main').dataset)";
 
 async fn verdicts(page: &Page) -> Vec<String> {
-    let settled = format!("{VERDICTS}.every((said) => said && !/Checking/.test(said)) && {VERDICTS}");
+    let settled = format!("{VERDICTS}.every((said) => said && !/checking/.test(said)) && {VERDICTS}");
     let said = page.until("both are judged", &settled).await;
     said.as_array().expect("two").iter().filter_map(Value::as_str).map(str::to_owned).collect()
 }

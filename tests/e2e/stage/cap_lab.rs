@@ -27,6 +27,12 @@ async fn a_wall_silences_the_minority_of_the_consistent_design_and_no_answer_is_
         );
         let said = verdict(&page).await;
         assert!(said.starts_with("No linearizability violation so far: "), "{said}");
+        let cards = "all('.outcome').map((card) => tidy(card.textContent)).join()";
+        page.until(
+            "the summary says both",
+            &format!("/^✓ Consistent so far.*✗ Unavailable for c1 .*refused/.test({cards})"),
+        )
+        .await;
         assert_replayed(story, &page, &said).await;
     })
     .await;
@@ -36,7 +42,7 @@ async fn a_wall_silences_the_minority_of_the_consistent_design_and_no_answer_is_
 async fn the_same_wall_makes_the_available_design_answer_wrongly_and_healing_takes_nothing_back() {
     tell("cap-lab-ap", async |story| {
         let (page, raised) = parted(story, "ap").await;
-        page.until("the verdict turns", "all('.verdict').some((chip) => /Not linearizable since/.test(tidy(chip.textContent)))").await;
+        page.until("the verdict turns", "all('.outcome').some((card) => /Not consistent/.test(tidy(card.textContent)))").await;
         page.pause().await;
         for client in ["c1", "c2"] {
             let own = operations(&page).await.into_iter().filter(|told| {
@@ -53,7 +59,7 @@ async fn the_same_wall_makes_the_available_design_answer_wrongly_and_healing_tak
         page.play().await;
         page.until(
             "replicas agree, and the violation stays",
-            "all('.verdict').some((chip) => /Replicas agree again\\. .* is still a violation/.test(tidy(chip.textContent)))",
+            "all('.correctness').some((card) => /^✗ Not consistent.*Replicas now agree/.test(tidy(card.textContent)))",
         )
         .await;
         page.pause().await;
@@ -101,7 +107,7 @@ async fn a_click_on_an_operation_goes_to_its_answer_and_lights_what_served_it() 
 async fn the_history_with_its_witness_is_shown_in_both_themes_at_three_sizes() {
     tell("cap-lab-look", async |story| {
         let (page, _) = parted(story, "ap").await;
-        page.until("the verdict turns", "all('.verdict').some((chip) => /Not linearizable since/.test(tidy(chip.textContent)))").await;
+        page.until("the verdict turns", "all('.outcome').some((card) => /Not consistent/.test(tidy(card.textContent)))").await;
         page.pause().await;
         let link = page.copy_link().await;
         let fragment = link.split_once('#').expect("a link has a fragment").1;

@@ -83,7 +83,7 @@ async fn a_reply_appears_before_its_question_in_the_eventual_store_and_not_in_th
         assert_eq!(page.look(&eventual).await, json!(["Pizza? Yes!", "Pizza? Yes!", "Yes! Pizza?"]));
         assert_eq!(page.look(&causal).await, json!(vec!["Pizza? Yes!"; 3]));
         let is_bad =
-            "all('.pane').map((pane) => Boolean(pane.querySelector('.pane-verdicts .is-bad'))).join()";
+            "all('.pane').map((pane) => Boolean(pane.querySelector('.pane-verdicts .correctness > [data-status=failed]'))).join()";
         page.until("only the eventual store is at fault", &format!("{is_bad} === 'true,false'")).await;
         page.picture("causal-store").await;
     })

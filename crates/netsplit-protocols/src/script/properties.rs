@@ -51,6 +51,8 @@ impl Footprint for Check {}
 
 /// How long a liveness property may stay false.
 const PATIENCE: SimDuration = SimDuration::from_millis(5_000);
+/// How long one that has been true counts as holding. Many are false for a moment in every round of a protocol.
+const LAPSE: SimDuration = SimDuration::from_millis(1_000);
 
 /// The property that every script has.
 pub(super) const NO_MISTAKE: u16 = 0;
@@ -104,6 +106,9 @@ impl Properties<Scripted> for ScriptProperties {
                 CheckStatus::NotChecked(say!("An error stopped the check.").to_owned())
             }
             Check { skipped: Some(reason), .. } => CheckStatus::NotChecked(translated(note::text_of(reason))),
+            Check { failing: Some((since, _)), has_held: true, .. } if world.now().since(since) < LAPSE => {
+                CheckStatus::Checked
+            }
             Check { failing: Some((_, finding)), .. } => CheckStatus::Pending(
                 config.described.about.spoken().sentence(&explain(&config.script, index, finding)),
             ),

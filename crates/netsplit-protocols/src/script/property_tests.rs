@@ -161,6 +161,8 @@ fn a_safety_property_that_gave_up_stays_unchecked_and_a_liveness_property_recove
     let mut lab = lab(3, text);
     assert_eq!(statuses(&lab), [checked(), checked(), checked()]);
     lab.pass(ms(100)).crash(n(2), CrashKind::KeepWritten);
+    assert_eq!(statuses(&lab), [skipped(), skipped(), checked()]);
+    lab.pass(ms(2_000));
     assert_eq!(statuses(&lab), [skipped(), skipped(), CheckStatus::Pending("Only 2.".to_owned())]);
     lab.act(Intervention::Restart(n(2)));
     assert_eq!(statuses(&lab), [skipped(), checked(), checked()]);

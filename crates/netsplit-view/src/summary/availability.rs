@@ -30,7 +30,9 @@ pub struct Requests {
 
 impl Requests {
     fn of(run: &dyn Run, supported: &[Function]) -> Self {
-        let mut requests = Self { waiting: run.requests_in_flight().len() as u64, ..Self::default() };
+        let in_flight = run.requests_in_flight();
+        let timed_out = in_flight.iter().filter(|request| request.is_overdue).count() as u64;
+        let mut requests = Self { waiting: in_flight.len() as u64 - timed_out, timed_out, ..Self::default() };
         for (_, counts) in run.telemetry().intervals().flat_map(|interval| &interval.groups) {
             requests.served += counts.answers;
             requests.refused += counts.refused + counts.shed;
@@ -159,7 +161,10 @@ fn of_clients(run: &dyn Run, requests: Requests, supported: &[Function]) -> Answ
     let worst = services.iter().map(|(service, _)| *service).max().unwrap_or(Service::Starting);
     let clients =
         Vec::from_iter(services.iter().filter(|(service, _)| *service == worst).map(|(_, client)| *client));
-    let verdict = if worst <= Service::Available && requests.failed() > 0 {
+    // Requests that time out in a client's own queue never reach the history.
+    let is_backed_up =
+        worst < Service::Waiting && run.requests_in_flight().iter().any(|request| request.is_overdue);
+    let verdict = if is_backed_up || worst <= Service::Available && requests.failed() > 0 {
         Finding::new("partly-available", Status::Degraded, say!("Some requests failed"), &requests.text())
     } else {
         worst.finding(&clients, &requests.text())

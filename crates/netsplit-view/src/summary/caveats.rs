@@ -4,6 +4,7 @@ use std::collections::BTreeSet;
 
 use netsplit_scenarios::document::Scenario;
 use netsplit_scenarios::registry::judge;
+use netsplit_sim::describe::Weight;
 use netsplit_sim::intervention::{Intervention, NoEffect};
 use netsplit_sim::run::Run;
 use netsplit_words::say;
@@ -87,7 +88,10 @@ fn without_effect(run: &dyn Run) -> Vec<Finding> {
             let step = applied.moment.step;
             let is_unheeded = matches!(entry.what, Intervention::Order(..))
                 && run.event(step).is_some()
-                && run.notes(step).is_empty()
+                && run
+                    .notes(step)
+                    .iter()
+                    .all(|note| run.about().rules[usize::from(note.rule)].weight == Weight::Routine)
                 && run.sent(step).is_empty();
             Some((
                 entry,

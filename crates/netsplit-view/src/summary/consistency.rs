@@ -1,6 +1,6 @@
 //! Findings about what clients saw: its consistency, lost writes, and whether the replicas agree.
 
-use netsplit_checkers::history::{Outcome, Request, Row};
+use netsplit_checkers::history::{Outcome, Request, Row, Value};
 use netsplit_checkers::lost::{self, Fate};
 use netsplit_checkers::verdict::{Consistency, Reason, Verdict, Why, Witness};
 use netsplit_checkers::words::{self, Names};
@@ -23,10 +23,19 @@ pub struct HistoryCheck<'a> {
     pub what: Consistency,
     /// The operations that were searched, and the result. `None` if an incremental check has passed all of them.
     pub search: Option<(&'a Account, Standing<'a>)>,
+    /// The result for the [stronger model](Self::stronger_model), if there is one.
+    pub stronger: Option<Standing<'a>>,
+}
+
+impl HistoryCheck<'_> {
+    /// A model that is checked as well, because people take the weaker one for it.
+    pub fn stronger_model(what: Consistency) -> Option<Consistency> {
+        if let Consistency::Regular(model) = what { Some(Consistency::Linearizable(model)) } else { None }
+    }
 }
 
 /// Whether the history has the model's consistency.
-pub(super) fn verdict(run: &dyn Run, HistoryCheck { what, search }: HistoryCheck<'_>) -> Finding {
+pub(super) fn verdict(run: &dyn Run, HistoryCheck { what, search, stronger }: HistoryCheck<'_>) -> Finding {
     let Coverage { rows, end, is_partial } = Coverage::of(run);
     // During playback, the search of a long history lags behind the run.
     let rows = rows.iter().take(search.map_or(usize::MAX, |(account, _)| account.operations().len()));
@@ -60,7 +69,27 @@ pub(super) fn verdict(run: &dyn Run, HistoryCheck { what, search }: HistoryCheck
             Finding::new(what.name(), Status::Ok, say!("Consistent so far"), &satisfied(what, served.count()))
         }
     };
+    let weaker = search.zip(stronger).filter(|_| finding.status == Status::Ok);
+    let finding =
+        weaker.and_then(|((account, _), stronger)| only_regular(account, what, stronger)).unwrap_or(finding);
     Finding { is_in_history: true, ..finding }
+}
+
+/// A regular history that is not linearizable, unless that is merely because a read returned siblings.
+fn only_regular(account: &Account, what: Consistency, stronger: Standing<'_>) -> Option<Finding> {
+    let Standing::Known(Verdict::Violation(witness)) = stronger else { return None };
+    if let Some((_, Outcome::Ok(Some(Value::Many(_))))) = account.operations()[witness.stuck].returned {
+        return None;
+    }
+    let mut finding = violation(account, HistoryCheck::stronger_model(what)?, witness);
+    finding
+        .explanation
+        .push(say!("No read missed an acknowledged write, which is all that is promised.").to_owned());
+    Some(Finding {
+        status: Status::Degraded,
+        title: say!("Regular, but not linearizable").to_owned(),
+        ..finding
+    })
 }
 
 fn satisfied(what: Consistency, answers: usize) -> String {
@@ -69,7 +98,7 @@ fn satisfied(what: Consistency, answers: usize) -> String {
         Consistency::Linearizable(_) => {
             say!("{count, plural, one {# answer is} other {# answers are}} linearizable", count)
         }
-        Consistency::Regular(_) => say!("regular: no read missed a write").to_owned(),
+        Consistency::Regular(_) => say!("no read missed a write (regular)").to_owned(),
         _ => say!(
             "{model} holds for {count, plural, one {# answer} other {# answers}}",
             model = words::noun(what),
@@ -86,7 +115,11 @@ fn violation(account: &Account, what: Consistency, witness: &Witness) -> Finding
     );
     let proof = words::proof(account, &account.history, witness);
     Finding {
-        explanation: [since].into_iter().chain(proof).map(|sentence| sentence + ".").collect(),
+        explanation: [since]
+            .into_iter()
+            .chain(proof)
+            .map(|sentence| format::capital(&sentence) + ".")
+            .collect(),
         moment: account.moments.get(witness.stuck).map(|(invoked, returned)| returned.unwrap_or(*invoked)),
         ..Finding::new(what.name(), Status::Failed, say!("Not consistent"), &culprit(account, witness))
     }
@@ -124,6 +157,12 @@ fn culprit(account: &Account, witness: &Witness) -> String {
                 _ => say!("{client} read {value} and missed an update", client, value),
             }
         }
+        Some(Reason::DeadEnd { after: Some(after), next, .. })
+            if *next == witness.stuck
+                && let Some((other, new)) = read_by(*after) =>
+        {
+            say!("{client} read {value}, but {other} read {new}", client, value, other, new)
+        }
         _ => say!("no order explains that {client} read {value}", client, value),
     }
 }
@@ -148,13 +187,13 @@ pub(super) fn lost_writes(run: &dyn Run, account: &Account) -> Option<Finding> {
 /// Whether the replicas agree, if the protocol shows what they hold.
 pub(super) fn replicas(run: &dyn Run) -> Option<Finding> {
     let replicas = Some(run.replicas()).filter(|replicas| !replicas.is_empty())?;
-    Some(match judge::differing(&replicas).len() {
+    let keys = judge::differing(&replicas).len();
+    let detail = say!("on {keys, plural, one {# key} other {# keys}}", keys);
+    Some(match keys {
         0 => Finding::new("replicas", Status::Ok, say!("Replicas now agree"), ""),
-        keys => Finding::new(
-            "replicas",
-            Status::Pending,
-            say!("Replicas differ"),
-            &say!("on {keys, plural, one {# key} other {# keys}}", keys),
-        ),
+        _ if run.next_at().is_none() => {
+            Finding::new("replicas", Status::Degraded, say!("Replicas stay different"), &detail)
+        }
+        _ => Finding::new("replicas", Status::Pending, say!("Replicas differ"), &detail),
     })
 }

@@ -28,7 +28,11 @@ pub(super) fn answer(run: &dyn Run, record: &RunRecord, check: Option<HistoryChe
         worst.explanation.extend(assumed_away(run, record));
         return Answer { verdict: worst.clone(), findings };
     }
-    Answer { verdict: unviolated(run, history, &findings), findings }
+    // A protocol that promises consistency hides lagging replicas from its clients.
+    let is_hidden =
+        |it: &Finding| !it.is_in_history && check.is_some_and(|check| is_promised(run, record, check.what));
+    let degraded = findings.iter().find(|it| it.status == Status::Degraded && !is_hidden(it)).cloned();
+    Answer { verdict: degraded.unwrap_or_else(|| unviolated(run, history, &findings)), findings }
 }
 
 /// `None` without clients or a consistency model.
@@ -65,7 +69,7 @@ fn assumed_away(run: &dyn Run, record: &RunRecord) -> Option<String> {
     (!faults.is_empty()).then(|| say!("This run has {faults}, which the protocol assumes away.", faults))
 }
 
-/// The verdict if nothing is violated. Minor invariants alone, such as a script's freedom from errors, earn no tick.
+/// The verdict if nothing is violated.
 fn unviolated(run: &dyn Run, history: Option<Finding>, findings: &[Finding]) -> Finding {
     let with = |status| findings.iter().filter(move |finding| finding.status == status);
     let is_headline =
@@ -89,7 +93,9 @@ fn unviolated(run: &dyn Run, history: Option<Finding>, findings: &[Finding]) -> 
         };
         return Finding { title, ..pending.clone() };
     }
-    let mut holding = with(Status::Ok).filter(is_headline);
+    // A minor invariant earns no tick beside a history that is still to be tested, nor does a script without errors.
+    let has_major = history.is_some() || with(Status::Ok).any(|it| is_headline(&it));
+    let mut holding = with(Status::Ok).filter(|it| is_headline(it) || !has_major && it.name != "no-mistake");
     let Some(Finding { title, .. }) = holding.next() else {
         let detail = history.map(|history| history.detail).unwrap_or_default();
         return match with(Status::Untested).next() {

@@ -1,6 +1,7 @@
 //! Does it serve a load? Some of its many requests are always slow, so shares count instead of single operations.
 
-use netsplit_scenarios::measure::{Measurements, Selection};
+use netsplit_checkers::measures::Quantile;
+use netsplit_scenarios::measure::{Measurements, Period, Selection};
 use netsplit_sim::run::Run;
 use netsplit_sim::time::{SimDuration, SimTime};
 use netsplit_words::say;
@@ -27,7 +28,11 @@ pub(super) fn answer(run: &dyn Run, requests: Requests) -> Answer {
     let measurements = Measurements::of(run);
     let outage = measurements.faults().first().and_then(|_| measurements.outage(&Selection::default(), None));
     let count = format::grouped(requests.served);
+    let p99 = || measurements.summary(&Selection::default(), Period::Whole).percentile(Quantile(990_000));
     let detail = match requests.failed() {
+        0 if let Some(p99) = p99() => {
+            say!("{count} served, 99 % within {time}", count, time = format::elapsed(p99))
+        }
         0 => say!("{count} served", count),
         failed => say!("{count} served, {share} failed", count, share = share(failed, requests.served)),
     };

@@ -13,8 +13,9 @@ mod correctness;
 mod load;
 mod properties;
 
-use netsplit_checkers::search::Budget;
+use netsplit_checkers::search::{Budget, judge_with};
 use netsplit_scenarios::document::run_record::RunRecord;
+use netsplit_scenarios::registry::judge;
 use netsplit_sim::history::Moment;
 use netsplit_sim::run::Run;
 
@@ -23,6 +24,7 @@ pub use availability::Requests;
 pub use consistency::HistoryCheck;
 
 use crate::history::checked::CheckedHistory;
+use crate::history::claims::Standing;
 use crate::stage::graph;
 use crate::text::outcome::{Outcome, in_charge};
 use crate::text::verdict::Mood;
@@ -136,9 +138,16 @@ impl Summary {
 
     fn within(run: &dyn Run, record: &RunRecord, budget: Budget) -> Self {
         let checked = CheckedHistory::of(run, &record.scenario, budget);
-        let check = checked
-            .as_ref()
-            .map(|it| HistoryCheck { what: it.what, search: Some((&it.account, it.standing())) });
+        let stronger = checked.as_ref().and_then(|it| {
+            let what = HistoryCheck::stronger_model(it.what)?;
+            Some(judge_with(what, &it.account.history, &judge::sessions(run), budget))
+        });
+        let stronger = stronger.as_ref().map(Standing::Known);
+        let check = checked.as_ref().map(|it| HistoryCheck {
+            what: it.what,
+            search: Some((&it.account, it.standing())),
+            stronger,
+        });
         Self::with(run, record, check)
     }
 

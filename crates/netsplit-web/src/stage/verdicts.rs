@@ -12,7 +12,8 @@ use crate::state::stage_contract::{AppHandle, Side};
 pub fn verdicts(summary: &Summary, app: &AppHandle, side: Side, doubt: Html) -> Html {
     let card = |question: &'static str, answer: &Answer| {
         let proof = Proof { id: format!("{question}-{}", side as u8), app, side };
-        html! { <li key={question} class={question}>{ proof.button(&answer.verdict) }{ proof.popover(answer) }</li> }
+        // Safari does not focus a clicked button, and without popovers the focus opens the proof.
+        html! { <li key={question} class={question} tabindex="-1">{ proof.button(&answer.verdict) }{ proof.popover(answer) }</li> }
     };
     let doubts = summary.correctness.verdict.status != Status::Failed && doubt != Html::default();
     let items = [

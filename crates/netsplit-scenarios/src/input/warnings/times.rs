@@ -44,7 +44,7 @@ pub(super) fn without_unit(document: &Value, scenario: &Scenario) -> Vec<String>
 fn each_number(value: &Value, place: &str, visit: &mut dyn FnMut(&str, i64)) {
     match value {
         Value::Object(fields) => {
-            fields.iter().for_each(|(name, field)| each_number(field, &path(place, name), visit))
+            fields.iter().for_each(|(name, field)| each_number(field, &path(place, name), visit));
         }
         Value::Array(items) => {
             for (index, item) in items.iter().enumerate() {

@@ -79,10 +79,12 @@ impl LiveResults {
     pub fn summary(&self, run: &dyn Run, record: &RunRecord) -> Summary {
         let Some(&what) = self.asked().first() else { return Summary::with(run, record, None) };
         if self.incremental.as_ref().and_then(IncrementalCheck::counts).is_some() {
-            return Summary::with(run, record, Some(HistoryCheck { what, search: None }));
+            return Summary::with(run, record, Some(HistoryCheck { what, search: None, stronger: None }));
         }
         let account = self.account(run);
-        let check = |account| HistoryCheck { what, search: Some((account, self.standing(run, what))) };
+        let stronger = HistoryCheck::stronger_model(what).map(|what| self.standing(run, what));
+        let check =
+            |account| HistoryCheck { what, search: Some((account, self.standing(run, what))), stronger };
         Summary::with(run, record, account.as_ref().map(check))
     }
 

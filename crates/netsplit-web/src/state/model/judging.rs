@@ -6,7 +6,7 @@ use netsplit_checkers::verdict::Consistency;
 use netsplit_scenarios::registry::judge;
 use netsplit_sim::history::Moment;
 use netsplit_sim::id::Step;
-use netsplit_view::summary::Summary;
+use netsplit_view::summary::{HistoryCheck, Summary};
 use netsplit_words::say;
 
 use super::import::Import;
@@ -141,13 +141,17 @@ impl Model {
     }
 }
 
-/// The claims to check for a run: the headline claim, or all of them while the user is viewing them. A service
+/// The claims to check for a run: those of its summary, and all others while the user is viewing them. A service
 /// map makes none.
 fn asked(session: &Session, all: bool) -> Vec<Consistency> {
-    match judge::model(session.scenario()) {
-        Some(model) if all && !session.scenario().has_map() => Consistency::of(model),
-        _ => Vec::from_iter(judge::shown_claim(session.scenario())),
+    let shown = judge::shown_claim(session.scenario());
+    let mut asked = Vec::from_iter(shown.into_iter().chain(shown.and_then(HistoryCheck::stronger_model)));
+    if all && shown.is_some() {
+        let mut others = judge::model(session.scenario()).map(Consistency::of).unwrap_or_default();
+        others.retain(|other| !asked.contains(other));
+        asked.extend(others);
     }
+    asked
 }
 
 impl Ui {
