@@ -1,12 +1,12 @@
 //! Textbook protocols, one script each in `classics/`.
 //!
 //! Links name a classic instead of containing it, so a released file never changes. A new version is a new
-//! file with a revision: `zab@2.rhai` is the classic `zab@2`, and `zab` remains the first version, in
-//! `classics/first/`.
+//! file with a revision: `zab@2.rhai` is the classic `zab@2`, and `zab` remains the first version. Superseded
+//! files move to `classics/earlier/`.
 
 use std::borrow::Cow;
 
-use netsplit_parts::{LazyPart, lazy};
+use netsplit_parts::{AnyPart, LazyPart, lazy};
 
 /// A name and its source code.
 type Classic = (&'static str, Text);
@@ -16,21 +16,31 @@ enum Text {
     Eager(&'static str),
     /// A position in [`LAZY`].
     Lazy(usize),
+    /// A position in [`EARLIER`].
+    Earlier(usize),
 }
 
 /// The source code of the classics that a release of the page loads on demand.
 #[doc(hidden)]
 pub static LAZY: LazyPart<&[&str]> = lazy!(classics in classics: &'static [&'static str] = LAZY_TEXTS);
 
+/// The source code of superseded revisions, which only lessons and old links need.
+#[doc(hidden)]
+pub static EARLIER: LazyPart<&[&str]> = lazy!(earlier in earlier: &'static [&'static str] = EARLIER_TEXTS);
+
 fn find(called: &str) -> Option<Text> {
     let name = called.split_whitespace().next()?;
     CLASSICS.iter().find(|(known, _)| *known == name).map(|(_, text)| *text)
 }
 
-/// Whether this names a classic whose source code is in [`LAZY`].
+/// The part with the source code of this classic, unless it loads with the interpreter.
 #[doc(hidden)]
-pub fn is_lazy(called: &str) -> bool {
-    matches!(find(called), Some(Text::Lazy(_)))
+pub fn part_of(called: &str) -> Option<&'static dyn AnyPart> {
+    match find(called)? {
+        Text::Eager(_) => None,
+        Text::Lazy(_) => Some(&LAZY),
+        Text::Earlier(_) => Some(&EARLIER),
+    }
 }
 
 include!(concat!(env!("OUT_DIR"), "/classics.rs"));
@@ -45,6 +55,7 @@ pub fn text(called: &str) -> Option<Cow<'static, str>> {
     let text = match find(called)? {
         Text::Eager(text) => text,
         Text::Lazy(position) => LAZY.get().ok()?[position],
+        Text::Earlier(position) => EARLIER.get().ok()?[position],
     };
     called.split_whitespace().skip(1).try_fold(Cow::Borrowed(text), |text, change| {
         let (constant, value) = change.split_once('=')?;
@@ -89,6 +100,12 @@ mod tests {
             assert_eq!(text.lines().find(|line| line.chars().count() > 80), None, "{name}");
             assert!(!script.names().title.is_empty(), "{name} does not say what it is");
         }
+    }
+
+    #[test]
+    fn exactly_the_superseded_revisions_are_in_the_folder_earlier() {
+        let current = names().filter(|name| !matches!(find(name), Some(Text::Earlier(_))));
+        assert_eq!(Vec::from_iter(current), Vec::from_iter(latest()));
     }
 
     #[test]

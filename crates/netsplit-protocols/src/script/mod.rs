@@ -30,7 +30,7 @@ use crate::kit::prelude::*;
 
 pub use netsplit_script::classics::that_answer;
 #[doc(hidden)]
-pub use netsplit_script::classics::{LAZY as LAZY_CLASSICS, is_lazy};
+pub use netsplit_script::classics::{EARLIER as EARLIER_CLASSICS, LAZY as LAZY_CLASSICS, part_of};
 pub use netsplit_script::lines;
 pub use netsplit_script::mistake::place_in;
 pub use netsplit_script::text::title_of;

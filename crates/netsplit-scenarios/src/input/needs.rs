@@ -4,7 +4,7 @@
 //! Unreadable input needs no protocol: opening it reports the error.
 
 use netsplit_parts::{AnyPart, Missing};
-use netsplit_protocols::script::LAZY_CLASSICS;
+use netsplit_protocols::script::{EARLIER_CLASSICS, LAZY_CLASSICS};
 use netsplit_words::Language;
 use serde_json::Value;
 
@@ -13,9 +13,9 @@ use crate::link::codec;
 use crate::link::fragment::{Fragment, Source, parse_fragment};
 use crate::{gallery, lesson, registry};
 
-/// The lazily loaded part of each protocol, and that of the classics.
+/// The lazily loaded part of each protocol, and those of the classics.
 pub fn parts() -> impl Iterator<Item = &'static dyn AnyPart> {
-    registry::names().filter_map(registry::part).chain([&LAZY_CLASSICS as &dyn AnyPart])
+    registry::names().filter_map(registry::part).chain([&LAZY_CLASSICS as &dyn AnyPart, &EARLIER_CLASSICS])
 }
 
 /// The part that holds the lessons in other languages than English.
@@ -57,8 +57,8 @@ pub(crate) struct Named {
 impl Named {
     fn missing(&self) -> Option<Missing> {
         registry::part(&self.protocol)?.missing().or_else(|| {
-            let is_lazy = registry::find(&self.protocol)?.texts?.is_lazy;
-            LAZY_CLASSICS.missing().filter(|_| self.code.as_deref().is_some_and(is_lazy))
+            let part_of = registry::find(&self.protocol)?.texts?.part_of;
+            part_of(self.code.as_deref()?)?.missing()
         })
     }
 }
@@ -70,7 +70,7 @@ fn loaded<Names: IntoIterator<Item = Named>>(names: impl FnOnce() -> Names) -> R
 
 pub(crate) fn protocols_of(fragment: &Fragment) -> impl Iterator<Item = Named> {
     [&fragment.source].into_iter().chain(&fragment.versus).filter_map(|source| match source {
-        Source::Gallery { path, .. } => protocol_of_item(path),
+        Source::Gallery { path, revision } => protocol_of_item(path, *revision),
         Source::Payload(payload) => protocol_in(&codec::decode(payload).ok()?),
         Source::Bare | Source::Address(_) => None,
     })
@@ -78,12 +78,19 @@ pub(crate) fn protocols_of(fragment: &Fragment) -> impl Iterator<Item = Named> {
 
 pub(crate) fn protocols_of_lesson(name: &str) -> Vec<Named> {
     let lesson = lesson::find(name).and_then(lesson::LessonItem::english);
-    lesson.map(|lesson| lesson.scenarios().filter_map(protocol_of_item).collect()).unwrap_or_default()
+    lesson.map(|lesson| lesson.scenarios().flat_map(protocols_of_step).collect()).unwrap_or_default()
 }
 
-fn protocol_of_item(path: &str) -> Option<Named> {
-    let item = gallery::find(path.split('@').next()?)?;
-    protocol_in(&item.document(item.revision))
+/// A step may use any revision of its scenario. Which one is known only once they can be opened.
+fn protocols_of_step(scenario: &str) -> impl Iterator<Item = Named> {
+    let path = scenario.split('@').next().unwrap_or_default();
+    (1..).map_while(move |revision| protocol_of_item(path, Some(revision)))
+}
+
+fn protocol_of_item(path: &str, revision: Option<u32>) -> Option<Named> {
+    let item = gallery::find(path)?;
+    let revision = revision.unwrap_or(item.revision);
+    (1..=item.revision).contains(&revision).then(|| protocol_in(&item.document(revision)))?
 }
 
 /// A document that names no protocol uses the default one, which is always loaded. An exercise names it in its
@@ -118,6 +125,14 @@ mod tests {
     fn a_fragment_needs_the_protocols_of_both_its_runs() {
         let packed = codec::encode(r#"{"protocol":"pbft"}"#);
         assert_eq!(named_by(&format!("#s={packed}&vs=script/new-protocol")), ["pbft", "script"]);
+    }
+
+    #[test]
+    fn old_links_and_lessons_need_the_earlier_revision_of_a_classic() {
+        let is_first = |named: super::Named| named.code.as_deref() == Some("paxos");
+        assert!(protocols_of(&parse_fragment("#scenario=script/paxos@1").unwrap()).any(is_first));
+        assert!(!protocols_of(&parse_fragment("#scenario=script/paxos").unwrap()).any(is_first));
+        assert!(protocols_of_lesson("agreement").into_iter().any(is_first));
     }
 
     #[test]

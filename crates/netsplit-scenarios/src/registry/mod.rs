@@ -111,8 +111,8 @@ pub(crate) struct Texts {
     pub(crate) constant_of: fn(&str, &str) -> Option<Vec<String>>,
     /// The lines of the statements in each function that a script's handlers can reach.
     pub(crate) statements_of: fn(&str) -> BTreeMap<String, BTreeSet<usize>>,
-    /// Whether a parameter value names a classic that loads on demand.
-    pub(crate) is_lazy: fn(&str) -> bool,
+    /// The part to load, if a parameter value names a classic that loads on demand.
+    pub(crate) part_of: fn(&str) -> Option<&'static dyn AnyPart>,
 }
 
 impl Registered {

@@ -28,7 +28,7 @@ pub(super) const TEXTS: Texts = Texts {
     warnings_of: script::warnings_of,
     constant_of: script::constant_of,
     statements_of: script::statements_of,
-    is_lazy: script::is_lazy,
+    part_of: script::part_of,
 };
 
 /// The name of a classic may be followed by a revision, and by overrides for its constants.
