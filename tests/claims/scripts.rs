@@ -61,22 +61,22 @@ fn is_one_object(record: &RunRecord, run: &dyn Run) -> Result<(), Broken> {
 
 #[test]
 fn paxos_chooses_one_value() {
-    bears("paxos@2", ANY, keeps_properties);
+    bears("paxos@3", ANY, keeps_properties);
 }
 
 #[test]
 fn ben_or_decides_one_value() {
-    bears("ben-or@2", ANY, keeps_properties);
+    bears("ben-or@3", ANY, keeps_properties);
 }
 
 #[test]
 fn zab_is_linearizable() {
-    bears("zab@2", ANY, is_one_object);
+    bears("zab@3", ANY, is_one_object);
 }
 
 #[test]
 fn loyal_generals_obey_one_order() {
-    bears_when_synchronous("byzantine-generals@2", &[Reordering], keeps_properties);
+    bears_when_synchronous("byzantine-generals@3", &[Reordering], keeps_properties);
 }
 
 #[test]
@@ -86,32 +86,32 @@ fn the_bully_leads_alone() {
 
 #[test]
 fn the_ring_elects_the_highest() {
-    bears("ring-election@2", &[Pause, Cut, OneWayCut, Loss, Reordering], keeps_properties);
+    bears("ring-election@3", &[Pause, Cut, OneWayCut, Loss, Reordering], keeps_properties);
 }
 
 #[test]
 fn fencing_tokens_keep_an_earlier_lease_out() {
-    bears("lease-lock@2", ANY, keeps_properties);
+    bears("lease-lock@3", ANY, keeps_properties);
 }
 
 #[test]
 fn chain_replication_is_linearizable() {
-    bears("chain-replication@2", ANY, is_one_object);
+    bears("chain-replication@3", ANY, is_one_object);
 }
 
 #[test]
 fn primary_backup_is_linearizable() {
-    bears_when_synchronous("primary-backup@2", &[Crash], is_one_object);
+    bears_when_synchronous("primary-backup@3", &[Crash], is_one_object);
 }
 
 #[test]
 fn a_broker_keeps_what_it_acknowledged() {
-    bears("broker-log@2", ANY, keeps_properties);
+    bears("broker-log@3", ANY, keeps_properties);
 }
 
 #[test]
 fn a_broker_is_linearizable_whoever_crashes() {
-    bears("broker-log@2", &[Crash], is_one_object);
+    bears("broker-log@3", &[Crash], is_one_object);
 }
 
 /// In this run, one of 100,000, so many messages are lost that a leader is replaced without learning of it.
@@ -125,12 +125,12 @@ fn a_replaced_leader_of_a_broker_loses_nothing_but_answers_a_stale_read() {
 
 #[test]
 fn two_phase_commit_decides_alike() {
-    bears("two-phase-commit@2", ANY, keeps_properties);
+    bears("two-phase-commit@3", ANY, keeps_properties);
 }
 
 #[test]
 fn three_phase_commit_decides_alike_whoever_crashes() {
-    bears("three-phase-commit@2", &[Crash], keeps_properties);
+    bears("three-phase-commit@3", &[Crash], keeps_properties);
 }
 
 /// The card requires accurate timeouts. These two of 100,000 runs show that timeouts can be wrong even without a wall.
@@ -147,7 +147,7 @@ fn three_phase_commit_decides_both_if_messages_take_longer_than_its_timeouts() {
 #[test]
 fn a_saga_books_all_or_nothing_in_the_end() {
     let long = |seed| {
-        let mut record = trial("saga@2", ANY, seed);
+        let mut record = trial("saga@3", ANY, seed);
         record.scenario.nodes = record.scenario.nodes.max(4);
         record.scenario.until = SimTime::from_millis(10_000);
         record

@@ -7,8 +7,9 @@ use netsplit_scenarios::document::run_record::RunRecord;
 use netsplit_scenarios::lesson::action::{Done, perform};
 use netsplit_scenarios::lesson::content::{Goal, Lesson};
 use netsplit_scenarios::lesson::control::Control;
-use netsplit_scenarios::lesson::solution::{Checked, judge};
+use netsplit_scenarios::lesson::solution::{CheckRequest, Checked, check, judge};
 use netsplit_scenarios::lesson::{LessonItem, all, find, map_settings};
+use netsplit_scenarios::link::fragment::parse_fragment;
 use netsplit_sim::time::SimTime;
 use netsplit_tests::words::dictionary;
 use netsplit_words::{Language, Table, within};
@@ -91,6 +92,14 @@ fn every_goal_accepts_what_its_sentence_asks_for_and_nothing_else() {
         }
     }
     assert!(found.is_empty(), "\n{}\n", found.join("\n"));
+}
+
+#[test]
+fn a_solution_made_on_a_superseded_revision_of_a_classic_still_counts() {
+    let link = parse_fragment("#scenario=script/gossip@1&seed=2").expect("it is a link");
+    let [lesson, goal] = ["waiting-for-everybody", "left-out"].map(|name| Some(name.to_owned()));
+    let report = check(&link, &CheckRequest { lesson, goal, student: None }).expect("it runs");
+    assert!(report.goals[0].counts(), "{report:?}");
 }
 
 #[test]

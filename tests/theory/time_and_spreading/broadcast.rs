@@ -17,7 +17,7 @@ fn sum(run: &dyn Run, servers: impl Iterator<Item = u16>, name: &str) -> f64 {
 }
 
 fn messages_per_broadcast(order: &str, n: u16, seed: u64) -> f64 {
-    let run = finished(&format!("broadcast ORDER={order:?}"), seed, json!({ "nodes": n, "until": "1s" }));
+    let run = finished(&format!("broadcast@2 ORDER={order:?}"), seed, json!({ "nodes": n, "until": "1s" }));
     (sent(&*run, "message") + sent(&*run, "submit")) / sum(&*run, 1..=n, "sent")
 }
 
@@ -49,7 +49,7 @@ fn a_crash_halfway_through_breaks_agreement_only_with_best_effort() {
         let unsent = (3..=n).map(|to| json!({ "at": "101ms", "do": { "drop": format!("n1>n{to}#0") } }));
         let script = Vec::from_iter(std::iter::once(crash).chain(unsent));
         let violations = |order: &str| {
-            let code = format!("broadcast ORDER={order:?} SPEC=\"reliable\" ROUNDS=1");
+            let code = format!("broadcast@2 ORDER={order:?} SPEC=\"reliable\" ROUNDS=1");
             violated(&*finished(&code, 1, json!({ "nodes": n, "until": "7s", "script": script })))
         };
         assert_eq!(violations("best-effort"), ["finally-agreement"], "{n} servers");
@@ -62,7 +62,7 @@ fn a_crash_halfway_through_breaks_agreement_only_with_best_effort() {
 /// The violated properties of a run in which messages often overtake each other.
 fn violations_with_jitter(order: &str, spec: &str, seed: u64) -> Vec<&'static str> {
     let network = json!({ "link": { "delay": { "uniform": { "min": "1ms", "max": "80ms" } } } });
-    let code = format!("broadcast ORDER={order:?} SPEC={spec:?}");
+    let code = format!("broadcast@2 ORDER={order:?} SPEC={spec:?}");
     violated(&*finished(&code, seed, json!({ "nodes": 5, "until": "1s", "network": network })))
 }
 
@@ -102,7 +102,7 @@ fn between_entries(classic: &str, n: u16, seed: u64) -> Box<dyn Run> {
 #[test]
 fn an_entry_takes_three_messages_with_a_coordinator() {
     for (n, seed) in SIZES.into_iter().flat_map(|n| (1..=scaled(10)).map(move |seed| (n, seed))) {
-        let run = between_entries("mutex-coordinator", n, seed);
+        let run = between_entries("mutex-coordinator@2", n, seed);
         let messages = sent(&*run, "acquire") + sent(&*run, "grant") + sent(&*run, "release");
         assert_eq!(messages / sum(&*run, 2..=n, "entries"), 3.0, "{n} servers, seed {seed}");
     }
@@ -111,7 +111,7 @@ fn an_entry_takes_three_messages_with_a_coordinator() {
 #[test]
 fn an_entry_takes_two_messages_for_each_other_server_with_ricart_and_agrawala() {
     for (n, seed) in SIZES.into_iter().flat_map(|n| (1..=scaled(10)).map(move |seed| (n, seed))) {
-        let run = between_entries("ricart-agrawala", n, seed);
+        let run = between_entries("ricart-agrawala@2", n, seed);
         let messages = sent(&*run, "ask") + sent(&*run, "reply");
         assert_eq!(
             messages / sum(&*run, 1..=n, "entries"),

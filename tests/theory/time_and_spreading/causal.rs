@@ -13,8 +13,8 @@ use serde_json::{Value, json};
 
 use super::{finished, violated};
 
-const EVENTUAL: &str = "causal-store CHECK_DEPENDENCIES=false";
-const CONVERGENT: &str = "causal-store LAST_WRITER_WINS=true";
+const EVENTUAL: &str = "causal-store@2 CHECK_DEPENDENCIES=false";
+const CONVERGENT: &str = "causal-store@2 LAST_WRITER_WINS=true";
 
 /// Three to six servers on links that lose, repeat and reorder messages.
 fn unreliable(seed: u64) -> Value {
@@ -51,7 +51,7 @@ fn values(run: &dyn Run, name: &str) -> BTreeSet<String> {
 #[test]
 fn every_history_of_the_causal_store_is_causal() {
     on_all_cores(1..=scaled(100).max(4), |seed| {
-        let run = finished("causal-store", seed, with_clients(seed));
+        let run = finished("causal-store@2", seed, with_clients(seed));
         assert!(violated(&*run).is_empty(), "seed {seed}: {:?}", violated(&*run));
         assert!(is_causal(&*run), "seed {seed}");
     });
@@ -83,13 +83,13 @@ fn last_writer_wins_converges_but_is_not_causal_memory() {
     let convergent = finished(CONVERGENT, 1, document.clone());
     assert!(violated(&*convergent).is_empty());
     assert!(!is_causal(&*convergent));
-    assert!(is_causal(&*finished("causal-store", 1, document)));
+    assert!(is_causal(&*finished("causal-store@2", 1, document)));
 }
 
 #[test]
 fn the_text_is_the_same_everywhere_after_any_order_of_delivery() {
     on_all_cores(1..=scaled(100).max(4), |seed| {
-        let run = finished("text-crdt RANDOM_KEYS=6", seed, unreliable(seed));
+        let run = finished("text-crdt@2 RANDOM_KEYS=6", seed, unreliable(seed));
         assert!(violated(&*run).is_empty(), "seed {seed}: {:?}", violated(&*run));
         let texts = values(&*run, "text");
         assert!(texts.len() == 1 && !texts.contains("no field text"), "seed {seed}: {texts:?}");
@@ -99,7 +99,7 @@ fn the_text_is_the_same_everywhere_after_any_order_of_delivery() {
 #[test]
 fn edits_by_index_leave_different_texts() {
     let diverges = |seed: &u64| {
-        let run = finished("text-crdt RANDOM_KEYS=6 BY_INDEX=true", *seed, unreliable(*seed));
+        let run = finished("text-crdt@2 RANDOM_KEYS=6 BY_INDEX=true", *seed, unreliable(*seed));
         values(&*run, "text").len() > 1
     };
     assert!((1..=4).filter(diverges).count() >= 3);

@@ -57,7 +57,7 @@ fn three_to_six_servers(seed: u64) -> Value {
 #[test]
 fn a_cause_has_the_lower_lamport_time_but_a_lower_time_need_not_be_a_cause() {
     for seed in 1..=scaled(100) {
-        let events = stamped("lamports-clock@2", seed, three_to_six_servers(seed), "clock");
+        let events = stamped("lamports-clock@3", seed, three_to_six_servers(seed), "clock");
         assert!(pairs(&events).all(|(a, b, is_before)| !is_before || a.stamp < b.stamp), "seed {seed}");
         let (a, b, _) = pairs(&events)
             .find(|(a, b, is_before)| !*is_before && a.stamp < b.stamp)
@@ -72,7 +72,7 @@ fn a_cause_has_the_lower_lamport_time_but_a_lower_time_need_not_be_a_cause() {
 #[test]
 fn an_event_has_the_lower_vector_exactly_if_it_happened_before() {
     for seed in 1..=scaled(100) {
-        let events = stamped("vector-clocks@2", seed, three_to_six_servers(seed), "clock");
+        let events = stamped("vector-clocks@3", seed, three_to_six_servers(seed), "clock");
         for (a, b, is_before) in pairs(&events) {
             let is_lower = a.stamp != b.stamp && a.stamp.iter().zip(&b.stamp).all(|(a, b)| a <= b);
             assert_eq!(is_lower, is_before, "seed {seed}: steps {} and {}", a.step, b.step);
@@ -114,7 +114,7 @@ fn a_snapshot_counts_all_the_money_only_on_links_that_keep_order() {
     let is_wrong = |seed: u64, fifo: bool| {
         let link = json!({ "fifo": fifo, "delay": { "uniform": { "min": "1ms", "max": "100ms" } } });
         let document = json!({ "nodes": 3 + seed % 4, "until": "1s", "network": { "link": link } });
-        violated(&*finished("snapshot@2", seed, document)).contains(&"always-all-the-money")
+        violated(&*finished("snapshot@3", seed, document)).contains(&"always-all-the-money")
     };
     assert!((1..=scaled(100)).all(|seed| !is_wrong(seed, true)));
     assert!((1..=20).any(|seed| is_wrong(seed, false)));
@@ -135,7 +135,7 @@ fn ntp_is_wrong_by_half_the_difference_of_the_two_delays() {
             "clocks": [{ "node": "n2", "offset": format!("{ahead}ms") }],
             "network": { "link": link(down * 1_000), "links": [{ "on": "n2>n1", "link": link(up * 1_000) }] },
         });
-        let run = finished("clock-sync", 1, document);
+        let run = finished("clock-sync@2", 1, document);
         let error = f64::from(ahead) + number(&*run, 2, "offset");
         assert_eq!(error, (f64::from(up) - f64::from(down)) / 2.0, "{up} ms up, {down} ms down");
         assert_eq!(number(&*run, 2, "round_trip"), f64::from(up + down));
@@ -147,7 +147,7 @@ fn ntp_is_wrong_by_at_most_half_the_round_trip() {
     let delay = json!({ "uniform": { "min": "1ms", "max": "200ms" } });
     for seed in 1..=scaled(300) {
         let document = json!({ "nodes": 3, "until": "1s", "network": { "link": { "delay": delay } } });
-        let run = finished("clock-sync", seed, document);
+        let run = finished("clock-sync@2", seed, document);
         // All clocks are right, so a whole offset is error. One millisecond is for rounding.
         for server in [2, 3] {
             let half = number(&*run, server, "round_trip") / 2.0;

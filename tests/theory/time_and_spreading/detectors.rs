@@ -32,7 +32,7 @@ fn phi_follows_the_normal_distribution() {
             "nodes": 2, "until": "4s", "network": { "link": { "delay": { "constant": "20ms" } } },
             "script": [{ "at": "3010ms", "do": { "crash": "n1" } }],
         });
-        let mut run = start(&format!("phi-accrual CHECK_EVERY=1 MIN_DEVIATION={deviation}"), 1, document);
+        let mut run = start(&format!("phi-accrual@2 CHECK_EVERY=1 MIN_DEVIATION={deviation}"), 1, document);
         for at in mean_at - 3 * deviation..=mean_at + 8 * deviation {
             run.seek(SimTime::from_millis(at)).expect("it runs");
             let milli_phi = number(&*run, 2, "milli_phi");
@@ -47,7 +47,7 @@ fn phi_follows_the_normal_distribution() {
 /// The number of periods until some member suspects n1, which crashes before the first one.
 fn first_detection(what: &'static str, members: u16, seed: u64) -> Vec<Row> {
     let document = json!({ "nodes": members, "script": [{ "at": "1ms", "do": { "crash": "n1" } }] });
-    let mut run = start("swim ROUND_ROBIN=false", seed, document);
+    let mut run = start("swim@2 ROUND_ROBIN=false", seed, document);
     let periods = (1..100_u64).find(|period| {
         // The first period begins at PERIOD.
         run.seek(SimTime::from_millis((period + 1) * PERIOD)).expect("it runs");
@@ -71,7 +71,7 @@ fn swim_sends_two_messages_per_member_and_period_whatever_the_size() {
     for members in [2_u16, 5, 16, 64] {
         // The run ends just before the eleventh period.
         let until = format!("{}ms", 11 * PERIOD - 1);
-        let run = finished("swim", u64::from(members), json!({ "nodes": members, "until": until }));
+        let run = finished("swim@2", u64::from(members), json!({ "nodes": members, "until": until }));
         let messages = sent(&*run, "ping") + sent(&*run, "ack") + sent(&*run, "ping req");
         assert_eq!(messages, 2.0 * 10.0 * f64::from(members), "{members} members");
     }
@@ -81,7 +81,7 @@ fn swim_sends_two_messages_per_member_and_period_whatever_the_size() {
 fn all_of_64_members_remove_one_that_has_crashed() {
     let document =
         json!({ "nodes": 64, "until": "5s", "script": [{ "at": "1ms", "do": { "crash": "n1" } }] });
-    let run = finished("swim", 1, document);
+    let run = finished("swim@2", 1, document);
     for index in 1..64 {
         assert_eq!(field(&*run, NodeId::server(index), "removed"), "[1]");
     }
@@ -90,7 +90,7 @@ fn all_of_64_members_remove_one_that_has_crashed() {
 
 /// The number of rounds until all of 100 servers know the rumor.
 fn rounds(mode: &str, seed: u64) -> f64 {
-    let mut run = start(&format!("rumor MODE=\"{mode}\""), seed, json!({ "nodes": 100 }));
+    let mut run = start(&format!("rumor@2 MODE=\"{mode}\""), seed, json!({ "nodes": 100 }));
     let rounds = (1..100_u64).find(|round| {
         // The first round begins at ROUND.
         run.seek(SimTime::from_millis((round + 1) * ROUND - 1)).expect("it runs");
@@ -128,7 +128,7 @@ fn a_general_attacks_alone_exactly_if_the_last_messenger_is_lost() {
                     "at": format!("{}ms", 40 * lost - 20), "do": { "wall": { "id": 1, "cuts": ["n1|n2"] } },
                 }],
             });
-            let run = finished(&format!("two-generals MESSENGERS={messengers}"), 1, document);
+            let run = finished(&format!("two-generals@2 MESSENGERS={messengers}"), 1, document);
             let expected: &[&str] = if lost == messengers { &["always-agreement"] } else { &[] };
             assert_eq!(violated(&*run), expected, "messenger {lost} of {messengers}");
         }

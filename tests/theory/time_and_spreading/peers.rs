@@ -20,13 +20,13 @@ fn mean_hops(code: &str, servers: u16, seed: u64) -> f64 {
 /// seeds have the same identifiers.
 fn hops_by_fingers(what: &'static str, servers: u16, seed: u64) -> Row {
     let n = f64::from(servers);
-    Row::new(what, "½ log₂ n", n.log2() / 2.0, mean_hops("chord", servers, seed))
+    Row::new(what, "½ log₂ n", n.log2() / 2.0, mean_hops("chord@2", servers, seed))
         .deviation(0.5 / n.sqrt())
         .bias(0.2)
 }
 
 fn chord(seed: u64) -> Vec<Row> {
-    let walk = mean_hops("chord FINGERS=false", 16, seed);
+    let walk = mean_hops("chord@2 FINGERS=false", 16, seed);
     vec![
         hops_by_fingers("Chord: hops among 16 servers", 16, seed),
         hops_by_fingers("Chord: hops among 64 servers", 64, seed),
@@ -57,7 +57,7 @@ const CHUNK_BYTES: u32 = 4_000;
 
 /// Checks that no run is complete after the least time, and that each is after `slack` times as long.
 fn check_distribution(is_peer_to_peer: bool, chunks: u32, slack: f64) {
-    let code = format!("file-distribution PEER_TO_PEER={is_peer_to_peer} CHUNKS={chunks}");
+    let code = format!("file-distribution@2 PEER_TO_PEER={is_peer_to_peer} CHUNKS={chunks}");
     for (peers, origin, up, down) in SWARMS {
         let [n, u_s, u, d] = [u32::from(peers), origin, up, down].map(f64::from);
         let upload = if is_peer_to_peer { (1.0 / u_s).max(n / (u_s + n * u)) } else { n / u_s };
