@@ -104,7 +104,11 @@ fn the_schema_and_the_page_have_every_name_that_the_reader_knows() {
     ] {
         let known = known_names(document);
         let fields = schema.pointer(&format!("{place}/properties")).and_then(Value::as_object).expect(place);
-        assert_eq!(BTreeSet::from_iter(fields.keys().cloned()), known, "{place}");
+        assert_eq!(
+            BTreeSet::from_iter(fields.keys().filter(|name| *name != "$schema").cloned()),
+            known,
+            "{place}"
+        );
         for name in known {
             let is_named = page.contains(&format!("`{name}`")) || page.contains(&format!("`{{\"{name}\""));
             assert!(is_named, "the page does not describe {name} of {place}");

@@ -92,8 +92,8 @@ fn an_invalid_document_is_refused_with_the_reason() {
     let file = made(SOLUTION).expect("it is an exercise").to_json();
     for (old, new, reason) in [
         ("\"exercise\": 1", "\"exercise\": 2", "newer version"),
-        ("\"runs\": 200", "\"runs\": 0", "1 to 100000 runs"),
-        ("\"runs\"", "\"rounds\"", "unknown field"),
+        ("\"runs\": 200", "\"runs\": 0", "runs must be a whole number from 1 to 100000"),
+        ("\"runs\"", "\"rounds\"", "rounds is not a known field"),
         ("\"script\"", "\"raft\"", "no script"),
         ("finally_", "always_", "finally_ or eventually_"),
         ("Spread", "x".repeat(300_000).as_str(), "size limit"),

@@ -47,10 +47,10 @@ fn fields_are_read_at_a_time_or_at_the_end() {
 fn operations_are_found_by_client_and_number() {
     is_met(r#"{"op": {"client": "c1", "n": 2, "outcome": "info"}}"#);
     is_met(r#"{"op": {"client": "c1", "n": 3, "outcome": {"ok": 4}}}"#);
-    is_missed(r#"{"op": {"client": "c1", "n": 3, "outcome": {"ok": 5}}}"#, "Ok(Number(4))");
-    is_missed(r#"{"op": {"client": "c1", "n": 3, "outcome": {"ok": null}}}"#, "Ok(Number(4))");
-    is_missed(r#"{"op": {"client": "c1", "n": 2, "outcome": "ok"}}"#, "Info at 2.600 s");
-    is_missed(r#"{"op": {"client": "c1", "n": 1, "outcome": "pending"}}"#, "Ok(Number(1))");
+    is_missed(r#"{"op": {"client": "c1", "n": 3, "outcome": {"ok": 5}}}"#, "the answer D");
+    is_missed(r#"{"op": {"client": "c1", "n": 3, "outcome": {"ok": null}}}"#, "the answer D");
+    is_missed(r#"{"op": {"client": "c1", "n": 2, "outcome": "ok"}}"#, "a timeout at 2.600 s");
+    is_missed(r#"{"op": {"client": "c1", "n": 1, "outcome": "pending"}}"#, "the answer A");
     is_missed(r#"{"op": {"client": "c1", "n": 9, "outcome": "ok"}}"#, "no such operation");
 }
 
@@ -113,8 +113,8 @@ fn expectations_combine() {
     let (true_one, false_one) = (r#"{"faults": {"at_most": 2}}"#, r#"{"faults": {"at_most": 1}}"#);
     is_met(&format!(r#"{{"all": [{true_one}, {true_one}]}}"#));
     is_met(&format!(r#"{{"any": [{false_one}, {true_one}]}}"#));
-    is_missed(&format!(r#"{{"all": [{true_one}, {false_one}]}}"#), "found 2");
-    is_missed(&format!(r#"{{"any": [{false_one}, {false_one}]}}"#), "found 2; expected");
+    is_missed(&format!(r#"{{"all": [{true_one}, {false_one}]}}"#), "2");
+    is_missed(&format!(r#"{{"any": [{false_one}, {false_one}]}}"#), "2; 2");
 }
 
 #[test]

@@ -68,7 +68,7 @@ fn a_scenario_tells_what_came_of_it() {
     for part in [
         "(raft/first-election), seed ",
         "\ndigest ",
-        "none violated in",
+        "✓ Correct so far: “Election safety”",
         "expectations of this scenario are met:\n  ✓ ",
     ] {
         assert!(called.out.contains(part), "{part} in {}", called.out);

@@ -135,7 +135,7 @@ fn a_cluster_in_a_map_is_checked_for_its_own_properties() {
             { "name": "users", "kind": "users", "calls": ["shop"] },
             { "name": "shop", "kind": "service", "calls": ["orders"] },
             { "name": "orders", "kind": "database", "replicas": 3, "replication": "raft" }] } });
-    says(&run(&document), &["✓ Correct so far: “Clusters are safe” holds"]);
+    says(&run(&document), &["✓ Correct so far: Clusters are safe"]);
     document["script"] = json!([at(2_000, json!({ "crash_losing_disk": "n2" }))]);
     says(
         &run(&document),

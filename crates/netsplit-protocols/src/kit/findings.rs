@@ -28,6 +28,10 @@ impl Findings {
         Report { findings: self, found }
     }
 
+    pub(crate) fn is_violated(&self, property: u16) -> bool {
+        self.violated.contains(&property)
+    }
+
     pub(crate) fn status(&self, property: u16) -> CheckStatus {
         match self.skipped.iter().find(|(skipped, _)| *skipped == property) {
             Some((_, reason)) => CheckStatus::NotChecked(told(reason).to_owned()),
@@ -57,7 +61,7 @@ impl Report<'_> {
     }
 
     pub(crate) fn violated(&mut self, property: u16, note: Note) {
-        if !self.findings.violated.contains(&property) {
+        if !self.findings.is_violated(property) {
             self.findings.violated.push(property);
             self.found.push(Violation { property, note });
         }

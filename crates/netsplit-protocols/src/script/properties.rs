@@ -102,6 +102,7 @@ impl Properties<Scripted> for ScriptProperties {
         let Some(index) = usize::from(property).checked_sub(1) else { return CheckStatus::Checked };
         let config = world.config();
         match self.checks.get(index).copied().unwrap_or_default() {
+            _ if self.findings.is_violated(property) => CheckStatus::Checked,
             Check { is_over: true, .. } => {
                 CheckStatus::NotChecked(say!("An error stopped the check.").to_owned())
             }

@@ -109,7 +109,7 @@ fn unviolated(run: &dyn Run, history: Option<Finding>, findings: &[Finding]) -> 
         };
     };
     let detail = match holding.count() {
-        0 => say!("“{title}” holds", title),
+        0 => title.clone(),
         others => say!("“{title}” and {others} more hold", title, others),
     };
     Finding::new("properties", Status::Ok, say!("Correct so far"), &detail)
