@@ -53,6 +53,7 @@ fn behind_one_wall_cp_is_unavailable_and_ap_and_ca_are_inconsistent() {
         &cp,
         &["✓ Consistent so far: 3 answers are linearizable", "✗ Unavailable for c1: 3 served, 1 refused"],
     );
+    assert!(!cp.out.contains('!'), "a lagging replica is no alarm: {}", cp.out);
     let ap = store(json!({ "design": "ap" }));
     says(&ap, &["✗ Not consistent (never promised): c1 read A after B was written", "✓ Available: 4 served"]);
     let ca = store(json!({ "design": "ca", "failover": true }));
@@ -102,7 +103,7 @@ fn a_compare_and_set_that_answers_no_is_served_unless_the_store_has_none() {
 #[test]
 fn a_store_that_invents_its_answers_is_not_consistent() {
     let script = file_with("inventing.rhai", "fn on_request(r) { reply(r, 777); }");
-    says(&netsplit(&["run", &script]), &["✗ Not consistent: c", "which nobody wrote"]);
+    says(&netsplit(&["run", &script]), &["✗ Not consistent: c", "which no accepted write stored"]);
 }
 
 #[test]
@@ -191,4 +192,22 @@ fn what_was_found_instead_of_an_expectation_is_told_in_words() {
     let mut document = cluster("register", &json!({}), &[write(100, "c1", 2), read(900, "c1")]);
     document["expect"] = json!([{ "any": [{ "op": { "client": "c1", "n": 2, "outcome": "fail" } }] }]);
     says(&run(&document), &["✗ operation 2 of c1 does not take effect; found: the answer B at "]);
+}
+
+#[test]
+fn a_fault_that_no_request_has_met_gets_no_tick() {
+    let script = [write(100, "c1", 1), at(900, json!({ "crash_losing_disk": "n1" }))];
+    let called = run(&cluster("quorum-replication", &json!({}), &script));
+    says(
+        &called,
+        &["? Only partly checked", "– No answer since the fault: 1 served", "? Assumption violated"],
+    );
+}
+
+#[test]
+fn a_busy_client_does_not_hide_a_quiet_one_that_is_cut_off() {
+    let wall = at(500, json!({ "wall": { "id": 1, "cuts": ["c2|n1,n2,n3"] } }));
+    let mut document = cluster("register", &json!({}), &[wall, read(600, "c2")]);
+    document["load"] = json!([{ "client": "c1", "rate": 20 }]);
+    says(&run(&document), &["✗ Unavailable for c2"]);
 }

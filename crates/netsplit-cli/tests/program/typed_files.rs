@@ -47,6 +47,9 @@ fn what_is_doubtful_opens_with_one_warning() {
         (&*map("", r#""time": 30"#), "parts[1].time has no unit, so it is 30 nanoseconds"),
         (r#"{"until": 5000}"#, "write \"5000ms\""),
         (r#"{"clocks": [{"node": "n1", "offset": -20, "drift": 5}]}"#, "clocks[0].offset has no unit"),
+        (r#"{"network": {"link": {"loss": 20}}}"#, "for 20 %, write 200000"),
+        (r#"{"warm_up": "1m"}"#, "warm_up does not end before the run"),
+        (r#"{"faults": [{"do": "crash", "target": "n1", "at": "1s", "until": "2s"}]}"#, "without `every`"),
         (r#"{"nodes": 3, "nodes": 4}"#, "nodes is given twice"),
         (&map("", r#""workers": 1, "workers": 2"#), "parts[1].workers is given twice"),
         (

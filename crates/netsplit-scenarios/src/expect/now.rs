@@ -156,7 +156,10 @@ fn missing_replicas(run: &dyn Run, equal: bool) -> Option<String> {
 /// Checks the number of acknowledged writes that were lost. Nothing is final until the replicas agree.
 fn missing_losses(run: &dyn Run, at_least: u32) -> Option<String> {
     let replicas = run.replicas();
-    if replicas.is_empty() || !judge::differing(&replicas).is_empty() {
+    if replicas.is_empty() {
+        return Some("no replica that shows a value".to_owned());
+    }
+    if !judge::differing(&replicas).is_empty() {
         return Some("replicas that disagree, so there is no final value".to_owned());
     }
     let Some(history) = judge::history(run, run.step()) else {

@@ -54,6 +54,12 @@ impl Requests {
         self.refused + self.timed_out
     }
 
+    /// The verdict on failures that no operation or interval shows.
+    pub(super) fn partly_failed(self) -> Finding {
+        let title = say!("{share} of requests failed", share = load::share(self.failed(), self.served));
+        Finding::new("partly-available", Status::Degraded, &title, &self.text())
+    }
+
     /// `3 served, 2 refused`.
     pub(super) fn text(self) -> String {
         let some = |count| (count > 0).then(|| format::grouped(count));
@@ -164,8 +170,15 @@ fn of_clients(run: &dyn Run, requests: Requests, supported: &[Function]) -> Answ
     // Requests that time out in a client's own queue never reach the history.
     let is_backed_up =
         worst < Service::Waiting && run.requests_in_flight().iter().any(|request| request.is_overdue);
+    let latest_fault = faults.iter().rfind(|fault| fault.end.is_none() && fault.kind.is_measured());
+    let has_ended_since =
+        |at| run.history().iter().rev().any(|row| ended(run, row).is_some_and(|(end, _)| end.time >= at));
     let verdict = if is_backed_up || worst <= Service::Available && requests.failed() > 0 {
-        Finding::new("partly-available", Status::Degraded, say!("Some requests failed"), &requests.text())
+        requests.partly_failed()
+    } else if worst == Service::Available
+        && latest_fault.is_some_and(|fault| !has_ended_since(fault.start.at))
+    {
+        Finding::new("untested", Status::Untested, say!("No answer since the fault"), &requests.text())
     } else {
         worst.finding(&clients, &requests.text())
     };

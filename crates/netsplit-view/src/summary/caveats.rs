@@ -24,7 +24,13 @@ pub(super) fn answer(run: &dyn Run, scenario: &Scenario, checks: &[Finding]) -> 
             title: say!("“{title}” not checked", title = check.title),
             ..check.clone()
         }));
-    for chip in verdict::caveats(run, scenario.flaws.iter().map(String::as_str)) {
+    let flaws = verdict::modified(run, scenario.flaws.iter().map(String::as_str));
+    for chip in flaws
+        .into_iter()
+        .chain(broken_assumptions(run))
+        .chain(verdict::drift(run))
+        .chain(verdict::outside_model(run))
+    {
         findings.push(Finding {
             moment: chip.moment,
             ..caveat("assumption", &format::capital(&chip.text), &chip.meaning)
@@ -41,9 +47,15 @@ pub(super) fn answer(run: &dyn Run, scenario: &Scenario, checks: &[Finding]) -> 
     }));
     let mut verdict = findings.first()?.clone();
     if findings.len() > 1 {
-        verdict.detail = say!("and {count} more", count = findings.len() - 1);
+        verdict.title = format!("{} +{}", verdict.title, findings.len() - 1);
     }
     Some(Answer { verdict, findings })
+}
+
+/// Faults whose damage the properties are not made to notice. Those of a service map do follow lost disks.
+pub(super) fn broken_assumptions(run: &dyn Run) -> Vec<verdict::Chip> {
+    let disks = if run.graph().is_some() { Vec::new() } else { verdict::lost_disks(run) };
+    disks.into_iter().chain(verdict::forged(run)).collect()
 }
 
 fn caveat(name: &'static str, title: &str, detail: &str) -> Finding {
@@ -72,9 +84,19 @@ fn unsupported(run: &dyn Run, scenario: &Scenario) -> Vec<Finding> {
             &detail,
         )
     }));
-    if !run.about().replica_choice && run.history().iter().any(|row| row.operation.replicas.is_some()) {
+    let Some(asked) = run.history().iter().filter_map(|row| row.operation.replicas).max() else {
+        return findings;
+    };
+    if !run.about().replica_choice {
         let detail = say!("{protocol} does not let an operation choose it", protocol);
         findings.push(caveat("no-effect", say!("The number of replicas had no effect"), &detail));
+    } else if u16::from(asked) > run.topology().servers {
+        let detail = say!(
+            "an operation asks for {asked}, and there are {servers} servers",
+            asked,
+            servers = run.topology().servers
+        );
+        findings.push(caveat("unsupported", say!("Too many replicas"), &detail));
     }
     findings
 }

@@ -140,7 +140,9 @@ fn culprit(account: &Account, witness: &Witness) -> String {
         );
     };
     match witness.reasons.first() {
-        Some(Reason::NobodyWrote { .. }) => say!("{client} read {value}, which nobody wrote", client, value),
+        Some(Reason::NobodyWrote { .. }) => {
+            say!("{client} read {value}, which no accepted write stored", client, value)
+        }
         Some(Reason::Missed { read, missed, why: Why::Ended | Why::SameProcess | Why::Causally })
             if *read == witness.stuck =>
         {
@@ -184,14 +186,15 @@ pub(super) fn lost_writes(run: &dyn Run, account: &Account) -> Option<Finding> {
     })
 }
 
-/// Whether the replicas agree, if the protocol shows what they hold.
-pub(super) fn replicas(run: &dyn Run) -> Option<Finding> {
+/// Whether the replicas agree, if the protocol shows what they hold. One that promises consistency hides a
+/// lagging replica from its clients.
+pub(super) fn replicas(run: &dyn Run, is_promised: impl Fn() -> bool) -> Option<Finding> {
     let replicas = Some(run.replicas()).filter(|replicas| !replicas.is_empty())?;
     let keys = judge::differing(&replicas).len();
     let detail = say!("on {keys, plural, one {# key} other {# keys}}", keys);
     Some(match keys {
         0 => Finding::new("replicas", Status::Ok, say!("Replicas now agree"), ""),
-        _ if run.next_at().is_none() => {
+        _ if run.next_at().is_none() && !is_promised() => {
             Finding::new("replicas", Status::Degraded, say!("Replicas stay different"), &detail)
         }
         _ => Finding::new("replicas", Status::Pending, say!("Replicas differ"), &detail),

@@ -11,13 +11,15 @@ use netsplit_sim::run::Run;
 use netsplit_words::say;
 
 use super::consistency::{self, HistoryCheck};
-use super::{Answer, Finding, Status, properties};
+use super::{Answer, Finding, Status, caveats, properties};
 use crate::format;
 
 pub(super) fn answer(run: &dyn Run, record: &RunRecord, check: Option<HistoryCheck<'_>>) -> Answer {
     let history = history(run, record, check);
     let lost = check.and_then(|check| consistency::lost_writes(run, check.search?.0));
-    let (properties, replicas) = (properties::findings(run, &record.scenario), consistency::replicas(run));
+    let properties = properties::findings(run, &record.scenario);
+    let replicas =
+        consistency::replicas(run, || check.is_some_and(|check| is_promised(run, record, check.what)));
     let of_clients = Vec::from_iter(history.clone().into_iter().chain(lost));
     // A script's properties are in its author's words, which say more than a consistency model.
     let is_script = code::param(&record.scenario).is_some();
@@ -28,10 +30,7 @@ pub(super) fn answer(run: &dyn Run, record: &RunRecord, check: Option<HistoryChe
         worst.explanation.extend(assumed_away(run, record));
         return Answer { verdict: worst.clone(), findings };
     }
-    // A protocol that promises consistency hides lagging replicas from its clients.
-    let is_hidden =
-        |it: &Finding| !it.is_in_history && check.is_some_and(|check| is_promised(run, record, check.what));
-    let degraded = findings.iter().find(|it| it.status == Status::Degraded && !is_hidden(it)).cloned();
+    let degraded = findings.iter().find(|it| it.status == Status::Degraded).cloned();
     Answer { verdict: degraded.unwrap_or_else(|| unviolated(run, history, &findings)), findings }
 }
 
@@ -77,7 +76,7 @@ fn unviolated(run: &dyn Run, history: Option<Finding>, findings: &[Finding]) -> 
     if let Some(history) = history.clone().filter(|it| matches!(it.status, Status::Ok | Status::Pending)) {
         return history;
     }
-    if with(Status::NotChecked).next().is_some() {
+    if with(Status::NotChecked).next().is_some() || !caveats::broken_assumptions(run).is_empty() {
         return Finding::new(
             "properties",
             Status::NotChecked,

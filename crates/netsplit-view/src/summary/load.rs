@@ -1,7 +1,7 @@
 //! Does it serve a load? Some of its many requests are always slow, so shares count instead of single operations.
 
 use netsplit_checkers::measures::Quantile;
-use netsplit_scenarios::measure::{Measurements, Period, Selection};
+use netsplit_scenarios::measure::{Measurements, Outage, Period, Selection};
 use netsplit_sim::run::Run;
 use netsplit_sim::time::{SimDuration, SimTime};
 use netsplit_words::say;
@@ -18,6 +18,8 @@ const RECENT: SimDuration = SimDuration::from_secs(1);
 struct Ended {
     served: u64,
     failed: u64,
+    /// The start of the latest interval that has any.
+    latest: Option<SimTime>,
 }
 
 pub(super) fn answer(run: &dyn Run, requests: Requests) -> Answer {
@@ -26,7 +28,12 @@ pub(super) fn answer(run: &dyn Run, requests: Requests) -> Answer {
     let unserved = run.topology().clients().zip(&recent).filter(|(_, it)| it.served == 0 && it.failed > 0);
     let unserved = Vec::from_iter(unserved.map(|(client, _)| client));
     let measurements = Measurements::of(run);
-    let outage = measurements.faults().first().and_then(|_| measurements.outage(&Selection::default(), None));
+    let outage = outage(&measurements);
+    let telemetry = run.telemetry();
+    let last_failure = telemetry
+        .intervals()
+        .rfind(|it| it.groups.iter().any(|(_, counts)| counts.failures > 0))
+        .map(|it| it.start);
     let count = format::grouped(requests.served);
     let p99 = || measurements.summary(&Selection::default(), Period::Whole).percentile(Quantile(990_000));
     let detail = match requests.failed() {
@@ -47,38 +54,54 @@ pub(super) fn answer(run: &dyn Run, requests: Requests) -> Answer {
                 &detail,
             )
         }
-        Some(outage) if outage.is_over => Service::AvailableAgain(outage.length).finding(&[], &detail),
-        Some(outage) => {
-            Finding::new("waiting", Status::Pending, &say!("No answer since {at}", at = outage.from), &detail)
+        Some(outage) if !outage.is_over => Finding::new(
+            "waiting",
+            Status::Pending,
+            &say!("Requests waiting since {at}", at = outage.from),
+            &detail,
+        ),
+        // The length of an outage would understate failures that went on long after it.
+        Some(outage) if last_failure <= Some(outage.from + outage.length + RECENT) => {
+            Service::AvailableAgain(outage.length).finding(&[], &detail)
         }
-        None if requests.failed() > 0 => {
-            Finding::new("available-again", Status::Degraded, say!("Available again"), &detail)
-        }
-        None if requests.served == 0 => Service::Starting.finding(&[], &detail),
-        None => Service::Available.finding(&[], &detail),
+        _ if let Some(last) = last_failure => Finding::new(
+            "available-again",
+            Status::Degraded,
+            &say!("Available again since {at}", at = telemetry.end_of(last)),
+            &detail,
+        ),
+        _ if requests.failed() > 0 => requests.partly_failed(),
+        _ if requests.served == 0 => Service::Starting.finding(&[], &detail),
+        _ => Service::Available.finding(&[], &detail),
     };
     verdict.explanation.push(requests.text() + ".");
     Answer { verdict, findings: Vec::new() }
 }
 
-/// By client, the requests that have ended shortly before the latest one.
+/// The outage of reads or of writes that still lasts, or else the longest. Without a fault there is no baseline.
+fn outage(measurements: &Measurements) -> Option<Outage> {
+    measurements.faults().first()?;
+    let outages = [true, false].map(|reads| measurements.outage(&Selection::new(Some(reads), None), None));
+    outages.into_iter().flatten().max_by_key(|outage| (!outage.is_over, outage.length))
+}
+
+/// By client, the requests that have ended shortly before its latest one.
 fn recent(run: &dyn Run) -> Vec<Ended> {
-    let telemetry = run.telemetry();
-    let latest = telemetry
-        .intervals()
-        .rfind(|it| it.groups.iter().any(|(_, counts)| counts.answers + counts.failures > 0));
-    let from = telemetry.start_of(SimTime(latest.map_or(0, |it| it.start.0).saturating_sub(RECENT.0)));
     let mut ended = vec![Ended::default(); usize::from(run.topology().clients)];
-    for (group, counts) in telemetry.intervals().filter(|it| it.start >= from).flat_map(|it| &it.groups) {
-        let own = &mut ended[usize::from(group.client.index())];
-        own.served += counts.answers;
-        own.failed += counts.failures;
+    for interval in run.telemetry().intervals().rev() {
+        for (group, counts) in interval.groups.iter().filter(|(_, it)| it.answers + it.failures > 0) {
+            let own = &mut ended[usize::from(group.client.index())];
+            if own.latest.get_or_insert(interval.start).since(interval.start) <= RECENT {
+                own.served += counts.answers;
+                own.failed += counts.failures;
+            }
+        }
     }
     ended
 }
 
 /// The share of the failed, to two digits. It is 0 % or 100 % only if that is exact.
-fn share(failed: u64, served: u64) -> String {
+pub(super) fn share(failed: u64, served: u64) -> String {
     let ppm = (failed * 1_000_000 / (failed + served)).max(1) as u32;
     format::percent(ppm - ppm % 10_u32.pow(ppm.ilog10().saturating_sub(1)))
 }

@@ -42,7 +42,7 @@ fn unviolated(status: CheckStatus, property: &Property) -> Option<Finding> {
             Status::Pending,
             explanation(property.title, why)
                 .filter(|_| why != property.meaning)
-                .unwrap_or(say!("not true yet")),
+                .unwrap_or(say!("false at the moment")),
         ),
         CheckStatus::NotChecked(why) => (Status::NotChecked, why.as_str()),
         _ => return None,

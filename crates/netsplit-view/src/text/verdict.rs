@@ -1,4 +1,5 @@
-//! Verdicts at the cursor. They are claims, so their wording follows the interface's table.
+//! Single claims about a run at its cursor. The page and the terminal show the `summary` instead, which takes only
+//! its caveats from here.
 
 use std::collections::BTreeSet;
 
@@ -57,13 +58,7 @@ pub fn chips_with<'a>(
     let counted = !judged.is_empty();
     chips.extend(judged);
     chips.extend(operations(run, counted));
-    chips.extend(caveats(run, flaws));
-    chips
-}
-
-/// The flaws, and the assumptions that faults have broken.
-pub(crate) fn caveats<'a>(run: &dyn Run, flaws: impl IntoIterator<Item = &'a str>) -> Vec<Chip> {
-    let mut chips = Vec::from_iter(modified(run, flaws));
+    chips.extend(modified(run, flaws));
     chips.extend(assumptions(run));
     chips.extend(outside_model(run));
     chips
@@ -230,7 +225,7 @@ fn total(run: &dyn Run, rows: &[OpRow], overdue: bool) -> Option<Chip> {
     })
 }
 
-fn modified<'a>(run: &dyn Run, flaws: impl IntoIterator<Item = &'a str>) -> Option<Chip> {
+pub(crate) fn modified<'a>(run: &dyn Run, flaws: impl IntoIterator<Item = &'a str>) -> Option<Chip> {
     let described = run.about().flaws;
     let meanings: Vec<&str> = flaws
         .into_iter()
@@ -246,7 +241,7 @@ fn modified<'a>(run: &dyn Run, flaws: impl IntoIterator<Item = &'a str>) -> Opti
 }
 
 /// Faults that are present although the system model rules them out.
-fn outside_model(run: &dyn Run) -> Option<Chip> {
+pub(crate) fn outside_model(run: &dyn Run) -> Option<Chip> {
     let faults = conflicts(run);
     (!faults.is_empty()).then(|| Chip {
         mood: Mood::Note,
@@ -275,7 +270,7 @@ fn banner(run: &dyn Run, assumption: Assumption) -> Option<&'static str> {
     found.map(|(_, banner)| *banner)
 }
 
-fn lost_disks(run: &dyn Run) -> Vec<Chip> {
+pub(crate) fn lost_disks(run: &dyn Run) -> Vec<Chip> {
     let Some(banner) = banner(run, Assumption::StableStorage) else { return Vec::new() };
     let mut seen = BTreeSet::new();
     let done = run.script().iter().enumerate().take(run.applied());
@@ -297,7 +292,7 @@ fn lost_disks(run: &dyn Run) -> Vec<Chip> {
 }
 
 /// The first message that was tampered with.
-fn forged(run: &dyn Run) -> Option<Chip> {
+pub(crate) fn forged(run: &dyn Run) -> Option<Chip> {
     let banner = banner(run, Assumption::GenuineMessages)?;
     let tampered = |(index, entry): (usize, &Scheduled)| {
         let Intervention::Tamper(id, _) = entry.what else { return None };
@@ -316,7 +311,7 @@ fn forged(run: &dyn Run) -> Option<Chip> {
 
 /// Clocks that run, or have run, fast or slow. The tolerated drift is a parameter of the protocol, so this
 /// only reports that they drift.
-fn drift(run: &dyn Run) -> Option<Chip> {
+pub(crate) fn drift(run: &dyn Run) -> Option<Chip> {
     let banner = banner(run, Assumption::BoundedDrift)?;
     let made = run.script().iter().take(run.applied()).filter_map(|entry| match entry.what {
         Intervention::ClockDrift(id, ppm) if ppm != 0 => Some(id),

@@ -279,3 +279,19 @@ fn behind_a_long_run_that_plays_the_verdict_stays_a_few_frames() {
     follow(&mut model, 410_000, true);
     assert_eq!(follow(&mut model, 411_000, false), 0, "a run that rests is known to its cursor");
 }
+
+#[test]
+fn a_branch_has_the_verdicts_of_the_stage() {
+    let (model, _) = violated();
+    let told = model.session().branch().outcome().text;
+    assert!(told.starts_with("Not consistent (never promised) · Available · "), "{told}");
+}
+
+#[test]
+fn a_doubtful_file_opens_with_a_notice() {
+    let mut model = page(STALE);
+    let text = r#"{"nodes": 4, "nodes": 3, /* enough */}"#.to_owned();
+    model.update(Msg::OpenDocument { text, fragment: "#".to_owned() });
+    assert_eq!(model.session().run().topology().servers, 3);
+    assert!(model.ui().notices.iter().any(|notice| notice.text.starts_with("nodes is given twice")));
+}

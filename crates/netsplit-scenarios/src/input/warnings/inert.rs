@@ -49,6 +49,22 @@ pub(super) fn links(scenario: &Scenario) -> Option<String> {
         .then(|| say!("A link's reorder and reorder_by have an effect only if both are above 0.").to_owned())
 }
 
+/// A warm-up that leaves nothing to measure, and the `until` of a rule that strikes once.
+pub(super) fn periods(scenario: &Scenario) -> Vec<String> {
+    let extension = scenario.extension();
+    let once =
+        extension.faults.iter().enumerate().filter(|(_, rule)| rule.until.is_some() && rule.every.is_none());
+    let once = once.map(|(index, _)| {
+        say!("faults[{index}].until has no effect without `every`; `for` ends a fault.", index)
+    });
+    let warm_up = extension.warm_up.filter(|end| end.0 >= scenario.until.0);
+    once.chain(
+        warm_up
+            .map(|_| say!("warm_up does not end before the run; shorten it, or raise `until`.").to_owned()),
+    )
+    .collect()
+}
+
 /// What would begin after the run has ended.
 pub(super) fn after_the_end(record: &RunRecord) -> Vec<String> {
     let (extension, until) = (record.scenario.extension(), record.scenario.until);

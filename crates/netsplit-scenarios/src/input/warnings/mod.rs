@@ -2,7 +2,7 @@
 
 mod inert;
 mod repeated_keys;
-mod times;
+mod units;
 
 use netsplit_words::say;
 
@@ -22,10 +22,11 @@ pub fn of_file(text: &str, record: &RunRecord) -> Vec<String> {
         .iter()
         .map(|place| say!("{place} is given twice, and only the last one counts; merge them.", place));
     let mut warnings = Vec::from_iter(repeated);
-    warnings.extend(times::without_unit(&document, &record.scenario));
+    warnings.extend(units::implausible(&document, &record.scenario));
     warnings.extend(inert::settings(&document["params"], &record.scenario));
     warnings.extend(inert::links(&record.scenario));
     warnings.extend(inert::after_the_end(record));
+    warnings.extend(inert::periods(&record.scenario));
     shortened(warnings)
 }
 

@@ -122,7 +122,7 @@ fn key(app: &AppHandle, event: &KeyboardEvent) {
 
 /// Escape brings the stage back if the drawer fills the page, unless it closes a dialog or a popover.
 fn restore(app: &AppHandle, event: &KeyboardEvent) -> Option<Msg> {
-    if focus(event).is_some_and(|focus| within(&focus, "dialog, .popover")) {
+    if focus(event).is_some_and(|focus| within(&focus, "dialog, .popover, .proof")) {
         return None;
     }
     let (fills, choices) = app.read(|model| (model.ui().fills_page(), model.ui().choices));

@@ -1,4 +1,4 @@
-//! Times without a unit that are too short to be meant as nanoseconds.
+//! Numbers that are too small to be meant as nanoseconds, or as parts per million.
 
 use netsplit_sim::describe::ParamKind;
 use netsplit_words::say;
@@ -16,7 +16,10 @@ const FIELDS: &str = "after at backoff backoff_cap by constant cooldown every fa
     max mean median min offset open_for opens over point rebuild reorder_by scale stable_from stale start startup \
     time timeout ttl until visibility warm_up";
 
-pub(super) fn without_unit(document: &Value, scenario: &Scenario) -> Vec<String> {
+/// The fields that people take for percentages.
+const SHARES: [&str; 4] = [".loss", ".duplicate", ".reorder", ".reads"];
+
+pub(super) fn implausible(document: &Value, scenario: &Scenario) -> Vec<String> {
     let params = registry::about(&scenario.protocol).map_or(&[][..], |about| about.params);
     let is_time = |place: &str| {
         let field = place.rsplit('.').next().unwrap_or_default();
@@ -33,6 +36,12 @@ pub(super) fn without_unit(document: &Value, scenario: &Scenario) -> Vec<String>
         if (1..PLAUSIBLE).contains(&number.unsigned_abs()) && is_time(place) {
             warnings.push(say!(
                 "{place} has no unit, so it is {number} nanoseconds; for milliseconds, write \"{number}ms\".",
+                place,
+                number
+            ));
+        } else if (1..=100).contains(&number) && SHARES.iter().any(|field| place.ends_with(field)) {
+            warnings.push(say!(
+                "{place} is in parts per million; for {number} %, write {number}0000.",
                 place,
                 number
             ));
