@@ -194,9 +194,8 @@ async fn a_part_that_fails_says_so_and_can_be_tried_again() {
     tell("parts-lost", async |story| {
         story.fails_on_purpose();
         let page = story.fresh().await;
-        block(&page, &["*split_dialogs*", "*split_protocols*"]).await;
-        // A run with clients would miss the checkers, which are in the same split as the dialogs.
-        page.visit(&format!("{}{}", address(), link::fragment(&json!({ "schema": 1, "clients": [] })))).await;
+        block(&page, &["*split_lessons*", "*split_protocols*"]).await;
+        page.visit(&format!("{}{}", address(), link::fragment(&json!({ "schema": 1 })))).await;
         page.until("the controls are there", "document.querySelector('#text-view-title')").await;
         page.until(
             "it has tried the last part",
@@ -204,13 +203,13 @@ async fn a_part_that_fails_says_so_and_can_be_tried_again() {
         )
         .await;
         assert_eq!(page.look("all('.notice.bad').length").await, 0, "nobody misses anything yet");
-        page.click("button(/^Share$/)").await;
+        page.click("button(/^Raft/)").await;
         let told = "document.querySelector('dialog[open] .notice')?.textContent";
         page.until("the dialog says what is wrong", &format!("/failed to load/.test({told})")).await;
         page.picture("parts-lost").await;
         block(&page, &[]).await;
         page.click("named('button', /^Try again$/, document.querySelector('dialog[open]'))").await;
-        page.until("the dialog shows a link", SHARED).await;
+        page.until("the gallery has its search", "field(/^Search/)").await;
         page.until("all parts are there", COMPLETE).await;
         assert_eq!(page.look("all('.notice.bad').length").await, 0);
     })
