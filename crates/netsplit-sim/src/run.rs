@@ -42,8 +42,14 @@ pub trait Run {
 
     /// Its load, fault rules and warm-up.
     fn extension(&self) -> &Extension {
-        static NONE: Extension =
-            Extension { load: Vec::new(), faults: Vec::new(), warm_up: None, access: Vec::new(), map: None };
+        static NONE: Extension = Extension {
+            load: Vec::new(),
+            faults: Vec::new(),
+            warm_up: None,
+            access: Vec::new(),
+            reconnect_after: None,
+            map: None,
+        };
         &NONE
     }
 

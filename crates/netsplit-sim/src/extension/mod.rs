@@ -43,6 +43,10 @@ pub struct Extension {
     /// The bandwidth that all links of a node share.
     #[serde(default, deserialize_with = "short_list", skip_serializing_if = "Vec::is_empty")]
     pub access: Vec<Access>,
+    /// After this time, a client that a wall cuts off from its home sends new requests to the first server that
+    /// it can reach.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub reconnect_after: Option<SimTime>,
     /// A service map. Only the protocol that runs it reads it, so other runs need none of its code.
     #[doc(hidden)]
     #[serde(skip)]

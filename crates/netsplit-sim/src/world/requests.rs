@@ -4,7 +4,7 @@ use crate::encode::{Encode, Encoder};
 use crate::encode_fields;
 use crate::event::{HistoryChange, StepReport};
 use crate::history::{Deferred, Operation, Outcome};
-use crate::id::{NodeId, ProcessId, Step};
+use crate::id::{Link, NodeId, ProcessId, Step};
 use crate::queue::Class;
 use crate::random::{Draw, Purpose, Stream};
 use crate::telemetry::{self, Ending, Group};
@@ -105,6 +105,17 @@ impl Kernel {
         NodeId::server(draw.below(u64::from(self.fixed.topology.servers)) as u16)
     }
 
+    /// The server that a client reconnects to, if it does so and is cut off from its home.
+    fn reconnected(&self, client: NodeId) -> Option<NodeId> {
+        self.fixed.extension.reconnect_after.filter(|after| self.now > *after)?;
+        let home = self.fixed.setup.clients[usize::from(client.index())].home.unwrap_or(NodeId::server(0));
+        let reaches = |server: &NodeId| {
+            let link = Link::new(client, *server);
+            !self.links.is_cut(link) && !self.links.is_cut(link.reversed())
+        };
+        if reaches(&home) { None } else { self.fixed.topology.servers().find(reaches) }
+    }
+
     fn schedule_request(&mut self, client: NodeId, at: SimTime, request: Request) {
         let key = self.own_key(client, at, Class::Workload, self.client_slot(client).scheduled);
         self.client_slot_mut(client).scheduled += 1;
@@ -116,6 +127,7 @@ impl Kernel {
     pub(super) fn request(&mut self, client: NodeId, mut request: Request, report: &mut StepReport) -> bool {
         let (row, invoked, now) = (self.rows, self.step, self.now);
         let group = self.group(client, &request);
+        request.via = request.via.or_else(|| self.reconnected(group.client));
         if !request.has_arrived {
             request.has_arrived = true;
             self.telemetry_mut().arrive(group, now);
