@@ -47,6 +47,18 @@ pub fn card(path: &str) -> Option<&'static str> {
         .find_map(|line| line.strip_prefix(path)?.strip_prefix(" = "))
 }
 
+fn families() -> impl Iterator<Item = &'static str> {
+    include_str!("../../gallery/variants.txt")
+        .lines()
+        .filter(|line| !line.is_empty() && !line.starts_with('#'))
+}
+
+/// If a scenario has variants: the name that they share, and its place among them.
+#[doc(hidden)]
+pub fn family(path: &str) -> Option<(&'static str, usize)> {
+    families().find_map(|line| Some((line, line.split(' ').position(|start| path.starts_with(start))?)))
+}
+
 #[cfg(test)]
 mod tests {
     use super::*;
@@ -69,6 +81,18 @@ mod tests {
         for item in gallery::gallery() {
             let sentence = card(item.path).unwrap_or(item.summary());
             assert!(!sentence.contains(". "), "gallery/cards.txt needs one sentence for {}", item.path);
+        }
+    }
+
+    #[test]
+    fn every_family_of_variants_has_all_that_it_names_and_at_least_two() {
+        for line in families() {
+            let all = gallery::gallery().iter().filter_map(|item| family(item.path));
+            let places = Vec::from_iter(all.filter(|(name, _)| *name == line).map(|(_, place)| place));
+            assert!(
+                places.len() > 1 && (0..line.split(' ').count()).all(|place| places.contains(&place)),
+                "{line}"
+            );
         }
     }
 

@@ -3,6 +3,10 @@
 pub mod course;
 #[doc(hidden)]
 pub mod course_plan;
+#[doc(hidden)]
+pub mod labs;
+#[doc(hidden)]
+pub mod ranking;
 pub mod search;
 
 use std::borrow::Cow;
@@ -84,23 +88,7 @@ pub(crate) fn nearest_of(name: &str, known: impl Iterator<Item = &'static str>) 
     const MOST: usize = 3;
     let name: String = name.chars().take(80).collect();
     let mut nearest: Vec<&str> = known.collect();
-    nearest.sort_by_cached_key(|known| distance(known, &name));
+    nearest.sort_by_cached_key(|known| strsim::levenshtein(known, &name));
     nearest.truncate(MOST);
     nearest
-}
-
-/// The Levenshtein edit distance.
-fn distance(left: &str, right: &str) -> usize {
-    let right: Vec<char> = right.chars().collect();
-    let mut row: Vec<usize> = (0..=right.len()).collect();
-    for (above, letter) in left.chars().enumerate() {
-        let mut diagonal = row[0];
-        row[0] = above + 1;
-        for (column, other) in right.iter().enumerate() {
-            let replaced = diagonal + usize::from(letter != *other);
-            diagonal = row[column + 1];
-            row[column + 1] = replaced.min(row[column] + 1).min(diagonal + 1);
-        }
-    }
-    row[right.len()]
 }

@@ -43,16 +43,39 @@ fn called() -> impl Iterator<Item = (&'static str, &'static str)> {
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::gallery::ranking::{Listing, ranked};
     use crate::{gallery, lesson};
 
     fn found(words: &str) -> Vec<&'static str> {
-        let wanted = Wanted::new(words);
         let items = gallery::gallery().iter().map(|item| (item.path, item.title, item.summary(), item.topic));
         let lessons = lesson::all().iter().map(|item| (item.name, item.title, item.summary(), item.topic));
-        let all = lessons.chain(items);
-        all.filter(|(name, title, summary, topic)| wanted.finds(name, &[title, summary, topic]))
-            .map(|(name, ..)| name)
-            .collect()
+        let (names, listings): (Vec<_>, Vec<_>) = lessons
+            .chain(items)
+            .map(|(name, title, summary, topic)| {
+                (name, Listing::new(name, !name.contains('/'), &[title], &[summary, topic]))
+            })
+            .unzip();
+        ranked(words, &listings).into_iter().map(|at| names[at]).collect()
+    }
+
+    #[test]
+    fn hyphens_questions_and_typos_are_forgiven_and_lessons_come_first() {
+        for (words, name) in [
+            ("split-brain", "register/ca-splits-its-brain"),
+            ("splitbrain", "register/ca-splits-its-brain"),
+            ("what is CAP?", "cap"),
+            ("qourum", "quorums"),
+            ("raft", "elections"),
+            ("How does leader election work", "elections"),
+        ] {
+            assert!(found(words).iter().take(4).any(|found| *found == name), "{words}: {:?}", found(words));
+        }
+    }
+
+    #[test]
+    fn an_exact_query_needs_every_word() {
+        assert!(Wanted::new("Stale reads").finds("", &["A stale read"]));
+        assert!(!Wanted::new("stale zebra").finds("", &["A stale read"]));
     }
 
     /// Queries, each with a result that it must find.
@@ -197,9 +220,10 @@ mod tests {
     }
 
     #[test]
-    fn every_word_must_be_found_and_none_is_always_found() {
+    fn more_words_find_less_and_none_finds_all() {
         assert_eq!(found(" ").len(), gallery::gallery().len() + lesson::all().len());
-        assert!(found("stale zebra").is_empty());
+        assert!(found("zebra").is_empty());
+        assert_eq!(found("stale zebra"), found("stale"));
         assert!(found("stale").len() > found("stale wall").len());
     }
 

@@ -1,7 +1,7 @@
 //! Gallery entries: lessons and scenarios behind one interface.
 
 use netsplit_scenarios::document::run_record::RunRecord;
-use netsplit_scenarios::gallery::search::Wanted;
+use netsplit_scenarios::gallery::ranking::Listing;
 use netsplit_scenarios::gallery::{self, GalleryItem, course};
 use netsplit_scenarios::lesson::{self, LessonItem};
 use netsplit_words::{say, told};
@@ -70,11 +70,6 @@ impl Entry {
         course::chapter(self.topic()).unwrap_or(self.topic())
     }
 
-    /// The entry's zero-based position on the path for beginners.
-    pub(super) fn on_path(self) -> Option<usize> {
-        course::FOR_BEGINNERS.iter().position(|name| *name == self.key())
-    }
-
     /// The sentence on the entry's card.
     pub(super) fn sentence(self) -> &'static str {
         course::card(self.key()).map_or_else(|| self.summary(), told)
@@ -112,14 +107,27 @@ impl Entry {
         }
     }
 
-    /// Returns whether the entry matches a search, in the user's language or in English.
-    pub(super) fn is(self, wanted: &Wanted) -> bool {
+    /// The words that find the entry, in the user's language and in English.
+    pub(super) fn listing(self) -> Listing {
         let (title, summary) = match self {
             Self::Lesson(item) => (item.title, item.summary()),
             Self::Scenario(item) => (item.title, item.summary()),
         };
-        let texts =
-            [title, summary, self.topic(), self.title(), self.summary(), told(self.topic()), self.sentence()];
-        wanted.finds(self.key(), &texts)
+        let kind = if self.is_lesson() { say!("Lesson") } else { say!("Scenario") };
+        let texts = [
+            summary,
+            self.summary(),
+            self.sentence(),
+            self.topic(),
+            told(self.topic()),
+            told(self.chapter()),
+            kind,
+        ];
+        Listing::new(self.key(), self.is_lesson(), &[title, self.title()], &texts)
+    }
+
+    /// Whether it is a lesson.
+    pub(super) const fn is_lesson(self) -> bool {
+        matches!(self, Self::Lesson(_))
     }
 }

@@ -14,10 +14,10 @@ use crate::state::stage_contract::AppHandle;
 /// The section.
 pub(super) fn section(app: &AppHandle) -> Html {
     html! {
-        <section class="topic" key="exercises">
-            <h3>{ say!("Programming exercises") }</h3>
+        <details class="topic">
+            <summary>{ say!("Programming exercises") }</summary>
             <ul class="cards">{ for shipped::all().iter().map(|exercise| card(app, exercise)) }</ul>
-        </section>
+        </details>
     }
 }
 

@@ -1,6 +1,7 @@
-//! Choosing a lesson or a scenario by topic, difficulty or keyword, with thumbnails of the actual runs.
+//! Choosing a lesson or a scenario from the table of contents, or by searching.
 
 mod card;
+mod contents;
 mod course;
 mod entry;
 mod exercises;
@@ -9,10 +10,12 @@ mod scene;
 mod search;
 mod thumbs;
 
+use std::cell::RefCell;
+
 use netsplit_words::{say, told};
 use wasm_bindgen::JsCast;
-use web_sys::{Element, Event, HtmlInputElement};
-use yew::prelude::{Component, Context, Html, InputEvent, Properties, TargetCast, classes, html};
+use web_sys::{Element, Event, HtmlElement, HtmlInputElement};
+use yew::prelude::{Component, Context, Html, InputEvent, NodeRef, Properties, TargetCast, html};
 
 use crate::browser;
 use crate::state::msg::{Dialog, Msg};
@@ -22,17 +25,25 @@ use crate::widgets::button::{ButtonStyle, button};
 
 use card::{PICTURE, card, level};
 use course::CourseSection;
+use entry::Entry;
 use own::OwnSection;
-use search::{GallerySearch, Group};
+use search::GallerySearch;
 use thumbs::Thumbs;
 
 /// From easy to hard.
 const LEVELS: [u8; 3] = [1, 2, 3];
 
+thread_local! {
+    /// The search with which the gallery was closed, so that one can try its results in turn.
+    static LAST_SEARCH: RefCell<GallerySearch> = RefCell::default();
+}
+
 /// Choosing a lesson or a scenario.
 pub(super) struct Gallery {
     search: GallerySearch,
     thumbs: Thumbs,
+    field: NodeRef,
+    list: NodeRef,
 }
 
 /// The properties of the gallery.
@@ -46,8 +57,8 @@ pub(super) struct GalleryProps {
 pub(super) enum GalleryMsg {
     /// The search text changed.
     Words(String),
-    /// A topic was chosen, or all.
-    Topic(Option<&'static str>),
+    /// A chapter was chosen, or the table of contents.
+    Chapter(Option<&'static str>),
     /// A level was chosen, or all.
     Level(Option<u8>),
     /// The pointer or the focus is on the card of this entry, or on none.
@@ -59,13 +70,26 @@ impl Component for Gallery {
     type Properties = GalleryProps;
 
     fn create(_ctx: &Context<Self>) -> Self {
-        Self { search: GallerySearch::default(), thumbs: Thumbs::new() }
+        Self {
+            search: LAST_SEARCH.take(),
+            thumbs: Thumbs::new(),
+            field: NodeRef::default(),
+            list: NodeRef::default(),
+        }
+    }
+
+    fn destroy(&mut self, _ctx: &Context<Self>) {
+        LAST_SEARCH.set(self.search.clone());
     }
 
     fn update(&mut self, ctx: &Context<Self>, heard: GalleryMsg) -> bool {
         match heard {
-            GalleryMsg::Words(words) => self.search.words = words,
-            GalleryMsg::Topic(topic) => self.search.topic = topic,
+            GalleryMsg::Words(words) => (self.search.words, self.search.chapter) = (words, None),
+            GalleryMsg::Chapter(chapter) => {
+                self.search = GallerySearch { chapter, ..GallerySearch::default() };
+                // The button that was pressed disappears. If the list cannot take its focus, the dialog does.
+                let _taken = self.list.cast::<HtmlElement>().map(|list| list.focus());
+            }
             GalleryMsg::Level(level) => self.search.level = level,
             GalleryMsg::On(entry) => {
                 let still = ctx.props().app.read(|model| model.playback().still);
@@ -73,37 +97,37 @@ impl Component for Gallery {
                 return false;
             }
         }
+        if let Some(list) = self.list.cast::<Element>() {
+            list.set_scroll_top(0);
+        }
         true
     }
 
-    fn rendered(&mut self, _ctx: &Context<Self>, _first: bool) {
+    fn rendered(&mut self, _ctx: &Context<Self>, is_first: bool) {
+        // Typing replaces the last search.
+        if let Some(field) = self.field.cast::<HtmlInputElement>().filter(|_| is_first && has_keys()) {
+            field.select();
+        }
         self.thumbs.watch();
     }
 
     fn view(&self, ctx: &Context<Self>) -> Html {
         let app = &ctx.props().app;
-        let found = self.search.found();
-        let mut sections = Vec::from_iter(found.iter().map(|group| section(app, group)));
-        if self.search == GallerySearch::default() {
-            // After the path for beginners.
-            sections.insert(sections.len().min(1), exercises::section(app));
-        }
+        let found = (self.search != GallerySearch::default()).then(|| self.search.found());
         let (pointed, left) = (ctx.link().callback(on), ctx.link().callback(|_| GalleryMsg::On(None)));
         html! {
             <div class="gallery-body">
                 { self.tools(ctx) }
-                { self.topics(ctx) }
-                <div class="gallery-found" onpointerover={pointed.reform(Event::from)} onfocusin={pointed.reform(Event::from)} onpointerleave={left.reform(Event::from)} onfocusout={left.reform(Event::from)}>
-                    <p class="unseen" role="status">{ number(&found) }</p>
-                    if self.search == GallerySearch::default() {
+                <div class="gallery-found" ref={self.list.clone()} tabindex="-1" onpointerover={pointed.reform(Event::from)} onfocusin={pointed.reform(Event::from)} onpointerleave={left.reform(Event::from)} onfocusout={left.reform(Event::from)}>
+                    <p class="unseen" role="status">{ found.as_deref().map(number) }</p>
+                    if let Some(found) = found {
+                        { self.results(ctx, &found) }
+                    } else {
                         <OwnSection app={app.clone()} />
                         <CourseSection app={app.clone()} />
+                        { contents::contents(app, &ctx.link().callback(|title| GalleryMsg::Chapter(Some(title)))) }
+                        { exercises::section(app) }
                     }
-                    if found.is_empty() {
-                        <p class="nothing">{ say!("Nothing found. Try another word, such as wall, vote or \
-                                                   read.") }</p>
-                    }
-                    { for sections }
                 </div>
             </div>
         }
@@ -120,6 +144,7 @@ impl Gallery {
         html! {
             <div class="gallery-tools">
                 <input
+                    ref={self.field.clone()}
                     class="field"
                     type="search"
                     placeholder={say!("Search, e.g. stale or split brain")}
@@ -156,31 +181,19 @@ impl Gallery {
         }
     }
 
-    fn topics(&self, ctx: &Context<Self>) -> Html {
-        let topics = self.search.topics().into_iter();
+    fn results(&self, ctx: &Context<Self>, found: &[Entry]) -> Html {
+        let title = self.search.chapter.map_or_else(|| number(found), |title| told(title).to_owned());
         html! {
-            <ul class="gallery-topics" aria-label={say!("Topics")}>
-                { self.topic(ctx, None, self.search.of_all_topics()) }
-                { for topics.map(|(topic, number)| self.topic(ctx, Some(topic), number)) }
-            </ul>
-        }
-    }
-
-    fn topic(&self, ctx: &Context<Self>, of: Option<&'static str>, number: usize) -> Html {
-        let chosen = self.search.topic == of;
-        let name = of.map_or_else(|| say!("Everything"), told);
-        html! {
-            <li key={name}>
-                <button
-                    type="button"
-                    class="button topic-choice"
-                    aria-pressed={chosen.to_string()}
-                    onclick={ctx.link().callback(move |_| GalleryMsg::Topic(of))}
-                >
-                    <span>{ name }</span>
-                    <span class="topic-number">{ number }</span>
-                </button>
-            </li>
+            <section class="results">
+                <div class="results-head">
+                    { button(ButtonStyle::Framed, say!("All chapters"), ctx.link().callback(|_| GalleryMsg::Chapter(None))) }
+                    <h3>{ title }</h3>
+                </div>
+                if found.is_empty() {
+                    <p class="nothing">{ say!("Nothing found. Try another word, such as wall, vote or read.") }</p>
+                }
+                <ul class="entry-rows">{ for self.search.rows(found).iter().map(|row| card(&ctx.props().app, row)) }</ul>
+            </section>
         }
     }
 }
@@ -198,17 +211,6 @@ fn on(event: Event) -> GalleryMsg {
     GalleryMsg::On(picture.and_then(|picture| picture.get_attribute(PICTURE)))
 }
 
-fn number(found: &[Group]) -> String {
-    let number: usize = found.iter().map(|group| group.entries.len()).sum();
-    say!("{number, plural, one {# result} other {# results}}", number)
-}
-
-fn section(app: &AppHandle, group: &Group) -> Html {
-    let title = group.topic.map_or_else(|| say!("New to this? Take these lessons in order"), told);
-    html! {
-        <section class={classes!("topic", group.topic.is_none().then_some("is-path"))} key={title}>
-            <h3>{ title }</h3>
-            <ul class="cards">{ for group.entries.iter().map(|entry| card(app, *entry)) }</ul>
-        </section>
-    }
+fn number(found: &[Entry]) -> String {
+    say!("{number, plural, one {# result} other {# results}}", number = found.len())
 }

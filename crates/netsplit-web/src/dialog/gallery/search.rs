@@ -1,73 +1,70 @@
-//! Gallery search criteria and results.
+//! What the gallery lists: its entries, narrowed by words, chapter and difficulty, in rows.
 
-use netsplit_scenarios::gallery::course::{ALL_CHAPTERS, FOR_BEGINNERS};
-use netsplit_scenarios::gallery::search::Wanted;
+use netsplit_scenarios::gallery::course;
+use netsplit_scenarios::gallery::ranking::{Listing, ranked};
 
 use super::entry::{Entry, all};
 
-/// The search criteria.
+/// The search criteria. Without any, the gallery shows its table of contents.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub(super) struct GallerySearch {
     /// The search text, as typed.
     pub words: String,
-    /// Restricts the results to this topic.
-    pub topic: Option<&'static str>,
+    /// Restricts the results to this chapter.
+    pub chapter: Option<&'static str>,
     /// Restricts the results to this difficulty.
     pub level: Option<u8>,
 }
 
-/// Entries under one heading.
+/// A lesson, or a scenario with its variants.
 #[derive(Clone, Debug, PartialEq)]
-pub(super) struct Group {
-    /// The chapter; the path for beginners has none.
-    pub topic: Option<&'static str>,
-    /// The entries; never empty.
-    pub entries: Vec<Entry>,
+pub(super) struct Row {
+    /// The entry that the row describes.
+    pub entry: Entry,
+    /// The others, which it only names.
+    pub variants: Vec<Entry>,
+    /// Whether it shows a picture. Clusters of one protocol look alike, so only the first of them does.
+    pub has_picture: bool,
+}
+
+thread_local! {
+    static LISTINGS: Vec<Listing> = all().into_iter().map(Entry::listing).collect();
 }
 
 impl GallerySearch {
-    /// The results, grouped under headings.
-    pub(super) fn found(&self) -> Vec<Group> {
-        let mut left = self.but_topic();
-        let mut groups = Vec::new();
-        // An empty search shows where to start.
-        if *self == Self::default() {
-            left.retain(|entry| entry.on_path().is_none());
-            groups.push(Group {
-                topic: None,
-                entries: FOR_BEGINNERS.into_iter().filter_map(Entry::of).collect(),
-            });
+    /// The matches: the best first or, without words, lessons first.
+    pub(super) fn found(&self) -> Vec<Entry> {
+        let all = all();
+        let matches = LISTINGS.with(|listings| ranked(&self.words, listings)).into_iter().map(|at| all[at]);
+        let in_chapter =
+            matches.filter(|entry| self.chapter.is_none_or(|chapter| chapter == entry.chapter()));
+        in_chapter.filter(|entry| self.level.is_none_or(|level| level == entry.level())).collect()
+    }
+
+    /// Gathers variants in rows. After a search, the best match leads its row.
+    pub(super) fn rows(&self, found: &[Entry]) -> Vec<Row> {
+        let family = |entry: &Entry| course::family(entry.key()).unwrap_or((entry.key(), 0));
+        let mut families: Vec<(&str, Vec<Entry>)> = Vec::new();
+        for entry in found {
+            let (name, _) = family(entry);
+            match families.iter_mut().find(|(known, _)| *known == name) {
+                Some((_, members)) => members.push(*entry),
+                None => families.push((name, vec![*entry])),
+            }
         }
-        for (chapter, _) in ALL_CHAPTERS
-            .iter()
-            .copied()
-            .filter(|(chapter, _)| self.topic.is_none_or(|topic| topic == *chapter))
-        {
-            let entries = left.iter().copied().filter(|entry| entry.chapter() == chapter).collect();
-            groups.push(Group { topic: Some(chapter), entries });
-        }
-        groups.retain(|group| !group.entries.is_empty());
-        groups
-    }
-
-    /// Every chapter of the course, with its number of matches.
-    pub(super) fn topics(&self) -> Vec<(&'static str, usize)> {
-        let found = self.but_topic();
-        ALL_CHAPTERS
-            .iter()
-            .map(|(chapter, _)| (*chapter, found.iter().filter(|entry| entry.chapter() == *chapter).count()))
-            .collect()
-    }
-
-    /// The number of matches across all topics.
-    pub(super) fn of_all_topics(&self) -> usize {
-        self.but_topic().len()
-    }
-
-    fn but_topic(&self) -> Vec<Entry> {
-        let wanted = Wanted::new(&self.words);
-        let is = |entry: &Entry| entry.is(&wanted) && self.level.is_none_or(|level| entry.level() == level);
-        all().into_iter().filter(is).collect()
+        let mut pictured = Vec::new();
+        let row = |(_, mut variants): (&str, Vec<Entry>)| {
+            if self.words.is_empty() {
+                variants.sort_by_key(|entry| (family(entry).1, entry.key().len()));
+            }
+            let entry = variants.remove(0);
+            let protocol = entry.key().split_once('/').map(|(protocol, _)| protocol);
+            let has_picture =
+                protocol.is_some_and(|protocol| protocol == "services" || !pictured.contains(&protocol));
+            pictured.extend(protocol);
+            Row { entry, variants, has_picture }
+        };
+        families.into_iter().map(row).collect()
     }
 }
 
@@ -75,13 +72,23 @@ impl GallerySearch {
 mod tests {
     use super::*;
 
-    fn keys(search: &GallerySearch) -> Vec<&'static str> {
-        search.found().iter().flat_map(|group| &group.entries).map(|entry| entry.key()).collect()
+    fn rows(search: &GallerySearch) -> Vec<Vec<&'static str>> {
+        let keys = |row: Row| [row.entry].into_iter().chain(row.variants).map(Entry::key).collect();
+        search.rows(&search.found()).into_iter().map(keys).collect()
+    }
+
+    fn chapter(chapter: &'static str) -> GallerySearch {
+        GallerySearch { chapter: Some(chapter), ..GallerySearch::default() }
+    }
+
+    fn words(words: &str) -> GallerySearch {
+        GallerySearch { words: words.to_owned(), ..GallerySearch::default() }
     }
 
     #[test]
-    fn who_looks_for_nothing_finds_all_once() {
-        let mut found = keys(&GallerySearch::default());
+    fn the_chapters_list_every_entry_once() {
+        let mut found =
+            Vec::from_iter(course::ALL_CHAPTERS.iter().flat_map(|(title, _)| rows(&chapter(title)).concat()));
         assert_eq!(found.len(), all().len());
         found.sort_unstable();
         found.dedup();
@@ -89,28 +96,27 @@ mod tests {
     }
 
     #[test]
-    fn a_strange_word_finds_nothing() {
-        let search = GallerySearch { words: "zebra crossing".to_owned(), ..GallerySearch::default() };
-        assert_eq!(search.found(), Vec::new());
-        assert!(search.topics().iter().all(|(_, found)| *found == 0));
+    fn variants_share_a_row_that_the_plain_one_leads_unless_another_is_sought() {
+        assert!(
+            rows(&chapter("Leaders and locks"))
+                .contains(&vec!["script/lease-lock", "script/lease-lock-fenced"])
+        );
+        assert!(rows(&words("fencing token")).iter().any(|row| row[0] == "script/lease-lock-fenced"));
     }
 
     #[test]
-    fn topic_and_level_narrow_what_is_found() {
-        let topic = all()[all().len() - 1].chapter();
-        let narrow = GallerySearch { topic: Some(topic), level: Some(2), ..GallerySearch::default() };
-        let fits = |key: &&str| Entry::of(key).is_some_and(|it| it.chapter() == topic && it.level() == 2);
-        assert!(keys(&narrow).iter().all(fits));
-        assert!(keys(&narrow).len() < all().len());
+    fn a_strange_word_finds_nothing_and_lesson_finds_the_lessons() {
+        assert_eq!(words("zebra").found(), []);
+        let found = words("lesson").found();
+        assert!(all().iter().filter(|entry| entry.is_lesson()).all(|lesson| found.contains(lesson)));
     }
 
     #[test]
-    fn the_numbers_beside_topics_are_what_choosing_one_finds() {
-        let search = GallerySearch { words: "stale".to_owned(), ..GallerySearch::default() };
-        assert_eq!(search.of_all_topics(), keys(&search).len());
-        for (topic, number) in search.topics() {
-            let chosen = GallerySearch { topic: Some(topic), ..search.clone() };
-            assert_eq!(keys(&chosen).len(), number, "{topic}");
-        }
+    fn chapter_and_level_narrow_what_is_found() {
+        let found = GallerySearch { level: Some(2), ..chapter("Consensus") }.found();
+        assert!(
+            !found.is_empty()
+                && found.iter().all(|entry| (entry.chapter(), entry.level()) == ("Consensus", 2))
+        );
     }
 }
