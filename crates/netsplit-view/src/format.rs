@@ -120,20 +120,27 @@ pub fn counts(rows: &[OpRow]) -> bool {
 
 /// An operation with its response: `x=D ✓`, `read x ✓ D`, `x=D ✗`, `x=D ?`; for [counters](counts), `read x ✓ 4`.
 pub fn answered(asked: &Operation, outcome: Outcome, counts: bool) -> String {
-    let asked_text = operation(asked);
+    let sign = match outcome {
+        Outcome::Ok(_) | Outcome::Many(_) => '✓',
+        Outcome::Fail => '✗',
+        Outcome::Info => '?',
+    };
+    let value = returned(asked, outcome, counts).map(|value| format!(" {value}"));
+    format!("{} {sign}{}", operation(asked), value.unwrap_or_default())
+}
+
+/// The value that an operation has returned, if any.
+pub(crate) fn returned(asked: &Operation, outcome: Outcome, counts: bool) -> Option<String> {
     match outcome {
         Outcome::Ok(value) if asked.function == Function::Read => {
-            let shown = if counts { shown_number(value) } else { shown_value(value) };
-            format!("{asked_text} ✓ {shown}")
+            Some(if counts { shown_number(value) } else { shown_value(value) })
         }
         Outcome::Many(numbers) if counts => {
             let shown: Vec<_> = numbers.iter().map(i64::to_string).collect();
-            format!("{asked_text} ✓ {{{}}}", shown.join(", "))
+            Some(format!("{{{}}}", shown.join(", ")))
         }
-        Outcome::Many(numbers) => format!("{asked_text} ✓ {}", shown_numbers(&numbers)),
-        Outcome::Ok(_) => format!("{asked_text} ✓"),
-        Outcome::Fail => format!("{asked_text} ✗"),
-        Outcome::Info => format!("{asked_text} ?"),
+        Outcome::Many(numbers) => Some(shown_numbers(&numbers)),
+        Outcome::Ok(_) | Outcome::Fail | Outcome::Info => None,
     }
 }
 

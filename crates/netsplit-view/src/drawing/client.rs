@@ -1,21 +1,17 @@
-//! Draws a client outside the cluster, with its last operation and the outcome.
+//! Draws a client outside the cluster, with its latest results.
 
 use crate::geometry::Point;
 use crate::stage::board::Board;
 use crate::stage::layout::Sizes;
+use crate::stage::node_labels::Label;
 use crate::stage::node_picture::{Answer, ClientPicture};
-use crate::stage::words_place::{LINE, NARROW, is_above, operation_lines};
+use crate::stage::words_place::LINE;
 use crate::svg::path_data as svg;
 
 use super::Content;
 use super::node::baseline;
 use super::words::words;
 use crate::svg::element::element;
-
-/// If servers are smaller than this, a client's label would overlap one of them.
-const ROOMY: f64 = 16.0;
-/// The height of the legend at the bottom of a narrow stage, where it takes two lines.
-const NARROW_KEY: f64 = 40.0;
 
 /// The client's outline and name.
 pub fn face(picture: &ClientPicture, sizes: &Sizes) -> Vec<Content> {
@@ -54,26 +50,32 @@ pub fn stack(sizes: &Sizes) -> Content {
     Content::List(vec![outline(0.32), outline(0.16)])
 }
 
-/// The client's last operation and its status. The label is kept inside the board.
+/// The client's latest results.
+#[doc(hidden)]
+pub fn results(label: &Label) -> Content {
+    let lines = label.lines.iter().enumerate().map(|(row, line)| {
+        result(&line.text, line.answer, label.offset + Point::new(0.0, 12.0 + LINE * row as f64))
+    });
+    Content::List(lines.collect())
+}
+
+/// The client's last operation and its status, in one line below it. The label is kept inside the board.
 pub fn operation(picture: &ClientPicture, sizes: &Sizes, board: &Board) -> Content {
-    let answer = match picture.answer {
-        Answer::Idle => return Content::Nothing,
-        Answer::Pending => "is-pending",
-        Answer::Done => "is-done",
-        Answer::Refused => "is-refused",
-        Answer::Unknown => "is-unknown",
+    if picture.answer == Answer::Idle {
+        return Content::Nothing;
+    }
+    let x =
+        svg::nudge(board.to_px(picture.at).x, svg::text_width(&picture.operation, 12.8), board.element.width);
+    result(&picture.operation, picture.answer, Point::new(x, sizes.client + 19.0))
+}
+
+fn result(text: &str, answer: Answer, at: Point) -> Content {
+    let class = match answer {
+        Answer::Idle => None,
+        Answer::Pending => Some("is-pending"),
+        Answer::Done => Some("is-done"),
+        Answer::Refused => Some("is-refused"),
+        Answer::Unknown => Some("is-unknown"),
     };
-    if sizes.node < ROOMY {
-        return Content::Nothing;
-    }
-    let lines = operation_lines(&picture.operation, board);
-    let width = lines.iter().map(|line| svg::text_width(line, 12.8)).fold(0.0, f64::max);
-    let at = board.to_px(picture.at);
-    let above = sizes.client + 7.0 + LINE * (lines.len() - 1) as f64;
-    let first = if is_above(at, board) { -above } else { sizes.client + 19.0 };
-    if board.element.width < NARROW && at.y + first > board.element.height - NARROW_KEY {
-        return Content::Nothing;
-    }
-    let at = Point::new(svg::nudge(at.x, width, board.element.width), first);
-    words([Some("client-last"), Some(answer)], at, &lines).into()
+    words([Some("client-last"), class], at, &[text]).into()
 }

@@ -40,15 +40,27 @@ pub fn face(picture: &NodePicture, sizes: &Sizes) -> Vec<Content> {
         "d" = outline::of(picture.role.shape),
         "transform" = ["scale(", &scale, "e-3)"].concat(),
     );
-    let y = if picture.caption(sizes.node).is_some() { "0" } else { baseline(sizes) };
+    let y = line_baseline(0, captions(picture, sizes).count(), sizes);
     let small = has_small_name(&picture.name, sizes.node).then_some("is-small");
     let name = element!("text", "class" = [Some("node-name"), small], "y" = y);
     vec![body.into(), name.words(picture.name.clone()).into()]
 }
 
 /// The baseline that centers a name in its outline.
-pub(super) fn baseline(sizes: &Sizes) -> &'static str {
-    if sizes.is_tight() { "3.5" } else { "4.5" }
+pub(super) fn baseline(sizes: &Sizes) -> f64 {
+    if sizes.is_tight() { 3.5 } else { 4.5 }
+}
+
+/// The lines below a server's name: its role, and its term or value.
+fn captions<'picture>(picture: &'picture NodePicture, sizes: &Sizes) -> impl Iterator<Item = &'picture str> {
+    [picture.role_word(sizes.node), picture.caption(sizes.node)].into_iter().flatten()
+}
+
+/// The baseline of the name (line 0) or of one of the captions, which are centred together.
+fn line_baseline(line: usize, captions: usize, sizes: &Sizes) -> f64 {
+    let height = (sizes.node * 0.38).clamp(12.5, 16.0);
+    // The last line is the widest, so the block stands a little high.
+    baseline(sizes) + (line as f64 - captions as f64 * 0.55) * height
 }
 
 /// Everything around the outline except the stored data. `left` is the fraction remaining on the server's
@@ -57,11 +69,12 @@ pub fn round(picture: &NodePicture, sizes: &Sizes, left: f64, door: bool) -> Vec
     let reach = sizes.node * 0.98;
     let scale = if sizes.is_tight() { " scale(.6)" } else { "" };
     let at = |x: f64, y: f64| svg::translate(Point::new(x * reach, y * reach)) + scale;
-    let has_letter = picture.status != Status::Crashed && !sizes.is_tight();
+    let has_letter =
+        picture.status != Status::Crashed && !sizes.is_tight() && picture.role_word(sizes.node).is_none();
     vec![
         picture.timer.map(|_| element!("circle", "class" = "node-ring", "r" = sizes.arc)).into(),
         picture.timer.map(|_| timer(picture, sizes.arc, left)).into(),
-        badge(picture, sizes.node).into(),
+        badges(picture, sizes),
         has_letter.then(|| letter(picture.role.letter, sizes.node, at(0.9, -0.98))).into(),
         status(picture.status, at(-0.9, -0.98)).into(),
         picture.clock.clone().map(|clock| sign(None, at(0.92, 0.92), clock, "M0-5V0L3.5 2")).into(),
@@ -90,11 +103,15 @@ fn timer(picture: &NodePicture, radius: f64, left: f64) -> Box<Element> {
     )
 }
 
-fn badge(picture: &NodePicture, size: f64) -> Option<Box<Element>> {
-    let badge = picture.caption(size)?.to_owned();
-    let small = if size < 28.0 { Some("is-small") } else { None };
-    let class = [Some("node-badge"), Some("mono"), small];
-    Some(element!("text", "class" = class, "y" = "13", "aria-hidden" = "true").words(badge))
+fn badges(picture: &NodePicture, sizes: &Sizes) -> Content {
+    let (count, large) = (captions(picture, sizes).count(), (sizes.node >= 40.0).then_some("is-large"));
+    let line = |(line, words): (usize, &str)| {
+        let y = line_baseline(line, count, sizes);
+        element!("text", "class" = [Some("node-badge"), large], "y" = y, "aria-hidden" = "true")
+            .words(words.to_owned())
+            .into()
+    };
+    Content::List((1..).zip(captions(picture, sizes)).map(line).collect())
 }
 
 fn letter(letter: char, size: f64, transform: String) -> Box<Element> {

@@ -1,8 +1,9 @@
-//! Draws a server's stored data as a few cells or rows beneath it.
+//! Draws a server's stored data as a few cells or rows next to it.
 
 use netsplit_words::say;
 
 use crate::geometry::Point;
+use crate::stage::node_labels::earlier_width;
 use crate::stage::node_picture::{CellPicture, StorePicture};
 use crate::svg::path_data as svg;
 
@@ -16,6 +17,12 @@ const PADDING: f64 = 3.0;
 
 /// Log cells or table rows, starting `top` below the centre of their server.
 pub fn store(picture: &StorePicture, top: f64, cell: f64) -> Content {
+    store_at(picture, Point::new(0.0, top), cell)
+}
+
+/// The same, with the middle of their upper edge at this offset from the centre.
+#[doc(hidden)]
+pub fn store_at(picture: &StorePicture, top: Point, cell: f64) -> Content {
     match picture {
         StorePicture::Nothing => Content::Nothing,
         StorePicture::Log { earlier, cells } => log(*earlier, cells, top, cell).into(),
@@ -23,17 +30,15 @@ pub fn store(picture: &StorePicture, top: f64, cell: f64) -> Content {
     }
 }
 
-fn log(earlier: u64, cells: &[CellPicture], top: f64, step: f64) -> Box<Element> {
-    // When cells are narrow, servers are so close that a number beside one log would overlap the next.
-    const APART: f64 = 16.0;
-    let left = -(cells.len() as f64) * step / 2.0;
-    let more = (earlier > 0 && step >= APART).then(|| {
+fn log(earlier: u64, cells: &[CellPicture], top: Point, step: f64) -> Box<Element> {
+    let left = top.x + (earlier_width(earlier) - cells.len() as f64 * step) / 2.0;
+    let more = (earlier > 0).then(|| {
         element!("text", "class" = "log-more", "x" = "-4", "y" = "13.5")
             .words(["+", &earlier.to_string()].concat())
     });
     let cells =
         cells.iter().enumerate().map(|(place, cell)| log_cell(cell, place as f64 * step, step).into());
-    element!("g", "class" = "store", "transform" = svg::translate(Point::new(left, top)))
+    element!("g", "class" = "store", "transform" = svg::translate(Point::new(left, top.y)))
         .with(vec![more.into(), Content::List(cells.collect())])
 }
 
@@ -92,11 +97,11 @@ fn fitted(label: &str, width: f64) -> (String, Fit) {
     (label.chars().take((room / LETTER).max(1.0) as usize).collect(), fit)
 }
 
-fn table(rows: &[String], more: u64, top: f64) -> Box<Element> {
+fn table(rows: &[String], more: u64, top: Point) -> Box<Element> {
     let more = (more > 0).then(|| say!("and {more} more", more));
     let line = |(index, row): (usize, &String)| {
-        let y = top + 12.0 + 14.0 * index as f64;
-        element!("text", "class" = "store-row mono", "y" = y).words(row.clone()).into()
+        let y = top.y + 12.0 + 14.0 * index as f64;
+        element!("text", "class" = "store-row mono", "x" = top.x, "y" = y).words(row.clone()).into()
     };
     element!("g", "class" = "store").with(rows.iter().chain(&more).enumerate().map(line).collect())
 }

@@ -256,7 +256,7 @@ mod tests {
     #[test]
     fn sizes_and_mixed_colours_are_values() {
         let badge = look(&[("g", "stage-svg"), ("g", "node"), ("text", "node-badge mono")]);
-        assert!(badge.contains("font-size=11.2") && badge.contains("fill=#55606c"), "{badge}");
+        assert!(badge.contains("font-size=12") && badge.contains("fill=#14181d"), "{badge}");
         let done = look(&[("g", "history-op is-done"), ("path", "history-bar")]);
         assert_eq!(done, format!("fill={}", Theme::Light.mixed(Role::Ok, 0.18, Role::Panel)));
     }

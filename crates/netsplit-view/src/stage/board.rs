@@ -14,29 +14,26 @@ pub struct Board {
     pub size: StageSize,
 }
 
-/// The space reserved for text at the top, at the bottom and on each side.
-struct Inset {
-    top: f64,
-    bottom: f64,
-    side: f64,
-}
-
-const WIDE: Inset = Inset { top: 88.0, bottom: 40.0, side: 0.0 };
-const NARROW: Inset = Inset { top: 96.0, bottom: 46.0, side: 6.0 };
-const SHORT: Inset = Inset { top: 56.0, bottom: 26.0, side: 0.0 };
-const TINY: Inset = Inset { top: 30.0, bottom: 20.0, side: 0.0 };
+/// The space between the row of narration and the box. The outline of the topmost server reaches into it.
+const PADDING: f64 = 10.0;
 /// Below this height there is not enough room for text.
 const LOW: f64 = 340.0;
 
 impl Board {
     /// Creates the board for a stage element of this size.
     pub fn new(width: f64, height: f64) -> Self {
-        let inset = inset(width, height);
-        let size = StageSize {
-            width: (width - 2.0 * inset.side).max(1.0),
-            height: (height - inset.top - inset.bottom).max(1.0),
-        };
-        Self { element: StageSize { width, height }, origin: Point::new(inset.side, inset.top), size }
+        let element = StageSize { width, height };
+        let (head, foot) = rows(element);
+        let size = StageSize { width: width.max(1.0), height: (height - head - PADDING - foot).max(1.0) };
+        Self { element, origin: Point::new(0.0, head + PADDING), size }
+    }
+
+    /// The board of one of two stages. Its verdicts are outside it, so one line of narration is its only row.
+    #[doc(hidden)]
+    pub fn of_pane(width: f64, height: f64) -> Self {
+        let top = PADDING + if height < LOW { 0.0 } else { 26.0 };
+        let size = StageSize { width: width.max(1.0), height: (height - top - 4.0).max(1.0) };
+        Self { element: StageSize { width, height }, origin: Point::new(0.0, top), size }
     }
 
     /// Converts a stage point to element pixels.
@@ -72,13 +69,13 @@ impl Board {
     }
 }
 
-/// The style sheet shrinks the text at the same breakpoints.
-fn inset(width: f64, height: f64) -> Inset {
+/// The heights of the rows above and below the drawing. `stage_rows.css` has the same breakpoints.
+pub(crate) fn rows(StageSize { width, height }: StageSize) -> (f64, f64) {
     match height {
-        ..240.0 => TINY,
-        ..LOW => SHORT,
-        _ if width < 560.0 => NARROW,
-        _ => WIDE,
+        ..240.0 => (28.0, 4.0),
+        ..LOW => (42.0, 4.0),
+        _ if width < 700.0 => (78.0, 32.0),
+        _ => (66.0, 32.0),
     }
 }
 

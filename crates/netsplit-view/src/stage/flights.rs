@@ -41,6 +41,35 @@ impl Dot {
     pub const fn is_lie(&self) -> bool {
         self.letter == Role::LIAR
     }
+
+    /// The word that is drawn instead of the letter, on a roomy stage and while it covers no node.
+    #[doc(hidden)]
+    pub fn word(&self, run: &dyn Run, scene: &Scene) -> Option<&'static str> {
+        let (layout, topology) = (&scene.layout, run.topology());
+        if self.look != DotLook::Plain
+            || self.count > 1
+            || topology.servers > 7
+            || layout.regions().is_some()
+            || !run.extension().load.is_empty()
+        {
+            return None;
+        }
+        let mut kinds =
+            run.about().messages.iter().filter(|kind| (kind.letter, kind.tone) == (self.letter, self.tone));
+        let word = kinds.next().filter(|_| kinds.next().is_none())?.short;
+        let sizes = layout.sizes(scene.size);
+        let is_clear = |id| {
+            let offset = scene.size.to_px(self.at - layout.at(id));
+            (offset.x.abs() - pill_width(word) / 2.0).max(0.0).hypot(offset.y) > sizes.arc
+        };
+        (sizes.node >= 32.0 && topology.everyone().all(is_clear)).then_some(word)
+    }
+}
+
+/// The width of a message that is drawn as this word, in pixels.
+#[doc(hidden)]
+pub fn pill_width(word: &str) -> f64 {
+    crate::svg::path_data::text_width(word, 12.0) + 12.0
 }
 
 /// A dot's style, apart from its colour.

@@ -10,11 +10,19 @@ pub mod graph;
 pub mod groups;
 pub mod layout;
 pub mod link_picture;
+#[doc(hidden)]
+pub mod node_labels;
 pub mod node_picture;
+#[doc(hidden)]
+pub mod overlap;
 mod placing;
 pub mod regions;
+#[doc(hidden)]
+pub mod results;
 pub mod retiming;
 pub mod scene;
+#[doc(hidden)]
+pub mod sides;
 pub mod wall;
 #[doc(hidden)]
 pub mod wall_form;

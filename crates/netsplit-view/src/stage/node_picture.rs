@@ -25,7 +25,7 @@ pub struct NodePicture {
     pub at: Point,
     /// The role, shown by shape, letter and colour role.
     pub role: RolePicture,
-    /// `term 3`.
+    /// `term 3`, or the only stored value.
     pub badge: String,
     /// Whether the server is running.
     pub status: Status,
@@ -41,6 +41,10 @@ pub struct NodePicture {
     pub accessible: String,
 }
 
+/// The width of a letter inside a server, and the least radius that has room for a second line, in pixels.
+const CAPTION_LETTER: f64 = 6.4;
+pub(super) const LEAST_WITH_CAPTION: f64 = 20.0;
+
 impl NodePicture {
     /// The short caption under the name, for an outline of this radius. The part in parentheses is dropped if
     /// the caption would be wider than the outline, and the whole caption if it would be illegible.
@@ -50,10 +54,16 @@ impl NodePicture {
             "" => self.badge.as_str(),
             status => status,
         };
-        let letter = if radius < 28.0 { 6.0 } else { 6.8 };
-        let fits = words.chars().count() as f64 * letter <= radius * 1.84;
+        let fits = words.chars().count() as f64 * CAPTION_LETTER <= radius * 1.84;
         let words = if fits { words } else { words.split(" (").next().unwrap_or(words) };
-        (radius >= 22.0 && !words.is_empty()).then_some(words)
+        (radius >= LEAST_WITH_CAPTION && !words.is_empty()).then_some(words)
+    }
+
+    /// The role as a word, if it fits into an outline of this radius. Otherwise its letter stands for it.
+    #[doc(hidden)]
+    pub fn role_word(&self, radius: f64) -> Option<&'static str> {
+        let fits = radius >= 27.0 && self.role.name.chars().count() as f64 * CAPTION_LETTER <= radius * 1.9;
+        (fits && self.status != Status::Crashed && !self.role.is_liar()).then_some(self.role.name)
     }
 }
 
@@ -179,7 +189,11 @@ pub fn node(run: &dyn Run, scene: &Scene, id: NodeId) -> NodePicture {
     let status = run.status(id);
     let role = role(run, &view);
     let clock = clock(run, id);
-    let store = store(&view, scene.layout.sizes(scene.size));
+    let sizes = scene.layout.sizes(scene.size);
+    let (badge, store) = match only_value(&view, sizes.node).filter(|_| status == Status::Up) {
+        Some(value) => (value, StorePicture::Nothing),
+        None => (view.badge.clone(), store(&view, sizes)),
+    };
     NodePicture {
         id,
         name: id.to_string(),
@@ -188,7 +202,7 @@ pub fn node(run: &dyn Run, scene: &Scene, id: NodeId) -> NodePicture {
         status_text: status_text(status),
         timer: timer_arc(run, id),
         accessible: accessible(id, role.name, &view, status, clock.as_deref()),
-        badge: view.badge,
+        badge,
         role,
         clock,
         store,
@@ -237,6 +251,17 @@ fn timer_arc(run: &dyn Run, id: NodeId) -> Option<TimerArc> {
     })
 }
 
+/// `x=A` for a server that stores one key and whose badge repeats it, perhaps with a version. That stands inside
+/// its outline, where no wall can run through it.
+fn only_value(view: &NodeView, radius: f64) -> Option<String> {
+    let Some(Panel::Table(table)) = view.panels.first() else { return None };
+    let [row] = table.rows.as_slice() else { return None };
+    let [key, value, ..] = row.as_slice() else { return None };
+    let is_repeated =
+        view.badge == format!("{key} = {value}") || view.badge.starts_with(&format!("{value} ("));
+    (is_repeated && radius >= LEAST_WITH_CAPTION).then(|| format!("{key}={value}"))
+}
+
 fn store(view: &NodeView, sizes: Sizes) -> StorePicture {
     let room = sizes.cells;
     match view.panels.first() {
@@ -261,7 +286,7 @@ fn store(view: &NodeView, sizes: Sizes) -> StorePicture {
 }
 
 /// The width of a letter in a row below a server, in pixels.
-pub(crate) const ROW_LETTER: f64 = 6.8;
+pub(crate) const ROW_LETTER: f64 = 7.3;
 
 /// A list's name with as many of its last items as fit: `votes: 1 3 4`, `log: … 8 9`, or else with its length:
 /// `log (9)`. `None` if the list is empty or nothing fits.

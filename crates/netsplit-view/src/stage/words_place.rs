@@ -2,25 +2,25 @@
 
 use super::board::Board;
 use super::layout::{Layout, Sizes};
-use super::node_picture::{ROW_LETTER, StorePicture};
+use super::node_labels::{self, NodeLabels};
 use super::wall_picture::SideText;
 use crate::geometry::{self, Point};
 use crate::stage::StagePicture;
-use crate::svg::path_data::{nudge, text_width};
+use crate::svg::path_data::text_width;
 
-/// The font size of side labels.
-const SIDE_FONT: f64 = 13.0;
+/// The size of a regular font that is as wide as the bold one of side labels.
+const SIDE_FONT: f64 = 14.0;
 /// The line height of side labels.
 pub(crate) const LINE: f64 = 16.0;
-/// Below this stage width, side labels take two lines.
+/// Below this width a stage is a phone's.
 pub(crate) const NARROW: f64 = 560.0;
 /// The clearance between a label and a wall's line, which is thick.
-const BESIDE_WALL: f64 = 18.0;
+const BESIDE_WALL: f64 = 9.0;
 /// How far a label may move from its preferred position, in steps of [`STEP`].
-const REACH: i32 = 16;
+const REACH: i32 = 20;
 const STEP: f64 = 13.0;
 /// A label is omitted if more than this fraction of it would cover something: a small stage has no room for all labels.
-const MOST_COVERED: f64 = 0.05;
+const MOST_COVERED: f64 = 0.02;
 
 /// A rectangle in pixels.
 #[derive(Clone, Copy, Debug, PartialEq)]
@@ -57,11 +57,26 @@ impl Area {
         ))
     }
 
+    /// Whether a wall along this line would run through the area or graze it.
+    pub(super) fn touches_wall(&self, line: &[Point]) -> bool {
+        let (width, height) = (self.width + 2.0 * BESIDE_WALL, self.height + 2.0 * BESIDE_WALL);
+        Self { corner: self.corner - Point::new(BESIDE_WALL, BESIDE_WALL), width, height }.is_crossed(line)
+    }
+
+    /// A line through a rectangle meets one of its diagonals.
+    pub(super) fn is_crossed(&self, line: &[Point]) -> bool {
+        [(0.0, self.height), (self.height, 0.0)].into_iter().any(|(left, right)| {
+            let (from, to) =
+                (self.corner + Point::new(0.0, left), self.corner + Point::new(self.width, right));
+            geometry::first_meeting(from, to, line).is_some()
+        })
+    }
+
     /// How far the area extends beyond the box of a board.
-    fn outside(&self, board: &Board) -> f64 {
+    pub(super) fn outside(&self, board: &Board) -> f64 {
         let (low, high) = (board.origin, board.to_px(Point::new(1_000.0, 1_000.0)));
-        (low.x + 6.0 - self.corner.x)
-            .max(self.corner.x + self.width + 6.0 - high.x)
+        (6.0 - self.corner.x)
+            .max(self.corner.x + self.width + 6.0 - board.element.width)
             .max(low.y - self.corner.y)
             .max(self.corner.y + self.height - high.y)
             .max(0.0)
@@ -73,6 +88,7 @@ impl Area {
 pub struct WordsPlace<'board> {
     board: &'board Board,
     taken: Vec<Area>,
+    links: Vec<[Point; 2]>,
     /// The centre of each side's label, if it fits. A small stage has no room for all of them.
     pub sides: Vec<Option<Point>>,
 }
@@ -86,7 +102,7 @@ impl<'board> WordsPlace<'board> {
         board: &'board Board,
         sizes: Sizes,
     ) -> Self {
-        Self::among(taken(picture, board, sizes), board).with_sides(sides, walls)
+        Self::around(&NodeLabels::of_servers(picture, board, sizes, Vec::new()), picture, sides, walls, board)
     }
 
     /// The same for the stage of a layout, keeping clear of its region names.
@@ -97,17 +113,24 @@ impl<'board> WordsPlace<'board> {
         board: &'board Board,
         layout: &Layout,
     ) -> Self {
-        const NAMES: f64 = 30.0;
-        let mut taken = taken(picture, board, layout.sizes(board.size));
-        taken.extend(layout.regions().map(|_| Area {
-            corner: board.origin,
-            width: board.size.width,
-            height: NAMES,
-        }));
-        taken.extend(
-            layout.reserved().iter().map(|area| Area { corner: board.origin + area.corner, ..*area }),
-        );
-        Self::among(taken, board).with_sides(sides, walls)
+        let reserved = node_labels::reserved(layout, board);
+        let labels = NodeLabels::of_servers(picture, board, layout.sizes(board.size), reserved);
+        Self::around(&labels, picture, sides, walls, board)
+    }
+
+    /// The same for a stage whose nodes have these labels.
+    #[doc(hidden)]
+    pub fn around(
+        labels: &NodeLabels,
+        picture: &StagePicture,
+        sides: &[SideText],
+        walls: &[Vec<Point>],
+        board: &'board Board,
+    ) -> Self {
+        // Other links come and go with their messages, and labels would jump with them.
+        let mesh = picture.links.iter().filter(|link| picture.nodes.len() <= 7 && !link.b.is_client());
+        let links = mesh.map(|link| [board.to_px(link.from), board.to_px(link.to)]).collect();
+        Self { links, ..Self::among(labels.taken.clone(), board) }.with_sides(sides, walls)
     }
 
     fn with_sides(self, sides: &[SideText], walls: &[Vec<Point>]) -> Self {
@@ -117,10 +140,11 @@ impl<'board> WordsPlace<'board> {
             let width = lines.iter().map(|line| text_width(line, SIDE_FONT)).fold(0.0, f64::max);
             let height = LINE * lines.len() as f64 + 2.0;
             let wanted = board.to_px(side.at);
-            let wanted = wanted + Point::new(nudge(wanted.x, width, board.element.width), 0.0);
             let area = Area::around(place.free_place(wanted, width, height, walls), width, height);
             let covered: f64 = place.taken.iter().map(|other| area.covered(other)).sum();
-            let fits = covered <= MOST_COVERED * width * height;
+            let fits = covered <= MOST_COVERED * width * height
+                && area.outside(board) < 1.0
+                && !walls.iter().any(|wall| area.touches_wall(wall));
             place.sides.push(fits.then(|| area.corner + Point::new(width / 2.0, height / 2.0)));
             if fits {
                 place.taken.push(area);
@@ -131,7 +155,7 @@ impl<'board> WordsPlace<'board> {
 
     /// A stage on which these areas are occupied.
     pub(crate) fn among(taken: Vec<Area>, board: &'board Board) -> Self {
-        Self { board, taken, sides: Vec::new() }
+        Self { board, taken, links: Vec::new(), sides: Vec::new() }
     }
 
     /// The nearest position for a label of this size that covers nothing and is on the same side of every
@@ -146,7 +170,10 @@ impl<'board> WordsPlace<'board> {
                 let mut cost = covered + area.outside(self.board) * 1_000.0 + f64::from(ring);
                 // Checking walls is slower, and most positions are already ruled out without it.
                 if cost < best.0 {
-                    cost += walls.iter().map(|wall| across(wanted, at, width, wall)).sum::<f64>();
+                    cost += walls.iter().map(|wall| across(wanted, at, &area, wall)).sum::<f64>();
+                    if self.links.iter().any(|link| area.is_crossed(link)) {
+                        cost += f64::from(REACH);
+                    }
                 }
                 if cost < best.0 {
                     best = (cost, at);
@@ -172,7 +199,8 @@ impl<'board> WordsPlace<'board> {
             let on_wall = super::wall::along(line, 0.5 + if step % 2 == 0 { aside } else { -aside });
             let beside = [14.0, -14.0 - width].map(|x| Point::new(x, -height / 2.0));
             let above_or_below = [14.0, -14.0 - height].map(|y| Point::new(-width / 2.0, y));
-            for offset in beside.into_iter().chain(above_or_below) {
+            let astride = Point::new(-width / 2.0, -height / 2.0);
+            for offset in [astride].into_iter().chain(beside).chain(above_or_below) {
                 let area = Area { corner: on_wall + offset, width, height };
                 let score = self.freedom(&area);
                 if score > best.0 + 4.0 {
@@ -198,32 +226,10 @@ impl<'board> WordsPlace<'board> {
 
 /// Splits a side label into lines: two on a narrow stage, `2 of 5:` and `cannot commit`.
 pub(crate) fn side_lines<'text>(text: &'text str, board: &Board) -> Vec<&'text str> {
-    match text.find(": ").filter(|_| board.element.width < NARROW) {
+    match text.find(": ").or_else(|| text.find(", ")).filter(|_| board.element.width < 800.0) {
         Some(colon) => vec![&text[..=colon], &text[colon + 2..]],
         None => vec![text],
     }
-}
-
-/// Returns whether the stage is that of a phone in portrait orientation, with more vertical than horizontal room.
-fn is_tall(board: &Board) -> bool {
-    board.element.width < NARROW && board.element.height > board.element.width
-}
-
-/// Splits a client's operation and its status into lines: two on a tall stage, `x=D` and `✓ 68 ms`.
-pub(crate) fn operation_lines<'text>(text: &'text str, board: &Board) -> Vec<&'text str> {
-    match text.find(['✓', '✗', '…', '?']).filter(|at| *at > 0 && is_tall(board)) {
-        Some(mark) => vec![text[..mark].trim_end(), &text[mark..]],
-        None => match text.split_once(", ").filter(|_| is_tall(board)) {
-            Some((rate, in_flight)) => vec![rate, in_flight],
-            None => vec![text],
-        },
-    }
-}
-
-/// Returns whether the label of a client at this position goes above it. On a tall stage, a label below would
-/// cover a server's log. The top of the stage is taken by other text.
-pub(crate) fn is_above(at: Point, board: &Board) -> bool {
-    is_tall(board) && at.y > board.element.height * 0.3
 }
 
 /// The offsets whose Chebyshev distance from the origin is `ring`.
@@ -234,44 +240,8 @@ fn on_ring(ring: i32) -> impl Iterator<Item = (i32, i32)> {
 }
 
 /// The penalty for moving a label across a wall or placing it on one.
-fn across(from: Point, to: Point, width: f64, wall: &[Point]) -> f64 {
-    let crossed = geometry::first_meeting(from, to, wall).is_some();
-    let ends = [-0.5, -0.25, 0.0, 0.25, 0.5].map(|share| to + Point::new(width * share, 0.0));
-    let nearest = ends.into_iter().map(|p| geometry::distance_to_path(p, wall)).fold(f64::INFINITY, f64::min);
-    (if crossed { 100_000.0 } else { 0.0 }) + (BESIDE_WALL - nearest).max(0.0) * 100.0
-}
-
-/// The areas occupied by nodes and clients, including the labels beneath them. They do not depend on the
-/// label text, so that other labels stay in place as the run advances.
-fn taken(picture: &StagePicture, board: &Board, sizes: Sizes) -> Vec<Area> {
-    const ROW: f64 = 14.0;
-    let mut taken = Vec::new();
-    for node in &picture.nodes {
-        let at = board.to_px(node.at);
-        taken.push(Area::around(at, 2.0 * sizes.arc + 8.0, 2.0 * sizes.arc + 8.0));
-        let (width, height) = match &node.store {
-            StorePicture::Nothing => continue,
-            StorePicture::Log { .. } => (sizes.cell * sizes.cells as f64 + 24.0, 24.0),
-            StorePicture::Rows { rows, more } => {
-                let letters = rows.iter().map(|row| row.chars().count()).max().unwrap_or(0);
-                (
-                    (letters as f64 * ROW_LETTER).max(56.0),
-                    ROW * (rows.len() + usize::from(*more > 0)).max(1) as f64 + 6.0,
-                )
-            }
-        };
-        taken.push(Area::around(at + Point::new(0.0, sizes.arc + 5.0 + height / 2.0), width, height));
-    }
-    for client in &picture.clients {
-        let (width, height) = if is_tall(board) { (66.0, 34.0) } else { (130.0, 18.0) };
-        let at = board.to_px(client.at);
-        taken.push(Area::around(at, 2.0 * sizes.client + 10.0, 2.0 * sizes.client + 10.0));
-        let aside = nudge(at.x, width, board.element.width);
-        let below = sizes.client + 6.0 + height / 2.0;
-        let middle = at + Point::new(aside, if is_above(at, board) { -below } else { below });
-        taken.push(Area::around(middle, width, height));
-    }
-    taken
+fn across(from: Point, to: Point, area: &Area, wall: &[Point]) -> f64 {
+    if geometry::first_meeting(from, to, wall).is_some() || area.touches_wall(wall) { 100_000.0 } else { 0.0 }
 }
 
 #[cfg(test)]
@@ -326,7 +296,7 @@ mod tests {
                         .collect();
                     let mut words = WordsPlace::new(&picture, &picture.sides, &lines, &board, sizes);
                     words.label(&lines[0], 170.0, 30.0);
-                    let nodes = taken(&picture, &board, sizes).len();
+                    let nodes = NodeLabels::of_servers(&picture, &board, sizes, Vec::new()).taken.len();
                     // Skip the middle of the wall, which is not a label.
                     let added = words.taken.iter().enumerate().skip(nodes);
                     for (place, own) in added.filter(|(_, area)| area.width > 100.0) {

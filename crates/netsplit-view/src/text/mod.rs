@@ -7,6 +7,8 @@ pub mod first_look;
 pub mod fitting;
 pub mod intervention_text;
 mod model_conflicts;
+#[doc(hidden)]
+pub mod narrator;
 pub mod outcome;
 pub mod script;
 pub mod sentence;

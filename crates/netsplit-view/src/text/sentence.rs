@@ -68,20 +68,23 @@ pub enum Filter {
 /// The headline at the cursor: the latest notable event or intervention. Of several notes on that event, a
 /// marked one is preferred. Returns `None` if nothing notable has happened yet.
 pub fn headline(run: &dyn Run) -> Option<Headline> {
-    let event = run.past().rev().find(|event| is_notable(run, event))?;
+    run.past().rev().find(|event| is_notable(run, event)).map(|event| headline_of(run, event))
+}
+
+pub(super) fn headline_of(run: &dyn Run, event: &Event) -> Headline {
     let marked = notable_notes(run, event).find(|(_, rule)| rule.mark.is_some());
     let told = marked.or_else(|| notable_notes(run, event).last());
     let text = match told {
         Some((note, _)) => run.about().sentence(note),
         None => base(run, event),
     };
-    Some(Headline {
+    Headline {
         text: graph::named(run, format::capital(&text)),
         detail: network_facts(run, event.step),
         section: told.map_or("", |(_, rule)| rule.section),
         at: event.time,
         step: event.step,
-    })
+    }
 }
 
 /// The last `limit` events before the cursor that pass the filter, oldest first.
@@ -141,7 +144,10 @@ fn rule(run: &dyn Run, note: &Note) -> Option<&'static Rule> {
     run.about().rules.get(usize::from(note.rule))
 }
 
-fn notable_notes<'a>(run: &'a dyn Run, event: &Event) -> impl Iterator<Item = (&'a Note, &'static Rule)> {
+pub(super) fn notable_notes<'a>(
+    run: &'a dyn Run,
+    event: &Event,
+) -> impl Iterator<Item = (&'a Note, &'static Rule)> {
     let notes = run.notes(event.step).iter();
     notes.filter_map(|note| Some((note, rule(run, note)?))).filter(|(_, rule)| rule.weight == Weight::Notable)
 }

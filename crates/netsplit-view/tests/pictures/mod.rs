@@ -4,6 +4,7 @@ mod flights;
 mod gallery;
 mod liars;
 mod logs;
+mod narration;
 mod panels;
 mod papers;
 mod stage;

@@ -73,7 +73,15 @@ pub(in crate::quorum_replication) fn role(server: Option<&Server>) -> u16 {
     }
 }
 
+/// `x = B` while the server has one short value and no hints, and otherwise how many it has of each.
 fn badge(kept: &Kept) -> String {
+    if kept.hints.is_empty()
+        && let [row] = contents(&kept.store).rows.as_slice()
+        && let [key, value, ..] = row.as_slice()
+        && value.len() <= 3
+    {
+        return format!("{key} = {value}");
+    }
     match kept.hints.len() {
         0 => say!("keys: {keys}", keys = kept.store.keys()),
         hints => say!("keys: {keys}, hints: {hints}", keys = kept.store.keys(), hints),

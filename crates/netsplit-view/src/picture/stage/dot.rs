@@ -3,15 +3,15 @@
 use std::f64::consts::{FRAC_PI_4, TAU};
 
 use crate::geometry::Point;
-use crate::stage::flights::{Dot, DotLook};
+use crate::stage::flights::{Dot, DotLook, pill_width};
 use crate::svg::path_data;
 
 use super::super::Role;
-use super::super::markup::{Anchor, Markup, Tag, circle, path, text};
+use super::super::markup::{Anchor, Markup, Tag, circle, path, rect, text};
 use super::DrawContext;
 use crate::svg::measure::Weight;
 
-pub(super) fn draw(markup: &mut Markup, ground: &DrawContext, dot: &Dot) {
+pub(super) fn draw(markup: &mut Markup, ground: &DrawContext, dot: &Dot, word: Option<&str>) {
     let (theme, radius) = (ground.theme, ground.sizes.dot);
     let colour = if dot.is_lie() { theme.colour(Role::Ink) } else { theme.tone(dot.tone) };
     let dying = dot.look == DotLook::Dying;
@@ -22,7 +22,10 @@ pub(super) fn draw(markup: &mut Markup, ground: &DrawContext, dot: &Dot) {
             markup.leaf(path(&tail).line(colour, 2.0).opacity(0.5));
         }
         let inside = Tag::new("g").opacity(if dying { 0.45 } else { 1.0 });
-        markup.group(inside, |markup| disc(markup, ground, dot, colour));
+        markup.group(inside, |markup| match word {
+            Some(word) => pill(markup, ground, word, colour),
+            None => disc(markup, ground, dot, colour),
+        });
         if dying {
             let reach = |turn: f64| direction(turn) * (radius * 1.15);
             for turn in [FRAC_PI_4, 3.0 * FRAC_PI_4] {
@@ -36,6 +39,13 @@ pub(super) fn draw(markup: &mut Markup, ground: &DrawContext, dot: &Dot) {
             markup.words(number.fill(theme.colour(Role::Ink)), &format!("×{}", dot.count));
         }
     });
+}
+
+fn pill(markup: &mut Markup, ground: &DrawContext, word: &str, colour: &str) {
+    let (width, radius) = (pill_width(word), ground.sizes.dot);
+    markup.leaf(rect(Point::new(-width / 2.0, -radius), width, 2.0 * radius).num("rx", radius).fill(colour));
+    let line = text(Point::new(0.0, 4.2), Anchor::Middle).font(12.0, Weight::Plain);
+    markup.words(line.fill(ground.theme.colour(Role::OnMessage)), word);
 }
 
 /// A filled disc for a message in flight, a ring for a duplicate, and two rings for a held message.

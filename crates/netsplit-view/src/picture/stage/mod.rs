@@ -13,7 +13,9 @@ use crate::stage::board::Board;
 use crate::stage::flights::{Flights, Motion};
 use crate::stage::layout::{Sizes, StageSize};
 use crate::stage::link_picture::LinkPicture;
+use crate::stage::node_labels::NodeLabels;
 use crate::stage::node_picture::{ClientPicture, NodePicture};
+use crate::stage::overlap::Overlap;
 use crate::stage::scene::Scene;
 use crate::stage::wall_lines::{WallLines, wall_lines};
 use crate::stage::wall_picture::WallPicture;
@@ -33,6 +35,8 @@ struct DrawContext {
     sizes: Sizes,
     scene: Scene,
     picture: StagePicture,
+    labels: NodeLabels,
+    overlap: Overlap,
     /// Whether there is room for text: servers' stored data, client operations and claims.
     words: bool,
 }
@@ -51,6 +55,7 @@ pub(super) fn draw(markup: &mut Markup, subject: &Subject<'_>, options: &Options
     if let Some(regions) = ground.scene.layout.regions() {
         write(region::areas(regions, &ground.board, options.words));
     }
+    ground.overlap.bands(&ground.scene.layout, &ground.board).into_iter().for_each(&mut write);
     let (outer, inner): (Vec<&LinkPicture>, Vec<&LinkPicture>) = ground
         .picture
         .links
@@ -84,6 +89,7 @@ pub(super) fn draw(markup: &mut Markup, subject: &Subject<'_>, options: &Options
     dots(markup, subject, &ground);
     if let Some(place) = &mut place {
         wall::labels(markup, &ground, place);
+        words::rows(markup, &ground);
         words::head(markup, &ground, subject);
         words::legend(markup, &ground, subject.run);
     }
@@ -122,7 +128,9 @@ impl DrawContext {
         let content = vec![
             Content::List(node::face(picture, sizes)),
             Content::List(node::round(picture, sizes, left, door)),
-            self.words(store::store(&picture.store, sizes.arc + 7.0, sizes.cell)),
+            self.labels
+                .of(picture.id)
+                .map_or(Content::Nothing, |label| store::store_at(&picture.store, label.offset, sizes.cell)),
         ];
         let class = [
             Some("node"),
@@ -138,12 +146,12 @@ impl DrawContext {
 
     fn client(&self, picture: &ClientPicture) -> Content {
         let at = self.board.to_px(picture.at);
-        let words = client::operation(picture, &self.sizes, &self.board);
+        let words = self.labels.of(picture.id).map_or(Content::Nothing, client::results);
         let is_group = self.scene.layout.is_group(picture.id);
         let stack = if is_group { client::stack(&self.sizes) } else { Content::Nothing };
         let class = [Some("node"), Some("client"), Some(tone_class(picture.role.tone))];
         element!("g", "class" = class, "transform" = translate(at))
-            .with(vec![stack, Content::List(client::face(picture, &self.sizes)), self.words(words)])
+            .with(vec![stack, Content::List(client::face(picture, &self.sizes)), words])
             .into()
     }
 }
@@ -152,7 +160,7 @@ fn words_place(ground: &DrawContext) -> WordsPlace<'_> {
     let drawn = ground.picture.walls.iter().filter(|wall| !wall.path.is_empty());
     let lines: Vec<Vec<Point>> =
         drawn.map(|wall| wall.path.iter().map(|&at| ground.board.to_px(at)).collect()).collect();
-    WordsPlace::in_layout(&ground.picture, &ground.picture.sides, &lines, &ground.board, &ground.scene.layout)
+    WordsPlace::around(&ground.labels, &ground.picture, &ground.picture.sides, &lines, &ground.board)
 }
 
 fn ground(subject: &Subject<'_>, options: &Options) -> DrawContext {
@@ -160,8 +168,15 @@ fn ground(subject: &Subject<'_>, options: &Options) -> DrawContext {
     let board = if options.words { Board::new(width, height) } else { bare(options.size) };
     let scene = subject.scene(board.size);
     let sizes = scene.layout.sizes(board.size);
-    let picture = stage::stage(subject.run, &scene);
-    DrawContext { theme: options.theme, board, sizes, scene, picture, words: options.words }
+    let mut picture = stage::stage(subject.run, &scene);
+    let overlap = Overlap::of(subject.run, &subject.record.scenario);
+    overlap.label(&mut picture);
+    let labels = if options.words {
+        NodeLabels::new(subject.run, &picture, &scene.layout, &board)
+    } else {
+        NodeLabels::default()
+    };
+    DrawContext { theme: options.theme, board, sizes, scene, picture, labels, overlap, words: options.words }
 }
 
 /// A board that gives the system all the space, for images without text around the edge.
@@ -175,5 +190,7 @@ fn dots(markup: &mut Markup, subject: &Subject<'_>, ground: &DrawContext) {
     let (run, scene) = (subject.run, &ground.scene);
     let mut dots = Vec::new();
     Flights::new(run, scene).dots(run, scene, run.now(), Motion::Glide, &mut dots);
-    dots.iter().filter(|dot| dot.fade > 0.0).for_each(|dot| dot::draw(markup, ground, dot));
+    dots.iter()
+        .filter(|dot| dot.fade > 0.0)
+        .for_each(|dot| dot::draw(markup, ground, dot, dot.word(run, scene)));
 }

@@ -5,6 +5,7 @@ use netsplit_sim::run::Run;
 use netsplit_words::say;
 
 use crate::geometry::Point;
+use crate::stage::board;
 use crate::stage::node_picture::StorePicture;
 use crate::summary::{Finding, Status, Summary};
 use crate::text::sentence;
@@ -13,6 +14,15 @@ use super::super::markup::{Anchor, Markup, rect, text};
 use super::super::{Role, Subject, legend};
 use super::DrawContext;
 use crate::svg::measure::{self, Weight};
+
+/// Clears the rows above and below the drawing, which walls would run through.
+pub(super) fn rows(markup: &mut Markup, ground: &DrawContext) {
+    let size = ground.board.element;
+    let (head, foot) = board::rows(size);
+    for (top, height) in [(0.0, head), (size.height - foot, foot)] {
+        markup.leaf(rect(Point::new(0.0, top), size.width, height).fill(ground.theme.colour(Role::Stage)));
+    }
+}
 
 /// Draws the legend for the symbols that have appeared up to the cursor.
 pub(super) fn legend(markup: &mut Markup, ground: &DrawContext, run: &dyn Run) {
@@ -34,11 +44,11 @@ pub(super) fn head(markup: &mut Markup, ground: &DrawContext, subject: &Subject<
     }
     left -= card(markup, ground, &summary.correctness.verdict, left, room);
     if let Some(caveats) = &summary.caveats {
-        let line = text(Point::new(right, TOP + CARD + 16.0), Anchor::End).font(DETAIL, Weight::Plain);
+        let line = text(Point::new(right, TOP + CARD + 14.0), Anchor::End).font(DETAIL, Weight::Plain);
         let words = measure::clipped(&caveats.verdict.line(), DETAIL, Weight::Plain, right - left);
         markup.words(line.fill(ground.theme.colour(Role::Soft)), &words);
     }
-    say(markup, ground, subject.run, (left - 34.0).min(504.0));
+    say(markup, ground, subject.run, left - 34.0);
 }
 
 fn say(markup: &mut Markup, ground: &DrawContext, run: &dyn Run, room: f64) {
@@ -54,10 +64,10 @@ fn say(markup: &mut Markup, ground: &DrawContext, run: &dyn Run, room: f64) {
         }
         None => (say!("Nothing has happened yet."), String::new()),
     };
-    let large = if ground.board.element.width > 800.0 { 18.0 } else { 15.2 };
+    let large = if ground.board.element.width > 800.0 { 16.0 } else { 14.0 };
     let lines = measure::wrapped(words, large, room, 2);
-    let aside = measure::wrapped(&aside, 13.0, room, 2);
-    let mut y = 14.0;
+    let aside = measure::wrapped(&aside, 13.0, room, 3 - lines.len());
+    let mut y = 5.0;
     for (line, size, colour) in lines
         .iter()
         .map(|line| (line, large, Role::Ink))
@@ -70,7 +80,7 @@ fn say(markup: &mut Markup, ground: &DrawContext, run: &dyn Run, room: f64) {
 }
 
 /// The top and the height of a verdict's card, and the gap between two.
-const TOP: f64 = 12.0;
+const TOP: f64 = 6.0;
 const CARD: f64 = 42.0;
 const GAP: f64 = 8.0;
 /// The font sizes of its two lines.

@@ -58,6 +58,7 @@ pub fn fitted(run: &dyn Run, mut scene: Scene) -> Scene {
         (graphs.fit)(run, &mut scene);
     }
     display::fit(run, &mut scene);
+    super::sides::settle(run, &mut scene);
     scene
 }
 

@@ -12,6 +12,7 @@ use netsplit_sim::id::{Link, NodeId, Topology};
 
 use super::display::Plan;
 use super::graph::Diagram;
+use super::node_picture::LEAST_WITH_CAPTION;
 use super::regions;
 use super::words_place::Area;
 use crate::geometry::Point;
@@ -277,18 +278,26 @@ impl Layout {
             }
             _ => ((gap, apart), above),
         };
-        let node = (gap * 0.33).min(stage.width.min(stage.height) * 0.07).clamp(7.0, 34.0);
+        // The topmost server stands a tenth of the height from the edge, and clients need the sides.
+        let largest = (stage.height * 0.1).min(stage.width * 0.075);
+        // A term or a value is worth a tighter fit.
+        let largest = if largest >= 15.0 { largest.max(LEAST_WITH_CAPTION) } else { largest };
+        // More clients than this stand in several columns, closer to the servers.
+        let most = if self.drawn_clients().count() > 6 { 34.0 } else { 42.0 };
+        let node = (gap * 0.33).min(largest).clamp(7.0, most);
         // At the sides of the ellipse a server's cells must fit above its lower neighbour.
-        let cell = (node * 0.75).clamp(14.0, 25.0);
+        let cell = (node * 0.7).clamp(14.0, 25.0);
         // A row of cells, its margins and the neighbour's role letter do not shrink with the servers, because
         // text cannot.
         const TEXT: f64 = 32.0;
-        let cell = if gap < node * 2.8 + cell + 5.0 || above < node * 2.4 + TEXT { 0.0 } else { cell };
+        let cell = if gap < node * 2.0 + cell + 5.0 || above < node * 2.4 + TEXT { 0.0 } else { cell };
         // Each server's cells are preceded by a number.
         const NUMBER: f64 = 26.0;
         let room = ((apart - NUMBER).max(0.0) / cell.max(1.0)) as usize;
-        let cells = if cell == 0.0 { 0 } else { room.clamp(2, 6) };
-        Sizes { node, arc: node * 1.4, client: node * 0.7, cell, dot: (node * 0.33).clamp(4.0, 10.5), cells }
+        // On a small stage, more cells would take the room of the labels of a wall's sides.
+        let cells = if cell == 0.0 { 0 } else { room.clamp(2, if node < 30.0 { 3 } else { 6 }) };
+        let (arc, client) = ((node * 1.4).min(node * 1.14 + 4.0), (node * 0.7).min(node * 0.4 + 6.0));
+        Sizes { node, arc, client, cell, dot: (node * 0.33).clamp(4.0, 10.5), cells }
     }
 }
 

@@ -1,0 +1,207 @@
+//! Places what belongs to one node, a client's results or a server's data, on whichever side of the node is
+//! clear of walls and of everything else. Clients choose first, so that log cells give way before results do.
+
+use netsplit_sim::id::NodeId;
+use netsplit_sim::run::Run;
+
+use super::StagePicture;
+use super::board::Board;
+use super::layout::{Layout, Sizes};
+use super::node_picture::{ROW_LETTER, StorePicture};
+use super::results::{self, Detail, ResultLine};
+use super::words_place::{Area, LINE, NARROW};
+use crate::geometry::{self, Point};
+use crate::svg::path_data::{nudge, text_width};
+
+/// The size of a server's queue with its two lines of text, and without them.
+const QUEUE: [(f64, f64); 2] = [(72.0, 44.0), (24.0, 12.0)];
+
+/// The labels of all nodes.
+#[derive(Clone, Debug, Default, PartialEq)]
+pub struct NodeLabels {
+    placed: Vec<(NodeId, Label)>,
+    /// The areas of the nodes, of their labels, and those that the layout reserves.
+    pub(super) taken: Vec<Area>,
+}
+
+/// The label of one node.
+#[derive(Clone, Debug, PartialEq)]
+pub struct Label {
+    /// From the node's centre to the middle of the label's upper edge.
+    pub offset: Point,
+    /// A client's results.
+    pub(crate) lines: Vec<ResultLine>,
+}
+
+impl NodeLabels {
+    /// Places the labels of a picture of this run.
+    pub fn new(run: &dyn Run, picture: &StagePicture, layout: &Layout, board: &Board) -> Self {
+        let sizes = layout.sizes(board.size);
+        let mut space = Space::new(picture, board, sizes, reserved(layout, board));
+        for node in picture.nodes.iter().filter(|node| !sizes.is_tight() && run.load(node.id).is_some()) {
+            let (width, height) = QUEUE[usize::from(board.size.width < NARROW)];
+            let middle = board.to_px(node.at) + Point::new(sizes.arc + 6.0 + width / 2.0, 0.0);
+            space.labels.taken.push(Area::around(middle, width, height));
+        }
+        for client in picture.clients.iter().filter(|_| layout.diagram().is_none()) {
+            let link = [client.at, layout.at(layout.home(client.id))].map(|at| board.to_px(at));
+            // Fewer words are better than words on the client's link, and those are better than none.
+            let off_link = details(board, picture.clients.len()).iter().map(|form| (form, Some(link)));
+            for (&(detail, width, rows), avoided) in
+                off_link.chain(FORMS[3..].iter().map(|form| (form, None)))
+            {
+                space.avoided = avoided;
+                let lines = results::lines(run, client, detail);
+                // The usual size keeps a label in its place while its text changes.
+                let width = lines.iter().map(|line| text_width(&line.text, 12.5)).fold(width, f64::max);
+                let height = LINE * rows.max(lines.len() as f64);
+                if space.place(client.id, client.at, sizes.client + 2.0, (width, height), lines) {
+                    break;
+                }
+            }
+        }
+        space.with_stores(picture, sizes)
+    }
+
+    /// The labels of the servers alone.
+    pub(super) fn of_servers(
+        picture: &StagePicture,
+        board: &Board,
+        sizes: Sizes,
+        reserved: Vec<Area>,
+    ) -> Self {
+        Space::new(picture, board, sizes, reserved).with_stores(picture, sizes)
+    }
+
+    /// The label of a node, if there is room for it.
+    pub fn of(&self, id: NodeId) -> Option<&Label> {
+        self.placed.iter().find(|(node, _)| *node == id).map(|(_, label)| label)
+    }
+}
+
+/// The forms of a client's label, the fullest first, each with its usual width and number of lines.
+const FORMS: [(Detail, f64, f64); 5] = [
+    (Detail::Operations(3), 168.0, 3.0),
+    (Detail::Operations(2), 168.0, 2.0),
+    (Detail::Narrow, 88.0, 2.0),
+    (Detail::Brief, 62.0, 1.0),
+    (Detail::Sign, 14.0, 1.0),
+];
+
+/// The forms with words that are worth trying on this stage.
+fn details(board: &Board, clients: usize) -> &'static [(Detail, f64, f64)] {
+    match (board.element.width < NARROW, clients) {
+        (false, ..=2) if !board.is_low() => &FORMS[..4],
+        (false, ..=6) => &FORMS[1..4],
+        _ => &FORMS[2..4],
+    }
+}
+
+/// The areas of region names, and of a presentation's labels and figure.
+pub(super) fn reserved(layout: &Layout, board: &Board) -> Vec<Area> {
+    let names =
+        layout.regions().map(|_| Area { corner: board.origin, width: board.size.width, height: 30.0 });
+    let others = layout.reserved().iter().map(|area| Area { corner: board.origin + area.corner, ..*area });
+    others.chain(names).collect()
+}
+
+/// A stage on which labels are being placed.
+struct Space<'board> {
+    board: &'board Board,
+    walls: Vec<Vec<Point>>,
+    /// A link that the next label keeps off.
+    avoided: Option<[Point; 2]>,
+    labels: NodeLabels,
+}
+
+impl<'board> Space<'board> {
+    fn new(picture: &StagePicture, board: &'board Board, sizes: Sizes, mut taken: Vec<Area>) -> Self {
+        let body = |at: Point, radius: f64| Area::around(board.to_px(at), 2.0 * radius, 2.0 * radius);
+        taken.extend(picture.nodes.iter().map(|node| body(node.at, sizes.arc + 1.0)));
+        taken.extend(picture.clients.iter().map(|client| body(client.at, sizes.client + 2.0)));
+        let walls = picture.walls.iter().map(|wall| wall.path.iter().map(|at| board.to_px(*at)).collect());
+        Self {
+            board,
+            walls: walls.collect(),
+            avoided: None,
+            labels: NodeLabels { placed: Vec::new(), taken },
+        }
+    }
+
+    fn with_stores(mut self, picture: &StagePicture, sizes: Sizes) -> NodeLabels {
+        self.avoided = None;
+        for node in &picture.nodes {
+            let size = match &node.store {
+                StorePicture::Nothing => continue,
+                StorePicture::Log { earlier, cells } => {
+                    (sizes.cell * cells.len() as f64 + earlier_width(*earlier), 20.0)
+                }
+                StorePicture::Rows { rows, more } => {
+                    let least = if *more > 0 { 13 } else { 4 };
+                    let letters = rows.iter().map(|row| row.chars().count()).fold(least, usize::max);
+                    (letters as f64 * ROW_LETTER, 14.0 * (rows.len() + usize::from(*more > 0)) as f64 + 2.0)
+                }
+            };
+            self.place(node.id, node.at, sizes.arc + 1.0, size, Vec::new());
+        }
+        self.labels
+    }
+
+    /// Takes the first clear area around a node. Returns whether there is one.
+    fn place(
+        &mut self,
+        id: NodeId,
+        at: Point,
+        radius: f64,
+        size: (f64, f64),
+        lines: Vec<ResultLine>,
+    ) -> bool {
+        let (centre, (width, height)) = (self.board.to_px(at), size);
+        // Outwards first, where there are no links.
+        let x = if at.x < 499.0 { -1.0 } else { 1.0 };
+        let y = if at.y < 400.0 && !id.is_client() { -1.0 } else { 1.0 };
+        let directions = [
+            (0.0, y),
+            (0.4 * x, y),
+            (x, 0.0),
+            (0.0, -y),
+            (-x, 0.0),
+            (0.4 * x, -y),
+            (-0.4 * x, y),
+            (-0.4 * x, -y),
+            (x, 0.6 * y),
+            (-x, 0.6 * y),
+        ];
+        // Data that stands far from its server would be taken for another's.
+        let gaps: &[f64] = if id.is_client() { &[3.0, 14.0, 26.0] } else { &[3.0] };
+        for gap in gaps {
+            for (x, y) in directions {
+                let mut middle =
+                    centre + Point::new(x * (radius + gap + width / 2.0), y * (radius + gap + height / 2.0));
+                middle.x += nudge(middle.x, width, self.board.element.width);
+                let area = Area::around(middle, width, height);
+                let is_across = |wall: &Vec<Point>| {
+                    area.touches_wall(wall) || geometry::first_meeting(centre, middle, wall).is_some()
+                };
+                if self.is_free(&area) && !self.walls.iter().any(is_across) {
+                    let offset = middle - centre - Point::new(0.0, height / 2.0);
+                    self.labels.taken.push(area);
+                    self.labels.placed.push((id, Label { offset, lines }));
+                    return true;
+                }
+            }
+        }
+        false
+    }
+
+    fn is_free(&self, area: &Area) -> bool {
+        self.avoided.is_none_or(|link| !area.is_crossed(&link))
+            && area.outside(self.board) < 1.0
+            && self.labels.taken.iter().all(|other| area.covered(other) == 0.0)
+    }
+}
+
+/// The width of the number of earlier entries that stands before a log's cells.
+pub(crate) fn earlier_width(earlier: u64) -> f64 {
+    earlier.checked_ilog10().map_or(0.0, |digits| 22.0 + 7.5 * f64::from(digits))
+}

@@ -1,0 +1,91 @@
+//! What a client has got, in words: `✗ write x=A: refused`.
+
+use netsplit_sim::history::{Function, OpRow, Operation, Outcome};
+use netsplit_sim::run::Run;
+use netsplit_words::say;
+
+use super::node_picture::{Answer, ClientPicture};
+use crate::format;
+
+/// One line beside a client.
+#[derive(Clone, Debug, PartialEq)]
+pub struct ResultLine {
+    pub(crate) text: String,
+    pub(crate) answer: Answer,
+}
+
+/// How much a client tells.
+#[derive(Clone, Copy, Debug, PartialEq)]
+pub(super) enum Detail {
+    /// This many operations, the latest first, one in each line.
+    Operations(usize),
+    /// The latest result in two short lines.
+    Narrow,
+    /// Its sign and its outcome: `✗ refused`.
+    Brief,
+    /// Its sign alone.
+    Sign,
+}
+
+/// The lines of a client.
+pub(super) fn lines(run: &dyn Run, client: &ClientPicture, detail: Detail) -> Vec<ResultLine> {
+    if client.operation.is_empty() {
+        return Vec::new();
+    }
+    // A group tells its size or its load.
+    if client.asked_at.is_none() {
+        let line = |text: &str| ResultLine { text: text.to_owned(), answer: Answer::Idle };
+        return client.operation.split(", ").map(line).collect();
+    }
+    let rows = run.history().iter().rev().filter(|row| row.client == client.id);
+    let line = |row: &OpRow| {
+        let ((sign, result, answer), asked) = (words(run, row), asked(&row.operation));
+        let texts = match detail {
+            Detail::Operations(_) => vec![format!("{sign} {asked}: {result}")],
+            Detail::Narrow => vec![format!("{sign} {asked}"), result],
+            Detail::Brief => vec![format!("{sign} {result}")],
+            Detail::Sign => vec![sign.to_string()],
+        };
+        texts.into_iter().map(move |text| ResultLine { text, answer })
+    };
+    let shown = match detail {
+        Detail::Operations(count) => rows.take(count).collect(),
+        _ => Vec::from_iter(telling(run, rows)),
+    };
+    shown.into_iter().flat_map(line).collect()
+}
+
+/// The one of a client's requests, latest first, that says most. A client is nearly always waiting, so that is the
+/// last one that has ended, unless a success would hide an unusually long wait.
+fn telling<'run>(run: &dyn Run, mut rows: impl Iterator<Item = &'run OpRow>) -> Option<&'run OpRow> {
+    let latest = rows.next()?;
+    let says_more = |before: &&OpRow| match before.returned_by(run.step()) {
+        Some((_, Outcome::Fail | Outcome::Info)) => true,
+        Some((end, _)) => run.now().since(latest.invoked.time).0 / 2 < end.time.since(before.invoked.time).0,
+        None => false,
+    };
+    rows.next().filter(|_| latest.returned_by(run.step()).is_none()).filter(says_more).or(Some(latest))
+}
+
+/// The sign and the words for an operation's result.
+fn words(run: &dyn Run, row: &OpRow) -> (char, String, Answer) {
+    let function = row.operation.function;
+    match row.returned_by(run.step()).map(|(_, outcome)| outcome) {
+        None => ('…', say!("waiting").to_owned(), Answer::Pending),
+        Some(Outcome::Info) => ('?', say!("timed out").to_owned(), Answer::Unknown),
+        Some(Outcome::Fail) if function == Function::Cas => {
+            ('✗', say!("not set").to_owned(), Answer::Refused)
+        }
+        Some(Outcome::Fail) => ('✗', say!("refused").to_owned(), Answer::Refused),
+        Some(outcome) => match format::returned(&row.operation, outcome, format::counts(run.history())) {
+            Some(value) => ('✓', say!("got {value}", value), Answer::Done),
+            None => ('✓', say!("done").to_owned(), Answer::Done),
+        },
+    }
+}
+
+/// An operation with its verb: `write x=A`.
+pub fn asked(operation: &Operation) -> String {
+    let short = format::operation(operation);
+    if operation.function == Function::Write { say!("write {assignment}", assignment = short) } else { short }
+}
