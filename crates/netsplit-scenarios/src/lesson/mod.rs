@@ -12,6 +12,8 @@
 pub mod action;
 pub mod admit;
 pub mod allowed_changes;
+#[doc(hidden)]
+pub mod beats;
 pub mod content;
 pub mod control;
 #[doc(hidden)]

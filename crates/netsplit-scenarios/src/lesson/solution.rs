@@ -9,6 +9,7 @@ use netsplit_words::say;
 use thiserror::Error;
 
 use super::admit::differences;
+use super::beats::sheet_numbers;
 use super::content::{Block, Goal, Lesson, Predict};
 use super::student::Student;
 use super::watch::Watch;
@@ -124,8 +125,9 @@ pub fn right_choice(
     student: Option<&Student>,
 ) -> Result<Option<usize>, SolutionError> {
     let lesson = find(lesson)?.lesson()?;
-    let (step, block) = (place.0.wrapping_sub(1), place.1.wrapping_sub(1));
-    let Some(Block::Predict(predict)) = lesson.steps.get(step).and_then(|step| step.body.get(block)) else {
+    let step = place.0.wrapping_sub(1);
+    let named = sheet_numbers(&lesson, step).into_iter().find(|(_, number)| *number == place.1);
+    let Some(Block::Predict(predict)) = named.map(|(block, _)| &lesson.steps[step].body[block]) else {
         return Ok(None);
     };
     let record = lesson.revealing(step, predict, student)?;
