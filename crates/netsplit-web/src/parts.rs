@@ -71,6 +71,8 @@ parts! {
         menu: fn(&StageController) -> Html = stage::overlay::opened,
         timeline: fn(&TransportProps, Drag) -> Html = transport::timeline::timeline,
         seeds: fn(&AppHandle, &Model) -> Html = seed::choices,
+        header_menu: fn(&AppHandle, &Model) -> Html = crate::shell::menu::menu,
+        lab: fn(&AppHandle) -> Html = stage::lab_control::lab_control,
         text_view: fn(&Model) -> Html = text_view::text_view,
         log: Panel = panel::log::log,
         events: Panel = panel::events::events,

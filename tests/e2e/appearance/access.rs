@@ -36,12 +36,20 @@ const PANELS: [View; 10] = [
 
 /// Dialogs and other overlays.
 const DIALOGS: [View; 10] = [
-    view("regions", "#scenario=raft/three-regions&step=9", &["button(/^Regions & load$/)"]),
-    view("clients", MOMENT, &["button(/^Regions & load$/)", "named('dialog button', /^Clients$/)"]),
-    view("the gallery", MOMENT, &["button(/^Raft/)"]),
-    view("help", MOMENT, &["button(/^Help$/)"]),
+    view(
+        "regions",
+        "#scenario=raft/three-regions&step=9",
+        &["button(/^Settings$/)", "button(/^Regions & load$/)"],
+    ),
+    view(
+        "clients",
+        MOMENT,
+        &["button(/^Settings$/)", "button(/^Regions & load$/)", "named('dialog button', /^Clients$/)"],
+    ),
+    view("the gallery", MOMENT, &["crumb()"]),
+    view("help", MOMENT, &["button(/^More$/)", "button(/^Help$/)"]),
     view("comparing", MOMENT, &["button(/^Compare$/)"]),
-    view("opening a link", MOMENT, &["button(/^Raft/)", "button(/^Open a link/)"]),
+    view("opening a link", MOMENT, &["crumb()", "button(/^Open a link/)"]),
     view("groups", MOMENT, &["button(/^groups$/)"]),
     view("sharing", MOMENT, &["button(/^Share$/)"]),
     view("sharing an embed", MOMENT, &["button(/^Share$/)", "named('dialog [role=tab]', /^Embed$/)"]),

@@ -19,6 +19,18 @@ impl Page {
         self.until("the run rests", "!isPlaying()").await;
     }
 
+    /// Chooses an item of the header's menu.
+    pub async fn choose_in_menu(&self, pattern: &str) {
+        self.click("document.querySelector('.bar-menu > button')").await;
+        self.click(&format!("named('.bar-menu .popover button', {pattern})")).await;
+    }
+
+    /// Opens *Settings ▸ Regions & load*.
+    pub async fn open_regions_and_load(&self) {
+        self.click("document.querySelector('#tab-settings')").await;
+        self.click("button(/^Regions & load$/)").await;
+    }
+
     /// Grants the test permission to read the clipboard, for which a browser would prompt its user.
     pub async fn allow_the_clipboard(&self) {
         if Browser::chosen() != Browser::Chromium {

@@ -32,6 +32,7 @@ const named = (selector, pattern, root = document) =>
 const button = (pattern) => named('button, [role=button], [role=menuitem], summary, a[href]', pattern);
 const field = (pattern) => named('input, select, textarea, [role=slider]', pattern);
 const dialog = (pattern) => named('dialog[open]', pattern);
+const crumb = () => document.querySelector('.crumb');
 const grip = (id) => document.querySelector(`[data-grip="${id}"][aria-label]`);
 
 // Points at which an element may be touched: along its line if it is one, else over its box.

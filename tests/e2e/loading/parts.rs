@@ -203,7 +203,7 @@ async fn a_part_that_fails_says_so_and_can_be_tried_again() {
         )
         .await;
         assert_eq!(page.look("all('.notice.bad').length").await, 0, "nobody misses anything yet");
-        page.click("button(/^Raft/)").await;
+        page.click("crumb()").await;
         let told = "document.querySelector('dialog[open] .notice')?.textContent";
         page.until("the dialog says what is wrong", &format!("/failed to load/.test({told})")).await;
         page.picture("parts-lost").await;
@@ -254,6 +254,8 @@ async fn a_part_that_stalls_before_its_first_byte_or_halfway_is_requested_again(
     tell("parts-stalled", async |story| {
         let (site, page) = stalled(story, "stalled", &[0, 5_000]).await;
         page.until("the run is on the stage", STAGE).await;
+        // The site closes with the story, which must not cut off the other parts.
+        page.until("all parts are there", COMPLETE).await;
         assert!(site.asked().iter().filter(|path| path.ends_with("split_stores.wasm")).count() >= 3);
         assert_eq!(page.look("all('.notice.bad').length").await, 0);
     })

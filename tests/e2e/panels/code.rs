@@ -142,7 +142,7 @@ async fn typed_code_outlives_another_tab_a_reload_and_another_scenario() {
         page.until("and redone", &unfinished).await;
 
         page.go("#scenario=raft/playground&t=0").await;
-        page.click("button(/^Raft/)").await;
+        page.click("crumb()").await;
         page.click("document.querySelector('.own-protocol .card')").await;
         page.until("the address has the draft", "location.hash.includes('&draft=')").await;
         page.client().refresh().await.expect("the page reloads");

@@ -22,7 +22,7 @@ fn in_the_terminal(words: &[&str]) -> String {
 async fn three_clicks_answer_what_a_cut_off_region_does_to_writes_and_link_and_terminal_agree() {
     tell("region-question", async |story| {
         let page = story.open("").await;
-        page.click("button(/^Regions & load$/)").await;
+        page.open_regions_and_load().await;
         page.click("button(/^Three regions, 80 ms apart$/)").await;
         page.click("button(/^Cut off Frankfurt$/)").await;
         let flags = "--nodes 5 --regions 3 --apart 80ms --rate 90 --until 30s --cut Frankfurt";
@@ -85,7 +85,7 @@ async fn a_server_is_dragged_into_a_region_and_one_click_cuts_that_off() {
 async fn forms_change_clients_servers_and_links_and_say_what_they_cannot_take() {
     tell("system-forms", async |story| {
         let page = story.open("#scenario=raft/playground&t=3000000&ask=reads.c3").await;
-        page.click("button(/^Regions & load$/)").await;
+        page.open_regions_and_load().await;
         page.click("named('dialog button', /^Clients$/)").await;
         page.click("button(/^Add a client$/)").await;
         fill(&page, "Reads, %", "140").await;
@@ -115,7 +115,7 @@ async fn forms_change_clients_servers_and_links_and_say_what_they_cannot_take() 
 async fn a_rate_and_a_repeating_fault_on_the_leader_are_set_by_pointer_and_the_link_replays_them() {
     tell("load-and-fault-rule", async |story| {
         let page = story.open("#scenario=raft/playground&t=4000000").await;
-        page.click("button(/^Regions & load$/)").await;
+        page.open_regions_and_load().await;
         page.click("named('dialog button', /^Clients$/)").await;
         fill(&page, "Requests a second, in total", "40").await;
         page.until("the run is shorter", "field(/^Run duration/).value === '30'").await;
@@ -158,7 +158,7 @@ async fn a_rate_and_a_repeating_fault_on_the_leader_are_set_by_pointer_and_the_l
 async fn three_clicks_let_the_leaders_region_die() {
     tell("leader-region-dies", async |story| {
         let page = story.open("").await;
-        page.click("button(/^Regions & load$/)").await;
+        page.open_regions_and_load().await;
         page.click("button(/^Three regions, 80 ms apart$/)").await;
         page.click("button(/^The leader.s region dies$/)").await;
         page.until("there is an answer", &format!("moment().time_ns >= 30e9 && {ANSWER}")).await;

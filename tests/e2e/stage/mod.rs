@@ -2,6 +2,7 @@
 
 mod both_runs;
 mod cap_lab;
+mod changing_sides;
 mod frames;
 mod labs;
 mod partition;

@@ -12,19 +12,24 @@ async fn a_scenario_is_found_by_keyboard_and_back_returns_to_the_one_before() {
         page.keys(&["Alt+k"]).await;
         page.until("the run rests", "!isPlaying()").await;
         let before = crumb(&page).await;
-        page.tab_to("button(/^Raft/)").await;
+        page.tab_to("crumb()").await;
         page.keys(&["Enter"]).await;
         page.until("the gallery is open", "dialog(/^Lessons and scenarios$/)").await;
         page.until("the search has the focus", "document.activeElement === field(/^Search/)").await;
-        let all = page.look("all('dialog .card').length").await;
-        page.type_text("split vote").await;
-        page.until("fewer are left", &format!("all('dialog .card').length < {all}")).await;
+        page.type_text("what is a split-vote?").await;
+        page.until("there are results", "all('dialog .card').length > 0").await;
         page.tab_to("button(/^Split vote|^The split vote|split vote/i)").await;
         page.keys(&["Enter"]).await;
-        page.until("it is open", "!dialog(/./) && /split vote/i.test(nameOf(button(/^Raft/)))").await;
+        page.until("it is open", "!dialog(/./) && /split vote/i.test(nameOf(crumb()))").await;
         page.until("it plays", "isPlaying() && moment().step > 0").await;
+        page.click("crumb()").await;
+        page.until("the search is remembered", "field(/^Search/)?.value === 'what is a split-vote?'").await;
+        page.click("button(/^All chapters$/)").await;
+        page.resize(1366, 650).await;
+        page.until("the contents fit three screens", "all('.chapter').length > 0 && all('.gallery-found').every((list) => list.scrollHeight <= 3 * list.clientHeight)").await;
+        page.keys(&["Escape"]).await;
         page.client().back().await.expect("there is a way back");
-        page.until("the one before is open", &format!("nameOf(button(/^Raft/)) === {before}")).await;
+        page.until("the one before is open", &format!("nameOf(crumb()) === {before}")).await;
     })
     .await;
 }
@@ -33,12 +38,11 @@ async fn a_scenario_is_found_by_keyboard_and_back_returns_to_the_one_before() {
 async fn a_word_of_the_field_finds_what_shows_it_and_its_picture_is_of_the_run() {
     tell("the-gallery-by-word", async |story| {
         let page = story.open("").await;
-        page.click("button(/^Raft/)").await;
+        page.click("crumb()").await;
         page.until("the gallery is open", "dialog(/^Lessons and scenarios$/)").await;
-        page.until("what is in view has pictures", "all('dialog .card-picture svg').length > 3").await;
         page.type_text("split brain").await;
         let titles = "all('dialog .card-title').map(card => card.textContent)";
-        page.until("few are left", "all('dialog .card').length < 8").await;
+        page.until("few are left", "button(/minority leader/) && all('dialog .card').length < 8").await;
         let found = page.look(titles).await.to_string();
         assert!(found.contains("The minority leader") && found.contains("split brain"), "{found}");
         let minority = "all('dialog .card').find(card => /minority leader/.test(card.textContent))";
@@ -95,14 +99,14 @@ async fn the_same_seed_gives_the_same_run_another_seed_another_and_reset_the_fir
 async fn the_course_remembers_what_was_opened_after_a_reload() {
     tell("the-course", async |story| {
         let page = story.open("").await;
-        page.click("button(/^Raft/)").await;
+        page.click("crumb()").await;
         page.until("it is the first week", "button(/^Week 1 of 13 Next: What is a distributed/)").await;
         page.click("button(/^Start the course$/)").await;
         page.until("its first lesson is open", "!dialog(/./) && /lesson=what-is-a-/.test(location.hash)")
             .await;
 
         page.go("?again").await;
-        page.click("button(/^Raft/)").await;
+        page.click("crumb()").await;
         page.until("the course can be continued", "button(/^Continue the course$/)").await;
         page.click("button(/^Week 1 of 13 Next: The first cut/)").await;
         let mark = "field(/^Opened: What is a distributed/)";
@@ -127,5 +131,5 @@ async fn choose_seed(page: &Page, choice: &str) {
 }
 
 async fn crumb(page: &Page) -> Value {
-    page.look("nameOf(button(/^Raft/))").await
+    page.look("nameOf(crumb())").await
 }

@@ -16,6 +16,11 @@ fn button(words: &str) -> String {
     )
 }
 
+async fn next(page: &Page) {
+    page.tab_to(&button("Next")).await;
+    page.keys(&["Enter"]).await;
+}
+
 fn goal(name: &str) -> String {
     format!("document.querySelector('[data-goal=\"{name}\"]')")
 }
@@ -41,12 +46,18 @@ async fn a_whole_lesson_needs_no_pointer() {
     tell("lesson-by-keys", async |story| {
         let page = story.open("?speed=1#lesson=first-cut").await;
         until_step_is(&page, 1).await;
-        page.until("it plays up to where the step says", "moment().time_ns >= 900000000").await;
-        page.tab_to(&button("Next")).await;
-        page.keys(&["Enter"]).await;
+        for millis in [900, 920, 955] {
+            page.until(
+                "it plays up to where the beat says",
+                &format!("!isPlaying() && Math.floor(moment().time_ns / 1e6) === {millis}"),
+            )
+            .await;
+            next(&page).await;
+        }
 
         until_step_is(&page, 2).await;
         page.until("the heading has the focus", "hasFocus(document.querySelector('.lesson h3'))").await;
+        next(&page).await;
         page.tab_to("document.querySelector('.choice input')").await;
         page.keys(&["Space", "ArrowDown"]).await;
         page.until("the second choice is taken", "document.querySelectorAll('.choice input')[1].checked")
@@ -60,23 +71,25 @@ async fn a_whole_lesson_needs_no_pointer() {
         )
         .await;
         page.until("where it is judged", "moment().time_ns >= 2000000000").await;
-        page.tab_to(&button("Next")).await;
-        page.keys(&["Enter"]).await;
+        next(&page).await;
 
         until_step_is(&page, 3).await;
         page.until("the step begins where it says", "moment().time_ns < 1100000000 && walls().length === 0")
             .await;
+        next(&page).await;
         page.tab_to(&format!("{}.querySelector('summary')", goal("two-leaders"))).await;
         page.keys(&["Enter"]).await;
         page.until("the hint opens", &format!("{}.querySelector('details').open", goal("two-leaders"))).await;
-        page.tab_to(&button("Back")).await;
-        page.keys(&["Enter"]).await;
+        for _ in 0..2 {
+            page.tab_to(&button("Back")).await;
+            page.keys(&["Enter"]).await;
+        }
         until_step_is(&page, 2).await;
         page.until("its run is as it was left", "moment().time_ns >= 2000000000 && walls().length === 1")
             .await;
-        page.tab_to(&button("Next")).await;
-        page.keys(&["Enter"]).await;
+        next(&page).await;
         until_step_is(&page, 3).await;
+        next(&page).await;
 
         // Separate the leader and one follower from the others.
         page.wall_by_keys(&["n2", "n3", "n4", "c2"]).await;
@@ -84,6 +97,7 @@ async fn a_whole_lesson_needs_no_pointer() {
         page.until("two lead at once", &is_met("two-leaders")).await;
         page.until("the old leader took something in", "moment().time_ns > 3000000000").await;
         page.keys(&["Alt+k"]).await;
+        next(&page).await;
         page.tab_to("grip('wall:1')").await;
         page.keys(&["Delete"]).await;
         page.until("no wall stands", "walls().length === 0").await;
@@ -93,6 +107,7 @@ async fn a_whole_lesson_needs_no_pointer() {
         let told = checked_in_the_terminal(&page, "overwritten").await;
         assert!(told.starts_with("✓ first-cut/overwritten: met at "), "{told}");
 
+        next(&page).await;
         page.tab_to("document.querySelector('.lesson textarea')").await;
         page.type_text("It cannot know").await;
         page.until("it is written", "document.querySelector('.lesson textarea').value === 'It cannot know'")
@@ -106,6 +121,7 @@ async fn a_goal_met_by_a_wall_drawn_by_hand_is_proved_in_the_terminal() {
     tell("lesson-goal", async |story| {
         let page = story.open("?speed=0.4#lesson=first-cut/3").await;
         until_step_is(&page, 3).await;
+        next(&page).await;
         page.until("the goal is open", &format!("{}.textContent.includes('not yet')", goal("two-leaders")))
             .await;
         let leader = page.leader().await;
@@ -118,6 +134,8 @@ async fn a_goal_met_by_a_wall_drawn_by_hand_is_proved_in_the_terminal() {
         page.pause().await;
         let told = checked_in_the_terminal(&page, "two-leaders").await;
         assert!(told.starts_with("✓ first-cut/two-leaders: met at "), "{told}");
+        next(&page).await;
+        page.until("the next goal is shown", &goal("overwritten")).await;
         let other = page.look(&is_met("overwritten")).await;
         assert_eq!(other, false, "nothing was deleted behind a wall that stands");
     })

@@ -76,6 +76,10 @@ async fn every_change_of_code_or_settings_that_a_lesson_asks_for_is_accepted() {
             page.go(&format!("?speed=20#lesson={name}/{step}")).await;
             let place = format!("{} · step {step} of", lesson.title);
             page.until(&place, &format!("{LESSON}?.textContent.includes({place:?}) && !isPlaying()")).await;
+            while goal.is_some() && page.look("all('[data-goal]').length").await == 0 {
+                page.click("button(/^Next$/)").await;
+                page.until("the beat has played", "!isPlaying()").await;
+            }
             for action in actions {
                 match *action {
                     Edit(old, new) => edit(&page, old, new).await,
@@ -180,7 +184,7 @@ async fn press_in_hint(page: &Page, label: &str) {
 }
 
 async fn set_workers(page: &Page, count: &str) {
-    page.click("button(/^Regions & load$/)").await;
+    page.open_regions_and_load().await;
     page.click("named('dialog button', /^Servers$/)").await;
     fill(page, "field(/^Workers/)", count).await;
     page.keys(&["Escape"]).await;

@@ -81,7 +81,7 @@ async fn look_back(page: &Page, film: &mut Film<'_>) {
 }
 
 async fn another_lab(page: &Page, film: &mut Film<'_>) {
-    page.click("button(/^Raft/)").await;
+    page.click("crumb()").await;
     page.until("the gallery is open", "dialog(/^Lessons/)").await;
     film.roll(Duration::from_secs(2)).await;
     page.tab_to("field(/^Search/)").await;

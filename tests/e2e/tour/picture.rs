@@ -5,7 +5,7 @@ use crate::harness::{Page, tell};
 
 /// Each file, with the size of the window and the address.
 const SCREENSHOTS: [(&str, (u32, u32), &str); 3] = [
-    ("minority-leader-dark.png", (1440, 900), "?theme=dark#scenario=raft/minority-leader&step=300"),
+    ("minority-leader-dark.png", (1366, 650), "?theme=dark#scenario=raft/minority-leader&step=300"),
     ("service-map.png", (1440, 900), "?theme=light#scenario=services/shop&t=10000000"),
     ("blockchain.png", (880, 560), "?embed=1&theme=light#scenario=script/blockchain-fork&t=12500000"),
 ];

@@ -3,9 +3,9 @@
 use netsplit_words::say;
 use yew::prelude::{Html, html};
 
-use super::DetailsProps;
+use super::{BELOW, DetailsProps};
 use crate::state::model::Model;
-use crate::state::msg::{Choices, Msg, Panel};
+use crate::state::msg::{Choices, Frame, Msg, Panel};
 use crate::state::options::Controls;
 use crate::widgets::button::ButtonStyle;
 use crate::widgets::icon::Icon;
@@ -25,7 +25,8 @@ pub(super) fn buttons(props: &DetailsProps, shown: Panel) -> Html {
 
 /// The tabs of the sheet leave no room beside them, so it has the buttons only where they matter most.
 pub(super) fn of_sheet(props: &DetailsProps, shown: Panel) -> Html {
-    html! { if measures(shown) || props.choices.fills { <div class="panel-actions">{ buttons(props, shown) }</div> } }
+    let wants_width = props.frame == Frame::Beside && BELOW.contains(&shown);
+    html! { if measures(shown) || wants_width || props.choices.fills { <div class="panel-actions">{ buttons(props, shown) }</div> } }
 }
 
 /// Whether a panel shows numbers that need a whole run.

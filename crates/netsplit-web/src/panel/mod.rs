@@ -1,4 +1,4 @@
-//! The panels beside and below the stage (two areas on a wide page, one sheet on a phone), and the textual
+//! The panels beside and below the stage (two areas in a large window, otherwise one sheet), and the textual
 //! description of the state.
 
 mod about;
@@ -38,7 +38,7 @@ use crate::parts::{ANALYSIS, CONTROLS, LESSONS};
 use crate::state::model::Model;
 use crate::state::model::ui::diagram::Diagram;
 use crate::state::model::ui::history_view::HistoryViewState;
-use crate::state::msg::{Choices, Dialog, Msg, Panel, Selection};
+use crate::state::msg::{Choices, Frame, Msg, Panel, Selection};
 use crate::state::options::Panels;
 use crate::state::stage_contract::AppHandle;
 use crate::widgets::button::icon_button;
@@ -64,8 +64,8 @@ pub struct DetailsProps {
     pub choices: Choices,
     /// The available panels.
     pub panels: Panels,
-    /// Whether drawer and side panel are one sheet.
-    pub compact: bool,
+    /// Where the panels stand.
+    pub frame: Frame,
     /// The panel in the drawer; `None` if closed.
     pub drawer: Option<Panel>,
     /// The content of the side panel; `None` if closed.
@@ -75,6 +75,10 @@ pub struct DetailsProps {
 }
 
 impl DetailsProps {
+    fn has_sheet(&self) -> bool {
+        self.frame != Frame::Roomy
+    }
+
     /// The requested panel, if it is available.
     fn there(&self, shown: Option<Panel>) -> Option<Panel> {
         shown.filter(|panel| self.panels.has(*panel))
@@ -94,6 +98,9 @@ const BELOW: [Panel; 7] = [
 /// Panels beside the stage.
 const BESIDE: [Panel; 7] =
     [Panel::Lesson, Panel::Code, Panel::Inspector, Panel::Why, Panel::Settings, Panel::Script, Panel::Find];
+/// The panels that a closed sheet offers.
+const MAIN: [Panel; 7] =
+    [Panel::Lesson, Panel::Code, Panel::Spacetime, Panel::Log, Panel::Traces, Panel::History, Panel::Metrics];
 /// Panels of the sheet.
 const ALL: [Panel; 14] = [
     Panel::Lesson,
@@ -128,7 +135,7 @@ pub fn Details(props: &AllProps) -> Html {
     let AllProps { turns, of } = props;
     let part = |revision| DetailsProps { revision, ..of.clone() };
     let any = |all: &[Panel]| !of.panels.of(all).is_empty();
-    let panels = if of.compact {
+    let panels = if of.has_sheet() {
         html! { if any(&ALL) { <Sheet ..part(turns.drawer) /> } }
     } else {
         html! {
@@ -205,6 +212,9 @@ fn side_lesson(props: &DetailsProps, shown: Panel) -> Html {
 
 fn sheet(props: &DetailsProps) -> Html {
     let shown = props.there(props.sheet);
+    let are_chosen = props.app.read(|model| model.options().panels.is_some());
+    let offered = props.panels.of(if shown.is_some() || are_chosen { &ALL } else { &MAIN });
+    let keeps_lesson = props.frame == Frame::Beside && !props.choices.fills;
     html! {
         <section
             class={classes!("area-sheet", "panel", shown.map(|_| "open"))}
@@ -212,13 +222,15 @@ fn sheet(props: &DetailsProps) -> Html {
             aria-label={say!("Details")}
         >
             <div class="panel-head">
-                { tabs(&props.app, say!("Details"), &props.panels.of(&ALL), shown) }
-                // On a phone, the top bar has no space for this button.
-                { icon_button(Icon::Help, say!("Help"), props.app.sends(Msg::OpenDialog(Dialog::Help))) }
+                { tabs(&props.app, say!("Details"), &offered, shown) }
+                if let Some(shown) = shown {
+                    { icon_button(Icon::Close, say!("Close the panel"), props.app.sends(Msg::Panel(shown))) }
+                }
             </div>
             if let Some(shown) = shown {
                 { actions::of_sheet(props, shown) }
-                { content(props, shown) }
+                if keeps_lesson { { side_lesson(props, shown) } }
+                if !keeps_lesson || shown != Panel::Lesson { { content(props, shown) } }
             }
         </section>
     }
@@ -279,7 +291,7 @@ pub(crate) fn space_time(props: &DetailsProps) -> Html {
     let DetailsProps { app, revision, selection, diagram, .. } = props.clone();
     html! {
         <>
-            if props.compact { { spacetime::tools(&app) } }
+            if props.has_sheet() { { spacetime::tools(&app) } }
             <SpaceTimePanel {app} {revision} {selection} {diagram} />
         </>
     }

@@ -31,8 +31,8 @@ pub(super) fn tabs(app: &AppHandle, label: &'static str, panels: &[Panel], shown
 }
 
 fn tab(app: &AppHandle, panel: Panel, chosen: bool, stop: bool) -> Html {
-    // Only the sheet closes on a click on its open tab, because it has no button for that.
-    let toggles = !chosen || app.read(|model| model.ui().compact);
+    // The sheet closes as it was opened, by a click on its tab.
+    let toggles = !chosen || app.read(|model| model.ui().has_sheet());
     let onclick: Callback<MouseEvent> = if toggles { app.sends(Msg::Panel(panel)) } else { Callback::noop() };
     html! {
         <button

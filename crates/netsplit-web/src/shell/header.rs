@@ -1,27 +1,23 @@
 //! The header bar: the current scenario, the seed, and actions on the whole run.
 
-use netsplit_words::say;
+use netsplit_scenarios::gallery::labs::{LABS, Lab};
+use netsplit_words::{say, told};
 use yew::prelude::{Html, html};
 
 use super::seed::seed;
 use crate::browser::language;
+use crate::browser::loading::need;
+use crate::parts::CONTROLS;
 use crate::state::model::Model;
-use crate::state::msg::{Dialog, Msg, Panel, SystemPart};
-use crate::state::options::{Lock, Theme};
+use crate::state::msg::{Dialog, Msg, Origin, Panel, Popover};
+use crate::state::options::Lock;
 use crate::state::stage_contract::AppHandle;
-use crate::widgets::actions::{language_switch, write_protocol};
-use crate::widgets::button::{ButtonStyle, button, icon_button, icon_key};
+use crate::widgets::button::{ButtonStyle, button, icon_key};
 use crate::widgets::icon::Icon;
 
 /// The header bar.
 pub fn header(app: &AppHandle, model: &Model) -> Html {
     let (session, ui) = (model.session(), model.ui());
-    let theme = match ui.theme {
-        Theme::Auto => say!("Theme: same as the system. Switch to light"),
-        Theme::Light => say!("Theme: light. Switch to dark"),
-        Theme::Dark => say!("Theme: dark. Switch to high contrast"),
-        Theme::Contrast => say!("Theme: high contrast. Switch to the system’s"),
-    };
     let settings = ui.shown_beside() == Some(Panel::Settings);
     let locked = model.closed(Lock::Scenario);
     let protocol = session.run().about().title;
@@ -32,6 +28,9 @@ pub fn header(app: &AppHandle, model: &Model) -> Html {
     html! {
         <header class="bar">
             <span class="brand">{ "Netsplit" }</span>
+            if locked.is_none() {
+                <nav class="labs" aria-label={say!("Labs")}>{ labs(app, model) }</nav>
+            }
             <h1 class="crumb-head">
                 <button
                     type="button"
@@ -46,8 +45,6 @@ pub fn header(app: &AppHandle, model: &Model) -> Html {
                         <span class="sep protocol" aria-hidden="true">{ "›" }</span>
                     }
                     <span class="where">{ title }</span>
-                    // On a phone with no room for the title, this label shows what the button opens.
-                    <span class="opens">{ say!("Lessons") }</span>
                     { Icon::Down.draw() }
                 </button>
             </h1>
@@ -56,20 +53,13 @@ pub fn header(app: &AppHandle, model: &Model) -> Html {
                 <span class="pill badge-warn">{ say!("modified protocol") }</span>
             }
             <span class="grow" />
+            if model.sides().can_undo() {
+                { icon_key(Icon::Undo, say!("Undo the last change"), Some("Control+Z"), app.sends(Msg::Undo)) }
+            }
             <span class="wide">
-                if model.sides().can_undo() {
-                    { icon_key(Icon::Undo, say!("Undo the last change"), Some("Control+Z"), app.sends(Msg::Undo)) }
-                }
                 if model.sides().can_redo() {
                     { icon_key(Icon::Redo, say!("Redo"), Some("Control+Y"), app.sends(Msg::Redo)) }
                 }
-                { icon_button(Icon::Help, say!("Help"), app.sends(Msg::OpenDialog(Dialog::Help))) }
-                if locked.is_none() {
-                    <span class="write-protocol">{ write_protocol(app, ButtonStyle::Quiet) }</span>
-                }
-                <span class="widest">
-                    { button(ButtonStyle::Quiet, say!("Regions & load"), app.sends(Msg::OpenDialog(Dialog::System(SystemPart::Regions)))) }
-                </span>
                 <button
                     type="button"
                     class="button"
@@ -80,8 +70,7 @@ pub fn header(app: &AppHandle, model: &Model) -> Html {
                 </button>
             </span>
             { compare(app, model) }
-            { icon_button(Icon::Theme, theme, app.sends(Msg::Theme(ui.theme.next()))) }
-            <span class="wide">{ language_switch(app, "button") }</span>
+            { more(app, model) }
             { button(ButtonStyle::Primary, say!("Share"), app.sends(Msg::OpenDialog(Dialog::Share))) }
         </header>
     }
@@ -103,5 +92,31 @@ fn compare(app: &AppHandle, model: &Model) -> Html {
             { Icon::Compare.draw() }
             <span class="wide" aria-hidden="true">{ say!("Compare") }</span>
         </button>
+    }
+}
+
+/// A button for each lab.
+pub(super) fn labs(app: &AppHandle, model: &Model) -> Html {
+    let current = model.lab();
+    let link = |lab: Lab| {
+        let onclick = app.sends(Msg::Open(["#scenario=", lab.paths[0]].concat(), Origin::Inside));
+        html! {
+            <button type="button" class="button" aria-current={(current == Some(lab)).then_some("page")} {onclick}>{ told(lab.name) }</button>
+        }
+    };
+    LABS.into_iter().map(link).collect()
+}
+
+/// The button of the [menu](super::menu).
+fn more(app: &AppHandle, model: &Model) -> Html {
+    let (is_open, name) = (model.ui().popover == Some(Popover::More), say!("More"));
+    let onclick = app.sends(Msg::Popover((!is_open).then_some(Popover::More)));
+    html! {
+        <div class="bar-menu">
+            <button type="button" class="button icon" aria-label={name} title={name} aria-haspopup="true" aria-expanded={is_open.to_string()} {onclick}>
+                { Icon::More.draw() }
+            </button>
+            if is_open { { need(&CONTROLS).map(|controls| (controls.header_menu)(app, model)) } }
+        </div>
     }
 }

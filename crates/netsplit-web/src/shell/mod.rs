@@ -2,6 +2,7 @@
 
 pub mod app;
 pub mod header;
+pub(crate) mod menu;
 pub mod seed;
 #[cfg(test)]
 mod still_picture;

@@ -15,6 +15,7 @@ pub mod forms;
 pub mod icon;
 pub mod input;
 pub mod invitation;
+pub(crate) mod lab_control;
 pub mod look;
 pub(crate) mod map_editor;
 pub mod menu_view;

@@ -21,20 +21,21 @@ use super::menu_view::MenuView;
 use super::wall_label::{self, LabelAction, LabelProps, wall_label};
 use crate::state::msg::Selection;
 use crate::state::options::Lock;
+use netsplit_view::stage::node_labels::NodeLabels;
 use netsplit_view::stage::words_place::WordsPlace;
 
 /// The labels of all active walls, except one that is being moved.
-pub fn labels(controller: &StageController, look: &GesturePreview) -> Html {
+pub fn labels(controller: &StageController, of_nodes: &NodeLabels, look: &GesturePreview) -> Html {
     if controller.picture.walls.is_empty() {
         return Html::default();
     }
     let walls = controller.wall_lines(look.lifted);
-    let mut place = WordsPlace::in_layout(
+    let mut place = WordsPlace::around(
+        of_nodes,
         &controller.picture,
         &controller.picture.sides,
         &walls,
         &controller.board,
-        &controller.scene.layout,
     );
     let standing = controller.picture.walls.iter().filter(|wall| look.lifted != Some(wall.id));
     standing.map(|wall| label(controller, wall, &mut place)).collect()
@@ -43,7 +44,8 @@ pub fn labels(controller: &StageController, look: &GesturePreview) -> Html {
 fn label(controller: &StageController, picture: &WallPicture, place: &mut WordsPlace<'_>) -> Html {
     let sketch = controller.scene.sketches.get(&picture.id);
     let flips = sketch.is_some_and(|sketch| sketch.one_way);
-    let text = if controller.board.is_low() {
+    let is_evident = !flips && !picture.stale && !picture.path.is_empty();
+    let text = if is_evident || controller.board.is_low() {
         String::new()
     } else if picture.stale {
         say!("cut: {wall}", wall = picture.name)

@@ -53,8 +53,13 @@ const GAP: f64 = 40.0;
 fn put(element: &NodeRef, at: Point, anchor: Anchor) {
     let Some(element) = element.cast::<HtmlElement>() else { return };
     let (width, height) = (f64::from(element.offset_width()), f64::from(element.offset_height()));
-    let room = element.offset_parent();
-    let room = room.map_or((width, height), |e| (f64::from(e.client_width()), f64::from(e.client_height())));
+    let Some(stage) = element.offset_parent() else { return };
+    // A menu or a form may be higher than the stage, so only the window bounds it.
+    let page = crate::browser::document().and_then(|document| document.document_element());
+    let bounds = page.filter(|_| anchor == Anchor::Beside).unwrap_or_else(|| stage.clone());
+    let (inner, outer) = (stage.get_bounding_client_rect(), bounds.get_bounding_client_rect());
+    let origin = Point::new(inner.left() - outer.left(), inner.top() - outer.top());
+    let (at, room) = (at + origin, (f64::from(bounds.client_width()), f64::from(bounds.client_height())));
     let corner = match anchor {
         Anchor::Corner => at,
         Anchor::Beside if at.x + GAP + width > room.0 && at.x - GAP >= width => {
@@ -63,9 +68,11 @@ fn put(element: &NodeRef, at: Point, anchor: Anchor) {
         Anchor::Beside => Point::new(at.x + GAP, at.y - height / 3.0),
     };
     let style = element.style();
-    for (name, value, size, room) in [("left", corner.x, width, room.0), ("top", corner.y, height, room.1)] {
+    for (name, value, size, room, origin) in
+        [("left", corner.x, width, room.0, origin.x), ("top", corner.y, height, room.1, origin.y)]
+    {
         const MARGIN: f64 = 8.0;
-        let kept = value.min(room - size - MARGIN).max(MARGIN);
+        let kept = value.min(room - size - MARGIN).max(MARGIN) - origin;
         // Setting a known property to a length cannot fail.
         let _ = style.set_property(name, &(netsplit_view::svg::path_data::num(kept) + "px"));
     }

@@ -1,7 +1,6 @@
 //! The stage's root component: reads the run and passes the result to the code that draws it.
 
 use std::cell::RefCell;
-use std::collections::BTreeSet;
 use std::rc::Rc;
 
 use netsplit_parts::Missing;
@@ -23,7 +22,7 @@ use super::input::hand::{Hand, HandChange};
 use super::input::listen::{self, use_pointer};
 use super::input::{keys, tool_click};
 use super::look::look;
-use super::shown::StageSnapshot;
+use super::shown::{Memory, StageSnapshot};
 use super::tool_bar::{self, ToolBarProps};
 use super::words::{head, legend};
 use super::{dom, invitation, overlay, region_label};
@@ -44,7 +43,8 @@ pub fn Stage(props: &StageProps) -> Html {
         use_drawing_code(props.app.read(|model| missing_part(model.sides().side(props.side).run())));
     let size = use_size(&root).filter(|_| has_code);
     let (width, height) = size.unwrap_or((1_044.0, 582.0));
-    let board = Board::new(width, height);
+    let is_pane = props.app.read(|model| model.sides().versus().is_some());
+    let board = if is_pane { Board::of_pane(width, height) } else { Board::new(width, height) };
     let hand = use_reducer_eq(Hand::default);
     let motion = if props.still { Motion::Slots } else { Motion::Glide };
     let moving = match hand.preview {
@@ -53,11 +53,12 @@ pub fn Stage(props: &StageProps) -> Html {
     };
     let (app, side) = (props.app.clone(), props.side);
     let seen = (props.revision, props.selection, size, moving, motion, props.playing);
-    let roles = use_mut_ref(BTreeSet::new);
+    let memory = use_mut_ref(Memory::default);
     let shown = use_memo(seen, |(_, _, _, moving, motion, playing)| {
         let focusable = (!playing).then_some(*motion);
         app.read(|model| {
-            let shown = StageSnapshot::read(model, side, &board, *moving, focusable, &mut roles.borrow_mut());
+            let shown =
+                StageSnapshot::read(model, side, &board, *moving, focusable, &mut memory.borrow_mut());
             StageSnapshot { dim: Dim::of(model, side), ..shown }
         })
     });
@@ -153,8 +154,11 @@ fn stage(props: &StageProps, layers: &Layers<'_>, is_measured: bool, canvas: Nod
             </svg>
             <canvas ref={canvas} class="stage-canvas" aria-hidden="true"></canvas>
             { region_label::labels(controller) }
-            { overlay::labels(controller, look) }
-            { legend(&shown.legend, shown.has_cells(), !shown.timers().is_empty()) }
+            { overlay::labels(controller, &shown.labels, look) }
+            <div class="stage-foot">
+                { CONTROLS.get().map(|controls| (controls.lab)(&props.app)).unwrap_or_default() }
+                { legend(&shown.legend, shown.has_cells(), !shown.timers().is_empty()) }
+            </div>
             { invitation(props, controller, shown) }
             { tool_bar(props, controller) }
             { super::map_editor::overlay(props, &controller.scene, controller.board) }

@@ -7,18 +7,21 @@ use netsplit_sim::describe::Paper;
 use netsplit_sim::history::{Moment, OpRow};
 use netsplit_sim::id::{NodeId, WallId};
 use netsplit_sim::run::Run;
-use netsplit_sim::time::SimTime;
+use netsplit_sim::time::{SimDuration, SimTime};
 use netsplit_view::drawing::{Content, load};
 use netsplit_view::geometry::Point;
 use netsplit_view::panels::describe_state;
 use netsplit_view::stage::flights::{Dot, Flights, Motion};
 use netsplit_view::stage::graph::{self, Drawing};
+use netsplit_view::stage::node_labels::NodeLabels;
 use netsplit_view::stage::node_picture::{StorePicture, TimerArc};
+use netsplit_view::stage::overlap::Overlap;
 use netsplit_view::stage::scene::Scene;
 use netsplit_view::stage::wall_lines::WallLines;
 use netsplit_view::stage::{self, LegendItem, LegendKind, StagePicture, display, wall_form};
 use netsplit_view::summary::Summary;
-use netsplit_view::text::sentence::{self, Headline};
+use netsplit_view::text::narrator::Narrator;
+use netsplit_view::text::sentence::Headline;
 
 use super::draw::dim::Dim;
 use super::draw::flight_stops::FlightStop;
@@ -27,6 +30,28 @@ use crate::state::msg::Selection;
 use crate::state::stage_contract::Side;
 use netsplit_view::stage::board::Board;
 
+/// How long a sentence stays while the run plays, in milliseconds of real time.
+const READING_MS: u64 = 2_500;
+
+/// What a stage remembers from one snapshot to the next.
+#[derive(Default)]
+pub struct Memory {
+    /// The roles seen as letters so far.
+    roles: BTreeSet<&'static str>,
+    narrator: Narrator,
+    /// The value of [`Model::runs`] that the narrator tells of.
+    runs: u64,
+}
+
+impl Memory {
+    fn headline(&mut self, model: &Model, run: &dyn Run) -> Option<Headline> {
+        let is_same_run = std::mem::replace(&mut self.runs, model.runs()) == model.runs();
+        // Parts per million of real time are nanoseconds per millisecond.
+        let hold = SimDuration(READING_MS * u64::from(model.playback().pace().0));
+        self.narrator.headline(run, (is_same_run && model.playback().playing()).then_some(hold))
+    }
+}
+
 /// A snapshot of the data that the stage shows.
 #[derive(Clone, Debug, PartialEq)]
 pub struct StageSnapshot {
@@ -34,6 +59,10 @@ pub struct StageSnapshot {
     pub scene: Rc<Scene>,
     /// Nodes, clients, links and walls.
     pub picture: Rc<StagePicture>,
+    /// The places of servers' data and clients' results.
+    pub labels: NodeLabels,
+    /// The bands behind the replicas of the latest write and read.
+    pub bands: Vec<Content>,
     /// The bars of the walls that are shown on their links instead of as a line.
     pub bars: BTreeMap<WallId, Vec<WallLines>>,
     /// The queues of servers whose work takes time.
@@ -63,14 +92,14 @@ pub struct StageSnapshot {
 
 impl StageSnapshot {
     /// Reads the run. `moving` is the node being dragged and its new position. `motion` is how messages move,
-    /// if they are focusable. `roles` accumulates the roles seen so far.
+    /// if they are focusable.
     pub fn read(
         model: &Model,
         side: Side,
         board: &Board,
         moving: Option<(NodeId, Point)>,
         motion: Option<Motion>,
-        roles: &mut BTreeSet<&'static str>,
+        memory: &mut Memory,
     ) -> Self {
         let session = model.sides().side(side);
         let run = session.run();
@@ -78,14 +107,20 @@ impl StageSnapshot {
         if let Some((node, to)) = moving {
             scene.layout = scene.layout.with_moved(node, to);
         }
-        let picture = stage::stage(run, &scene);
-        roles.extend(picture.nodes.iter().map(|node| node.role.name));
+        let mut picture = stage::stage(run, &scene);
+        let overlap = Overlap::of(run, session.scenario());
+        overlap.label(&mut picture);
+        let radius = scene.layout.sizes(scene.size).node;
+        let lettered = picture.nodes.iter().filter(|node| node.role_word(radius).is_none());
+        memory.roles.extend(lettered.map(|node| node.role.name));
         let selected = match model.ui().selection {
             Some(Selection::Node(id)) if !id.is_client() => Some(id),
             _ => None,
         };
         Self {
+            labels: NodeLabels::new(run, &picture, &scene.layout, board),
             picture: Rc::new(picture),
+            bands: overlap.bands(&scene.layout, board),
             bars: wall_form::bars(run, &scene, board),
             queues: if run.script().is_empty() {
                 Vec::new()
@@ -94,10 +129,10 @@ impl StageSnapshot {
             },
             graph: graph::drawing(run, &scene, board),
             display: display::drawing(run, &scene, board, selected),
-            headline: sentence::headline(run),
+            headline: memory.headline(model, run),
             papers: run.papers(),
             summary: model.sides().versus().is_none().then(|| model.summary(side)).flatten().map(Rc::new),
-            legend: seen(stage::legend(run.about()), run, roles),
+            legend: seen(stage::legend(run.about()), run, &memory.roles),
             flights: motion.map_or_else(Vec::new, |motion| flights(run, &scene, board, motion)),
             untouched: run.script().is_empty(),
             served: served(run, model.ui().opened_at),

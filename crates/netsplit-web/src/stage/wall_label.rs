@@ -25,7 +25,7 @@ pub enum LabelAction {
 pub struct LabelProps {
     /// The wall.
     pub id: WallId,
-    /// The wall's description; empty if there is no room for it.
+    /// The wall's description; empty if the line says it all, or there is no room.
     pub text: String,
     /// The wall's name, which lists its sides.
     pub name: String,
@@ -70,5 +70,7 @@ pub fn wall_label(props: &LabelProps) -> Html {
 
 /// Returns the approximate width of a label, in pixels.
 pub fn width(text: &str, flips: bool) -> f64 {
-    netsplit_view::svg::path_data::text_width(text, 13.0) + if flips { 100.0 } else { 74.0 }
+    let words =
+        if text.is_empty() { 0.0 } else { netsplit_view::svg::path_data::text_width(text, 13.0) + 18.0 };
+    words + if flips { 82.0 } else { 56.0 }
 }

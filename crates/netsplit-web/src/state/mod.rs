@@ -3,6 +3,7 @@
 pub mod course_progress;
 pub mod decimal;
 pub mod judging;
+pub mod lab;
 pub mod model;
 pub mod msg;
 pub mod offline;

@@ -151,8 +151,10 @@ pub enum Msg {
     Panel(Panel),
     /// There is space for a panel below the stage: opens the first one that the URL names.
     ShowChosen,
-    /// Whether drawer and side panel are one sheet.
-    Compact(bool),
+    /// The window has room for this arrangement of the panels.
+    Frame(Frame),
+    /// Changes the decisive setting of a lab.
+    Lab(super::lab::Setting),
     /// Whether motion is reduced.
     Still(bool),
     /// Light, dark, or same as the system.
@@ -297,6 +299,8 @@ pub enum Dialog {
 pub enum Popover {
     /// Under the seed.
     Seed,
+    /// The menu of the header.
+    More,
     /// Under the speed.
     Pace,
 }
@@ -362,4 +366,16 @@ pub enum Panel {
     Find,
     /// Side: the available questions, and the last answer.
     Why,
+}
+
+/// Where the panels stand. The stage gets its space first.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub enum Frame {
+    /// There is room to spare for a side panel and a drawer.
+    #[default]
+    Roomy,
+    /// One sheet opens beside the stage, as on a laptop.
+    Beside,
+    /// One sheet opens below the stage, as on a phone.
+    Stacked,
 }

@@ -19,14 +19,12 @@ pub enum Icon {
     PreviousMark,
     /// An arrow in a circle.
     Reset,
-    /// Half a disk.
-    Theme,
+    /// Three dots.
+    More,
     /// A cross.
     Close,
     /// Sliders.
     Settings,
-    /// A question mark.
-    Help,
     /// A plus sign.
     ZoomIn,
     /// A minus sign.
@@ -53,15 +51,12 @@ impl Icon {
             Self::NextMark => "M12 2h2v12h-2zM2 2v12l9-6z",
             Self::PreviousMark => "M2 2h2v12H2zM14 2v12L5 8z",
             Self::Reset => "M8 2.5a5.5 5.5 0 1 1-5.3 4h1.6A4 4 0 1 0 8 4v2.6L3.8 3.3 8 0z",
-            Self::Theme => "M8 1.5a6.5 6.5 0 1 1 0 13 6.5 6.5 0 0 1 0-13zM8 3v10A5 5 0 0 0 8 3z",
+            Self::More => "M1.5 6.7h2.6v2.6H1.5zM6.7 6.7h2.6v2.6H6.7zM11.9 6.7h2.6v2.6h-2.6z",
             Self::Close => {
                 "M3.6 2.5 8 6.9l4.4-4.4 1.1 1.1L9.1 8l4.4 4.4-1.1 1.1L8 9.1l-4.4 4.4-1.1-1.1L6.9 8 2.5 3.6z"
             }
             Self::Settings => {
                 "M2 4h6v1.5H2zM12 4h2v1.5h-2zM9 2.5h2V7H9zM2 10.5h2V12H2zM8 10.5h6V12H8zM5 9h2v4.5H5z"
-            }
-            Self::Help => {
-                "M7.2 11.5h1.6v1.7H7.2zM8 2.8c1.9 0 3.2 1.1 3.2 2.8 0 2.2-2.4 2.3-2.4 4.2v.4H7.2v-.5c0-2.5 2.3-2.7 2.3-4 0-.8-.6-1.3-1.5-1.3-1 0-1.6.6-1.7 1.6L4.7 5.8C4.9 4 6.1 2.8 8 2.8z"
             }
             Self::ZoomIn => "M7.2 3h1.6v4.2H13v1.6H8.8V13H7.2V8.8H3V7.2h4.2z",
             Self::ZoomOut => "M3 7.2h10v1.6H3z",

@@ -126,7 +126,7 @@ async fn a_bad_link_is_told_and_the_page_is_alive() {
 async fn nothing_on_the_page_has_a_style_attribute() {
     let page = Page::open(&format!("scenario={FIRST}&t=900000")).await;
     page.click(".crumb");
-    wait_until("the gallery opens", || page.root.query_selector(".cards").unwrap().is_some()).await;
+    wait_until("the gallery opens", || page.root.query_selector(".chapters").unwrap().is_some()).await;
     let styled = page.root.query_selector_all("[style]").unwrap();
     assert_eq!(styled.length(), 0, "a strict policy would block it");
 }

@@ -6,7 +6,7 @@ use netsplit_sim::id::NodeId;
 use netsplit_sim::intervention::Intervention;
 use netsplit_sim::time::SimTime;
 use netsplit_web::state::model::{CompareWith, Model, cold_start};
-use netsplit_web::state::msg::{Msg, Origin, Panel};
+use netsplit_web::state::msg::{Frame, Msg, Origin, Panel};
 use netsplit_web::state::options::Options;
 
 fn page(fragment: &str) -> Model {
@@ -176,7 +176,7 @@ fn branches_are_named_after_what_was_edited_in_them() {
 fn on_a_phone_a_new_protocol_opens_with_its_editor_and_a_classic_does_not() {
     for (scenario, sheet) in [(code::NEW, Some(Panel::Code)), ("script/chord", None)] {
         let mut model = cold_start("", Options::default(), false);
-        model.update(Msg::Compact(true));
+        model.update(Msg::Frame(Frame::Stacked));
         model.update(Msg::Open(format!("#scenario={scenario}"), Origin::Inside));
         assert_eq!(model.ui().shown_beside(), sheet, "{scenario}");
     }

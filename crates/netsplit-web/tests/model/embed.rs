@@ -10,7 +10,7 @@ use netsplit_web::embed::reported_state::ReportedState;
 use netsplit_web::embed::run_command::run_command;
 use netsplit_web::embed::state::{fragment, state};
 use netsplit_web::state::model::{Model, Prediction, cold_start};
-use netsplit_web::state::msg::{Dialog, Msg, Origin, Panel, Tool};
+use netsplit_web::state::msg::{Dialog, Frame, Msg, Origin, Panel, Tool};
 use netsplit_web::state::options::Options;
 use serde_json::{Value, json};
 
@@ -40,7 +40,7 @@ impl Schema {
 #[test]
 fn a_chosen_panel_is_open_where_there_is_room_below_the_stage() {
     let mut model = page("?embed=1&panels=log,events", "#scenario=raft/playground");
-    model.update(Msg::Compact(true));
+    model.update(Msg::Frame(Frame::Stacked));
     assert_eq!(model.ui().sheet, None);
     model.update(Msg::ShowChosen);
     assert_eq!(model.ui().sheet, Some(Panel::Log));

@@ -104,3 +104,27 @@ fn code_that_is_typed_back_counts_again_and_the_lessons_edit_meets_the_goal() {
     follow(&mut model, &Instruction::Press(&Control::Play(Some(SimTime::from_millis(900)))));
     assert!(goal_is_met(&model, "decide"));
 }
+
+#[test]
+fn the_hint_for_a_stale_read_meets_its_goal_at_any_pace() {
+    let mut model = opened("#lesson=cap/2", "", true);
+    let (_, goal) = learning(&model).lesson().goal("without-a-wall").expect("the lesson has it");
+    for span in goal.hint.clone() {
+        if let Span::Control(_, control) = span {
+            model.update(Msg::Lesson(LessonChange::Do(control)));
+            settle(&mut model);
+        }
+    }
+    assert!(goal_is_met(&model, "without-a-wall"));
+}
+
+#[test]
+fn each_beat_has_its_moment_forwards_and_backwards() {
+    let mut model = opened("#lesson=cap/2", "", true);
+    let millis = [1, 2, 3, 2, 1, 0].map(|beat| {
+        model.update(Msg::Lesson(LessonChange::Beat(beat)));
+        settle(&mut model);
+        model.session().run().now().0 / 1_000_000
+    });
+    assert_eq!(millis, [780, 1_060, 1_060, 1_060, 780, 660]);
+}

@@ -15,6 +15,7 @@ mod exercises;
 mod finding;
 mod judging;
 mod knobs;
+mod labs;
 mod lesson_instructions;
 mod lesson_search;
 mod lessons;

@@ -1,6 +1,7 @@
 //! Translations: all text comes from a table and fits its box, none is interpreted as markup, and the
 //! language never affects a run.
 
+mod layout;
 mod overlaps;
 mod views;
 
@@ -43,6 +44,10 @@ async fn open(page: &Page, view: &View, language: &str) -> bool {
     page.go(&format!("?lang={language}{}", view.address)).await;
     page.until("the rest of the page is there", "document.querySelector('#text-view-title')").await;
     for step in view.steps {
+        // A closed sheet has only its main tabs.
+        if step.starts_with("byId('tab-") {
+            page.script(&format!("{LOOK}\nif (!{step}) byId('tab-history').click();")).await;
+        }
         let opened = format!("{LOOK}\nreturn activated({step});");
         if page.script(&opened).await != Value::Bool(true) {
             return false;
@@ -138,13 +143,13 @@ async fn the_switch_opens_the_same_moment_in_the_other_language() {
     tell("words-switch", async |story| {
         let page = story.open(&format!("?theme=dark{MOMENT}")).await;
         let before = page.moment().await;
-        page.click("button(/^Deutsch$/)").await;
+        page.choose_in_menu("/^Deutsch$/").await;
         page.until("the page is German", "document.documentElement.lang === 'de' && button(/^Abspielen$/)")
             .await;
         assert_eq!(page.moment().await, before);
         let query = page.look("new URLSearchParams(location.search).get('theme')").await;
         assert_eq!(query, "dark", "the rest of the query is kept");
-        page.click("button(/^English$/)").await;
+        page.choose_in_menu("/^English$/").await;
         page.until("the page is English", "document.documentElement.lang === 'en' && button(/^Play$/)").await;
         assert_eq!(page.moment().await, before);
     })

@@ -1,7 +1,7 @@
 // Ways to find texts that lie over others, over somebody on the stage, or are cut off.
 
 // What lies on top of the page on purpose, and hides what is behind it.
-const LAYERS = 'dialog[open], .popover, .stage-menu, .stage-form, .notices';
+const LAYERS = 'dialog[open], .popover, .stage-menu, .stage-form, .notices, .lesson-ways';
 const UNREAD = 'script, style, title, desc, defs, option, textarea, noscript, .unseen';
 // A box reaches from the highest accent to the lowest tail; most letters use its middle.
 const SPARE = 0.2;

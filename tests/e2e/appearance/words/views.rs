@@ -15,7 +15,8 @@ pub const MOMENT: &str = "#scenario=raft/minority-leader&step=300";
 /// A moment at which the replicas differ.
 const STORES: &str = "#scenario=quorum-replication/lab&t=4800000";
 
-const fn view(name: &'static str, address: &'static str, steps: &'static [&'static str]) -> View {
+/// The view at an address, after these steps.
+pub const fn view(name: &'static str, address: &'static str, steps: &'static [&'static str]) -> View {
     View { name, address, steps }
 }
 
@@ -52,6 +53,8 @@ pub const VIEWS: &[View] = &[
     panel("form of a clock", &["grip('node:n1')", "button(/clock/i)"]),
     panel("form of an operation", &["grip('node:c1')", "button(/Send a request/)"]),
     panel("seed", &["one('.seed button')"]),
+    panel("more", &["one('.bar-menu > button')"]),
+    panel("chapter", &["one('.crumb')", "one('.chapter')"]),
     panel("gallery", &["one('.crumb')"]),
     panel("share", &["button(/Share/)"]),
     panel("compare", &["one('.compare')"]),

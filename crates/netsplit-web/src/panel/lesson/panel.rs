@@ -40,10 +40,10 @@ pub fn LessonPanel(props: &LessonProps) -> Html {
             browser::bring_into_view(&id(spot, "because"));
         }
     });
-    let place = props.app.read(|model| model.lesson().map(Learning::place));
+    let place = props.app.read(|model| model.lesson().map(|learning| (learning.place(), learning.beats().1)));
     let target = heading.clone();
     use_effect_with(place, move |place| {
-        // Move the focus to the heading when the step changes, but not when a lesson is first opened.
+        // Move the focus to the heading when the beat changes, but not when a lesson is first opened.
         let turned = before.borrow().as_ref().is_some_and(|before| before != place);
         before.replace(Some(place.clone()));
         if let Some(heading) = target.cast::<HtmlElement>().filter(|_| turned) {
@@ -59,16 +59,17 @@ pub fn LessonPanel(props: &LessonProps) -> Html {
 fn draw(app: &AppHandle, learning: &Learning, heading: &NodeRef) -> Html {
     let (step, lesson) = (learning.step(), learning.lesson());
     let part = learning.shown();
-    let intro = if step == 0 { prose::blocks(app, learning, None, &lesson.intro) } else { Html::default() };
+    let (beats, beat) = learning.beats();
+    let intro =
+        if (step, beat) == (0, 0) { prose::blocks(app, learning, &lesson.intro) } else { Html::default() };
     html! {
         <article class="lesson">
             <p class="soft lesson-where">{ where_one_is(learning) }</p>
             <h3 ref={heading} tabindex="-1">{ &part.title }</h3>
             if !learning.shows_its_run() { { elsewhere(app, step) } }
-            { intro }
-            { prose::blocks(app, learning, Some(step), &part.body) }
-            { ways(app, step, lesson.steps.len()) }
-            if step + 1 == lesson.steps.len() { { next_lesson(app, &lesson.name) } }
+            <div class="lesson-beat" key={format!("{step}-{beat}")}>{ intro }{ prose::beat(app, learning, &beats[beat]) }</div>
+            if (step + 1, beat + 1) == (lesson.steps.len(), beats.len()) { { next_lesson(app, &lesson.name) } }
+            { ways(app, (step, lesson.steps.len()), (beat, beats.len())) }
             { all_steps(app, learning) }
         </article>
     }
@@ -92,16 +93,18 @@ fn elsewhere(app: &AppHandle, step: usize) -> Html {
 }
 
 /// The Back button, a progress bar and the Next button.
-fn ways(app: &AppHandle, step: usize, of: usize) -> Html {
-    let to = |step: usize| app.sends(Msg::Lesson(LessonChange::Step(step)));
+fn ways(app: &AppHandle, (step, steps): (usize, usize), (beat, beats): (usize, usize)) -> Html {
+    let back = beat.checked_sub(1).map(LessonChange::Beat).or(step.checked_sub(1).map(LessonChange::Step));
+    let next_step = (step + 1 < steps).then_some(LessonChange::Step(step + 1));
+    let next = (beat + 1 < beats).then_some(LessonChange::Beat(beat + 1)).or(next_step);
     html! {
         <nav class="lesson-ways" aria-label={say!("Steps of the lesson")}>
-            if step > 0 {
-                <button type="button" class="button framed" onclick={to(step - 1)}>{ say!("Back") }</button>
+            if let Some(back) = back {
+                <button type="button" class="button framed" onclick={app.sends(Msg::Lesson(back))}>{ say!("Back") }</button>
             }
-            <progress max={of.to_string()} value={(step + 1).to_string()} aria-label={say!("Progress")} />
-            if step + 1 < of {
-                <button type="button" class="button primary" onclick={to(step + 1)}>{ say!("Next") }</button>
+            <progress max={(steps * beats).to_string()} value={(step * beats + beat + 1).to_string()} aria-label={say!("Progress")} />
+            if let Some(next) = next {
+                <button type="button" class="button primary" onclick={app.sends(Msg::Lesson(next))}>{ say!("Next") }</button>
             }
         </nav>
     }

@@ -1,6 +1,7 @@
 //! Renders prose as elements. Only text nodes are used; no markup is ever parsed in the page.
 
 use netsplit_scenarios::lesson::Control;
+use netsplit_scenarios::lesson::beats::Beat;
 use netsplit_scenarios::lesson::content::{Block, Span};
 use yew::prelude::{Callback, Html, MouseEvent, html};
 
@@ -10,13 +11,15 @@ use crate::state::model::teaching::learning::Learning;
 use crate::state::msg::{Msg, Origin};
 use crate::state::stage_contract::AppHandle;
 
-/// Renders blocks in order. Without a step they are the lesson's introduction, which has no interactive blocks.
-pub(super) fn blocks(app: &AppHandle, learning: &Learning, step: Option<usize>, body: &[Block]) -> Html {
-    let draw = |(block, content): (usize, &Block)| {
-        let spot = step.map(|step| Spot { step, block });
-        one(app, learning, spot, content)
-    };
-    html! { <>{ for body.iter().enumerate().map(draw) }</> }
+/// Renders prose that has no interactive blocks.
+pub(super) fn blocks(app: &AppHandle, learning: &Learning, body: &[Block]) -> Html {
+    body.iter().map(|block| one(app, learning, None, block)).collect()
+}
+
+/// Renders a beat of the current step.
+pub(super) fn beat(app: &AppHandle, learning: &Learning, beat: &Beat) -> Html {
+    let (step, body) = (learning.step(), &learning.shown().body);
+    beat.blocks.clone().map(|block| one(app, learning, Some(Spot { step, block }), &body[block])).collect()
 }
 
 fn one(app: &AppHandle, learning: &Learning, spot: Option<Spot>, block: &Block) -> Html {
@@ -24,7 +27,7 @@ fn one(app: &AppHandle, learning: &Learning, spot: Option<Spot>, block: &Block) 
         (Block::Paragraph(text), _) => html! { <p>{ spans(app, learning, text) }</p> },
         (Block::Heading(text), _) => html! { <h4>{ spans(app, learning, text) }</h4> },
         (Block::List { ordered, items }, _) => list(app, learning, *ordered, items),
-        (Block::Quote(inner), _) => html! { <blockquote>{ blocks(app, learning, None, inner) }</blockquote> },
+        (Block::Quote(inner), _) => html! { <blockquote>{ blocks(app, learning, inner) }</blockquote> },
         (Block::Code(text), _) => html! { <pre tabindex="0"><code>{ text }</code></pre> },
         (Block::Table { head, rows }, _) => table(app, learning, head, rows),
         (Block::Predict(predict), Some(spot)) => blocks::predict(app, learning, spot, predict),
@@ -38,7 +41,7 @@ fn list(app: &AppHandle, learning: &Learning, ordered: bool, items: &[Vec<Block>
     let items = items.iter().map(|item| match &item[..] {
         // A single-paragraph list item needs no paragraph element.
         [Block::Paragraph(text)] => html! { <li>{ spans(app, learning, text) }</li> },
-        item => html! { <li>{ blocks(app, learning, None, item) }</li> },
+        item => html! { <li>{ blocks(app, learning, item) }</li> },
     });
     if ordered {
         html! { <ol>{ for items }</ol> }

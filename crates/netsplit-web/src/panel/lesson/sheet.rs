@@ -1,6 +1,7 @@
 //! The answer sheet as Markdown: predictions, goals met and answers, with the links that prove them.
 //! `netsplit check-solution` parses it: links are in angle brackets, and predictions are in backticks.
 
+use netsplit_scenarios::lesson::beats::sheet_numbers;
 use netsplit_scenarios::lesson::content::{Block, plain};
 use netsplit_sim::encode::Digest;
 use netsplit_words::say;
@@ -49,7 +50,11 @@ fn block_lines(learning: &Learning, page: &str, spot: Spot, block: &Block) -> Ve
                         Some(right) if right == said.choice => say!("right"),
                         Some(_) => say!("wrong"),
                     };
-                    let key = format!("`predict {}.{} = {}`", spot.step + 1, spot.block + 1, said.choice + 1);
+                    let named = sheet_numbers(learning.lesson(), spot.step)
+                        .into_iter()
+                        .find(|(block, _)| *block == spot.block);
+                    let number = named.map_or(spot.block + 1, |(_, number)| number);
+                    let key = format!("`predict {}.{} = {}`", spot.step + 1, number, said.choice + 1);
                     format!("- {choice} ({mark}) {key}")
                 }
             });

@@ -138,7 +138,7 @@ impl Brush {
         }
         let focused = self.focused.as_ref().map(|(_, highlight)| (highlight, Mark::Focused));
         let hovered = self.hovered.as_ref().map(|highlight| (highlight, Mark::Hovered));
-        let selected = model.ui().selection.and_then(target).filter(|_| !model.ui().compact);
+        let selected = model.ui().selection.and_then(target).filter(|_| !model.ui().has_sheet());
         for (highlight, mark) in focused.into_iter().chain(hovered) {
             highlight::mark(&ink, picture, place, highlight.target, mark);
             if selected == Some(highlight.target) {

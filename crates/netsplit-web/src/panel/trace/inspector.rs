@@ -26,7 +26,7 @@ pub(crate) fn details(props: &DetailsProps) -> Html {
 
 /// The Traces panel follows the selection, so it only has to be opened.
 fn way_to_trace(props: &DetailsProps) -> Html {
-    let below = if props.compact { props.sheet } else { props.drawer };
+    let below = if props.has_sheet() { props.sheet } else { props.drawer };
     if below == Some(Panel::Traces) || !props.panels.has(Panel::Traces) {
         return Html::default();
     }

@@ -12,14 +12,16 @@ use crate::embed::host_session::HostSessionEvent;
 use crate::embed::keyboard_exit::leave;
 use crate::embed::keys::pass_on;
 use crate::files::drop_overlay;
-use crate::state::msg::{Choices, Dialog, Msg, Origin};
+use crate::state::msg::{Choices, Dialog, Frame, Msg, Origin};
 use crate::state::options::Motion;
 use crate::state::stage_contract::AppHandle;
 
 /// Matches if the system prefers reduced motion.
 pub(super) const STILL: &str = "(prefers-reduced-motion: reduce)";
-/// Matches if the drawer and side panel do not fit beside the stage.
-pub(super) const COMPACT: &str = "(max-width: 760px)";
+/// The queries that decide the [`Frame`].
+const NARROW: &str = "(max-width: 760px)";
+const UPRIGHT: &str = "(orientation: portrait)";
+const ROOMY: &str = "(min-width: 1200px) and (min-height: 860px)";
 /// Matches if an iframe has room for an open panel below its stage.
 const TALL: &str = "(min-height: 600px)";
 /// Elements that Space activates or scrolls.
@@ -28,6 +30,16 @@ const USES_SPACE: &str = "button, summary, .panel-content";
 /// Keeps the listeners registered for the lifetime of the page.
 pub(super) struct Listeners {
     kept: Vec<EventListener>,
+}
+
+/// The frame for this window. That of an embedded page depends on its width alone, because its host chooses the
+/// panels and may fit the height to them.
+pub(super) fn frame(is_embedded: bool) -> Frame {
+    match [NARROW, ROOMY, UPRIGHT].map(browser::matches) {
+        [false, is_roomy, _] if is_roomy || is_embedded => Frame::Roomy,
+        [false, _, false] => Frame::Beside,
+        _ => Frame::Stacked,
+    }
 }
 
 /// Registers all listeners.
@@ -54,11 +66,16 @@ pub(super) fn listen(app: &AppHandle, link: &Scope<App>) -> Listeners {
             }
         });
     }
-    if app.read(|model| model.options().embed) {
+    let is_embedded = app.read(|model| model.options().embed);
+    if is_embedded {
         listeners.visit(&window, link);
+        listeners.media(app, NARROW, |_| Msg::Frame(frame(true)));
+    } else {
+        for query in [NARROW, UPRIGHT, ROOMY] {
+            listeners.media(app, query, |_| Msg::Frame(frame(false)));
+        }
     }
-    listeners.media(app, COMPACT, Msg::Compact);
-    if app.read(|model| model.options().embed) && browser::matches(TALL) {
+    if (is_embedded && browser::matches(TALL)) || !browser::matches(NARROW) {
         app.send(Msg::ShowChosen);
     }
     listeners.add(&window, "online", |_| loading::retry());

@@ -90,7 +90,7 @@ impl Component for App {
         loading::pause();
         let mut model = opened(inline.text, options, still);
         // Update directly: a message would arrive only after a first render with the desktop layout.
-        model.update(Msg::Compact(browser::matches(listeners::COMPACT)));
+        model.update(Msg::Frame(listeners::frame(embedded)));
         let handle = AppHandle::new(model, ctx.link().callback(Wake::Do));
         let link = ctx.link().clone();
         let schedule = Rc::default();

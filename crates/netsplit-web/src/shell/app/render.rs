@@ -11,7 +11,7 @@ use crate::panel::{Details, DetailsProps};
 use crate::shell::header::header;
 use crate::stage::Palette;
 use crate::state::model::{Model, Ui};
-use crate::state::msg::Popover;
+use crate::state::msg::{Frame, Popover};
 use crate::state::options::{Controls, Lock};
 use crate::state::stage_contract::{Side, StageProps};
 use crate::transport::{Transport, TransportProps};
@@ -33,9 +33,13 @@ impl App {
         let stage = self.stage_props(model);
         let comparing = model.sides().versus().map(|_| "comparing");
         let tools = options.controls == Controls::Full && model.closed(Lock::Faults).is_none();
+        let has_panel =
+            ui.map_editing.is_some() || ui.sheet.is_some_and(|panel| model.shown_panels().has(panel));
         let class = classes!(
             "app",
-            ui.compact.then_some("compact"),
+            (ui.frame == Frame::Stacked).then_some("compact"),
+            (ui.frame == Frame::Beside).then_some("beside"),
+            (has_panel && !ui.fills_page()).then_some("has-panel"),
             ui.fills_page().then_some("fills"),
             embedded.then_some("embedded"),
             (embedded && options.resize).then_some("sized"),
@@ -117,7 +121,7 @@ impl App {
             looking: ui.looking,
             choices: ui.choices,
             panels: model.shown_panels(),
-            compact: ui.compact,
+            frame: ui.frame,
             drawer: ui.drawer,
             side: ui.side,
             sheet: ui.sheet,

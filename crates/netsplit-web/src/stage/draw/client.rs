@@ -4,6 +4,7 @@ use netsplit_view::drawing::client as drawing;
 use netsplit_view::geometry::Point;
 use netsplit_view::stage::board::Board;
 use netsplit_view::stage::layout::Sizes;
+use netsplit_view::stage::node_labels::Label;
 use netsplit_view::stage::node_picture::ClientPicture;
 use yew::prelude::{Html, classes, html};
 
@@ -19,8 +20,10 @@ use netsplit_view::svg::path_data as svg;
 pub struct ClientProps {
     /// The client.
     pub picture: ClientPicture,
-    /// The stage, within which the text must stay.
+    /// The stage.
     pub board: Board,
+    /// Its results, if there is room for them.
+    pub label: Option<Label>,
     /// The element sizes.
     pub sizes: Sizes,
     /// Whether it stands for many users or clients.
@@ -63,7 +66,7 @@ pub fn client(props: &ClientProps) -> Html {
                     <text y="4">{ group.letter() }</text>
                 </g>
             }
-            { part(drawing::operation(picture, sizes, board)) }
+            { props.label.as_ref().map(|label| part(drawing::results(label))) }
         </g>
     }
 }

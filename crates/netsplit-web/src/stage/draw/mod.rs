@@ -50,6 +50,7 @@ impl Layers<'_> {
         html! {
             <>
                 { self.regions() }
+                { drawn(self.shown.bands.clone()) }
                 { self.structure() }
                 <g>{ self.links(false) }</g>
                 <g>{ for self.shown.picture.walls.iter().map(|wall| self.wall(wall)) }</g>
@@ -196,10 +197,10 @@ impl Layers<'_> {
         if sides.is_empty() {
             return Html::default();
         }
-        let StageController { scene, board, .. } = self.controller;
+        let board = &self.controller.board;
         let mut walls = self.controller.wall_lines(self.look.lifted);
         walls.extend(self.look.ghost.iter().map(|(lines, ..)| lines.line.clone()));
-        let place = WordsPlace::in_layout(&self.shown.picture, sides, &walls, board, &scene.layout);
+        let place = WordsPlace::around(&self.shown.labels, &self.shown.picture, sides, &walls, board);
         let placed = sides
             .iter()
             .zip(place.sides)
@@ -236,7 +237,7 @@ impl Layers<'_> {
             <Node key={id.to_string()} picture={picture.clone()} at={controller.board.to_px(picture.at)} {door}
                 sizes={controller.scene.layout.sizes(controller.scene.size)} selected={self.is_selected(id)}
                 group={self.look.groups.get(&id).copied()} stop={self.is_tab(GripName::Node(id))}
-                dim={self.shown.dim.nodes.contains(&id)} {standby} />
+                dim={self.shown.dim.nodes.contains(&id)} {standby} store_at={self.shown.labels.of(id).map(|label| label.offset)} />
         }
     }
 
@@ -247,6 +248,7 @@ impl Layers<'_> {
         client(&ClientProps {
             picture: picture.clone(),
             board: controller.board,
+            label: self.shown.labels.of(id).cloned(),
             sizes: layout.sizes(controller.scene.size),
             is_many: layout.is_group(id),
             selected: layout.members(id).any(|member| self.is_selected(member)),

@@ -1,7 +1,7 @@
 //! A server: its outline by role, name and badge, letter, faults, and stored data.
 
 use netsplit_view::drawing::node as drawing;
-use netsplit_view::drawing::store::store;
+use netsplit_view::drawing::store::store_at;
 use netsplit_view::geometry::Point;
 use netsplit_view::stage::layout::Sizes;
 use netsplit_view::stage::node_picture::NodePicture;
@@ -47,6 +47,8 @@ pub struct NodeProps {
     pub picture: NodePicture,
     /// Its position, in pixels.
     pub at: Point,
+    /// The offset of its data, if there is room for that.
+    pub store_at: Option<Point>,
     /// The element sizes.
     pub sizes: Sizes,
     /// Whether it is selected.
@@ -90,7 +92,7 @@ pub fn Node(props: &NodeProps) -> Html {
                     <text y="4">{ group.letter() }</text>
                 </g>
             }
-            { part(store(&picture.store, sizes.arc + 7.0, sizes.cell)) }
+            { props.store_at.map(|offset| part(store_at(&picture.store, offset, sizes.cell))) }
         </g>
     }
 }

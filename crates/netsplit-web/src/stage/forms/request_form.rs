@@ -6,6 +6,7 @@ use netsplit_sim::id::{NodeId, Topology};
 use netsplit_sim::intervention::Intervention;
 use netsplit_sim::run::Run;
 use netsplit_view::format;
+use netsplit_view::stage::results;
 use netsplit_words::{say, word};
 use yew::prelude::{Callback, Html, html};
 
@@ -88,8 +89,14 @@ impl RequestEntry {
         };
         let clients = names(&mut self.asks.topology.clients());
         let functions = self.asks.functions;
-        let shown =
-            |function: &Function| format::operation(&operation(*function, self.operation.key, self.fresh));
+        let shown = |function: &Function| {
+            let asked = results::asked(&operation(*function, self.operation.key, self.fresh));
+            if *function == Function::Cas {
+                format!("{} {asked}", format::function(*function))
+            } else {
+                asked
+            }
+        };
         let operations: Vec<String> = functions.iter().map(shown).collect();
         let function = functions.iter().position(|function| *function == self.operation.function);
         let keys: Vec<String> = (0..KEYS).map(shown_key).collect();

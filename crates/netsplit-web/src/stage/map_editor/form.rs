@@ -38,7 +38,7 @@ pub(super) fn Sheet(props: &SheetProps) -> Html {
         let part = editing.part.as_deref().and_then(|name| model.shown_settings(&map, name));
         let compared = model.sides().versus().map(|_| model.sides().name(model.sides().in_hand()));
         // The instructions of a lesson must stay in view.
-        let floats = matches!(model.ui().side, None | Some(Panel::Lesson));
+        let floats = !model.ui().has_sheet() && matches!(model.ui().side, None | Some(Panel::Lesson));
         html! {
             <section class={classes!("map-form", floats.then_some("floats"))} aria-label={say!("Map editor")}>
                 <Form app={app.clone()} {map} {editing} {part} {compared} is_underway={model.is_underway()} />

@@ -7,7 +7,7 @@ use netsplit_words::say;
 
 use super::{Effects, Model};
 use crate::state::msg::Panel;
-use crate::state::options::{Controls, Lock, Panels};
+use crate::state::options::{Controls, Lock, Panels, Verdict};
 use crate::state::session::{FoundRun, Place};
 
 impl Model {
@@ -15,7 +15,8 @@ impl Model {
     pub fn allows_search(&self) -> bool {
         let is_free =
             [Lock::Faults, Lock::Script, Lock::Seed].iter().all(|lock| self.closed(*lock).is_none());
-        is_free && self.options.controls == Controls::Full && !self.keeps_verdict()
+        let awaits_prediction = self.options.verdict == Verdict::AfterPrediction && self.keeps_verdict();
+        is_free && self.options.controls == Controls::Full && !awaits_prediction
     }
 
     /// Whether the user can open *Find a run*. An embedded page has it in a lesson, or if its URL says so.

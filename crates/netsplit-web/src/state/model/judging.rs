@@ -157,7 +157,7 @@ fn asked(session: &Session, all: bool) -> Vec<Consistency> {
 impl Ui {
     /// Returns whether a panel is visible.
     fn shows(&self, panel: Panel) -> bool {
-        if self.compact { self.sheet == Some(panel) } else { self.drawer == Some(panel) }
+        if self.has_sheet() { self.sheet == Some(panel) } else { self.drawer == Some(panel) }
     }
 
     fn show_history(&mut self) {

@@ -34,6 +34,13 @@ impl Model {
             }
             Msg::Param(name, value) => self.param_locked(name, value),
             Msg::Params(values) => values.iter().find_map(|(name, value)| self.param_locked(name, value)),
+            Msg::Lab(setting) => {
+                let scenario = self.sides.active.scenario();
+                let mut changes = setting.params();
+                changes.retain(|(name, value)| scenario.params.get(*name) != Some(value));
+                self.locked(&Msg::Params(changes))
+                    .or_else(|| self.locked(&Msg::Servers(setting.servers(scenario)?)))
+            }
             Msg::Compare(CompareWith::Param(name, value)) => self.param_locked(name, value),
             Msg::Intervene {
                 what: Intervention::SetWall(wall, _) | Intervention::RemoveWall(wall), ..

@@ -12,6 +12,7 @@ mod locking;
 pub mod map_editing;
 mod menu;
 mod moving;
+mod moving_nodes;
 mod opening;
 pub mod param_form;
 mod predicting;

@@ -18,7 +18,7 @@ use super::{Address, Effects, Model, NoticeTone, Offer, Ui, Versus};
 use crate::browser::language;
 use crate::parts::{CONTROLS, LESSONS};
 use crate::state::judging::LiveResults;
-use crate::state::msg::{Dialog, Msg, Origin, Panel};
+use crate::state::msg::{Dialog, Frame, Msg, Origin, Panel};
 use crate::state::options::{Motion, Options};
 use crate::state::playback::{Drive, Playback};
 use crate::state::session::{Act, Session};
@@ -218,7 +218,10 @@ impl Model {
         // A phone shows no panel by itself, but a new protocol is nothing without its editor.
         let is_new =
             gallery::find(code::NEW).is_some_and(|new| new.title == self.sides.active.scenario().title);
-        if is_text && is_new && self.ui.compact && !self.options.embed {
+        if is_text
+            && !self.options.embed
+            && (self.ui.frame == Frame::Beside || (is_new && self.ui.has_sheet()))
+        {
             self.ui.sheet = Some(Panel::Code);
         }
         let keeps_nothing = || self.sides.active.run().node(NodeId::server(0)).panels.is_empty();

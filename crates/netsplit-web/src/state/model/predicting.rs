@@ -17,9 +17,12 @@ pub enum Prediction {
 impl Model {
     /// Returns whether claims about the run are hidden because the user has not made a prediction yet.
     pub fn keeps_verdict(&self) -> bool {
-        // A lesson asks its own questions.
-        let open = if self.lesson().is_some() { self.predicts() } else { self.ui.predicted.is_none() };
-        self.options.verdict == Verdict::AfterPrediction && open
+        // A lesson asks its own questions, and a verdict would give their answers away.
+        if self.lesson().is_some() {
+            return self.predicts()
+                && (self.shows_lesson_run() || self.options.verdict == Verdict::AfterPrediction);
+        }
+        self.options.verdict == Verdict::AfterPrediction && self.ui.predicted.is_none()
     }
 
     pub(super) fn predict(&mut self, prediction: Prediction) -> Effects {

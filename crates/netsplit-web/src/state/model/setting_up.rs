@@ -3,6 +3,7 @@
 
 use netsplit_scenarios::document::run_record::RunRecord;
 use netsplit_scenarios::edit::rules;
+use netsplit_scenarios::gallery::labs::Lab;
 use netsplit_sim::extension::{Action, FaultRule, Target};
 use netsplit_sim::intervention::Intervention;
 use netsplit_sim::time::SimTime;
@@ -15,6 +16,7 @@ use netsplit_words::say;
 
 use super::teaching::wall_lines;
 use super::{Effects, Model, NoticeTone, Ui};
+use crate::state::lab::Setting;
 use crate::state::msg::Panel;
 use crate::state::playback::Drive;
 use crate::state::session::{Place, Session, end_of_micro};
@@ -22,7 +24,7 @@ use crate::state::session::{Place, Session, end_of_micro};
 impl Ui {
     /// The question whose answer is shown.
     pub(super) fn shown_question(&self) -> Option<Question> {
-        let below = if self.compact { self.sheet } else { self.drawer };
+        let below = if self.has_sheet() { self.sheet } else { self.drawer };
         (below == Some(Panel::Answers)).then_some(self.choices.question)
     }
 }
@@ -30,6 +32,26 @@ impl Ui {
 impl Model {
     pub(super) fn set_up(&mut self, edit: &dyn Fn(&mut RunRecord)) -> Effects {
         self.set_up_and_go(edit, self.bound_for())
+    }
+
+    /// The lab that is shown. A lesson or a comparison has settings of its own.
+    pub fn lab(&self) -> Option<Lab> {
+        Lab::of(self.sides.active.scenario())
+            .filter(|_| !self.shows_lesson_run() && self.sides.versus.is_none())
+    }
+
+    /// Shows the same moment under another setting, and keeps playing.
+    pub(super) fn set_lab(&mut self, setting: Setting) -> Effects {
+        let (now, drive) = (self.bound_for(), self.playback.drive);
+        let effects = self.set_up(&|record| setting.apply(record));
+        if drive != Drive::Play {
+            return effects;
+        }
+        if let Err(stopped) = self.sides.active.seek(Place::At(end_of_micro(now))) {
+            self.ui.tell_stopped(&stopped);
+        }
+        self.playback.go(drive);
+        Effects { frames: true, ..effects }
     }
 
     pub(super) fn show_outage(&mut self, region: Option<usize>) -> Effects {

@@ -1,15 +1,12 @@
 //! The handler for each message.
 
 use netsplit_parts::Missing;
-use netsplit_sim::id::NodeId;
 use netsplit_sim::time::SimTime;
-use netsplit_view::geometry::Point;
-use netsplit_view::stage::regions;
 
 use super::ui::diagram::{Bounds, DiagramChange};
 use super::{Effects, Model, NoticeTone, Ui};
 use crate::parts::{ANALYSIS, CHECKERS, CONTROLS, DIALOGS, LESSONS, MAP_EDITOR};
-use crate::state::msg::{Dialog, Msg, Panel, Selection};
+use crate::state::msg::{Dialog, Frame, Msg, Panel, Selection};
 use crate::state::options::Panels;
 use crate::state::playback::{Drive, Ticked};
 use crate::state::session::{Place, end_of_micro};
@@ -134,9 +131,9 @@ impl Model {
             Msg::Select(selection) => self.ui.show(|ui| ui.select(selection)),
             Msg::OpenDialog(dialog) => self.open_dialog(dialog),
             Msg::CloseDialog => self.ui.show(|ui| ui.dialog = None),
-            Msg::Compact(compact) => {
+            Msg::Frame(frame) => {
                 let has_lesson = self.shown_panels().has(Panel::Lesson);
-                self.ui.show(|ui| ui.fold(compact, has_lesson))
+                self.ui.show(|ui| ui.fold(frame, has_lesson))
             }
             Msg::ShowChosen => {
                 let chosen = self.options.panels.as_ref().and_then(Panels::first);
@@ -155,7 +152,7 @@ impl Model {
             | Msg::Select(_)
             | Msg::OpenDialog(_)
             | Msg::CloseDialog
-            | Msg::Compact(_)
+            | Msg::Frame(_)
             | Msg::ShowChosen => self.apply_basic(msg)?,
             Msg::Open(fragment, origin) => self.open(&fragment, origin)?,
             Msg::OpenDocument { text, fragment } => self.open_document(&text, &fragment)?,
@@ -189,6 +186,7 @@ impl Model {
             Msg::Code(text) => self.set_code(text),
             Msg::RestoreDraft(text) => self.restore_draft(text),
             Msg::Servers(count) => self.set_servers(count),
+            Msg::Lab(setting) => self.set_lab(setting),
             Msg::SetUp(edit) => self.set_up(&*edit.0),
             Msg::NewMap => (MAP_EDITOR.get()?.open_starter)(self)?,
             Msg::Map(command) => (command.0)(self),
@@ -257,24 +255,6 @@ impl Model {
         self.ui.diagram.change(change, bounds);
         Effects::default()
     }
-
-    fn move_node(&mut self, node: NodeId, to: Point) -> Effects {
-        let regions = self.sides.active.layout().regions();
-        if let Some(into) =
-            regions.and_then(|all| Some(regions::at(all, to)).filter(|into| *into != all.of(node)))
-        {
-            let layout = self.sides.active.layout();
-            let group = Vec::from_iter(layout.members(layout.drawn_as(node)));
-            return self
-                .apply(Msg::set_up(move |record| group.iter().for_each(|id| record.move_into(*id, into))));
-        }
-        self.sides.active.move_node(node, to);
-        if let Some(versus) = self.sides.versus.as_mut().filter(|versus| !versus.only_here) {
-            versus.session.move_node(node, to);
-        }
-        self.revision += 1;
-        Effects::default()
-    }
 }
 
 impl Ui {
@@ -288,16 +268,19 @@ impl Ui {
     }
 
     /// Merges the drawer and the side panel into one sheet, or separates them again. An open lesson stays visible.
-    fn fold(&mut self, compact: bool, has_lesson: bool) {
-        self.compact = compact;
-        if compact && has_lesson && self.side.is_some() {
+    fn fold(&mut self, frame: Frame, has_lesson: bool) {
+        self.frame = frame;
+        if self.has_sheet() && has_lesson && self.side.is_some() {
             self.sheet = self.sheet.or(Some(Panel::Lesson));
+        }
+        if frame == Frame::Beside {
+            self.sheet = self.sheet.or(self.side.filter(|panel| *panel == Panel::Code));
         }
     }
 
     /// Opens the sheet with this panel, if it is closed. The drawer and the side panel are open initially anyway.
     fn unfold(&mut self, chosen: Option<Panel>) {
-        if self.compact {
+        if self.has_sheet() {
             self.sheet = self.sheet.or(chosen);
         }
     }
@@ -319,12 +302,12 @@ impl Ui {
         self.has_opened_find |= panel == Panel::Find;
         *self.place_of(panel) = Some(panel);
         // A drawer that fills the page would hide the side panel.
-        self.choices.fills &= self.compact || self.drawer == Some(panel);
+        self.choices.fills &= self.has_sheet() || self.drawer == Some(panel);
     }
 
     fn place_of(&mut self, panel: Panel) -> &mut Option<Panel> {
         match panel {
-            _ if self.compact => &mut self.sheet,
+            _ if self.has_sheet() => &mut self.sheet,
             Panel::Spacetime
             | Panel::Log
             | Panel::Traces

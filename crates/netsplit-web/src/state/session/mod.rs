@@ -167,6 +167,18 @@ impl Session {
         self.layout = self.layout.with_moved(node, to);
     }
 
+    /// From now on, a client that is cut off from its home uses another server. The past and the cursor stay.
+    pub fn let_clients_reconnect(&mut self) -> Result<(), String> {
+        let (now, place) = (self.run().now(), self.branch().place());
+        if self.run().extension().reconnect_after.is_some_and(|after| after <= now) {
+            return Ok(());
+        }
+        let mut record = self.record().clone();
+        record.change_extension(|extension| extension.reconnect_after = Some(now));
+        self.replace(record).map_err(|error| error.to_string())?;
+        self.seek(place).map_err(|stopped| stopped.to_string())
+    }
+
     /// The latest moment in any branch that the cursor has reached or that a fault schedule mentions.
     pub fn furthest(&self) -> SimTime {
         self.branches().iter().map(Branch::horizon).max().unwrap_or_default()

@@ -11,6 +11,8 @@ pub enum LessonChange {
     Open(LessonPlace),
     /// Goes to another step of this lesson.
     Step(usize),
+    /// Goes to another beat of this step.
+    Beat(usize),
     /// Restarts this step's run as the lesson defines it.
     Again,
     /// An answer to a prediction.

@@ -3,11 +3,14 @@
 use std::collections::BTreeMap;
 
 use netsplit_scenarios::document::run_record::RunRecord;
+use netsplit_scenarios::lesson::Control;
 use netsplit_scenarios::lesson::admit::differences;
+use netsplit_scenarios::lesson::beats::{Beat, beats};
 use netsplit_scenarios::lesson::content::{Block, Lesson, LessonPlace, Predict, Step};
 use netsplit_scenarios::lesson::student::Student;
 use netsplit_sim::history::Moment;
 use netsplit_sim::run::Run;
+use netsplit_sim::time::SimTime;
 
 use super::change::Spot;
 use super::goal_progress::Goals;
@@ -22,6 +25,8 @@ pub struct Learning {
     pub(crate) step: usize,
     /// The step whose run is shown; `None` while the page shows another run.
     pub(crate) shows: Option<usize>,
+    /// The beat that each visited step has reached.
+    pub(crate) reached: BTreeMap<usize, usize>,
     /// The user's predictions.
     pub(crate) predicted: BTreeMap<Spot, Predicted>,
     /// The user's answers.
@@ -52,6 +57,7 @@ impl Learning {
             student,
             step: 0,
             shows: None,
+            reached: BTreeMap::new(),
             predicted: BTreeMap::new(),
             answers: BTreeMap::new(),
             reveals: None,
@@ -77,6 +83,29 @@ impl Learning {
     /// The content of the current step.
     pub fn shown(&self) -> &Step {
         &self.lesson.steps[self.step]
+    }
+
+    /// The beats of the current step, and the index of the one that is shown.
+    pub fn beats(&self) -> (Vec<Beat>, usize) {
+        (beats(self.shown()), self.reached.get(&self.step).copied().unwrap_or(0))
+    }
+
+    /// The moment that the current beat leads to, or else the latest one before it.
+    pub(crate) fn end_of_beat(&self) -> Option<SimTime> {
+        let (beats, shown) = self.beats();
+        let cued = beats[..=shown].iter().rev().find_map(|beat| match beat.cue {
+            Some(Control::Go(at) | Control::Play(Some(at))) => Some(at),
+            _ => None,
+        });
+        cued.or_else(|| self.shown().stage.as_ref().and_then(|stage| stage.play.or(stage.at)))
+    }
+
+    /// Turns to the beat of the current step that has this goal, if any has.
+    pub(crate) fn turn_to_goal(&mut self, name: &str) {
+        let is_it = |block: &Block| matches!(block, Block::Goal(goal) if goal.name == name);
+        let beat =
+            beats(self.shown()).into_iter().position(|beat| self.shown().body[beat.blocks].iter().any(is_it));
+        self.reached.extend(beat.map(|beat| (self.step, beat)));
     }
 
     /// The current position, in the form used in links.

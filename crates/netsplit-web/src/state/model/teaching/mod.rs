@@ -80,9 +80,11 @@ impl Model {
         if fragment.source == Source::Bare {
             return self.enter(step, origin);
         }
+        let goal = fragment.goal.clone();
         let effects = self.open_run(fragment, origin);
         if let Some(learning) = &mut self.lesson {
             learning.step = step;
+            goal.iter().for_each(|goal| learning.turn_to_goal(goal));
             // A run that qualifies for one of the step's goals, or is the step's own, is treated as the step's run.
             let run_of = learning.lesson().run_of(step);
             learning.shows = learning.is_about(run_of, self.sides.active.record()).then_some(run_of);
@@ -121,6 +123,7 @@ impl Model {
                 self.open_lesson(&place, Fragment { student, ..Fragment::default() }, Origin::Inside)
             }
             LessonChange::Step(step) => self.enter(step, Origin::Inside),
+            LessonChange::Beat(beat) => self.turn_to(beat),
             LessonChange::Again => self.begin_step_again(),
             LessonChange::Choose(spot, choice) => self.choose(spot, choice),
             LessonChange::Reveal(spot) => self.reveal(spot),

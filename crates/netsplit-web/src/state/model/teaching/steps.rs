@@ -2,6 +2,7 @@
 
 use netsplit_scenarios::document::error::LinkError;
 use netsplit_scenarios::document::run_record::RunRecord;
+use netsplit_scenarios::lesson::Control;
 use netsplit_sim::id::Step;
 use netsplit_sim::time::{SimDuration, SimTime};
 use netsplit_view::format;
@@ -11,13 +12,17 @@ use super::super::announcements::Announcer;
 use super::super::{Address, Effects, Model};
 use super::learning::Learning;
 use super::wall_lines::with_wall_lines;
-use crate::state::msg::{Origin, Panel, Selection};
+use crate::state::msg::{Origin, Panel, Selection, Tool};
 use crate::state::options::PANELS;
 use crate::state::playback::{Drive, Playback};
 use crate::state::session::{Place, Session, end_of_micro};
 use crate::state::stage_contract::Side;
 
 impl Model {
+    pub(in crate::state::model) fn shows_lesson_run(&self) -> bool {
+        self.lesson().is_some_and(Learning::shows_its_run)
+    }
+
     /// Shows a step: its run, fresh or as it was left, and its moment.
     pub(super) fn enter(&mut self, step: usize, origin: Origin) -> Effects {
         let Some(learning) = &mut self.lesson else { return Effects::default() };
@@ -46,6 +51,7 @@ impl Model {
             (learning.step, learning.shows) = (step, Some(run_of));
         }
         self.ui.open(Panel::Lesson);
+        self.ui.tool = Tool::Hand;
         let address = match origin {
             Origin::Inside => Address::Push,
             Origin::Host => Address::Replace,
@@ -54,6 +60,22 @@ impl Model {
         let effects = if fresh { self.set_stage(origin) } else { self.rest() };
         self.tell_of_step(said);
         Effects { link: true, address, ..effects }
+    }
+
+    /// Shows another beat of the step. Going back returns to the moment at which that beat ended.
+    pub(super) fn turn_to(&mut self, beat: usize) -> Effects {
+        let Some(learning) = &mut self.lesson else { return Effects::default() };
+        let (beats, before) = learning.beats();
+        let beat = beat.min(beats.len() - 1);
+        learning.reached.insert(learning.step(), beat);
+        self.revision += 1;
+        let cue = if beat > before {
+            beats[beat].cue.clone().filter(|cue| *cue != Control::Rest)
+        } else {
+            let has_moved = beats[before].cue != Some(Control::Rest);
+            learning.end_of_beat().filter(|_| has_moved).map(Control::Go)
+        };
+        cue.filter(|_| self.shows_lesson_run()).map(|cue| self.control(cue)).unwrap_or_default()
     }
 
     fn tell_of_step(&mut self, said: &str) {
@@ -93,8 +115,8 @@ impl Model {
         if let Some(id) = stage.select {
             self.ui.selection = Some(Selection::Node(id));
         }
-        // A phone has room for one panel, and the step's text comes first.
-        let has_room = !self.ui.compact || !self.shown_panels().has(Panel::Lesson);
+        // A sheet has room for one panel, and the step's text comes first.
+        let has_room = !self.ui.has_sheet() || !self.shown_panels().has(Panel::Lesson);
         let named = PANELS.iter().find(|(name, _)| stage.show.as_deref() == Some(*name));
         if let Some((_, panel)) = named.filter(|_| has_room) {
             self.ui.open(*panel);
@@ -105,7 +127,8 @@ impl Model {
         };
         // A lesson opened by URL in an embedded page does not autoplay.
         let waits = origin != Origin::Inside && !self.options.play.unwrap_or(!self.options.embed);
-        if let Some(to) = stage.play.filter(|_| !waits) {
+        let end = self.lesson.as_ref().and_then(Learning::end_of_beat);
+        if let Some(to) = end.filter(|_| end != stage.at && !waits) {
             effects = self.play_to(to);
         }
         effects

@@ -84,7 +84,7 @@ impl Bounds {
             known: run.known().time,
             until: run.until(),
             speed: session.scenario().speed,
-            narrow: model.ui().compact,
+            narrow: model.ui().has_sheet(),
         }
     }
 }

@@ -17,7 +17,7 @@ use self::diagram::Diagram;
 use self::history_view::HistoryViewState;
 use super::map_editing::MapEditing;
 use super::{Notice, Prediction};
-use crate::state::msg::{Choices, Dialog, Msg, Panel, Popover, Selection, Tool};
+use crate::state::msg::{Choices, Dialog, Frame, Msg, Panel, Popover, Selection, Tool};
 use crate::state::options::Theme;
 
 /// A script that cannot run yet; the last valid one keeps running.
@@ -46,8 +46,8 @@ pub struct Ui {
     pub side: Option<Panel>,
     /// The panel in the sheet; `None` if closed.
     pub sheet: Option<Panel>,
-    /// Whether drawer and side panel are one sheet.
-    pub compact: bool,
+    /// Where the panels stand.
+    pub frame: Frame,
     /// The open popover.
     pub popover: Option<Popover>,
     /// The time range that the timeline shows; if `None`, it follows the run.
@@ -93,7 +93,7 @@ impl Default for Ui {
             drawer: Some(Panel::Log),
             side: Some(Panel::Inspector),
             sheet: None,
-            compact: false,
+            frame: Frame::default(),
             popover: None,
             zoom: None,
             line: None,
@@ -116,14 +116,19 @@ impl Default for Ui {
 }
 
 impl Ui {
+    /// Whether drawer and side panel are one sheet.
+    pub fn has_sheet(&self) -> bool {
+        self.frame != Frame::Roomy
+    }
+
     /// The panel shown in the inspector's position.
     pub fn shown_beside(&self) -> Option<Panel> {
-        if self.compact { self.sheet } else { self.side }
+        if self.has_sheet() { self.sheet } else { self.side }
     }
 
     /// Whether the drawer or the sheet is open and takes the place of the stage.
     pub fn fills_page(&self) -> bool {
-        self.choices.fills && if self.compact { self.sheet.is_some() } else { self.drawer.is_some() }
+        self.choices.fills && if self.has_sheet() { self.sheet.is_some() } else { self.drawer.is_some() }
     }
 
     /// Discards state tied to steps of the previously active run. A selected node exists in the other run

@@ -1,0 +1,140 @@
+//! The labs: their controls, and nodes that are dropped on the other side of a wall.
+
+use netsplit_scenarios::gallery::labs::{LABS, Lab};
+use netsplit_sim::history::Outcome;
+use netsplit_sim::id::{Link, NodeId, WallId};
+use netsplit_sim::intervention::Intervention;
+use netsplit_sim::time::SimTime;
+use netsplit_view::geometry::Point;
+use netsplit_view::stage::layout::StageSize;
+use netsplit_view::stage::overlap::Overlap;
+use netsplit_view::stage::wall;
+use netsplit_web::state::lab::Setting;
+use netsplit_web::state::model::{Model, cold_start};
+use netsplit_web::state::msg::Msg;
+use netsplit_web::state::options::Options;
+
+const CAP: Lab = LABS[0];
+const QUORUMS: Lab = LABS[1];
+const RAFT: Lab = LABS[2];
+const C1: NodeId = NodeId::client(0);
+const ACROSS: Point = Point::new(900.0, 200.0);
+
+fn send(model: &mut Model, msg: Msg) {
+    model.update(msg);
+    while model.tick(16.0, &|| 0.0).frames {}
+}
+
+fn seek(model: &mut Model, millis: u64) {
+    send(model, Msg::Seek(SimTime::from_millis(millis)));
+}
+
+/// A lab at 2 s, with a wall since 0.5 s that leaves c1 and its server in the minority.
+fn divided(lab: Lab) -> Model {
+    let mut model = cold_start(&format!("#scenario={}", lab.paths[0]), Options::default(), true);
+    seek(&mut model, 500);
+    let sketch =
+        wall::stroke(&[Point::new(700.0, 0.0), Point::new(100.0, 700.0)], false).expect("it has a length");
+    let layout = model.session().layout();
+    let what = Intervention::SetWall(WallId(9), wall::cuts(&sketch, layout, layout.topology()));
+    send(&mut model, Msg::Intervene { what, sketch: Some(sketch) });
+    seek(&mut model, 2_000);
+    model
+}
+
+fn is_served_after(model: &Model, millis: u64) -> bool {
+    let run = model.session().run();
+    let mut rows = run
+        .history()
+        .iter()
+        .filter(|row| row.client == C1 && row.invoked.time > SimTime::from_millis(millis));
+    rows.any(|row| matches!(row.returned_by(run.step()), Some((_, Outcome::Ok(_) | Outcome::Many(_)))))
+}
+
+/// Whether c1 reaches the majority. The picture must say the same.
+fn is_with_majority(model: &Model) -> bool {
+    let (run, scene) = (model.session().run(), model.session().scene(StageSize::default()));
+    for (id, cuts) in run.walls() {
+        assert_eq!(wall::cuts(&scene.sketches[&id], &scene.layout, run.topology()), cuts);
+    }
+    !run.is_cut(Link::new(C1, NodeId::server(2)))
+}
+
+#[test]
+fn a_client_that_is_dropped_across_a_wall_is_served_there_and_its_past_stays() {
+    for lab in [CAP, RAFT] {
+        let mut model = divided(lab);
+        assert!(!is_served_after(&model, 500) && !is_with_majority(&model));
+        send(&mut model, Msg::MoveNode(C1, ACROSS));
+        assert_eq!(model.session().record().script.len(), 2);
+        assert!(!is_served_after(&model, 500));
+        seek(&mut model, 4_000);
+        assert!(is_with_majority(&model) && is_served_after(&model, 2_000), "{lab:?}");
+    }
+}
+
+#[test]
+fn a_seek_an_undo_and_a_link_show_the_client_on_its_side() {
+    let mut model = divided(CAP);
+    let before = model.session().record().clone();
+    send(&mut model, Msg::MoveNode(C1, ACROSS));
+    seek(&mut model, 4_000);
+    let reopened = cold_start(&model.shared(), Options::default(), true);
+    assert_eq!(reopened.session().run().digest(), model.session().run().digest());
+    assert!(is_with_majority(&reopened));
+    seek(&mut model, 1_000);
+    assert!(!is_with_majority(&model));
+    send(&mut model, Msg::Undo);
+    assert_eq!(*model.session().record(), before);
+    assert!(!is_with_majority(&model));
+}
+
+#[test]
+fn locks_hold_against_dropping_and_against_the_control() {
+    let mut model = cold_start(&divided(CAP).shared(), Options::parse("?lock=faults,params"), true);
+    let before = model.session().record().clone();
+    send(&mut model, Msg::MoveNode(C1, ACROSS));
+    send(&mut model, Msg::Lab(Setting::Design("ap")));
+    assert_eq!(*model.session().record(), before);
+    assert!(!is_with_majority(&model));
+}
+
+#[test]
+fn ap_serves_the_minority_behind_the_same_wall() {
+    let mut model = divided(CAP);
+    send(&mut model, Msg::Lab(Setting::Design("ap")));
+    assert!(is_served_after(&model, 500) && !is_with_majority(&model));
+    assert_eq!((model.lab(), model.session().scenario().title.as_str()), (Some(CAP), "The AP lab"));
+}
+
+#[test]
+fn every_number_of_servers_keeps_the_wall_where_it_is() {
+    for count in 2..=7 {
+        for (lab, setting) in [(RAFT, Setting::Servers(count)), (QUORUMS, Setting::Replicas([count, 3, 1]))] {
+            let mut model = divided(lab);
+            let sketches = model.session().sketches();
+            send(&mut model, Msg::Lab(setting));
+            assert_eq!(model.session().run().topology().servers, count, "{:?}", model.ui().notices);
+            assert_eq!(model.session().sketches(), sketches);
+        }
+    }
+}
+
+#[test]
+fn a_verdict_does_not_give_away_the_prediction_of_a_lesson() {
+    let keeps = |fragment| cold_start(fragment, Options::default(), true).keeps_verdict();
+    assert!(keeps("#lesson=cap/3") && !keeps("#lesson=cap/2"));
+}
+
+#[test]
+fn the_stage_marks_as_many_replicas_as_a_read_and_a_write_need() {
+    for [n, r, w] in [[3, 2, 2], [3, 1, 1], [5, 2, 4], [7, 7, 1]] {
+        let mut model = cold_start("#scenario=quorum-replication/lab", Options::default(), true);
+        send(&mut model, Msg::Lab(Setting::Replicas([n, r, w])));
+        for millis in (1_000..7_000).step_by(250) {
+            seek(&mut model, millis);
+            let Overlap { written, read } = Overlap::of(model.session().run(), model.session().scenario());
+            assert_eq!([read.len(), written.len()], [r, w].map(usize::from), "N = {n} at {millis} ms");
+        }
+    }
+}
