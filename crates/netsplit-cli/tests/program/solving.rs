@@ -121,7 +121,7 @@ fn sheets_that_were_saved_before_lessons_had_beats_are_marked_as_they_were() {
         ("what-is-a-distributed-system", "2.2 = 2"),
     ] {
         let sheet = format!(
-            "- `predict {answer}`\n\n## The run at the end\n<https://example.org/#lesson={lesson}/1>\n"
+            "# Answers\n\n- `predict {answer}`\n\n## The run at the end\n<https://example.org/#lesson={lesson}/1>\n"
         );
         let called = check(&["--file", &file_with("released-sheet.md", &sheet)]);
         assert!(called.out.contains(&format!("✓ {lesson}, prediction")), "{answer}: {called:?}");
