@@ -14,6 +14,7 @@ use crate::state::model::Model;
 use crate::state::model::teaching::change::{LessonChange, Spot};
 use crate::state::model::teaching::learning::Learning;
 use crate::state::msg::{Dialog, Msg};
+use crate::state::options::PANELS;
 use crate::state::stage_contract::{AppHandle, Side};
 use crate::widgets::copying::{Clip, CopyButton};
 
@@ -67,12 +68,20 @@ fn draw(app: &AppHandle, learning: &Learning, heading: &NodeRef) -> Html {
             <p class="soft lesson-where">{ where_one_is(learning) }</p>
             <h3 ref={heading} tabindex="-1">{ &part.title }</h3>
             if !learning.shows_its_run() { { elsewhere(app, step) } }
-            <div class="lesson-beat" key={format!("{step}-{beat}")}>{ intro }{ prose::beat(app, learning, &beats[beat]) }</div>
+            <div class="lesson-beat" key={format!("{step}-{beat}")}>{ intro }{ prose::beat(app, learning, &beats[beat]) }{ step_panel(app, learning) }</div>
             if (step + 1, beat + 1) == (lesson.steps.len(), beats.len()) { { next_lesson(app, &lesson.name) } }
             { ways(app, (step, lesson.steps.len()), (beat, beats.len())) }
             { all_steps(app, learning) }
         </article>
     }
+}
+
+/// A sheet shows the lesson first, so the panel that the step asks for is offered as a button.
+fn step_panel(app: &AppHandle, learning: &Learning) -> Option<Html> {
+    let name = learning.shown().stage.as_ref()?.show.as_deref()?;
+    let &(_, panel) = PANELS.iter().find(|(known, _)| *known == name)?;
+    let is_offered = |model: &Model| model.ui().has_sheet() && model.shown_panels().has(panel);
+    app.read(is_offered).then(|| html! { <p>{ control(app, panel.title(), Msg::Panel(panel)) }</p> })
 }
 
 fn where_one_is(learning: &Learning) -> String {
