@@ -2,7 +2,7 @@
 
 use std::ops::RangeInclusive;
 
-use netsplit_scenarios::gallery::labs::LabControl;
+use netsplit_scenarios::gallery::labs::{LabControl, shows_overlap};
 use netsplit_sim::describe::ParamValue;
 use netsplit_words::{say, told};
 use web_sys::HtmlSelectElement;
@@ -62,10 +62,11 @@ fn replicas(app: &AppHandle, model: &Model) -> (Html, String) {
             { number(app, "W", w, 1..=n, move |w| Setting::Replicas([n, r, w])) }
         </>
     };
-    let meaning = if r + w > n {
-        say!("R + W > N: reads overlap writes")
-    } else {
-        say!("R + W ≤ N: a read can miss a write")
+    let meaning = match r + w > n {
+        false => say!("R + W ≤ N: a read can miss a write"),
+        true if shows_overlap(model.session().scenario()) => say!("R + W > N: reads overlap writes"),
+        // With more servers than N, stand-ins may take a write that no read reaches.
+        true => "",
     };
     (control, meaning.to_owned())
 }

@@ -106,7 +106,7 @@ fn code_that_is_typed_back_counts_again_and_the_lessons_edit_meets_the_goal() {
 }
 
 #[test]
-fn the_hint_for_a_stale_read_meets_its_goal_at_any_pace() {
+fn pressing_the_controls_of_the_hint_for_a_stale_read_meets_its_goal() {
     let mut model = opened("#lesson=cap/2", "", true);
     let (_, goal) = learning(&model).lesson().goal("without-a-wall").expect("the lesson has it");
     for span in goal.hint.clone() {
