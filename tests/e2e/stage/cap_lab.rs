@@ -16,6 +16,13 @@ async fn a_wall_silences_the_minority_of_the_consistent_design_and_no_answer_is_
         let (page, raised) = parted(story, "cp").await;
         page.until("the minority gives up", &says("c1", "[?✗]")).await;
         page.until("the majority goes on", &says("c2", "✓")).await;
+        // Before the pause: a request that the wall caught halfway times out, and only the next one is refused.
+        let cards = "all('.outcome').map((card) => tidy(card.textContent)).join()";
+        page.until(
+            "the summary says both",
+            &format!("/^✓ Consistent so far.*✗ Unavailable for c1 .*refused/.test({cards})"),
+        )
+        .await;
         page.pause().await;
         let answered = operations(&page).await.into_iter().filter(|told| {
             told.starts_with("c1's") && told.contains(", answered, ") && asked_at(told) > raised
@@ -27,12 +34,6 @@ async fn a_wall_silences_the_minority_of_the_consistent_design_and_no_answer_is_
         );
         let said = verdict(&page).await;
         assert!(said.starts_with("No linearizability violation so far: "), "{said}");
-        let cards = "all('.outcome').map((card) => tidy(card.textContent)).join()";
-        page.until(
-            "the summary says both",
-            &format!("/^✓ Consistent so far.*✗ Unavailable for c1 .*refused/.test({cards})"),
-        )
-        .await;
         assert_replayed(story, &page, &said).await;
     })
     .await;
