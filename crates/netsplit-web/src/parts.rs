@@ -23,7 +23,7 @@ use yew::html::Scope;
 
 use crate::panel::{self, DetailsProps, spacetime};
 use crate::shell::app::App;
-use crate::shell::{seed, text_view};
+use crate::shell::text_view;
 use crate::stage::input::controller::StageController;
 use crate::stage::input::grip_name::GripName;
 use crate::stage::input::keys::KeyAction;
@@ -70,7 +70,6 @@ parts! {
         key: fn(&StageController, KeyAction, Option<GripName>, bool) = StageController::key,
         menu: fn(&StageController) -> Html = stage::overlay::opened,
         timeline: fn(&TransportProps, Drag) -> Html = transport::timeline::timeline,
-        seeds: fn(&AppHandle, &Model) -> Html = seed::choices,
         header_menu: fn(&AppHandle, &Model) -> Html = crate::shell::menu::menu,
         lab: fn(&AppHandle) -> Html = stage::lab_control::lab_control,
         text_view: fn(&Model) -> Html = text_view::text_view,
@@ -87,7 +86,7 @@ parts! {
         search: fn(&mut Model, bool, GoesOn<'_>) -> bool = Model::search,
         summary: fn(&LiveResults, &dyn Run, &RunRecord) -> Summary = LiveResults::summary,
         outcome: fn(&dyn Run, &RunRecord) -> Outcome = summary::outcome,
-        verdicts: fn(&Summary, &AppHandle, Side, Html) -> Html = stage::verdicts::verdicts,
+        verdicts: fn(&Summary, &AppHandle, Side) -> Html = stage::verdicts::verdicts,
         learn: fn(&mut Model, GoesOn<'_>) -> bool = Model::learn,
         missing: fn(&Goals, usize) -> Vec<String> = Goals::missing,
     }

@@ -31,7 +31,7 @@ const PANELS: [View; 10] = [
     view("why", MOMENT, &["named('[role=tab]', /^Why/)"]),
     view("settings", MOMENT, &["named('[role=tab]', /^Settings$/)"]),
     view("script", MOMENT, &["named('[role=tab]', /^Faults$/)"]),
-    view("find a run", MOMENT, &["button(/^Find a run$/)"]),
+    view("find a run", MOMENT, &["button(/^More$/)", "button(/^Find a run$/)"]),
 ];
 
 /// Dialogs and other overlays.
@@ -48,9 +48,9 @@ const DIALOGS: [View; 10] = [
     ),
     view("the gallery", MOMENT, &["crumb()"]),
     view("help", MOMENT, &["button(/^More$/)", "button(/^Help$/)"]),
-    view("comparing", MOMENT, &["button(/^Compare$/)"]),
+    view("comparing", MOMENT, &["button(/^More$/)", "button(/^Compare$/)"]),
     view("opening a link", MOMENT, &["crumb()", "button(/^Open a link/)"]),
-    view("groups", MOMENT, &["button(/^groups$/)"]),
+    view("groups", MOMENT, &["button(/^more$/)", "button(/^groups$/)"]),
     view("sharing", MOMENT, &["button(/^Share$/)"]),
     view("sharing an embed", MOMENT, &["button(/^Share$/)", "named('dialog [role=tab]', /^Embed$/)"]),
     view("sharing a picture", MOMENT, &["button(/^Share$/)", "named('dialog [role=tab]', /^Picture$/)"]),

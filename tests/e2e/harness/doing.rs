@@ -25,6 +25,19 @@ impl Page {
         self.click(&format!("named('.bar-menu .popover button', {pattern})")).await;
     }
 
+    /// Shows a panel by its tab.
+    pub async fn open_panel(&self, name: &str) {
+        let tab = format!("document.getElementById('tab-{name}')");
+        self.until("the tabs are there", "document.querySelector('.tab')").await;
+        // A closed sheet has only its main tabs.
+        if self.look(&format!("!{tab}")).await == true {
+            self.click("document.getElementById('tab-settings')").await;
+        }
+        if self.until("the tab is there", &format!("{tab}?.getAttribute('aria-selected')")).await != "true" {
+            self.click(&tab).await;
+        }
+    }
+
     /// Opens *Settings ▸ Regions & load*.
     pub async fn open_regions_and_load(&self) {
         self.click("document.querySelector('#tab-settings')").await;

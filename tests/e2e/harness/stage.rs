@@ -51,6 +51,10 @@ impl Person {
 impl Page {
     /// Adds a wall around these nodes through the groups dialog, using only the keyboard.
     pub async fn wall_by_keys(&self, inside: &[&str]) {
+        if self.look("!button(/^groups$/)").await == true {
+            self.tab_to("button(/^more$/)").await;
+            self.keys(&["Enter"]).await;
+        }
         self.tab_to("button(/^groups$/)").await;
         self.keys(&["Enter"]).await;
         self.until("the dialog is open", "dialog(/^Partition$/)").await;

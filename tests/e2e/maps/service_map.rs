@@ -10,7 +10,7 @@ const ORDERS: [&str; 3] = ["n7", "n8", "n9"];
 
 /// Runs to the end of the scenario, and returns to the traces.
 async fn run_to_the_end(page: &Page, seconds: u32) {
-    page.click("named('[role=tab]', /^Metrics$/)").await;
+    page.open_panel("metrics").await;
     page.click("button(/^Run to the end$/)").await;
     page.until("the run is over", &format!("moment().time_ns >= {seconds}e9")).await;
     page.click(TRACES).await;
@@ -101,7 +101,7 @@ async fn a_wall_through_the_cluster_behind_a_shop_fails_its_orders() {
 async fn a_search_finds_a_double_charge_and_an_idempotency_key_prevents_it() {
     tell("map-double-charge", async |story| {
         let page = story.open("#scenario=services/double-charge&t=1000000").await;
-        page.click("button(/^Find a run$/)").await;
+        page.choose_in_menu("/^Find a run$/").await;
         page.click("button(/^Search$/)").await;
         let is_found = format!("/charged/.test({LAST_LINE}?.textContent)");
         page.until("the story ends in a double charge", &is_found).await;

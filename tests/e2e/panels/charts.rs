@@ -57,8 +57,7 @@ async fn open_at_the_end(page: &Page, theme: &str, width: u32, height: u32) {
     let link = fragment(&serde_json::from_str(STORM).expect("it is JSON"));
     page.resize(width, height).await;
     page.go(&format!("?theme={theme}&size={width}x{height}{link}&step=0")).await;
-    page.until("the page is whole", "named('[role=tab]', /^Metrics$/)").await;
-    page.click("named('[role=tab]', /^Metrics$/)").await;
+    page.open_panel("metrics").await;
     page.click("button(/^Run to the end$/)").await;
     page.until("the run is over", "moment().time_ns >= 120e9").await;
     let is_marked = "document.querySelector('.chart-fault-name')?.textContent === 'n1 paused'";

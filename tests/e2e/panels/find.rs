@@ -71,7 +71,7 @@ async fn a_pasted_election_fails_by_itself_is_shared_and_holds_once_it_is_fixed(
 async fn a_green_verdict_leads_to_a_search_that_can_be_cancelled_and_finds_another_goal() {
     tell("find-a-run", async |story| {
         let page = story.open("#scenario=raft/playground&step=60").await;
-        page.click("button(/^Find a run$/)").await;
+        page.choose_in_menu("/^Find a run$/").await;
         page.click("button(/^Search$/)").await;
         let progress = "document.querySelector('.find-progress')?.textContent";
         page.until("runs are counted", &format!("/^[1-9].* a second$/.test({progress})")).await;

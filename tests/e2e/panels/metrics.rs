@@ -30,7 +30,7 @@ struct Counts {
 async fn moving_r_and_w_while_the_wall_stands_trades_stale_reads_for_answers() {
     tell("metrics-r-and-w", async |story| {
         let page = story.open(LAB).await;
-        page.click("named('[role=tab]', /^Metrics$/)").await;
+        page.open_panel("metrics").await;
         page.click("named('[role=tab]', /^Settings$/)").await;
         let strict = measured(&page).await;
         let beyond = while_walled(&page).await;
@@ -140,7 +140,7 @@ async fn set(page: &Page, name: &str, value: &str) {
 async fn many_seeds_run_beside_a_run_that_goes_on_and_a_seed_far_out_opens() {
     tell("metrics-many-seeds", async |story| {
         let page = story.open("?speed=0.01#scenario=quorum-replication/lab&t=100000").await;
-        page.click("named('[role=tab]', /^Metrics$/)").await;
+        page.open_panel("metrics").await;
         page.play().await;
         let before = page.moment().await.time_ns;
         page.script("button(/^Run them$/).click()").await;
@@ -155,7 +155,9 @@ async fn many_seeds_run_beside_a_run_that_goes_on_and_a_seed_far_out_opens() {
         assert!(href.as_str().is_some_and(|href| href.starts_with('#') && href.contains(&seed)), "{href}");
         page.picture("metrics-many-seeds").await;
         page.script(&format!("{links}[0].click()")).await;
-        page.until("that seed is on the stage", &format!("button(/^seed {seed}\\b/)")).await;
+        page.click("button(/^More$/)").await;
+        page.until("that seed is on the stage", &format!("named('.menu-seed', /^seed {seed}$/)")).await;
+        page.keys(&["Escape"]).await;
 
         page.script(
             "const select = document.querySelector('.seeds-tools select');
@@ -223,11 +225,7 @@ fn percent(text: &Value) -> f64 {
 }
 
 async fn open_dialog(page: &Page) {
-    page.until("the page is whole", "named('[role=tab]', /^Metrics$/)").await;
-    page.script(
-        "const tab = named('[role=tab]', /^Metrics$/); if (tab.ariaSelected !== 'true') tab.click();",
-    )
-    .await;
+    page.open_panel("metrics").await;
     page.until("the metrics are drawn", "document.querySelector('.metrics')").await;
     page.script("button(/^How stale can reads be/).click()").await;
     page.until("the dialog is open", "dialog(/How stale/)").await;
@@ -250,8 +248,7 @@ async fn look_at(page: &Page, theme: &str) {
         let size = format!("{width}x{height}");
         page.resize(width, height).await;
         page.go(&format!("?theme={theme}&size={size}{LAB}")).await;
-        page.until("the page is whole", "named('[role=tab]', /^Metrics$/)").await;
-        page.script("named('[role=tab]', /^Metrics$/).click()").await;
+        page.open_panel("metrics").await;
         page.until("the metrics are drawn", "document.querySelector('.metrics .bar')").await;
         page.script("document.documentElement.style.setProperty('--drawer-height', '414px')").await;
         page.picture(&format!("metrics-{theme}-{size}")).await;

@@ -43,7 +43,7 @@ async fn sweep(page: &Page, points: usize) {
 }
 
 async fn open_metrics(page: &Page) {
-    page.click("named('[role=tab]', /^Metrics$/)").await;
+    page.open_panel("metrics").await;
     page.until("the form is there", "button(/^Start$/)").await;
 }
 

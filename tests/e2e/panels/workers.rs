@@ -20,7 +20,7 @@ async fn a_worker_loads_a_lazy_protocol_and_makes_runs_of_a_search_and_of_a_batc
         let page = story.fresh().await;
         page.go("#scenario=register/cp-lab&step=60").await;
         page.script(WATCH_WORKERS).await;
-        page.click("button(/^Find a run$/)").await;
+        page.choose_in_menu("/^Find a run$/").await;
         page.click("button(/^Search$/)").await;
         page.until("a worker has finished a run", "outcomes.length > 0").await;
 

@@ -51,7 +51,7 @@ async fn raft_and_multi_paxos_serve_the_same_clients_under_one_drawn_wall() {
     tell("raft-beside-paxos", async |story| {
         let page = story.fresh().await;
         page.go("?speed=0.2#scenario=raft/minority-leader&step=0").await;
-        page.click("button(/^Compare$/)").await;
+        page.choose_in_menu("/^Compare$/").await;
         page.script(
             "const list = document.querySelector('[aria-label=\"Choose a protocol…\"]');
              list.selectedIndex = [...list.options].findIndex((option) => option.text === 'Multi-Paxos');
@@ -144,7 +144,7 @@ async fn digests(page: &Page) -> String {
 /// Opens the gallery's lab and, by clicking, compares it with the other design once every client has had a response.
 async fn cp_beside_ap(page: &Page) -> Page {
     page.go("?speed=0.2#scenario=register/cp-lab&step=0").await;
-    page.click("button(/^Compare$/)").await;
+    page.choose_in_menu("/^Compare$/").await;
     page.click("named('dialog button', /^Design choice = ap$/)").await;
     page.until("two stages stand side by side", "all('.stage-svg').length === 2").await;
     page.play().await;

@@ -96,6 +96,7 @@ async fn a_wall_dragged_out_of_the_invitation_or_the_palette_stands_where_it_is_
         assert_eq!(page.look("isPlaying()").await, json!(true), "neither dragging nor dropping pauses");
         assert_eq!(page.look("document.querySelector('.invitation')").await, json!(null), "once is enough");
 
+        page.click("button(/^more$/)").await;
         let palette = page.spot("button(/^one-way$/)").await;
         page.drag(palette, right).await;
         page.drag_on(Spot { x: right.x, y: 4.0 }).await;

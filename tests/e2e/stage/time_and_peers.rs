@@ -70,7 +70,7 @@ async fn without_commit_wait_a_later_transaction_gets_an_earlier_time() {
 async fn a_reply_appears_before_its_question_in_the_eventual_store_and_not_in_the_causal_one() {
     tell("causal-store", async |story| {
         let page = story.open("#scenario=script/eventual-store&t=110000").await;
-        page.click("button(/^Compare$/)").await;
+        page.choose_in_menu("/^Compare$/").await;
         page.click("named('dialog button', /^A causal store: the reply waits/)").await;
         page.until("two stages stand side by side", "all('.stage-svg').length === 2").await;
         let labels =

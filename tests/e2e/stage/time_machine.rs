@@ -27,7 +27,7 @@ async fn cutting_the_leader_off_in_the_past_keeps_both_futures_and_a_link_to_the
         assert!(told[0].starts_with("Original: ") && told[1].starts_with("wall "), "{told:?}");
         assert_ne!(outcome(told[0]), outcome(told[1]));
 
-        page.click("button(/^Compare$/)").await;
+        page.choose_in_menu("/^Compare$/").await;
         page.click("named('dialog button', /^Original$/)").await;
         page.until("two stages stand side by side", "all('.stage-svg').length === 2").await;
         page.until(

@@ -125,8 +125,7 @@ async fn forward(page: &Page) -> String {
 }
 
 async fn choose_seed(page: &Page, choice: &str) {
-    page.click("button(/^seed \\d+$/)").await;
-    page.click(&format!("button({choice})")).await;
+    page.choose_in_menu(choice).await;
     page.until_step(0).await;
 }
 

@@ -1,14 +1,17 @@
-//! The buttons of the drawer and the sheet that run to the end and fill the page.
+//! The buttons of the drawer and the sheet that choose a view of the metrics, run to the end and fill the page.
 
 use netsplit_words::say;
-use yew::prelude::{Html, html};
+use yew::prelude::{Callback, Html, html};
 
 use super::{BELOW, DetailsProps};
 use crate::state::model::Model;
 use crate::state::msg::{Choices, Frame, Msg, Panel};
 use crate::state::options::Controls;
-use crate::widgets::button::ButtonStyle;
+use crate::widgets::button::{ButtonStyle, toggle};
 use crate::widgets::icon::Icon;
+
+/// The panels with numbers that need a whole run.
+pub(super) const MEASURES: [Panel; 2] = [Panel::Metrics, Panel::Answers];
 
 /// The buttons for the panel that is shown.
 pub(super) fn buttons(props: &DetailsProps, shown: Panel) -> Html {
@@ -16,7 +19,8 @@ pub(super) fn buttons(props: &DetailsProps, shown: Panel) -> Html {
         props.app.read(|model| (model.options().controls == Controls::Full, model.options().embed));
     html! {
         <>
-            if can_seek && measures(shown) { { run_to_end(props) } }
+            if MEASURES.contains(&shown) && props.panels.of(&MEASURES) == MEASURES { { views(props, shown) } }
+            if can_seek && MEASURES.contains(&shown) { { run_to_end(props) } }
             // An embedded page has the size that its host gives it, and Escape leaves it.
             if !is_embedded { { fill(props) } }
         </>
@@ -26,12 +30,15 @@ pub(super) fn buttons(props: &DetailsProps, shown: Panel) -> Html {
 /// The tabs of the sheet leave no room beside them, so it has the buttons only where they matter most.
 pub(super) fn of_sheet(props: &DetailsProps, shown: Panel) -> Html {
     let wants_width = props.frame == Frame::Beside && BELOW.contains(&shown);
-    html! { if measures(shown) || wants_width || props.choices.fills { <div class="panel-actions">{ buttons(props, shown) }</div> } }
+    html! { if MEASURES.contains(&shown) || wants_width || props.choices.fills { <div class="panel-actions">{ buttons(props, shown) }</div> } }
 }
 
-/// Whether a panel shows numbers that need a whole run.
-fn measures(panel: Panel) -> bool {
-    matches!(panel, Panel::Metrics | Panel::Answers)
+fn views(props: &DetailsProps, shown: Panel) -> Html {
+    let view = |panel, words| {
+        let onclick = if panel == shown { Callback::noop() } else { props.app.sends(Msg::Panel(panel)) };
+        toggle(words, panel == shown, onclick)
+    };
+    html! { <div class="toggles">{ view(Panel::Metrics, say!("Charts")) }{ view(Panel::Answers, say!("Answers")) }</div> }
 }
 
 /// One button starts and stops, so that it keeps the focus.

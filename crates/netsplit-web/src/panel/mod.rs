@@ -99,8 +99,10 @@ const BELOW: [Panel; 7] = [
 const BESIDE: [Panel; 7] =
     [Panel::Lesson, Panel::Code, Panel::Inspector, Panel::Why, Panel::Settings, Panel::Script, Panel::Find];
 /// The panels that a closed sheet offers.
-const MAIN: [Panel; 7] =
-    [Panel::Lesson, Panel::Code, Panel::Spacetime, Panel::Log, Panel::Traces, Panel::History, Panel::Metrics];
+const MAIN: [Panel; 5] = [Panel::Lesson, Panel::Code, Panel::Spacetime, Panel::History, Panel::Settings];
+/// The same under a load, where rates say more than single operations.
+const MAIN_UNDER_LOAD: [Panel; 5] =
+    [Panel::Lesson, Panel::Code, Panel::Traces, Panel::Metrics, Panel::Settings];
 /// Panels of the sheet.
 const ALL: [Panel; 14] = [
     Panel::Lesson,
@@ -212,8 +214,11 @@ fn side_lesson(props: &DetailsProps, shown: Panel) -> Html {
 
 fn sheet(props: &DetailsProps) -> Html {
     let shown = props.there(props.sheet);
-    let are_chosen = props.app.read(|model| model.options().panels.is_some());
-    let offered = props.panels.of(if shown.is_some() || are_chosen { &ALL } else { &MAIN });
+    let offered = props.app.read(|model| {
+        let has_load = !model.session().run().extension().load.is_empty();
+        let main = if has_load { &MAIN_UNDER_LOAD } else { &MAIN };
+        props.panels.of(if shown.is_some() || model.options().panels.is_some() { &ALL } else { main })
+    });
     let keeps_lesson = props.frame == Frame::Beside && !props.choices.fills;
     html! {
         <section

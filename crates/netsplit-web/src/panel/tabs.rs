@@ -4,14 +4,20 @@ use wasm_bindgen::JsCast;
 use web_sys::HtmlElement;
 use yew::prelude::{Callback, Html, KeyboardEvent, MouseEvent, html};
 
+use super::actions::MEASURES;
 use crate::browser;
 use crate::state::msg::{Msg, Panel};
 use crate::state::stage_contract::AppHandle;
 
 /// A row of tabs; `label` describes their purpose.
 pub(super) fn tabs(app: &AppHandle, label: &'static str, panels: &[Panel], shown: Option<Panel>) -> Html {
+    // Metrics and Answers share one tab, which stands for the one that is shown.
+    let is_shared = MEASURES.iter().all(|panel| panels.contains(panel));
+    let hidden = if shown == Some(Panel::Answers) { Panel::Metrics } else { Panel::Answers };
+    let panels = Vec::from_iter(panels.iter().copied().filter(|panel| !is_shared || *panel != hidden));
+    let title = |panel| if is_shared && panel == Panel::Answers { Panel::Metrics } else { panel }.title();
     let onkeydown = {
-        let (app, panels) = (app.clone(), panels.to_vec());
+        let (app, panels) = (app.clone(), panels.clone());
         Callback::from(move |event: KeyboardEvent| {
             if let Some(panel) = neighbour(&event.key(), &panels, shown) {
                 event.prevent_default();
@@ -25,12 +31,12 @@ pub(super) fn tabs(app: &AppHandle, label: &'static str, panels: &[Panel], shown
     let stop = shown.or(panels.first().copied());
     html! {
         <div class="tabs" role="tablist" aria-label={label} {onkeydown}>
-            { for panels.iter().map(|panel| tab(app, *panel, shown == Some(*panel), stop == Some(*panel))) }
+            { for panels.iter().map(|panel| tab(app, *panel, title(*panel), shown == Some(*panel), stop == Some(*panel))) }
         </div>
     }
 }
 
-fn tab(app: &AppHandle, panel: Panel, chosen: bool, stop: bool) -> Html {
+fn tab(app: &AppHandle, panel: Panel, title: &'static str, chosen: bool, stop: bool) -> Html {
     // The sheet closes as it was opened, by a click on its tab.
     let toggles = !chosen || app.read(|model| model.ui().has_sheet());
     let onclick: Callback<MouseEvent> = if toggles { app.sends(Msg::Panel(panel)) } else { Callback::noop() };
@@ -45,7 +51,7 @@ fn tab(app: &AppHandle, panel: Panel, chosen: bool, stop: bool) -> Html {
             tabindex={if stop { "0" } else { "-1" }}
             {onclick}
         >
-            { panel.title() }
+            { title }
         </button>
     }
 }

@@ -1,10 +1,9 @@
-//! The header bar: the current scenario, the seed, and actions on the whole run.
+//! The header bar: the labs, the current scenario, and actions on the whole run.
 
 use netsplit_scenarios::gallery::labs::{LABS, Lab};
 use netsplit_words::{say, told};
 use yew::prelude::{Html, html};
 
-use super::seed::seed;
 use crate::browser::language;
 use crate::browser::loading::need;
 use crate::parts::CONTROLS;
@@ -18,7 +17,8 @@ use crate::widgets::icon::Icon;
 /// The header bar.
 pub fn header(app: &AppHandle, model: &Model) -> Html {
     let (session, ui) = (model.session(), model.ui());
-    let settings = ui.shown_beside() == Some(Panel::Settings);
+    // Otherwise Settings is a tab.
+    let is_side_closed = !ui.has_sheet() && ui.side.is_none();
     let locked = model.closed(Lock::Scenario);
     let protocol = session.run().about().title;
     // A scenario's title often gives away the answer to a lesson's prediction.
@@ -48,7 +48,6 @@ pub fn header(app: &AppHandle, model: &Model) -> Html {
                     { Icon::Down.draw() }
                 </button>
             </h1>
-            { seed(app, model) }
             if !session.scenario().flaws.is_empty() {
                 <span class="pill badge-warn">{ say!("modified protocol") }</span>
             }
@@ -60,37 +59,23 @@ pub fn header(app: &AppHandle, model: &Model) -> Html {
                 if model.sides().can_redo() {
                     { icon_key(Icon::Redo, say!("Redo"), Some("Control+Y"), app.sends(Msg::Redo)) }
                 }
-                <button
-                    type="button"
-                    class="button"
-                    aria-pressed={if settings { "true" } else { "false" }}
-                    onclick={app.sends(Msg::Panel(Panel::Settings))}
-                >
-                    { say!("Settings") }
-                </button>
+                if is_side_closed {
+                    { button(ButtonStyle::Quiet, say!("Settings"), app.sends(Msg::Panel(Panel::Settings))) }
+                }
             </span>
-            { compare(app, model) }
+            if model.sides().versus().is_some() { { end_comparison(app) } }
             { more(app, model) }
             { button(ButtonStyle::Primary, say!("Share"), app.sends(Msg::OpenDialog(Dialog::Share))) }
         </header>
     }
 }
 
-/// The button that starts or ends a comparison with a second run.
-fn compare(app: &AppHandle, model: &Model) -> Html {
-    let comparing = model.sides().versus().is_some();
-    let msg = if comparing { Msg::EndComparison } else { Msg::OpenDialog(Dialog::Compare) };
+fn end_comparison(app: &AppHandle) -> Html {
+    let name = say!("End the comparison");
     html! {
-        <button
-            type="button"
-            class="button compare"
-            aria-pressed={if comparing { "true" } else { "false" }}
-            aria-label={say!("Compare")}
-            title={say!("Compare with another run, at the same virtual time")}
-            onclick={app.sends(msg)}
-        >
+        <button type="button" class="button compare" aria-label={name} title={name} onclick={app.sends(Msg::EndComparison)}>
             { Icon::Compare.draw() }
-            <span class="wide" aria-hidden="true">{ say!("Compare") }</span>
+            <span class="wide" aria-hidden="true">{ name }</span>
         </button>
     }
 }

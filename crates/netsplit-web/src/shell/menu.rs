@@ -5,10 +5,10 @@ use yew::prelude::{Html, html};
 
 use super::{header, seed};
 use crate::state::model::Model;
-use crate::state::msg::{Dialog, Frame, Msg, Panel};
+use crate::state::msg::{Dialog, Frame, Msg};
 use crate::state::options::{Lock, Theme};
 use crate::state::stage_contract::AppHandle;
-use crate::widgets::actions::{language_switch, write_protocol};
+use crate::widgets::actions::{find_a_run, language_switch, write_protocol};
 use crate::widgets::button::{ButtonStyle, button};
 use crate::widgets::popover::popover;
 
@@ -30,7 +30,8 @@ pub(crate) fn menu(app: &AppHandle, model: &Model) -> Html {
             }
             <div class="menu-group" onclick={app.sends(Msg::Popover(None))}>
                 if is_narrow && model.sides().can_redo() { { item(say!("Redo"), Msg::Redo) } }
-                if is_narrow { { item(say!("Settings"), Msg::Panel(Panel::Settings)) } }
+                if model.sides().versus().is_none() { { item(say!("Compare"), Msg::OpenDialog(Dialog::Compare)) } }
+                { find_a_run(app, ButtonStyle::Quiet) }
                 if may_open {
                     { write_protocol(app, ButtonStyle::Quiet) }
                     { item(say!("Draw an architecture"), Msg::NewMap) }
@@ -39,7 +40,8 @@ pub(crate) fn menu(app: &AppHandle, model: &Model) -> Html {
             </div>
             { item(theme, Msg::Theme(ui.theme.next())) }
             { language_switch(app, "button") }
-            if is_narrow { <hr class="menu-rule" />{ seed::choices(app, model) } }
+            <hr class="menu-rule" />
+            { seed::choices(app, model) }
         </>
     };
     popover(app, say!("More"), content)

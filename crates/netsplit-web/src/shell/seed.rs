@@ -1,4 +1,4 @@
-//! The seed pill: copy the seed, rerun it, or pick another.
+//! The seed in the header's menu: copy it, rerun it, or pick another.
 
 use netsplit_words::say;
 use wasm_bindgen::JsCast;
@@ -6,48 +6,25 @@ use web_sys::{Element, HtmlInputElement};
 use yew::prelude::{Callback, Html, MouseEvent, SubmitEvent, html};
 
 use crate::browser;
-use crate::browser::loading::need;
-use crate::parts::CONTROLS;
 use crate::state::model::Model;
-use crate::state::msg::{Msg, Popover};
+use crate::state::msg::Msg;
 use crate::state::options::Lock;
 use crate::state::stage_contract::AppHandle;
 use crate::widgets::button::ButtonStyle;
 use crate::widgets::copying::{Clip, CopyButton};
-use crate::widgets::popover::popover;
 
-/// The seed pill.
-pub fn seed(app: &AppHandle, model: &Model) -> Html {
-    let seed = model.session().scenario().seed;
-    let open = model.ui().popover == Some(Popover::Seed);
-    let choices = if open { need(&CONTROLS).map(|controls| (controls.seeds)(app, model)) } else { None };
-    html! {
-        <div class="seed">
-            <button
-                type="button"
-                class="pill mono"
-                aria-haspopup="true"
-                aria-expanded={if open { "true" } else { "false" }}
-                onclick={app.sends(Msg::Popover((!open).then_some(Popover::Seed)))}
-            >
-                { say!("seed {seed}", seed) }
-            </button>
-            if let Some(choices) = choices {
-                { popover(app, say!("The seed of this run"), choices) }
-            }
-        </div>
-    }
-}
-
-pub(crate) fn choices(app: &AppHandle, model: &Model) -> Html {
+pub(super) fn choices(app: &AppHandle, model: &Model) -> Html {
     let (seed, locked) = (model.session().scenario().seed, model.closed(Lock::Seed));
     let copy = html! {
-        <CopyButton
-            look={ButtonStyle::Quiet}
-            words={say!("Copy the seed")}
-            what={Callback::from(move |()| Some(Clip::Text(seed.to_string())))}
-            done={say!("The seed was copied.")}
-        />
+        <>
+            <p class="menu-seed soft mono">{ say!("seed {seed}", seed) }</p>
+            <CopyButton
+                look={ButtonStyle::Quiet}
+                words={say!("Copy the seed")}
+                what={Callback::from(move |()| Some(Clip::Text(seed.to_string())))}
+                done={say!("The seed was copied.")}
+            />
+        </>
     };
     if let Some(reason) = locked {
         return html! { <>{ copy }<p class="soft">{ reason }</p></> };

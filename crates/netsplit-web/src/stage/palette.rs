@@ -1,7 +1,7 @@
 //! The palette: tools that are selected by a click, and walls that can be dragged out of it.
 
 use netsplit_words::{say, told, word};
-use yew::prelude::{Callback, Html, KeyboardEvent, classes, component, html};
+use yew::prelude::{Callback, Html, KeyboardEvent, classes, component, html, use_state};
 
 use super::icon::{Icon, glyph};
 use super::input::gesture::WallDirection;
@@ -18,7 +18,8 @@ struct Entry {
     drag: Option<WallDirection>,
 }
 
-const ENTRIES: [Entry; 7] = [
+/// The tools that are always shown.
+const MAIN: [Entry; 3] = [
     Entry {
         tool: Tool::Wall,
         icon: Icon::Wall,
@@ -26,6 +27,24 @@ const ENTRIES: [Entry; 7] = [
         help: word!("Wall: drag it onto the stage, or select it and draw, or click the nodes on one side"),
         drag: Some(WallDirection::Both),
     },
+    Entry {
+        tool: Tool::Crash,
+        icon: Icon::Crash,
+        name: word!("crash"),
+        help: word!("Crash: click a server, click again to restart it"),
+        drag: None,
+    },
+    Entry {
+        tool: Tool::Request,
+        icon: Icon::Client,
+        name: word!("request"),
+        help: word!("Request: send a client's read or write"),
+        drag: None,
+    },
+];
+
+/// The tools that *more* reveals.
+const OTHERS: [Entry; 4] = [
     Entry {
         tool: Tool::OneWay,
         icon: Icon::OneWay,
@@ -35,13 +54,6 @@ const ENTRIES: [Entry; 7] = [
              sender, then the receiver"
         ),
         drag: Some(WallDirection::One),
-    },
-    Entry {
-        tool: Tool::Crash,
-        icon: Icon::Crash,
-        name: word!("crash"),
-        help: word!("Crash: click a server, click again to restart it"),
-        drag: None,
     },
     Entry {
         tool: Tool::Pause,
@@ -64,31 +76,29 @@ const ENTRIES: [Entry; 7] = [
         help: word!("Lose: click a link to make it lose messages, or click a message to drop it"),
         drag: None,
     },
-    Entry {
-        tool: Tool::Request,
-        icon: Icon::Client,
-        name: word!("request"),
-        help: word!("Request: send a client's read or write"),
-        drag: None,
-    },
 ];
 
 /// The palette.
 #[component]
 pub fn Palette(props: &StageProps) -> Html {
-    let open = {
-        let app = props.app.clone();
-        Callback::from(move |_| app.send(Msg::OpenDialog(Dialog::Partition(None))))
-    };
+    let wants_others = use_state(|| false);
+    let is_open = *wants_others;
+    let others = OTHERS.iter().filter(|entry| is_open || entry.tool == props.tool);
+    let open_groups = props.app.sends(Msg::OpenDialog(Dialog::Partition(None)));
     html! {
         <div class="palette" role="toolbar" aria-label={say!("Tools")}>
-            { for ENTRIES.iter().map(|entry| tool(entry, props)) }
-            <hr class="palette-rule" />
-            <button type="button" class="tool" onclick={open} title={say!("Partition: put nodes into \
-                                                                           groups")}>
-                { glyph(Icon::Groups, 22) }
-                <span>{ say!("groups") }</span>
+            { for MAIN.iter().map(|entry| tool(entry, props)) }
+            <button type="button" class="tool" aria-expanded={is_open.to_string()} onclick={move |_| wants_others.set(!is_open)}>
+                { glyph(Icon::More, 22) }
+                <span>{ if is_open { say!("fewer") } else { say!("more") } }</span>
             </button>
+            { for others.map(|entry| tool(entry, props)) }
+            if is_open {
+                <button type="button" class="tool" onclick={open_groups} title={say!("Partition: put nodes into groups")}>
+                    { glyph(Icon::Groups, 22) }
+                    <span>{ say!("groups") }</span>
+                </button>
+            }
         </div>
     }
 }

@@ -32,7 +32,6 @@ use crate::parts::{CHECKERS, CONTROLS};
 use crate::state::msg::{Msg, Tool};
 use crate::state::options::Lock;
 use crate::state::stage_contract::{Redraw, StageProps};
-use crate::widgets::actions::find_a_run;
 use netsplit_view::stage::board::Board;
 
 /// The stage.
@@ -139,11 +138,10 @@ fn stage(props: &StageProps, layers: &Layers<'_>, is_measured: bool, canvas: Nod
     );
     // A crowd of servers is drawn like the members of a card.
     let is_small = shown.graph.is_some() || shown.scene.layout.sizes(shown.scene.size).is_tight();
-    let doubt = if props.embedded { Html::default() } else { find_a_run(&props.app, "verdict-doubt") };
     let verdicts = shown
         .summary
         .as_ref()
-        .and_then(|summary| Some((CHECKERS.get().ok()?.verdicts)(summary, &props.app, props.side, doubt)));
+        .and_then(|summary| Some((CHECKERS.get().ok()?.verdicts)(summary, &props.app, props.side)));
     html! {
         <div ref={controller.root.clone()} class={classes!("stage", shown.dim.blind.then_some("is-blind"))} data-tool={tool_name(props.tool)} onkeydown={on_key(controller)}
             onfocusin={on_focus(controller)} oncontextmenu={on_menu(controller)}>

@@ -1,6 +1,6 @@
 //! The summary of a run: a card for each verdict, which opens what the verdict rests on.
 
-use netsplit_view::summary::{Answer, Finding, Status, Summary};
+use netsplit_view::summary::{Answer, Finding, Summary};
 use netsplit_words::say;
 use yew::prelude::{Html, html};
 
@@ -8,19 +8,17 @@ use crate::state::model::ui::history_view::HistoryViewChange;
 use crate::state::msg::Msg;
 use crate::state::stage_contract::{AppHandle, Side};
 
-/// Renders the verdicts as list items. `doubt` is offered below those that have found nothing wrong.
-pub fn verdicts(summary: &Summary, app: &AppHandle, side: Side, doubt: Html) -> Html {
+/// Renders the verdicts as list items.
+pub fn verdicts(summary: &Summary, app: &AppHandle, side: Side) -> Html {
     let card = |question: &'static str, answer: &Answer| {
         let proof = Proof { id: format!("{question}-{}", side as u8), app, side };
         // Safari does not focus a clicked button, and without popovers the focus opens the proof.
         html! { <li key={question} class={question} tabindex="-1">{ proof.button(&answer.verdict) }{ proof.popover(answer) }</li> }
     };
-    let doubts = summary.correctness.verdict.status != Status::Failed && doubt != Html::default();
     let items = [
         Some(card("correctness", &summary.correctness)),
         summary.availability.as_ref().map(|answer| card("availability", answer)),
         summary.caveats.as_ref().map(|answer| card("caveats", answer)),
-        doubts.then(|| html! { <li key="doubt" class="doubt">{ doubt }</li> }),
     ];
     items.into_iter().flatten().collect()
 }

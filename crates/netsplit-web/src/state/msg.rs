@@ -297,8 +297,6 @@ pub enum Dialog {
 /// The popovers under buttons.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Popover {
-    /// Under the seed.
-    Seed,
     /// The menu of the header.
     More,
     /// Under the speed.

@@ -67,11 +67,9 @@ pub fn Transport(props: &TransportProps) -> Html {
         <section class="transport" aria-labelledby="transport-title">
             <h2 id="transport-title" class="unseen">{ say!("Transport") }</h2>
             <div class="steps">
-                { does(Icon::PreviousMark, say!("To the previous important moment"), None, Msg::PreviousMark) }
                 { does(Icon::StepBack, say!("One event back"), Some("Alt+J"), Msg::StepBack) }
                 { play(props) }
                 { does(Icon::StepForward, say!("One event forward"), Some("Alt+L"), Msg::StepForward) }
-                { does(Icon::NextMark, say!("To the next important moment"), None, Msg::NextMark) }
             </div>
             { pace::pace(props) }
             if props.late {

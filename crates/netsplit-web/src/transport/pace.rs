@@ -1,4 +1,4 @@
-//! Speed on a logarithmic scale, and the option to fast-forward quiet periods.
+//! The menu of the transport: speed on a logarithmic scale, jumps to important moments, and zoom.
 
 use netsplit_scenarios::document::Speed;
 use netsplit_words::say;
@@ -9,6 +9,7 @@ use super::TransportProps;
 use crate::state::decimal;
 use crate::state::msg::{Msg, Popover};
 use crate::state::options::{FASTEST, Lock, SLOWEST};
+use crate::widgets::icon::Icon;
 use crate::widgets::popover::popover;
 
 /// The slider's notches within one decade, in tenths.
@@ -19,7 +20,7 @@ const DECADE: [u32; 30] = [
 /// The slowest and fastest speeds are five decades apart.
 const NOTCHES: u32 = 150;
 
-/// Speed on a logarithmic scale.
+/// The speed, as the button of the menu.
 pub(super) fn pace(props: &TransportProps) -> Html {
     let open = props.pace_open;
     let surface = || {
@@ -32,25 +33,43 @@ pub(super) fn pace(props: &TransportProps) -> Html {
                 </div>
                 <p class="soft">{ say!("One second of the run takes {seconds} s.", seconds = real_seconds(props.speed)) }</p>
                 { skip(props) }
+                { navigation(props) }
             </>
         }
     };
     html! {
         <div class="pace">
-            <span class="pace-inline">{ slider(props) }</span>
             <button
                 type="button"
                 class="pill mono"
                 aria-haspopup="true"
                 aria-expanded={if open { "true" } else { "false" }}
-                title={say!("Speed: virtual time vs. real time")}
+                title={say!("Speed, important moments and zoom")}
                 onclick={props.app.sends(Msg::Popover((!open).then_some(Popover::Pace)))}
             >
                 { shown(props.speed) }
+                { Icon::Down.draw() }
             </button>
             if open {
                 { popover(&props.app, say!("Speed"), surface()) }
             }
+        </div>
+    }
+}
+
+/// These leave the menu open, since they are often pressed several times.
+fn navigation(props: &TransportProps) -> Html {
+    let item = |icon: Icon, name: &'static str, msg| {
+        html! { <button type="button" class="button" onclick={props.app.sends(msg)}>{ icon.draw() }{ name }</button> }
+    };
+    let (now, until) = props.app.read(|model| (model.session().run().now(), model.session().run().until()));
+    let zoomed = |factor| props.window.zoomed(props.window.x(now).clamp(0.0, 1_000.0), factor, until);
+    html! {
+        <div class="menu-group">
+            { item(Icon::PreviousMark, say!("To the previous important moment"), Msg::PreviousMark) }
+            { item(Icon::NextMark, say!("To the next important moment"), Msg::NextMark) }
+            { item(Icon::ZoomIn, say!("Zoom in on the cursor"), Msg::Zoom(Some(zoomed(0.5)))) }
+            { item(Icon::ZoomOut, say!("Show more time"), Msg::Zoom(props.zoomed.then(|| zoomed(2.0)))) }
         </div>
     }
 }

@@ -15,10 +15,7 @@ use super::scrub::Scrub;
 use super::track::track;
 use crate::state::decimal::percent;
 use crate::state::model::{Model, Versus};
-use crate::state::msg::Msg;
 use crate::state::options::Lock;
-use crate::widgets::button::icon_button;
-use crate::widgets::icon::Icon;
 
 /// Marks closer than this, in per-mille, are drawn as one.
 const SPACING: f64 = 14.0;
@@ -30,13 +27,11 @@ pub(crate) fn timeline(props: &TransportProps, dragged: Rc<RefCell<Option<Dragge
 
 fn draw(props: &TransportProps, model: &Model, dragged: Rc<RefCell<Option<Dragged>>>) -> Html {
     let session = model.session();
-    let (now, until) = (session.run().now(), session.run().until());
+    let now = session.run().now();
     let window = props.window;
     let picture = Rc::new(timeline::timeline(session.run(), window, SPACING));
     let known = percent(picture.known_x.clamp(0.0, 1_000.0));
     let scrub = Scrub { app: props.app.clone(), picture: picture.clone(), dragged };
-    let zoomed = |factor| Some(window.zoomed(window.x(now).clamp(0.0, 1_000.0), factor, until));
-    let wider = if props.zoomed { zoomed(2.0) } else { None };
     html! {
         <>
         <div class="timeline">
@@ -65,10 +60,6 @@ fn draw(props: &TransportProps, model: &Model, dragged: Rc<RefCell<Option<Dragge
                 { parting(model.sides().versus(), window) }
                 <svg class="cursor" overflow="visible"><path d="M0 4V40M-6 1H6L0 9Z" /></svg>
             </svg>
-            <div class="zoom">
-                { icon_button(Icon::ZoomIn, say!("Zoom in on the cursor"), props.app.sends(Msg::Zoom(zoomed(0.5)))) }
-                { icon_button(Icon::ZoomOut, say!("Show more time"), props.app.sends(Msg::Zoom(wider))) }
-            </div>
         </div>
         { branches(&props.app, session, window) }
         </>

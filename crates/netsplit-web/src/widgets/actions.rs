@@ -32,7 +32,7 @@ pub fn language_switch(app: &AppHandle, class: &'static str) -> Html {
 }
 
 /// The button that opens *Find a run*; empty where the page allows no search.
-pub(crate) fn find_a_run(app: &AppHandle, class: &'static str) -> Html {
+pub(crate) fn find_a_run(app: &AppHandle, style: ButtonStyle) -> Html {
     if !app.read(Model::offers_find) {
         return Html::default();
     }
@@ -43,5 +43,5 @@ pub(crate) fn find_a_run(app: &AppHandle, class: &'static str) -> Html {
         }
     });
     let title = say!("Try thousands of runs with faults, to find one that fails");
-    html! { <button type="button" {class} {title} {onclick}>{ Panel::Find.title() }</button> }
+    html! { <button type="button" class={style.class()} {title} {onclick}>{ Panel::Find.title() }</button> }
 }

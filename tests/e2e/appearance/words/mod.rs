@@ -46,7 +46,7 @@ async fn open(page: &Page, view: &View, language: &str) -> bool {
     for step in view.steps {
         // A closed sheet has only its main tabs.
         if step.starts_with("byId('tab-") {
-            page.script(&format!("{LOOK}\nif (!{step}) byId('tab-history').click();")).await;
+            page.script(&format!("{LOOK}\nif (!{step}) byId('tab-settings').click();")).await;
         }
         let opened = format!("{LOOK}\nreturn activated({step});");
         if page.script(&opened).await != Value::Bool(true) {

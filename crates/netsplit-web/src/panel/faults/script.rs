@@ -60,7 +60,7 @@ fn draw(app: &AppHandle, model: &Model) -> Html {
             <fieldset class="lockable" disabled={locked.is_some()}>
                 { more_faults::add(app) }
                 { random_faults::random_faults(app) }
-                { find_a_run(app, ButtonStyle::Framed.class()) }
+                { find_a_run(app, ButtonStyle::Framed) }
             </fieldset>
             { fault_rules::section(app, model) }
         </>

@@ -75,9 +75,9 @@ fn pane(model: &Model, stage: &StageProps, side: Side, name: &str) -> Html {
         Side::Second => ("second", say!("The second run: {name}", name)),
     };
     let in_hand = model.sides().in_hand() == side;
-    let verdicts = model.summary(side).and_then(|summary| {
-        Some((CHECKERS.get().ok()?.verdicts)(&summary, &stage.app, side, Html::default()))
-    });
+    let verdicts = model
+        .summary(side)
+        .and_then(|summary| Some((CHECKERS.get().ok()?.verdicts)(&summary, &stage.app, side)));
     html! {
         <section class={classes!("pane", class, in_hand.then_some("in-hand"))} aria-label={title} key={class}>
             <header>
