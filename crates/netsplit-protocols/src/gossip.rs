@@ -55,7 +55,7 @@ messages! { Message, 64 bytes;
     NEWS: Message::News(..) => "news", "news", 'N', Contend;
     KNOWN: Message::Known(..) => "feedback", "known", 'k', Assent;
     CLIENT_REQUEST: Message::Client(ClientMessage::Request(..)) => "client request", "request", 'w', Client;
-    CLIENT_REPLY: Message::Client(ClientMessage::Reply(..)) => "client reply", "answer", '✓', Client;
+    CLIENT_REPLY: Message::Client(ClientMessage::Reply(..)) => "client reply", "answer", '↵', Client;
 }
 
 boots!(Gossip, watched by GossipProperties);

@@ -80,7 +80,7 @@ messages! { Message;
     ASK: Message::Ask(_) => "question for chosen entries", "chosen?", 'q', Info;
     TELL: Message::Tell(..) => "chosen entries", "chosen", 'e', Info;
     CLIENT_REQUEST: Message::Client(ClientMessage::Request(..)) => "client request", "request", 'w', Client;
-    CLIENT_REPLY: Message::Client(ClientMessage::Reply(..)) => "client reply", "answer", '✓', Client;
+    CLIENT_REPLY: Message::Client(ClientMessage::Reply(..)) => "client reply", "answer", '↵', Client;
 }
 
 /// Sizes in bytes of a message header (addresses, ballots and so on) and of a request or a proposal.

@@ -73,7 +73,7 @@ messages! { Message;
     PRE_PREPARE: Message::PrePrepare(_) => "PRE-PREPARE", "pre-prepare", 'P', Lead;
     PREPARE: Message::Prepare(_) => "PREPARE", "prepare", 'p', Assent;
     COMMIT: Message::Commit(_) => "COMMIT", "commit", 'c', Assent;
-    REPLY: Message::Reply(_) => "REPLY", "answer", '✓', Client;
+    REPLY: Message::Reply(_) => "REPLY", "answer", '↵', Client;
     CHECKPOINT: Message::Checkpoint(_) => "CHECKPOINT", "checkpoint", 'C', Info;
     VIEW_CHANGE: Message::ViewChange(_) => "VIEW-CHANGE", "view change", 'V', Contend;
     NEW_VIEW: Message::NewView(_) => "NEW-VIEW", "new view", 'N', Lead;

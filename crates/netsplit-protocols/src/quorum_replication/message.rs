@@ -157,7 +157,7 @@ messages! { Message;
     READ: Message::Read(..) => "read", "read", 'R', Contend;
     REPLY: Message::Reply(..) => "read reply", "reply", 'S', Assent;
     REQUEST: Message::Request(_) => "client request", "request", 'q', Client;
-    ANSWER: Message::Answer(_) => "client reply", "answer", '✓', Client;
+    ANSWER: Message::Answer(_) => "client reply", "answer", '↵', Client;
     REPAIR: Message::Repair(..) => "read repair", "repair", 'P', Lead;
     HANDOFF: Message::Handoff(_) => "handoff", "handoff", 'H', Info;
     HANDOFF_ACK: Message::HandoffAck(_) => "handoff ack", "taken", 'h', Assent;

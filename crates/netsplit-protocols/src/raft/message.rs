@@ -147,7 +147,7 @@ messages! { Message;
     APPEND_ENTRIES: Message::AppendEntries(_) => "AppendEntries", "entries", 'A', Lead;
     APPEND_ENTRIES_REPLY: Message::AppendEntriesReply(_) => "AppendEntries reply", "reply", 'r', Assent;
     CLIENT_REQUEST: Message::ClientRequest(_) => "client request", "request", 'w', Client;
-    CLIENT_REPLY: Message::ClientReply(_) => "client reply", "answer", '✓', Client;
+    CLIENT_REPLY: Message::ClientReply(_) => "client reply", "answer", '↵', Client;
 }
 
 /// The amount added to a forged term: more than elections could add in the meantime.

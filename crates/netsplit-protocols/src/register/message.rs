@@ -145,7 +145,7 @@ messages! { Message;
     TRANSFER_REPLY: Message::TransferReply(_) => "transfer reply", "taken", 't', Assent;
     FORWARD: Message::Forward(_) => "forward", "forward", 'F', Client;
     CLIENT_REQUEST: Message::ClientRequest(_) => "client request", "request", 'w', Client;
-    CLIENT_REPLY: Message::ClientReply(_) => "client reply", "answer", '✓', Client;
+    CLIENT_REPLY: Message::ClientReply(_) => "client reply", "answer", '↵', Client;
     BEHIND: Message::Behind(..) => "behind", "behind", 'b', Contend;
 }
 

@@ -44,7 +44,7 @@ pub(super) const NO_MISTAKE: Property = Property {
 const REQUEST: MessageKind =
     MessageKind { name: word!("client request"), short: word!("request"), letter: 'w', tone: Tone::Client };
 const ANSWER: MessageKind =
-    MessageKind { name: word!("client reply"), short: word!("answer"), letter: '✓', tone: Tone::Client };
+    MessageKind { name: word!("client reply"), short: word!("answer"), letter: '↵', tone: Tone::Client };
 const CLIENT_ROLE: Role =
     Role { name: word!("client"), letter: 'c', tone: Tone::Client, shape: Shape::Square };
 const TIMEOUT: TimerKind = TimerKind { name: word!("client timeout"), on_stage: true, reset_by: &[1] };

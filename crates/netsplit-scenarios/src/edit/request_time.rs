@@ -11,7 +11,7 @@ use crate::document::run_record::RunRecord;
 use crate::registry;
 
 /// The letter of replies to clients, which have the same tone as requests.
-const REPLY: char = '✓';
+const REPLY: char = '↵';
 
 impl RunRecord {
     /// Gives clients' requests this service time at every server, and all other messages none. Workers and queues

@@ -32,7 +32,7 @@ enum Message {
 
 messages! { Message, 64 bytes;
     CLIENT_REQUEST: Message::Client(ClientMessage::Request(..)) => "client request", "request", 'w', Client;
-    CLIENT_REPLY: Message::Client(ClientMessage::Reply(..)) => "client reply", "answer", '✓', Client;
+    CLIENT_REPLY: Message::Client(ClientMessage::Reply(..)) => "client reply", "answer", '↵', Client;
 }
 
 timers! {
