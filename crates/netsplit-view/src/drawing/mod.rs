@@ -8,6 +8,8 @@
 pub mod chart;
 pub mod client;
 pub mod history;
+#[doc(hidden)]
+pub mod layers;
 pub mod link;
 pub mod load;
 pub mod node;

@@ -115,7 +115,7 @@ fn badges(picture: &NodePicture, sizes: &Sizes) -> Content {
 }
 
 fn letter(letter: char, size: f64, transform: String) -> Box<Element> {
-    let disc = element!("circle", "r" = (size * 0.31).clamp(6.5, 10.0));
+    let disc = element!("circle", "r" = (size * 0.31).clamp(7.5, 10.0));
     let words = element!("text", "y" = "4").words(letter.to_string());
     element!("g", "class" = "node-letter", "transform" = transform).with(vec![disc.into(), words.into()])
 }

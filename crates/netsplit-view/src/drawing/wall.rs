@@ -7,7 +7,7 @@ use crate::stage::board::Board;
 use crate::stage::layout::StageSize;
 use crate::stage::wall_lines::WallLines;
 use crate::stage::wall_picture::SideText;
-use crate::stage::words_place::{LINE, side_lines};
+use crate::stage::words_place::{LINE, WordsPlace, side_lines};
 use crate::svg::path_data as svg;
 
 use super::words::words;
@@ -53,6 +53,12 @@ pub fn side(side: &SideText, at: Point, board: &Board) -> Box<Element> {
     // The middle of a line of text is above its baseline.
     let first = at.y + 4.5 - LINE * (lines.len() - 1) as f64 / 2.0;
     words([Some("stage-side"), unable], Point::new(at.x, first), &lines)
+}
+
+/// The labels of all sides that have found a place.
+#[doc(hidden)]
+pub fn sides(place: &WordsPlace<'_>, board: &Board) -> Vec<Content> {
+    place.side_labels.iter().map(|(text, at)| side(text, *at, board).into()).collect()
 }
 
 /// Short strokes at 45° across the visible part of the wall. An SVG pattern would need an id, and two images

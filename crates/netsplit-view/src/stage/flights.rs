@@ -289,7 +289,9 @@ impl FlightPath {
         let (from, to) = (scene.layout.at(link.from), scene.layout.at(link.to));
         let arm = scene.size.to_px(to) - scene.size.to_px(from);
         let length = arm.length().max(1.0);
-        let rim = |client: bool| (if client { sizes.client } else { sizes.node } / length).min(0.4);
+        // A message stays outside an outline, which is full of text.
+        let rim =
+            |client: bool| ((if client { sizes.client } else { sizes.node } + sizes.dot) / length).min(0.4);
         let rims = (rim(link.from.is_client()), rim(link.to.is_client()));
         Self { from, to, heading: arm.y.atan2(arm.x), rims }
     }

@@ -14,7 +14,7 @@ use crate::geometry::{self, Point};
 use crate::svg::path_data::{nudge, text_width};
 
 /// The size of a server's queue with its two lines of text, and without them.
-const QUEUE: [(f64, f64); 2] = [(72.0, 44.0), (24.0, 12.0)];
+const QUEUE: [(f64, f64); 2] = [(76.0, 44.0), (24.0, 12.0)];
 
 /// The labels of all nodes.
 #[derive(Clone, Debug, Default, PartialEq)]
@@ -22,6 +22,8 @@ pub struct NodeLabels {
     placed: Vec<(NodeId, Label)>,
     /// The areas of the nodes, of their labels, and those that the layout reserves.
     pub(super) taken: Vec<Area>,
+    /// The link from each client to its home.
+    pub(super) home_links: Vec<[Point; 2]>,
 }
 
 /// The label of one node.
@@ -45,6 +47,7 @@ impl NodeLabels {
         }
         for client in picture.clients.iter().filter(|_| layout.diagram().is_none()) {
             let link = [client.at, layout.at(layout.home(client.id))].map(|at| board.to_px(at));
+            space.labels.home_links.push(link);
             // Fewer words are better than words on the client's link, and those are better than none.
             let off_link = details(board, picture.clients.len()).iter().map(|form| (form, Some(link)));
             for (&(detail, width, rows), avoided) in
@@ -124,7 +127,7 @@ impl<'board> Space<'board> {
             board,
             walls: walls.collect(),
             avoided: None,
-            labels: NodeLabels { placed: Vec::new(), taken },
+            labels: NodeLabels { taken, ..NodeLabels::default() },
         }
     }
 
@@ -184,7 +187,9 @@ impl<'board> Space<'board> {
                     area.touches_wall(wall) || geometry::first_meeting(centre, middle, wall).is_some()
                 };
                 if self.is_free(&area) && !self.walls.iter().any(is_across) {
-                    let offset = middle - centre - Point::new(0.0, height / 2.0);
+                    // Results that do not fill their area stay at the end that is near the client.
+                    let spare = if id.is_client() { height - LINE * lines.len() as f64 } else { 0.0 };
+                    let offset = middle - centre + Point::new(0.0, (spare * (1.0 - y) - height) / 2.0);
                     self.labels.taken.push(area);
                     self.labels.placed.push((id, Label { offset, lines }));
                     return true;

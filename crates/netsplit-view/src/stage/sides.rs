@@ -3,36 +3,49 @@
 
 use std::collections::BTreeSet;
 
+use netsplit_scenarios::document::run_record::RunRecord;
 use netsplit_sim::id::{Link, NodeId, WallId};
+use netsplit_sim::intervention::Intervention;
 use netsplit_sim::run::Run;
 
 use super::layout::Layout;
+use super::regions;
 use super::scene::Scene;
 use super::wall::{self, Side, Sketch};
 use crate::geometry::{self, Point};
-
-/// Whether nodes may stand anywhere. Regions, diagrams and presentations fit their walls to the nodes instead.
-fn is_free(layout: &Layout) -> bool {
-    layout.diagram().is_none()
-        && layout.plan().is_none()
-        && layout.regions().is_none_or(|all| all.0.len() < 2)
-}
 
 /// The walls that a node crosses if it moves to this point, with the links that they cut afterwards.
 pub fn crossed(run: &dyn Run, scene: &Scene, node: NodeId, to: Point) -> Vec<(WallId, BTreeSet<Link>)> {
     let (before, after) = (&scene.layout, scene.layout.with_moved(node, to));
     let changed = |(id, cuts): (WallId, BTreeSet<Link>)| {
-        let sketch = scene.sketches.get(&id).filter(|_| is_free(before))?;
+        let sketch = scene.sketches.get(&id)?;
         let [was, is] = [before, &after].map(|layout| wall::cuts(sketch, layout, run.topology()));
         (was == cuts && is != cuts).then_some((id, is))
     };
     run.walls().into_iter().filter_map(changed).collect()
 }
 
+/// Puts nodes on this point's side of every drawn wall, for the whole run.
+pub fn join_side_of(record: &mut RunRecord, nodes: &[NodeId], to: Point) {
+    let layout = Layout::of(record);
+    for entry in &mut record.script {
+        if let (Intervention::SetWall(_, cuts), Some(sketch)) = (&mut entry.what, &entry.sketch)
+            && let Some(mut left) = left_side(sketch, cuts, &layout)
+        {
+            left.retain(|id| !nodes.contains(id));
+            if wall::side_of(sketch, to) == Side::Left {
+                left.extend(nodes);
+            }
+            *cuts = wall::cuts_between(&left, sketch, layout.topology());
+        }
+    }
+}
+
 /// Moves the nodes that stand on the wrong side of a wall.
 pub(super) fn settle(run: &dyn Run, scene: &mut Scene) {
     let Scene { layout, sketches, .. } = scene;
-    if !is_free(layout) {
+    // Diagrams and presentations fit their walls to the nodes instead.
+    if layout.diagram().is_some() || layout.plan().is_some() {
         return;
     }
     let walls = Vec::from_iter(run.walls().iter().filter_map(|(id, cuts)| {
@@ -56,7 +69,9 @@ pub(super) fn settle(run: &dyn Run, scene: &mut Scene) {
                 .fold(f64::MAX, f64::min)
         };
         let clearest = || {
-            let rated = grid().filter(fits).map(|at| (clearance(at), at));
+            let is_at_home =
+                |at: &Point| layout.regions().is_none_or(|all| regions::at(all, *at) == all.of(id));
+            let rated = grid().filter(is_at_home).filter(fits).map(|at| (clearance(at), at));
             rated.max_by(|one, other| one.0.total_cmp(&other.0)).map(|(_, at)| at)
         };
         let usual = layout.places().get(run.topology().position(id)).copied();

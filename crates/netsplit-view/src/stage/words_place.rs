@@ -91,6 +91,8 @@ pub struct WordsPlace<'board> {
     links: Vec<[Point; 2]>,
     /// The centre of each side's label, if it fits. A small stage has no room for all of them.
     pub sides: Vec<Option<Point>>,
+    /// The labels with their centres, including those that fit only in brief.
+    pub(crate) side_labels: Vec<(SideText, Point)>,
 }
 
 impl<'board> WordsPlace<'board> {
@@ -129,33 +131,43 @@ impl<'board> WordsPlace<'board> {
     ) -> Self {
         // Other links come and go with their messages, and labels would jump with them.
         let mesh = picture.links.iter().filter(|link| picture.nodes.len() <= 7 && !link.b.is_client());
-        let links = mesh.map(|link| [board.to_px(link.from), board.to_px(link.to)]).collect();
+        let links = mesh.map(|link| [board.to_px(link.from), board.to_px(link.to)]);
+        let links = links.chain(labels.home_links.iter().copied()).collect();
         Self { links, ..Self::among(labels.taken.clone(), board) }.with_sides(sides, walls)
     }
 
-    fn with_sides(self, sides: &[SideText], walls: &[Vec<Point>]) -> Self {
-        let (board, mut place) = (self.board, self);
+    fn with_sides(mut self, sides: &[SideText], walls: &[Vec<Point>]) -> Self {
         for side in sides {
-            let lines = side_lines(&side.text, board);
-            let width = lines.iter().map(|line| text_width(line, SIDE_FONT)).fold(0.0, f64::max);
-            let height = LINE * lines.len() as f64 + 2.0;
-            let wanted = board.to_px(side.at);
-            let area = Area::around(place.free_place(wanted, width, height, walls), width, height);
-            let covered: f64 = place.taken.iter().map(|other| area.covered(other)).sum();
-            let fits = covered <= MOST_COVERED * width * height
-                && area.outside(board) < 1.0
-                && !walls.iter().any(|wall| area.touches_wall(wall));
-            place.sides.push(fits.then(|| area.corner + Point::new(width / 2.0, height / 2.0)));
-            if fits {
-                place.taken.push(area);
+            let at = self.place_side(side.clone(), walls);
+            self.sides.push(at);
+            if let (None, Some((count, _))) = (at, side.text.split_once(": ")) {
+                let text = format!("{} {count}", if side.able { '✓' } else { '✗' });
+                self.place_side(SideText { text, ..side.clone() }, walls);
             }
         }
-        place
+        self
+    }
+
+    fn place_side(&mut self, side: SideText, walls: &[Vec<Point>]) -> Option<Point> {
+        let lines = side_lines(&side.text, self.board);
+        let width = lines.iter().map(|line| text_width(line, SIDE_FONT)).fold(0.0, f64::max);
+        let height = LINE * lines.len() as f64 + 2.0;
+        let at = self.free_place(self.board.to_px(side.at), width, height, walls);
+        let area = Area::around(at, width, height);
+        let covered: f64 = self.taken.iter().map(|other| area.covered(other)).sum();
+        let fits = covered <= MOST_COVERED * width * height
+            && area.outside(self.board) < 1.0
+            && !walls.iter().any(|wall| area.touches_wall(wall));
+        if fits {
+            self.taken.push(area);
+            self.side_labels.push((side, at));
+        }
+        fits.then_some(at)
     }
 
     /// A stage on which these areas are occupied.
     pub(crate) fn among(taken: Vec<Area>, board: &'board Board) -> Self {
-        Self { board, taken, links: Vec::new(), sides: Vec::new() }
+        Self { board, taken, links: Vec::new(), sides: Vec::new(), side_labels: Vec::new() }
     }
 
     /// The nearest position for a label of this size that covers nothing and is on the same side of every

@@ -69,7 +69,7 @@ pub fn Stage(props: &StageProps) -> Html {
         tool: props.tool,
         board,
         scene: shown.scene.clone(),
-        picture: shown.picture.clone(),
+        picture: shown.content.picture.clone(),
         hand: hand.clone(),
         gesture: use_mut_ref(Gesture::default),
         brush,
@@ -137,7 +137,8 @@ fn stage(props: &StageProps, layers: &Layers<'_>, is_measured: bool, canvas: Nod
         clients = topology.clients,
     );
     // A crowd of servers is drawn like the members of a card.
-    let is_small = shown.graph.is_some() || shown.scene.layout.sizes(shown.scene.size).is_tight();
+    let is_small =
+        shown.scene.layout.diagram().is_some() || shown.scene.layout.sizes(shown.scene.size).is_tight();
     let verdicts = shown
         .summary
         .as_ref()
@@ -152,7 +153,7 @@ fn stage(props: &StageProps, layers: &Layers<'_>, is_measured: bool, canvas: Nod
             </svg>
             <canvas ref={canvas} class="stage-canvas" aria-hidden="true"></canvas>
             { region_label::labels(controller) }
-            { overlay::labels(controller, &shown.labels, look) }
+            { overlay::labels(controller, &shown.content.labels, look) }
             <div class="stage-foot">
                 { CONTROLS.get().map(|controls| (controls.lab)(&props.app)).unwrap_or_default() }
                 { legend(&shown.legend, shown.has_cells(), !shown.timers().is_empty()) }
@@ -167,7 +168,7 @@ fn stage(props: &StageProps, layers: &Layers<'_>, is_measured: bool, canvas: Nod
 
 fn invitation(props: &StageProps, controller: &StageController, shown: &StageSnapshot) -> Html {
     let wanted = shown.untouched
-        && shown.graph.is_none()
+        && shown.scene.layout.diagram().is_none()
         && !controller.hand.invited
         && !props.embedded
         && props.tool == Tool::Hand

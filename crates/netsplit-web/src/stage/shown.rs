@@ -1,24 +1,20 @@
 //! Everything the stage shows of the run at the cursor, read in one pass.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeSet;
 use std::rc::Rc;
 
 use netsplit_sim::describe::Paper;
 use netsplit_sim::history::{Moment, OpRow};
-use netsplit_sim::id::{NodeId, WallId};
+use netsplit_sim::id::NodeId;
 use netsplit_sim::run::Run;
 use netsplit_sim::time::{SimDuration, SimTime};
-use netsplit_view::drawing::{Content, load};
+use netsplit_view::drawing::layers::StageContent;
 use netsplit_view::geometry::Point;
 use netsplit_view::panels::describe_state;
 use netsplit_view::stage::flights::{Dot, Flights, Motion};
-use netsplit_view::stage::graph::{self, Drawing};
-use netsplit_view::stage::node_labels::NodeLabels;
 use netsplit_view::stage::node_picture::{StorePicture, TimerArc};
-use netsplit_view::stage::overlap::Overlap;
 use netsplit_view::stage::scene::Scene;
-use netsplit_view::stage::wall_lines::WallLines;
-use netsplit_view::stage::{self, LegendItem, LegendKind, StagePicture, display, wall_form};
+use netsplit_view::stage::{self, LegendItem, LegendKind};
 use netsplit_view::summary::Summary;
 use netsplit_view::text::narrator::Narrator;
 use netsplit_view::text::sentence::Headline;
@@ -57,20 +53,8 @@ impl Memory {
 pub struct StageSnapshot {
     /// The scene that the view model was built from.
     pub scene: Rc<Scene>,
-    /// Nodes, clients, links and walls.
-    pub picture: Rc<StagePicture>,
-    /// The places of servers' data and clients' results.
-    pub labels: NodeLabels,
-    /// The bands behind the replicas of the latest write and read.
-    pub bands: Vec<Content>,
-    /// The bars of the walls that are shown on their links instead of as a line.
-    pub bars: BTreeMap<WallId, Vec<WallLines>>,
-    /// The queues of servers whose work takes time.
-    pub queues: Vec<Content>,
-    /// The cards and arrows of a run that has a graph.
-    pub graph: Option<Drawing>,
-    /// The ring or tree, arrows, labels and figure of a run that has a presentation.
-    pub display: Option<display::Drawing>,
+    /// The content of the drawing.
+    pub content: StageContent,
     /// The headline that describes what is happening.
     pub headline: Option<Headline>,
     /// The papers that the headline may cite.
@@ -107,28 +91,16 @@ impl StageSnapshot {
         if let Some((node, to)) = moving {
             scene.layout = scene.layout.with_moved(node, to);
         }
-        let mut picture = stage::stage(run, &scene);
-        let overlap = Overlap::of(run, session.scenario());
-        overlap.label(&mut picture);
-        let radius = scene.layout.sizes(scene.size).node;
-        let lettered = picture.nodes.iter().filter(|node| node.role_word(radius).is_none());
-        memory.roles.extend(lettered.map(|node| node.role.name));
         let selected = match model.ui().selection {
             Some(Selection::Node(id)) if !id.is_client() => Some(id),
             _ => None,
         };
+        let content = StageContent::new(run, session.scenario(), &scene, board, selected);
+        let radius = scene.layout.sizes(scene.size).node;
+        let lettered = content.picture.nodes.iter().filter(|node| node.role_word(radius).is_none());
+        memory.roles.extend(lettered.map(|node| node.role.name));
         Self {
-            labels: NodeLabels::new(run, &picture, &scene.layout, board),
-            picture: Rc::new(picture),
-            bands: overlap.bands(&scene.layout, board),
-            bars: wall_form::bars(run, &scene, board),
-            queues: if run.script().is_empty() {
-                Vec::new()
-            } else {
-                load::queues(run, &scene.layout, board)
-            },
-            graph: graph::drawing(run, &scene, board),
-            display: display::drawing(run, &scene, board, selected),
+            content,
             headline: memory.headline(model, run),
             papers: run.papers(),
             summary: model.sides().versus().is_none().then(|| model.summary(side)).flatten().map(Rc::new),
@@ -143,12 +115,12 @@ impl StageSnapshot {
 
     /// The timers that are drawn as arcs.
     pub fn timers(&self) -> Vec<(NodeId, TimerArc)> {
-        self.picture.nodes.iter().filter_map(|node| Some((node.id, node.timer?))).collect()
+        self.content.picture.nodes.iter().filter_map(|node| Some((node.id, node.timer?))).collect()
     }
 
     /// Whether the legend has to explain cells.
     pub fn has_cells(&self) -> bool {
-        self.picture.nodes.iter().any(|node| matches!(node.store, StorePicture::Log { .. }))
+        self.content.picture.nodes.iter().any(|node| matches!(node.store, StorePicture::Log { .. }))
     }
 }
 

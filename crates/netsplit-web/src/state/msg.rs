@@ -13,6 +13,7 @@ use netsplit_view::geometry::Point;
 use netsplit_view::metrics::answers::Question;
 pub use netsplit_view::panels::inspector::Selection;
 use netsplit_view::panels::why::Offer;
+use netsplit_view::stage::layout::StageSize;
 use netsplit_view::text::sentence::Filter;
 use netsplit_view::timeline::Window;
 
@@ -127,8 +128,8 @@ pub enum Msg {
     ChooseLine(usize),
     /// Restarts the run with a flaw switched on or off.
     Flaw(&'static str, bool),
-    /// Moves a participant on the stage; no cut changes.
-    MoveNode(NodeId, Point),
+    /// Moves a node to a point on a stage of this size.
+    MoveNode(NodeId, Point, StageSize),
     /// Selects, or deselects.
     Select(Option<Selection>),
     /// Selects another tool.

@@ -65,7 +65,7 @@ fn a_client_that_is_dropped_across_a_wall_is_served_there_and_its_past_stays() {
     for lab in [CAP, RAFT] {
         let mut model = divided(lab);
         assert!(!is_served_after(&model, 500) && !is_with_majority(&model));
-        send(&mut model, Msg::MoveNode(C1, ACROSS));
+        send(&mut model, Msg::MoveNode(C1, ACROSS, StageSize::default()));
         assert_eq!(model.session().record().script.len(), 2);
         assert!(!is_served_after(&model, 500));
         seek(&mut model, 4_000);
@@ -77,7 +77,7 @@ fn a_client_that_is_dropped_across_a_wall_is_served_there_and_its_past_stays() {
 fn a_seek_an_undo_and_a_link_show_the_client_on_its_side() {
     let mut model = divided(CAP);
     let before = model.session().record().clone();
-    send(&mut model, Msg::MoveNode(C1, ACROSS));
+    send(&mut model, Msg::MoveNode(C1, ACROSS, StageSize::default()));
     seek(&mut model, 4_000);
     let reopened = cold_start(&model.shared(), Options::default(), true);
     assert_eq!(reopened.session().run().digest(), model.session().run().digest());
@@ -93,7 +93,7 @@ fn a_seek_an_undo_and_a_link_show_the_client_on_its_side() {
 fn locks_hold_against_dropping_and_against_the_control() {
     let mut model = cold_start(&divided(CAP).shared(), Options::parse("?lock=faults,params"), true);
     let before = model.session().record().clone();
-    send(&mut model, Msg::MoveNode(C1, ACROSS));
+    send(&mut model, Msg::MoveNode(C1, ACROSS, StageSize::default()));
     send(&mut model, Msg::Lab(Setting::Design("ap")));
     assert_eq!(*model.session().record(), before);
     assert!(!is_with_majority(&model));
@@ -135,6 +135,34 @@ fn the_stage_marks_as_many_replicas_as_a_read_and_a_write_need() {
             seek(&mut model, millis);
             let Overlap { written, read } = Overlap::of(model.session().run(), model.session().scenario());
             assert_eq!([read.len(), written.len()], [r, w].map(usize::from), "N = {n} at {millis} ms");
+        }
+    }
+}
+
+#[test]
+fn a_server_changes_sides_on_every_kind_of_stage() {
+    for path in ["raft/three-regions", "services/shop", "script/ring-election", "script/blockchain"] {
+        for (width, height, x) in [(1_300.0, 440.0, 520.0), (390.0, 330.0, 520.0), (1_300.0, 440.0, 450.0)] {
+            let size = StageSize { width, height };
+            let mut model = cold_start(&format!("#scenario={path}&step=0"), Options::default(), true);
+            let (layout, sketch) =
+                (model.session().scene(size).layout, wall::palette(Point::new(x, 500.0), false));
+            let cuts = wall::cuts(&sketch, &layout, layout.topology());
+            let what = Intervention::SetWall(WallId(9), cuts.clone());
+            send(&mut model, Msg::Intervene { what, sketch: Some(sketch.clone()) });
+            let standing =
+                |model: &Model| model.session().run().walls().into_iter().find(|(id, _)| id.0 == 9);
+            for server in layout.topology().servers() {
+                let to = Point::new(if layout.at(server).x < x { x + 60.0 } else { x - 60.0 }, 600.0);
+                let mut moved = cold_start(&model.shared(), Options::default(), true);
+                send(&mut moved, Msg::MoveNode(server, to, size));
+                seek(&mut moved, 1);
+                let expected = wall::cuts(&sketch, &layout.with_moved(server, to), layout.topology());
+                let expected = (!expected.is_empty()).then_some((WallId(9), expected));
+                assert_eq!(standing(&moved), expected, "{server} of {path} at {width}");
+                send(&mut moved, Msg::Undo);
+                assert_eq!(moved.session().record(), model.session().record());
+            }
         }
     }
 }

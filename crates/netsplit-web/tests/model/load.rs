@@ -179,7 +179,7 @@ fn fifty_clients_are_one_group_in_each_region_and_move_together() {
     let names = |model: &Model| Vec::from_iter(picture(model).clients.into_iter().map(|client| client.name));
     send(&mut model, Msg::set_up(|record| record.spread_over(PRESETS[0].regions())));
     assert_eq!(names(&model), ["×17", "×17", "×16"]);
-    send(&mut model, Msg::MoveNode(NodeId::client(0), Point::new(500.0, 800.0)));
+    send(&mut model, Msg::MoveNode(NodeId::client(0), Point::new(500.0, 800.0), StageSize::default()));
     assert_eq!(names(&model), ["×34", "×16"]);
 }
 

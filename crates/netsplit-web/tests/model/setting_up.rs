@@ -15,6 +15,7 @@ use netsplit_sim::time::{SimDuration, SimTime};
 use netsplit_view::geometry::Point;
 use netsplit_view::metrics::answers::{Answers, Question};
 use netsplit_view::panels::why;
+use netsplit_view::stage::layout::StageSize;
 use netsplit_view::stage::wall;
 use netsplit_view::text::condition_text::promised;
 use netsplit_web::state::model::{CompareWith, Model, cold_start};
@@ -71,7 +72,7 @@ fn a_server_dragged_into_a_region_is_behind_its_wall_until_that_is_undone() {
     let mut model = outage(0);
     send(&mut model, Msg::Outage(1));
     let (before, layout) = (sentence(&model), model.session().layout().clone());
-    send(&mut model, Msg::MoveNode(NodeId::server(4), Point::new(500.0, 300.0)));
+    send(&mut model, Msg::MoveNode(NodeId::server(4), Point::new(500.0, 300.0), StageSize::default()));
     let answers = Answers::of(model.session().run());
     assert_eq!(
         answers.faults().iter().map(|fault| &*fault.clause).collect::<Vec<_>>(),

@@ -34,13 +34,22 @@ const withoutMeaning = () =>
   shownParts('.node').filter((node) => {
     const lines = shownParts('.client-last, .node-badge, .store-row', node);
     const legible = lines.filter((line) => Number.parseFloat(getComputedStyle(line).fontSize) >= 12);
-    return !legible.some((line) => /^[✓✗?…]|^term |^x[= ]/.test(labelOf(line)));
+    return !legible.some((line) => /^[✓✗?…] \S|^term |^x[= ]/.test(labelOf(line)));
   });
+
+/** Texts under 12 px. Names in crowded places, subscripts and the legend's copy of a letter may be smaller. */
+const tooSmall = () =>
+  shownParts('.app :not(.is-small, .epoch, .dot, sub, title)').filter(
+    (element) =>
+      [...element.childNodes].some((node) => node instanceof Text && node.data.trim()) &&
+      Number.parseFloat(getComputedStyle(element).fontSize) < 12,
+  );
 
 /** @param {boolean} needsMeaning */
 const layoutFaults = (needsMeaning) => [
   ...struckThrough().map((label) => `a wall runs through “${labelOf(label)}”`),
   ...outOfReach().map((control) => `“${labelOf(control)}” is covered or outside the window`),
+  ...tooSmall().map((text) => `“${labelOf(text)}” is too small`),
   ...(needsMeaning ? withoutMeaning() : []).map((node) => `${node.getAttribute('data-grip')} shows no state`),
 ];
 

@@ -1,13 +1,25 @@
 //! The stage in the windows that people have: nothing is covered, clipped or struck through, and the nodes of the
 //! three labs' protocols show what they mean.
 
+use std::collections::BTreeMap;
+
+use netsplit_scenarios::gallery::gallery;
+
 use super::views::{MOMENT, View, view};
 use super::{open, texts};
 use crate::harness::{Page, tell};
 
 const CHECKS: &str = concat!(include_str!("overlaps.js"), include_str!("layout.js"));
-const WINDOWS: [(u32, u32); 6] = [(1366, 650), (1536, 730), (1920, 950), (820, 1100), (390, 664), (844, 390)];
-const EMBED: (u32, u32) = (700, 450);
+/// Width, height and options.
+const WINDOWS: [(u32, u32, &str); 7] = [
+    (1366, 650, ""),
+    (1536, 730, ""),
+    (1920, 950, ""),
+    (820, 1100, ""),
+    (390, 664, ""),
+    (844, 390, ""),
+    (700, 450, "&embed=1"),
+];
 
 const BEHIND_WALLS: [View; 3] = [
     view("Raft", MOMENT, &[]),
@@ -27,22 +39,33 @@ async fn the_stage_is_legible_in_every_window() {
     tell("layout", async |story| {
         let page = story.fresh().await;
         let mut complaints = Vec::new();
-        for ((width, height), options) in
-            WINDOWS.map(|size| (size, "en")).into_iter().chain([(EMBED, "en&embed=1")])
-        {
+        for (width, height, options) in WINDOWS {
             page.resize(width, height).await;
             for (number, view) in BEHIND_WALLS.iter().chain(&OTHERS).enumerate() {
                 show(&page, view, options).await;
-                let needs_meaning = number < BEHIND_WALLS.len();
-                let found = texts(
-                    &page
-                        .script(&format!("{CHECKS} return overlaps().concat(layoutFaults({needs_meaning}));"))
-                        .await,
-                );
-                if !found.is_empty() {
-                    page.picture(&format!("layout-{number}-{width}")).await;
-                    complaints.push(format!("{} at {width}: {found:?}", view.name));
-                }
+                complaints.extend(faults(&page, view.name, width, number < BEHIND_WALLS.len()).await);
+            }
+        }
+        assert!(complaints.is_empty(), "{complaints:#?}");
+    })
+    .await;
+}
+
+/// By default each chapter is seen in one of the windows, and in the long tier in all.
+#[tokio::test]
+async fn the_stage_is_legible_in_every_chapter() {
+    tell("layout-chapters", async |story| {
+        let page = story.fresh().await;
+        let firsts = BTreeMap::from_iter(gallery().iter().rev().map(|item| (item.topic, item)));
+        let windows = if netsplit_seeds::is_full() { WINDOWS.len() } else { 1 };
+        let mut complaints = Vec::new();
+        for (number, item) in firsts.into_values().enumerate() {
+            let micros = (item.record().expect("it opens").scenario.until.0 / 2_000).min(2_000_000);
+            let address = format!("#scenario={}&t={micros}", item.path).leak();
+            for (width, height, options) in WINDOWS.into_iter().cycle().skip(number).take(windows) {
+                page.resize(width, height).await;
+                show(&page, &view(item.path, address, &[]), options).await;
+                complaints.extend(faults(&page, item.path, width, false).await);
             }
         }
         assert!(complaints.is_empty(), "{complaints:#?}");
@@ -58,7 +81,7 @@ async fn on_a_laptop_the_stage_has_most_of_the_window_and_large_servers() {
         for (address, least) in
             [("", 0.6), ("#lesson=cap/2", 0.45), ("#scenario=script/bully-election", 0.45)]
         {
-            show(&page, &view("laptop", address, &[]), "en").await;
+            show(&page, &view("laptop", address, &[]), "").await;
             let number =
                 async |expression: &str| page.look(expression).await.as_f64().expect("it is a number");
             let area = number("all('.stage')[0].clientWidth * all('.stage')[0].clientHeight").await;
@@ -69,8 +92,43 @@ async fn on_a_laptop_the_stage_has_most_of_the_window_and_large_servers() {
     .await;
 }
 
+#[tokio::test]
+async fn the_first_screen_has_at_most_25_controls_and_metrics_and_answers_share_a_tab() {
+    tell("layout-controls", async |story| {
+        let page = story.fresh().await;
+        page.resize(1366, 650).await;
+        page.go("").await;
+        page.until("both verdicts and the lab are there", "all('.outcome').length > 1 && all('.lab')[0]")
+            .await;
+        let controls = "all('button, a[href], input, select, [role=slider]').filter(isShown).map(nameOf)";
+        let controls = texts(&page.look(controls).await);
+        assert!(controls.len() <= 25, "{controls:?}");
+        page.open_panel("metrics").await;
+        for (view, content) in [("Answers", ".answers"), ("Charts", ".metrics")] {
+            page.click(&format!("button(/^{view}$/)")).await;
+            page.until(
+                view,
+                &format!("all('{content}')[0] && named('.tab[aria-selected=true]', /^Metrics$/)"),
+            )
+            .await;
+        }
+    })
+    .await;
+}
+
+async fn faults(page: &Page, name: &str, width: u32, needs_meaning: bool) -> Option<String> {
+    let found = texts(
+        &page.script(&format!("{CHECKS} return overlaps().concat(layoutFaults({needs_meaning}));")).await,
+    );
+    if found.is_empty() {
+        return None;
+    }
+    page.picture(&format!("layout-{}-{width}", name.replace(['/', ' '], "-"))).await;
+    Some(format!("{name} at {width}: {found:?}"))
+}
+
 async fn show(page: &Page, view: &View, options: &str) {
-    assert!(open(page, view, &format!("{options}&motion=reduce")).await, "{} does not open", view.name);
+    assert!(open(page, view, &format!("en{options}&motion=reduce")).await, "{} does not open", view.name);
     page.until("the verdicts are there", "document.querySelector('.outcome')").await;
     // The stage is redrawn one frame after it learns its size.
     page.script_later("requestAnimationFrame(() => requestAnimationFrame(() => arguments[0]()));").await;

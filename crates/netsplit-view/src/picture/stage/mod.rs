@@ -4,10 +4,10 @@ mod dot;
 mod wall;
 mod words;
 
-use netsplit_sim::id::Link;
 use netsplit_sim::run::Run;
 
-use crate::drawing::{client, link, load, node, region, store, wall as drawn_wall};
+use crate::drawing::layers::{Layer, StageContent};
+use crate::drawing::{client, link, node, region, store, wall as drawn_wall};
 use crate::geometry::Point;
 use crate::stage::board::Board;
 use crate::stage::flights::{Flights, Motion};
@@ -15,12 +15,9 @@ use crate::stage::layout::{Sizes, StageSize};
 use crate::stage::link_picture::LinkPicture;
 use crate::stage::node_labels::NodeLabels;
 use crate::stage::node_picture::{ClientPicture, NodePicture};
-use crate::stage::overlap::Overlap;
 use crate::stage::scene::Scene;
-use crate::stage::wall_lines::{WallLines, wall_lines};
-use crate::stage::wall_picture::WallPicture;
+use crate::stage::wall_lines::WallLines;
 use crate::stage::words_place::WordsPlace;
-use crate::stage::{self, StagePicture, display, graph, wall_form};
 use crate::svg::element::{Content, element, tone_class};
 use crate::svg::path_data::translate;
 
@@ -34,9 +31,7 @@ struct DrawContext {
     board: Board,
     sizes: Sizes,
     scene: Scene,
-    picture: StagePicture,
-    labels: NodeLabels,
-    overlap: Overlap,
+    content: StageContent,
     /// Whether there is room for text: servers' stored data, client operations and claims.
     words: bool,
 }
@@ -44,49 +39,39 @@ struct DrawContext {
 /// Draws the stage.
 pub(super) fn draw(markup: &mut Markup, subject: &Subject<'_>, options: &Options) {
     let ground = ground(subject, options);
-    let drawing = graph::drawing(subject.run, &ground.scene, &ground.board);
-    let is_small = drawing.is_some() || ground.sizes.is_tight();
+    let is_small = ground.scene.layout.diagram().is_some() || ground.sizes.is_tight();
     let writer = Writer::new(options.theme, if is_small { "stage-svg has-graph" } else { "stage-svg" });
-    let mut write = |content: Content| {
-        if let Content::Element(element) = content {
-            writer.write(markup, &element);
-        }
-    };
-    if let Some(regions) = ground.scene.layout.regions() {
-        write(region::areas(regions, &ground.board, options.words));
-    }
-    ground.overlap.bands(&ground.scene.layout, &ground.board).into_iter().for_each(&mut write);
-    let (outer, inner): (Vec<&LinkPicture>, Vec<&LinkPicture>) = ground
-        .picture
-        .links
-        .iter()
-        .partition(|link| ground.scene.layout.is_implied(Link::new(link.a, link.b)));
-    // An arrow, a ring or a tree stands for the links that have no fault.
-    outer
-        .into_iter()
-        .filter(|link| link::state(link) != [None, None])
-        .for_each(|link| write(ground.link(link)));
-    let (cards, standby) = drawing.map_or((Content::Nothing, Vec::new()), |all| (all.content, all.standby));
-    write(cards);
-    let (lines, texts) = display::drawing(subject.run, &ground.scene, &ground.board, None)
-        .map_or((Content::Nothing, Content::Nothing), |all| (all.lines, all.words));
-    write(lines);
-    inner.into_iter().for_each(|link| write(ground.link(link)));
-    let bars = wall_form::bars(subject.run, &ground.scene, &ground.board);
-    ground.picture.walls.iter().for_each(|wall| write(ground.wall(wall, bars.get(&wall.id))));
-    write(texts);
-    ground
-        .picture
-        .nodes
-        .iter()
-        .for_each(|node| write(ground.node(node, subject.run, standby.contains(&node.id))));
-    ground.picture.clients.iter().for_each(|client| write(ground.client(client)));
-    load::queues(subject.run, &ground.scene.layout, &ground.board).into_iter().for_each(&mut write);
     let mut place = options.words.then(|| words_place(&ground));
-    for (side, at) in place.iter().flat_map(|place| ground.picture.sides.iter().zip(&place.sides)) {
-        at.iter().for_each(|at| write(drawn_wall::side(side, *at, &ground.board).into()));
+    let DrawContext { board, scene, content, .. } = &ground;
+    for layer in content.layers(scene) {
+        let parts = match layer {
+            Layer::Drawn(Content::List(parts)) => parts.clone(),
+            Layer::Drawn(part) => vec![part.clone()],
+            Layer::Regions => {
+                Vec::from_iter(scene.layout.regions().map(|all| region::areas(all, board, options.words)))
+            }
+            Layer::ImpliedLinks(links) => {
+                let faulty = links.into_iter().filter(|link| link::state(link) != [None, None]);
+                faulty.map(|link| ground.link(link)).collect()
+            }
+            Layer::Links(links) => links.into_iter().map(|link| ground.link(link)).collect(),
+            Layer::Walls => content.wall_pieces.values().map(|pieces| ground.wall(pieces)).collect(),
+            Layer::Servers => {
+                content.picture.nodes.iter().map(|node| ground.node(node, subject.run)).collect()
+            }
+            Layer::Clients => content.picture.clients.iter().map(|client| ground.client(client)).collect(),
+            Layer::Sides => place.iter().flat_map(|place| drawn_wall::sides(place, board)).collect(),
+            Layer::Messages => {
+                dots(markup, subject, &ground);
+                continue;
+            }
+        };
+        for part in parts {
+            if let Content::Element(element) = part {
+                writer.write(markup, &element);
+            }
+        }
     }
-    dots(markup, subject, &ground);
     if let Some(place) = &mut place {
         wall::labels(markup, &ground, place);
         words::rows(markup, &ground);
@@ -108,12 +93,7 @@ impl DrawContext {
         element!("g", "class" = [Some("link"), cut, changed]).with(content).into()
     }
 
-    fn wall(&self, picture: &WallPicture, bars: Option<&Vec<WallLines>>) -> Content {
-        let pieces = match (bars, self.scene.sketches.get(&picture.id)) {
-            (Some(bars), _) => bars.clone(),
-            (None, Some(sketch)) => vec![wall_lines(sketch, &self.scene.layout, &self.board)],
-            (None, None) => return Content::Nothing,
-        };
+    fn wall(&self, pieces: &[WallLines]) -> Content {
         let piece = |lines: &WallLines| {
             let body = drawn_wall::body(lines, self.board.element);
             [drawn_wall::tint(lines), Content::List(body), Content::List(drawn_wall::arrows(lines))]
@@ -121,14 +101,15 @@ impl DrawContext {
         element!("g", "class" = "wall").with(pieces.iter().flat_map(piece).collect()).into()
     }
 
-    fn node(&self, picture: &NodePicture, run: &dyn Run, is_standby: bool) -> Content {
+    fn node(&self, picture: &NodePicture, run: &dyn Run) -> Content {
         let sizes = &self.sizes;
         let left = picture.timer.map_or(0.0, |timer| timer.left(run.now()));
-        let door = self.picture.walls.iter().any(|wall| wall.doors.contains(&picture.id));
+        let door = self.content.picture.walls.iter().any(|wall| wall.doors.contains(&picture.id));
         let content = vec![
             Content::List(node::face(picture, sizes)),
             Content::List(node::round(picture, sizes, left, door)),
-            self.labels
+            self.content
+                .labels
                 .of(picture.id)
                 .map_or(Content::Nothing, |label| store::store_at(&picture.store, label.offset, sizes.cell)),
         ];
@@ -137,7 +118,7 @@ impl DrawContext {
             Some(tone_class(picture.role.tone)),
             node::state(picture.status),
             node::liar(picture),
-            is_standby.then_some("is-standby"),
+            self.content.standby.contains(&picture.id).then_some("is-standby"),
         ];
         element!("g", "class" = class, "transform" = translate(self.board.to_px(picture.at)))
             .with(content)
@@ -146,7 +127,7 @@ impl DrawContext {
 
     fn client(&self, picture: &ClientPicture) -> Content {
         let at = self.board.to_px(picture.at);
-        let words = self.labels.of(picture.id).map_or(Content::Nothing, client::results);
+        let words = self.content.labels.of(picture.id).map_or(Content::Nothing, client::results);
         let is_group = self.scene.layout.is_group(picture.id);
         let stack = if is_group { client::stack(&self.sizes) } else { Content::Nothing };
         let class = [Some("node"), Some("client"), Some(tone_class(picture.role.tone))];
@@ -157,10 +138,16 @@ impl DrawContext {
 }
 
 fn words_place(ground: &DrawContext) -> WordsPlace<'_> {
-    let drawn = ground.picture.walls.iter().filter(|wall| !wall.path.is_empty());
+    let drawn = ground.content.picture.walls.iter().filter(|wall| !wall.path.is_empty());
     let lines: Vec<Vec<Point>> =
         drawn.map(|wall| wall.path.iter().map(|&at| ground.board.to_px(at)).collect()).collect();
-    WordsPlace::around(&ground.labels, &ground.picture, &ground.picture.sides, &lines, &ground.board)
+    WordsPlace::around(
+        &ground.content.labels,
+        &ground.content.picture,
+        &ground.content.picture.sides,
+        &lines,
+        &ground.board,
+    )
 }
 
 fn ground(subject: &Subject<'_>, options: &Options) -> DrawContext {
@@ -168,15 +155,11 @@ fn ground(subject: &Subject<'_>, options: &Options) -> DrawContext {
     let board = if options.words { Board::new(width, height) } else { bare(options.size) };
     let scene = subject.scene(board.size);
     let sizes = scene.layout.sizes(board.size);
-    let mut picture = stage::stage(subject.run, &scene);
-    let overlap = Overlap::of(subject.run, &subject.record.scenario);
-    overlap.label(&mut picture);
-    let labels = if options.words {
-        NodeLabels::new(subject.run, &picture, &scene.layout, &board)
-    } else {
-        NodeLabels::default()
-    };
-    DrawContext { theme: options.theme, board, sizes, scene, picture, labels, overlap, words: options.words }
+    let mut content = StageContent::new(subject.run, &subject.record.scenario, &scene, &board, None);
+    if !options.words {
+        content.labels = NodeLabels::default();
+    }
+    DrawContext { theme: options.theme, board, sizes, scene, content, words: options.words }
 }
 
 /// A board that gives the system all the space, for images without text around the edge.

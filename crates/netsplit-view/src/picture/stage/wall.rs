@@ -15,7 +15,7 @@ pub(super) fn labels(markup: &mut Markup, ground: &DrawContext, place: &mut Word
     const SIZE: f64 = 13.0;
     const HEIGHT: f64 = 30.0;
     let theme = ground.theme;
-    for wall in &ground.picture.walls {
+    for wall in &ground.content.picture.walls {
         let words = if wall.stale { say!("cut: {wall}", wall = wall.name) } else { wall.label.clone() };
         let width = measure::width(&words, SIZE, Weight::Plain) + 28.0;
         let corner = place.label(&wall.label_anchors(&ground.board), width, HEIGHT);

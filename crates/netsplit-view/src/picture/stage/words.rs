@@ -27,8 +27,9 @@ pub(super) fn rows(markup: &mut Markup, ground: &DrawContext) {
 /// Draws the legend for the symbols that have appeared up to the cursor.
 pub(super) fn legend(markup: &mut Markup, ground: &DrawContext, run: &dyn Run) {
     let at = Point::new(18.0, ground.board.element.height - 18.0);
-    let cells = ground.picture.nodes.iter().any(|node| matches!(node.store, StorePicture::Log { .. }));
-    let arcs = ground.picture.nodes.iter().any(|node| node.timer.is_some());
+    let cells =
+        ground.content.picture.nodes.iter().any(|node| matches!(node.store, StorePicture::Log { .. }));
+    let arcs = ground.content.picture.nodes.iter().any(|node| node.timer.is_some());
     let beside = legend::draw(markup, ground.theme, at, &legend::seen(run));
     legend::minor(markup, ground.theme, beside, cells, arcs);
 }

@@ -17,7 +17,7 @@ use super::figure::{LETTERS, text, tone};
 use super::names;
 
 /// The height of a box, and of a row with the names below its boxes.
-const BOX: f64 = 27.0;
+const BOX: f64 = 30.0;
 const ROW: f64 = 40.0;
 /// The length of the link between two boxes.
 const LINK: f64 = 16.0;
@@ -150,7 +150,7 @@ fn framed(
         vec![element!("rect", "width" = width, "height" = BOX, "rx" = "4").into()];
     for (number, (class, line)) in lines.into_iter().enumerate() {
         let line = measure::clipped(&line, LETTERS, Weight::Strong, width - 6.0);
-        content.push(text(class, Point::new(width / 2.0, first + 11.0 * number as f64), "middle", line));
+        content.push(text(class, Point::new(width / 2.0, first + 13.0 * number as f64), "middle", line));
     }
     let class = [
         Some("block"),

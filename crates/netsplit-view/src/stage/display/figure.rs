@@ -15,7 +15,7 @@ use super::plot::Lines;
 use super::{Plan, blocks};
 
 /// The font size of everything but the heading, as in display.css.
-pub(super) const LETTERS: f64 = 10.0;
+pub(super) const LETTERS: f64 = 12.0;
 const PADDING: f64 = 10.0;
 const HEADING: f64 = 21.0;
 

@@ -15,7 +15,7 @@ use super::plan::CELL_ROW;
 use super::{Plan, names};
 
 /// The font size, as in display.css.
-const LETTERS: f64 = 11.5;
+const LETTERS: f64 = 12.0;
 const LINE: f64 = 14.0;
 /// The most room that a label takes, and the least in which it says anything.
 const WIDEST: f64 = 180.0;

@@ -19,7 +19,7 @@ use super::scale::{self, multiples, round_step, thinned};
 const LONGEST: SimDuration = SimDuration::from_millis(10_000);
 const SHORTEST: SimDuration = SimDuration::from_millis(100);
 /// The height of a name at the end of a line.
-const NAME: f64 = 11.0;
+const NAME: f64 = 13.0;
 /// The most servers that the summary lists.
 const MOST_TOLD: usize = 12;
 

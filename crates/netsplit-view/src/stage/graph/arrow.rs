@@ -8,7 +8,7 @@ use super::area::{Area, turned};
 const BOWS: [f64; 9] = [0.0, -50.0, 50.0, -100.0, 100.0, -150.0, 150.0, -220.0, 220.0];
 const SAMPLES: u8 = 24;
 /// The size of a rate's label.
-const LABEL: Point = Point::new(38.0, 13.0);
+const LABEL: Point = Point::new(42.0, 14.0);
 
 /// An edge between two cards, in pixels of the stage's box.
 #[derive(Clone, Debug, PartialEq)]

@@ -10,7 +10,8 @@ pub mod link;
 pub mod node;
 pub mod wall_view;
 
-use netsplit_sim::id::{Link as LinkId, NodeId, WallId};
+use netsplit_sim::id::{Link as LinkId, NodeId};
+use netsplit_view::drawing::layers::Layer;
 use netsplit_view::drawing::{region, wall as drawing};
 use netsplit_view::geometry::Point;
 use netsplit_view::stage::link_picture::LinkPicture;
@@ -28,7 +29,6 @@ use super::look::GesturePreview;
 use super::shown::StageSnapshot;
 use crate::state::msg::Selection;
 use crate::widgets::drawing::{drawn, part};
-use netsplit_view::stage::wall_lines::{WallLines, wall_lines};
 use netsplit_view::stage::words_place::WordsPlace;
 use netsplit_view::svg::path_data as svg;
 
@@ -47,22 +47,26 @@ pub struct Layers<'a> {
 impl Layers<'_> {
     /// Renders all layers in drawing order.
     pub fn draw(&self) -> Html {
-        html! {
-            <>
-                { self.regions() }
-                { drawn(self.shown.bands.clone()) }
-                { self.structure() }
-                <g>{ self.links(false) }</g>
-                <g>{ for self.shown.picture.walls.iter().map(|wall| self.wall(wall)) }</g>
-                { self.ghost() }
-                { self.labels_and_figure() }
-                { self.queues() }
-                <g>{ for self.shown.picture.nodes.iter().map(|node| self.node(node)) }</g>
-                <g>{ for self.shown.picture.clients.iter().map(|client| self.client(client)) }</g>
-                <g aria-hidden="true">{ self.words_about_sides() }</g>
-                { self.flights() }
-                { self.retiming() }
-            </>
+        self.shown.content.layers(&self.shown.scene).into_iter().map(|layer| self.layer(layer)).collect()
+    }
+
+    fn layer(&self, layer: Layer<'_>) -> Html {
+        let picture = &self.shown.content.picture;
+        let links = |links: Vec<&LinkPicture>| Html::from_iter(links.into_iter().map(|link| self.link(link)));
+        match layer {
+            Layer::Drawn(content) => part(content.clone()),
+            Layer::Regions => self.regions(),
+            Layer::ImpliedLinks(all) => html! { <g class="outer-links">{ links(all) }</g> },
+            Layer::Links(all) => html! { <g>{ links(all) }</g> },
+            Layer::Walls => {
+                html! { <><g>{ for picture.walls.iter().map(|wall| self.wall(wall)) }</g>{ self.ghost() }</> }
+            }
+            Layer::Servers => html! { <g>{ for picture.nodes.iter().map(|node| self.node(node)) }</g> },
+            Layer::Clients => {
+                html! { <g>{ for picture.clients.iter().map(|client| self.client(client)) }</g> }
+            }
+            Layer::Sides => html! { <g aria-hidden="true">{ self.words_about_sides() }</g> },
+            Layer::Messages => html! { <>{ self.flights() }{ self.retiming() }</> },
         }
     }
 
@@ -71,44 +75,9 @@ impl Layers<'_> {
         regions.map_or_else(Html::default, |all| part(region::areas(all, &self.controller.board, false)))
     }
 
-    /// The cards and arrows, or the ring or tree, over the links that they stand for.
-    fn structure(&self) -> Html {
-        let content = match (&self.shown.graph, &self.shown.display) {
-            (Some(graph), _) => &graph.content,
-            (None, Some(display)) => &display.lines,
-            (None, None) => return Html::default(),
-        };
-        html! {
-            <>
-                <g class="outer-links">{ self.links(true) }</g>
-                { part(content.clone()) }
-            </>
-        }
-    }
-
-    fn labels_and_figure(&self) -> Html {
-        self.shown.display.as_ref().map_or_else(Html::default, |display| part(display.words.clone()))
-    }
-
-    /// The links that the structure stands for, or all others.
-    fn links(&self, implied: bool) -> Html {
-        let layout = &self.controller.scene.layout;
-        let links = self
-            .shown
-            .picture
-            .links
-            .iter()
-            .filter(|link| layout.is_implied(LinkId::new(link.a, link.b)) == implied);
-        links.map(|link| self.link(link)).collect()
-    }
-
-    fn queues(&self) -> Html {
-        if self.shown.queues.is_empty() { Html::default() } else { drawn(self.shown.queues.clone()) }
-    }
-
     /// The element of a tab stop that receives focus on Tab.
     fn tab(&self, stop: Stop) -> Option<GripName> {
-        let picture = &self.shown.picture;
+        let picture = &self.shown.content.picture;
         let there = |name: &GripName| match *name {
             GripName::Node(id) => {
                 picture.nodes.iter().any(|n| n.id == id) || picture.clients.iter().any(|c| c.id == id)
@@ -150,7 +119,9 @@ impl Layers<'_> {
                 (vec![lines.clone()], name.clone(), WallState::Grabbed)
             }
             _ => {
-                let Some(pieces) = self.pieces(picture.id) else { return Html::default() };
+                let Some(pieces) = self.shown.content.wall_pieces.get(&picture.id).cloned() else {
+                    return Html::default();
+                };
                 (pieces, picture.name.clone(), if lifted { WallState::Left } else { WallState::Standing })
             }
         };
@@ -163,13 +134,6 @@ impl Layers<'_> {
             selected: self.selection == Some(Selection::Wall(picture.id)),
             stop: self.is_tab(GripName::Wall(picture.id)),
         })
-    }
-
-    /// A wall's bars, or else its line; `None` if it has neither.
-    fn pieces(&self, id: WallId) -> Option<Vec<WallLines>> {
-        let StageController { scene, board, .. } = self.controller;
-        let line = || scene.sketches.get(&id).map(|sketch| vec![wall_lines(sketch, &scene.layout, board)]);
-        self.shown.bars.get(&id).cloned().or_else(line)
     }
 
     fn ghost(&self) -> Html {
@@ -189,7 +153,7 @@ impl Layers<'_> {
 
     /// What each side can do: for the wall in progress if there is one, otherwise for the active walls.
     fn sides(&self) -> &[SideText] {
-        if self.look.ghost.is_some() { &self.look.sides } else { &self.shown.picture.sides }
+        if self.look.ghost.is_some() { &self.look.sides } else { &self.shown.content.picture.sides }
     }
 
     fn words_about_sides(&self) -> Html {
@@ -200,12 +164,9 @@ impl Layers<'_> {
         let board = &self.controller.board;
         let mut walls = self.controller.wall_lines(self.look.lifted);
         walls.extend(self.look.ghost.iter().map(|(lines, ..)| lines.line.clone()));
-        let place = WordsPlace::around(&self.shown.labels, &self.shown.picture, sides, &walls, board);
-        let placed = sides
-            .iter()
-            .zip(place.sides)
-            .filter_map(|(side, at)| Some(drawing::side(side, at?, board).into()));
-        drawn(placed.collect())
+        let place =
+            WordsPlace::around(&self.shown.content.labels, &self.shown.content.picture, sides, &walls, board);
+        drawn(drawing::sides(&place, board))
     }
 
     /// The dragged message: its position, its remaining path, and when it would arrive.
@@ -231,13 +192,13 @@ impl Layers<'_> {
     fn node(&self, picture: &netsplit_view::stage::node_picture::NodePicture) -> Html {
         let id = picture.id;
         let controller = self.controller;
-        let standby = self.shown.graph.as_ref().is_some_and(|graph| graph.standby.contains(&id));
-        let door = self.shown.picture.walls.iter().any(|wall| wall.doors.contains(&id));
+        let standby = self.shown.content.standby.contains(&id);
+        let door = self.shown.content.picture.walls.iter().any(|wall| wall.doors.contains(&id));
         html! {
             <Node key={id.to_string()} picture={picture.clone()} at={controller.board.to_px(picture.at)} {door}
                 sizes={controller.scene.layout.sizes(controller.scene.size)} selected={self.is_selected(id)}
                 group={self.look.groups.get(&id).copied()} stop={self.is_tab(GripName::Node(id))}
-                dim={self.shown.dim.nodes.contains(&id)} {standby} store_at={self.shown.labels.of(id).map(|label| label.offset)} />
+                dim={self.shown.dim.nodes.contains(&id)} {standby} store_at={self.shown.content.labels.of(id).map(|label| label.offset)} />
         }
     }
 
@@ -248,7 +209,7 @@ impl Layers<'_> {
         client(&ClientProps {
             picture: picture.clone(),
             board: controller.board,
-            label: self.shown.labels.of(id).cloned(),
+            label: self.shown.content.labels.of(id).cloned(),
             sizes: layout.sizes(controller.scene.size),
             is_many: layout.is_group(id),
             selected: layout.members(id).any(|member| self.is_selected(member)),

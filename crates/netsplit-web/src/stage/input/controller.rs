@@ -133,7 +133,7 @@ impl StageController {
             Some(Command::Edit(edit)) => self.edit(&edit),
             Some(Command::Remove(wall)) => self.intervene(Intervention::RemoveWall(wall), None),
             Some(Command::MoveNode(node, at)) => {
-                self.send(Msg::MoveNode(node, self.board.to_stage(at)));
+                self.send(Msg::MoveNode(node, self.board.to_stage(at), self.board.size));
             }
             Some(Command::Retime(id, at)) => self.retime(id, at),
         }

@@ -58,13 +58,13 @@ impl StageController {
         let next = match (action, grab) {
             (KeyAction::Move(arrow), Grab::Node { node, .. }) => {
                 let to = self.board.to_px(self.scene.layout.at(node)) + Grab::step(arrow, fine);
-                self.send(Msg::MoveNode(node, self.board.to_stage(to)));
+                self.send(Msg::MoveNode(node, self.board.to_stage(to), self.board.size));
                 return;
             }
             (KeyAction::Move(arrow), wall) => Some(wall.moved(arrow, fine)),
             (KeyAction::Turn(clockwise), wall) => Some(wall.turned(clockwise, fine)),
             (KeyAction::PutBack, Grab::Node { node, from }) => {
-                self.send(Msg::MoveNode(node, from));
+                self.send(Msg::MoveNode(node, from, self.board.size));
                 None
             }
             (KeyAction::Drop, held) => {

@@ -194,7 +194,7 @@ impl Model {
             Msg::LeaderOutage => self.show_outage(None),
             Msg::ChooseLine(line) => self.choose_line(line),
             Msg::Flaw(name, on) => self.set_flaw(name, on),
-            Msg::MoveNode(node, to) => self.move_node(node, to),
+            Msg::MoveNode(node, to, stage) => self.move_node(node, to, stage),
             Msg::Compare(with) => (DIALOGS.get()?.compare)(self, with)?,
             Msg::EndComparison => self.end_comparison(),
             Msg::TakeUp(side) => self.take_up(side),

@@ -13,6 +13,8 @@ use super::symbol;
 
 /// The font sizes of names and of other text, as in graph.css.
 const NAME: f64 = 12.5;
+const NOTE: f64 = 12.0;
+/// The size of a name that would otherwise be cut short.
 const SMALL: f64 = 10.0;
 /// From this utilization on, queues grow quickly.
 const HOT: f32 = 0.85;
@@ -24,12 +26,18 @@ pub(super) fn card(card: &Card, group: &Group, figures: &Figures, form: Form) ->
         element!("title").words(summary(group, figures)).into(),
         element!("rect", "class" = "part-body", "width" = width, "height" = height, "rx" = corner).into(),
     ];
-    let small_name = |at: Point, room: f64| text("part-name is-small", at, clipped(&group.name, SMALL, room));
+    let small_name = |at: Point, room: f64| {
+        if form != Form::Tiny && text_width(&group.name, NAME) * 1.1 <= room {
+            text("part-name", at, group.name.clone())
+        } else {
+            text("part-name is-small", at, clipped(&group.name, SMALL, room))
+        }
+    };
     content.extend(match form {
         Form::Full => vec![
             icon(group.symbol, Point::new(20.0, 20.0), true),
             text("part-name", Point::new(38.0, 18.0), clipped(&group.name, NAME, width - 42.0)),
-            text("part-note", Point::new(38.0, 31.0), clipped(group.caption, SMALL, width - 40.0)),
+            text("part-note", Point::new(38.0, 32.0), clipped(group.caption, NOTE, width - 40.0)),
             footer(figures, card.area.size),
         ],
         Form::Compact => vec![
@@ -69,19 +77,19 @@ fn summary(group: &Group, figures: &Figures) -> String {
 
 /// The bar with its value, and below it the most telling figure and the error rate.
 fn footer(figures: &Figures, size: Point) -> Content {
-    let (right, upper, lower) = (size.x - 9.0, size.y - 20.0, size.y - 8.0);
+    let (right, upper, lower) = (size.x - 9.0, size.y - 20.0, size.y - 6.0);
     let busy = figures.utilization.map(percent).unwrap_or_default();
-    let length = size.x - if busy.is_empty() { 18.0 } else { 52.0 };
+    let length = size.x - if busy.is_empty() { 18.0 } else { 60.0 };
     let figure = figures.queue_text().or_else(|| figures.gauge_text()).unwrap_or_else(|| figures.rate_text());
-    let fits = |errors: &String| text_width(&figure, SMALL) + text_width(errors, SMALL) < size.x - 12.0;
+    let fits = |errors: &String| text_width(&figure, NOTE) + text_width(errors, NOTE) < size.x - 12.0;
     let errors = figures.error_share().map_or_else(String::new, |share| {
         Some(errors_text(share)).filter(fits).unwrap_or_else(|| ["×", &percent(share)].concat())
     });
-    let room = size.x - 14.0 - text_width(&errors, SMALL);
+    let room = size.x - 14.0 - text_width(&errors, NOTE);
     Content::List(vec![
         bar(figures, Point::new(9.0, upper - 5.0), length),
         text("part-note is-right", Point::new(right, upper), busy),
-        text("part-note", Point::new(9.0, lower), clipped(&figure, SMALL, room)),
+        text("part-note", Point::new(9.0, lower), clipped(&figure, NOTE, room)),
         text("part-note is-right is-errors", Point::new(right, lower), errors),
     ])
 }

@@ -1,0 +1,111 @@
+//! What the stage consists of, and in which order it is drawn. The page and exported pictures both follow it.
+
+use std::collections::BTreeMap;
+use std::rc::Rc;
+
+use netsplit_scenarios::document::Scenario;
+use netsplit_sim::id::{Link, NodeId, WallId};
+use netsplit_sim::run::Run;
+
+use super::{Content, load};
+use crate::stage::board::Board;
+use crate::stage::link_picture::LinkPicture;
+use crate::stage::node_labels::NodeLabels;
+use crate::stage::overlap::Overlap;
+use crate::stage::scene::Scene;
+use crate::stage::wall_lines::{WallLines, wall_lines};
+use crate::stage::{self, StagePicture, display, graph, wall_form};
+
+/// One layer. All but `Drawn` are interactive on the page, so each medium draws them itself.
+pub enum Layer<'stage> {
+    /// Content that is the same in every medium.
+    Drawn(&'stage Content),
+    /// The areas of the regions.
+    Regions,
+    /// Links that an arrow, a ring or a tree stands for. They show only their faults.
+    ImpliedLinks(Vec<&'stage LinkPicture>),
+    /// The other links.
+    Links(Vec<&'stage LinkPicture>),
+    /// The walls.
+    Walls,
+    /// The servers with their data.
+    Servers,
+    /// The clients with their results.
+    Clients,
+    /// What each side of the walls can do.
+    Sides,
+    /// The messages in flight.
+    Messages,
+}
+
+/// The content of the layers at a run's cursor.
+#[derive(Clone, Debug, PartialEq)]
+pub struct StageContent {
+    /// Nodes, links and walls.
+    pub picture: Rc<StagePicture>,
+    /// The places of servers' data and clients' results.
+    pub labels: NodeLabels,
+    /// The servers that are in reserve.
+    pub standby: Vec<NodeId>,
+    /// The bars of each wall that has some, or else its line.
+    pub wall_pieces: BTreeMap<WallId, Vec<WallLines>>,
+    bands: Content,
+    /// The cards and arrows of a graph, or the ring or tree of a presentation.
+    structure: Content,
+    /// The labels and the figure of a presentation.
+    annotations: Content,
+    queues: Content,
+}
+
+impl StageContent {
+    /// Reads a run. In a presentation, the `selected` server stands out.
+    pub fn new(
+        run: &dyn Run,
+        scenario: &Scenario,
+        scene: &Scene,
+        board: &Board,
+        selected: Option<NodeId>,
+    ) -> Self {
+        let mut picture = stage::stage(run, scene);
+        let overlap = Overlap::of(run, scenario);
+        overlap.label(&mut picture);
+        let (lines, annotations) = display::drawing(run, scene, board, selected)
+            .map_or((Content::Nothing, Content::Nothing), |all| (all.lines, all.words));
+        let (structure, standby) =
+            graph::drawing(run, scene, board).map_or((lines, Vec::new()), |all| (all.content, all.standby));
+        let mut wall_pieces = wall_form::bars(run, scene, board);
+        for (id, sketch) in picture.walls.iter().filter_map(|wall| scene.sketches.get_key_value(&wall.id)) {
+            wall_pieces.entry(*id).or_insert_with(|| vec![wall_lines(sketch, &scene.layout, board)]);
+        }
+        Self {
+            labels: NodeLabels::new(run, &picture, &scene.layout, board),
+            picture: Rc::new(picture),
+            standby,
+            wall_pieces,
+            bands: Content::List(overlap.bands(&scene.layout, board)),
+            structure,
+            annotations,
+            queues: Content::List(load::queues(run, &scene.layout, board)),
+        }
+    }
+
+    /// The layers, from the bottom to the top.
+    pub fn layers(&self, scene: &Scene) -> [Layer<'_>; 12] {
+        let (implied, others) =
+            self.picture.links.iter().partition(|link| scene.layout.is_implied(Link::new(link.a, link.b)));
+        [
+            Layer::Regions,
+            Layer::Drawn(&self.bands),
+            Layer::ImpliedLinks(implied),
+            Layer::Drawn(&self.structure),
+            Layer::Links(others),
+            Layer::Walls,
+            Layer::Drawn(&self.annotations),
+            Layer::Drawn(&self.queues),
+            Layer::Servers,
+            Layer::Clients,
+            Layer::Sides,
+            Layer::Messages,
+        ]
+    }
+}
