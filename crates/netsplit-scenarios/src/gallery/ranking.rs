@@ -4,7 +4,7 @@ use super::search::also_called;
 
 /// Words that say nothing about the subject, in English and German.
 const FILLERS: &str = "a about an and are between can difference do does example explain explained for happen happens \
-    how i if in is it me mean my of on or s show the to versus vs what when why with work works \
+    how i if in is it me mean my need of on or s show the to versus vs what when why with work works \
     bei das der die ein eine funktioniert ist mit oder passiert und von warum was wenn wie";
 /// The rest of a longer query is ignored.
 const MOST_LETTERS: usize = 200;

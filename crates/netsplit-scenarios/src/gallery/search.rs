@@ -66,6 +66,9 @@ mod tests {
             ("what is CAP?", "cap"),
             ("qourum", "quorums"),
             ("raft", "elections"),
+            ("what happens when the leader dies", "raft/leader-crash"),
+            ("even number of nodes", "raft/four-nodes-two-and-two"),
+            ("why does raft need a majority", "elections"),
             ("How does leader election work", "elections"),
         ] {
             assert!(found(words).iter().take(4).any(|found| *found == name), "{words}: {:?}", found(words));
