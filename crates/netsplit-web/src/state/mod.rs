@@ -14,3 +14,4 @@ pub mod playback;
 pub mod search;
 pub mod session;
 pub mod stage_contract;
+mod wall_lines;

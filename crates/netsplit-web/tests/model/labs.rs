@@ -8,7 +8,7 @@ use netsplit_sim::time::SimTime;
 use netsplit_view::geometry::Point;
 use netsplit_view::stage::layout::StageSize;
 use netsplit_view::stage::overlap::Overlap;
-use netsplit_view::stage::wall;
+use netsplit_view::stage::{stage, wall};
 use netsplit_web::state::lab::Setting;
 use netsplit_web::state::model::{Model, cold_start};
 use netsplit_web::state::msg::Msg;
@@ -108,19 +108,6 @@ fn ap_serves_the_minority_behind_the_same_wall() {
 }
 
 #[test]
-fn every_number_of_servers_keeps_the_wall_where_it_is() {
-    for count in 2..=7 {
-        for (lab, setting) in [(RAFT, Setting::Servers(count)), (QUORUMS, Setting::Replicas([count, 3, 1]))] {
-            let mut model = divided(lab);
-            let sketches = model.session().sketches();
-            send(&mut model, Msg::Lab(setting));
-            assert_eq!(model.session().run().topology().servers, count, "{:?}", model.ui().notices);
-            assert_eq!(model.session().sketches(), sketches);
-        }
-    }
-}
-
-#[test]
 fn a_verdict_does_not_give_away_the_prediction_of_a_lesson() {
     let keeps = |fragment| cold_start(fragment, Options::default(), true).keeps_verdict();
     assert!(keeps("#lesson=cap/3") && !keeps("#lesson=cap/2"));
@@ -153,7 +140,7 @@ fn a_server_changes_sides_on_every_kind_of_stage() {
             let standing =
                 |model: &Model| model.session().run().walls().into_iter().find(|(id, _)| id.0 == 9);
             for server in layout.topology().servers() {
-                let to = Point::new(if layout.at(server).x < x { x + 60.0 } else { x - 60.0 }, 600.0);
+                let to = Point::new(if layout.at(server).x < x { x + 130.0 } else { x - 130.0 }, 600.0);
                 let mut moved = cold_start(&model.shared(), Options::default(), true);
                 send(&mut moved, Msg::MoveNode(server, to, size));
                 seek(&mut moved, 1);
@@ -165,4 +152,43 @@ fn a_server_changes_sides_on_every_kind_of_stage() {
             }
         }
     }
+}
+
+#[test]
+fn every_number_of_servers_keeps_the_clients_on_their_sides_and_the_first_brings_the_run_back() {
+    let mut quorums = cold_start(&format!("#scenario={}", QUORUMS.paths[0]), Options::default(), true);
+    seek(&mut quorums, 3_600);
+    let replicas: fn(u16) -> Setting = |count| Setting::Replicas([count, 2, 2]);
+    for (mut model, setting, with_c1) in
+        [(quorums, replicas, [1, 2, 3, 3, 4, 5]), (divided(RAFT), Setting::Servers, [1, 1, 2, 2, 2, 3])]
+    {
+        let before = model.session().record().clone();
+        for (count, with_c1) in (2..=7).zip(with_c1) {
+            send(&mut model, Msg::Lab(setting(count)));
+            let (run, scene) = (model.session().run(), model.session().scene(StageSize::default()));
+            for (client, expected) in run.topology().clients().zip([with_c1, usize::from(count) - with_c1]) {
+                let reached =
+                    Vec::from_iter(run.topology().servers().filter(|id| !run.is_cut(Link::new(client, *id))));
+                assert_eq!(reached.len(), expected, "{client} among {count}: {:?}", model.ui().notices);
+                assert!(reached.contains(&scene.layout.home(client)), "{client} among {count}");
+            }
+            for (id, cuts) in run.walls() {
+                assert_eq!(wall::cuts(&scene.sketches[&id], &scene.layout, run.topology()), cuts);
+            }
+        }
+        send(&mut model, Msg::Lab(setting(before.scenario.nodes)));
+        let after = model.session().record();
+        assert_eq!((&after.scenario, &after.script), (&before.scenario, &before.script));
+    }
+}
+
+#[test]
+fn a_client_that_has_changed_sides_has_a_link_there_and_stays_when_the_cluster_grows() {
+    let mut model = divided(RAFT);
+    send(&mut model, Msg::MoveNode(C1, ACROSS, StageSize::default()));
+    let picture = stage(model.session().run(), &model.session().scene(StageSize::default()));
+    assert!(picture.links.iter().any(|link| (link.a, link.b) == (NodeId::server(1), C1)));
+    seek(&mut model, 4_000);
+    send(&mut model, Msg::Lab(Setting::Servers(7)));
+    assert!(is_with_majority(&model) && is_served_after(&model, 2_000));
 }

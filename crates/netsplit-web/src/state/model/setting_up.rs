@@ -14,12 +14,12 @@ use netsplit_view::stage::regions::{self, OUTAGE};
 use netsplit_view::stage::wall;
 use netsplit_words::say;
 
-use super::teaching::wall_lines;
 use super::{Effects, Model, NoticeTone, Ui};
-use crate::state::lab::Setting;
+use crate::state::lab::{Series, Setting};
 use crate::state::msg::Panel;
 use crate::state::playback::Drive;
 use crate::state::session::{Place, Session, end_of_micro};
+use crate::state::wall_lines;
 
 impl Ui {
     /// The question whose answer is shown.
@@ -43,7 +43,9 @@ impl Model {
     /// Shows the same moment under another setting, and keeps playing.
     pub(super) fn set_lab(&mut self, setting: Setting) -> Effects {
         let (now, drive) = (self.bound_for(), self.playback.drive);
-        let effects = self.set_up(&|record| setting.apply(record));
+        let series = Series::with(self.ui.lab_series.take(), self.sides.active.record(), setting);
+        let effects = self.set_up(&|record| record.clone_from(series.record()));
+        self.ui.lab_series = Some(series);
         if drive != Drive::Play {
             return effects;
         }

@@ -15,8 +15,8 @@ use netsplit_view::stage::graph::named;
 
 use super::runs::Runs;
 use crate::browser::frame::Again;
-use crate::state::model::teaching::wall_lines::with_wall_lines;
 use crate::state::session::{FoundRun, with_protocol_of};
+use crate::state::wall_lines::with_wall_lines;
 use crate::workers::driver::Work;
 use crate::workers::loans::Loans;
 use crate::workers::message::{JobRequest, RunRequest};

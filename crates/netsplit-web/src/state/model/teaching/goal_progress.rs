@@ -9,7 +9,7 @@ use netsplit_scenarios::lesson::watch::Watch;
 use netsplit_sim::history::Moment;
 use netsplit_sim::run::Run;
 
-use super::wall_lines::with_wall_lines;
+use crate::state::wall_lines::with_wall_lines;
 
 /// The state of a lesson's goals, in order of appearance.
 pub struct Goals {

@@ -14,8 +14,8 @@ use netsplit_sim::time::SimTime;
 
 use super::change::Spot;
 use super::goal_progress::Goals;
-use super::wall_lines::with_wall_lines;
 use crate::state::session::Session;
+use crate::state::wall_lines::with_wall_lines;
 
 /// A lesson that is open.
 pub struct Learning {

@@ -7,7 +7,6 @@
 //! | its predictions | `predictions` |
 //! | its goals: which are met, and the links that prove it | `goals`, `met` |
 //! | the user's position and answers | [`learning`] |
-//! | how a lesson's walls are drawn | `wall_lines` |
 //! | its commands and reported results | [`change`] |
 
 pub mod change;
@@ -16,7 +15,6 @@ mod goals;
 pub mod learning;
 mod predictions;
 mod steps;
-pub(crate) mod wall_lines;
 
 use netsplit_parts::Missing;
 use netsplit_scenarios::edit::code;
@@ -32,11 +30,11 @@ use netsplit_words::say;
 
 use self::change::{GoalMet, LessonChange};
 use self::learning::Learning;
-use self::wall_lines::{sketch, with_wall_lines};
 use super::{Effects, Model, Ui};
 use crate::state::msg::{Msg, Origin, Panel, Selection};
 use crate::state::options::{PANELS, Panels};
 use crate::state::stage_contract::Side;
+use crate::state::wall_lines::{sketch, with_wall_lines};
 
 impl Model {
     /// The lesson that is open.

@@ -11,12 +11,12 @@ use netsplit_words::say;
 use super::super::announcements::Announcer;
 use super::super::{Address, Effects, Model};
 use super::learning::Learning;
-use super::wall_lines::with_wall_lines;
 use crate::state::msg::{Origin, Panel, Selection, Tool};
 use crate::state::options::PANELS;
 use crate::state::playback::{Drive, Playback};
 use crate::state::session::{Place, Session, end_of_micro};
 use crate::state::stage_contract::Side;
+use crate::state::wall_lines::with_wall_lines;
 
 impl Model {
     pub(in crate::state::model) fn shows_lesson_run(&self) -> bool {

@@ -17,6 +17,7 @@ use self::diagram::Diagram;
 use self::history_view::HistoryViewState;
 use super::map_editing::MapEditing;
 use super::{Notice, Prediction};
+use crate::state::lab::Series;
 use crate::state::msg::{Choices, Dialog, Frame, Msg, Panel, Popover, Selection, Tool};
 use crate::state::options::Theme;
 
@@ -79,6 +80,8 @@ pub struct Ui {
     pub(super) next_notice: u32,
     /// Whether *Find a run* has been opened, which gives it a tab.
     pub(super) has_opened_find: bool,
+    /// The latest changes by a lab's control.
+    pub(super) lab_series: Option<Series>,
     /// See [`waiting`](super::waiting).
     pub(super) waiting: Vec<(Missing, Msg)>,
 }
@@ -110,6 +113,7 @@ impl Default for Ui {
             urgent: (0, String::new()),
             next_notice: 0,
             has_opened_find: false,
+            lab_series: None,
             waiting: Vec::new(),
         }
     }

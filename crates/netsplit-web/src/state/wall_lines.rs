@@ -1,4 +1,4 @@
-//! Draws the walls that a lesson creates: a lesson specifies sides, not lines.
+//! Draws walls of which only the sides are known, as in a lesson or after the cluster has changed.
 
 use std::collections::BTreeSet;
 

@@ -1,13 +1,11 @@
 //! The settings that decide what a partition does to a [`Lab`].
 
+mod resize;
+
 use netsplit_scenarios::document::Scenario;
 use netsplit_scenarios::document::run_record::RunRecord;
 use netsplit_scenarios::gallery::labs::Lab;
 use netsplit_sim::describe::ParamValue;
-use netsplit_sim::id::NodeId;
-use netsplit_sim::intervention::Intervention;
-use netsplit_view::stage::layout::Layout;
-use netsplit_view::stage::wall;
 
 /// A value of a lab's control.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -40,13 +38,13 @@ impl Setting {
         }
     }
 
-    /// Changes a record. Its walls stay where they are.
+    /// Changes a record. Its walls stay.
     pub fn apply(self, record: &mut RunRecord) {
         for (name, value) in self.params() {
             record.scenario.set_param(name, value);
         }
         if let Some(count) = self.servers(&record.scenario) {
-            resize(record, count);
+            resize::resize(record, count);
         }
         if let Self::Design(_) = self
             && let Some(lab) = Lab::of(&record.scenario).and_then(|lab| lab.with_design_of(&record.scenario))
@@ -56,20 +54,25 @@ impl Setting {
     }
 }
 
-/// Each client takes the server that stands nearest to its home, and each wall cuts what it then separates.
-fn resize(record: &mut RunRecord, servers: u16) {
-    let before = Layout::of(record);
-    record.scenario.nodes = servers;
-    let (topology, ring) = (record.scenario.topology(), Layout::of(record));
-    for (id, client) in topology.clients().zip(&mut record.scenario.clients) {
-        let distance = |server: &NodeId| ring.at(*server).distance(before.at(before.home(id))) as u32;
-        client.home = topology.servers().min_by_key(distance);
+/// The run before and after a series of changes. Each change starts from the cluster that was there before, since
+/// a small cluster has lost the proportions of its sides.
+#[derive(Clone, Debug, PartialEq)]
+pub struct Series {
+    before: RunRecord,
+    after: RunRecord,
+}
+
+impl Series {
+    /// Adds a change to the series if that has led to this record, and otherwise starts a new one.
+    pub fn with(series: Option<Self>, record: &RunRecord, setting: Setting) -> Self {
+        let before = series.filter(|it| it.after == *record).map_or_else(|| record.clone(), |it| it.before);
+        let mut after = RunRecord { expect: Vec::new(), ..before.clone() };
+        setting.apply(&mut after);
+        Self { before, after }
     }
-    let layout = Layout::of(record);
-    for entry in &mut record.script {
-        if let (Intervention::SetWall(_, cuts), Some(sketch)) = (&mut entry.what, &mut entry.sketch) {
-            sketch.doors.retain(|id| topology.contains(*id));
-            *cuts = wall::cuts(sketch, &layout, topology);
-        }
+
+    /// The record under the latest setting.
+    pub fn record(&self) -> &RunRecord {
+        &self.after
     }
 }
