@@ -80,6 +80,7 @@ fn fitted(label: &str, width: f64) -> (String, Fit) {
     const DIGIT: f64 = 9.0;
     const CONDENSED_DIGIT: f64 = 5.0;
     const EPOCH: f64 = 5.0;
+    const CAPITAL: f64 = 10.0;
     let (room, length) = (width - FRAME, label.chars().count() as f64);
     // A truncated number would be read as a different number, unless it is marked as such.
     if label.len() > 1 && length * DIGIT > room && label.chars().all(|one| one.is_ascii_digit() || one == '…')
@@ -93,7 +94,7 @@ fn fitted(label: &str, width: f64) -> (String, Fit) {
         };
         return (shown, Fit::Condensed);
     }
-    let fit = if length * LETTER + EPOCH <= room { Fit::WithEpoch } else { Fit::Alone };
+    let fit = if (length * LETTER).max(CAPITAL) + EPOCH <= room { Fit::WithEpoch } else { Fit::Alone };
     (label.chars().take((room / LETTER).max(1.0) as usize).collect(), fit)
 }
 

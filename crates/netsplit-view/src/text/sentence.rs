@@ -266,31 +266,32 @@ impl Fact {
         let met = match (some, all) {
             (0, _) => return None,
             (1, 1) => "one",
+            (2, 2) => "both",
             (some, all) if some == all => "all",
             _ => "some",
         };
         let (some, all) = (format::in_words(some), format::in_words(all));
         Some(match self {
             Self::Stops => say!(
-                "{met, select, one {The wall stops its message.} all {The wall stops all {all} of its messages.} other {The wall stops {some} of its {all} messages.}}",
+                "{met, select, one {The wall stops its message.} both {The wall stops both of its messages.} all {The wall stops all {all} of its messages.} other {The wall stops {some} of its {all} messages.}}",
                 met,
                 some,
                 all
             ),
             Self::HoldsBack => say!(
-                "{met, select, one {The wall holds back its message.} all {The wall holds back all {all} of its messages.} other {The wall holds back {some} of its {all} messages.}}",
+                "{met, select, one {The wall holds back its message.} both {The wall holds back both of its messages.} all {The wall holds back all {all} of its messages.} other {The wall holds back {some} of its {all} messages.}}",
                 met,
                 some,
                 all
             ),
             Self::Loses => say!(
-                "{met, select, one {The network loses its message.} all {The network loses all {all} of its messages.} other {The network loses {some} of its {all} messages.}}",
+                "{met, select, one {The network loses its message.} both {The network loses both of its messages.} all {The network loses all {all} of its messages.} other {The network loses {some} of its {all} messages.}}",
                 met,
                 some,
                 all
             ),
             Self::Doubles => say!(
-                "{met, select, one {The network duplicates its message.} all {The network duplicates all {all} of its messages.} other {The network duplicates {some} of its {all} messages.}}",
+                "{met, select, one {The network duplicates its message.} both {The network duplicates both of its messages.} all {The network duplicates all {all} of its messages.} other {The network duplicates {some} of its {all} messages.}}",
                 met,
                 some,
                 all

@@ -173,7 +173,11 @@ fn invitation(props: &StageProps, controller: &StageController, shown: &StageSna
         && !props.embedded
         && props.tool == Tool::Hand
         && (shown.served || !props.playing)
-        && props.app.read(|model| model.sides().versus().is_none() && model.closed(Lock::Faults).is_none());
+        && props.app.read(|model| {
+            model.sides().versus().is_none()
+                && model.lesson().is_none()
+                && model.closed(Lock::Faults).is_none()
+        });
     let corner = invitation::free_corner(&shown.scene.layout, &controller.board).filter(|_| wanted);
     corner.map(invitation::invitation).unwrap_or_default()
 }

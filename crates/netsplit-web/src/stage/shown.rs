@@ -132,13 +132,13 @@ fn served(run: &dyn Run, opened: SimTime) -> bool {
 
 /// Filters the legend to what this run has shown so far, so that it does not explain anything absent.
 fn seen(legend: Vec<LegendItem>, run: &dyn Run, roles: &BTreeSet<&'static str>) -> Vec<LegendItem> {
-    let sent = |text: &str| {
+    let sent = |item: &LegendItem| {
         let mut kinds = run.about().messages.iter().zip(run.sent_by_kind());
-        kinds.any(|(kind, count)| kind.short == text && *count > 0)
+        kinds.any(|(kind, count)| (kind.short, kind.letter) == (item.text, item.letter) && *count > 0)
     };
     let known = |item: &LegendItem| match item.kind {
         LegendKind::Role => roles.contains(item.text),
-        LegendKind::Message => sent(item.text),
+        LegendKind::Message => sent(item),
     };
     // In a graph, a server in the first role shows no letter.
     legend.into_iter().skip(usize::from(run.graph().is_some())).filter(known).collect()

@@ -9,6 +9,7 @@ use super::TransportProps;
 use crate::state::decimal;
 use crate::state::msg::{Msg, Popover};
 use crate::state::options::{FASTEST, Lock, SLOWEST};
+use crate::widgets::button::icon_button;
 use crate::widgets::icon::Icon;
 use crate::widgets::popover::popover;
 
@@ -57,15 +58,13 @@ pub(super) fn pace(props: &TransportProps) -> Html {
     }
 }
 
-/// These leave the menu open, since they are often pressed several times.
+/// These are often pressed several times, so the menu stays open. As icons they hide little of the stage.
 fn navigation(props: &TransportProps) -> Html {
-    let item = |icon: Icon, name: &'static str, msg| {
-        html! { <button type="button" class="button" onclick={props.app.sends(msg)}>{ icon.draw() }{ name }</button> }
-    };
+    let item = |icon, name, msg| icon_button(icon, name, props.app.sends(msg));
     let (now, until) = props.app.read(|model| (model.session().run().now(), model.session().run().until()));
     let zoomed = |factor| props.window.zoomed(props.window.x(now).clamp(0.0, 1_000.0), factor, until);
     html! {
-        <div class="menu-group">
+        <div class="pace-navigation">
             { item(Icon::PreviousMark, say!("To the previous important moment"), Msg::PreviousMark) }
             { item(Icon::NextMark, say!("To the next important moment"), Msg::NextMark) }
             { item(Icon::ZoomIn, say!("Zoom in on the cursor"), Msg::Zoom(Some(zoomed(0.5)))) }

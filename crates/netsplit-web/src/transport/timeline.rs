@@ -58,7 +58,7 @@ fn draw(props: &TransportProps, model: &Model, dragged: Rc<RefCell<Option<Dragge
                 { flags(session, window, props.line, model.closed(Lock::Script)) }
                 { ran(model, window) }
                 { parting(model.sides().versus(), window) }
-                <svg class="cursor" overflow="visible"><path d="M0 4V40M-6 1H6L0 9Z" /></svg>
+                <svg class="cursor" overflow="visible"><path d="M0 4V32M-6 1H6L0 9Z" /></svg>
             </svg>
         </div>
         { branches(&props.app, session, window) }
