@@ -22,6 +22,4 @@ pub use page::{COMPLETE, Moment, Page};
 pub use server::{address, dist};
 pub use site::Site;
 pub use stage::{Person, Sides};
-#[cfg(feature = "bench")]
-pub use story::tell_within;
-pub use story::{Story, tell};
+pub use story::{Story, tell, tell_within};

@@ -39,6 +39,11 @@ pub fn note(picture: &LinkPicture, a: Point, b: Point) -> Content {
     if picture.label.is_empty() {
         return Content::Nothing;
     }
-    let at = a.towards(b, 0.4);
-    element!("text", "class" = "link-note", "x" = at.x, "y" = at.y - 5.0).words(picture.label.clone()).into()
+    note_at(picture, a.towards(b, 0.4) - Point::new(0.0, 9.0))
+}
+
+/// The link's label, centred on a point.
+#[doc(hidden)]
+pub fn note_at(picture: &LinkPicture, at: Point) -> Content {
+    element!("text", "class" = "link-note", "x" = at.x, "y" = at.y + 4.0).words(picture.label.clone()).into()
 }

@@ -66,7 +66,8 @@ fn line_baseline(line: usize, captions: usize, sizes: &Sizes) -> f64 {
 /// Everything around the outline except the stored data. `left` is the fraction remaining on the server's
 /// timer; `door` is whether a wall has a door for the server.
 pub fn round(picture: &NodePicture, sizes: &Sizes, left: f64, door: bool) -> Vec<Content> {
-    let reach = sizes.node * 0.98;
+    // Signs do not shrink with the outline, and must stay clear of the name.
+    let reach = (sizes.node * 0.98).max(if sizes.is_tight() { 0.0 } else { 14.0 });
     let scale = if sizes.is_tight() { " scale(.6)" } else { "" };
     let at = |x: f64, y: f64| svg::translate(Point::new(x * reach, y * reach)) + scale;
     let has_letter =

@@ -1,12 +1,14 @@
 //! Places what belongs to one node, a client's results or a server's data, on whichever side of the node is
 //! clear of walls and of everything else. Clients choose first, so that log cells give way before results do.
+//! The notes on links come last.
 
-use netsplit_sim::id::NodeId;
+use netsplit_sim::id::{Link, NodeId};
 use netsplit_sim::run::Run;
 
 use super::StagePicture;
 use super::board::Board;
 use super::layout::{Layout, Sizes};
+use super::link_picture::{LinkPicture, is_usual};
 use super::node_picture::{ROW_LETTER, StorePicture};
 use super::results::{self, Detail, ResultLine};
 use super::words_place::{Area, LINE, NARROW};
@@ -15,11 +17,14 @@ use crate::svg::path_data::{nudge, text_width};
 
 /// The size of a server's queue with its two lines of text, and without them.
 const QUEUE: [(f64, f64); 2] = [(76.0, 44.0), (24.0, 12.0)];
+/// More notes on links would hide the stage.
+const MOST_NOTES: usize = 40;
 
 /// The labels of all nodes.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct NodeLabels {
     placed: Vec<(NodeId, Label)>,
+    notes: Vec<(Link, Point)>,
     /// The areas of the nodes, of their labels, and those that the layout reserves.
     pub(super) taken: Vec<Area>,
     /// The link from each client to its home.
@@ -58,12 +63,27 @@ impl NodeLabels {
                 // The usual size keeps a label in its place while its text changes.
                 let width = lines.iter().map(|line| text_width(&line.text, 12.5)).fold(width, f64::max);
                 let height = LINE * rows.max(lines.len() as f64);
-                if space.place(client.id, client.at, sizes.client + 2.0, (width, height), lines) {
+                let is_placed = match detail {
+                    Detail::Named => {
+                        picture.clients.len() <= 6
+                            && client.asked_at.is_some()
+                            && space.place_apart(client.id, client.at, (width, height), lines)
+                    }
+                    _ => space.place(client.id, client.at, sizes.client + 2.0, (width, height), lines),
+                };
+                if is_placed {
                     break;
                 }
             }
         }
-        space.with_stores(picture, sizes)
+        space.place_stores(picture, sizes);
+        // Other links come and go with their messages.
+        let stays = |link: &&LinkPicture| {
+            link.forward.changed || link.backward.changed || is_usual(layout, link.a, link.b)
+        };
+        let noted = picture.links.iter().filter(|link| !link.label.is_empty()).filter(stays);
+        noted.take(MOST_NOTES).for_each(|link| space.place_note(link));
+        space.labels
     }
 
     /// The labels of the servers alone.
@@ -73,7 +93,14 @@ impl NodeLabels {
         sizes: Sizes,
         reserved: Vec<Area>,
     ) -> Self {
-        Space::new(picture, board, sizes, reserved).with_stores(picture, sizes)
+        let mut space = Space::new(picture, board, sizes, reserved);
+        space.place_stores(picture, sizes);
+        space.labels
+    }
+
+    /// The centre of a link's note, if it has one and there is room for it.
+    pub fn note_of(&self, link: &LinkPicture) -> Option<Point> {
+        self.notes.iter().find(|(id, _)| *id == Link::new(link.a, link.b)).map(|(_, at)| *at)
     }
 
     /// The label of a node, if there is room for it.
@@ -83,11 +110,12 @@ impl NodeLabels {
 }
 
 /// The forms of a client's label, the fullest first, each with its usual width and number of lines.
-const FORMS: [(Detail, f64, f64); 5] = [
+const FORMS: [(Detail, f64, f64); 6] = [
     (Detail::Operations(3), 168.0, 3.0),
     (Detail::Operations(2), 168.0, 2.0),
     (Detail::Narrow, 88.0, 2.0),
     (Detail::Brief, 62.0, 1.0),
+    (Detail::Named, 92.0, 1.0),
     (Detail::Sign, 14.0, 1.0),
 ];
 
@@ -105,7 +133,9 @@ pub(super) fn reserved(layout: &Layout, board: &Board) -> Vec<Area> {
     let names =
         layout.regions().map(|_| Area { corner: board.origin, width: board.size.width, height: 30.0 });
     let others = layout.reserved().iter().map(|area| Area { corner: board.origin + area.corner, ..*area });
-    others.chain(names).collect()
+    // A low stage has no row below the drawing for the button in an embed's corner.
+    let corner = Area::around(Point::new(board.element.width, board.element.height), 60.0, 60.0);
+    others.chain(names).chain(board.is_low().then_some(corner)).collect()
 }
 
 /// A stage on which labels are being placed.
@@ -131,7 +161,7 @@ impl<'board> Space<'board> {
         }
     }
 
-    fn with_stores(mut self, picture: &StagePicture, sizes: Sizes) -> NodeLabels {
+    fn place_stores(&mut self, picture: &StagePicture, sizes: Sizes) {
         self.avoided = None;
         for node in &picture.nodes {
             let size = match &node.store {
@@ -147,7 +177,18 @@ impl<'board> Space<'board> {
             };
             self.place(node.id, node.at, sizes.arc + 1.0, size, Vec::new());
         }
-        self.labels
+    }
+
+    /// Short of the middle first, where the diagonals of a ring cross.
+    fn place_note(&mut self, link: &LinkPicture) {
+        let (from, to) = (self.board.to_px(link.from), self.board.to_px(link.to));
+        let area = |at: Point| Area::around(at, text_width(&link.label, 12.5), LINE);
+        let beside = |along| [-9.0, 9.0].map(|down| from.towards(to, along) + Point::new(0.0, down));
+        let mut places = [0.4, 0.5, 0.6, 0.3, 0.7].into_iter().flat_map(beside);
+        if let Some(at) = places.find(|at| self.is_clear(&area(*at))) {
+            self.labels.taken.push(area(at));
+            self.labels.notes.push((Link::new(link.a, link.b), at));
+        }
     }
 
     /// Takes the first clear area around a node. Returns whether there is one.
@@ -183,10 +224,8 @@ impl<'board> Space<'board> {
                     centre + Point::new(x * (radius + gap + width / 2.0), y * (radius + gap + height / 2.0));
                 middle.x += nudge(middle.x, width, self.board.element.width);
                 let area = Area::around(middle, width, height);
-                let is_across = |wall: &Vec<Point>| {
-                    area.touches_wall(wall) || geometry::first_meeting(centre, middle, wall).is_some()
-                };
-                if self.is_free(&area) && !self.walls.iter().any(is_across) {
+                let is_across = |wall: &Vec<Point>| geometry::first_meeting(centre, middle, wall).is_some();
+                if self.is_clear(&area) && !self.walls.iter().any(is_across) {
                     // Results that do not fill their area stay at the end that is near the client.
                     let spare = if id.is_client() { height - LINE * lines.len() as f64 } else { 0.0 };
                     let offset = middle - centre + Point::new(0.0, (spare * (1.0 - y) - height) / 2.0);
@@ -199,10 +238,34 @@ impl<'board> Space<'board> {
         false
     }
 
-    fn is_free(&self, area: &Area) -> bool {
+    /// Takes the nearest clear area in a node's column, if need be beyond a wall. Returns whether there is one.
+    fn place_apart(
+        &mut self,
+        id: NodeId,
+        at: Point,
+        (width, height): (f64, f64),
+        lines: Vec<ResultLine>,
+    ) -> bool {
+        let centre = self.board.to_px(at);
+        let x = centre.x + nudge(centre.x, width, self.board.element.width);
+        let shifts = (3..24).flat_map(|step| [8.0, -8.0].map(|stride| stride * f64::from(step)));
+        let clear = shifts
+            .map(|shift| Area::around(Point::new(x, centre.y + shift), width, height))
+            .filter(|area| self.is_clear(area));
+        let is_beyond = |area: &Area| {
+            self.walls.iter().any(|wall| geometry::first_meeting(centre, area.corner, wall).is_some())
+        };
+        let Some(area) = clear.min_by_key(is_beyond) else { return false };
+        self.labels.taken.push(area);
+        self.labels.placed.push((id, Label { offset: Point::new(x, area.corner.y) - centre, lines }));
+        true
+    }
+
+    fn is_clear(&self, area: &Area) -> bool {
         self.avoided.is_none_or(|link| !area.is_crossed(&link))
             && area.outside(self.board) < 1.0
             && self.labels.taken.iter().all(|other| area.covered(other) == 0.0)
+            && !self.walls.iter().any(|wall| area.touches_wall(wall))
     }
 }
 

@@ -1,6 +1,6 @@
 //! The view model of a server or client on the stage.
 
-use netsplit_sim::describe::{LogCell, LogPanel, NodeView, Panel, Role, Shape, Tone};
+use netsplit_sim::describe::{LogCell, LogPanel, NodeView, Panel, Role, Shape, Tone, Window};
 use netsplit_sim::history::OpRow;
 use netsplit_sim::id::{NodeId, Step};
 use netsplit_sim::run::{Run, Status};
@@ -185,7 +185,8 @@ pub enum Answer {
 
 /// The view model of a server at the run's cursor.
 pub fn node(run: &dyn Run, scene: &Scene, id: NodeId) -> NodePicture {
-    let view = run.node(id);
+    // Describing entries is slow, and no more than these fit beside a server.
+    let view = run.node_in(id, Window { width: 12, ..Window::END });
     let status = run.status(id);
     let role = role(run, &view);
     let clock = clock(run, id);

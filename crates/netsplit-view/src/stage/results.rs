@@ -23,6 +23,8 @@ pub(super) enum Detail {
     Narrow,
     /// Its sign and its outcome: `✗ refused`.
     Brief,
+    /// The same with the client's name, for a label that stands apart from it.
+    Named,
     /// Its sign alone.
     Sign,
 }
@@ -44,6 +46,7 @@ pub(super) fn lines(run: &dyn Run, client: &ClientPicture, detail: Detail) -> Ve
             Detail::Operations(_) => vec![format!("{sign} {asked}: {result}")],
             Detail::Narrow => vec![format!("{sign} {asked}"), result],
             Detail::Brief => vec![format!("{sign} {result}")],
+            Detail::Named => vec![format!("{sign} {}: {result}", client.name)],
             Detail::Sign => vec![sign.to_string()],
         };
         texts.into_iter().map(move |text| ResultLine { text, answer })

@@ -63,13 +63,15 @@ impl Area {
         Self { corner: self.corner - Point::new(BESIDE_WALL, BESIDE_WALL), width, height }.is_crossed(line)
     }
 
-    /// A line through a rectangle meets one of its diagonals.
+    /// A line through a rectangle meets one of its diagonals, or turns inside it.
     pub(super) fn is_crossed(&self, line: &[Point]) -> bool {
-        [(0.0, self.height), (self.height, 0.0)].into_iter().any(|(left, right)| {
-            let (from, to) =
-                (self.corner + Point::new(0.0, left), self.corner + Point::new(self.width, right));
-            geometry::first_meeting(from, to, line).is_some()
-        })
+        let turns = line.iter().any(|at| self.covered(&Self::around(*at, 1.0, 1.0)) > 0.0);
+        turns
+            || [(0.0, self.height), (self.height, 0.0)].into_iter().any(|(left, right)| {
+                let (from, to) =
+                    (self.corner + Point::new(0.0, left), self.corner + Point::new(self.width, right));
+                geometry::first_meeting(from, to, line).is_some()
+            })
     }
 
     /// How far the area extends beyond the box of a board.
@@ -321,6 +323,13 @@ mod tests {
                 }
             }
         }
+    }
+
+    #[test]
+    fn the_corner_of_a_loop_crosses_an_area_that_it_reaches_into() {
+        let area = Area::around(Point::new(100.0, 50.0), 200.0, 100.0);
+        let corner = |x| [Point::new(-50.0, 40.0), Point::new(x, 50.0), Point::new(-50.0, 60.0)];
+        assert!(area.is_crossed(&corner(10.0)) && !area.is_crossed(&corner(-10.0)));
     }
 
     #[test]

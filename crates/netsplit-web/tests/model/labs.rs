@@ -190,5 +190,7 @@ fn a_client_that_has_changed_sides_has_a_link_there_and_stays_when_the_cluster_g
     assert!(picture.links.iter().any(|link| (link.a, link.b) == (NodeId::server(1), C1)));
     seek(&mut model, 4_000);
     send(&mut model, Msg::Lab(Setting::Servers(7)));
-    assert!(is_with_majority(&model) && is_served_after(&model, 2_000));
+    let run = model.session().run();
+    assert_eq!(run.topology().servers().filter(|id| !run.is_cut(Link::new(C1, *id))).count(), 4);
+    assert!(is_served_after(&model, 2_000));
 }

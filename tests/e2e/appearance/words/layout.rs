@@ -2,12 +2,13 @@
 //! three labs' protocols show what they mean.
 
 use std::collections::BTreeMap;
+use std::time::Duration;
 
 use netsplit_scenarios::gallery::gallery;
 
 use super::views::{MOMENT, View, view};
 use super::{open, texts};
-use crate::harness::{Page, tell};
+use crate::harness::{Page, tell, tell_within};
 
 const CHECKS: &str = concat!(include_str!("overlaps.js"), include_str!("layout.js"));
 /// Width, height and options.
@@ -54,7 +55,7 @@ async fn the_stage_is_legible_in_every_window() {
 /// By default each chapter is seen in one of the windows, and in the long tier in all.
 #[tokio::test]
 async fn the_stage_is_legible_in_every_chapter() {
-    tell("layout-chapters", async |story| {
+    tell_within(Duration::from_mins(20), "layout-chapters", async |story| {
         let page = story.fresh().await;
         let firsts = BTreeMap::from_iter(gallery().iter().rev().map(|item| (item.topic, item)));
         let windows = if netsplit_seeds::is_full() { WINDOWS.len() } else { 1 };

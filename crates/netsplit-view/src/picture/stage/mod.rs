@@ -32,8 +32,6 @@ struct DrawContext {
     sizes: Sizes,
     scene: Scene,
     content: StageContent,
-    /// Whether there is room for text: servers' stored data, client operations and claims.
-    words: bool,
 }
 
 /// Draws the stage.
@@ -81,15 +79,12 @@ pub(super) fn draw(markup: &mut Markup, subject: &Subject<'_>, options: &Options
 }
 
 impl DrawContext {
-    /// Returns the text content if there is room for it.
-    fn words(&self, words: Content) -> Content {
-        if self.words { words } else { Content::Nothing }
-    }
-
     fn link(&self, picture: &LinkPicture) -> Content {
         let (a, b) = (self.board.to_px(picture.from), self.board.to_px(picture.to));
+        let note =
+            self.content.labels.note_of(picture).map_or(Content::Nothing, |at| link::note_at(picture, at));
         let [cut, changed] = link::state(picture);
-        let content = vec![Content::List(link::line(picture, a, b)), self.words(link::note(picture, a, b))];
+        let content = vec![Content::List(link::line(picture, a, b)), note];
         element!("g", "class" = [Some("link"), cut, changed]).with(content).into()
     }
 
@@ -159,7 +154,7 @@ fn ground(subject: &Subject<'_>, options: &Options) -> DrawContext {
     if !options.words {
         content.labels = NodeLabels::default();
     }
-    DrawContext { theme: options.theme, board, sizes, scene, content, words: options.words }
+    DrawContext { theme: options.theme, board, sizes, scene, content }
 }
 
 /// A board that gives the system all the space, for images without text around the edge.

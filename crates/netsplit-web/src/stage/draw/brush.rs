@@ -9,7 +9,7 @@ use netsplit_sim::run::Run;
 use netsplit_sim::time::SimTime;
 use netsplit_view::drawing::node as drawing;
 use netsplit_view::geometry::Point;
-use netsplit_view::stage::flights::{Dot, DotLook, Flights, Motion, pill_width};
+use netsplit_view::stage::flights::{Dot, DotLook, Flights, Motion};
 use netsplit_view::stage::node_picture::TimerArc;
 use netsplit_view::stage::scene::Scene;
 use wasm_bindgen::JsCast;
@@ -151,10 +151,7 @@ impl Brush {
             }
             let dying = dot.look == DotLook::Dying;
             context.set_global_alpha(fade * if dying { 0.45 } else { 1.0 });
-            match dot.word(run, &self.scene) {
-                Some(word) => pill(context, at, word, radius, self.colours.dot(dot)),
-                None => self.discs.draw(context, dot, at, &self.colours),
-            }
+            self.discs.draw(context, dot, dot.word(run, &self.scene), at, &self.colours);
             if dying {
                 context.set_global_alpha(fade);
                 cross(context, at, radius * 1.15, &self.colours.wall);
@@ -169,25 +166,6 @@ impl Brush {
 
 /// Opacity of dimmed messages.
 const DIM: f64 = 0.22;
-
-/// Draws a message as a word. Only stages with few messages have words, so they need no cache.
-fn pill(context: &CanvasRenderingContext2d, at: Point, word: &str, radius: f64, (fill, ink): (&str, &str)) {
-    let reach = pill_width(word) / 2.0 - radius;
-    context.set_stroke_style_str(fill);
-    context.set_line_width(2.0 * radius);
-    context.set_line_cap("round");
-    context.begin_path();
-    context.move_to(at.x - reach, at.y);
-    context.line_to(at.x + reach, at.y);
-    context.stroke();
-    context.set_line_cap("butt");
-    context.set_font("12px system-ui, sans-serif");
-    context.set_text_align("center");
-    context.set_text_baseline("middle");
-    context.set_fill_style_str(ink);
-    // Drawing a word cannot fail.
-    let _ = context.fill_text(word, at.x, at.y + 0.5);
-}
 
 /// Draws the number of messages that a dot represents beside it.
 fn number(context: &CanvasRenderingContext2d, at: Point, count: u32, radius: f64, ink: &str) {

@@ -1,11 +1,11 @@
-//! The lettered discs that represent messages. Each is drawn once and then copied, since drawing letters
+//! The discs and words that represent messages. Each is drawn once and then copied, since drawing letters
 //! costs more than everything else on the canvas.
 
 use std::f64::consts::TAU;
 
 use netsplit_sim::describe::Tone;
 use netsplit_view::geometry::Point;
-use netsplit_view::stage::flights::{Dot, DotLook};
+use netsplit_view::stage::flights::{Dot, DotLook, pill_width};
 use netsplit_view::svg::path_data as svg;
 use wasm_bindgen::JsCast;
 use web_sys::{CanvasRenderingContext2d, HtmlCanvasElement, window};
@@ -21,7 +21,7 @@ pub struct Discs {
 }
 
 /// The values that determine a disc's appearance.
-type Kind = (char, Tone, DotLook);
+type Kind = (char, Tone, DotLook, Option<&'static str>);
 
 /// Smaller discs have no room for a letter.
 const LEAST_WITH_LETTER: f64 = 6.0;
@@ -40,45 +40,59 @@ impl Discs {
         }
     }
 
-    /// Draws a message's disc centred at `at`.
-    pub fn draw(&mut self, context: &CanvasRenderingContext2d, dot: &Dot, at: Point, colours: &Colours) {
-        let kind = (dot.letter, dot.tone, dot.look);
+    /// Draws a message's word, or else its disc, centred at `at`.
+    pub fn draw(
+        &mut self,
+        context: &CanvasRenderingContext2d,
+        dot: &Dot,
+        word: Option<&'static str>,
+        at: Point,
+        colours: &Colours,
+    ) {
+        let kind = (dot.letter, dot.tone, dot.look, word);
         let place = match self.known.iter().position(|(known, _)| *known == kind) {
             Some(place) => place,
             None => {
-                let Some(canvas) = self.drawn(dot, colours) else { return };
+                let Some(canvas) = self.drawn(dot, word, colours) else { return };
                 self.known.push((kind, canvas));
                 self.known.len() - 1
             }
         };
-        let side = f64::from(self.pixels()) / self.ratio;
+        let [width, height] = self.pixels(word).map(|side| f64::from(side) / self.ratio);
         // Snap to device pixels, or the letter would be blurred.
-        let sharp = |middle: f64| ((middle - side / 2.0) * self.ratio).round() / self.ratio;
+        let sharp = |middle: f64, side: f64| ((middle - side / 2.0) * self.ratio).round() / self.ratio;
         // Copying a canvas of nonzero size cannot fail.
         let _ = context.draw_image_with_html_canvas_element_and_dw_and_dh(
             &self.known[place].1,
-            sharp(at.x),
-            sharp(at.y),
-            side,
-            side,
+            sharp(at.x, width),
+            sharp(at.y, height),
+            width,
+            height,
         );
     }
 
-    /// The side length of a canvas that fits a disc with a ring around it, in device pixels.
-    fn pixels(&self) -> u32 {
-        (2.0 * (self.radius + 5.0) * self.ratio).ceil().clamp(1.0, 1_024.0) as u32
+    /// The size of a canvas that fits a word, or a disc with a ring around it, in device pixels.
+    fn pixels(&self, word: Option<&str>) -> [u32; 2] {
+        let side = 2.0 * (self.radius + 5.0);
+        [word.map_or(side, |word| pill_width(word) + side), side]
+            .map(|side| (side * self.ratio).ceil().clamp(1.0, 1_024.0) as u32)
     }
 
-    fn drawn(&self, dot: &Dot, colours: &Colours) -> Option<HtmlCanvasElement> {
+    fn drawn(&self, dot: &Dot, word: Option<&str>, colours: &Colours) -> Option<HtmlCanvasElement> {
         let (fill, on_fill) = colours.dot(dot);
         let canvas = window()?.document()?.create_element("canvas").ok()?;
         let canvas: HtmlCanvasElement = canvas.dyn_into().ok()?;
-        canvas.set_width(self.pixels());
-        canvas.set_height(self.pixels());
+        let [width, height] = self.pixels(word);
+        canvas.set_width(width);
+        canvas.set_height(height);
         let context: CanvasRenderingContext2d = canvas.get_context("2d").ok()??.dyn_into().ok()?;
-        let middle = f64::from(self.pixels()) / 2.0;
+        let [x, y] = [width, height].map(|side| f64::from(side) / 2.0);
         // This transformation cannot fail with finite numbers.
-        let _ = context.set_transform(self.ratio, 0.0, 0.0, self.ratio, middle, middle);
+        let _ = context.set_transform(self.ratio, 0.0, 0.0, self.ratio, x, y);
+        if let Some(word) = word {
+            pill(&context, word, self.radius, (fill, on_fill));
+            return Some(canvas);
+        }
         disc(&context, dot.look, self.radius, fill, &colours.stage);
         if self.radius >= LEAST_WITH_LETTER {
             set_font(&context, self.radius);
@@ -106,6 +120,24 @@ fn disc(context: &CanvasRenderingContext2d, look: DotLook, radius: f64, colour: 
         circle(context, radius + 3.0);
         context.stroke();
     }
+}
+
+/// Draws a message as a word.
+fn pill(context: &CanvasRenderingContext2d, word: &str, radius: f64, (fill, ink): (&str, &str)) {
+    let reach = pill_width(word) / 2.0 - radius;
+    context.set_stroke_style_str(fill);
+    context.set_line_width(2.0 * radius);
+    context.set_line_cap("round");
+    context.begin_path();
+    context.move_to(-reach, 0.0);
+    context.line_to(reach, 0.0);
+    context.stroke();
+    context.set_font("12px system-ui, sans-serif");
+    context.set_text_align("center");
+    context.set_text_baseline("middle");
+    context.set_fill_style_str(ink);
+    // Drawing a word cannot fail.
+    let _ = context.fill_text(word, 0.0, 0.5);
 }
 
 fn circle(context: &CanvasRenderingContext2d, radius: f64) {

@@ -17,6 +17,8 @@ pub struct LinkProps {
     pub picture: LinkPicture,
     /// Its ends, in pixels.
     pub ends: (Point, Point),
+    /// The centre of its note, if that is shown.
+    pub note_at: Option<Point>,
     /// Whether it is selected.
     pub selected: bool,
     /// Whether the wall being drawn would cut it.
@@ -41,7 +43,7 @@ pub fn Link(props: &LinkProps) -> Html {
             tabindex={if props.stop { "0" } else { "-1" }} aria-label={picture.accessible.clone()}>
             <path class="link-hit" d={svg::path(&[*a, *b], false)} />
             { drawn(link::line(picture, *a, *b)) }
-            { part(link::note(picture, *a, *b)) }
+            { props.note_at.map(|at| part(link::note_at(picture, at))) }
         </g>
     }
 }

@@ -4,6 +4,7 @@
 use netsplit_scenarios::document::run_record::RunRecord;
 use netsplit_sim::id::{Link, NodeId};
 use netsplit_sim::intervention::Intervention;
+use netsplit_view::geometry::distance_to_path;
 use netsplit_view::stage::layout::Layout;
 use netsplit_view::stage::wall;
 
@@ -11,17 +12,41 @@ use crate::state::wall_lines;
 
 pub(super) fn resize(record: &mut RunRecord, servers: u16) {
     let counterparts = counterparts(record, usize::from(servers));
+    let turned = |steps| {
+        let (last, first) = counterparts.split_at(steps);
+        with_servers(record, &[first, last].concat())
+    };
+    // The sides are turned around the ring no further than their walls need.
+    if let Some(clearest) = (0..counterparts.len()).rev().map(turned).max_by_key(clearance) {
+        *record = clearest;
+    }
+}
+
+/// The least distance between a node and a wall, up to one that is enough. A loop leaves no room inside.
+fn clearance(record: &RunRecord) -> u32 {
+    const ENOUGH: u32 = 110;
+    let layout = Layout::of(record);
+    let walls = record.script.iter().filter(|entry| matches!(entry.what, Intervention::SetWall(..)));
+    let distances = walls.map(|entry| {
+        let line = wall::extended_path(entry.sketch.as_ref().filter(|sketch| !wall::is_closed(sketch))?);
+        layout.topology().everyone().map(|id| distance_to_path(layout.at(id), &line) as u32).min()
+    });
+    distances.map(Option::unwrap_or_default).fold(ENOUGH, u32::min)
+}
+
+/// The record with a server in the place of each of these.
+fn with_servers(before: &RunRecord, counterparts: &[NodeId]) -> RunRecord {
     let old = |id: NodeId| if id.is_client() { id } else { counterparts[usize::from(id.index())] };
-    let before = record.clone();
-    record.scenario.nodes = servers;
+    let mut record = before.clone();
+    record.scenario.nodes = counterparts.len() as u16;
     let topology = record.scenario.topology();
     for client in &mut record.scenario.clients {
         let home = client.home.unwrap_or(NodeId::server(0));
         let distance =
-            |id: &NodeId| (!stay_together(&before, old(*id), home), old(*id).index().abs_diff(home.index()));
+            |id: &NodeId| (!stay_together(before, old(*id), home), old(*id).index().abs_diff(home.index()));
         client.home = topology.servers().min_by_key(distance);
     }
-    let layout = Layout::of(record);
+    let layout = Layout::of(&record);
     for entry in &mut record.script {
         let Intervention::SetWall(_, cuts) = &mut entry.what else { continue };
         *cuts = wall::links(topology)
@@ -29,6 +54,7 @@ pub(super) fn resize(record: &mut RunRecord, servers: u16) {
             .collect();
         entry.sketch = wall_lines::sketch(cuts, &layout);
     }
+    record
 }
 
 /// For each new server, the old one whose side it takes. They are in order, so neighbours remain neighbours.
