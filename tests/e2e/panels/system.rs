@@ -104,7 +104,7 @@ async fn forms_change_clients_servers_and_links_and_say_what_they_cannot_take() 
         page.click("button(/^Apply$/)").await;
         page.until(
             "all links lose",
-            "all('.link').filter((link) => /30/.test(nameOf(link))).length >= 10 && named('.link-note', /30/)",
+            "all('.link').filter((link) => /30/.test(nameOf(link))).length >= 10 && /30/.test(all('.link-note')[0]?.textContent)",
         )
         .await;
     })

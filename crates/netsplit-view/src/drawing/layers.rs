@@ -7,7 +7,7 @@ use netsplit_scenarios::document::Scenario;
 use netsplit_sim::id::{Link, NodeId, WallId};
 use netsplit_sim::run::Run;
 
-use super::{Content, load};
+use super::{Content, link, load};
 use crate::stage::board::Board;
 use crate::stage::link_picture::LinkPicture;
 use crate::stage::node_labels::NodeLabels;
@@ -15,6 +15,7 @@ use crate::stage::overlap::Overlap;
 use crate::stage::scene::Scene;
 use crate::stage::wall_lines::{WallLines, wall_lines};
 use crate::stage::{self, StagePicture, display, graph, wall_form};
+use crate::svg::element::element;
 
 /// One layer. All but `Drawn` are interactive on the page, so each medium draws them itself.
 pub enum Layer<'stage> {
@@ -54,6 +55,7 @@ pub struct StageContent {
     structure: Content,
     /// The labels and the figure of a presentation.
     annotations: Content,
+    link_notes: Content,
     queues: Content,
 }
 
@@ -77,8 +79,11 @@ impl StageContent {
         for (id, sketch) in picture.walls.iter().filter_map(|wall| scene.sketches.get_key_value(&wall.id)) {
             wall_pieces.entry(*id).or_insert_with(|| vec![wall_lines(sketch, &scene.layout, board)]);
         }
+        let labels = NodeLabels::new(run, &picture, &scene.layout, board);
+        let notes = picture.links.iter().filter_map(|one| Some(link::note_at(one, labels.note_of(one)?)));
         Self {
-            labels: NodeLabels::new(run, &picture, &scene.layout, board),
+            link_notes: element!("g", "aria-hidden" = "true").with(notes.collect()).into(),
+            labels,
             picture: Rc::new(picture),
             standby,
             wall_pieces,
@@ -89,8 +94,13 @@ impl StageContent {
         }
     }
 
+    /// For a thumbnail, which has no room for text.
+    pub(crate) fn remove_labels(&mut self) {
+        (self.labels, self.link_notes) = (NodeLabels::default(), Content::Nothing);
+    }
+
     /// The layers, from the bottom to the top.
-    pub fn layers(&self, scene: &Scene) -> [Layer<'_>; 12] {
+    pub fn layers(&self, scene: &Scene) -> [Layer<'_>; 13] {
         let (implied, others) =
             self.picture.links.iter().partition(|link| scene.layout.is_implied(Link::new(link.a, link.b)));
         [
@@ -99,6 +109,7 @@ impl StageContent {
             Layer::ImpliedLinks(implied),
             Layer::Drawn(&self.structure),
             Layer::Links(others),
+            Layer::Drawn(&self.link_notes),
             Layer::Walls,
             Layer::Drawn(&self.annotations),
             Layer::Drawn(&self.queues),

@@ -43,7 +43,6 @@ pub fn note(picture: &LinkPicture, a: Point, b: Point) -> Content {
 }
 
 /// The link's label, centred on a point.
-#[doc(hidden)]
-pub fn note_at(picture: &LinkPicture, at: Point) -> Content {
+pub(super) fn note_at(picture: &LinkPicture, at: Point) -> Content {
     element!("text", "class" = "link-note", "x" = at.x, "y" = at.y + 4.0).words(picture.label.clone()).into()
 }

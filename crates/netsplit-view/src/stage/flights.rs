@@ -42,12 +42,13 @@ impl Dot {
         self.letter == Role::LIAR
     }
 
-    /// The word that is drawn instead of the letter, on a roomy stage and while it covers no node.
+    /// The word that is drawn instead of the letter, on a roomy stage with few `dots`, while it covers no node.
     #[doc(hidden)]
-    pub fn word(&self, run: &dyn Run, scene: &Scene) -> Option<&'static str> {
+    pub fn word(&self, run: &dyn Run, scene: &Scene, dots: usize) -> Option<&'static str> {
         let (layout, topology) = (&scene.layout, run.topology());
         if self.look != DotLook::Plain
             || self.count > 1
+            || dots > MOST_WORDS
             || topology.servers > 7
             || layout.regions().is_some()
             || !run.extension().load.is_empty()
@@ -265,6 +266,8 @@ fn fade(way: &FlightPath, end: f64, along: f64) -> f64 {
 const CROWD: usize = 10;
 /// With more than this many messages in flight in total, three on a link are enough to be merged.
 const MANY: usize = 600;
+/// More words than this would lie on each other.
+const MOST_WORDS: usize = 12;
 /// The most dots in a diagram.
 const MOST_IN_DIAGRAM: usize = 96;
 /// The position of a crowded link's dot: short of the middle, so that both directions are visible.

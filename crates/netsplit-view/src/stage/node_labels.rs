@@ -99,7 +99,7 @@ impl NodeLabels {
     }
 
     /// The centre of a link's note, if it has one and there is room for it.
-    pub fn note_of(&self, link: &LinkPicture) -> Option<Point> {
+    pub(crate) fn note_of(&self, link: &LinkPicture) -> Option<Point> {
         self.notes.iter().find(|(id, _)| *id == Link::new(link.a, link.b)).map(|(_, at)| *at)
     }
 

@@ -6,7 +6,7 @@ use std::rc::Rc;
 use netsplit_sim::describe::Paper;
 use netsplit_sim::history::{Moment, OpRow};
 use netsplit_sim::id::NodeId;
-use netsplit_sim::run::Run;
+use netsplit_sim::run::{Run, Status};
 use netsplit_sim::time::{SimDuration, SimTime};
 use netsplit_view::drawing::layers::StageContent;
 use netsplit_view::geometry::Point;
@@ -97,7 +97,11 @@ impl StageSnapshot {
         };
         let content = StageContent::new(run, session.scenario(), &scene, board, selected);
         let radius = scene.layout.sizes(scene.size).node;
-        let lettered = content.picture.nodes.iter().filter(|node| node.role_word(radius).is_none());
+        let lettered = content
+            .picture
+            .nodes
+            .iter()
+            .filter(|node| node.status != Status::Crashed && node.role_word(radius).is_none());
         memory.roles.extend(lettered.map(|node| node.role.name));
         Self {
             content,

@@ -13,7 +13,6 @@ use crate::stage::board::Board;
 use crate::stage::flights::{Flights, Motion};
 use crate::stage::layout::{Sizes, StageSize};
 use crate::stage::link_picture::LinkPicture;
-use crate::stage::node_labels::NodeLabels;
 use crate::stage::node_picture::{ClientPicture, NodePicture};
 use crate::stage::scene::Scene;
 use crate::stage::wall_lines::WallLines;
@@ -81,10 +80,8 @@ pub(super) fn draw(markup: &mut Markup, subject: &Subject<'_>, options: &Options
 impl DrawContext {
     fn link(&self, picture: &LinkPicture) -> Content {
         let (a, b) = (self.board.to_px(picture.from), self.board.to_px(picture.to));
-        let note =
-            self.content.labels.note_of(picture).map_or(Content::Nothing, |at| link::note_at(picture, at));
         let [cut, changed] = link::state(picture);
-        let content = vec![Content::List(link::line(picture, a, b)), note];
+        let content = link::line(picture, a, b);
         element!("g", "class" = [Some("link"), cut, changed]).with(content).into()
     }
 
@@ -152,7 +149,7 @@ fn ground(subject: &Subject<'_>, options: &Options) -> DrawContext {
     let sizes = scene.layout.sizes(board.size);
     let mut content = StageContent::new(subject.run, &subject.record.scenario, &scene, &board, None);
     if !options.words {
-        content.labels = NodeLabels::default();
+        content.remove_labels();
     }
     DrawContext { theme: options.theme, board, sizes, scene, content }
 }
@@ -170,5 +167,5 @@ fn dots(markup: &mut Markup, subject: &Subject<'_>, ground: &DrawContext) {
     Flights::new(run, scene).dots(run, scene, run.now(), Motion::Glide, &mut dots);
     dots.iter()
         .filter(|dot| dot.fade > 0.0)
-        .for_each(|dot| dot::draw(markup, ground, dot, dot.word(run, scene)));
+        .for_each(|dot| dot::draw(markup, ground, dot, dot.word(run, scene, dots.len())));
 }

@@ -7,7 +7,7 @@ use netsplit_view::stage::link_picture::LinkPicture;
 use yew::prelude::{Html, Properties, classes, component, html};
 
 use crate::stage::input::grip_name::GripName;
-use crate::widgets::drawing::{drawn, part};
+use crate::widgets::drawing::drawn;
 use netsplit_view::svg::path_data as svg;
 
 /// The properties of a link.
@@ -17,8 +17,6 @@ pub struct LinkProps {
     pub picture: LinkPicture,
     /// Its ends, in pixels.
     pub ends: (Point, Point),
-    /// The centre of its note, if that is shown.
-    pub note_at: Option<Point>,
     /// Whether it is selected.
     pub selected: bool,
     /// Whether the wall being drawn would cut it.
@@ -43,7 +41,6 @@ pub fn Link(props: &LinkProps) -> Html {
             tabindex={if props.stop { "0" } else { "-1" }} aria-label={picture.accessible.clone()}>
             <path class="link-hit" d={svg::path(&[*a, *b], false)} />
             { drawn(link::line(picture, *a, *b)) }
-            { props.note_at.map(|at| part(link::note_at(picture, at))) }
         </g>
     }
 }

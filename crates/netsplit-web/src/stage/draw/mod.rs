@@ -107,7 +107,7 @@ impl Layers<'_> {
             matches!(self.selection, Some(Selection::Link(link)) if link == id || link == id.reversed());
         html! {
             <Link key={name.to_string()} picture={picture.clone()} {selected} {will_cut} stop={self.is_tab(name)}
-                ends={(board.to_px(picture.from), board.to_px(picture.to))} note_at={self.shown.content.labels.note_of(picture)} />
+                ends={(board.to_px(picture.from), board.to_px(picture.to))} />
         }
     }
 
