@@ -215,8 +215,14 @@ fn capabilities(preferences: Value) -> Capabilities {
 
 /// Firefox options: pages may read the clipboard without a prompt, and process prelaunch is disabled.
 fn of_firefox() -> Value {
-    let preferences =
-        json!({ "dom.events.testing.asyncClipboard": true, "dom.ipc.processPrelaunch.enabled": false });
+    let packages = Path::new(env!("CARGO_MANIFEST_DIR")).with_file_name("node_modules");
+    let preferences = json!({
+        "dom.events.testing.asyncClipboard": true,
+        "dom.ipc.processPrelaunch.enabled": false,
+        // A page's process can read only the usual font folders, and would draw every letter as a box.
+        "security.sandbox.content.read_path_whitelist":
+            format!("{0}/dejavu-fonts-ttf/,{0}/@expo-google-fonts/", packages.display()),
+    });
     json!({
         "moz:firefoxOptions": { "args": ["-headless"], "prefs": preferences },
     })
