@@ -128,7 +128,7 @@ fn details(board: &Board, clients: usize) -> &'static [(Detail, f64, f64)] {
     }
 }
 
-/// The areas of region names, and of a presentation's labels and figure.
+/// The areas of region names, of a presentation's labels and figure, and of an embed's corner button.
 pub(super) fn reserved(layout: &Layout, board: &Board) -> Vec<Area> {
     let names =
         layout.regions().map(|_| Area { corner: board.origin, width: board.size.width, height: 30.0 });

@@ -38,7 +38,7 @@ impl Setting {
         }
     }
 
-    /// Changes a record. Its walls stay.
+    /// Changes a record. A new number of servers redraws its walls.
     pub fn apply(self, record: &mut RunRecord) {
         for (name, value) in self.params() {
             record.scenario.set_param(name, value);
