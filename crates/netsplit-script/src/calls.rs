@@ -9,7 +9,7 @@ use crate::lint::Usage;
 use crate::syntax::{self, Site};
 
 /// Built-in functions that neither change their first argument nor pass it on.
-const INSPECTING: [&str; 7] = ["len", "is_empty", "contains", "get", "keys", "values", "extract"];
+pub(crate) const INSPECTING: [&str; 7] = ["len", "is_empty", "contains", "get", "keys", "values", "extract"];
 
 /// What the functions of one name contain, without what they call.
 #[derive(Default)]
@@ -29,11 +29,7 @@ impl CallGraph {
     pub(crate) fn of(ast: &AST) -> Self {
         let names = BTreeSet::from_iter(ast.iter_functions().map(|function| function.name));
         let defined = ast.iter_functions().map(|function| (function.name, function.params.len())).collect();
-        let body = |wanted: &str| {
-            // In Rhai 1.27, `clone_functions_only_filtered` ignores its filter.
-            let mut functions = ast.clone_functions_only();
-            Body::of(functions.retain_functions(|_, _, name, _| name == wanted), &defined)
-        };
+        let body = |name: &str| Body::of(&functions_named(ast, name), &defined);
         Self(names.iter().map(|name| ((*name).to_owned(), body(name))).collect())
     }
 
@@ -56,7 +52,7 @@ impl CallGraph {
     }
 
     /// These names, and all that their functions mention directly or through calls.
-    fn reached<'a>(&'a self, roots: impl IntoIterator<Item = &'a str>) -> BTreeSet<&'a str> {
+    pub(crate) fn reached<'a>(&'a self, roots: impl IntoIterator<Item = &'a str>) -> BTreeSet<&'a str> {
         let (mut reached, mut pending) = (BTreeSet::new(), Vec::from_iter(roots));
         while let Some(name) = pending.pop() {
             if reached.insert(name) {
@@ -84,7 +80,15 @@ impl Body {
     }
 }
 
-fn is_closure(function: &str) -> bool {
+/// The part of a script that defines the functions of this name.
+pub(crate) fn functions_named(ast: &AST, wanted: &str) -> AST {
+    // In Rhai 1.27, `clone_functions_only_filtered` ignores its filter.
+    let mut functions = ast.clone_functions_only();
+    functions.retain_functions(|_, _, name, _| name == wanted);
+    functions
+}
+
+pub(crate) fn is_closure(function: &str) -> bool {
     function.contains('$')
 }
 
@@ -112,15 +116,8 @@ fn changed_at<'a>(site: &Site<'a>, defined: &BTreeSet<(&str, usize)>) -> Option<
 }
 
 fn only_inspects(call: &FnCallExpr, argument: Option<&Expr>) -> bool {
-    let is_closure = |argument: &Expr| match argument {
-        Expr::DynamicConstant(value, _) => {
-            value.read_lock::<rhai::FnPtr>().is_some_and(|it| it.is_anonymous())
-        }
-        Expr::Stmt(block) => matches!(block.statements(), [Stmt::Share(_), Stmt::Expr(_)]),
-        _ => false,
-    };
     let name = call.name.as_str();
-    INSPECTING.contains(&name) || READ_ONLY.contains(&name) && argument.is_some_and(is_closure)
+    INSPECTING.contains(&name) || READ_ONLY.contains(&name) && argument.and_then(syntax::closure).is_some()
 }
 
 #[cfg(test)]

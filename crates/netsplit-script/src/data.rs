@@ -1,7 +1,9 @@
 //! The values in server state and messages: numbers, strings, booleans, and lists and maps of these.
 
+use std::collections::BTreeSet;
 use std::fmt;
 use std::mem::size_of;
+use std::rc::Rc;
 
 use netsplit_sim::encode::{Encode, Encoder};
 use netsplit_sim::footprint::Footprint;
@@ -9,9 +11,9 @@ use netsplit_words::say;
 use rhai::{Array, Dynamic, DynamicReadLock, ImmutableString, Map};
 
 /// A plain value. It contains no functions and no shared references, so copies are independent and equal
-/// values have equal digests.
+/// values have equal digests. A clone shares the value until one of the two is changed.
 #[derive(Clone, Debug, Default)]
-pub struct Data(Dynamic);
+pub struct Data(Rc<Dynamic>);
 
 /// Maximum size of a value, in bytes. Strings count by their length, everything else as eight bytes.
 pub(crate) const MOST: usize = 65_536;
@@ -19,16 +21,31 @@ pub(crate) const MOST: usize = 65_536;
 impl Data {
     /// An empty map, which is a server's initial state.
     pub fn map() -> Self {
-        Self(Dynamic::from_map(Map::new()))
+        Self::plain(Map::new().into())
     }
 
     /// Wraps a script value. Returns an error message if the value is not plain data or is too large.
     pub fn new(mut value: Dynamic) -> Result<Self, String> {
-        let size = flatten(&mut value)?;
-        if size > MOST {
-            return Err(say!("this value exceeds {most} bytes", most = MOST));
-        }
-        Ok(Self(value))
+        make_plain(&mut value).map(|()| Self::plain(value))
+    }
+
+    /// Wraps a value that is known to be plain.
+    pub(crate) fn plain(value: Dynamic) -> Self {
+        Self(Rc::new(value))
+    }
+
+    /// Whether the two are clones of one value.
+    pub(crate) fn is(&self, other: &Self) -> bool {
+        Rc::ptr_eq(&self.0, &other.0)
+    }
+
+    /// Whether two maps are equal under these keys.
+    pub(crate) fn agrees_on(&self, keys: &BTreeSet<String>, other: &Self) -> bool {
+        let Some((one, other)) = both::<Map>(&self.0, &other.0) else { return false };
+        keys.iter().all(|key| match (one.get(key.as_str()), other.get(key.as_str())) {
+            (Some(one), Some(other)) => equal(one, other),
+            (one, other) => one.is_none() && other.is_none(),
+        })
     }
 
     /// Borrows the underlying Rhai value.
@@ -36,19 +53,14 @@ impl Data {
         &self.0
     }
 
-    /// Lends the value to a script that is known to leave it plain data.
-    pub(crate) fn value_mut(&mut self) -> &mut Dynamic {
-        &mut self.0
-    }
-
     /// Unwraps the Rhai value, to pass it to a script.
     pub fn into_value(self) -> Dynamic {
-        self.0
+        Rc::unwrap_or_clone(self.0)
     }
 
     /// The value of this key in a map.
     pub fn get(&self, name: &str) -> Option<Self> {
-        self.0.as_map_ref().ok()?.get(name).cloned().map(Self)
+        self.0.as_map_ref().ok()?.get(name).cloned().map(Self::plain)
     }
 
     /// Whether a map has this value under this key.
@@ -58,8 +70,8 @@ impl Data {
 
     /// Sets the value of this key in a map.
     pub fn set(&mut self, name: &str, value: Self) {
-        if let Ok(mut map) = self.0.as_map_mut() {
-            map.insert(name.into(), value.0);
+        if let Ok(mut map) = Rc::make_mut(&mut self.0).as_map_mut() {
+            map.insert(name.into(), value.into_value());
         }
     }
 
@@ -70,7 +82,7 @@ impl Data {
 
     /// The items of a list.
     pub fn items(&self) -> Option<Vec<Self>> {
-        self.0.as_array_ref().ok().map(|items| items.iter().cloned().map(Self).collect())
+        self.0.as_array_ref().ok().map(|items| items.iter().cloned().map(Self::plain).collect())
     }
 
     /// The value as a string, if it is one.
@@ -91,20 +103,20 @@ impl Data {
 
 impl From<i64> for Data {
     fn from(number: i64) -> Self {
-        Self(number.into())
+        Self::plain(number.into())
     }
 }
 
 impl From<String> for Data {
     fn from(text: String) -> Self {
-        Self(text.into())
+        Self::plain(text.into())
     }
 }
 
 impl FromIterator<Data> for Data {
     /// Collects the items into a list.
     fn from_iter<T: IntoIterator<Item = Self>>(items: T) -> Self {
-        Self(Dynamic::from_array(items.into_iter().map(Self::into_value).collect()))
+        Self::plain(Dynamic::from_array(items.into_iter().map(Self::into_value).collect()))
     }
 }
 
@@ -120,10 +132,21 @@ fn size(value: &Dynamic) -> usize {
     }
 }
 
-/// Replaces shared values with owned copies, and returns the approximate size in bytes.
+/// Turns a script's value into plain data, or says why that is impossible.
+pub(crate) fn make_plain(value: &mut Dynamic) -> Result<(), String> {
+    if flatten(value)? > MOST {
+        return Err(say!("this value exceeds {most} bytes", most = MOST));
+    }
+    Ok(())
+}
+
+/// Replaces shared values and constants with owned copies, and returns the approximate size in bytes.
 fn flatten(value: &mut Dynamic) -> Result<usize, String> {
     if value.is_shared() {
         *value = std::mem::take(value).flatten();
+    }
+    if value.is_read_only() {
+        *value = value.clone();
     }
     if value.is_unit() || value.is_bool() || value.is_int() || value.is_char() {
         return Ok(8);
@@ -191,7 +214,7 @@ fn encode_text(text: &str, out: &mut Encoder) {
 
 impl Footprint for Data {
     fn heap(&self, _other: Option<&Self>) -> usize {
-        heap(&self.0)
+        2 * size_of::<usize>() + size_of::<Dynamic>() + heap(&self.0)
     }
 }
 
@@ -209,7 +232,7 @@ fn heap(value: &Dynamic) -> usize {
 
 impl PartialEq for Data {
     fn eq(&self, other: &Self) -> bool {
-        equal(&self.0, &other.0)
+        self.is(other) || equal(&self.0, &other.0)
     }
 }
 

@@ -7,6 +7,7 @@
 //! |---|---|---|
 //! | `this.log` | `+this.log` | the unary operator charges for the copy |
 //! | `log.sort()` | `log.metered_sort()` | a wrapper charges for the receiver and the result |
+//! | `Fn("sort")` | `metered_Fn("sort")` | the pointer leads to that wrapper |
 //! | <code>\|x\| x > n</code> | <code>-\|x\| x > n</code> | the captured variables are released after the handler |
 //! | <code>a.all(\|x\| x == a\[0\])</code> | `(+a).all(…)` | the closure can read `a`, which Rhai would have locked |
 
@@ -102,13 +103,16 @@ impl Marker<'_> {
             }
             Site::Write { chain, .. } => self.methods(chain),
             Site::Call(call, at) if call.name == "curry" => self.insert(*at, 0, COPY),
+            Site::Call(call, at) if call.name == "Fn" && !self.names_own_function(call) => {
+                self.insert(*at, 0, METERED);
+            }
             Site::Call(call, at) => self.call(call, *at),
             Site::Closure(at) => self.insert(*at, 0, CAPTURE),
             Site::Literal(Expr::StringConstant(text, at)) if text.len() > BYTES => self.insert(*at, 0, COPY),
             Site::Literal(Expr::InterpolatedString(_, at) | Expr::CharConstant(_, at)) => {
                 self.insert(*at, 0, COPY);
             }
-            Site::Literal(_) | Site::Constant(..) => {}
+            Site::Literal(_) | Site::Constant(..) | Site::Binding { .. } => {}
         }
     }
 
@@ -148,6 +152,10 @@ impl Marker<'_> {
         if self.is_built_in(call) && self.library.is_metered(&call.name) {
             self.insert(at, 0, METERED);
         }
+    }
+
+    fn names_own_function(&self, call: &FnCallExpr) -> bool {
+        matches!(&call.args[..], [Expr::StringConstant(name, _)] if !self.library.has(name))
     }
 
     fn is_built_in(&self, call: &FnCallExpr) -> bool {

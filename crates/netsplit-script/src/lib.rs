@@ -26,8 +26,8 @@
 //! | properties that must hold always, never or repeatedly | [`property`] |
 //! | the lines that an event executes | [`lines`] |
 //! | errors in a script, with their location | [`mistake`], `hints.rs` |
-//! | what each function can reach and change | `calls.rs` |
-//! | what is kept between calls, for speed | `interpreter.rs`, `node_list.rs` |
+//! | what each function can reach, change and read | `calls.rs`, `reads.rs` |
+//! | what is kept between calls, for speed | `interpreter.rs`, `node_list.rs`, `working_copy.rs` |
 //! | what a script asks the stage to show | `show.rs` |
 //! | warnings | `lint.rs` |
 //! | the work limit, and how all work is counted | `meter.rs`, `instrument.rs`, `library/` |
@@ -53,12 +53,14 @@ pub mod mistake;
 pub mod names;
 mod node_list;
 pub mod property;
+mod reads;
 pub mod script;
 #[doc(hidden)]
 pub mod show;
 mod syntax;
 pub mod text;
 pub mod turn;
+mod working_copy;
 
 pub use data::Data;
 pub use mistake::ScriptError;

@@ -63,6 +63,7 @@ impl Usage {
             Site::Call(call, _) => self.call(call),
             Site::Literal(Expr::StringConstant(text, _)) => self.define(text),
             Site::Literal(Expr::Map(map, _)) => map.1.keys().for_each(|key| self.define(key)),
+            Site::Literal(other) => self.used.extend(syntax::closure(other).map(|(name, _)| name)),
             _ => {}
         }
     }

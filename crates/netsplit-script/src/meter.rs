@@ -2,6 +2,7 @@
 //! on every machine.
 
 use std::cell::{Cell, RefCell};
+use std::collections::BTreeMap;
 
 use netsplit_words::say;
 use rhai::{Array, Blob, Dynamic, EvalAltResult, FnPtr, ImmutableString, Map, Position};
@@ -37,6 +38,16 @@ pub(crate) struct Meter {
     pub(crate) position: Cell<Option<Position>>,
     /// The variables that this handler's closures have captured.
     captured: RefCell<Vec<Dynamic>>,
+    /// The fields that properties share, by address.
+    shared: RefCell<BTreeMap<*const Dynamic, Weighed>>,
+}
+
+/// A value that never changes, and what weighing it charges.
+struct Weighed {
+    /// Keeps the address from being reused.
+    _value: Dynamic,
+    cost: u64,
+    longest: u64,
 }
 
 impl Meter {
@@ -64,6 +75,12 @@ impl Meter {
                 "lists and maps can be nested at most {most} levels deep",
                 most = DEPTH
             )));
+        }
+        if value.is_shared()
+            && let Some(known) = self.shared.borrow().get(&address(value))
+        {
+            self.longest.set(self.longest.get().max(known.longest));
+            return self.charge(known.cost);
         }
         let item = |item: &Dynamic| if item.is_int() { Ok(()) } else { self.weigh_at(item, depth + 1) };
         if let Some(items) = value.read_lock::<Array>() {
@@ -115,6 +132,30 @@ impl Meter {
         self.charge(1 + bytes / BYTES as u64)
     }
 
+    /// Makes a list or a map free to copy and to weigh, although it is charged as before. It must be a field of
+    /// an item of a list, and must not change.
+    pub(crate) fn share(&self, field: Dynamic) -> Dynamic {
+        let scales = Self::default();
+        if !(field.is_array() || field.is_map()) || scales.weigh_at(&field, 2).is_err() {
+            return field;
+        }
+        let field = field.into_shared();
+        let weighed =
+            Weighed { _value: field.clone(), cost: scales.used.get(), longest: scales.longest.get() };
+        self.shared.borrow_mut().insert(address(&field), weighed);
+        field
+    }
+
+    /// Forgets a field that is no longer shared.
+    pub(crate) fn unshare(&self, field: &Dynamic) {
+        self.shared.borrow_mut().remove(&address(field));
+    }
+
+    /// Forgets all shared fields.
+    pub(crate) fn unshare_all(&self) {
+        self.shared.take();
+    }
+
     /// Records the variables that a new closure has captured.
     pub(crate) fn track(&self, closure: &FnPtr) {
         self.captured.borrow_mut().extend(closure.iter_curry().filter(|it| it.is_shared()).cloned());
@@ -140,6 +181,10 @@ impl Meter {
     }
 }
 
+fn address(value: &Dynamic) -> *const Dynamic {
+    value.read_lock::<Dynamic>().map_or(std::ptr::null(), |inner| &raw const *inner)
+}
+
 /// The length of a string or a blob.
 pub(crate) fn bytes_in(value: &Dynamic) -> Option<usize> {
     let string = value.read_lock::<ImmutableString>().map(|string| string.len());
@@ -149,4 +194,20 @@ pub(crate) fn bytes_in(value: &Dynamic) -> Option<usize> {
 /// An error that a script's `catch` cannot intercept.
 pub(crate) fn fatal(message: &str) -> Box<EvalAltResult> {
     EvalAltResult::ErrorTerminated(message.into(), Position::NONE).into()
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_shared_field_is_charged_like_a_copy() {
+        let field: Dynamic =
+            rhai::Engine::new().eval("[1, #{ name: `longer than sixteen bytes` }]").expect("a value");
+        let (plain, sharing) = (Meter::default(), Meter::default());
+        let shared = sharing.share(field.clone());
+        assert!(shared.is_shared());
+        assert_eq!(sharing.weigh(&shared).ok(), plain.weigh(&field).ok());
+        assert_eq!(sharing.longest, plain.longest);
+    }
 }

@@ -5,6 +5,7 @@ use std::fmt;
 use netsplit_words::say;
 use rhai::{EvalAltResult, ParseError, Position};
 
+use crate::calls::is_closure;
 use crate::hints;
 use crate::library::METERED;
 use crate::library::portable::without_hashes;
@@ -67,7 +68,9 @@ impl From<Box<EvalAltResult>> for ScriptError {
         use EvalAltResult as Error;
         let mut error = *error;
         let mut position = error.position();
-        while let Error::ErrorInFunctionCall(_, _, inner, _) = error {
+        let mut is_in_closure = false;
+        while let Error::ErrorInFunctionCall(function, _, inner, _) = error {
+            is_in_closure = is_closure(&function);
             error = *inner;
             position = error.position().or_else(position);
         }
@@ -94,7 +97,8 @@ impl From<Box<EvalAltResult>> for ScriptError {
             }
             Error::ErrorIndexingType(kind, _) if kind.starts_with("()") => unset(),
             Error::ErrorStackOverflow(_) => say!("function calls are nested too deeply").to_owned(),
-            Error::ErrorUnboundThis(_) => {
+            Error::ErrorUnboundThis(_) if is_in_closure => say!("a closure cannot see the server's `this`; copy what it needs before it, as in let log = this.log;").to_owned(),
+Error::ErrorUnboundThis(_) => {
                 say!("`this` is only available in a function called as a method, as in this.name()")
                     .to_owned()
             }

@@ -30,6 +30,7 @@ use crate::node_list::NodeList;
 use crate::show::{SHOW, Show};
 use crate::text::{first, start_of};
 use crate::turn::{Effect, Request, Turn};
+use crate::working_copy::WorkingCopy;
 
 /// The handler that runs before `start` if the disk is empty.
 const FIRST_BOOT: &str = "first_boot";
@@ -52,6 +53,10 @@ pub struct Script {
     remember: Option<Observer>,
     properties: Vec<Observer>,
     nodes: RefCell<NodeList>,
+    shared_nodes: RefCell<NodeList>,
+    /// The `this` of each server, and that of the properties.
+    states: RefCell<BTreeMap<NodeId, WorkingCopy>>,
+    memory: RefCell<WorkingCopy>,
     observes: bool,
     show: Option<Show>,
     warnings: Vec<ScriptError>,
@@ -121,6 +126,9 @@ impl Script {
             remember,
             properties: names.properties.iter().map(|property| observer(&property.function)).collect(),
             nodes: RefCell::default(),
+            shared_nodes: NodeList::with_shared_fields(Rc::clone(&meter)).into(),
+            states: RefCell::default(),
+            memory: RefCell::default(),
             engine: Interpreter::new(engine),
             noting: OnceCell::new(),
             ast: ast.clone_functions_only(),
@@ -180,6 +188,12 @@ impl Script {
         self.calls.lines_from(|name| name.starts_with("on_") || name == "start" || name == FIRST_BOOT)
     }
 
+    /// Whether a handler or a property reads `now`.
+    #[doc(hidden)]
+    pub fn reads_clock(&self) -> bool {
+        self.usage.uses("now")
+    }
+
     /// Whether the script has a handler for a boot with an empty disk.
     pub fn has_first_boot(&self) -> bool {
         self.usage.has_hook(&self.ast, FIRST_BOOT, 0)
@@ -236,20 +250,21 @@ impl Script {
         state: &mut Data,
         turn: Turn,
     ) -> Result<Done, ScriptError> {
+        let mut states = self.states.borrow_mut();
+        let this = states.entry(turn.me).or_default();
         self.running.borrow_mut().turn = Some(turn);
-        let mut this = std::mem::take(state).into_value();
         let engine = if lines::are_noted() {
             self.noting
                 .get_or_init(|| Interpreter::new(lines::noting(language(&self.running, &self.meter).0)))
         } else {
             &self.engine
         };
-        let ended = self.call(engine, function, arguments, &mut this);
+        let ended = self.call(engine, function, arguments, this.of(&std::mem::take(state)));
         let mut running = self.running.borrow_mut();
         let done =
             Done { effects: std::mem::take(&mut running.effects), drew: std::mem::take(&mut running.drew) };
         // Store the state even after an error, so that it can be inspected.
-        let kept = Data::new(this).map(|kept| *state = kept);
+        let kept = this.commit().map(|kept| *state = kept);
         self.meter.release();
         let _returned = ended?;
         kept.map_err(|what| ScriptError::at(start_of(&self.text, function), what))?;

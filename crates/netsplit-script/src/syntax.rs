@@ -3,7 +3,7 @@
 //! Rhai's own walk does not say whether a variable is read or assigned, and it nests chains such as
 //! `this.log[i].term` to the right. This module flattens them.
 
-use rhai::{AST, ASTFlags, ASTNode, BinaryExpr, Expr, FnCallExpr, Position, Stmt};
+use rhai::{AST, ASTFlags, ASTNode, BinaryExpr, Expr, FnCallExpr, FnPtr, Position, Stmt};
 
 /// One link of a chain.
 pub(crate) enum Link<'a> {
@@ -33,7 +33,9 @@ pub(crate) enum Site<'a> {
     Closure(Position),
     /// A constant is defined.
     Constant(&'a str, &'a Expr),
-    /// A string, a character or a map is written out.
+    /// A variable is declared with this value, or by a loop with each of its items.
+    Binding { name: &'a str, value: &'a Expr, is_loop: bool },
+    /// A string, a character, a map or a closure is written out.
     Literal(&'a Expr),
 }
 
@@ -105,7 +107,10 @@ impl Visitor<'_> {
         self.depth += 1;
         match statements {
             // How Rhai compiles a closure with captures. Its body is a function of its own.
-            [Stmt::Share(_), Stmt::Expr(curried)] => (self.visit)(Site::Closure(curried.position())),
+            [Stmt::Share(_), Stmt::Expr(curried)] => {
+                (self.visit)(Site::Closure(curried.position()));
+                (self.visit)(Site::Literal(curried));
+            }
             _ => statements.iter().for_each(|statement| self.statement(statement)),
         }
         self.depth -= 1;
@@ -123,6 +128,7 @@ impl Visitor<'_> {
                 self.block(flow.branch.statements());
             }
             Stmt::For(each, _) => {
+                (self.visit)(Site::Binding { name: &each.0.name, value: &each.2.expr, is_loop: true });
                 self.value(&each.2.expr);
                 self.block(each.2.body.statements());
             }
@@ -139,6 +145,7 @@ impl Visitor<'_> {
                 if flags.contains(ASTFlags::CONSTANT) {
                     (self.visit)(Site::Constant(&variable.0.name, &variable.1));
                 }
+                (self.visit)(Site::Binding { name: &variable.0.name, value: &variable.1, is_loop: false });
                 self.value(&variable.1);
             }
             Stmt::Assignment(assignment) => {
@@ -169,7 +176,9 @@ impl Visitor<'_> {
             }
             Expr::FnCall(call, at) => self.call(call, *at),
             Expr::Stmt(block) => self.block(block.statements()),
-            Expr::StringConstant(..) | Expr::CharConstant(..) => (self.visit)(Site::Literal(expr)),
+            Expr::StringConstant(..) | Expr::CharConstant(..) | Expr::DynamicConstant(..) => {
+                (self.visit)(Site::Literal(expr));
+            }
             Expr::InterpolatedString(pieces, _) => {
                 (self.visit)(Site::Literal(expr));
                 pieces.iter().filter(|piece| !piece.is_constant()).for_each(|piece| self.value(piece));
@@ -214,4 +223,23 @@ pub(crate) fn each_node(expr: &Expr, visit: &mut dyn FnMut(ASTNode<'_>)) {
         path.last().copied().into_iter().for_each(&mut *visit);
         true
     });
+}
+
+/// The name that Rhai has given to a closure, and the number of variables that it captures. Those are its first
+/// parameters.
+pub(crate) fn closure(expr: &Expr) -> Option<(String, usize)> {
+    match expr {
+        Expr::DynamicConstant(value, _) => {
+            Some((value.read_lock::<FnPtr>().filter(|it| it.is_anonymous())?.fn_name().to_owned(), 0))
+        }
+        Expr::FnCall(call, _) if call.name == "curry" => {
+            let (name, captured) = closure(call.args.first()?)?;
+            Some((name, captured + call.args.len() - 1))
+        }
+        Expr::Stmt(block) => match block.statements() {
+            [Stmt::Share(_), Stmt::Expr(curried)] => closure(curried),
+            _ => None,
+        },
+        _ => None,
+    }
 }

@@ -14,12 +14,13 @@ use std::ops::{Range, RangeInclusive};
 use std::rc::Rc;
 
 use netsplit_words::say;
-use rhai::{Dynamic, Engine, FnPtr, FuncInfo, INT, NativeCallContext};
+use rhai::{Dynamic, Engine, FnPtr, FuncInfo, INT, Module, NativeCallContext};
 
 use crate::meter::{self, Meter, OPERATION, RhaiResult};
 
 /// The prefix of the wrapper that charges for a function.
 pub(crate) const METERED: &str = "metered_";
+const POINTER: &str = "metered_Fn";
 
 /// Functions that need no wrapper: they take constant time, or charge for themselves.
 const DIRECT: [&str; 13] = [
@@ -53,6 +54,7 @@ impl Library {
             (0..=PARAMETERS).for_each(|parameters| wrap(engine, name, parameters, meter));
         }
         markers(engine, meter);
+        pointers(engine, Self(names.clone()));
         equality::register(engine, meter);
         growth::register(engine, meter);
         portable::register(engine);
@@ -89,6 +91,16 @@ fn markers(engine: &mut Engine, meter: &Rc<Meter>) {
     });
 }
 
+/// Replaces `Fn`, whose pointer to a built-in function would bypass the wrapper.
+fn pointers(engine: &mut Engine, library: Library) {
+    engine.register_fn(POINTER, move |ctx: NativeCallContext<'_>, name: &str| -> RhaiResult<FnPtr> {
+        let defines =
+            |module: &Module| (0..=PARAMETERS).any(|count| module.get_script_fn(name, count).is_some());
+        let is_wrapped = library.is_metered(name) && !ctx.iter_namespaces().any(defines);
+        FnPtr::new([if is_wrapped { METERED } else { "" }, name].concat())
+    });
+}
+
 fn wrap(engine: &mut Engine, name: &str, parameters: usize, meter: &Rc<Meter>) {
     let (meter, types) = (Rc::clone(meter), vec![TypeId::of::<Dynamic>(); parameters]);
     engine.register_raw_fn([METERED, name].concat(), types, move |ctx, arguments| {
@@ -109,6 +121,12 @@ fn call(ctx: &NativeCallContext<'_>, arguments: &mut [&mut Dynamic], meter: &Met
         }
         charge_receiver(name, receiver, visits_in_place(ctx, name, rest), meter)?;
         clamp_positions(name, receiver, rest);
+        // Rhai also takes a function by its name.
+        if let ("map", [function]) = (name, rest)
+            && function.is_string()
+        {
+            **function = ctx.call_native_fn(POINTER, (function.take(),))?;
+        }
     }
     let is_constant = arguments.first().is_some_and(|receiver| receiver.is_read_only());
     let result = if is_constant && UNDECLARED_PURE.contains(&name) {

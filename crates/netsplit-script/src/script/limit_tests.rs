@@ -14,6 +14,7 @@ const WORK: &str = "work limit";
 fn runaway_scripts_stop_with_the_limit_named() {
     let in_loop = |setup: &str, body: &str| format!("{setup}; for i in 0..50000 {{ {body}; }}");
     let (list, field) = ("let a = []; a.pad(4900, 0)", "this.a = []; this.a.pad(4900, [0])");
+    let text = "let s = \"\"; s.pad(60000, 'x'); let keep = []";
     let cases = [
         ("loop { }".to_owned(), WORK),
         ("try { loop { } } catch { }".to_owned(), WORK),
@@ -30,6 +31,9 @@ fn runaway_scripts_stop_with_the_limit_named() {
         (in_loop(field, "this.a.index_of([1])"), WORK),
         (in_loop(field, "(this).a"), WORK),
         (in_loop("let s = \"\"; s.pad(60000, 'x')", "s[0] = 'y'"), WORK),
+        (in_loop(text, "keep.push(s.call(Fn(`to_chars`)))"), WORK),
+        (in_loop(text, "keep.push(call(Fn(`to_` + `chars`), s))"), WORK),
+        (format!("{text}; keep.pad(400, s); keep.map(`to_chars`);"), WORK),
         (in_loop("this.a = []", "this.a = [this.a]"), "100 levels"),
         (in_loop("let a = [1]", "a = [[a.pop()]]"), "100 levels"),
         (in_loop("let f = || 1", "let g = f; f = || g"), "levels deep"),
@@ -153,4 +157,13 @@ fn the_list_of_built_in_functions_is_complete() {
     let (engine, _) = language(&Rc::default(), &Rc::default());
     let all = BTreeSet::from_iter(engine.collect_fn_metadata(None, signature, true));
     expect_test::expect_file!["../../functions.txt"].assert_eq(&String::from_iter(all));
+}
+
+#[test]
+fn a_pointer_to_a_built_in_function_works_as_in_rhai() {
+    for body in
+        ["[1, 2].map(Fn(`to_string`))", "[1, 2].map(`to_string`)", "let a = [2, 1]; a.call(Fn(`sort`)); a"]
+    {
+        assert_eq!(result_of(body), "[1, 2]", "{body}");
+    }
 }

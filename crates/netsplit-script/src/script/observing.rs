@@ -1,5 +1,7 @@
 //! Runs the functions that observe the servers: `remember` and the properties.
 
+use std::cell::RefCell;
+use std::collections::BTreeSet;
 use std::rc::Rc;
 
 use netsplit_words::say;
@@ -10,12 +12,25 @@ use crate::calls::CallGraph;
 use crate::data::Data;
 use crate::mistake::ScriptError;
 use crate::property::{Expected, Finding, Scene};
+use crate::reads::Reads;
 use crate::text::start_of;
 
 /// What an observing function needs a copy of. Copying all states for each call would take most of a run's time.
 pub(super) struct Observer {
     changes_nodes: bool,
     changes_memory: bool,
+    /// `None` if it may read any field.
+    reads: Option<Reads>,
+    /// Whether it sees nothing but the states and the memory.
+    is_repeatable: bool,
+    last: RefCell<Option<Call>>,
+}
+
+/// A call that left the memory unchanged.
+struct Call {
+    scene: Rc<Scene>,
+    memory: Data,
+    finding: Finding,
 }
 
 impl Observer {
@@ -24,6 +39,32 @@ impl Observer {
         Self {
             changes_nodes: !definition.is_some_and(|it| calls.leaves_unchanged(function, it.params[0])),
             changes_memory: !calls.leaves_unchanged(function, "this"),
+            reads: Reads::of(function, ast, calls),
+            is_repeatable: calls
+                .reached([function])
+                .is_disjoint(&["now", "event", "disks", "crashed"].into()),
+            last: RefCell::default(),
+        }
+    }
+
+    /// The result of the last call, if nothing that the function reads has changed since.
+    fn known(&self, scene: &Rc<Scene>, memory: &Data) -> Option<Finding> {
+        let (fields, mut last) = (&self.reads.as_ref()?.fields, self.last.borrow_mut());
+        let last =
+            last.as_mut().filter(|it| it.memory.is(memory) && it.scene.states.len() == scene.states.len())?;
+        let is_same = last.scene.states.iter().zip(&scene.states).all(|pair| match pair {
+            (Some(before), Some(now)) => before.is(now) || before.agrees_on(fields, now),
+            (before, now) => before.is_none() && now.is_none(),
+        });
+        is_same.then(|| {
+            last.scene = Rc::clone(scene);
+            last.finding
+        })
+    }
+
+    fn record(&self, scene: &Rc<Scene>, memory: &Data, finding: Finding) {
+        if self.is_repeatable {
+            self.last.replace(Some(Call { scene: Rc::clone(scene), memory: memory.clone(), finding }));
         }
     }
 }
@@ -32,19 +73,26 @@ impl Script {
     /// Whether a property currently holds. `nodes` lists the states of all running servers, each with its
     /// number as `id`.
     pub fn holds(&self, property: usize, nodes: Data) -> Result<bool, ScriptError> {
-        let finding = self.evaluate(property, &Rc::default(), nodes.into_value(), Data::map().value_mut())?;
+        let finding =
+            self.evaluate(property, &Rc::default(), nodes.into_value(), &mut Data::map().into_value())?;
         Ok(finding == Finding::Holds)
     }
 
     /// Updates the memory of the properties after an event.
     pub fn remember(&self, scene: &Rc<Scene>, memory: &mut Rc<Data>) -> Result<(), ScriptError> {
-        let Some(observer) = &self.remember else { return Ok(()) };
-        let memory = Rc::make_mut(memory);
-        let mut this = std::mem::take(memory).into_value();
-        let (returned, _) = self.observe(REMEMBER, scene, self.nodes_for(observer, scene), &mut this);
-        let kept = Data::new(this).map_err(|what| ScriptError::at(start_of(&self.text, REMEMBER), what));
+        let Some(observer) = self.remember.as_ref().filter(|it| it.known(scene, memory).is_none()) else {
+            return Ok(());
+        };
+        let mut this = self.memory.borrow_mut();
+        let (returned, _) = self.observe(REMEMBER, scene, self.nodes_for(observer, scene), this.of(memory));
+        let kept = this.commit().map_err(|what| ScriptError::at(start_of(&self.text, REMEMBER), what));
         self.meter.release();
-        *memory = returned.and(kept)?;
+        let kept = returned.and(kept)?;
+        if kept.is(memory) {
+            observer.record(scene, memory, Finding::Holds);
+        } else {
+            *memory = Rc::new(kept);
+        }
         Ok(())
     }
 
@@ -56,15 +104,30 @@ impl Script {
         memory: &mut Rc<Data>,
     ) -> Result<Finding, ScriptError> {
         let observer = &self.properties[property];
+        if let Some(finding) = observer.known(scene, memory) {
+            return Ok(finding);
+        }
         let nodes = self.nodes_for(observer, scene);
-        if observer.changes_memory {
+        let finding = if observer.changes_memory {
             self.evaluate(property, scene, nodes, &mut memory.value().clone())
         } else {
-            self.evaluate(property, scene, nodes, Rc::make_mut(memory).value_mut())
-        }
+            self.evaluate(property, scene, nodes, self.memory.borrow_mut().of(memory))
+        };
+        finding.inspect(|finding| observer.record(scene, memory, *finding))
+    }
+
+    /// The fields of the states, the disks and the event that these properties and `remember` read; `None` if
+    /// they may read any.
+    #[doc(hidden)]
+    pub fn fields_read(&self, properties: &[usize]) -> Option<BTreeSet<String>> {
+        let mut observers = properties.iter().map(|index| &self.properties[*index]).chain(&self.remember);
+        observers.try_fold(BTreeSet::new(), |all, observer| Some(&all | &observer.reads.as_ref()?.fields))
     }
 
     fn nodes_for(&self, observer: &Observer, scene: &Scene) -> Dynamic {
+        if observer.reads.as_ref().is_some_and(|reads| reads.only_inspects) {
+            return self.shared_nodes.borrow_mut().lend(&scene.states);
+        }
         let nodes = self.nodes.borrow_mut().lend(&scene.states);
         if observer.changes_nodes { nodes.flatten_clone() } else { nodes }
     }

@@ -214,3 +214,10 @@ fn a_function_that_uses_this_must_be_called_as_a_method() {
     let error = error_of("own(); } fn own() { this.x = 1;");
     assert!(error.ends_with("as in this.name()"), "{error}");
 }
+
+#[test]
+fn the_advice_for_this_in_a_closure_works() {
+    let error = error_of("this.log = [0]; [1, 2].map(|s| this.log.len());");
+    assert!(error.ends_with("as in let log = this.log;"), "{error}");
+    assert_eq!(result_of("this.log = [0]; let log = this.log; [1, 2].map(|s| log.len())"), "[1, 1]");
+}
