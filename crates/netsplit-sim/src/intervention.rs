@@ -188,8 +188,12 @@ impl Intervention {
             Self::SetWall(_, cuts) => cuts.iter().try_for_each(|link| check_link(*link, topology)),
             Self::RemoveWall(_) => Ok(()),
             Self::SetLink(link, _) | Self::ResetLink(link) => check_link(*link, topology),
-            Self::Drop(id) | Self::Duplicate(id) | Self::DeliverNow(id) => check_link(id.link, topology),
-            Self::Retime(id, _) | Self::Tamper(id, _) => check_link(id.link, topology),
+            // A script can send a message to itself.
+            Self::Drop(id)
+            | Self::Duplicate(id)
+            | Self::DeliverNow(id)
+            | Self::Retime(id, _)
+            | Self::Tamper(id, _) => check_node(id.link.from, topology).and(check_node(id.link.to, topology)),
             Self::Request { client, via, .. } => {
                 check_client(*client, topology)?;
                 via.map_or(Ok(()), |id| check_server(id, topology))

@@ -15,6 +15,7 @@
 //! | events and their execution | [`event`], [`world`] |
 //! | the life cycle of a message | [`journey`] |
 //! | serializing run data in documents | serde's derives, with the bounds of [`bounded`] and [`limits`] |
+//! | a protocol without time, for exhaustive search | `transitions` |
 //! | a run of any protocol | [`run`], [`execution`] |
 //!
 //! This crate knows no protocol and performs no I/O. The same setup and fault schedule give the same digest
@@ -55,6 +56,8 @@ pub mod setup;
 mod sorted;
 pub mod telemetry;
 pub mod time;
+#[doc(hidden)]
+pub mod transitions;
 pub mod workload;
 pub mod world;
 mod written_form;

@@ -28,6 +28,7 @@ use crate::note::Note;
 use crate::property::CheckStatus;
 use crate::telemetry::{InFlight, Telemetry};
 use crate::time::SimTime;
+use crate::transitions::Transitions;
 
 /// A live execution with a cursor. Everything up to the furthest point that the cursor has reached is known:
 /// events, notes, history and violations are retained, and moving the cursor changes none of them.
@@ -133,6 +134,16 @@ pub trait Run {
     /// How far the property at this position of [`About::properties`] has been checked up to the cursor.
     fn check_status(&self, _property: u16) -> CheckStatus {
         CheckStatus::Checked
+    }
+    /// The names and values of the fields of a server that this property reads; empty if the protocol does not say.
+    #[doc(hidden)]
+    fn fields_read(&self, _property: u16, _server: NodeId) -> Vec<(&'static str, String)> {
+        Vec::new()
+    }
+    /// The protocol as a transition system that checks these properties, if it can be one.
+    #[doc(hidden)]
+    fn transitions(&self, _properties: &[u16]) -> Option<Box<dyn Transitions>> {
+        None
     }
     /// Operations invoked up to the cursor; see [`OpRow::returned_by`] for their outcome at that point.
     fn history(&self) -> &[OpRow];

@@ -5,6 +5,7 @@ use std::collections::BTreeSet;
 use netsplit_sim::describe::{Field, SideView, shown_key, shown_number, shown_value};
 use netsplit_sim::history::{Function, OpRow, Operation, Value};
 use netsplit_sim::id::{NodeId, Topology};
+use netsplit_sim::run::Run;
 use netsplit_words::say;
 
 /// A field with its description.
@@ -63,4 +64,12 @@ pub(crate) fn each_answers(topology: Topology, members: &BTreeSet<NodeId>) -> Si
     let count = members.iter().filter(|id| !id.is_client()).count();
     let (servers, verb) = (topology.servers, say!("answer, may be stale"));
     SideView { text: say!("{count} of {servers}: {verb}", count, servers, verb), able: count > 0 }
+}
+
+/// The fields with these names in a server's view, and its role if `role` is among them.
+pub(crate) fn fields_named(run: &dyn Run, server: NodeId, names: &[&str]) -> Vec<(&'static str, String)> {
+    let view = run.node(server);
+    let role = ("role", run.about().roles[usize::from(view.role)].name.to_owned());
+    let fields = view.fields.into_iter().map(|field| (field.name, field.value));
+    [role].into_iter().chain(fields).filter(|(name, _)| names.contains(name)).collect()
 }

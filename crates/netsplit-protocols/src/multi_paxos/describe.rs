@@ -20,7 +20,7 @@ use super::server::{Role, Server};
 use super::{Ballot, MultiPaxos, questions};
 use crate::kit::client::Client;
 use crate::kit::key_values;
-use crate::kit::shown::{field, operation_in_a_cell, shown_operation};
+use crate::kit::shown::{field, fields_named, operation_in_a_cell, shown_operation};
 
 impl Describe for MultiPaxos {
     fn about() -> &'static About {
@@ -29,6 +29,15 @@ impl Describe for MultiPaxos {
 
     fn papers() -> &'static [Paper] {
         crate::papers::MULTI_PAXOS
+    }
+
+    fn fields_read(
+        _: &World<Self>,
+        run: &dyn Run,
+        _property: u16,
+        server: NodeId,
+    ) -> Vec<(&'static str, String)> {
+        fields_named(run, server, &["promised", "accepted", "chosen"])
     }
 
     fn configure(settings: &Settings, topology: Topology) -> Result<Config, BadSetting> {

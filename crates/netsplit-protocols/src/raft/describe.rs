@@ -11,13 +11,14 @@ use netsplit_sim::id::{NodeId, OrderName, Topology};
 use netsplit_sim::run::Run;
 use netsplit_sim::world::World;
 
-use super::about::ABOUT;
+use super::about::{ABOUT, property};
 use super::client::Client;
 use super::observer::Observer;
 use super::questions::Facts;
 use super::server::Server;
 use super::variant::{DeployedRaft, Raft, Variant};
 use super::{questions, views};
+use crate::kit::shown::fields_named;
 
 /// The orphan rule forbids one implementation for every [`Variant`].
 macro_rules! describe {
@@ -29,6 +30,15 @@ macro_rules! describe {
 
             fn papers() -> &'static [Paper] {
                 crate::papers::RAFT
+            }
+
+            fn fields_read(
+                _: &World<Self>,
+                run: &dyn Run,
+                property: u16,
+                server: NodeId,
+            ) -> Vec<(&'static str, String)> {
+                fields_named(run, server, read_by(property))
             }
 
             fn configure(settings: &Settings, topology: Topology) -> Result<Self::Config, BadSetting> {
@@ -99,3 +109,12 @@ macro_rules! describe {
 
 describe!(Raft);
 describe!(DeployedRaft);
+
+/// The fields of a server's view that show what a property is about.
+fn read_by(property: u16) -> &'static [&'static str] {
+    match property {
+        property::ELECTION_SAFETY | property::ONE_VOTE_PER_TERM => &["role", "voted_for"],
+        property::TERMS_MONOTONE => &["current_term"],
+        _ => &["role", "last_log_index", "last_log_term", "commit_index"],
+    }
+}

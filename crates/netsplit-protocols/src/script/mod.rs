@@ -9,6 +9,7 @@
 //! | what its `SHOW` asks for | `annotations.rs`, `plot.rs` |
 //! | the cache of compiled scripts | `known.rs` |
 //! | checking its properties, and what they see | `properties.rs`, `scene.rs` |
+//! | the servers and properties without time, for exhaustive search | `transitions/` |
 
 mod about;
 mod annotations;
@@ -18,6 +19,7 @@ mod properties;
 mod scene;
 mod server;
 mod shown;
+mod transitions;
 
 use std::borrow::Cow;
 use std::rc::Rc;
@@ -66,6 +68,12 @@ pub fn constant_of(code: &str, name: &str) -> Option<Vec<String>> {
 #[doc(hidden)]
 pub fn statements_of(code: &str) -> BTreeMap<String, BTreeSet<usize>> {
     known::understand(&text_of(code)).map(|(script, _)| script.statements()).unwrap_or_default()
+}
+
+/// Whether a script reads `now`.
+#[doc(hidden)]
+pub fn reads_clock(code: &str) -> bool {
+    known::understand(&text_of(code)).is_ok_and(|(script, _)| script.reads_clock())
 }
 
 /// The rule of the notes that hold a script's printed lines.

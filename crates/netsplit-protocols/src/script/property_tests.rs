@@ -168,3 +168,20 @@ fn a_safety_property_that_gave_up_stays_unchecked_and_a_liveness_property_recove
     assert_eq!(statuses(&lab), [skipped(), checked(), checked()]);
     assert_eq!(violations(&lab), []);
 }
+
+#[test]
+fn a_property_runs_again_whenever_something_that_it_reads_has_changed() {
+    let ticks = r#"fn start() { this.log = []; every(100, "tick"); } fn on_tick() { this.log.push(0); }"#;
+    for properties in [
+        "fn never_three(nodes) { for node in nodes { let log = node.log; log.push(0); if log.len() == 4 { return true; } } false }",
+        "fn never_three(nodes) { for node in nodes { node.log.push(0); if node.log.len() == 4 { return true; } } false }",
+        "fn never_three(nodes) { nodes.some(|one| one.log.len() + nodes[0].log.len() == 6) }",
+        "fn never_three(nodes) { nodes[0].values().contains([0, 0, 0]) }",
+        "fn never_three(nodes) { [0].some(|| now == 300) }",
+        "fn remember(nodes) { this.calls = (this.calls ?? 0) + 1; } fn never_three(nodes) { this.calls == 4 }",
+    ] {
+        let mut lab = lab(1, &format!("{ticks} {properties}"));
+        lab.pass(ms(500));
+        assert_eq!(violations(&lab), [(300, "Never three.".to_owned())], "{properties}");
+    }
+}

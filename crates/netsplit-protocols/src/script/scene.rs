@@ -3,8 +3,9 @@
 use std::rc::Rc;
 
 use netsplit_script::property::Scene;
+use netsplit_script::script::Done;
 use netsplit_script::turn::Reply;
-use netsplit_script::{Data, Effect, Script};
+use netsplit_script::{Data, Effect, Script, ScriptError, Turn};
 use netsplit_sim::history::Value;
 
 use super::Scripted;
@@ -35,6 +36,25 @@ pub(super) enum Trigger<'a> {
     Message { from: NodeId, name: u8, body: &'a Data },
     Timer(u8),
     Request(netsplit_script::turn::Request),
+}
+
+impl Trigger<'_> {
+    /// Runs the handler.
+    pub(super) fn handle(
+        &self,
+        script: &Script,
+        state: &mut Data,
+        is_disk_empty: bool,
+        turn: Turn,
+    ) -> Result<Done, ScriptError> {
+        match *self {
+            Self::Start if is_disk_empty && script.has_first_boot() => script.first_boot(state, turn),
+            Self::Start => script.start(state, turn),
+            Self::Message { from, name, body } => script.on_message((from, name, body), state, turn),
+            Self::Timer(name) => script.on_timer(name, state, turn),
+            Self::Request(request) => script.on_request(request, state, turn),
+        }
+    }
 }
 
 /// The event in which a server ran a handler with these effects.

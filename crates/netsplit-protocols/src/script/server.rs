@@ -101,15 +101,7 @@ impl Machine {
         };
         let mut state = Data::clone(&self.state);
         let script = Rc::clone(&ctx.config.script);
-        let ended = match *trigger {
-            Trigger::Start if ctx.disk().0.is_empty() && script.has_first_boot() => {
-                script.first_boot(&mut state, turn)
-            }
-            Trigger::Start => script.start(&mut state, turn),
-            Trigger::Message { from, name, body } => script.on_message((from, name, body), &mut state, turn),
-            Trigger::Timer(name) => script.on_timer(name, &mut state, turn),
-            Trigger::Request(request) => script.on_request(request, &mut state, turn),
-        };
+        let ended = trigger.handle(&script, &mut state, ctx.disk().0.is_empty(), turn);
         for line in script.take_printed() {
             ctx.note(Note::new(rules::PRINT, [node(ctx.me), line]));
         }

@@ -10,9 +10,11 @@ use netsplit_sim::describe::{Field, LogCell, LogPanel, Panel, TablePanel};
 use netsplit_sim::note;
 use netsplit_sim::run::Run;
 use netsplit_sim::time::SimTime;
+use netsplit_sim::transitions::Transitions;
 
 use super::about::{CLIENT, rules};
 use super::properties::NO_MISTAKE;
+use super::transitions::ScriptTransitions;
 use super::{Config, Machine, Message, Scripted, annotations};
 use crate::kit::prelude::*;
 
@@ -36,6 +38,24 @@ impl Describe for Scripted {
 
     fn configure(settings: &Settings, _topology: Topology) -> Result<Config, BadSetting> {
         Config::of(settings)
+    }
+
+    fn fields_read(
+        world: &World<Self>,
+        _: &dyn Run,
+        property: u16,
+        server: NodeId,
+    ) -> Vec<(&'static str, String)> {
+        let (config, own) = (world.config(), usize::from(property).checked_sub(1));
+        let Some((own, machine)) = own.zip(world.server(server)) else { return Vec::new() };
+        let read = config.script.fields_read(&[own]);
+        let names =
+            config.described.fields.iter().filter(|name| read.as_ref().is_none_or(|it| it.contains(**name)));
+        names.map(|name| (*name, machine.state.get(name).unwrap_or_default().to_string())).collect()
+    }
+
+    fn transitions(world: &World<Self>, properties: &[u16]) -> Option<Box<dyn Transitions>> {
+        Some(Box::new(ScriptTransitions::new(world, properties)))
     }
 
     fn server(

@@ -114,6 +114,8 @@ pub(crate) struct Texts {
     pub(crate) constant_of: fn(&str, &str) -> Option<Vec<String>>,
     /// The lines of the statements in each function that a script's handlers can reach.
     pub(crate) statements_of: fn(&str) -> BTreeMap<String, BTreeSet<usize>>,
+    /// Whether a script reads its clock.
+    pub(crate) reads_clock: fn(&str) -> bool,
     /// The part to load, if a parameter value names a classic that loads on demand.
     pub(crate) part_of: fn(&str) -> Option<&'static dyn AnyPart>,
 }

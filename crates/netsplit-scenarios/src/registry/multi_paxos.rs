@@ -7,8 +7,10 @@ use netsplit_words::word;
 
 use super::claims::{Claims, linearizable};
 use super::promises::{Promise, liveness, safety};
+use super::tolerance::Tolerance;
 
-pub(super) const CLAIMS: Claims = Claims::new(PROMISES, |record| Ok(linearizable(record, true)));
+pub(super) const CLAIMS: Claims =
+    Claims::new(PROMISES, |record| Ok(Tolerance { is_untimed: true, ..linearizable(record, true) }));
 
 #[rustfmt::skip]
 const PROMISES: &[Promise] = &[

@@ -25,6 +25,7 @@ fn tolerance(record: &RunRecord) -> Tolerance {
     let is_stale = read_mode == "local" || choice(&record.scenario, "follower_reads") == "stale";
     Tolerance {
         expects_orders: expects_orders(record),
+        is_untimed: read_mode != "lease",
         ..linearizable(record, !is_stale).without(Timer, read_mode == "lease")
     }
 }

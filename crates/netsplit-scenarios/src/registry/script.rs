@@ -28,6 +28,7 @@ pub(super) const TEXTS: Texts = Texts {
     warnings_of: script::warnings_of,
     constant_of: script::constant_of,
     statements_of: script::statements_of,
+    reads_clock: script::reads_clock,
     part_of: script::part_of,
 };
 
@@ -45,7 +46,11 @@ fn tolerance(record: &RunRecord) -> Result<Tolerance, UnknownName> {
     }
     let holds = matches!(classic(scenario).as_str(), "zab" | "chain-replication" | "primary-backup");
     // The properties of a script see state that is not yet on disk, and that a power loss would undo.
-    Ok(linearizable(record, holds).without(PowerLoss, true))
+    Ok(Tolerance { is_untimed: is_untimed(scenario), ..linearizable(record, holds).without(PowerLoss, true) })
+}
+
+fn is_untimed(scenario: &Scenario) -> bool {
+    source::reader(scenario).is_some_and(|(texts, text)| !(texts.reads_clock)(&text))
 }
 
 fn declared(record: &RunRecord) -> Result<Tolerance, UnknownName> {
@@ -68,6 +73,7 @@ fn declared(record: &RunRecord) -> Result<Tolerance, UnknownName> {
         consistency,
         is_byzantine: constant("TRAITORS").is_some(),
         expects_orders: false,
+        is_untimed: is_untimed(&record.scenario),
     })
 }
 

@@ -26,6 +26,7 @@ fn tolerance(record: &RunRecord) -> Tolerance {
         consistency: None,
         is_byzantine: false,
         expects_orders: false,
+        is_untimed: false,
     }
 }
 

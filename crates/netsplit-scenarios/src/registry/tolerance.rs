@@ -136,6 +136,9 @@ pub struct Tolerance {
     /// Whether the scenario is about a cluster that an operator changes, so that a search gives orders too.
     #[doc(hidden)]
     pub expects_orders: bool,
+    /// Whether its safety depends only on the order of events, so that a search may ignore their times.
+    #[doc(hidden)]
+    pub is_untimed: bool,
 }
 
 impl Tolerance {
@@ -170,6 +173,7 @@ impl Tolerance {
             consistency,
             is_byzantine,
             expects_orders: false,
+            is_untimed: false,
         }
     }
 

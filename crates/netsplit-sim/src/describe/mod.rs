@@ -30,6 +30,7 @@ use crate::note::Note;
 use crate::protocol::{Message as _, Protocol};
 use crate::run::Run;
 use crate::time::SimTime;
+use crate::transitions::Transitions;
 use crate::world::World;
 
 #[doc(hidden)]
@@ -440,6 +441,21 @@ pub trait Describe: Protocol {
     /// An order about a server as a command, if its name does not say enough: `Add n4 as a learner`.
     #[doc(hidden)]
     fn order_text(_subject: NodeId, _order: OrderName) -> Option<String> {
+        None
+    }
+    /// See [`Run::fields_read`].
+    #[doc(hidden)]
+    fn fields_read(
+        _world: &World<Self>,
+        _run: &dyn Run,
+        _property: u16,
+        _server: NodeId,
+    ) -> Vec<(&'static str, String)> {
+        Vec::new()
+    }
+    /// See [`Run::transitions`].
+    #[doc(hidden)]
+    fn transitions(_world: &World<Self>, _properties: &[u16]) -> Option<Box<dyn Transitions>> {
         None
     }
     /// The replicas' contents by key, covering the servers that are responsible for the key and not crashed.

@@ -25,6 +25,7 @@ use crate::property::{CheckStatus, Properties};
 use crate::run::{Applied, FlightView, Limits, Marked, Memory, Progress, Run, Status, Stopped, Traffic};
 use crate::telemetry::{InFlight, Telemetry};
 use crate::time::SimTime;
+use crate::transitions::Transitions;
 
 use super::Execution;
 
@@ -218,6 +219,14 @@ impl<P: Describe, O: Properties<P>> Run for Execution<P, O> {
     fn check_status(&self, property: u16) -> CheckStatus {
         let watch = self.observed().watch.as_ref();
         watch.map_or(CheckStatus::Untested, |watch| watch.check_status(self.world(), property))
+    }
+
+    fn fields_read(&self, property: u16, server: NodeId) -> Vec<(&'static str, String)> {
+        P::fields_read(self.world(), self, property, server)
+    }
+
+    fn transitions(&self, properties: &[u16]) -> Option<Box<dyn Transitions>> {
+        P::transitions(self.world(), properties)
     }
 
     fn history(&self) -> &[OpRow] {
