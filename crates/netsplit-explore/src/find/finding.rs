@@ -1,12 +1,15 @@
 //! A run that meets the goal of a search.
 
+use netsplit_checkers::verdict::Consistency;
 use netsplit_scenarios::document::run_record::RunRecord;
 use netsplit_scenarios::faults::whole_faults::{is_fault, whole_faults};
 use netsplit_scenarios::link::Position;
+use netsplit_scenarios::registry::judge::model;
 use netsplit_sim::time::SimTime;
 use serde::{Deserialize, Serialize};
 
 use super::goal::Goal;
+use super::steps::Taken;
 
 /// A run that meets the goal of a search. It can be serialised, to pass between workers.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -25,6 +28,9 @@ pub struct Finding {
     pub time: SimTime,
     /// What happened, in the user's language.
     pub sentence: String,
+    /// The steps of the run, if they were chosen one by one and have no times of their own yet.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub(super) schedule: Vec<Taken>,
 }
 
 impl Finding {
@@ -32,6 +38,19 @@ impl Finding {
     pub fn faults(&self) -> usize {
         let script = &self.record.script;
         whole_faults(script).iter().filter(|entries| is_fault(&script[entries[0]].what)).count()
+    }
+
+    /// The name of the property that is violated, if one is.
+    #[doc(hidden)]
+    pub fn property(&self) -> Option<&str> {
+        if let Goal::Property(name) = &self.goal { Some(name) } else { None }
+    }
+
+    /// The consistency model that the history violates, if it violates one.
+    #[doc(hidden)]
+    pub fn claim(&self) -> Option<Consistency> {
+        let Goal::Inconsistent(claim) = &self.goal else { return None };
+        Some(claim.of(model(&self.record.scenario)?))
     }
 
     /// The moment of the failure, for a link.

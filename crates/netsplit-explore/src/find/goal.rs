@@ -93,6 +93,11 @@ impl Goal {
         }
     }
 
+    /// Whether the violation of a safety property or of a consistency model can meet the goal.
+    pub(super) fn includes_safety(&self) -> bool {
+        matches!(self, Self::Failure | Self::Property(_) | Self::Inconsistent(_)) && !self.is_liveness()
+    }
+
     /// Whether some runs must go on for that time.
     pub(super) fn includes_liveness(&self, about: &About) -> bool {
         self.is_liveness()
@@ -101,6 +106,6 @@ impl Goal {
 }
 
 /// Whether the property with this name is a liveness property.
-pub(super) fn is_liveness(property: &str) -> bool {
+pub fn is_liveness(property: &str) -> bool {
     property.starts_with("eventually-") || property.starts_with("finally-")
 }

@@ -27,7 +27,7 @@ pub(super) const RECOVERY: SimDuration = SimDuration::from_secs(5);
 /// seconds may have begun during the faults.
 const GRACE: SimDuration = SimDuration::from_secs(3);
 /// The checker's budget for one history, which is a few milliseconds.
-const BUDGET: Budget = Budget(200_000);
+pub(super) const BUDGET: Budget = Budget(200_000);
 
 /// A goal that a run has met.
 pub(super) struct Met {
@@ -78,7 +78,7 @@ impl Judge {
 
     /// Checks the goals that need the whole run.
     pub(super) fn at_end(&mut self, run: &dyn Run, scenario: &Scenario) -> Option<Met> {
-        self.is_undecided = self.has_unchecked_property(run, scenario);
+        self.is_undecided |= self.has_unchecked_property(run, scenario);
         let calm = run.script().iter().rfind(|entry| is_fault(&entry.what)).map_or(SimTime::ZERO, |it| it.at);
         let stalled =
             |judge: &Self| judge.violation(run, |_, at| judge.judges_liveness && at >= calm + GRACE);

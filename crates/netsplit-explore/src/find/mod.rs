@@ -20,10 +20,16 @@
 //! | what to look for, and whether a run shows it | `goal.rs`, `judge.rs` |
 //! | the scenario, goal and faults of a search | `search.rs` |
 //! | one run, in slices | `trial.rs` |
+//! | the three ways to make a run | `scheduler.rs` |
+//! | choosing each step, without time | `steps/` |
+//! | every schedule within bounds | `exhaustive/` |
 //! | the random plan of a run; when and how it injects faults | `plan.rs`, `nemesis.rs`, `strike.rs` |
-//! | collecting the runs of all workers | `results.rs` |
+//! | collecting the runs of all workers | `results.rs`, `coverage.rs` |
 //! | shrinking | `shrink.rs`, `simpler.rs` |
 
+mod coverage;
+#[doc(hidden)]
+pub mod exhaustive;
 mod finding;
 mod goal;
 mod judge;
@@ -32,16 +38,22 @@ mod operator;
 mod plan;
 mod random;
 mod results;
+mod scheduler;
 mod search;
 mod shrink;
 mod simpler;
+mod steps;
 mod strike;
 mod trial;
 
 #[cfg(test)]
 mod tests;
 
+#[doc(hidden)]
+pub use coverage::Coverage;
 pub use finding::Finding;
+#[doc(hidden)]
+pub use goal::is_liveness;
 pub use goal::{Goal, Offer};
 pub use netsplit_scenarios::registry::tolerance::{FaultType, FaultTypes};
 pub use results::Results;

@@ -2,6 +2,7 @@
 //! all of them at once reaches few states (swarm testing: Groce et al., ISSTA 2012).
 
 use netsplit_scenarios::registry::tolerance::{FaultType, FaultTypes};
+use netsplit_sim::intervention::CrashKind;
 use netsplit_sim::random::Draw;
 use netsplit_sim::time::{SimDuration, SimTime};
 
@@ -93,8 +94,6 @@ impl Plan {
         let wanted = if let Goal::Expectation(expectation) = goal { time_of(expectation) } else { None };
 
         let servers = if is_first || draw.one_in(3) { scenario.nodes } else { search.fewest_servers };
-        // Only with accurate timeouts can a minority carry on.
-        let is_synchronous = !search.tolerance.safety.contains(&FaultType::Delay);
         // The users of a map ask only the parts that they call, and keep their own load.
         let actions = Action::all(&allowed, !scenario.clients.is_empty() && !scenario.has_map());
         let count = if is_first { 0 } else { draw.pick([1, 2, 2, 3, 3, 4, 5, 6]) };
@@ -119,8 +118,10 @@ impl Plan {
             }
         }
         if !is_first && allowed.contains(&FaultType::Delay) && draw.one_in(2) {
-            tactics
-                .push(Tactic::slow_network(draw.log_uniform(SimDuration(search.timeout.0 / 8), timeouts(2))));
+            tactics.push(Tactic::once(
+                Action::SlowNetwork,
+                draw.log_uniform(SimDuration(search.timeout.0 / 8), timeouts(2)),
+            ));
         }
         if is_succession {
             let tactic =
@@ -139,10 +140,43 @@ impl Plan {
                 .max(wanted.unwrap_or_default()),
             to: if is_first { SimTime::ZERO } else { to },
             judges_liveness: for_liveness.is_some(),
-            most_crashed: usize::from(if is_synchronous { servers - 1 } else { (servers - 1) / 2 }),
+            most_crashed: most_crashed(search, servers),
             servers,
             from,
             probes,
+            allowed,
+            draw,
+        }
+    }
+
+    /// A few long walls and crashes at random times, on the scenario's own servers.
+    pub(super) fn random(search: &Search, number: u64) -> Self {
+        let Self { mut draw, allowed, judges_liveness, seed, .. } = Self::of(search, number);
+        let timeouts = |count: u64| SimDuration(search.timeout.0 * count);
+        let actions = [
+            (Action::Wall, FaultType::Wall),
+            (Action::Wall, FaultType::Wall),
+            (Action::Wall, FaultType::Wall),
+            (Action::Crash(CrashKind::KeepWritten), FaultType::Crash),
+            (Action::Crash(CrashKind::LoseUnsynced), FaultType::PowerLoss),
+        ];
+        let actions =
+            Vec::from_iter(actions.into_iter().filter(|(_, it)| allowed.contains(it)).map(|(it, _)| it));
+        let tactics = (0..draw.between(2, 5)).filter_map(|_| {
+            let fault = Tactic::once(draw.any(&actions)?, timeouts(draw.between(1, 4)));
+            Some(Tactic { lag: timeouts(1), rests_until: SimTime(draw.below(timeouts(7).0)), ..fault })
+        });
+        let (servers, to) = (search.base.scenario.nodes, SimTime::ZERO + timeouts(10));
+        Self {
+            tactics: tactics.collect(),
+            from: SimTime::ZERO,
+            until: to + if judges_liveness { RECOVERY + LAST_LOOK } else { timeouts(3) },
+            probes: false,
+            most_crashed: most_crashed(search, servers),
+            seed,
+            servers,
+            to,
+            judges_liveness,
             allowed,
             draw,
         }
@@ -165,18 +199,24 @@ impl Plan {
     }
 }
 
+/// Only with accurate timeouts can a minority carry on.
+fn most_crashed(search: &Search, servers: u16) -> usize {
+    let is_synchronous = !search.tolerance.safety.contains(&FaultType::Delay);
+    usize::from(if is_synchronous { servers - 1 } else { (servers - 1) / 2 })
+}
+
 impl Tactic {
-    /// Makes messages take up to this long, from the first cue until the faults end.
-    fn slow_network(longest: SimDuration) -> Self {
+    /// Acts once, at the first cue. For a slow network, `duration` is the longest delay.
+    fn once(action: Action, duration: SimDuration) -> Self {
         Self {
-            action: Action::SlowNetwork,
+            action,
             target: Target::Any,
             key: 0,
             selectivity: 1,
             eagerness: u64::MAX,
             budget: 1,
             lag: SimDuration::ZERO,
-            duration: longest,
+            duration,
             rest: SimDuration::ZERO,
             rests_until: SimTime::ZERO,
         }

@@ -5,6 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use netsplit_scenarios::faults::types::labels;
 use netsplit_words::{grouped, say};
 
+use super::coverage::Coverage;
 use super::finding::Finding;
 use super::search::Search;
 use super::trial::Outcome;
@@ -23,8 +24,7 @@ pub struct Results {
     /// Outcomes that wait for an earlier run, by number.
     early: BTreeMap<u64, Outcome>,
     finding: Option<Finding>,
-    statements: BTreeMap<String, BTreeSet<usize>>,
-    lines_run: BTreeSet<usize>,
+    coverage: Coverage,
     faults: String,
     gives_orders: bool,
 }
@@ -40,8 +40,7 @@ impl Results {
             undecided: 0,
             early: BTreeMap::new(),
             finding: None,
-            statements: search.statements.clone(),
-            lines_run: BTreeSet::new(),
+            coverage: Coverage::of(search),
             faults: labels(&search.faults),
             gives_orders: search.tolerance.expects_orders,
         }
@@ -74,7 +73,7 @@ impl Results {
         {
             self.counted += 1;
             self.undecided += u64::from(outcome.is_undecided);
-            self.lines_run.extend(outcome.lines);
+            self.coverage.add(outcome.lines);
             self.finding = outcome.finding;
         }
     }
@@ -106,13 +105,18 @@ impl Results {
 
     /// The lines of a script's handlers that no run has executed.
     pub fn lines_never_run(&self) -> BTreeSet<usize> {
-        self.statements.values().flatten().copied().filter(|line| !self.lines_run.contains(line)).collect()
+        self.coverage.lines_never_run()
     }
 
     /// The handlers of a script, and the functions that they call, that no run has entered.
     pub fn functions_never_run(&self) -> Vec<&str> {
-        let is_idle = |lines: &BTreeSet<usize>| !lines.is_empty() && lines.is_disjoint(&self.lines_run);
-        self.statements.iter().filter(|(_, lines)| is_idle(lines)).map(|(name, _)| name.as_str()).collect()
+        self.coverage.functions_never_run()
+    }
+
+    /// The code that has run.
+    #[doc(hidden)]
+    pub fn coverage(&self) -> &Coverage {
+        &self.coverage
     }
 
     /// Says what a search without a finding has tried, and what it has not.
@@ -129,10 +133,7 @@ impl Results {
         if undecided > 0 {
             sentences.push(say!("{undecided} of them could not be judged to the end.", undecided));
         }
-        let functions = self.functions_never_run().join(", ");
-        if !functions.is_empty() {
-            sentences.push(say!("Never ran: {functions}.", functions));
-        }
+        sentences.extend(self.coverage.sentence());
         sentences.join(" ")
     }
 }

@@ -12,6 +12,7 @@ use netsplit_scenarios::open::{check, open};
 use netsplit_scenarios::registry::tolerance::{FaultType, FaultTypes, Tolerance, UnknownName};
 use netsplit_sim::describe::ParamValue;
 use netsplit_sim::extension::Rate;
+use netsplit_sim::history::Operation;
 use netsplit_sim::run::{Progress, Run};
 use netsplit_sim::time::{SimDuration, SimTime};
 use netsplit_sim::workload::Workload;
@@ -24,8 +25,11 @@ use super::goal::{Goal, Offer, offers};
 use super::judge::Judge;
 use super::nemesis::Nemesis;
 use super::plan::Plan;
+use super::random::{Choose, keyed};
 use super::results::Results;
+use super::scheduler::{MOST_SERVERS_OF_WALKS, Method, Scheduler};
 use super::shrink::Shrink;
+use super::steps::untimed;
 use super::strike::{Action, is_open_loop, visible_timers};
 use super::trial::Trial;
 use crate::sweep::Shard;
@@ -34,6 +38,11 @@ use crate::sweep::Shard;
 const SMALL_CLUSTER: u16 = 3;
 /// The number of steps without faults in which the protocol's timers are measured.
 const SURVEYED_STEPS: u32 = 100;
+/// The walks of one run take as many steps as a run without faults does in this many timeouts, within these bounds.
+const WALK_TIMEOUTS: u64 = 60;
+const WALK_STEPS: [u64; 2] = [200, 4_000];
+/// Many requests of a walk are never answered, and each of those blocks a client.
+const WALK_CLIENTS: usize = 4;
 /// The most requests a second in a map's runs with faults. A fault hits single requests, so more only cost time.
 const MAP_RATE: f64 = 50.0;
 /// The bounds of the time that a map's runs go on for retries. The lower one is for those of its users.
@@ -77,6 +86,9 @@ pub enum FindError {
     /// The number of servers is out of range.
     #[error("{}", say!("a run has 1 to {most} servers", most = limits::NODES))]
     Nodes,
+    /// Not every schedule can be tried, for this reason.
+    #[error("{}", say!("not every schedule can be tried, because {reason}; use the ordinary search", reason = _0))]
+    NotExhaustible(&'static str),
 }
 
 /// A search. It never changes, so threads can share it.
@@ -95,6 +107,10 @@ pub struct Search {
     pub(super) timeout: SimDuration,
     /// How much longer a run goes on, so that the parts of a map repeat what a fault has interrupted.
     pub(super) retry_wait: SimDuration,
+    /// What the clients of an untimed run can ask for.
+    pub(super) operations: Vec<Operation>,
+    /// The steps of all walks of one run together.
+    pub(super) walk_steps: usize,
     pub(super) seed: u64,
     /// For a script, the lines of each function that handlers can reach.
     pub(super) statements: BTreeMap<String, BTreeSet<usize>>,
@@ -132,9 +148,15 @@ impl Search {
             && !has_replicas_by_region(&base)
             && !tolerance.is_byzantine
             && runs_on(&base, SMALL_CLUSTER);
+        let timeout = longest_timeout(&mut *run);
+        let walk_steps = run.step().0 * WALK_TIMEOUTS * timeout.0 / run.now().0.max(1);
+        let mut operations = untimed::operations(&base);
+        operations.retain(|operation| run.about().functions.contains(&operation.function));
         Ok(Self {
             fewest_servers: base.scenario.nodes.min(if can_shrink { SMALL_CLUSTER } else { u16::MAX }),
-            timeout: longest_timeout(&mut *run),
+            timeout,
+            operations,
+            walk_steps: walk_steps.clamp(WALK_STEPS[0], WALK_STEPS[1]) as usize,
             retry_wait: service_map::retry_wait(&base.scenario)
                 .map_or(SimDuration::ZERO, |wait| wait.clamp(RETRY_WAIT[0], RETRY_WAIT[1])),
             statements: code::statements(&base.scenario),
@@ -165,7 +187,22 @@ impl Search {
 
     /// Starts the run with this number. The first has no faults.
     pub fn trial(&self, number: u64) -> Result<Trial, FindError> {
-        self.start(number, Plan::of(self, number), &self.goal, !self.statements.is_empty())
+        let traces = !self.statements.is_empty();
+        match Method::of(self, number) {
+            Method::Aimed => self.start(number, Plan::of(self, number), &self.goal, traces),
+            Method::Random => self.start(number, Plan::random(self, number), &self.goal, traces),
+            Method::Walks => self.start_walks(number, traces),
+        }
+    }
+
+    fn start_walks(&self, number: u64, traces: bool) -> Result<Trial, FindError> {
+        let (mut draw, own) = (keyed(self.seed, number), self.base.scenario.nodes);
+        let servers = if own <= MOST_SERVERS_OF_WALKS && draw.one_in(4) { own } else { self.fewest_servers };
+        let mut record =
+            untimed::record(&self.base, servers, if self.operations.is_empty() { 0 } else { WALK_CLIENTS });
+        record.scenario.seed = draw.below(1_000_000);
+        let judge = Judge::new(self.goal.clone(), self.tolerance.consistency, false);
+        Ok(Trial::new(number, record, judge, Scheduler::walks(self, servers, draw), traces)?)
     }
 
     pub(super) fn start(
@@ -190,7 +227,7 @@ impl Search {
         record.script = initial;
         let judge = Judge::new(goal.clone(), self.tolerance.consistency, plan.judges_liveness);
         let nemesis = Nemesis::new(plan, &record, later);
-        Ok(Trial::new(number, record, judge, Some(nemesis), traces)?)
+        Ok(Trial::new(number, record, judge, Scheduler::Nemesis(Box::new(nemesis)), traces)?)
     }
 
     /// Starts a given run, to see whether it meets the goal.
@@ -198,7 +235,7 @@ impl Search {
         let is_within = |faults: &FaultTypes| fault_types(&record.scheduled()).is_subset(faults);
         let judges_liveness = self.faults_for_liveness.as_ref().is_some_and(is_within);
         let judge = Judge::new(self.goal.clone(), self.tolerance.consistency, judges_liveness);
-        Ok(Trial::new(0, record, judge, None, false)?)
+        Ok(Trial::new(0, record, judge, Scheduler::Timed, false)?)
     }
 
     /// Starts the run of an earlier finding with this search's code and parameters. `None` if that run no
@@ -218,7 +255,7 @@ impl Search {
         let trial = if earlier.goal.is_liveness() {
             self.replay(record).ok()
         } else {
-            Trial::new(0, record, judge, None, false).ok()
+            Trial::new(0, record, judge, Scheduler::Timed, false).ok()
         };
         trial.filter(|_| applies)
     }

@@ -3,12 +3,21 @@
 //!
 //! Removing an early fault moves the events that later ones were aimed at, so a fault may be needed only for
 //! its timing. If many remain, the tactics that found the run are tried again with fewer.
+//!
+//! A schedule of steps first loses the steps that it does not need, and then becomes a timed run with faults.
+
+use netsplit_scenarios::document::run_record::RunRecord;
+use netsplit_sim::time::SimTime;
+
+use std::ops::Range;
 
 use super::finding::Finding;
 use super::judge::Judge;
 use super::plan::Plan;
+use super::scheduler::{Method, Scheduler};
 use super::search::Search;
-use super::simpler::Edit;
+use super::simpler::{Edit, chunks};
+use super::steps::pace::Pace;
 use super::trial::Trial;
 
 /// A run with at most this many faults is easy to follow.
@@ -22,7 +31,7 @@ pub struct Shrink {
     search: Search,
     best: Finding,
     /// The simplifications of `best`, and the index of the one to try next.
-    edits: Vec<Edit>,
+    edits: Vec<Simplification>,
     next: usize,
     /// Whether this pass over the edits has accepted any.
     has_improved: bool,
@@ -33,7 +42,7 @@ pub struct Shrink {
 
 impl Shrink {
     pub(super) fn new(search: Search, best: Finding) -> Self {
-        let edits = Edit::all(&best, &search);
+        let edits = Simplification::all(&best, &search);
         Self { search, best, edits, next: 0, has_improved: false, varied: 0, candidate: None }
     }
 
@@ -55,9 +64,10 @@ impl Shrink {
         match outcome.finding.filter(is_better) {
             Some(finding) => {
                 // After an edit, the one that now has its index is a new one.
-                self.next = if is_variation { 0 } else { self.next };
+                let has_got_times = finding.schedule.is_empty() && !self.best.schedule.is_empty();
+                self.next = if is_variation || has_got_times { 0 } else { self.next };
                 (self.edits, self.best, self.has_improved) =
-                    (Edit::all(&finding, &self.search), finding, true);
+                    (Simplification::all(&finding, &self.search), finding, true);
             }
             None if is_variation => {}
             None => self.next += 1,
@@ -74,23 +84,56 @@ impl Shrink {
 
     /// Returns whether there was anything left to try.
     fn start_candidate(&mut self) -> bool {
-        if self.next >= self.edits.len() && std::mem::take(&mut self.has_improved) {
+        let ends_pass = matches!(self.edits.get(self.next), None | Some(Simplification::Pace(_)));
+        if ends_pass && std::mem::take(&mut self.has_improved) {
             self.next = 0;
         }
-        let Finding { run, goal, record, .. } = &self.best;
+        let Finding { run, goal, .. } = &self.best;
         if let Some(edit) = self.edits.get(self.next) {
             let judge = Judge::new(goal.clone(), None, true);
             // An edit may make the scenario invalid, as when a quorum exceeds the remaining servers.
-            self.candidate = Trial::new(*run, edit.applied_to(record), judge, None, false).ok();
+            let (record, scheduler) = edit.applied_to(&self.best, &self.search);
+            self.candidate = Trial::new(*run, record, judge, scheduler, false).ok();
             self.next += usize::from(self.candidate.is_none());
             return true;
         }
         // The first run of a search has no tactics.
-        if *run > 0 && self.best.faults() > FEW && self.varied < VARIATION_STEPS {
+        let is_aimed = *run > 0 && Method::of(&self.search, *run) == Method::Aimed;
+        if is_aimed && self.best.faults() > FEW && self.varied < VARIATION_STEPS {
             self.varied += SHORTEST_RUN;
             let plan = Plan::of(&self.search, *run).frugal(self.varied);
             self.candidate = self.search.start(*run, plan, goal, false).ok();
         }
         self.candidate.is_some()
+    }
+}
+
+enum Simplification {
+    /// Removes the steps at these positions after the boot.
+    RemoveSteps(Range<usize>),
+    Pace(Pace),
+    Edit(Edit),
+}
+
+impl Simplification {
+    fn all(finding: &Finding, search: &Search) -> Vec<Self> {
+        match finding.schedule.len().checked_sub(1) {
+            Some(steps) => chunks(steps).map(Self::RemoveSteps).chain(Pace::all().map(Self::Pace)).collect(),
+            None => Edit::all(finding, search).into_iter().map(Self::Edit).collect(),
+        }
+    }
+
+    fn applied_to(&self, finding: &Finding, search: &Search) -> (RunRecord, Scheduler) {
+        match self {
+            Self::RemoveSteps(range) => {
+                let mut steps = Vec::from_iter(finding.schedule.iter().map(|step| (step.label, step.choice)));
+                steps.drain(range.start + 1..=range.end);
+                let mut record = RunRecord { script: Vec::new(), ..finding.record.clone() };
+                record.scenario.opens = SimTime::ZERO;
+                (record, Scheduler::steps(steps))
+            }
+            Self::Pace(pace) => (pace.record(&finding.record, &finding.schedule, search), Scheduler::Timed),
+            Self::Edit(edit) => (edit.applied_to(&finding.record), Scheduler::Timed),
+        }
     }
 }

@@ -9,14 +9,14 @@ use netsplit_scenarios::document::run_record::{Entry, RunRecord};
 use netsplit_scenarios::edit::code;
 use netsplit_scenarios::open::open_read;
 use netsplit_sim::intervention::BadIntervention;
-use netsplit_sim::run::{Progress, Run};
+use netsplit_sim::run::Run;
 use netsplit_words::say;
 use serde::{Deserialize, Serialize};
 
 use super::finding::Finding;
 use super::goal::Goal;
 use super::judge::{Judge, Met, here};
-use super::nemesis::Nemesis;
+use super::scheduler::Scheduler;
 
 /// A run is cut short after this many steps, so that a storm of messages cannot stall the search.
 const MOST_STEPS: u64 = 200_000;
@@ -28,8 +28,9 @@ pub struct Trial {
     record: RunRecord,
     run: Box<dyn Run>,
     judge: Judge,
-    /// `None` in a replay.
-    nemesis: Option<Nemesis>,
+    scheduler: Scheduler,
+    /// The run before its first step, if the scheduler may start over.
+    start: Option<Box<dyn Run>>,
     /// The lines of the script that have run, if they are traced.
     lines: Option<BTreeSet<usize>>,
 }
@@ -59,12 +60,13 @@ impl Trial {
         number: u64,
         record: RunRecord,
         judge: Judge,
-        nemesis: Option<Nemesis>,
+        scheduler: Scheduler,
         traces: bool,
     ) -> Result<Self, OpenError> {
         let mut lines = traces.then(BTreeSet::new);
         let run = traced(&mut lines, || open_read(&record))?;
-        Ok(Self { number, record, run, judge, nemesis, lines })
+        let start = matches!(scheduler, Scheduler::Walks(..)).then(|| run.fork());
+        Ok(Self { number, record, run, judge, scheduler, start, lines })
     }
 
     /// Takes at most this many steps. Returns the outcome once the run is over.
@@ -100,22 +102,21 @@ impl Trial {
     }
 
     fn slice(&mut self, steps: u32) -> Result<Slice, BadIntervention> {
-        let (run, scenario) = (&mut *self.run, &self.record.scenario);
         for _ in 0..steps {
+            let (run, scenario) = (&mut *self.run, &self.record.scenario);
             if let Some(met) = self.judge.after_step(run, scenario) {
                 return Ok(Slice::Ended(Some(met)));
-            }
-            if let Some(nemesis) = &mut self.nemesis
-                && nemesis.act(run)?
-            {
-                continue;
             }
             if run.step().0 >= MOST_STEPS {
                 self.judge.is_undecided = true;
                 return Ok(Slice::Ended(None));
             }
-            if run.step_forward().map_err(BadIntervention::Stopped)? == Progress::Ended {
-                return Ok(Slice::Ended(self.judge.at_end(run, scenario)));
+            if self.scheduler.step(run)? {
+                continue;
+            }
+            match (self.judge.at_end(run, scenario), &self.start) {
+                (None, Some(start)) if self.scheduler.start_over(scenario.nodes) => self.run = start.fork(),
+                (met, _) => return Ok(Slice::Ended(met)),
             }
         }
         Ok(Slice::Underway)
@@ -131,7 +132,16 @@ impl Trial {
             let mut record = self.record.clone();
             record.script = self.run.own_script().into_iter().map(Entry::from).collect();
             record.scenario.opens = moment.time;
-            Finding { run: self.number, record, goal, step: moment.step.0, time: moment.time, sentence }
+            let schedule = self.scheduler.taken().to_vec();
+            Finding {
+                run: self.number,
+                record,
+                goal,
+                step: moment.step.0,
+                time: moment.time,
+                sentence,
+                schedule,
+            }
         });
         let lines = self.lines.clone().unwrap_or_default();
         Outcome { run: self.number, finding, is_undecided: self.judge.is_undecided, lines }

@@ -1,0 +1,74 @@
+//! The clients of an exhaustive search, and their history.
+//!
+//! A request reaches its server at once, and an answer its client. That makes every operation as short as it can
+//! be, which is the hardest case for linearizability.
+
+use netsplit_checkers::history::History;
+use netsplit_checkers::search::judge_with;
+use netsplit_checkers::session::Sessions;
+use netsplit_checkers::verdict::{Consistency, Verdict};
+use netsplit_scenarios::registry::judge;
+use netsplit_sim::history::{Moment, OpRow, Operation, Outcome};
+use netsplit_sim::id::{NodeId, ProcessId, Step};
+use netsplit_sim::time::SimTime;
+
+use crate::find::judge::BUDGET;
+
+/// All requests so far, in order.
+#[derive(Clone, Default, PartialEq, Eq, Hash)]
+pub(super) struct Clients(Vec<Call>);
+
+#[derive(Clone, PartialEq, Eq, Hash)]
+struct Call {
+    client: NodeId,
+    serial: u32,
+    operation: Operation,
+    /// The number of requests before its answer, and that answer.
+    answer: Option<(usize, Outcome)>,
+}
+
+impl Clients {
+    pub(super) fn requests(&self) -> usize {
+        self.0.len()
+    }
+
+    /// Starts an operation at the first client that is not waiting. Returns that client and the serial number.
+    pub(super) fn request(&mut self, operation: Operation) -> (NodeId, u32) {
+        let waits =
+            |index: &u16| self.0.iter().any(|call| call.client.index() == *index && call.answer.is_none());
+        let client = NodeId::client((0..u16::MAX).take_while(waits).count() as u16);
+        let serial = self.0.iter().filter(|call| call.client == client).count() as u32 + 1;
+        self.0.push(Call { client, serial, operation, answer: None });
+        (client, serial)
+    }
+
+    /// The position and the operation of a request, if its client is still waiting.
+    pub(super) fn open(&self, client: NodeId, serial: u32) -> Option<(usize, Operation)> {
+        let position =
+            self.0.iter().position(|it| (it.client, it.serial) == (client, serial) && it.answer.is_none())?;
+        Some((position, self.0[position].operation))
+    }
+
+    pub(super) fn answer(&mut self, position: usize, outcome: Outcome) {
+        self.0[position].answer = Some((self.0.len(), outcome));
+    }
+
+    pub(super) fn verdict(&self, claim: Consistency) -> Verdict {
+        let moment = |tick: usize| Moment { step: Step(0), time: SimTime(tick as u64) };
+        let rows = self.0.iter().enumerate().map(|(position, call)| OpRow {
+            process: ProcessId(call.client.index().into()),
+            client: call.client,
+            operation: call.operation,
+            invoked: moment(2 * position + 1),
+            received: None,
+            returned: call.answer.clone().map(|(requests, outcome)| (moment(2 * requests), outcome)),
+        });
+        let history = History::new(rows.map(|row| judge::operation(&row, Step(0))).collect());
+        judge_with(
+            claim,
+            &history.expect("a client that waits makes no request"),
+            &Sessions::default(),
+            BUDGET,
+        )
+    }
+}

@@ -1,0 +1,231 @@
+//! The moves that are possible in a state, and where each leads.
+
+use std::rc::Rc;
+
+use netsplit_checkers::verdict::{Consistency, Verdict};
+use netsplit_sim::history::{Operation, Outcome};
+use netsplit_sim::id::{NodeId, TimerName};
+use netsplit_sim::transitions::{
+    Checked, Input, LocalState, Observation, ObserverState, Output, Reaction, Transitions,
+};
+use rustc_hash::FxHashMap;
+
+use super::Bounds;
+use super::clients::Clients;
+use super::state::{Interner, State};
+use crate::find::steps::untimed::numbered;
+
+#[derive(Clone, Copy)]
+pub(super) enum Move {
+    Deliver { message: u32, leaves_copy: bool },
+    Request { server: NodeId, operation: Operation, leaves_copy: bool },
+    Fire(NodeId, TimerName),
+    Restart(NodeId),
+}
+
+/// The result of a move.
+pub(super) struct Successor {
+    pub(super) state: State,
+    pub(super) server: NodeId,
+    pub(super) input: Input,
+    pub(super) reaction: Rc<Reaction>,
+    pub(super) is_violation: bool,
+}
+
+pub(super) struct System {
+    protocol: Box<dyn Transitions>,
+    operations: Vec<Operation>,
+    claim: Option<Consistency>,
+    /// Each message with its recipient.
+    messages: Interner<(NodeId, Input)>,
+    clients: Interner<Clients>,
+    reactions: FxHashMap<(LocalState, Input), Rc<Reaction>>,
+    checks: FxHashMap<(ObserverState, Observation), Checked>,
+    /// Whether each state of the clients violates the claim.
+    verdicts: FxHashMap<u32, bool>,
+    /// How often a handler or the properties have run.
+    pub(super) calls: u64,
+    /// Whether a property or the checker of the history has given up.
+    pub(super) is_undecided: bool,
+}
+
+impl System {
+    pub(super) fn new(
+        protocol: Box<dyn Transitions>,
+        operations: Vec<Operation>,
+        claim: Option<Consistency>,
+    ) -> Self {
+        Self {
+            protocol,
+            operations,
+            claim,
+            messages: Interner::new(),
+            clients: Interner::new(),
+            reactions: FxHashMap::default(),
+            checks: FxHashMap::default(),
+            verdicts: FxHashMap::default(),
+            calls: 0,
+            is_undecided: false,
+        }
+    }
+
+    pub(super) fn bytes(&self) -> u64 {
+        let entries = [
+            (self.messages.len(), 200),
+            (self.clients.len(), 800),
+            (self.reactions.len(), 400),
+            (self.checks.len(), 40),
+        ];
+        self.protocol.bytes() + entries.into_iter().map(|(count, bytes)| count as u64 * bytes).sum::<u64>()
+    }
+
+    pub(super) fn clear_caches(&mut self) {
+        self.reactions.clear();
+        self.checks.clear();
+        self.verdicts.clear();
+    }
+
+    /// The first state and the reactions that led to it; `None` if it is a violation.
+    pub(super) fn boot(&mut self, left: Bounds) -> Option<(State, Vec<Reaction>)> {
+        let (boots, checked) = self.protocol.boot();
+        let (observer, clients) = (self.observer_after(checked)?, self.clients.intern(Clients::default()));
+        let servers = boots.iter().map(|boot| boot.state).collect();
+        let mut state = State { left, observer, clients, servers, network: Vec::new() };
+        (0..).zip(&boots).for_each(|(index, boot)| self.route(NodeId::server(index), boot, &mut state));
+        Some((state, boots))
+    }
+
+    pub(super) fn moves(&self, state: &State) -> Vec<Move> {
+        let copies: &[bool] = if state.left.duplicates > 0 { &[false, true] } else { &[false] };
+        let mut moves = Vec::with_capacity(32);
+        for equal in state.network.chunk_by(u32::eq) {
+            // A message that a server sends to itself crosses no network.
+            let is_own = matches!(self.messages[equal[0]], (to, Input::Message(from, _)) if from == to);
+            let copies = if is_own { &copies[..1] } else { copies };
+            moves.extend(copies.iter().map(|&leaves_copy| Move::Deliver { message: equal[0], leaves_copy }));
+        }
+        for (server, local) in (0..).map(NodeId::server).zip(&state.servers) {
+            for &operation in self.operations.iter().filter(|_| state.left.requests > 0) {
+                moves.extend(copies.iter().map(|&leaves_copy| Move::Request {
+                    server,
+                    operation,
+                    leaves_copy,
+                }));
+            }
+            if state.left.timers > 0 {
+                moves.extend(self.protocol.timers(*local).iter().map(|timer| Move::Fire(server, *timer)));
+            }
+            moves.extend((state.left.restarts > 0).then_some(Move::Restart(server)));
+        }
+        moves
+    }
+
+    /// `None` if the move only uses something up. No message has to arrive and no bound has to be reached, so
+    /// whatever can happen after such a move can also happen without it.
+    pub(super) fn after(&mut self, before: &State, step: Move) -> Option<Successor> {
+        let mut state = before.clone();
+        let (server, input) = self.start(step, &mut state);
+        let local = &mut state.servers[usize::from(server.index())];
+        let reaction = Rc::clone(self.reactions.entry((*local, input)).or_insert_with(|| {
+            self.calls += 1;
+            Rc::new(self.protocol.react(*local, input))
+        }));
+        let checked = *self.checks.entry((before.observer, reaction.observation)).or_insert_with(|| {
+            self.calls += 1;
+            self.protocol.check(before.observer, reaction.observation)
+        });
+        let observer = self.observer_after(checked);
+        if *local == reaction.state
+            && reaction.outputs.is_empty()
+            && observer == Some(before.observer)
+            && state.clients == before.clients
+        {
+            return None;
+        }
+        (*local, state.observer) = (reaction.state, observer.unwrap_or(before.observer));
+        self.route(server, &reaction, &mut state);
+        let is_violation =
+            observer.is_none() || state.clients != before.clients && self.is_inconsistent(state.clients);
+        Some(Successor { state, server, input, reaction, is_violation })
+    }
+
+    /// Takes what the move uses up, and returns the server with its input.
+    fn start(&mut self, step: Move, state: &mut State) -> (NodeId, Input) {
+        match step {
+            Move::Deliver { message, leaves_copy } => {
+                if leaves_copy {
+                    state.left.duplicates -= 1;
+                } else {
+                    state.network.remove(state.network.partition_point(|other| *other < message));
+                }
+                self.messages[message]
+            }
+            Move::Request { server, operation, leaves_copy } => {
+                let mut clients = self.clients[state.clients].clone();
+                let operation = numbered(operation, clients.requests() as i64 + 1);
+                let (client, serial) = clients.request(operation);
+                (state.clients, state.left.requests) =
+                    (self.clients.intern(clients), state.left.requests - 1);
+                let message = self.send(server, Input::Request(client, serial, operation), state);
+                self.start(Move::Deliver { message, leaves_copy }, state)
+            }
+            Move::Fire(server, timer) => {
+                state.left.timers -= 1;
+                (server, Input::Timer(timer))
+            }
+            Move::Restart(server) => {
+                state.left.restarts -= 1;
+                (server, Input::Restart)
+            }
+        }
+    }
+
+    fn send(&mut self, to: NodeId, input: Input, state: &mut State) -> u32 {
+        let message = self.messages.intern((to, input));
+        state.network.insert(state.network.partition_point(|other| *other < message), message);
+        message
+    }
+
+    fn route(&mut self, from: NodeId, reaction: &Reaction, state: &mut State) {
+        for &(to, ref output) in &reaction.outputs {
+            match *output {
+                Output::Message(content) => {
+                    self.send(to, Input::Message(from, content), state);
+                }
+                Output::Redirect(serial, server) => {
+                    if let Some((_, operation)) = self.clients[state.clients].open(to, serial) {
+                        self.send(server, Input::Request(to, serial, operation), state);
+                    }
+                }
+                Output::Answer(serial, ref outcome) => {
+                    if let Some((position, _)) = self.clients[state.clients].open(to, serial) {
+                        let mut clients = self.clients[state.clients].clone();
+                        // Without a claim, nothing depends on what the answer was.
+                        clients.answer(
+                            position,
+                            if self.claim.is_some() { outcome.clone() } else { Outcome::Info },
+                        );
+                        state.clients = self.clients.intern(clients);
+                    }
+                }
+            }
+        }
+    }
+
+    fn observer_after(&mut self, checked: Checked) -> Option<ObserverState> {
+        self.is_undecided |= matches!(checked, Checked::Undecided(_));
+        match checked {
+            Checked::Holds(state) | Checked::Undecided(state) => Some(state),
+            Checked::Violated => None,
+        }
+    }
+
+    fn is_inconsistent(&mut self, clients: u32) -> bool {
+        let Some(claim) = self.claim else { return false };
+        *self.verdicts.entry(clients).or_insert_with(|| {
+            let verdict = self.clients[clients].verdict(claim);
+            self.is_undecided |= matches!(verdict, Verdict::Unknown(_));
+            matches!(verdict, Verdict::Violation(_))
+        })
+    }
+}

@@ -1,0 +1,90 @@
+//! A scenario without time.
+
+use std::collections::BTreeSet;
+
+use netsplit_scenarios::document::run_record::RunRecord;
+use netsplit_scenarios::registry::tolerance::FaultType;
+use netsplit_sim::conditions::system_model::Timing;
+use netsplit_sim::extension::Extension;
+use netsplit_sim::history::{Function, Operation, Value};
+use netsplit_sim::intervention::Intervention;
+use netsplit_sim::latency::Delay;
+use netsplit_sim::limits;
+use netsplit_sim::network::LinkModel;
+use netsplit_sim::time::{SimDuration, SimTime};
+use netsplit_sim::workload::{ClientSpec, Workload};
+use netsplit_words::say;
+
+use crate::find::search::Search;
+
+/// No timer of a script is shorter.
+const END: SimTime = SimTime::from_millis(1);
+/// How many operations of each workload show what it asks for.
+const SAMPLED: u32 = 16;
+
+/// Why the order of events cannot be chosen freely in this search; `None` if it can.
+pub(in crate::find) fn obstacle(search: &Search) -> Option<&'static str> {
+    let network = &search.base.scenario.network;
+    let is_fifo = network.link.fifo || network.links.iter().any(|(_, link)| link.fifo);
+    if !search.goal.includes_safety() {
+        Some(say!("the goal is neither a safety property nor the consistency of the history"))
+    } else if !search.tolerance.is_untimed {
+        Some(say!("the code reads the clock"))
+    } else if search.base.system_model().timing.is_some_and(|timing| timing != Timing::Asynchronous) {
+        Some(say!("the system model bounds the delay of messages"))
+    } else if is_fifo || !search.faults.contains(&FaultType::Reordering) {
+        Some(say!("the links or the chosen faults do not allow messages to be reordered"))
+    } else {
+        None
+    }
+}
+
+/// The scenario with idle clients, an instant disk and a network that delivers nothing by itself.
+pub(in crate::find) fn record(base: &RunRecord, servers: u16, clients: usize) -> RunRecord {
+    let mut record = base.clone();
+    record.script.clear();
+    record.set_servers(servers);
+    record.change_extension(|extension| *extension = Extension::default());
+    let scenario = &mut record.scenario;
+    scenario.clients =
+        vec![ClientSpec { home: None, roaming: false, workload: Workload::Script(Vec::new()) }; clients];
+    scenario.network.link =
+        LinkModel { delay: Delay::Constant(SimDuration(limits::DURATION)), ..LinkModel::default() };
+    scenario.network.links.clear();
+    scenario.network.kinds.clear();
+    scenario.clocks.clear();
+    (scenario.disk, scenario.until) = (Delay::Constant(SimDuration(1)), END);
+    record
+}
+
+/// The different operations that the scenario's clients ask for, apart from the values that they write.
+pub(in crate::find) fn operations(base: &RunRecord) -> Vec<Operation> {
+    let (scenario, topology) = (&base.scenario, base.scenario.topology());
+    let extension = scenario.extension();
+    let mut asked = Vec::new();
+    for (id, client) in topology.clients().zip(&scenario.clients) {
+        for index in 0..SAMPLED {
+            asked.extend(client.workload.operation(scenario.seed, id, topology.clients, index));
+            asked.extend(
+                extension
+                    .users(id)
+                    .map(|users| users.mix().operation(scenario.seed, id, topology.clients, index)),
+            );
+        }
+    }
+    asked.extend(base.script.iter().filter_map(|entry| match entry.what {
+        Intervention::Request { operation, .. } => Some(operation),
+        _ => None,
+    }));
+    BTreeSet::from_iter(asked.into_iter().map(|operation| numbered(operation, 1))).into_iter().collect()
+}
+
+/// The operation as the request with this number, counted from one, so that no value is written twice.
+pub(in crate::find) fn numbered(operation: Operation, number: i64) -> Operation {
+    let previous = if number > 1 { Value::Number(number - 1) } else { Value::Absent };
+    match operation.function {
+        Function::Write if !operation.is_delete() => Operation::write(operation.key, number),
+        Function::Cas => Operation::cas(operation.key, previous, number),
+        _ => operation,
+    }
+}

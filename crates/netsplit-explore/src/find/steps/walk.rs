@@ -1,0 +1,216 @@
+//! A random schedule.
+//!
+//! If every step is equally likely, timers keep interrupting and no round of a protocol completes. So a walk is a
+//! series of exchanges. Each starts with a timer, a request or an old message, and delivers what follows from it
+//! within one group of servers, to the end or for a few hops. All other messages stay in flight for later.
+
+use std::collections::BTreeMap;
+
+use netsplit_scenarios::registry::tolerance::{FaultType, FaultTypes};
+use netsplit_sim::describe::Tone;
+use netsplit_sim::history::Operation;
+use netsplit_sim::id::NodeId;
+use netsplit_sim::random::Draw;
+use netsplit_sim::run::Run;
+
+use super::stepper::{Stepper, is_idle};
+use super::untimed::numbered;
+use super::{Choice, Label, MessageName};
+use crate::find::judge::servers_in;
+use crate::find::random::Choose;
+use crate::find::strike::visible_timers;
+
+/// The hops of an exchange that is not interrupted. Some never end by themselves.
+const ALL_HOPS: u64 = 10;
+/// How many exchanges in a row a server gets to become a leader.
+const ATTEMPTS: u32 = 4;
+
+/// The probabilities of one walk, in percent. Each walk has its own, and many are zero (swarm testing).
+struct Odds {
+    /// That an exchange ends early.
+    interruption: u64,
+    /// That it starts with an old message.
+    old_message: u64,
+    /// That it starts with a request rather than a timer, and that this is a read.
+    request: u64,
+    read: u64,
+    /// That it is at the same server as the last one.
+    same_server: u64,
+    /// That its group has all servers rather than a bare majority.
+    everybody: u64,
+    /// That a restart follows it.
+    restart: u64,
+    /// That a delivered message can arrive again.
+    duplicate: u64,
+}
+
+pub(in crate::find) struct Walk {
+    draw: Draw,
+    odds: Odds,
+    operations: Vec<Operation>,
+    exchanges_left: u64,
+    steps: usize,
+    /// The server whose timers fire and that gets requests.
+    focus: NodeId,
+    attempts_left: u32,
+    group: Vec<NodeId>,
+    /// The steps of this exchange, with the number of hops that may still follow each.
+    exchange: BTreeMap<Label, u64>,
+}
+
+impl Walk {
+    pub(in crate::find) fn new(
+        mut draw: Draw,
+        faults: &FaultTypes,
+        operations: &[Operation],
+        servers: u16,
+    ) -> Self {
+        let restarts = faults.contains(&FaultType::Crash) && faults.contains(&FaultType::Restart);
+        let odds = Odds {
+            interruption: draw.pick([30, 50, 70]),
+            old_message: draw.pick([0, 0, 15, 40, 70]),
+            request: draw.pick([50, 80]),
+            read: draw.pick([0, 0, 40]),
+            same_server: draw.pick([20, 50, 70]),
+            everybody: draw.pick([0, 0, 30]),
+            restart: if restarts { draw.pick([0, 0, 10, 30]) } else { 0 },
+            duplicate: if faults.contains(&FaultType::Duplication) { draw.pick([0, 0, 0, 25]) } else { 0 },
+        };
+        // Operations conflict only on the same key.
+        let key = draw.any(operations).map(|it| it.key).filter(|_| !draw.one_in(4));
+        let exchanges = draw.pick([8, 12, 24, 40]);
+        Self {
+            operations: operations.iter().copied().filter(|it| key.is_none_or(|key| key == it.key)).collect(),
+            exchanges_left: exchanges,
+            steps: 3 * exchanges as usize * usize::from(servers),
+            focus: NodeId::server(draw.below(servers.into()) as u16),
+            attempts_left: ATTEMPTS,
+            group: (0..servers).map(NodeId::server).collect(),
+            exchange: [(0, draw.pick([0, 1, 2, ALL_HOPS]))].into(),
+            odds,
+            draw,
+        }
+    }
+
+    /// The next step, which is always possible; `None` at the end of the walk.
+    pub(in crate::find) fn next(&mut self, run: &dyn Run, stepper: &Stepper) -> Option<(Label, Choice)> {
+        let label = stepper.taken.len() as Label;
+        if label == 0 {
+            return Some((label, Choice::Boot));
+        }
+        while stepper.taken.len() < self.steps {
+            if let Some(choice) = self.delivery(stepper, label).or_else(|| self.restart()) {
+                return Some((label, choice));
+            }
+            self.exchanges_left = self.exchanges_left.checked_sub(1)?;
+            if let Some(choice) = self.start_exchange(run, stepper, label) {
+                return Some((label, choice));
+            }
+        }
+        None
+    }
+
+    fn delivery(&mut self, stepper: &Stepper, label: Label) -> Option<Choice> {
+        let belongs = |message: &MessageName| {
+            self.exchange.get(&message.sent_by).is_some_and(|hops| *hops > 0)
+                && (message.link.to.is_client() || self.group.contains(&message.link.to))
+        };
+        let message =
+            self.draw.any(&Vec::from_iter(stepper.pending.iter().map(|(name, _)| *name).filter(belongs)))?;
+        Some(self.deliver(message, label, self.exchange[&message.sent_by] - 1))
+    }
+
+    fn deliver(&mut self, message: MessageName, label: Label, hops: u64) -> Choice {
+        self.exchange.insert(label, hops);
+        let leaves_copy = message.link.from != message.link.to && self.happens(self.odds.duplicate);
+        // The copy arrives in this exchange, or else in a later one.
+        if leaves_copy && self.draw.one_in(2) {
+            self.exchange.remove(&message.sent_by);
+        }
+        Choice::Deliver { message, leaves_copy }
+    }
+
+    /// Only a server that has just taken part has anything new to forget.
+    fn restart(&mut self) -> Option<Choice> {
+        self.exchange.clear();
+        self.happens(self.odds.restart).then(|| self.draw.any(&self.group).map(Choice::Restart))?
+    }
+
+    fn start_exchange(&mut self, run: &dyn Run, stepper: &Stepper, label: Label) -> Option<Choice> {
+        let mut hops = if self.happens(self.odds.interruption) {
+            self.draw.pick([0, 0, 0, 1, 1, 2, 2, 3])
+        } else {
+            ALL_HOPS
+        };
+        if !stepper.pending.is_empty() && self.happens(self.odds.old_message) {
+            // The newer a message, the less likely it is to be ignored.
+            let oldest = self.draw.below(stepper.pending.len() as u64) as usize;
+            let (message, _) = self.draw.any(&stepper.pending[oldest..])?;
+            self.choose_group(run, &[message.link.from, message.link.to]);
+            self.exchange.insert(message.sent_by, hops + 1);
+            return Some(self.deliver(message, label, hops));
+        }
+        let is_campaign = self.choose_focus(run);
+        self.choose_group(run, &[self.focus]);
+        let timer =
+            self.draw.any(&visible_timers(run, self.focus)).map(|it| Choice::Fire(self.focus, it.timer));
+        let asks = timer.is_none() || self.happens(if is_campaign { 5 } else { self.odds.request });
+        let choice = asks.then(|| self.request(run)).flatten().or(timer)?;
+        if matches!(choice, Choice::Request { .. }) {
+            hops += 1;
+        } else if is_campaign && self.odds.old_message == 0 {
+            // Nothing would ever continue it, so it gets at least one round trip.
+            hops += 2;
+        }
+        self.exchange.insert(label, hops);
+        Some(choice)
+    }
+
+    /// Returns whether the focus is on a server that could lead, but does not.
+    fn choose_focus(&mut self, run: &dyn Run) -> bool {
+        let has_leaders = run.about().roles.iter().any(|role| role.tone == Tone::Lead);
+        let follows = |server| has_leaders && servers_in(run, Tone::Lead).all(|leader| leader != server);
+        let insists = follows(self.focus) && self.attempts_left > 0 && !self.draw.one_in(8);
+        self.attempts_left = self.attempts_left.saturating_sub(1);
+        if !insists && !self.happens(self.odds.same_server) {
+            let others = Vec::from_iter(run.topology().servers().filter(|id| *id != self.focus));
+            (self.focus, self.attempts_left) = (self.draw.any(&others).unwrap_or(self.focus), ATTEMPTS);
+        }
+        follows(self.focus)
+    }
+
+    fn choose_group(&mut self, run: &dyn Run, members: &[NodeId]) {
+        let mut others: Vec<_>;
+        (self.group, others) = run.topology().servers().partition(|id| members.contains(id));
+        let servers = usize::from(run.topology().servers);
+        let size = match () {
+            () if self.happens(self.odds.everybody) => servers,
+            () if self.draw.one_in(10) => servers / 2,
+            () => servers / 2 + 1,
+        };
+        while self.group.len() < size {
+            self.group.push(others.swap_remove(self.draw.below(others.len() as u64) as usize));
+        }
+    }
+
+    /// If every client is waiting, one of them times out instead.
+    fn request(&mut self, run: &dyn Run) -> Option<Choice> {
+        let reads = self.happens(self.odds.read);
+        let wanted = Vec::from_iter(self.operations.iter().copied().filter(|it| it.is_read() == reads));
+        let operation = self.draw.any(&wanted).or_else(|| self.draw.any(&self.operations))?;
+        let (idle, waiting): (Vec<_>, Vec<_>) = run.topology().clients().partition(|id| is_idle(run, *id));
+        let Some(client) = self.draw.any(&idle) else {
+            let client = self.draw.any(&waiting)?;
+            return Some(Choice::Fire(client, self.draw.any(&run.timers(client))?.timer));
+        };
+        Some(Choice::Request {
+            client,
+            operation: numbered(operation, run.history().len() as i64 + 1),
+            via: self.focus,
+        })
+    }
+
+    fn happens(&mut self, percent: u64) -> bool {
+        self.draw.below(100) < percent
+    }
+}
