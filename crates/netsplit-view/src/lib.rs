@@ -13,6 +13,7 @@
 //! | [`causality`] | causal cones, the story of a failure, and where two runs diverge |
 //! | [`timeline`] | marks, and faults as bands |
 //! | [`history`] | the client history as intervals |
+//! | [`explanation`] | why a run that a search has found fails |
 //! | [`summary`] | whether a run is right, whether it serves, and what was not checked |
 //! | [`metrics`] | charts, distributions, sweeps and answers |
 //! | [`drawing`] | the shapes that the page and exported images share |
@@ -28,6 +29,8 @@
 pub mod causality;
 mod compat;
 pub mod drawing;
+#[doc(hidden)]
+pub mod explanation;
 pub mod format;
 pub mod geometry;
 pub mod history;

@@ -240,7 +240,8 @@ fn network_facts(run: &dyn Run, step: Step) -> String {
     let sent = run.sent(step);
     let originals = sent.iter().filter(|message| message.id.copy == 0).count();
     let with = |fate: Fate| sent.iter().filter(|message| message.fate == fate).count();
-    let twice = sent.len() - originals;
+    // Later copies are made by interventions, which have a sentence of their own.
+    let twice = sent.iter().filter(|message| message.id.copy == 1).count();
     let facts = [
         (Fact::Stops, with(Fate::Lost(Loss::Cut)), sent.len()),
         (Fact::HoldsBack, with(Fate::Held), sent.len()),

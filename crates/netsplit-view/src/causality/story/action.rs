@@ -3,12 +3,13 @@
 use std::collections::BTreeSet;
 
 use netsplit_scenarios::edit::code;
-use netsplit_sim::describe::{Mark, Weight};
+use netsplit_sim::describe::{Mark, Tone, Weight};
 use netsplit_sim::event::{Arrival, Event, EventKind};
 use netsplit_sim::id::{NodeId, Step};
 use netsplit_sim::run::Run;
 use netsplit_words::say;
 
+use crate::causality::events_by_time;
 use crate::format;
 
 /// Describes the most important thing that a node did; `None` for an intervention, or if it only received.
@@ -17,6 +18,14 @@ pub(super) fn told(run: &dyn Run, event: &Event) -> Option<String> {
     noted(run, event.step)
         .or_else(|| new_role(run, event).map(|role| say!("{node} becomes {role}.", node, role)))
         .or_else(|| sending(run, node, event.step))
+}
+
+/// Like [`told`], but also names the messages that first had to wait for the disk.
+pub(super) fn reaction(run: &dyn Run, event: &Event) -> Option<String> {
+    let mut later = events_by_time::events(run, event.step.0..=run.step().0);
+    let is_its_sync =
+        |it: &&Event| matches!(it.kind, EventKind::Durable { .. }) && it.cause == Some(event.step);
+    told(run, event).or_else(|| told(run, later.find(is_its_sync)?))
 }
 
 /// Whether a node changed its role or did something notable.
@@ -29,6 +38,16 @@ pub(super) fn new_role(run: &dyn Run, event: &Event) -> Option<&'static str> {
     let roles = run.roles(event.kind.node()?);
     let (_, role) = roles.get(roles.binary_search_by_key(&event.step, |(since, _)| since.step).ok()?)?;
     run.about().roles.get(usize::from(*role)).map(|role| role.name)
+}
+
+pub(super) fn has_leaders(run: &dyn Run) -> bool {
+    run.about().roles.iter().any(|role| role.tone == Tone::Lead)
+}
+
+/// Whether a server became a leader in this event.
+pub(super) fn is_election(run: &dyn Run, event: &Event) -> bool {
+    let name = new_role(run, event);
+    run.about().roles.iter().any(|role| Some(role.name) == name && role.tone == Tone::Lead)
 }
 
 /// The sentence of the step's last notable note, or of a marked one. Violations and printed lines do not count.

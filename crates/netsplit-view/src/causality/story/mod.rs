@@ -1,8 +1,10 @@
 //! Tells a failing run in a few sentences: each fault, what preceded it, and what it led to.
 //!
 //! This file chooses the events. `story/fault.rs` describes the faults, and `story/action.rs` the other events.
+//! `story/changes.rs` finds the causes of a violated property.
 
 mod action;
+mod changes;
 mod fault;
 
 use std::collections::BTreeMap;
@@ -10,14 +12,17 @@ use std::collections::BTreeMap;
 use netsplit_sim::describe::Tone;
 use netsplit_sim::event::Event;
 use netsplit_sim::history::Moment;
-use netsplit_sim::id::NodeId;
+use netsplit_sim::id::{NodeId, Step};
 use netsplit_sim::run::{Run, Status};
 use netsplit_words::say;
 
+pub(crate) use changes::Changes;
 use fault::Fault;
 
-/// The most lines in a story.
+/// Events around the faults are added up to this many lines.
 const MOST_LINES: usize = 10;
+/// The most faults in a story that gives causes. A subtle bug needs many, and each of them matters.
+const MOST_FAULTS: usize = 30;
 
 /// One line of a story.
 #[derive(Clone, Debug, PartialEq)]
@@ -36,7 +41,46 @@ pub fn story(run: &dyn Run) -> Vec<StoryLine> {
     if faults.is_empty() {
         return Vec::new();
     }
-    let mut lines = fault_lines(&faults);
+    finished(run, &faults, fault_lines(&faults, MOST_LINES))
+}
+
+/// The story with the changes that led to the violation at the cursor.
+pub(crate) fn story_of_property(run: &dyn Run, changes: &Changes) -> Vec<StoryLine> {
+    story_with(run, changes.told(run))
+}
+
+/// The story with these steps, in which the operations of a proof began or ended.
+pub(crate) fn story_of_operations(run: &dyn Run, steps: impl Iterator<Item = Step>) -> Vec<StoryLine> {
+    let events = steps.filter_map(|step| run.event(step));
+    story_with(
+        run,
+        events.filter_map(|event| Some((event, action::told(run, event)?))).take(MOST_LINES).collect(),
+    )
+}
+
+fn story_with(run: &dyn Run, causes: Vec<(&Event, String)>) -> Vec<StoryLine> {
+    let faults = Fault::all(run);
+    let mut lines = fault_lines(&faults, MOST_FAULTS);
+    for (event, text) in causes {
+        // A timer that is fired early shares a line with what it does.
+        let fault =
+            event.cause.map(|step| Moment { step, time: event.time }).and_then(|cause| lines.remove(&cause));
+        let text = Vec::from_iter(fault.into_iter().chain([text])).join(" ");
+        lines.entry(Moment { step: event.step, time: event.time }).or_insert(text);
+    }
+    // A late message is often the cause itself.
+    for event in faults.iter().filter_map(Fault::arrival).take(MOST_LINES) {
+        if let Some((arrival, reaction)) = action::arrival(run, event).zip(action::reaction(run, event)) {
+            lines
+                .entry(Moment { step: event.step, time: event.time })
+                .or_insert(format!("{arrival} {reaction}"));
+        }
+    }
+    finished(run, &faults, lines)
+}
+
+/// Adds the events around the faults, as far as there is room.
+fn finished(run: &dyn Run, faults: &[Fault<'_>], mut lines: BTreeMap<Moment, String>) -> Vec<StoryLine> {
     let arrivals = Vec::from_iter(faults.iter().filter_map(Fault::arrival));
     // In order of importance, since a run with many faults leaves room for few of them.
     let events = ending(run)
@@ -46,13 +90,13 @@ pub fn story(run: &dyn Run) -> Vec<StoryLine> {
         .chain(faults.iter().filter_map(Fault::reaction))
         .chain(faults.iter().filter_map(Fault::consequence));
     for event in events {
-        if lines.len() >= MOST_LINES {
+        if lines.len() >= MOST_LINES || faults.is_empty() {
             break;
         }
         let arrival = action::arrival(run, event).filter(|_| arrivals.contains(&event));
         let sentences = Vec::from_iter(arrival.into_iter().chain(action::told(run, event)));
         if !sentences.is_empty() {
-            lines.insert(Moment { step: event.step, time: event.time }, sentences.join(" "));
+            lines.entry(Moment { step: event.step, time: event.time }).or_insert(sentences.join(" "));
         }
     }
     lines
@@ -62,8 +106,8 @@ pub fn story(run: &dyn Run) -> Vec<StoryLine> {
 }
 
 /// One line for each fault. If there are too many, the last line counts the rest.
-fn fault_lines(faults: &[Fault<'_>]) -> BTreeMap<Moment, String> {
-    let shown = if faults.len() > MOST_LINES { MOST_LINES - 1 } else { faults.len() };
+fn fault_lines(faults: &[Fault<'_>], most: usize) -> BTreeMap<Moment, String> {
+    let shown = if faults.len() > most { most - 1 } else { faults.len() };
     let (shown, rest) = faults.split_at(shown);
     let rest = rest.first().map(|next| (next.begin, say!("{count} more faults follow.", count = rest.len())));
     shown.iter().map(|fault| (fault.begin, fault.told())).chain(rest).collect()

@@ -1,0 +1,124 @@
+//! The events that changed what a violated property reads.
+
+use std::collections::BTreeMap;
+
+use netsplit_sim::event::Event;
+use netsplit_sim::id::{NodeId, Step};
+use netsplit_sim::run::Run;
+use netsplit_words::say;
+
+use super::action;
+use crate::causality::cone::{Cone, Influence};
+use crate::causality::events_by_time;
+
+/// The most changes in a story.
+const MOST: usize = 8;
+/// The most characters of a value. Logs grow at the end, so that is kept.
+const LONGEST_VALUE: usize = 60;
+
+/// Records the changes while a run is replayed.
+pub(crate) struct Changes {
+    property: u16,
+    values: BTreeMap<(NodeId, &'static str), String>,
+    all: Vec<Change>,
+}
+
+struct Change {
+    step: Step,
+    server: NodeId,
+    field: &'static str,
+    value: String,
+    /// Whether no other server had this value. Otherwise the server has probably just caught up.
+    is_new: bool,
+}
+
+impl Changes {
+    pub(crate) fn new(run: &dyn Run, property: u16) -> Self {
+        let of =
+            |id| run.fields_read(property, id).into_iter().map(move |(field, value)| ((id, field), value));
+        Self { property, values: run.topology().servers().flat_map(of).collect(), all: Vec::new() }
+    }
+
+    pub(crate) fn after_step(&mut self, run: &dyn Run) {
+        let node = run.event(run.step()).and_then(|event| events_by_time::participant(run, event));
+        let Some(server) = node.filter(|id| !id.is_client()) else { return };
+        for (field, value) in run.fields_read(self.property, server) {
+            let is_new = run.topology().servers().all(|id| self.values.get(&(id, field)) != Some(&value));
+            if self.values.insert((server, field), value.clone()).as_ref() != Some(&value) {
+                self.all.push(Change { step: run.step(), server, field, value, is_new });
+            }
+        }
+    }
+
+    /// The events that matter most, each with its sentences. The cursor must be at the violation.
+    pub(super) fn told<'a>(&self, run: &'a dyn Run) -> Vec<(&'a Event, String)> {
+        // The fields take turns, each with its latest changes first, so that a busy one crowds out no other.
+        let mut turns = BTreeMap::<&str, usize>::new();
+        let ranked = self.relevant(run).into_iter().rev().map(|change| {
+            (*turns.entry(change.field).and_modify(|turn| *turn += 1).or_default(), change.step)
+        });
+        let mut ranked = Vec::from_iter(ranked);
+        ranked.sort_by_key(|(turn, _)| *turn);
+        let mut steps = Vec::new();
+        for (_, step) in ranked {
+            if steps.len() < MOST && !steps.contains(&step) {
+                steps.push(step);
+            }
+        }
+        steps
+            .into_iter()
+            .filter_map(|step| run.event(step))
+            .map(|event| (event, self.sentences(run, event)))
+            .collect()
+    }
+
+    /// A property compares servers that may never have heard of each other. So its causal past is that of the
+    /// servers that the violation names, or of all if it names fewer than two.
+    fn relevant(&self, run: &dyn Run) -> Vec<&Change> {
+        let violation = run.violations().iter().find(|(_, it)| it.property == self.property);
+        let sentence = violation.map(|(_, it)| run.about().sentence(&it.note)).unwrap_or_default();
+        let named = Vec::from_iter(
+            sentence
+                .split(|letter: char| !letter.is_alphanumeric())
+                .filter_map(|word| word.parse::<NodeId>().ok()),
+        );
+        let ends = named.iter().filter_map(|id| Some(self.all.iter().rfind(|it| it.server == *id)?.step));
+        let cones = Vec::from_iter(ends.chain([run.step()]).filter_map(|step| Cone::of(run, step)));
+        let is_in_past = |event: &Event| {
+            named.len() < 2
+                || cones
+                    .iter()
+                    .any(|cone| matches!(cone.event(run, event), Influence::Past | Influence::Itself))
+        };
+        let matters = |change: &&Change| {
+            run.event(change.step).is_some_and(|event| {
+                let stands_out = match change.field {
+                    "role" if action::has_leaders(run) => action::is_election(run, event),
+                    _ => change.is_new || named.contains(&change.server),
+                };
+                change.step == run.step() || stands_out && is_in_past(event)
+            })
+        };
+        self.all.iter().filter(matters).collect()
+    }
+
+    fn sentences(&self, run: &dyn Run, event: &Event) -> String {
+        let changes = Vec::from_iter(self.all.iter().filter(|change| change.step == event.step));
+        let fields =
+            Vec::from_iter(changes.iter().map(|it| format!("{} = {}", it.field, shortened(&it.value))))
+                .join(", ");
+        let state =
+            changes.first().map(|first| say!("{node} now has {fields}.", node = first.server, fields));
+        Vec::from_iter(
+            [action::arrival(run, event), action::noted(run, event.step).or(state)].into_iter().flatten(),
+        )
+        .join(" ")
+    }
+}
+
+fn shortened(value: &str) -> String {
+    match value.char_indices().rev().nth(LONGEST_VALUE) {
+        Some((at, _)) => format!("…{}", value[at..].split_once(", ").map_or(&value[at..], |(_, rest)| rest)),
+        None => value.to_owned(),
+    }
+}
