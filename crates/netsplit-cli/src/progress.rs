@@ -55,7 +55,8 @@ impl Progress {
         Written { progress: self, name, inner, bytes: 0 }
     }
 
-    fn show(&mut self, done: u64, of: u64, text: &str) {
+    /// Reports any other progress.
+    pub(crate) fn show(&mut self, done: u64, of: u64, text: &str) {
         if self.bar.is_none() && is_due(self.begun.elapsed(), self.on_terminal) {
             self.bar = Some(ProgressBar::new(of).with_style(style()));
         }

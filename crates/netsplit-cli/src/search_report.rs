@@ -4,7 +4,8 @@ use std::collections::BTreeSet;
 use std::io::{self, Write};
 use std::time::Duration;
 
-use netsplit_explore::find::{Finding, Goal, Results, Search};
+use netsplit_explore::find::exhaustive::{Ending, Exhaustive};
+use netsplit_explore::find::{Coverage, Finding, Goal, Results, Search};
 use netsplit_sim::encode::Digest;
 use netsplit_view::causality::story::StoryLine;
 use netsplit_view::format;
@@ -19,10 +20,39 @@ pub(crate) struct SearchReport<'a> {
     pub(crate) search: &'a Search,
     /// The properties, the consistency claim or the goal that every run was checked for.
     pub(crate) checked: Vec<String>,
-    pub(crate) results: Results,
+    pub(crate) tried: Tried,
     /// The real time that the runs took, without shrinking.
     pub(crate) elapsed: Duration,
     pub(crate) shrunk: Option<Shrunk>,
+}
+
+/// What a search has tried.
+pub(crate) enum Tried {
+    Runs(Box<Results>),
+    Schedules(Box<Exhaustive>),
+}
+
+impl Tried {
+    pub(crate) fn finding(&self) -> Option<&Finding> {
+        match self {
+            Self::Runs(results) => results.finding(),
+            Self::Schedules(all) => all.finding(),
+        }
+    }
+
+    fn summary(&self) -> String {
+        match self {
+            Self::Runs(results) => results.summary(),
+            Self::Schedules(all) => all.summary(),
+        }
+    }
+
+    fn coverage(&self) -> &Coverage {
+        match self {
+            Self::Runs(results) => results.coverage(),
+            Self::Schedules(all) => all.coverage(),
+        }
+    }
 }
 
 /// A finding after shrinking.
@@ -40,8 +70,11 @@ pub(crate) struct Shrunk {
 
 impl SearchReport<'_> {
     pub(crate) fn write_to(&self, out: &mut dyn Write) -> io::Result<()> {
-        let runs = format::count(self.results.runs(), "run", "runs");
-        writeln!(out, "{}: {runs} in {:.1} s", visible(self.name), self.elapsed.as_secs_f64())?;
+        let count = match &self.tried {
+            Tried::Runs(results) => format::count(results.runs(), "run", "runs"),
+            Tried::Schedules(all) => format::count(all.states(), "state", "states"),
+        };
+        writeln!(out, "{}: {count} in {:.1} s", visible(self.name), self.elapsed.as_secs_f64())?;
         match &self.shrunk {
             Some(shrunk) => self.write_finding(shrunk, out),
             None => self.write_coverage(out),
@@ -69,10 +102,10 @@ impl SearchReport<'_> {
     }
 
     fn write_coverage(&self, out: &mut dyn Write) -> io::Result<()> {
-        writeln!(out, "{}", self.results.summary())?;
+        writeln!(out, "{}", self.tried.summary())?;
         let checked = if self.checked.is_empty() { "nothing".to_owned() } else { self.checked.join(", ") };
         writeln!(out, "Checked: {checked}.")?;
-        let lines = self.results.lines_never_run();
+        let lines = self.tried.coverage().lines_never_run();
         if !lines.is_empty() {
             writeln!(out, "Lines that never ran: {}.", ranges(&lines))?;
         }
@@ -86,18 +119,22 @@ impl SearchReport<'_> {
         let story = shrunk.into_iter().flat_map(|shrunk| &shrunk.story);
         let story = story
             .map(|line| json!({ "step": line.moment.step.0, "time": line.moment.time.0, "text": line.text }));
-        json!({
+        let (runs, undecided) = match &self.tried {
+            Tried::Runs(results) => (results.runs(), results.undecided()),
+            Tried::Schedules(_) => (0, 0),
+        };
+        let mut object = json!({
             "found": shrunk.is_some(),
-            "runs": self.results.runs(),
-            "undecided": self.results.undecided(),
+            "runs": runs,
+            "undecided": undecided,
             "seconds": self.elapsed.as_secs_f64(),
             "with": self.search.faults(),
             "checked": self.checked,
             "never_ran": {
-                "functions": self.results.functions_never_run(),
-                "lines": self.results.lines_never_run(),
+                "functions": self.tried.coverage().functions_never_run(),
+                "lines": self.tried.coverage().lines_never_run(),
             },
-            "sentence": finding.map_or_else(|| self.results.summary(), |finding| finding.sentence.clone()),
+            "sentence": finding.map_or_else(|| self.tried.summary(), |finding| finding.sentence.clone()),
             "run": finding.map(|finding| finding.run),
             "goal": finding.map(|finding| self.goal_name(&finding.goal)),
             "nodes": finding.map(|finding| finding.record.scenario.nodes),
@@ -110,7 +147,17 @@ impl SearchReport<'_> {
             "time": finding.map(|finding| finding.time.0),
             "digest": shrunk.map(|shrunk| shrunk.digest.to_string()),
             "link": shrunk.map(|shrunk| &shrunk.link),
-        })
+        });
+        if let Tried::Schedules(all) = &self.tried {
+            object["exhaustive"] = json!({
+                "complete": all.ending() == Some(&Ending::Complete),
+                "servers": all.servers(),
+                "bounds": all.bounds(),
+                "states": all.states(),
+                "depth": all.depth(),
+            });
+        }
+        object
     }
 
     /// The name of a goal, in the form that `--want` takes.

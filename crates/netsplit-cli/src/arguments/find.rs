@@ -3,8 +3,10 @@
 use std::path::PathBuf;
 use std::time::Duration;
 
+use clap::builder::RangedI64ValueParser;
 use clap::{Args, value_parser};
 use netsplit_explore::find::FaultTypes;
+use netsplit_explore::find::exhaustive::Bounds;
 use netsplit_explore::sweep::Shard;
 use netsplit_scenarios::registry::tolerance::UnknownName;
 use netsplit_sim::describe::ParamValue;
@@ -51,6 +53,24 @@ pub struct FindArguments {
     /// Print the result as one JSON object
     #[arg(long)]
     pub json: bool,
+    /// Try every schedule of a script within the bounds below, instead of random runs
+    #[arg(long, conflicts_with_all = ["runs", "shard"])]
+    pub exhaustive: bool,
+    /// The most requests in a schedule; by default 2
+    #[arg(long, value_name = "NUMBER", requires = "exhaustive", value_parser = bound())]
+    pub requests: Option<u8>,
+    /// The most restarts in a schedule; by default 1
+    #[arg(long, value_name = "NUMBER", requires = "exhaustive", value_parser = bound())]
+    pub restarts: Option<u8>,
+    /// The most timer firings in a schedule; by default 0, or 2 if only timers make the servers talk
+    #[arg(long, value_name = "NUMBER", requires = "exhaustive", value_parser = bound())]
+    pub timers: Option<u8>,
+    /// The most duplicated messages in a schedule; by default 0
+    #[arg(long, value_name = "NUMBER", requires = "exhaustive", value_parser = bound())]
+    pub duplicates: Option<u8>,
+    /// Stop when the states take about this many megabytes
+    #[arg(long, value_name = "MB", requires = "exhaustive", default_value_t = 2_000, value_parser = value_parser!(u64).range(1..=100_000))]
+    pub memory: u64,
 }
 
 impl FindArguments {
@@ -58,6 +78,10 @@ impl FindArguments {
     pub(crate) fn most_runs(&self) -> u64 {
         self.runs.unwrap_or(if self.time.is_some() { u64::MAX } else { DEFAULT_RUNS })
     }
+}
+
+fn bound() -> RangedI64ValueParser<u8> {
+    value_parser!(u8).range(0..=i64::from(Bounds::MOST))
 }
 
 fn fault_types(text: &str) -> Result<FaultTypes, UnknownName> {
@@ -90,12 +114,13 @@ Without restart, a crashed server stays down.
 
 Examples:
   netsplit find my-protocol.rhai --time 30s --out failure.json
+  netsplit find my-protocol.rhai --exhaustive --timers 1
   netsplit find raft/playground --want two-leaders --with wall
   netsplit find raft/playground --with crash,restart,disk-loss --nodes 3
   netsplit find raft/playground --set read_mode=local --want stale-read
   netsplit find raft/playground --runs 1000000 --shard 3/8 --json
 
-Exit codes: 0 nothing was found, 1 a run was found, 2 bad usage.";
+Exit codes: 0 nothing was found, 1 a run was found, 2 bad usage, 3 an exhaustive search was inconclusive.";
 
 #[cfg(test)]
 mod tests {

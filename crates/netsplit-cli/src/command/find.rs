@@ -4,25 +4,26 @@ use std::fs;
 use std::io::Write;
 use std::time::Instant;
 
-use anyhow::{Context, Result};
-use netsplit_explore::find::{Finding, Options, Results, Search, Trial};
+use anyhow::{Context, Result, ensure};
+use netsplit_explore::find::exhaustive::{Bounds, Ending, Exhaustive};
+use netsplit_explore::find::{Finding, Options, Results, Search, Trial, is_liveness};
 use netsplit_scenarios::document::run_record::RunRecord;
 use netsplit_scenarios::link::fingerprint::Fingerprint;
 use netsplit_scenarios::link::{self, Position};
 use netsplit_scenarios::open::open;
 use netsplit_sim::id::Step;
 use netsplit_sim::property::CheckStatus;
-use netsplit_view::causality::story::story;
+use netsplit_view::explanation::Explanation;
 
 use crate::arguments::FindArguments;
 use crate::driver::drive;
 use crate::exit::Exit;
 use crate::progress::Progress;
-use crate::search_report::{SearchReport, Shrunk};
+use crate::search_report::{SearchReport, Shrunk, Tried};
 use crate::{diagnostics, report, source};
 
-/// The number of steps between progress reports while shrinking.
-const SLICE: u32 = 20_000;
+/// The number of steps between progress reports.
+const SLICE: u32 = 2_000;
 
 pub(super) fn find(arguments: &FindArguments, out: &mut dyn Write, err: &mut dyn Write) -> Result<Exit> {
     let mut opened = source::open(&arguments.what, err)?;
@@ -34,9 +35,13 @@ pub(super) fn find(arguments: &FindArguments, out: &mut dyn Write, err: &mut dyn
     let checked = checked(arguments, &search, &opened.record)?;
 
     let begun = Instant::now();
-    let results = run_all(arguments, &search)?;
+    let tried = if arguments.exhaustive {
+        Tried::Schedules(Box::new(exhaust(arguments, &search)?))
+    } else {
+        Tried::Runs(Box::new(run_all(arguments, &search)?))
+    };
     let elapsed = begun.elapsed();
-    let shrunk = results.finding().map(|finding| shrink(&search, finding, err)).transpose()?;
+    let shrunk = tried.finding().map(|finding| shrink(&search, finding, err)).transpose()?;
     if shrunk.is_none() {
         diagnostics::warnings(&opened.record.scenario, err)?;
     }
@@ -44,14 +49,18 @@ pub(super) fn find(arguments: &FindArguments, out: &mut dyn Write, err: &mut dyn
     // A file that cannot be written must not cost the result of a long search, nor a closed pipe the file.
     let saved = save(arguments, shrunk.as_ref());
     let name = report::name(&opened);
-    let report = SearchReport { name, search: &search, checked, results, elapsed, shrunk };
+    let report = SearchReport { name, search: &search, checked, tried, elapsed, shrunk };
     if arguments.json {
         writeln!(out, "{}", report.json())?;
     } else {
         report.write_to(out)?;
     }
     saved?;
-    Ok(if report.shrunk.is_some() { Exit::Violated } else { Exit::Fine })
+    Ok(match &report.tried {
+        _ if report.shrunk.is_some() => Exit::Violated,
+        Tried::Schedules(all) if all.ending() != Some(&Ending::Complete) => Exit::NotAsExpected,
+        _ => Exit::Fine,
+    })
 }
 
 fn options(arguments: &FindArguments) -> Options {
@@ -76,6 +85,7 @@ fn checked(arguments: &FindArguments, search: &Search, record: &RunRecord) -> Re
         .zip(about.properties)
         .filter(|(index, _)| run.check_status(*index) != CheckStatus::Inapplicable);
     let properties = applicable.map(|(_, property)| property.name.to_owned());
+    let properties = properties.filter(|name| !(arguments.exhaustive && is_liveness(name)));
     Ok(properties.chain(claim.map(|claim| format!("{} history", claim.name()))).collect())
 }
 
@@ -96,6 +106,50 @@ fn run_all(arguments: &FindArguments, search: &Search) -> Result<Results> {
     })
 }
 
+fn exhaust(arguments: &FindArguments, search: &Search) -> Result<Exhaustive> {
+    let (begun, mut progress) = (Instant::now(), Progress::begin());
+    let mut all = Exhaustive::new(search, bounds(arguments, search)?, arguments.memory)?;
+    while all.ending().is_none() && arguments.time.is_none_or(|limit| begun.elapsed() < limit) {
+        all.advance(SLICE)?;
+        progress.show(all.megabytes_used(), arguments.memory, &all.progress());
+    }
+    Ok(all)
+}
+
+fn bounds(arguments: &FindArguments, search: &Search) -> Result<Bounds> {
+    let (mut bounds, allowed) = (Exhaustive::usual_bounds(search)?, Bounds::allowed(search));
+    for (bound, given, most, problem) in [
+        (
+            &mut bounds.requests,
+            arguments.requests,
+            allowed.requests,
+            "--requests needs fn on_request(r) and clients that ask for something",
+        ),
+        (
+            &mut bounds.restarts,
+            arguments.restarts,
+            allowed.restarts,
+            "--restarts needs crash and restart in SAFE_DESPITE or --with",
+        ),
+        (
+            &mut bounds.timers,
+            arguments.timers,
+            allowed.timers,
+            "--timers needs timer in SAFE_DESPITE or --with",
+        ),
+        (
+            &mut bounds.duplicates,
+            arguments.duplicates,
+            allowed.duplicates,
+            "--duplicates needs duplication in SAFE_DESPITE or --with",
+        ),
+    ] {
+        *bound = given.unwrap_or(*bound);
+        ensure!(*bound <= most, problem);
+    }
+    Ok(bounds)
+}
+
 /// Shrinks a finding, and replays the result up to its failure.
 fn shrink(search: &Search, found: &Finding, err: &mut dyn Write) -> Result<Shrunk> {
     let (begun, mut progress) = (Instant::now(), Progress::begin());
@@ -107,13 +161,16 @@ fn shrink(search: &Search, found: &Finding, err: &mut dyn Write) -> Result<Shrun
     let (finding, elapsed) = (shrink.best().clone(), begun.elapsed());
 
     let mut run = open(&finding.record)?;
+    let mut explanation =
+        Explanation::new(run.fork(), Step(finding.step), finding.property(), finding.claim());
+    explanation.advance(u32::MAX)?;
     let fingerprint = Fingerprint::take(&mut *run, Step(finding.step))?;
     diagnostics::report(&finding.record.scenario, &*run, err)?;
     let position = Position { fingerprint: Some(fingerprint), ..finding.position() };
     Ok(Shrunk {
         link: link::share(&finding.record, &position, &[]).to_string(),
         digest: fingerprint.digest,
-        story: story(&*run),
+        story: explanation.story(),
         faults_before: found.faults(),
         finding,
         elapsed,

@@ -112,6 +112,8 @@ fn verdict(model: &Model, job: &Job, show: Callback<MouseEvent>) -> CodeVerdict 
             unmarked(pending(say!("Shrinking the run that was found…")))
         }
         Status::Shrinking | Status::Found(_) => unmarked(fails(show)),
+        // Only *Find a run* starts an exhaustive search.
+        Status::Enumerating(_) | Status::Paused(_) | Status::Enumerated(_) => CodeVerdict::default(),
         Status::Failed(error) => {
             let sentence = say!("{error}.", error = format::capital(&error.to_string()));
             unmarked(line(Html::default(), html! { <span class="code-mistake">{ sentence }</span> }))

@@ -2,10 +2,11 @@
 //!
 //! | concept | module |
 //! |---|---|
-//! | the panel *Find a run*, and its choices | `panel`, `form` |
+//! | the panel *Find a run*, and its choices | `panel`, `form`, `bounds` |
 //! | the search that the Code panel starts by itself | `code_verdict` |
 //! | the story of a found run | `story` |
 
+mod bounds;
 pub(crate) mod code_verdict;
 mod form;
 pub(crate) mod panel;

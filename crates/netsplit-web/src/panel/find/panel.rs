@@ -2,6 +2,7 @@
 
 use std::rc::Rc;
 
+use netsplit_explore::find::exhaustive::Bounds;
 use netsplit_explore::find::{FindError, Options, Search};
 use netsplit_scenarios::document::run_record::RunRecord;
 use netsplit_view::format;
@@ -10,6 +11,7 @@ use yew::prelude::{
     Callback, Html, MouseEvent, component, html, use_effect_with, use_force_update, use_memo, use_state,
 };
 
+use super::bounds::Offered;
 use super::story::{self, found_story};
 use super::{SharedJob, form, use_driver};
 use crate::browser;
@@ -37,9 +39,13 @@ fn FindPanel(props: &DetailsProps) -> Html {
     let latest = app.searches().manual.borrow().clone();
     let chosen = use_state(|| last_choices(latest.as_ref(), &subject));
     let options = applicable(app, &subject, (*defaults).as_ref().ok(), &chosen);
+    let offered =
+        *use_memo((Rc::clone(&subject), options.clone()), |(subject, options)| Offered::of(subject, options));
+    let chosen_bounds = use_state(|| latest.as_ref().and_then(|job| job.0.borrow().bounds()));
+    let bounds = chosen_bounds.zip(offered).map(|(bounds, offered)| bounds.within(offered.allowed));
     let job = latest.filter(|job| {
         let job = job.0.borrow();
-        *job.subject() == subject && *job.options() == options
+        *job.subject() == subject && *job.options() == options && job.bounds() == bounds
     });
     use_driver(app, job.clone());
     let redraw = use_force_update();
@@ -52,18 +58,21 @@ fn FindPanel(props: &DetailsProps) -> Html {
     };
     let redraw = Callback::from(move |()| redraw.force_update());
     let choose = Callback::from(move |options: Options| chosen.set(options));
-    let actions = Actions { app: app.clone(), subject, options: options.clone(), job: job.clone(), redraw };
+    let choose_bounds = Callback::from(move |bounds| chosen_bounds.set(bounds));
+    let actions =
+        Actions { app: app.clone(), subject, options: options.clone(), bounds, job: job.clone(), redraw };
     let job = job.as_ref().map(|job| job.0.borrow());
     let status = job.as_deref().map(Job::status);
     let is_elsewhere = matches!(status, Some(Status::Found(run)) if found.as_ref() != Some(run));
     html! {
         <div class="find">
             { form::fields(defaults, &options, &choose) }
+            { for offered.map(|offered| offered.fields(bounds, &choose_bounds)) }
             <p class="find-tools">
                 { actions.main_button(status) }
                 if is_elsewhere { { actions.button(say!("Show the found run"), Job::request) } }
             </p>
-            { status.map_or_else(introduction, progress) }
+            { status.map_or_else(|| introduction(bounds.is_some()), progress) }
             <p role="status">{ job.as_deref().and_then(result).unwrap_or_default() }</p>
             { app.read(|model| found_story(app, model)) }
         </div>
@@ -92,6 +101,7 @@ struct Actions {
     app: AppHandle,
     subject: Rc<RunRecord>,
     options: Options,
+    bounds: Option<Bounds>,
     /// The search for these choices, once it has been started.
     job: Option<SharedJob>,
     redraw: Callback<()>,
@@ -106,10 +116,14 @@ impl Actions {
         };
         match status {
             None => self.button(say!("Search"), Job::request),
-            Some(Status::Searching(_) | Status::Shrinking) => self.button(say!("Cancel"), Job::cancel),
-            Some(Status::Cancelled(_)) => self.button(say!("Keep searching"), go_on),
-            Some(Status::Found(_)) => self.button(say!("Show me another"), go_on),
-            Some(Status::Exhausted(_) | Status::Failed(_)) => Html::default(),
+            Some(Status::Searching(_) | Status::Enumerating(_) | Status::Shrinking) => {
+                self.button(say!("Cancel"), Job::cancel)
+            }
+            Some(Status::Cancelled(_) | Status::Paused(_)) => self.button(say!("Keep searching"), go_on),
+            Some(Status::Found(_)) if self.bounds.is_none() => self.button(say!("Show me another"), go_on),
+            Some(Status::Found(_) | Status::Enumerated(_) | Status::Exhausted(_) | Status::Failed(_)) => {
+                Html::default()
+            }
         }
     }
 
@@ -125,17 +139,27 @@ impl Actions {
     }
 
     fn start(&self) -> SharedJob {
-        let job = SharedJob::new(Job::new(Rc::clone(&self.subject), self.options.clone(), MOST_RUNS));
+        let (subject, options) = (Rc::clone(&self.subject), self.options.clone());
+        let job = SharedJob::new(match self.bounds {
+            Some(bounds) => Job::exhaustive(subject, options, bounds),
+            None => Job::new(subject, options, MOST_RUNS),
+        });
         *self.app.searches().manual.borrow_mut() = Some(job.clone());
         job
     }
 }
 
-fn introduction() -> Html {
-    let words = say!(
-        "A verdict is about one run. The search tries many, each with its own seed and faults. It shrinks the \
+fn introduction(is_exhaustive: bool) -> Html {
+    let words = if is_exhaustive {
+        say!(
+            "Messages arrive in every order, or never. Each of the events above happens at most that often, at any server and any moment."
+        )
+    } else {
+        say!(
+            "A verdict is about one run. The search tries many, each with its own seed and faults. It shrinks the \
          first one that it finds to the faults that matter, and opens it as a branch."
-    );
+        )
+    };
     html! { <p class="soft">{ words }</p> }
 }
 
@@ -149,7 +173,10 @@ fn progress(status: Status<'_>) -> Html {
         Status::Shrinking => {
             html! { <p class="find-progress">{ say!("Shrinking the run that was found…") }</p> }
         }
-        Status::Cancelled(_) | Status::Exhausted(_) | Status::Found(_) | Status::Failed(_) => Html::default(),
+        Status::Enumerating(all) => {
+            html! { <p class="find-progress"><progress aria-label={label} />{ all.progress() }</p> }
+        }
+        _ => Html::default(),
     }
 }
 
@@ -168,7 +195,9 @@ fn result(job: &Job) -> Option<String> {
         }
         Status::Cancelled(runs) | Status::Exhausted(runs) => Some(runs.results().summary()),
         Status::Failed(error) => Some(sentence_of(error)),
-        Status::Searching(_) | Status::Shrinking | Status::Found(_) => None,
+        Status::Paused(all) => Some(all.summary()),
+        Status::Enumerated(summary) => Some(summary.to_owned()),
+        Status::Searching(_) | Status::Enumerating(_) | Status::Shrinking | Status::Found(_) => None,
     }
 }
 

@@ -1,16 +1,17 @@
-//! One search on the page: it retries the last failure, makes runs, shrinks the first finding and replays it for
-//! its story. All of this advances in small pieces, and none of it needs a browser.
+//! One search on the page: it retries the last failure, makes runs or tries every schedule, shrinks the first finding
+//! and replays it for its story. All of this advances in small pieces, and none of it needs a browser.
 
 use std::rc::Rc;
 
+use netsplit_explore::find::exhaustive::{Bounds, Exhaustive};
 use netsplit_explore::find::{FindError, Finding, Goal, Options, Search, Shrink, Trial};
 use netsplit_scenarios::document::run_record::RunRecord;
 use netsplit_scenarios::edit::code;
 use netsplit_scenarios::open::open;
 use netsplit_sim::history::Moment;
 use netsplit_sim::id::Step;
-use netsplit_sim::run::{Progress, Run};
-use netsplit_view::causality::story::story;
+use netsplit_sim::run::Progress;
+use netsplit_view::explanation::Explanation;
 use netsplit_view::stage::graph::named;
 
 use super::runs::Runs;
@@ -24,11 +25,15 @@ use crate::workers::message::{JobRequest, RunRequest};
 /// Steps per piece of work. A step of a script can take 0.2 ms, and one of a compiled protocol a hundredth of that.
 const SCRIPT_PIECE: u32 = 8;
 const COMPILED_PIECE: u32 = 256;
+/// The memory for the states of an exhaustive search. A browser never gives it back while the page is open.
+const MEGABYTES: u64 = 400;
 
 /// A search and how far it has come.
 pub struct Job {
     subject: Rc<RunRecord>,
     options: Options,
+    /// Set if every schedule is tried instead of random runs.
+    bounds: Option<Bounds>,
     /// An error ends the job.
     runs: Result<Runs, FindError>,
     phase: Phase,
@@ -45,9 +50,15 @@ enum Phase {
     Retrying(Box<Trial>),
     Searching,
     Cancelled,
+    Enumerating {
+        all: Box<Exhaustive>,
+        is_paused: bool,
+    },
+    /// The summary of an exhaustive search, whose states are no longer needed.
+    Enumerated(String),
     Shrinking(Box<Shrink>),
     /// Bringing the run of the finding to its failure, where its story can be told.
-    Replaying(Box<Finding>, Box<dyn Run>),
+    Replaying(Box<Finding>, Box<Explanation>),
     Found(Rc<FoundRun>),
 }
 
@@ -60,6 +71,12 @@ pub enum Status<'a> {
     Cancelled(&'a Runs),
     /// All runs are made, and none is left to show.
     Exhausted(&'a Runs),
+    /// Every schedule is being tried.
+    Enumerating(&'a Exhaustive),
+    /// The user has stopped that.
+    Paused(&'a Exhaustive),
+    /// It has ended without a run to show, with this summary.
+    Enumerated(&'a str),
     /// A run meets the goal, but is not ready to be shown.
     Shrinking,
     /// A run is ready to be shown.
@@ -76,10 +93,24 @@ impl Job {
             piece: if code::param(&subject.scenario).is_some() { SCRIPT_PIECE } else { COMPILED_PIECE },
             subject,
             options,
+            bounds: None,
             phase: Phase::Searching,
             last_failure: None,
             is_requested: false,
         }
+    }
+
+    /// Prepares a search of every schedule within these bounds.
+    pub fn exhaustive(subject: Rc<RunRecord>, options: Options, bounds: Bounds) -> Self {
+        let mut job = Self { bounds: Some(bounds), ..Self::new(subject, options, 0) };
+        job.runs = job.runs.and_then(|runs| {
+            job.phase = Phase::Enumerating {
+                all: Exhaustive::new(runs.search(), bounds, MEGABYTES)?.into(),
+                is_paused: false,
+            };
+            Ok(runs)
+        });
+        job
     }
 
     /// Begins with the last failure of an earlier job, if that differed only in code, parameters or flaws.
@@ -103,6 +134,11 @@ impl Job {
         &self.options
     }
 
+    /// The bounds of an exhaustive search.
+    pub fn bounds(&self) -> Option<Bounds> {
+        self.bounds
+    }
+
     /// What there is to show.
     pub fn status(&self) -> Status<'_> {
         let runs = match &self.runs {
@@ -113,6 +149,9 @@ impl Job {
             Phase::Found(found) => Status::Found(found),
             Phase::Shrinking(_) | Phase::Replaying(..) => Status::Shrinking,
             Phase::Cancelled => Status::Cancelled(runs),
+            Phase::Enumerating { all, is_paused: false } => Status::Enumerating(all),
+            Phase::Enumerating { all, .. } => Status::Paused(all),
+            Phase::Enumerated(summary) => Status::Enumerated(summary),
             Phase::Searching if runs.results().is_over() && runs.results().finding().is_none() => {
                 Status::Exhausted(runs)
             }
@@ -122,7 +161,7 @@ impl Job {
 
     /// Whether work remains, here or in workers.
     pub fn is_busy(&self) -> bool {
-        matches!(self.status(), Status::Searching(_) | Status::Shrinking)
+        matches!(self.status(), Status::Searching(_) | Status::Enumerating(_) | Status::Shrinking)
     }
 
     /// Whether the search has had a finding, even one that it has skipped since.
@@ -138,18 +177,22 @@ impl Job {
     /// Stops. A finding that is being shrunk is kept as it is by now.
     pub fn cancel(&mut self) {
         self.is_requested = false;
-        match &self.phase {
+        match &mut self.phase {
+            Phase::Enumerating { is_paused, .. } => *is_paused = true,
             Phase::Retrying(_) | Phase::Searching => self.phase = Phase::Cancelled,
             Phase::Shrinking(shrink) => match replaying(shrink.best().clone()) {
                 Ok(phase) => self.phase = phase,
                 Err(error) => self.runs = Err(error),
             },
-            Phase::Cancelled | Phase::Replaying(..) | Phase::Found(_) => {}
+            Phase::Cancelled | Phase::Enumerated(_) | Phase::Replaying(..) | Phase::Found(_) => {}
         }
     }
 
     /// Continues after a cancellation, or after a finding to look for another.
     pub fn resume(&mut self) {
+        if let Phase::Enumerating { is_paused, .. } = &mut self.phase {
+            *is_paused = false;
+        }
         if let (Phase::Found(_), Ok(runs)) = (&self.phase, &mut self.runs) {
             runs.skip_finding();
         }
@@ -189,7 +232,15 @@ impl Job {
     fn work(&mut self) -> Result<bool, FindError> {
         let Ok(runs) = &mut self.runs else { return Ok(false) };
         self.phase = match &mut self.phase {
-            Phase::Cancelled | Phase::Found(_) => return Ok(false),
+            Phase::Cancelled
+            | Phase::Enumerating { is_paused: true, .. }
+            | Phase::Enumerated(_)
+            | Phase::Found(_) => return Ok(false),
+            Phase::Enumerating { all, .. } => match all.finding() {
+                Some(finding) => shrinking(runs.search(), finding.clone())?,
+                None if all.ending().is_some() => Phase::Enumerated(all.summary()),
+                None => return all.advance(self.piece).map(|()| true),
+            },
             Phase::Retrying(trial) => match trial.advance(self.piece).map(|outcome| outcome.finding) {
                 None => return Ok(true),
                 Some(None) => Phase::Searching,
@@ -205,13 +256,13 @@ impl Job {
                 }
                 replaying(shrink.best().clone())?
             }
-            Phase::Replaying(finding, run) => {
+            Phase::Replaying(finding, explanation) => {
                 // If the replay stops early, the story ends there, and opening the run reports the reason.
-                if run.run_to_step(Step(finding.step), self.piece) == Ok(Progress::Underway) {
+                if explanation.advance(self.piece) == Ok(Progress::Underway) {
                     return Ok(true);
                 }
                 self.last_failure = Some(Finding::clone(finding));
-                Phase::Found(Rc::new(found_run(&self.subject, runs.search(), finding, &**run)))
+                Phase::Found(Rc::new(found_run(&self.subject, runs.search(), finding, explanation)))
             }
         };
         Ok(true)
@@ -260,18 +311,23 @@ fn shrinking(search: &Search, finding: Finding) -> Result<Phase, FindError> {
 }
 
 fn replaying(finding: Finding) -> Result<Phase, FindError> {
-    let run = open(&finding.record)?;
-    Ok(Phase::Replaying(Box::new(finding), run))
+    let explanation =
+        Explanation::new(open(&finding.record)?, Step(finding.step), finding.property(), finding.claim());
+    Ok(Phase::Replaying(Box::new(finding), Box::new(explanation)))
 }
 
-/// `run` is the run of the finding, with the cursor at the failure.
-fn found_run(subject: &Rc<RunRecord>, search: &Search, finding: &Finding, run: &dyn Run) -> FoundRun {
+fn found_run(
+    subject: &Rc<RunRecord>,
+    search: &Search,
+    finding: &Finding,
+    explanation: &Explanation,
+) -> FoundRun {
     FoundRun {
         subject: Rc::clone(subject),
         record: with_wall_lines(finding.record.clone()),
-        story: story(run).into_iter().map(|line| (line.moment, line.text)).collect(),
+        story: explanation.story().into_iter().map(|line| (line.moment, line.text)).collect(),
         moment: Moment { step: Step(finding.step), time: finding.time },
-        sentence: named(run, finding.sentence.clone()),
+        sentence: named(explanation.run(), finding.sentence.clone()),
         broken_assumptions: search.broken_assumptions(finding),
     }
 }
