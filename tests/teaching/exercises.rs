@@ -83,9 +83,9 @@ fn the_files_are_made_from_the_reference_solutions() {
 }
 
 #[test]
-fn all_thirteen_are_shipped_from_easy_to_hard() {
+fn all_fifteen_are_shipped_from_easy_to_hard() {
     let sources = sources();
-    assert_eq!((sources.len(), shipped::all().len()), (13, 13));
+    assert_eq!((sources.len(), shipped::all().len()), (15, 15));
     for (listed, source) in shipped::all().iter().zip(sources) {
         assert_eq!((listed.name, listed.title), (&*source.name, source.exercise.title()));
         assert!(!listed.summary.is_empty(), "{}", listed.name);
