@@ -145,7 +145,7 @@ fn on_request(r) {
     this.propose(r.value);
 }
 
-// `first` is the first decision, and `current` that of the event's server.
+// `first` is the first decision.
 fn remember(nodes) {
     if this.proposed == () {
         this.proposed = [];
@@ -157,25 +157,29 @@ fn remember(nodes) {
         this.proposers.push(server);
     }
     if event.kind == "crash" { this.proposers.retain(|id| id != server); }
-    this.current = nodes.find(|| this.id == server)?.decision;
-    if this.first == () && this.current != () {
-        this.first = #{ server: server, value: this.current };
+    let decided = nodes.find(|| this.decision != ());
+    if this.first == () && decided != () {
+        this.first = #{ server: decided.id, value: decided.decision };
     }
 }
 
 // All decisions are the same, even those of servers that have crashed since.
 fn always_agreement(nodes) {
-    if this.current != () && this.current != this.first.value {
-        fail("{node} decides {text}, but {node} has decided {text}.",
-            event.server, this.current, this.first.server, this.first.value);
+    for node in nodes {
+        if node.decision != () && node.decision != this.first.value {
+            fail("{node} decides {text}, but {node} has decided {text}.",
+                node.id, node.decision, this.first.server, this.first.value);
+        }
     }
 }
 
 // A server decides only a value that has been proposed.
 fn always_validity(nodes) {
-    if this.current != () && this.current !in this.proposed {
-        fail("{node} decides {text}, which was not proposed.",
-            event.server, this.current);
+    for node in nodes {
+        if node.decision != () && node.decision !in this.proposed {
+            fail("{node} decides {text}, which was not proposed.",
+                node.id, node.decision);
+        }
     }
 }
 

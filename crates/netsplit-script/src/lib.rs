@@ -26,7 +26,7 @@
 //! | properties that must hold always, never or repeatedly | [`property`] |
 //! | the lines that an event executes | [`lines`] |
 //! | errors in a script, with their location | [`mistake`], `hints.rs` |
-//! | what each function can reach, change and read | `calls.rs`, `reads.rs` |
+//! | what each function can reach, change and read | `calls.rs`, `reads.rs`, `draws.rs` |
 //! | what is kept between calls, for speed | `interpreter.rs`, `node_list.rs`, `working_copy.rs` |
 //! | what a script asks the stage to show | `show.rs` |
 //! | warnings | `lint.rs` |
@@ -41,6 +41,7 @@
 mod calls;
 pub mod classics;
 pub mod data;
+mod draws;
 pub mod functions;
 mod hints;
 mod instrument;

@@ -194,6 +194,12 @@ impl Script {
         self.usage.uses("now")
     }
 
+    /// Whether random draws affect nothing but the durations of timers.
+    #[doc(hidden)]
+    pub fn draws_only_durations(&self) -> bool {
+        crate::draws::are_only_durations(&self.ast)
+    }
+
     /// Whether the script has a handler for a boot with an empty disk.
     pub fn has_first_boot(&self) -> bool {
         self.usage.has_hook(&self.ast, FIRST_BOOT, 0)

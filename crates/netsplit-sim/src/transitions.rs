@@ -7,19 +7,19 @@ use crate::history::{Operation, Outcome};
 use crate::id::{NodeId, TimerName};
 
 /// The memory, disk, timers and draws of one server.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct LocalState(pub u32);
 
 /// What the properties can see of a server and of the step that it has taken.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Observation(pub u32);
 
 /// The memory of the properties, and what they last saw of each server.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct ObserverState(pub u32);
 
 /// What a server reacts to.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Input {
     /// A message from this server, by the number of its content.
     Message(NodeId, u32),
@@ -70,6 +70,8 @@ pub trait Transitions {
     fn boot(&mut self) -> (Vec<Reaction>, Checked);
     /// The timers that run in this state.
     fn timers(&self, state: LocalState) -> &[TimerName];
+    /// The number of the name of a message, from the number of its content.
+    fn name(&self, content: u32) -> u8;
     /// Runs a handler.
     fn react(&mut self, state: LocalState, input: Input) -> Reaction;
     /// Runs the properties.

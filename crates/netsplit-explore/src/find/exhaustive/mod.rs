@@ -7,12 +7,15 @@
 //! |---|---|
 //! | the search and its result | this file |
 //! | its bounds | `bounds.rs` |
-//! | states and moves | `state.rs`, `system.rs`, `clients.rs` |
+//! | states and moves | `state.rs`, `system.rs`, `clients.rs`, `cache.rs` |
+//! | messages that no longer matter | `stale.rs` |
 //! | from a path to a run | `path.rs` |
 
 mod bounds;
+mod cache;
 mod clients;
 mod path;
+mod stale;
 mod state;
 mod system;
 
@@ -119,6 +122,12 @@ impl Exhaustive {
         Self { has_caches: false, ..self }
     }
 
+    /// Keeps stale messages and takes moves without effect, so that a test can show that they change nothing.
+    pub fn without_reductions(mut self) -> Self {
+        self.system.reduces = false;
+        self
+    }
+
     /// Works for about as long as this many steps of a run take.
     pub fn advance(&mut self, steps: u32) -> Result<(), FindError> {
         if self.ending.is_some() {
@@ -138,12 +147,16 @@ impl Exhaustive {
 
     /// Returns the path to a violation, if it meets one.
     fn explore(&mut self, calls: u64) -> Option<Vec<u32>> {
-        if self.origins.is_empty() {
-            let Some((first, _)) = self.system.boot(self.bounds) else { return Some(Vec::new()) };
-            self.discover(&first, 0);
-        }
-        let (last_call, mut moves) = (self.system.calls + calls, 0);
-        while self.ending.is_none() && self.system.calls + moves / MOVES_PER_CALL < last_call {
+        let (last_call, mut moves) = (self.system.cache.misses + calls, 0);
+        'states: while self.ending.is_none() && self.system.cache.misses + moves / MOVES_PER_CALL < last_call
+        {
+            if self.origins.is_empty() {
+                let Some((first, _)) = self.system.boot(self.bounds) else { return Some(Vec::new()) };
+                self.discover(&first, 0);
+                if self.starts_over() {
+                    continue;
+                }
+            }
             let Some(state) = State::pop_from(&mut self.queue, self.record.scenario.nodes.into()) else {
                 self.ending =
                     Some(if self.system.is_undecided { Ending::Undecided } else { Ending::Complete });
@@ -161,11 +174,24 @@ impl Exhaustive {
                     Some(next) => self.discover(&next.state, position),
                     None => {}
                 }
+                if self.starts_over() {
+                    continue 'states;
+                }
             }
             self.expanded += 1;
             self.ending = (self.megabytes_used() >= self.megabytes).then_some(Ending::OutOfMemory);
         }
         None
+    }
+
+    /// Forgets all states if a message was wrongly discarded.
+    fn starts_over(&mut self) -> bool {
+        let is_refuted = self.system.stale.take_refutation();
+        if is_refuted {
+            self.seen.iter_mut().for_each(FxHashSet::clear);
+            (self.origins, self.queue, self.expanded) = Default::default();
+        }
+        is_refuted
     }
 
     fn discover(&mut self, state: &State, position: u32) {

@@ -5,13 +5,13 @@ use std::rc::Rc;
 use netsplit_checkers::verdict::{Consistency, Verdict};
 use netsplit_sim::history::{Operation, Outcome};
 use netsplit_sim::id::{NodeId, TimerName};
-use netsplit_sim::transitions::{
-    Checked, Input, LocalState, Observation, ObserverState, Output, Reaction, Transitions,
-};
+use netsplit_sim::transitions::{Checked, Input, ObserverState, Output, Reaction, Transitions};
 use rustc_hash::FxHashMap;
 
 use super::Bounds;
+use super::cache::Cache;
 use super::clients::Clients;
+use super::stale::Stale;
 use super::state::{Interner, State};
 use crate::find::steps::untimed::numbered;
 
@@ -33,18 +33,17 @@ pub(super) struct Successor {
 }
 
 pub(super) struct System {
-    protocol: Box<dyn Transitions>,
+    pub(super) cache: Cache,
+    pub(super) stale: Stale,
+    /// Whether it leaves out stale messages and moves without effect.
+    pub(super) reduces: bool,
     operations: Vec<Operation>,
     claim: Option<Consistency>,
     /// Each message with its recipient.
     messages: Interner<(NodeId, Input)>,
     clients: Interner<Clients>,
-    reactions: FxHashMap<(LocalState, Input), Rc<Reaction>>,
-    checks: FxHashMap<(ObserverState, Observation), Checked>,
     /// Whether each state of the clients violates the claim.
     verdicts: FxHashMap<u32, bool>,
-    /// How often a handler or the properties have run.
-    pub(super) calls: u64,
     /// Whether a property or the checker of the history has given up.
     pub(super) is_undecided: bool,
 }
@@ -56,42 +55,39 @@ impl System {
         claim: Option<Consistency>,
     ) -> Self {
         Self {
-            protocol,
+            cache: Cache::new(protocol),
+            stale: Stale::default(),
+            reduces: true,
             operations,
             claim,
             messages: Interner::new(),
             clients: Interner::new(),
-            reactions: FxHashMap::default(),
-            checks: FxHashMap::default(),
             verdicts: FxHashMap::default(),
-            calls: 0,
+
             is_undecided: false,
         }
     }
 
     pub(super) fn bytes(&self) -> u64 {
-        let entries = [
-            (self.messages.len(), 200),
-            (self.clients.len(), 800),
-            (self.reactions.len(), 400),
-            (self.checks.len(), 40),
-        ];
-        self.protocol.bytes() + entries.into_iter().map(|(count, bytes)| count as u64 * bytes).sum::<u64>()
+        self.cache.bytes()
+            + self.stale.bytes()
+            + 200 * self.messages.len() as u64
+            + 800 * self.clients.len() as u64
     }
 
     pub(super) fn clear_caches(&mut self) {
-        self.reactions.clear();
-        self.checks.clear();
+        self.cache.clear();
         self.verdicts.clear();
     }
 
     /// The first state and the reactions that led to it; `None` if it is a violation.
     pub(super) fn boot(&mut self, left: Bounds) -> Option<(State, Vec<Reaction>)> {
-        let (boots, checked) = self.protocol.boot();
+        let (boots, checked) = self.cache.protocol.boot();
         let (observer, clients) = (self.observer_after(checked)?, self.clients.intern(Clients::default()));
         let servers = boots.iter().map(|boot| boot.state).collect();
         let mut state = State { left, observer, clients, servers, network: Vec::new() };
         (0..).zip(&boots).for_each(|(index, boot)| self.route(NodeId::server(index), boot, &mut state));
+        self.discard_stale(None, &mut state);
         Some((state, boots))
     }
 
@@ -113,7 +109,9 @@ impl System {
                 }));
             }
             if state.left.timers > 0 {
-                moves.extend(self.protocol.timers(*local).iter().map(|timer| Move::Fire(server, *timer)));
+                moves.extend(
+                    self.cache.protocol.timers(*local).iter().map(|timer| Move::Fire(server, *timer)),
+                );
             }
             moves.extend((state.left.restarts > 0).then_some(Move::Restart(server)));
         }
@@ -126,16 +124,11 @@ impl System {
         let mut state = before.clone();
         let (server, input) = self.start(step, &mut state);
         let local = &mut state.servers[usize::from(server.index())];
-        let reaction = Rc::clone(self.reactions.entry((*local, input)).or_insert_with(|| {
-            self.calls += 1;
-            Rc::new(self.protocol.react(*local, input))
-        }));
-        let checked = *self.checks.entry((before.observer, reaction.observation)).or_insert_with(|| {
-            self.calls += 1;
-            self.protocol.check(before.observer, reaction.observation)
-        });
+        let reaction = Rc::clone(self.cache.react(*local, input));
+        let checked = self.cache.check(before.observer, reaction.observation);
         let observer = self.observer_after(checked);
-        if *local == reaction.state
+        if self.reduces
+            && *local == reaction.state
             && reaction.outputs.is_empty()
             && observer == Some(before.observer)
             && state.clients == before.clients
@@ -146,7 +139,31 @@ impl System {
         self.route(server, &reaction, &mut state);
         let is_violation =
             observer.is_none() || state.clients != before.clients && self.is_inconsistent(state.clients);
+        if !is_violation {
+            self.discard_stale(Some(before), &mut state);
+        }
         Some(Successor { state, server, input, reaction, is_violation })
+    }
+
+    fn discard_stale(&mut self, before: Option<&State>, state: &mut State) {
+        if !self.reduces {
+            return;
+        }
+        let Self { stale, cache, messages, .. } = self;
+        for (index, &local) in state.servers.iter().enumerate() {
+            let earlier = before.map(|it| (it.servers[index], it.observer));
+            if earlier != Some((local, state.observer)) {
+                stale.add_observer(cache, local, state.observer);
+                stale.add_successor(cache, earlier.map_or(local, |(it, _)| it), local);
+            }
+        }
+        state.network.retain(|message| {
+            let (to, input) = messages[*message];
+            let index = usize::from(to.index());
+            let is_as_before = before
+                .is_some_and(|it| it.servers[index] == state.servers[index] && it.network.contains(message));
+            is_as_before || !stale.discards(cache, state.servers[index], input)
+        });
     }
 
     /// Takes what the move uses up, and returns the server with its input.

@@ -3,6 +3,7 @@
 //! If every step is equally likely, timers keep interrupting and no round of a protocol completes. So a walk is a
 //! series of exchanges. Each starts with a timer, a request or an old message, and delivers what follows from it
 //! within one group of servers, to the end or for a few hops. All other messages stay in flight for later.
+//! In some walks, exchanges overlap, so that two rounds race.
 
 use std::collections::BTreeMap;
 
@@ -38,6 +39,10 @@ struct Odds {
     same_server: u64,
     /// That its group has all servers rather than a bare majority.
     everybody: u64,
+    /// That its group changes when a message returns to its first server.
+    regroup: u64,
+    /// That another one starts before its next step.
+    overlap: u64,
     /// That a restart follows it.
     restart: u64,
     /// That a delivered message can arrive again.
@@ -53,9 +58,18 @@ pub(in crate::find) struct Walk {
     /// The server whose timers fire and that gets requests.
     focus: NodeId,
     attempts_left: u32,
+    /// The steps of the exchanges in progress.
+    exchanges: BTreeMap<Label, Exchange>,
+    /// The servers that have received a message since the last exchange began. Only they have anything new to forget.
+    recipients: Vec<NodeId>,
+}
+
+/// Which messages of a step are delivered soon.
+#[derive(Clone)]
+struct Exchange {
+    origin: NodeId,
     group: Vec<NodeId>,
-    /// The steps of this exchange, with the number of hops that may still follow each.
-    exchange: BTreeMap<Label, u64>,
+    hops_left: u64,
 }
 
 impl Walk {
@@ -66,27 +80,40 @@ impl Walk {
         servers: u16,
     ) -> Self {
         let restarts = faults.contains(&FaultType::Crash) && faults.contains(&FaultType::Restart);
+        let races = draw.one_in(2);
         let odds = Odds {
-            interruption: draw.pick([30, 50, 70]),
+            interruption: if races { draw.pick([0, 0, 30]) } else { draw.pick([30, 50, 70]) },
+            regroup: draw.pick([0, 50]),
+            overlap: if races { draw.pick([15, 40]) } else { 0 },
             old_message: draw.pick([0, 0, 15, 40, 70]),
             request: draw.pick([50, 80]),
             read: draw.pick([0, 0, 40]),
             same_server: draw.pick([20, 50, 70]),
             everybody: draw.pick([0, 0, 30]),
-            restart: if restarts { draw.pick([0, 0, 10, 30]) } else { 0 },
+            restart: if restarts {
+                draw.pick(if races { [0, 0, 50, 100] } else { [0, 0, 10, 30] })
+            } else {
+                0
+            },
             duplicate: if faults.contains(&FaultType::Duplication) { draw.pick([0, 0, 0, 25]) } else { 0 },
         };
         // Operations conflict only on the same key.
         let key = draw.any(operations).map(|it| it.key).filter(|_| !draw.one_in(4));
-        let exchanges = draw.pick([8, 12, 24, 40]);
+        let exchanges = draw.pick(if races { [2, 3, 4, 8] } else { [6, 12, 24, 40] });
+        let focus = NodeId::server(draw.below(servers.into()) as u16);
+        let boot = Exchange {
+            origin: focus,
+            group: (0..servers).map(NodeId::server).collect(),
+            hops_left: draw.pick([0, 1, 2, ALL_HOPS]),
+        };
         Self {
             operations: operations.iter().copied().filter(|it| key.is_none_or(|key| key == it.key)).collect(),
             exchanges_left: exchanges,
-            steps: 3 * exchanges as usize * usize::from(servers),
-            focus: NodeId::server(draw.below(servers.into()) as u16),
+            steps: 3 * (exchanges as usize + 4) * usize::from(servers),
+            focus,
             attempts_left: ATTEMPTS,
-            group: (0..servers).map(NodeId::server).collect(),
-            exchange: [(0, draw.pick([0, 1, 2, ALL_HOPS]))].into(),
+            exchanges: [(0, boot)].into(),
+            recipients: Vec::new(),
             odds,
             draw,
         }
@@ -99,8 +126,18 @@ impl Walk {
             return Some((label, Choice::Boot));
         }
         while stepper.taken.len() < self.steps {
-            if let Some(choice) = self.delivery(stepper, label).or_else(|| self.restart()) {
+            if self.odds.overlap > 0
+                && self.draw.one_in(3)
+                && let Some(choice) = self.restart()
+            {
                 return Some((label, choice));
+            }
+            if self.exchanges_left == 0 || !self.happens(self.odds.overlap) {
+                if let Some(choice) = self.delivery(run, stepper, label).or_else(|| self.restart()) {
+                    return Some((label, choice));
+                }
+                self.exchanges.clear();
+                self.recipients.clear();
             }
             self.exchanges_left = self.exchanges_left.checked_sub(1)?;
             if let Some(choice) = self.start_exchange(run, stepper, label) {
@@ -110,30 +147,46 @@ impl Walk {
         None
     }
 
-    fn delivery(&mut self, stepper: &Stepper, label: Label) -> Option<Choice> {
+    fn delivery(&mut self, run: &dyn Run, stepper: &Stepper, label: Label) -> Option<Choice> {
         let belongs = |message: &MessageName| {
-            self.exchange.get(&message.sent_by).is_some_and(|hops| *hops > 0)
-                && (message.link.to.is_client() || self.group.contains(&message.link.to))
+            self.exchanges.get(&message.sent_by).is_some_and(|it| {
+                it.hops_left > 0 && (message.link.to.is_client() || it.group.contains(&message.link.to))
+            })
         };
         let message =
             self.draw.any(&Vec::from_iter(stepper.pending.iter().map(|(name, _)| *name).filter(belongs)))?;
-        Some(self.deliver(message, label, self.exchange[&message.sent_by] - 1))
+        Some(self.deliver(run, message, label))
     }
 
-    fn deliver(&mut self, message: MessageName, label: Label, hops: u64) -> Choice {
-        self.exchange.insert(label, hops);
-        let leaves_copy = message.link.from != message.link.to && self.happens(self.odds.duplicate);
+    fn deliver(&mut self, run: &dyn Run, message: MessageName, label: Label) -> Choice {
+        let (mut exchange, to) = (self.exchanges[&message.sent_by].clone(), message.link.to);
+        exchange.hops_left -= 1;
+        if to == exchange.origin && self.happens(self.odds.regroup) {
+            exchange.group = self.group_with(run, &[to]);
+        }
+        self.exchanges.insert(label, exchange);
+        if !to.is_client() && !self.recipients.contains(&to) {
+            self.recipients.push(to);
+        }
+        let leaves_copy = message.link.from != to && self.happens(self.odds.duplicate);
         // The copy arrives in this exchange, or else in a later one.
         if leaves_copy && self.draw.one_in(2) {
-            self.exchange.remove(&message.sent_by);
+            self.exchanges.remove(&message.sent_by);
         }
         Choice::Deliver { message, leaves_copy }
     }
 
-    /// Only a server that has just taken part has anything new to forget.
     fn restart(&mut self) -> Option<Choice> {
-        self.exchange.clear();
-        self.happens(self.odds.restart).then(|| self.draw.any(&self.group).map(Choice::Restart))?
+        let server = self.draw.any(&self.recipients).filter(|_| self.happens(self.odds.restart))?;
+        // A restart of the server that leads a round only ends that round.
+        if self.odds.overlap > 0
+            && self.exchanges.values().any(|it| it.origin == server)
+            && !self.draw.one_in(4)
+        {
+            return None;
+        }
+        self.recipients.retain(|other| *other != server);
+        Some(Choice::Restart(server))
     }
 
     fn start_exchange(&mut self, run: &dyn Run, stepper: &Stepper, label: Label) -> Option<Choice> {
@@ -146,12 +199,13 @@ impl Walk {
             // The newer a message, the less likely it is to be ignored.
             let oldest = self.draw.below(stepper.pending.len() as u64) as usize;
             let (message, _) = self.draw.any(&stepper.pending[oldest..])?;
-            self.choose_group(run, &[message.link.from, message.link.to]);
-            self.exchange.insert(message.sent_by, hops + 1);
-            return Some(self.deliver(message, label, hops));
+            let (origin, group) =
+                (message.link.from, self.group_with(run, &[message.link.from, message.link.to]));
+            self.exchanges.insert(message.sent_by, Exchange { origin, group, hops_left: hops + 1 });
+            return Some(self.deliver(run, message, label));
         }
         let is_campaign = self.choose_focus(run);
-        self.choose_group(run, &[self.focus]);
+
         let timer =
             self.draw.any(&visible_timers(run, self.focus)).map(|it| Choice::Fire(self.focus, it.timer));
         let asks = timer.is_none() || self.happens(if is_campaign { 5 } else { self.odds.request });
@@ -162,7 +216,8 @@ impl Walk {
             // Nothing would ever continue it, so it gets at least one round trip.
             hops += 2;
         }
-        self.exchange.insert(label, hops);
+        let group = self.group_with(run, &[self.focus]);
+        self.exchanges.insert(label, Exchange { origin: self.focus, group, hops_left: hops });
         Some(choice)
     }
 
@@ -179,18 +234,19 @@ impl Walk {
         follows(self.focus)
     }
 
-    fn choose_group(&mut self, run: &dyn Run, members: &[NodeId]) {
-        let mut others: Vec<_>;
-        (self.group, others) = run.topology().servers().partition(|id| members.contains(id));
+    fn group_with(&mut self, run: &dyn Run, members: &[NodeId]) -> Vec<NodeId> {
+        let (mut group, mut others): (Vec<_>, Vec<_>) =
+            run.topology().servers().partition(|id| members.contains(id));
         let servers = usize::from(run.topology().servers);
         let size = match () {
             () if self.happens(self.odds.everybody) => servers,
             () if self.draw.one_in(10) => servers / 2,
             () => servers / 2 + 1,
         };
-        while self.group.len() < size {
-            self.group.push(others.swap_remove(self.draw.below(others.len() as u64) as usize));
+        while group.len() < size {
+            group.push(others.swap_remove(self.draw.below(others.len() as u64) as usize));
         }
+        group
     }
 
     /// If every client is waiting, one of them times out instead.

@@ -26,6 +26,8 @@ pub(super) struct ScriptTransitions {
     scripts: Vec<Rc<Script>>,
     topology: Topology,
     seed: u64,
+    /// Draws that only set the durations of timers do not make states differ.
+    counts_draws: bool,
     servers: Table<Server>,
     /// Messages, by the index of their name and their body.
     contents: Table<(u8, Rc<Data>)>,
@@ -67,6 +69,10 @@ impl ScriptTransitions {
             scripts: world.topology().servers().map(|id| Rc::clone(&world.config_of(id).script)).collect(),
             topology: world.topology(),
             seed: world.setup().seed,
+            counts_draws: !world
+                .topology()
+                .servers()
+                .all(|id| world.config_of(id).script.draws_only_durations()),
             servers: Table::new(),
             contents: Table::new(),
             observer: Observer::new(Rc::clone(&world.config().script), own),
@@ -84,7 +90,7 @@ impl ScriptTransitions {
                     let (event, before) =
                         (scene::handled(&script, me, trigger, &done.effects), server.disk.clone());
                     copy_fields(&script.names().on_disk, &server.state, &mut server.disk);
-                    server.draws += u64::from(done.drew);
+                    server.draws += u64::from(done.drew && self.counts_draws);
                     let outputs =
                         done.effects.into_iter().filter_map(|it| self.carry_out(it, &mut server)).collect();
                     (
@@ -138,6 +144,10 @@ impl Transitions for ScriptTransitions {
 
     fn timers(&self, state: LocalState) -> &[TimerName] {
         &self.servers[state.0].timers
+    }
+
+    fn name(&self, content: u32) -> u8 {
+        self.contents[content].0
     }
 
     fn react(&mut self, state: LocalState, input: Input) -> Reaction {

@@ -280,7 +280,8 @@ fn links_of(what: &Intervention) -> impl Iterator<Item = Link> {
     let (one, many) = match what {
         Intervention::SetLink(link, _) | Intervention::ResetLink(link) => (Some(*link), None),
         Intervention::SetWall(_, links) => (None, Some(links)),
-        _ => (what.message().map(|id| id.link), None),
+        // A server can send a message to itself.
+        _ => (what.message().map(|id| id.link).filter(|link| link.from != link.to), None),
     };
     one.into_iter().chain(many.into_iter().flatten().copied())
 }

@@ -1,0 +1,54 @@
+//! What a script uses its random draws for.
+
+use rhai::{AST, Expr, FnCallExpr};
+
+use crate::syntax::{self, Site};
+
+/// `Fn` can name any function.
+const DRAWING: [&str; 4] = ["random", "any", "shuffle", "Fn"];
+
+/// Whether every draw is written directly into the duration of a timer, as in `after(100 + random(0, 50), …)`.
+pub(crate) fn are_only_durations(ast: &AST) -> bool {
+    let (mut all, mut durations) = (0, 0);
+    syntax::visit(ast, &mut |site| match site {
+        Site::Call(call, _) if matches!(call.name.as_str(), "after" | "every") => {
+            durations += call.args.first().map_or(0, draws_in_arithmetic);
+        }
+        Site::Call(call, _) => all += usize::from(draws(call)),
+        Site::Read { chain, .. } | Site::Write { chain, .. } => {
+            all += chain.calls().filter(|(call, _)| draws(call)).count();
+        }
+        _ => {}
+    });
+    all == durations
+}
+
+fn draws(call: &FnCallExpr) -> bool {
+    DRAWING.contains(&call.name.as_str())
+}
+
+fn draws_in_arithmetic(value: &Expr) -> usize {
+    match value {
+        Expr::FnCall(call, _) if call.is_operator_call() => call.args.iter().map(draws_in_arithmetic).sum(),
+        Expr::FnCall(call, _) => draws(call).into(),
+        _ => 0,
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    #[test]
+    fn a_draw_that_can_reach_the_state_or_a_message_is_more_than_a_duration() {
+        for (body, expected) in [
+            ("after(random(1, 9), `t`); every(5 + 2 * random(1, 9), `u`)", true),
+            ("after(random(1, 9), `t`); this.coin = random(0, 1)", false),
+            ("after(this.keep(random(1, 9)), `t`)", false),
+            ("after(5, any([`t`, `u`]))", false),
+            ("send(others.any(), `m`)", false),
+            ("others.filter(|| random(0, 1) == 0)", false),
+        ] {
+            let ast = rhai::Engine::new().compile(format!("fn start() {{ {body} }}")).expect(body);
+            assert_eq!(super::are_only_durations(&ast), expected, "{body}");
+        }
+    }
+}
