@@ -197,7 +197,7 @@ impl Search {
 
     fn start_walks(&self, number: u64, traces: bool) -> Result<Trial, FindError> {
         let (mut draw, own) = (keyed(self.seed, number), self.base.scenario.nodes);
-        let servers = if own <= MOST_SERVERS_OF_WALKS && draw.one_in(4) { own } else { self.fewest_servers };
+        let servers = if own <= MOST_SERVERS_OF_WALKS && draw.one_in(6) { own } else { self.fewest_servers };
         let mut record =
             untimed::record(&self.base, servers, if self.operations.is_empty() { 0 } else { WALK_CLIENTS });
         record.scenario.seed = draw.below(1_000_000);

@@ -30,6 +30,8 @@ const ATTEMPTS: u32 = 4;
 struct Odds {
     /// That an exchange ends early.
     interruption: u64,
+    /// After how many hops it does: each of these is equally likely.
+    hops: [u64; 4],
     /// That it starts with an old message.
     old_message: u64,
     /// That it starts with a request rather than a timer, and that this is a read.
@@ -43,6 +45,10 @@ struct Odds {
     regroup: u64,
     /// That another one starts before its next step.
     overlap: u64,
+    /// That an old message reaches a server just before one of this exchange does.
+    straggler: u64,
+    /// That its group shares as few servers as possible with the last one.
+    rotate: u64,
     /// That a restart follows it.
     restart: u64,
     /// That a delivered message can arrive again.
@@ -58,6 +64,7 @@ pub(in crate::find) struct Walk {
     /// The server whose timers fire and that gets requests.
     focus: NodeId,
     attempts_left: u32,
+    last_group: Vec<NodeId>,
     /// The steps of the exchanges in progress.
     exchanges: BTreeMap<Label, Exchange>,
     /// The servers that have received a message since the last exchange began. Only they have anything new to forget.
@@ -70,6 +77,8 @@ struct Exchange {
     origin: NodeId,
     group: Vec<NodeId>,
     hops_left: u64,
+    /// Whether the messages of this step complete a round trip.
+    replies: bool,
 }
 
 impl Walk {
@@ -80,15 +89,18 @@ impl Walk {
         servers: u16,
     ) -> Self {
         let restarts = faults.contains(&FaultType::Crash) && faults.contains(&FaultType::Restart);
-        let races = draw.one_in(2);
+        let (races, is_long) = (draw.one_in(3), draw.one_in(3));
         let odds = Odds {
             interruption: if races { draw.pick([0, 0, 30]) } else { draw.pick([30, 50, 70]) },
-            regroup: draw.pick([0, 50]),
+            hops: draw.pick([[0, 0, 1, 2], [0, 1, 2, 3], [2, 2, 2, 4]]),
+            regroup: draw.pick([0, 70]),
+            rotate: draw.pick([0, 90, 90]),
+            straggler: draw.pick([0, 30]),
             overlap: if races { draw.pick([15, 40]) } else { 0 },
             old_message: draw.pick([0, 0, 15, 40, 70]),
             request: draw.pick([50, 80]),
             read: draw.pick([0, 0, 40]),
-            same_server: draw.pick([20, 50, 70]),
+            same_server: draw.pick(if is_long { [20, 50, 70] } else { [0, 0, 30] }),
             everybody: draw.pick([0, 0, 30]),
             restart: if restarts {
                 draw.pick(if races { [0, 0, 50, 100] } else { [0, 0, 10, 30] })
@@ -99,11 +111,17 @@ impl Walk {
         };
         // Operations conflict only on the same key.
         let key = draw.any(operations).map(|it| it.key).filter(|_| !draw.one_in(4));
-        let exchanges = draw.pick(if races { [2, 3, 4, 8] } else { [6, 12, 24, 40] });
+
+        let exchanges = draw.pick(if races {
+            [2, 3, 4, 8]
+        } else {
+            if is_long { [8, 12, 24, 40] } else { [4, 5, 8, 16] }
+        });
         let focus = NodeId::server(draw.below(servers.into()) as u16);
         let boot = Exchange {
             origin: focus,
             group: (0..servers).map(NodeId::server).collect(),
+            replies: false,
             hops_left: draw.pick([0, 1, 2, ALL_HOPS]),
         };
         Self {
@@ -114,6 +132,7 @@ impl Walk {
             attempts_left: ATTEMPTS,
             exchanges: [(0, boot)].into(),
             recipients: Vec::new(),
+            last_group: Vec::new(),
             odds,
             draw,
         }
@@ -153,17 +172,26 @@ impl Walk {
                 it.hops_left > 0 && (message.link.to.is_client() || it.group.contains(&message.link.to))
             })
         };
-        let message =
-            self.draw.any(&Vec::from_iter(stepper.pending.iter().map(|(name, _)| *name).filter(belongs)))?;
+        let (ready, mut old): (Vec<_>, Vec<_>) =
+            stepper.pending.iter().map(|(name, _)| *name).partition(belongs);
+        let message = self.draw.any(&ready)?;
+        old.retain(|it| it.link.to == message.link.to && !self.exchanges.contains_key(&it.sent_by));
+        if self.happens(self.odds.straggler)
+            && let Some(message) = self.draw.any(&old)
+        {
+            return Some(Choice::Deliver { message, leaves_copy: false });
+        }
         Some(self.deliver(run, message, label))
     }
 
     fn deliver(&mut self, run: &dyn Run, message: MessageName, label: Label) -> Choice {
         let (mut exchange, to) = (self.exchanges[&message.sent_by].clone(), message.link.to);
         exchange.hops_left -= 1;
-        if to == exchange.origin && self.happens(self.odds.regroup) {
+        if to == exchange.origin && exchange.replies && self.happens(self.odds.regroup) {
+            self.last_group.clone_from(&exchange.group);
             exchange.group = self.group_with(run, &[to]);
         }
+        exchange.replies ^= !message.link.from.is_client();
         self.exchanges.insert(label, exchange);
         if !to.is_client() && !self.recipients.contains(&to) {
             self.recipients.push(to);
@@ -190,18 +218,16 @@ impl Walk {
     }
 
     fn start_exchange(&mut self, run: &dyn Run, stepper: &Stepper, label: Label) -> Option<Choice> {
-        let mut hops = if self.happens(self.odds.interruption) {
-            self.draw.pick([0, 0, 0, 1, 1, 2, 2, 3])
-        } else {
-            ALL_HOPS
-        };
+        let mut hops =
+            if self.happens(self.odds.interruption) { self.draw.pick(self.odds.hops) } else { ALL_HOPS };
         if !stepper.pending.is_empty() && self.happens(self.odds.old_message) {
             // The newer a message, the less likely it is to be ignored.
             let oldest = self.draw.below(stepper.pending.len() as u64) as usize;
             let (message, _) = self.draw.any(&stepper.pending[oldest..])?;
             let (origin, group) =
                 (message.link.from, self.group_with(run, &[message.link.from, message.link.to]));
-            self.exchanges.insert(message.sent_by, Exchange { origin, group, hops_left: hops + 1 });
+            self.exchanges
+                .insert(message.sent_by, Exchange { origin, group, replies: false, hops_left: hops + 1 });
             return Some(self.deliver(run, message, label));
         }
         let is_campaign = self.choose_focus(run);
@@ -217,7 +243,7 @@ impl Walk {
             hops += 2;
         }
         let group = self.group_with(run, &[self.focus]);
-        self.exchanges.insert(label, Exchange { origin: self.focus, group, hops_left: hops });
+        self.exchanges.insert(label, Exchange { origin: self.focus, group, replies: false, hops_left: hops });
         Some(choice)
     }
 
@@ -243,9 +269,11 @@ impl Walk {
             () if self.draw.one_in(10) => servers / 2,
             () => servers / 2 + 1,
         };
-        while group.len() < size {
-            group.push(others.swap_remove(self.draw.below(others.len() as u64) as usize));
-        }
+        let rotates = self.happens(self.odds.rotate);
+        others.sort_by_cached_key(|id| (rotates && self.last_group.contains(id), self.draw.next_u64()));
+        others.truncate(size.saturating_sub(group.len()));
+        group.extend(others);
+        self.last_group.clone_from(&group);
         group
     }
 

@@ -8,6 +8,7 @@ use netsplit_sim::run::Run;
 use netsplit_words::say;
 
 use super::action;
+use super::losses::Losses;
 use crate::causality::cone::{Cone, Influence};
 use crate::causality::events_by_time;
 
@@ -21,6 +22,7 @@ pub(crate) struct Changes {
     property: u16,
     values: BTreeMap<(NodeId, &'static str), String>,
     all: Vec<Change>,
+    losses: Losses,
 }
 
 struct Change {
@@ -36,12 +38,18 @@ impl Changes {
     pub(crate) fn new(run: &dyn Run, property: u16) -> Self {
         let of =
             |id| run.fields_read(property, id).into_iter().map(move |(field, value)| ((id, field), value));
-        Self { property, values: run.topology().servers().flat_map(of).collect(), all: Vec::new() }
+        Self {
+            property,
+            values: run.topology().servers().flat_map(of).collect(),
+            all: Vec::new(),
+            losses: Losses::new(run),
+        }
     }
 
     pub(crate) fn after_step(&mut self, run: &dyn Run) {
         let node = run.event(run.step()).and_then(|event| events_by_time::participant(run, event));
         let Some(server) = node.filter(|id| !id.is_client()) else { return };
+        self.losses.after_step(run, server);
         for (field, value) in run.fields_read(self.property, server) {
             let is_new = run.topology().servers().all(|id| self.values.get(&(id, field)) != Some(&value));
             if self.values.insert((server, field), value.clone()).as_ref() != Some(&value) {
@@ -65,10 +73,14 @@ impl Changes {
                 steps.push(step);
             }
         }
+        steps.retain(|step| !self.losses.sentences.contains_key(step));
+        let losses =
+            self.losses.sentences.iter().filter_map(|(step, text)| Some((run.event(*step)?, text.clone())));
         steps
             .into_iter()
             .filter_map(|step| run.event(step))
             .map(|event| (event, self.sentences(run, event)))
+            .chain(losses)
             .collect()
     }
 
@@ -116,9 +128,13 @@ impl Changes {
     }
 }
 
-fn shortened(value: &str) -> String {
+pub(super) fn shortened(value: &str) -> String {
     match value.char_indices().rev().nth(LONGEST_VALUE) {
-        Some((at, _)) => format!("…{}", value[at..].split_once(", ").map_or(&value[at..], |(_, rest)| rest)),
+        Some((at, _)) => format!(
+            "{}…, {}",
+            if value.starts_with('[') { "[" } else { "" },
+            value[at..].split_once(", ").map_or(&value[at..], |(_, rest)| rest)
+        ),
         None => value.to_owned(),
     }
 }
