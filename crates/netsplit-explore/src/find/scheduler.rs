@@ -68,6 +68,7 @@ pub(super) struct Walks {
     steps_left: usize,
     draw: Draw,
     faults: FaultTypes,
+    has_leaders: bool,
     operations: Vec<Operation>,
 }
 
@@ -78,10 +79,17 @@ impl Scheduler {
 
     pub(super) fn walks(search: &Search, servers: u16, mut draw: Draw) -> Self {
         let (faults, operations) = (search.faults.clone(), search.operations.clone());
-        let current = Walk::new(keyed(draw.next_u64(), 0), &faults, &operations, servers);
+        let current = Walk::new(keyed(draw.next_u64(), 0), &faults, &operations, servers, search.has_leaders);
         Self::Walks(
             Stepper::default(),
-            Box::new(Walks { current, steps_left: search.walk_steps, draw, faults, operations }),
+            Box::new(Walks {
+                current,
+                steps_left: search.walk_steps,
+                draw,
+                faults,
+                has_leaders: search.has_leaders,
+                operations,
+            }),
         )
     }
 
@@ -103,7 +111,13 @@ impl Scheduler {
         let Self::Walks(stepper, walks) = self else { return false };
         walks.steps_left =
             walks.steps_left.saturating_sub(std::mem::take(stepper).taken.len() + usize::from(servers));
-        walks.current = Walk::new(keyed(walks.draw.next_u64(), 0), &walks.faults, &walks.operations, servers);
+        walks.current = Walk::new(
+            keyed(walks.draw.next_u64(), 0),
+            &walks.faults,
+            &walks.operations,
+            servers,
+            walks.has_leaders,
+        );
         walks.steps_left > 0
     }
 

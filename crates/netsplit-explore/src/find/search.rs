@@ -11,6 +11,7 @@ use netsplit_scenarios::faults::whole_faults::is_fault;
 use netsplit_scenarios::open::{check, open};
 use netsplit_scenarios::registry::tolerance::{FaultType, FaultTypes, Tolerance, UnknownName};
 use netsplit_sim::describe::ParamValue;
+use netsplit_sim::describe::Tone;
 use netsplit_sim::extension::Rate;
 use netsplit_sim::history::Operation;
 use netsplit_sim::run::{Progress, Run};
@@ -111,6 +112,7 @@ pub struct Search {
     pub(super) operations: Vec<Operation>,
     /// The steps of all walks of one run together.
     pub(super) walk_steps: usize,
+    pub(super) has_leaders: bool,
     pub(super) seed: u64,
     /// For a script, the lines of each function that handlers can reach.
     pub(super) statements: BTreeMap<String, BTreeSet<usize>>,
@@ -156,6 +158,7 @@ impl Search {
             fewest_servers: base.scenario.nodes.min(if can_shrink { SMALL_CLUSTER } else { u16::MAX }),
             timeout,
             operations,
+            has_leaders: run.about().roles.iter().any(|role| role.tone == Tone::Lead),
             walk_steps: walk_steps.clamp(WALK_STEPS[0], WALK_STEPS[1]) as usize,
             retry_wait: service_map::retry_wait(&base.scenario)
                 .map_or(SimDuration::ZERO, |wait| wait.clamp(RETRY_WAIT[0], RETRY_WAIT[1])),

@@ -7,13 +7,14 @@
 
 use std::collections::BTreeMap;
 
-use netsplit_scenarios::registry::tolerance::{FaultType, FaultTypes};
+use netsplit_scenarios::registry::tolerance::FaultTypes;
 use netsplit_sim::describe::Tone;
 use netsplit_sim::history::Operation;
 use netsplit_sim::id::NodeId;
 use netsplit_sim::random::Draw;
 use netsplit_sim::run::Run;
 
+use super::odds::Odds;
 use super::stepper::{Stepper, is_idle};
 use super::untimed::numbered;
 use super::{Choice, Label, MessageName};
@@ -26,38 +27,10 @@ const ALL_HOPS: u64 = 10;
 /// How many exchanges in a row a server gets to become a leader.
 const ATTEMPTS: u32 = 4;
 
-/// The probabilities of one walk, in percent. Each walk has its own, and many are zero (swarm testing).
-struct Odds {
-    /// That an exchange ends early.
-    interruption: u64,
-    /// After how many hops it does: each of these is equally likely.
-    hops: [u64; 4],
-    /// That it starts with an old message.
-    old_message: u64,
-    /// That it starts with a request rather than a timer, and that this is a read.
-    request: u64,
-    read: u64,
-    /// That it is at the same server as the last one.
-    same_server: u64,
-    /// That its group has all servers rather than a bare majority.
-    everybody: u64,
-    /// That its group changes when a message returns to its first server.
-    regroup: u64,
-    /// That another one starts before its next step.
-    overlap: u64,
-    /// That an old message reaches a server just before one of this exchange does.
-    straggler: u64,
-    /// That its group shares as few servers as possible with the last one.
-    rotate: u64,
-    /// That a restart follows it.
-    restart: u64,
-    /// That a delivered message can arrive again.
-    duplicate: u64,
-}
-
 pub(in crate::find) struct Walk {
     draw: Draw,
     odds: Odds,
+    has_leaders: bool,
     operations: Vec<Operation>,
     exchanges_left: u64,
     steps: usize,
@@ -87,36 +60,11 @@ impl Walk {
         faults: &FaultTypes,
         operations: &[Operation],
         servers: u16,
+        has_leaders: bool,
     ) -> Self {
-        let restarts = faults.contains(&FaultType::Crash) && faults.contains(&FaultType::Restart);
-        let (races, is_long) = (draw.one_in(3), draw.one_in(3));
-        let odds = Odds {
-            interruption: if races { draw.pick([0, 0, 30]) } else { draw.pick([30, 50, 70]) },
-            hops: draw.pick([[0, 0, 1, 2], [0, 1, 2, 3], [2, 2, 2, 4]]),
-            regroup: draw.pick([0, 70]),
-            rotate: draw.pick([0, 90, 90]),
-            straggler: draw.pick([0, 30]),
-            overlap: if races { draw.pick([15, 40]) } else { 0 },
-            old_message: draw.pick([0, 0, 15, 40, 70]),
-            request: draw.pick([50, 80]),
-            read: draw.pick([0, 0, 40]),
-            same_server: draw.pick(if is_long { [20, 50, 70] } else { [0, 0, 30] }),
-            everybody: draw.pick([0, 0, 30]),
-            restart: if restarts {
-                draw.pick(if races { [0, 0, 50, 100] } else { [0, 0, 10, 30] })
-            } else {
-                0
-            },
-            duplicate: if faults.contains(&FaultType::Duplication) { draw.pick([0, 0, 0, 25]) } else { 0 },
-        };
+        let odds = Odds::new(&mut draw, faults, has_leaders);
         // Operations conflict only on the same key.
         let key = draw.any(operations).map(|it| it.key).filter(|_| !draw.one_in(4));
-
-        let exchanges = draw.pick(if races {
-            [2, 3, 4, 8]
-        } else {
-            if is_long { [8, 12, 24, 40] } else { [4, 5, 8, 16] }
-        });
         let focus = NodeId::server(draw.below(servers.into()) as u16);
         let boot = Exchange {
             origin: focus,
@@ -126,14 +74,15 @@ impl Walk {
         };
         Self {
             operations: operations.iter().copied().filter(|it| key.is_none_or(|key| key == it.key)).collect(),
-            exchanges_left: exchanges,
-            steps: 3 * (exchanges as usize + 4) * usize::from(servers),
+            exchanges_left: odds.exchanges,
+            steps: 3 * (odds.exchanges as usize + 4) * usize::from(servers),
             focus,
             attempts_left: ATTEMPTS,
             exchanges: [(0, boot)].into(),
             recipients: Vec::new(),
             last_group: Vec::new(),
             odds,
+            has_leaders,
             draw,
         }
     }
@@ -175,7 +124,10 @@ impl Walk {
         let (ready, mut old): (Vec<_>, Vec<_>) =
             stepper.pending.iter().map(|(name, _)| *name).partition(belongs);
         let message = self.draw.any(&ready)?;
-        old.retain(|it| it.link.to == message.link.to && !self.exchanges.contains_key(&it.sent_by));
+        old.retain(|it| {
+            (it.link.to == self.focus || self.recipients.contains(&it.link.to))
+                && !self.exchanges.contains_key(&it.sent_by)
+        });
         if self.happens(self.odds.straggler)
             && let Some(message) = self.draw.any(&old)
         {
@@ -231,7 +183,6 @@ impl Walk {
             return Some(self.deliver(run, message, label));
         }
         let is_campaign = self.choose_focus(run);
-
         let timer =
             self.draw.any(&visible_timers(run, self.focus)).map(|it| Choice::Fire(self.focus, it.timer));
         let asks = timer.is_none() || self.happens(if is_campaign { 5 } else { self.odds.request });
@@ -249,7 +200,7 @@ impl Walk {
 
     /// Returns whether the focus is on a server that could lead, but does not.
     fn choose_focus(&mut self, run: &dyn Run) -> bool {
-        let has_leaders = run.about().roles.iter().any(|role| role.tone == Tone::Lead);
+        let has_leaders = self.has_leaders;
         let follows = |server| has_leaders && servers_in(run, Tone::Lead).all(|leader| leader != server);
         let insists = follows(self.focus) && self.attempts_left > 0 && !self.draw.one_in(8);
         self.attempts_left = self.attempts_left.saturating_sub(1);
