@@ -13,7 +13,7 @@ use super::bugs;
 /// A saga has no isolation, and this property exists to show it.
 const VIOLATED_ON_PURPOSE: &str = "never-seen-and-then-cancelled";
 
-fn holds(name: &str, record: &RunRecord, runs: u64) {
+pub(super) fn holds(name: &str, record: &RunRecord, runs: u64) {
     let search = Search::new(record, &Options::default()).expect(name);
     for number in 0..runs {
         let finding = search.trial(number).expect(name).finish().finding;

@@ -2,6 +2,9 @@
 
 mod bugs;
 mod classic_bugs;
+mod exhaustive;
 mod find_figures;
 mod find_nothing;
 mod mutants;
+mod state_counts;
+mod student_bugs;

@@ -89,3 +89,28 @@ async fn a_green_verdict_leads_to_a_search_that_can_be_cancelled_and_finds_anoth
     })
     .await;
 }
+
+#[tokio::test]
+async fn a_paxos_that_forgets_its_promise_fails_and_holds_in_every_schedule_once_it_is_fixed() {
+    tell("find-exhaustive", async |story| {
+        let paxos = include_str!("../../search/students/paxos.rhai");
+        let shows = |pattern| format!("{pattern}.test(document.body.textContent)");
+        let page = story.open("#scenario=script/new-protocol&t=500000").await;
+        paste(&page, &paxos.replace(r#""promised", "#, "")).await;
+        page.click("button(/^Fails: show me$/)").await;
+        page.until("the story gives the cause", &shows("/no longer has [^.]*promised = /")).await;
+
+        paste(&page, paxos).await;
+        page.until("the fix runs", &shows(r"/Held in [\d,]+ runs/")).await;
+        page.choose_in_menu("/^Find a run$/").await;
+        page.click("field(/^Try every schedule/)").await;
+        page.click("button(/^Search$/)").await;
+        page.until(
+            "it holds",
+            &shows("/No violation of safety in any schedule .*1 restart, 2 timer firings/"),
+        )
+        .await;
+        page.picture("find-exhaustive").await;
+    })
+    .await;
+}

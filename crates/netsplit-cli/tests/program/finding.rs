@@ -138,3 +138,46 @@ fn what_cannot_be_searched_is_refused() {
         assert!(called.code == 2 && called.err.contains(reason), "{words:?}: {called:?}");
     }
 }
+
+/// A server forgets its vote in a restart.
+const ELECTION: &str = r#"// One election.
+fn start() { if me < 3 { this.voted = me; send(3, "ask"); } }
+fn on_ask(from, m) { if this.voted == () { this.voted = from; send(from, "vote"); } }
+fn on_vote(from, m) { this.won = true; }
+fn always_one_winner(nodes) { nodes.filter(|| this.won == true).len() < 2 }
+"#;
+
+#[test]
+fn an_exhaustive_search_tells_the_cause_or_states_its_bounds() {
+    let path = file_with("exhaustive.rhai", ELECTION);
+    let found = netsplit(&["find", &path, "--exhaustive"]);
+    assert_eq!(found.code, 1, "{found:?}");
+    for cause in ["n3 no longer has voted = ", "n1 now has won = ", "n2 now has won = "] {
+        assert!(found.out.contains(cause), "{cause}: {found:?}");
+    }
+    let held = netsplit(&["find", &path, "--exhaustive", "--restarts", "0"]);
+    assert_eq!(held.code, 0, "{held:?}");
+    let bounds = "3 servers and at most 0 requests, 0 restarts, 0 timer firings and 0 duplicates (5 states)";
+    assert!(held.out.contains(bounds), "{held:?}");
+}
+
+#[test]
+fn an_endless_exhaustive_search_is_inconclusive_at_its_memory_limit() {
+    let path = file_with(
+        "endless.rhai",
+        r#"fn start() { send(1, "m", 0); } fn on_m(from, n) { send(2, "m", n + 1); }"#,
+    );
+    let called = netsplit(&["find", &path, "--exhaustive", "--memory", "2"]);
+    assert_eq!(called.code, 3, "{called:?}");
+    assert!(called.out.contains("Inconclusive: the search reached its limit of 2 MB"), "{called:?}");
+}
+
+#[test]
+fn the_story_of_a_history_has_its_operations_and_the_proof() {
+    let script = r#"fn start() {}
+        fn on_request(r) { if r.op == "write" { this[`${r.key}`] = r.value; refuse(r); } else { reply(r, this[`${r.key}`]); } }"#;
+    let called = netsplit(&["find", &file_with("refused-write.rhai", script)]);
+    for part in ["is refused by", "which no client had written"] {
+        assert!(called.out.contains(part), "{part}: {called:?}");
+    }
+}

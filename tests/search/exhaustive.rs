@@ -1,0 +1,91 @@
+//! An exhaustive search finds what needs each of its bounds, and its reductions hide nothing.
+
+use netsplit_explore::find::exhaustive::{Bounds, Ending, Exhaustive};
+use netsplit_explore::find::{FindError, Options, Search};
+use netsplit_scenarios::document::run_record::RunRecord;
+use netsplit_scenarios::edit::code;
+
+pub(super) const NONE: Bounds = Bounds { requests: 0, restarts: 0, timers: 0, duplicates: 0 };
+
+pub(super) fn start(script: &str, bounds: Bounds) -> Result<Exhaustive, FindError> {
+    let record = RunRecord::from_json(&code::document(script, 3)).expect(script);
+    Exhaustive::new(&Search::new(&record, &Options::default())?, bounds, 100)
+}
+
+pub(super) fn finish(mut search: Exhaustive) -> Exhaustive {
+    while search.ending().is_none() {
+        search.advance(1_000).expect("a replay starts");
+    }
+    search
+}
+
+/// The answer must be the same without the reductions.
+fn fails(script: &str, bounds: Bounds) -> bool {
+    let new = || start(script, bounds).expect(script);
+    let [reduced, plain] = [new(), new().without_reductions()].map(|search| match finish(search).ending() {
+        Some(Ending::Complete) => false,
+        Some(Ending::Found(_)) => true,
+        other => panic!("{other:?}: {script}"),
+    });
+    assert_eq!(reduced, plain, "{script}");
+    reduced
+}
+
+#[test]
+fn a_bug_is_found_at_the_bound_that_it_needs_and_not_below() {
+    let needs_two = |handlers: &str, bounds: fn(u8) -> Bounds| {
+        let script = format!(
+            r#"const ON_DISK = ["n"]; fn first_boot() {{ this.n = 0; }} {handlers}
+            fn never_two(nodes) {{ nodes.some(|| this.n == 2) }}"#
+        );
+        assert_eq!([1, 2].map(|most| fails(&script, bounds(most))), [false, true], "{handlers}");
+    };
+    needs_two(r#"fn start() { every(9, "t"); } fn on_t() { this.n += 1; }"#, |timers| Bounds {
+        timers,
+        ..NONE
+    });
+    needs_two("fn start() {} fn on_request(r) { this.n += 1; }", |requests| Bounds { requests, ..NONE });
+    needs_two("fn start() { this.n += 1; }", |most| Bounds { restarts: most - 1, ..NONE });
+    needs_two(r#"fn start() { if me == 1 { send(2, "m"); } } fn on_m(from, m) { this.n += 1; }"#, |most| {
+        Bounds { duplicates: most - 1, ..NONE }
+    });
+}
+
+#[test]
+fn a_message_that_is_ignored_at_first_can_still_arrive_when_it_matters() {
+    let prelude = r#"fn start() { this.n = 0; if me == 1 { send(2, "early"); send([2, 2, 3], "count"); } }
+        fn on_count(from, m) { this.n += 1; }"#;
+    for rest in [
+        // The recipient changes its mind.
+        "fn on_early(from, m) { if this.n == 2 { this.bad = true; } }
+         fn never_bad(nodes) { nodes.some(|| this.bad == true) }",
+        // Only a property sees the message, and only after a step of another server.
+        r#"fn on_early(from, m) {}
+         fn never_late(nodes) { event.name == "early" && nodes[1].n == 0 && nodes[2].n == 1 }"#,
+    ] {
+        assert!(fails(&format!("{prelude} {rest}"), NONE), "{rest}");
+    }
+}
+
+#[test]
+fn a_stale_read_needs_two_requests() {
+    let script = r#"fn start() {}
+        fn on_request(r) { if r.op == "write" { this.x = r.value; send(others, "x", r.value); } reply(r, this.x); }
+        fn on_x(from, x) { this.x = x; }"#;
+    assert_eq!([1, 2].map(|requests| fails(script, Bounds { requests, ..NONE })), [false, true]);
+}
+
+#[test]
+fn a_fault_that_the_script_does_not_tolerate_is_not_tried() {
+    let script = r#"const SAFE_DESPITE = ["delay", "reordering", "loss", "timer"]; const ON_DISK = ["n"];
+        fn start() { this.n = (this.n ?? 0) + 1; }
+        fn never_two(nodes) { nodes.some(|| this.n == 2) }"#;
+    assert!(!fails(script, Bounds { restarts: 1, ..NONE }));
+}
+
+#[test]
+fn a_script_that_depends_on_time_or_order_is_refused() {
+    for script in ["fn start() { this.since = now; }", r#"const SAFE_DESPITE = ["crash"]; fn start() {}"#] {
+        assert!(matches!(start(script, NONE), Err(FindError::NotExhaustible(_))), "{script}");
+    }
+}

@@ -1,0 +1,44 @@
+//! The default search finds the bugs of `students/`, and accuses neither script without them.
+
+use netsplit_explore::find::{Goal, Options, Search};
+use netsplit_scenarios::document::run_record::RunRecord;
+use netsplit_scenarios::edit::code;
+use netsplit_scenarios::open::open;
+use netsplit_seeds::scaled;
+use rayon::prelude::{IntoParallelRefIterator, ParallelIterator};
+
+use super::find_nothing::holds;
+
+const RAFT: &str = include_str!("students/raft.rhai");
+const PAXOS: &str = include_str!("students/paxos.rhai");
+
+fn record(script: &str) -> RunRecord {
+    RunRecord::from_json(&code::document(script, 3)).expect("it compiles")
+}
+
+#[test]
+fn each_bug_is_found_and_its_shrunk_run_fails_when_it_is_opened_from_a_file() {
+    let bugs: toml::Table = include_str!("students/bugs.toml").parse().expect("it is TOML");
+    Vec::from_iter(bugs).par_iter().for_each(|(name, edit)| {
+        let (script, runs) = if name.starts_with("raft") { (RAFT, 100) } else { (PAXOS, 3_000) };
+        let [old, new] = ["old", "new"].map(|it| edit[it].as_str().expect(it));
+        let search = Search::new(&record(&script.replace(old, new)), &Options::default()).expect(name);
+        let finding = (0..runs).find_map(|number| search.trial(number).expect(name).finish().finding);
+        let shrunk = search.shrink(finding.expect(name)).finish();
+        let mut run = open(&RunRecord::from_json(&shrunk.record.to_json()).expect(name)).expect(name);
+        run.seek_step(shrunk.moment.step).expect(name);
+        let mut violated =
+            run.violations().iter().map(|(_, it)| run.about().properties[usize::from(it.property)].name);
+        assert!(
+            violated.any(|it| it.starts_with("always") && shrunk.goal == Goal::Property(it.to_owned())),
+            "{name}"
+        );
+    });
+}
+
+#[test]
+fn the_scripts_without_bugs_hold() {
+    [("Raft", RAFT), ("Paxos", PAXOS)]
+        .par_iter()
+        .for_each(|(name, script)| holds(name, &record(script), scaled(1_000).max(15)));
+}
