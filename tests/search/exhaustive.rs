@@ -89,3 +89,28 @@ fn a_script_that_depends_on_time_or_order_is_refused() {
         assert!(matches!(start(script, NONE), Err(FindError::NotExhaustible(_))), "{script}");
     }
 }
+
+#[test]
+fn a_request_can_come_from_the_same_client_or_from_another() {
+    for comparison in ["==", "!="] {
+        let script = format!(
+            r#"const CONSISTENCY = "none"; fn start() {{}}
+            fn on_request(r) {{ this.bad = this.last != () && this.last {comparison} r.client; this.last = r.client; refuse(r); }}
+            fn never_bad(nodes) {{ nodes.some(|| this.bad == true) }}"#
+        );
+        assert!(fails(&script, Bounds { requests: 2, ..NONE }), "{comparison}");
+    }
+}
+
+#[test]
+fn a_compare_and_set_must_compare() {
+    let script = r#"const MODEL = "cas-register"; fn start() {}
+        fn on_request(r) {
+            if me != 1 { redirect(r, 1); return; }
+            if r.op == "cas" && r.expected != this.x { refuse(r); return; }
+            if r.op != "read" { this.x = r.value; }
+            reply(r, this.x);
+        }"#;
+    let bounds = Bounds { requests: 2, ..NONE };
+    assert!(!fails(script, bounds) && fails(&script.replace("r.expected != this.x", "false"), bounds));
+}

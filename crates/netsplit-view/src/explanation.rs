@@ -10,7 +10,8 @@ use netsplit_sim::history::{Moment, Outcome};
 use netsplit_sim::id::Step;
 use netsplit_sim::run::{Progress, Run, Stopped};
 
-use crate::causality::story::{Changes, StoryLine, story, story_of_operations, story_of_property};
+use crate::causality::events_by_time::participant;
+use crate::causality::story::{Changes, Losses, StoryLine, story, story_of_operations, story_of_property};
 use crate::format;
 use crate::history::account::Account;
 
@@ -24,6 +25,7 @@ pub struct Explanation {
     run: Box<dyn Run>,
     failure: Step,
     changes: Option<Changes>,
+    losses: Losses,
     claim: Option<Consistency>,
 }
 
@@ -31,7 +33,13 @@ impl Explanation {
     /// `run` must be at its start. At the step `failure` it violates the named property or the claim, if one is given.
     pub fn new(run: Box<dyn Run>, failure: Step, property: Option<&str>, claim: Option<Consistency>) -> Self {
         let property = run.about().properties.iter().position(|it| Some(it.name) == property);
-        Self { changes: property.map(|property| Changes::new(&*run, property as u16)), run, failure, claim }
+        Self {
+            changes: property.map(|property| Changes::new(&*run, property as u16)),
+            losses: Losses::new(&*run),
+            run,
+            failure,
+            claim,
+        }
     }
 
     /// Replays at most this many steps.
@@ -40,7 +48,13 @@ impl Explanation {
             if self.run.run_to_step(self.failure, 1)? == Progress::Arrived {
                 return Ok(Progress::Arrived);
             }
-            self.changes.iter_mut().for_each(|changes| changes.after_step(&*self.run));
+            let run = &*self.run;
+            if let Some(server) =
+                run.event(run.step()).and_then(|it| participant(run, it)).filter(|id| !id.is_client())
+            {
+                self.losses.after_step(run, server);
+                self.changes.iter_mut().for_each(|changes| changes.after_step(run, server));
+            }
         }
         Ok(Progress::Underway)
     }
@@ -53,7 +67,7 @@ impl Explanation {
     /// The story in time order. It does not state the failure itself.
     pub fn story(&self) -> Vec<StoryLine> {
         match &self.changes {
-            Some(changes) => story_of_property(self.run(), changes),
+            Some(changes) => story_of_property(self.run(), &self.losses, changes),
             None => self.story_with_proof().unwrap_or_else(|| story(self.run())),
         }
     }
@@ -71,6 +85,7 @@ impl Explanation {
         let moments = witness.rows.iter().rev().chain(&source).filter_map(|row| account.moments.get(*row));
         let mut lines = story_of_operations(
             run,
+            &self.losses,
             moments.flat_map(|(invoked, returned)| returned.iter().chain([invoked])).map(|it| it.step),
         );
         let moment = Moment { step: run.step(), time: run.now() };

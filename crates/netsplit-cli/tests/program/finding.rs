@@ -150,7 +150,10 @@ fn always_one_winner(nodes) { nodes.filter(|| this.won == true).len() < 2 }
 #[test]
 fn an_exhaustive_search_tells_the_cause_or_states_its_bounds() {
     let path = file_with("exhaustive.rhai", ELECTION);
-    let found = netsplit(&["find", &path, "--exhaustive"]);
+    let out = file_with("exhaustive.json", "");
+    let found = netsplit(&["find", &path, "--exhaustive", "--out", &out]);
+    let replayed = netsplit(&["run", &out]);
+    assert_eq!((replayed.code, &*replayed.err), (1, ""));
     assert_eq!(found.code, 1, "{found:?}");
     for cause in ["n3 no longer has voted = ", "n1 now has won = ", "n2 now has won = "] {
         assert!(found.out.contains(cause), "{cause}: {found:?}");

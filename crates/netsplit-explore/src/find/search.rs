@@ -13,7 +13,7 @@ use netsplit_scenarios::registry::tolerance::{FaultType, FaultTypes, Tolerance, 
 use netsplit_sim::describe::ParamValue;
 use netsplit_sim::describe::Tone;
 use netsplit_sim::extension::Rate;
-use netsplit_sim::history::Operation;
+use netsplit_sim::history::{Operation, Value};
 use netsplit_sim::run::{Progress, Run};
 use netsplit_sim::time::{SimDuration, SimTime};
 use netsplit_sim::workload::Workload;
@@ -153,6 +153,13 @@ impl Search {
         let timeout = longest_timeout(&mut *run);
         let walk_steps = run.step().0 * WALK_TIMEOUTS * timeout.0 / run.now().0.max(1);
         let mut operations = untimed::operations(&base);
+        // No workload makes one.
+        operations.extend(
+            operations
+                .first()
+                .filter(|_| code::param(&base.scenario).is_some())
+                .map(|first| Operation::cas(first.key, Value::Absent, 1)),
+        );
         operations.retain(|operation| run.about().functions.contains(&operation.function));
         Ok(Self {
             fewest_servers: base.scenario.nodes.min(if can_shrink { SMALL_CLUSTER } else { u16::MAX }),

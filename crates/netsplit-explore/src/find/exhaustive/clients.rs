@@ -32,14 +32,19 @@ impl Clients {
         self.0.len()
     }
 
-    /// Starts an operation at the first client that is not waiting. Returns that client and the serial number.
-    pub(super) fn request(&mut self, operation: Operation) -> (NodeId, u32) {
-        let waits =
-            |index: &u16| self.0.iter().any(|call| call.client.index() == *index && call.answer.is_none());
-        let client = NodeId::client((0..u16::MAX).take_while(waits).count() as u16);
+    /// The clients that have all their answers, and then a new one.
+    pub(super) fn idle(&self) -> impl Iterator<Item = NodeId> {
+        let used = self.0.iter().map(|call| call.client.index() + 1).max().unwrap_or(0);
+        (0..=used)
+            .map(NodeId::client)
+            .filter(|id| self.0.iter().all(|call| call.client != *id || call.answer.is_some()))
+    }
+
+    /// Starts an operation, and returns its serial number.
+    pub(super) fn request(&mut self, client: NodeId, operation: Operation) -> u32 {
         let serial = self.0.iter().filter(|call| call.client == client).count() as u32 + 1;
         self.0.push(Call { client, serial, operation, answer: None });
-        (client, serial)
+        serial
     }
 
     /// The position and the operation of a request, if its client is still waiting.

@@ -294,15 +294,25 @@ impl Exhaustive {
                 states
             )
         };
-        let caveat = say!("Random draws were fixed, and liveness was not checked.").to_owned();
-        Vec::from_iter(reason.into_iter().chain([covered, caveat]).chain(self.coverage.sentence())).join(" ")
+        let caveat = say!(
+            "No server stayed down or lost a write, random draws were fixed, and liveness was not checked."
+        )
+        .to_owned();
+        let could_fire = self.bounds.timers == 0 && Bounds::allowed(&self.search).timers > 0;
+        let advice = could_fire.then(|| say!("To try timeouts, allow timer firings.").to_owned());
+        Vec::from_iter(
+            reason.into_iter().chain([covered, caveat]).chain(self.coverage.sentence()).chain(advice),
+        )
+        .join(" ")
     }
 }
 
 /// The scenario without time, and its states.
 fn system(search: &Search, bounds: Bounds) -> Result<(RunRecord, System), FindError> {
     let not_a_script = FindError::NotExhaustible(say!("the protocol is not a script"));
-    code::param(&search.base.scenario).ok_or(not_a_script.clone())?;
+    let text = code::text(&search.base.scenario).ok_or(not_a_script.clone())?;
+    let reads_client =
+        [".client", ".number", "\"client\"", "\"number\""].iter().any(|field| text.contains(field));
     untimed::obstacle(search).map_or(Ok(()), |reason| Err(FindError::NotExhaustible(reason)))?;
     let mut record = untimed::record(&search.base, search.fewest_servers, bounds.requests.into());
     record.scenario.seed = (record.scenario.seed ^ search.seed) % netsplit_sim::limits::NUMBER;
@@ -320,5 +330,5 @@ fn system(search: &Search, bounds: Bounds) -> Result<(RunRecord, System), FindEr
     let key = search.operations.first().map_or(0, |first| first.key);
     let operations =
         BTreeSet::from_iter(search.operations.iter().map(|operation| Operation { key, ..*operation }));
-    Ok((record, System::new(protocol, operations.into_iter().collect(), claim)))
+    Ok((record, System::new(protocol, operations.into_iter().collect(), claim, reads_client)))
 }

@@ -18,7 +18,7 @@ use crate::find::steps::untimed::numbered;
 #[derive(Clone, Copy)]
 pub(super) enum Move {
     Deliver { message: u32, leaves_copy: bool },
-    Request { server: NodeId, operation: Operation, leaves_copy: bool },
+    Request { client: NodeId, server: NodeId, operation: Operation, leaves_copy: bool },
     Fire(NodeId, TimerName),
     Restart(NodeId),
 }
@@ -39,6 +39,8 @@ pub(super) struct System {
     pub(super) reduces: bool,
     operations: Vec<Operation>,
     claim: Option<Consistency>,
+    /// Whether it can matter which client makes a request.
+    clients_differ: bool,
     /// Each message with its recipient.
     messages: Interner<(NodeId, Input)>,
     clients: Interner<Clients>,
@@ -53,8 +55,10 @@ impl System {
         protocol: Box<dyn Transitions>,
         operations: Vec<Operation>,
         claim: Option<Consistency>,
+        reads_client: bool,
     ) -> Self {
         Self {
+            clients_differ: claim.is_some() || reads_client,
             cache: Cache::new(protocol),
             stale: Stale::default(),
             reduces: true,
@@ -102,11 +106,16 @@ impl System {
         }
         for (server, local) in (0..).map(NodeId::server).zip(&state.servers) {
             for &operation in self.operations.iter().filter(|_| state.left.requests > 0) {
-                moves.extend(copies.iter().map(|&leaves_copy| Move::Request {
-                    server,
-                    operation,
-                    leaves_copy,
-                }));
+                for client in
+                    self.clients[state.clients].idle().take(if self.clients_differ { usize::MAX } else { 1 })
+                {
+                    moves.extend(copies.iter().map(|&leaves_copy| Move::Request {
+                        client,
+                        server,
+                        operation,
+                        leaves_copy,
+                    }));
+                }
             }
             if state.left.timers > 0 {
                 moves.extend(
@@ -177,10 +186,10 @@ impl System {
                 }
                 self.messages[message]
             }
-            Move::Request { server, operation, leaves_copy } => {
+            Move::Request { client, server, operation, leaves_copy } => {
                 let mut clients = self.clients[state.clients].clone();
                 let operation = numbered(operation, clients.requests() as i64 + 1);
-                let (client, serial) = clients.request(operation);
+                let serial = clients.request(client, operation);
                 (state.clients, state.left.requests) =
                     (self.clients.intern(clients), state.left.requests - 1);
                 let message = self.send(server, Input::Request(client, serial, operation), state);

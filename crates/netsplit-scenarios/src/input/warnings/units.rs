@@ -33,7 +33,9 @@ pub(super) fn implausible(document: &Value, scenario: &Scenario) -> Vec<String> 
     };
     let mut warnings = Vec::new();
     each_number(document, "", &mut |place, number| {
-        if (1..PLAUSIBLE).contains(&number.unsigned_abs()) && is_time(place) {
+        // This is how a search writes an instant disk.
+        let is_instant = (place, number) == ("disk.constant", 1) && document.get("engine").is_some();
+        if (1..PLAUSIBLE).contains(&number.unsigned_abs()) && is_time(place) && !is_instant {
             warnings.push(say!(
                 "{place} has no unit, so it is {number} nanoseconds; for milliseconds, write \"{number}ms\".",
                 place,

@@ -69,6 +69,14 @@ pub(super) fn arrival(run: &dyn Run, event: &Event) -> Option<String> {
     Some(say!("“{kind}” from {from} arrives at {to}.", kind, from, to))
 }
 
+/// Describes a timer that ran out by itself; `None` for any other event.
+pub(super) fn timeout(run: &dyn Run, event: &Event) -> Option<String> {
+    let EventKind::Timer { node, timer, .. } = event.kind else { return None };
+    let is_early = event.cause.and_then(|step| run.event(step)).is_some_and(|cause| cause.time == event.time);
+    let name = run.about().timers.get(usize::from(timer.0)).filter(|_| !is_early)?.name;
+    Some(say!("The timer “{name}” runs out at {node}.", name, node))
+}
+
 pub(super) fn kind_name(run: &dyn Run, kind: u8) -> &'static str {
     run.about().messages.get(usize::from(kind)).map_or("?", |kind| kind.name)
 }

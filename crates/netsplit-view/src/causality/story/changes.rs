@@ -8,9 +8,8 @@ use netsplit_sim::run::Run;
 use netsplit_words::say;
 
 use super::action;
-use super::losses::Losses;
+
 use crate::causality::cone::{Cone, Influence};
-use crate::causality::events_by_time;
 
 /// The most changes in a story.
 const MOST: usize = 8;
@@ -22,7 +21,6 @@ pub(crate) struct Changes {
     property: u16,
     values: BTreeMap<(NodeId, &'static str), String>,
     all: Vec<Change>,
-    losses: Losses,
 }
 
 struct Change {
@@ -38,18 +36,10 @@ impl Changes {
     pub(crate) fn new(run: &dyn Run, property: u16) -> Self {
         let of =
             |id| run.fields_read(property, id).into_iter().map(move |(field, value)| ((id, field), value));
-        Self {
-            property,
-            values: run.topology().servers().flat_map(of).collect(),
-            all: Vec::new(),
-            losses: Losses::new(run),
-        }
+        Self { property, values: run.topology().servers().flat_map(of).collect(), all: Vec::new() }
     }
 
-    pub(crate) fn after_step(&mut self, run: &dyn Run) {
-        let node = run.event(run.step()).and_then(|event| events_by_time::participant(run, event));
-        let Some(server) = node.filter(|id| !id.is_client()) else { return };
-        self.losses.after_step(run, server);
+    pub(crate) fn after_step(&mut self, run: &dyn Run, server: NodeId) {
         for (field, value) in run.fields_read(self.property, server) {
             let is_new = run.topology().servers().all(|id| self.values.get(&(id, field)) != Some(&value));
             if self.values.insert((server, field), value.clone()).as_ref() != Some(&value) {
@@ -73,14 +63,11 @@ impl Changes {
                 steps.push(step);
             }
         }
-        steps.retain(|step| !self.losses.sentences.contains_key(step));
-        let losses =
-            self.losses.sentences.iter().filter_map(|(step, text)| Some((run.event(*step)?, text.clone())));
+
         steps
             .into_iter()
             .filter_map(|step| run.event(step))
             .map(|event| (event, self.sentences(run, event)))
-            .chain(losses)
             .collect()
     }
 
@@ -121,10 +108,10 @@ impl Changes {
                 .join(", ");
         let state =
             changes.first().map(|first| say!("{node} now has {fields}.", node = first.server, fields));
-        Vec::from_iter(
-            [action::arrival(run, event), action::noted(run, event.step).or(state)].into_iter().flatten(),
-        )
-        .join(" ")
+        let note = action::noted(run, event.step);
+        let trigger =
+            action::arrival(run, event).or_else(|| action::timeout(run, event).filter(|_| note.is_none()));
+        Vec::from_iter([trigger, note.or(state)].into_iter().flatten()).join(" ")
     }
 }
 

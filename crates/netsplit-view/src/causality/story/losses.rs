@@ -14,14 +14,14 @@ use super::changes::shortened;
 const MOST: usize = 6;
 
 /// Records the losses while a run is replayed.
-pub(super) struct Losses {
+pub(crate) struct Losses {
     /// The servers that will restart: their fields when they last ran, and whether they have crashed since.
     servers: BTreeMap<NodeId, (Vec<Field>, bool)>,
     pub(super) sentences: BTreeMap<Step, String>,
 }
 
 impl Losses {
-    pub(super) fn new(run: &dyn Run) -> Self {
+    pub(crate) fn new(run: &dyn Run) -> Self {
         let servers = run.script().iter().filter_map(|entry| match entry.what {
             Intervention::Restart(id) => Some((id, (run.node(id).fields, false))),
             _ => None,
@@ -29,7 +29,7 @@ impl Losses {
         Self { servers: servers.collect(), sentences: BTreeMap::new() }
     }
 
-    pub(super) fn after_step(&mut self, run: &dyn Run, node: NodeId) {
+    pub(crate) fn after_step(&mut self, run: &dyn Run, node: NodeId) {
         let Some((fields, has_crashed)) = self.servers.get_mut(&node) else { return };
         if run.status(node) == Status::Crashed {
             *has_crashed = true;

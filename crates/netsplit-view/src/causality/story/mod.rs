@@ -19,6 +19,7 @@ use netsplit_words::say;
 
 pub(crate) use changes::Changes;
 use fault::Fault;
+pub(crate) use losses::Losses;
 
 /// Events around the faults are added up to this many lines.
 const MOST_LINES: usize = 10;
@@ -46,23 +47,29 @@ pub fn story(run: &dyn Run) -> Vec<StoryLine> {
 }
 
 /// The story with the changes that led to the violation at the cursor.
-pub(crate) fn story_of_property(run: &dyn Run, changes: &Changes) -> Vec<StoryLine> {
-    story_with(run, changes.told(run))
+pub(crate) fn story_of_property(run: &dyn Run, losses: &Losses, changes: &Changes) -> Vec<StoryLine> {
+    story_with(run, losses, changes.told(run))
 }
 
 /// The story with these steps, in which the operations of a proof began or ended.
-pub(crate) fn story_of_operations(run: &dyn Run, steps: impl Iterator<Item = Step>) -> Vec<StoryLine> {
+pub(crate) fn story_of_operations(
+    run: &dyn Run,
+    losses: &Losses,
+    steps: impl Iterator<Item = Step>,
+) -> Vec<StoryLine> {
     let events = steps.filter_map(|step| run.event(step));
     story_with(
         run,
+        losses,
         events.filter_map(|event| Some((event, action::told(run, event)?))).take(MOST_LINES).collect(),
     )
 }
 
-fn story_with(run: &dyn Run, causes: Vec<(&Event, String)>) -> Vec<StoryLine> {
+fn story_with(run: &dyn Run, losses: &Losses, causes: Vec<(&Event, String)>) -> Vec<StoryLine> {
     let faults = Fault::all(run);
     let mut lines = fault_lines(&faults, MOST_FAULTS);
-    for (event, text) in causes {
+    let losses = losses.sentences.iter().filter_map(|(step, text)| Some((run.event(*step)?, text.clone())));
+    for (event, text) in losses.take(MOST_LINES).chain(causes) {
         // A timer that is fired early shares a line with what it does.
         let fault =
             event.cause.map(|step| Moment { step, time: event.time }).and_then(|cause| lines.remove(&cause));
