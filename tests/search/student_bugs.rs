@@ -5,6 +5,7 @@ use netsplit_scenarios::document::run_record::RunRecord;
 use netsplit_scenarios::edit::code;
 use netsplit_scenarios::open::open;
 use netsplit_seeds::scaled;
+use netsplit_sim::id::Step;
 use rayon::prelude::{IntoParallelRefIterator, ParallelIterator};
 
 use super::find_nothing::holds;
@@ -26,7 +27,7 @@ fn each_bug_is_found_and_its_shrunk_run_fails_when_it_is_opened_from_a_file() {
         let finding = (0..runs).find_map(|number| search.trial(number).expect(name).finish().finding);
         let shrunk = search.shrink(finding.expect(name)).finish();
         let mut run = open(&RunRecord::from_json(&shrunk.record.to_json()).expect(name)).expect(name);
-        run.seek_step(shrunk.moment.step).expect(name);
+        run.seek_step(Step(shrunk.step)).expect(name);
         let mut violated =
             run.violations().iter().map(|(_, it)| run.about().properties[usize::from(it.property)].name);
         assert!(

@@ -11,11 +11,12 @@ use crate::shell::{file, file_with, netsplit, shell_in};
 const ROOT: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/../..");
 
 /// The files that the examples expect a reader to have, and the sources they are copied from.
-const FILES: [(&str, &str); 6] = [
+const FILES: [(&str, &str); 7] = [
     ("my.json", "crates/netsplit-scenarios/gallery/raft/minority-leader.json"),
     ("my-scenario.json", "crates/netsplit-scenarios/gallery/raft/one-region.json"),
     ("history.edn", "crates/netsplit-formats/tests/data/cas-register.edn"),
     ("docs/examples/shop.mmd", "docs/examples/shop.mmd"),
+    ("paxos.rhai", "tests/search/students/paxos.rhai"),
     ("ada.rhai", "exercises/example.rhai"),
     ("ben.rhai", "exercises/example.rhai"),
 ];

@@ -3,6 +3,8 @@
 //! version of the protocol still counts as the same run, and is checked by replaying it with the current
 //! version.
 
+use netsplit_sim::network::LinkModel;
+use netsplit_sim::latency::Delay;
 use netsplit_sim::describe::ParamValue;
 use netsplit_words::say;
 
@@ -44,6 +46,16 @@ fn as_searched(lesson: &RunRecord, given: &RunRecord) -> RunRecord {
     ours.clients.clone_from(&theirs.clients);
     // A search that may slow links down but not reorder messages makes the links FIFO.
     ours.network.link.fifo |= theirs.network.link.fifo;
+    // A run that was found step by step is replayed with constant delays.
+    if let (delay @ Delay::Constant(_), disk @ Delay::Constant(_)) = (&theirs.network.link.delay, &theirs.disk)
+        && (&ours.network, &ours.disk, &ours.clocks) != (&theirs.network, &theirs.disk, &theirs.clocks)
+    {
+        ours.network.link = LinkModel { delay: delay.clone(), ..LinkModel::default() };
+        ours.disk.clone_from(disk);
+        ours.network.links.clear();
+        ours.network.kinds.clear();
+        ours.clocks.clear();
+    }
     let is_kept = |own: &Entry| given.script.iter().any(|entry| !entry.muted && same(own, entry));
     searched.script.retain(|own| own.initial_condition().is_some() || is_kept(own));
     searched
