@@ -14,6 +14,9 @@ pub struct SolutionArguments {
     /// links, or an answer sheet (- for standard input)
     #[arg(long, value_name = "FILE")]
     pub file: Vec<PathBuf>,
+    /// The header of the one column that identifies a student [default: all names, addresses and ids together]
+    #[arg(long, value_name = "HEADER", requires = "file")]
+    pub student_column: Option<String>,
     /// Override the lesson that a link names
     #[arg(long, value_name = "NAME")]
     pub lesson: Option<String>,
@@ -41,8 +44,8 @@ a different seed for each student, so a copied answer does not count.
 
 A table may use commas, semicolons or tabs. Its columns may be in any order, and links may be anywhere in an
 answer. Every student is listed once, by the name or id in their row; if there is no link, the reason is given.
-Lines above the header, comments and totals are skipped. Rows without a name are listed separately. The best
-attempt at each goal counts.
+Rows are merged only if nothing that identifies a student differs. Standard error lists the columns used, the
+merges, and the titles and totals that were skipped. The best attempt at each goal counts.
 
 An answer sheet is checked again: its goals by running their links, its predictions against the lesson.
 

@@ -3,7 +3,7 @@
 use std::io::{self, Write};
 use std::path::Path;
 
-use anyhow::{Context, Result, bail};
+use anyhow::Result;
 use netsplit_scenarios::input::links_in_text::first_link;
 use netsplit_scenarios::lesson::solution::{Checked, Report};
 use netsplit_scenarios::lesson::student::Student;
@@ -15,7 +15,7 @@ use crate::arguments::SolutionArguments;
 use crate::exit::Exit;
 use crate::handed_in::{self, Predicted, Submission};
 use crate::marks::{self, Mark};
-use crate::{row, source};
+use crate::row;
 
 pub(super) fn check_solution(
     arguments: &SolutionArguments,
@@ -23,7 +23,7 @@ pub(super) fn check_solution(
     err: &mut dyn Write,
 ) -> Result<Exit> {
     if let Some(exercise) = &arguments.exercise {
-        return grade_class(arguments, exercise, out);
+        return grade_class(arguments, exercise, out, err);
     }
     if arguments.csv {
         row::write(
@@ -57,11 +57,7 @@ fn file_of_answers(
     out: &mut dyn Write,
     err: &mut dyn Write,
 ) -> Result<Exit> {
-    let text = source::read(file, None).with_context(|| file.display().to_string())?;
-    let paper = handed_in::read(&text);
-    if paper.students.is_empty() && paper.predictions.is_empty() {
-        bail!("{}: it contains no students and no links", file.display());
-    }
+    let paper = handed_in::read(file, arguments.student_column.as_deref(), err)?;
     let mut exit = Exit::Fine;
     for student in &paper.students {
         remark(student, err)?;

@@ -13,10 +13,10 @@ use netsplit_scenarios::exercise::{Exercise, ExerciseError, shipped};
 use netsplit_scenarios::input::links_in_text::first_link;
 use netsplit_scenarios::link;
 use netsplit_scenarios::link::fragment::{Fragment, parse_fragment};
-use rayon::prelude::{IntoParallelRefIterator, ParallelIterator};
 
 use super::check_solution::{before, why_missing};
 use crate::arguments::SolutionArguments;
+use crate::driver::drive;
 use crate::exit::Exit;
 use crate::{handed_in, row, source};
 
@@ -36,9 +36,14 @@ struct Attempt {
     text: Result<String, ExerciseError>,
 }
 
-pub(super) fn grade_class(arguments: &SolutionArguments, what: &str, out: &mut dyn Write) -> Result<Exit> {
+pub(super) fn grade_class(
+    arguments: &SolutionArguments,
+    what: &str,
+    out: &mut dyn Write,
+    err: &mut dyn Write,
+) -> Result<Exit> {
     let (exercise, page) = teachers_copy(what).context("--exercise")?;
-    let students = students(arguments, &exercise)?;
+    let students = students(arguments, &exercise, err)?;
     // The standard library seeds each `RandomState` from the operating system.
     let seed = arguments.seed.unwrap_or_else(|| RandomState::new().hash_one(()) % 1_000_000_000_000);
     if arguments.csv {
@@ -46,22 +51,29 @@ pub(super) fn grade_class(arguments: &SolutionArguments, what: &str, out: &mut d
     } else {
         writeln!(out, "{}: grading with --seed {seed}", one_line(exercise.title()))?;
     }
-    let grades: Vec<_> = students.par_iter().map(|student| best_attempt(&exercise, student, seed)).collect();
-    for (student, (grade, origin)) in students.iter().zip(&grades) {
-        let name = arguments.student.as_deref().unwrap_or(&student.name);
-        let failing_run = failing_run(&page, grade);
-        if arguments.csv {
-            let passed = if grade.has_passed { "yes" } else { "no" };
-            let (runs, seed) = (grade.runs.to_string(), seed.to_string());
-            row::write(
-                &[name, exercise.title(), passed, &runs, &seed, &grade.reason, &failing_run, origin],
-                out,
-            )?;
-        } else {
-            tell(name, grade, &failing_run, out)?;
+    let graded = |index| best_attempt(&exercise, &students[index as usize], seed);
+    drive(0..students.len() as u64, graded, |grades| {
+        let mut exit = Exit::Fine;
+        for (student, (grade, origin)) in students.iter().zip(grades) {
+            let name = arguments.student.as_deref().unwrap_or(&student.name);
+            let failing_run = failing_run(&page, &grade);
+            if arguments.csv {
+                let passed = if grade.has_passed { "yes" } else { "no" };
+                let (runs, seed) = (grade.runs.to_string(), seed.to_string());
+                row::write(
+                    &[name, exercise.title(), passed, &runs, &seed, &grade.reason, &failing_run, origin],
+                    out,
+                )?;
+            } else {
+                tell(name, &grade, &failing_run, out)?;
+            }
+            out.flush()?;
+            if !grade.has_passed {
+                exit = Exit::NotAsExpected;
+            }
         }
-    }
-    Ok(if grades.iter().all(|(grade, _)| grade.has_passed) { Exit::Fine } else { Exit::NotAsExpected })
+        Ok(exit)
+    })
 }
 
 /// The exercise, and the address of the page if it is given as a link.
@@ -81,7 +93,7 @@ fn teachers_copy(what: &str) -> Result<(Exercise, String)> {
     Ok((exercise, link.split('#').next().unwrap_or_default().to_owned()))
 }
 
-fn students(arguments: &SolutionArguments, exercise: &Exercise) -> Result<Vec<Student>> {
+fn students(arguments: &SolutionArguments, exercise: &Exercise, err: &mut dyn Write) -> Result<Vec<Student>> {
     let mut students = Vec::new();
     for what in &arguments.links {
         students.push(if code::is_named_so(what) {
@@ -95,7 +107,7 @@ fn students(arguments: &SolutionArguments, exercise: &Exercise) -> Result<Vec<St
             students.push(of_script(exercise, file)?);
             continue;
         }
-        let class = handed_in::read(&source::read(file, None).with_context(|| file.display().to_string())?);
+        let class = handed_in::read(file, arguments.student_column.as_deref(), err)?;
         if class.students.is_empty() {
             bail!("{}: it contains no students and no links", file.display());
         }

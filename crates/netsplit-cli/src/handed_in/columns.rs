@@ -6,106 +6,41 @@ use std::collections::BTreeSet;
 use netsplit_scenarios::input::links_in_text::{TextSegment, parts};
 use netsplit_scenarios::link::fragment::{Source, parse_fragment};
 
-use super::Submission;
+use super::headers::Role::{self, Account, Attempt, FirstName, Id, LastName, Mail, Name, Number, Other};
+use super::headers::{role, roles};
+use super::identity::Identity;
 use super::not_students::{is_comment, is_placeholder, is_total};
-
-/// The information that a column gives about a student.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-enum Role {
-    Mail,
-    Account,
-    Number,
-    /// A number that may identify the submission rather than the student.
-    Id,
-    FirstName,
-    LastName,
-    Name,
-    /// No identifying information: a date, an answer or a grade.
-    Other,
-}
-
-use Role::{Account, FirstName, Id, LastName, Mail, Name, Number, Other};
-
-/// Substrings of headers, in the languages that forms and platforms export. The first match wins.
-const WITHIN: &[(Role, &[&str])] = &[
-    (Other, &["link", "url", "answer", "antwort", "response", "réponse", "respuesta", "solution", "lösung"]),
-    (Other, &["points", "punkte", "grade", "bewertung", "feedback", "comment", "kommentar", "file", "datei"]),
-    (Other, &["course", "kurs", "group", "gruppe", "team"]),
-    (Mail, &["mail", "courriel", "correo"]),
-    (Account, &["username", "user name", "login", "benutzername", "anmeldename", "nutzername", "kennung"]),
-    (
-        Number,
-        &[
-            "id number",
-            "id-nummer",
-            "student id",
-            "student number",
-            "matrikel",
-            "identifier",
-            "sis id",
-            "sis login",
-        ],
-    ),
-    (FirstName, &["first name", "firstname", "given name", "forename", "vorname", "prénom"]),
-    (
-        LastName,
-        &[
-            "last name",
-            "lastname",
-            "surname",
-            "family name",
-            "nachname",
-            "familienname",
-            "apellido",
-            "cognome",
-        ],
-    ),
-    (Name, &["name", "heißt du", "heißen sie", "who are you"]),
-];
-
-/// Words that match only if they are the entire header.
-const WHOLE: &[(Role, &[&str])] = &[
-    (Name, &["student", "students", "studierende", "teilnehmer", "participant", "nom", "nombre", "nome"]),
-    (Id, &["id", "nr", "no", "number", "nummer", "#"]),
-    (
-        Other,
-        &["timestamp", "zeitstempel", "horodateur", "marca temporal", "start time", "startzeit", "status"],
-    ),
-];
+use super::{Rows, Submission};
 
 /// Synthetic rows that learning platforms add.
 const NOBODY: &[&str] = &["overall average", "gesamtdurchschnitt", "points possible"];
 
-/// The role that a header indicates, and whether the cell is certainly a header.
-fn role(header: &str) -> (Role, bool) {
-    let header = header.trim_end_matches([':', '?', '*', ' ']).to_lowercase();
-    if let Some((role, _)) = WHOLE.iter().find(|(_, names)| names.contains(&&*header)) {
-        return (*role, true);
-    }
-    let role = WITHIN.iter().find(|(_, words)| words.iter().any(|word| header.contains(word)));
-    // A long answer may also contain these words.
-    let is_short = header.split(' ').count() <= 3 || header.contains("your ");
-    // So may a student's address, or an answer such as “no solution”.
-    let is_data = header.contains('@') || header.starts_with("no ");
-    role.map_or((Other, false), |(role, _)| (*role, is_short && !is_data))
-}
-
 /// Reads a submission from each row; `None` if the input is a list with commas rather than a table.
-pub(super) fn read(table: Vec<Vec<String>>) -> Option<Vec<Submission>> {
+pub(super) fn read(table: Vec<Vec<String>>) -> Option<Rows> {
     let mut rows: Vec<Row> = table.into_iter().map(Row::new).collect();
-    let header = header_position(&rows).and_then(|at| rows.drain(..=at).next_back());
-    rows.retain(|row| {
-        row.may_be_a_student() && header.as_ref().is_none_or(|header| row.cells != header.cells)
-    });
-    let named = header.map(|header| header.cells.iter().map(|cell| role(cell).0).collect::<Vec<Role>>());
-    let roles = match named {
-        Some(roles) if roles.iter().any(|role| *role != Other) => roles,
+    let mut skipped = header_position(&rows).map_or_else(Vec::new, |at| rows.drain(..=at).collect());
+    let header = skipped.pop().map(|row| row.cells);
+    skipped.extend(rows.extract_if(.., |row| !row.may_be_a_student() || header.as_ref() == Some(&row.cells)));
+    let roles = match header.as_deref().map(roles) {
+        Some(roles) if roles.iter().any(|role| role.identifies()) => roles,
         Some(roles) => guessed(&rows).unwrap_or(roles),
         None => guessed(&rows)?,
     };
     let of_answers = (0..roles.len()).filter(|column| rows.iter().any(|row| row.has_link_in(*column)));
     let columns = Columns { of_answers: of_answers.collect(), roles };
-    Some(rows.iter().filter_map(|row| columns.handed_in(row)).collect())
+    let mut submissions = Vec::new();
+    for row in rows {
+        match columns.handed_in(&row) {
+            Some(submission) => submissions.push(submission),
+            None => skipped.push(row),
+        }
+    }
+    Some(Rows {
+        submissions,
+        headers: header.unwrap_or_else(|| (1..=columns.roles.len()).map(|it| it.to_string()).collect()),
+        identifying: (0..columns.roles.len()).filter(|it| columns.role(*it).identifies()).collect(),
+        skipped: skipped.iter().map(|row| row.cells.join(" ").trim().to_owned()).collect(),
+    })
 }
 
 /// Finds the header above the first submitted run. Titles and lines such as “Course,Databases” contain the same
@@ -148,7 +83,7 @@ impl Row {
         let known: Vec<Role> = roles.filter_map(|(role, is_certain)| is_certain.then_some(role)).collect();
         let fit = HeaderFit {
             has_several_cells: self.cells.iter().filter(|cell| !cell.is_empty()).count() > 1,
-            identifying_columns: known.iter().filter(|role| **role != Other).count(),
+            identifying_columns: known.iter().filter(|role| role.identifies()).count(),
             known_columns: known.len(),
         };
         let is_enough = fit.known_columns > self.cells.len() / 3 || fit.identifying_columns > 1;
@@ -185,17 +120,39 @@ impl Columns {
         let ids: Vec<String> =
             [Mail, Account, Number, Id].iter().flat_map(|role| self.all(row, *role)).collect();
         let name = self.name(row).or(ids.first().cloned()).unwrap_or_default();
-        if NOBODY.iter().any(|nobody| name.to_lowercase().starts_with(nobody)) {
+        if row.links.is_empty() && NOBODY.iter().any(|nobody| name.to_lowercase().starts_with(nobody)) {
             return None;
         }
-        let key = [Mail, Account, Number].iter().find_map(|role| self.all(row, *role).next());
-        let mut found = Submission { name, key: key.unwrap_or_default(), ids, ..Submission::default() };
+        let mut found = Submission { name, ids, ..Submission::default() };
         row.links.iter().for_each(|(_, link)| found.add_link(link.clone()));
         if found.links.is_empty() {
             let answers = self.of_answers.iter().filter_map(|column| row.cells.get(*column));
             found.words = answers.map(|answer| plain(answer)).collect::<Vec<_>>().join(" ").trim().to_owned();
         }
-        (found != Submission::default()).then_some(found)
+        (found != Submission::default()).then(|| Submission {
+            identity: self.identity(row),
+            cells: row.cells.clone(),
+            ..found
+        })
+    }
+
+    fn role(&self, column: usize) -> Role {
+        if self.of_answers.contains(&column) {
+            Attempt
+        } else {
+            self.roles.get(column).copied().unwrap_or(Other)
+        }
+    }
+
+    fn identity(&self, row: &Row) -> Identity {
+        let cells = |roles: &[Role]| {
+            let cells =
+                row.cells.iter().enumerate().filter(|(column, _)| roles.contains(&self.role(*column)));
+            Vec::from_iter(cells.map(|(_, cell)| cell.clone()).filter(|cell| !is_placeholder(cell)))
+        };
+        let mut unknown = cells(&[Other]);
+        unknown.retain(|cell| !is_moment_or_long(cell));
+        Identity { names: cells(&[FirstName, LastName, Name]), unknown }
     }
 
     /// The cells with this role, except placeholders.

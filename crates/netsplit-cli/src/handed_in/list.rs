@@ -2,8 +2,8 @@
 
 use netsplit_scenarios::input::links_in_text::{TextSegment, parts};
 
-use super::Submission;
 use super::not_students::{is_comment, is_title, is_total};
+use super::{Rows, Submission};
 
 /// One line of the list.
 #[derive(Default)]
@@ -13,14 +13,17 @@ struct Line {
     after: String,
 }
 
-pub(super) fn read(text: &str) -> Vec<Submission> {
-    let rows: Vec<Submission> = lines(text)
-        .into_iter()
-        .map(row)
-        .filter(|row| !row.links.is_empty() || names_a_student(row))
-        .skip_while(|row| row.links.is_empty() && is_title(&row.name))
-        .collect();
-    if rows.iter().all(|row| row.links.is_empty() || row.name.is_empty()) { paired(rows) } else { rows }
+pub(super) fn read(text: &str) -> Rows {
+    let (mut rows, mut skipped) = (Vec::new(), Vec::new());
+    for row in lines(text).into_iter().map(row) {
+        if !row.links.is_empty() || names_a_student(&row) && !(rows.is_empty() && is_title(&row.name)) {
+            rows.push(row);
+        } else if !row.name.is_empty() {
+            skipped.push(row.name);
+        }
+    }
+    let is_paired = rows.iter().all(|row| row.links.is_empty() || row.name.is_empty());
+    Rows { submissions: if is_paired { paired(rows) } else { rows }, skipped, ..Rows::default() }
 }
 
 fn names_a_student(row: &Submission) -> bool {
@@ -57,6 +60,8 @@ fn row(line: Line) -> Submission {
     let ends = [": ", "http", "\t", ";", "|", "[", "("];
     let end = ends.iter().filter_map(|end| said.find(end)).min().unwrap_or(said.len());
     row.name = bare(&said[..end]).to_owned();
+    // The rest of the line may tell namesakes apart, as in “Sam (group B)”.
+    row.identity.unknown = vec![said.to_owned(), bare(&line.after).to_owned()];
     if row.links.is_empty() {
         row.words = bare(&said[end..]).to_owned();
     }

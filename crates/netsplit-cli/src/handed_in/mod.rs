@@ -2,22 +2,29 @@
 //! answer sheet written by the page.
 
 mod columns;
+mod headers;
+mod identity;
 mod list;
 mod not_students;
 mod sheet;
 mod table;
 
-use std::collections::BTreeMap;
+use std::io::Write;
+use std::path::Path;
 
+use anyhow::{Context, Result, bail};
 use netsplit_scenarios::link::fragment::parse_fragment;
+
+use crate::source;
 
 /// One student's submission.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub(crate) struct Submission {
     /// The name given in the file; empty if there is none.
     pub(crate) name: String,
-    /// Distinguishes students with the same name: an email address or a number; empty if there is none.
-    pub(crate) key: String,
+    pub(crate) identity: identity::Identity,
+    /// The row of the table, if the file is one.
+    pub(crate) cells: Vec<String>,
     /// All identifiers in the file other than the name.
     pub(crate) ids: Vec<String>,
     /// The student's links, without duplicates.
@@ -45,14 +52,52 @@ pub(crate) struct Paper {
     pub(crate) lesson: String,
 }
 
-/// Reads a file.
-pub(crate) fn read(text: &str) -> Paper {
-    if sheet::is_one(text) {
-        return sheet::read(text);
+/// A table or a list, before the rows of each student are merged.
+#[derive(Default)]
+struct Rows {
+    submissions: Vec<Submission>,
+    headers: Vec<String>,
+    /// The positions of the columns that identify a student.
+    identifying: Vec<usize>,
+    /// The text of the rows that are not students.
+    skipped: Vec<String>,
+}
+
+impl Rows {
+    fn identify_by(&mut self, header: &str) -> Result<()> {
+        let Some(column) = self.headers.iter().position(|it| it.to_lowercase() == header.to_lowercase())
+        else {
+            if self.headers.is_empty() {
+                bail!("--student-column needs a table, but this is a list");
+            }
+            bail!(
+                "--student-column: there is no column “{header}”; choose one of “{}”",
+                self.headers.join("”, “")
+            );
+        };
+        self.identifying = vec![column];
+        Ok(())
     }
-    let text = not_students::without_leading_comments(text);
-    let rows = table::read(text).and_then(columns::read).unwrap_or_else(|| list::read(text));
-    Paper { students: together(rows), ..Paper::default() }
+}
+
+/// Reads a file, and accounts for its rows in `err`. `column` is the header of the one that identifies a student.
+pub(crate) fn read(file: &Path, column: Option<&str>, err: &mut dyn Write) -> Result<Paper> {
+    let name = || file.display().to_string();
+    let text = source::read(file, None).with_context(name)?;
+    if sheet::is_one(&text) {
+        return Ok(sheet::read(&text));
+    }
+    let text = not_students::without_leading_comments(&text);
+    let mut rows = table::read(text).and_then(columns::read).unwrap_or_else(|| list::read(text));
+    if rows.submissions.is_empty() {
+        bail!("{}: it contains no students and no links", name());
+    }
+    column.map(|header| rows.identify_by(header)).transpose().with_context(name)?;
+    let (students, notes) = identity::students(rows, column.is_some());
+    for note in notes {
+        writeln!(err, "netsplit: {}: {}", name(), note.replace(char::is_control, " "))?;
+    }
+    Ok(Paper { students, ..Paper::default() })
 }
 
 impl Submission {
@@ -80,29 +125,4 @@ impl Submission {
         }
         self
     }
-}
-
-/// Merges the rows of each student, and disambiguates students with the same name. Rows that identify
-/// nobody stay separate.
-fn together(rows: Vec<Submission>) -> Vec<Submission> {
-    let mut students: Vec<Submission> = Vec::new();
-    let mut places: BTreeMap<String, usize> = BTreeMap::new();
-    for row in rows.into_iter().map(Submission::named) {
-        let key = if row.key.is_empty() { &row.name } else { &row.key }.to_lowercase();
-        let next = students.len();
-        let place =
-            if not_students::is_placeholder(&key) { next } else { *places.entry(key).or_insert(next) };
-        match students.get_mut(place) {
-            Some(student) => student.add(row),
-            None => students.push(row),
-        }
-    }
-    let names: Vec<String> = students.iter().map(|student| student.name.clone()).collect();
-    for student in &mut students {
-        let is_shared = names.iter().filter(|name| **name == student.name).count() > 1;
-        if is_shared && !student.key.is_empty() {
-            student.name = format!("{} ({})", student.name, student.key);
-        }
-    }
-    students
 }

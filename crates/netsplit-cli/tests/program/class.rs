@@ -69,7 +69,8 @@ fn a_form_with_commas() {
         ["Two, Student", "yes", "the best of 2 attempts"],
         ["Carl", "no", "there is no link to a run in “I could not do it”"],
     ];
-    expect(&marks("form.csv", table.as_bytes(), &[]), &expected);
+    expect(&marks("form.csv", table.as_bytes(), &["--student-column", "email address"]), &expected);
+    assert_eq!(marks("form.csv", table.as_bytes(), &[]).len(), 4, "two names with one address stay apart");
 }
 
 #[test]

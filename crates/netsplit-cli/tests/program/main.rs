@@ -19,6 +19,7 @@ mod judging;
 #[cfg(unix)]
 mod manual;
 mod measuring;
+mod namesakes;
 mod replaying;
 mod running;
 mod saved;
