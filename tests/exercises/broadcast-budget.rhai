@@ -84,6 +84,7 @@ const SAFE_DESPITE = ["crash"];
 const LIVE_DESPITE = SAFE_DESPITE;
 const MODEL = "register";
 const CONSISTENCY = "none";
+const FIELD_TYPES = #{ delivered: "list" };
 
 fn on_request(r) {
     if r.op != "write" || now >= 2000 {

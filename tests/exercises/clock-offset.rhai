@@ -47,6 +47,7 @@ const SAFE_DESPITE = [
 ];
 const LIVE_DESPITE = SAFE_DESPITE;
 const CONSISTENCY = "none";
+const FIELD_TYPES = #{ offset: "number?", error: "number?" };
 
 fn start() {
     this.offset = ();
@@ -61,6 +62,11 @@ fn on_ask(from, m) {
 // `ahead` is the true offset.
 fn remember(nodes) {
     this.ahead = this.ahead ?? nodes.find(|| this.id == 1)?.ahead;
+}
+
+// n1 sends something other than its answer to "ask".
+fn never_help_from_n1(nodes) {
+    event.server == 1 && event.name != "ask" && !event.sent.is_empty()
 }
 
 // Every estimate is as close to the true offset as its server claims.

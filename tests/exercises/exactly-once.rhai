@@ -64,6 +64,7 @@ const SAFE_DESPITE = [
 const LIVE_DESPITE = SAFE_DESPITE;
 const MODEL = "register";
 const CONSISTENCY = "none";
+const FIELD_TYPES = #{ delivered: "list?" };
 
 fn on_request(r) {
     if me != 1 || r.op != "write" || now >= 2000 {

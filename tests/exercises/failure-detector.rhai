@@ -40,6 +40,7 @@ const SAFE_DESPITE = [
 ];
 const LIVE_DESPITE = SAFE_DESPITE;
 const CONSISTENCY = "none";
+const FIELD_TYPES = #{ suspects: "list" };
 
 fn start() {
     this.suspects = [];

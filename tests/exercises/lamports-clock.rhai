@@ -52,6 +52,7 @@ const SAFE_DESPITE = [
 ];
 const LIVE_DESPITE = SAFE_DESPITE;
 const CONSISTENCY = "none";
+const FIELD_TYPES = #{ clock: "number?" };
 
 fn start() {
     every(random(100, 250), "work");

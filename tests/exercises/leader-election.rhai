@@ -96,15 +96,12 @@ fn on_heartbeat(from, m) {
 // CHECKS
 
 const SAFE_DESPITE = [
-    "crash", "restart", "pause", "wall", "loss", "duplication", "delay",
+    "crash", "restart", "halt", "pause", "wall", "loss", "duplication", "delay",
     "reordering", "timer",
 ];
-// Without restarts, a leader that crashes has to be replaced.
-const LIVE_DESPITE = [
-    "crash", "pause", "wall", "loss", "duplication", "delay", "reordering",
-    "timer",
-];
+const LIVE_DESPITE = SAFE_DESPITE;
 const CONSISTENCY = "none";
+const FIELD_TYPES = #{ term: "number?", role: "string?" };
 
 // `heard[a][b]` is the term that b had reached when a last heard from it.
 // `change` is set if the event changes its server's term or leadership.

@@ -120,12 +120,10 @@ fn on_stored(from, m) {
 // CHECKS
 
 const SAFE_DESPITE = [
-    "crash", "restart", "pause", "wall", "loss", "delay", "reordering", "timer",
+    "crash", "restart", "halt", "pause", "wall", "loss", "delay", "reordering",
+    "timer",
 ];
-// Without restarts, the servers cannot wait for a particular one.
-const LIVE_DESPITE = [
-    "crash", "pause", "wall", "loss", "delay", "reordering", "timer",
-];
+const LIVE_DESPITE = SAFE_DESPITE;
 const MODEL = "register";
 const CONSISTENCY = "linearizable";
 

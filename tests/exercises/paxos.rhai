@@ -125,16 +125,13 @@ fn on_ask(from, m) {
 // CHECKS
 
 const SAFE_DESPITE = [
-    "crash", "restart", "pause", "wall", "loss", "duplication", "delay",
+    "crash", "restart", "halt", "pause", "wall", "loss", "duplication", "delay",
     "reordering", "timer",
 ];
-// Without restarts, the servers cannot wait for a particular one.
-const LIVE_DESPITE = [
-    "crash", "pause", "wall", "loss", "duplication", "delay", "reordering",
-    "timer",
-];
+const LIVE_DESPITE = SAFE_DESPITE;
 const MODEL = "register";
 const CONSISTENCY = "none";
+const FIELD_TYPES = #{ decision: "number?" };
 
 fn on_request(r) {
     if r.op != "write" {

@@ -113,6 +113,7 @@ const SAFE_DESPITE = [
     "crash", "restart", "halt", "pause", "wall", "loss", "duplication", "delay",
     "reordering", "timer",
 ];
+const FIELD_TYPES = #{ term: "number", role: "string", leader: "number?" };
 
 // The first leader of each term, and the highest term of each server.
 fn remember(nodes) {

@@ -176,6 +176,7 @@ const SAFE_DESPITE = [
     "reordering", "timer",
 ];
 const CONSISTENCY = "none";
+const FIELD_TYPES = #{ term: "number", log: "list", commit: "number" };
 
 fn on_request(r) {
     if this.role == "leader" && r.op == "write" {

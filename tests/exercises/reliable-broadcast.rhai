@@ -67,10 +67,10 @@ const SAFE_DESPITE = [
     "crash", "pause", "wall", "loss", "duplication", "delay", "reordering",
     "timer",
 ];
-// Fewer types make it likelier that a run has a sender crash at a bad moment.
-const LIVE_DESPITE = ["crash", "wall", "loss"];
+const LIVE_DESPITE = SAFE_DESPITE;
 const MODEL = "register";
 const CONSISTENCY = "none";
+const FIELD_TYPES = #{ delivered: "list" };
 
 fn on_request(r) {
     if r.op != "write" || now >= 2000 {

@@ -68,8 +68,11 @@ const SAFE_DESPITE = [
 ];
 const LIVE_DESPITE = SAFE_DESPITE;
 const CONSISTENCY = "none";
+const READ_ONLY_FIELDS = ["given_entries"];
+const FIELD_TYPES = #{ log: "list", committed: "number" };
 
 fn start() {
+    this.given_entries = [];
     this.log = [];
     this.committed = 0;
     this.begin();
@@ -77,9 +80,13 @@ fn start() {
 }
 
 fn on_submit() {
-    this.log.push(random(1, 99));
+    let entry = random(1, 99);
+    this.given_entries.push(entry);
+    this.log.push(entry);
     this.appended();
-    if this.log.len() < 5 && now < 1500 { after(random(10, 300), "submit"); }
+    if this.given_entries.len() < 5 && now < 1500 {
+        after(random(10, 300), "submit");
+    }
 }
 
 // `states` has every server's last state, even if it has crashed. `before` and
@@ -92,7 +99,7 @@ fn remember(nodes) {
     this.state = ();
     if node?.log == () { return; }
     if event.kind == "timer" && event.name == "submit" {
-        this.entries.push(node.log.get(-1));
+        this.entries = node.given_entries;
     }
     this.before = this.states[server - 1];
     this.state = #{ log: node.log, committed: node.committed };

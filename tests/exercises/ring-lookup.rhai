@@ -65,19 +65,21 @@ const SAFE_DESPITE = [
 ];
 const LIVE_DESPITE = SAFE_DESPITE;
 const CONSISTENCY = "none";
+const READ_ONLY_FIELDS = ["position", "successor", "given_keys"];
+const FIELD_TYPES = #{ owners: "map" };
 
 fn start() {
     let share = 20 / servers.len();
     this.position = (me - 1) * share + random(0, share - 1);
     this.successor = me % servers.len() + 1;
     this.owners = #{};
-    this.wanted = [random(0, 19), random(0, 19)];
+    this.given_keys = [random(0, 19), random(0, 19)];
     this.begin();
     after(random(10, 500), "look_up");
 }
 
 fn on_look_up() {
-    for key in this.wanted { this.lookup(key); }
+    for key in this.given_keys { this.lookup(key); }
 }
 
 // Each server's position and keys, as they were when it started.
@@ -86,7 +88,7 @@ fn remember(nodes) {
     if event.kind != "start" { return; }
     let server = event.server;
     let node = nodes.find(|| this.id == server);
-    this.ring[server - 1] = #{ at: node.position, wanted: node.wanted };
+    this.ring[server - 1] = #{ at: node.position, wanted: node.given_keys };
 }
 
 // A server reports only the true owner of a key.

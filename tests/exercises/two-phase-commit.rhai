@@ -64,6 +64,8 @@ const SAFE_DESPITE = [
 ];
 const LIVE_DESPITE = SAFE_DESPITE;
 const CONSISTENCY = "none";
+const READ_ONLY_FIELDS = ["vote"];
+const FIELD_TYPES = #{ decision: "string?" };
 const ON_DISK = ["vote", "decision"];
 
 fn first_boot() {

@@ -1,14 +1,21 @@
 //! Grades a solution to an exercise by searching for a run in which it fails.
 
-use netsplit_scenarios::document::run_record::RunRecord;
+use netsplit_scenarios::edit::code;
 use netsplit_scenarios::exercise::Exercise;
 use netsplit_words::say;
 
-use crate::find::{FindError, Finding, Options, Search};
+use crate::find::{FindError, Finding, Options, Results, Search, Trial};
+use crate::sweep::Shard;
 
 /// One run in this many may be too long to judge. With more, a solution could hide its failures in a flood of
 /// messages; with none, one hard history would fail a correct solution.
 const RUNS_PER_UNDECIDED: u64 = 100;
+/// The work that a solution's handlers may do, in units of about ten nanoseconds: this much at first, and
+/// more with each finished run. It is counted and not timed, so that every machine gives the same grade.
+const WORK_AT_FIRST: u64 = 500_000_000;
+const WORK_PER_RUN: u64 = 50_000_000;
+/// The steps between two looks at the budget.
+const STEPS: u32 = 20;
 
 /// The verdict on one solution.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -33,26 +40,97 @@ impl Grade {
 
 /// Grades a student's text on the calling thread. The same search seed gives the same grade.
 pub fn grade(exercise: &Exercise, text: &str, seed: u64) -> Grade {
-    match exercise.record_with(text) {
-        Ok(record) => searched(&record, exercise.runs(), seed).unwrap_or_else(|error| Grade::refused(&error)),
-        Err(error) => Grade::refused(&error),
+    let mut grading = match Grading::new(exercise, text, seed, exercise.runs()) {
+        Ok(grading) => grading,
+        Err(reason) => return Grade::refused(&reason),
+    };
+    loop {
+        if let Some(grade) = grading.advance() {
+            return grading.shrunk(grade);
+        }
     }
 }
 
-fn searched(record: &RunRecord, runs: u64, seed: u64) -> Result<Grade, FindError> {
-    let search = Search::new(record, &Options { seed, ..Options::default() })?;
-    let results = search.run(runs)?;
-    let failure = results.finding().map(|finding| search.shrink(finding.clone()).finish());
-    let (runs, undecided) = (results.runs(), results.undecided());
-    let is_decided = undecided <= runs / RUNS_PER_UNDECIDED;
-    let reason = match &failure {
-        Some(failure) => failure.sentence.clone(),
-        None if is_decided => results.summary(),
-        None => say!(
-            "{undecided} of {runs} runs could not be judged: they were too long, or a check gave up.",
-            undecided,
-            runs
-        ),
-    };
-    Ok(Grade { has_passed: failure.is_none() && is_decided, runs, reason, failure })
+/// The grading of one solution, in slices.
+#[doc(hidden)]
+pub struct Grading {
+    search: Search,
+    results: Results,
+    trial: Option<Trial>,
+    work: u64,
+}
+
+impl Grading {
+    /// Fails with the reason if the text cannot run.
+    pub fn new(exercise: &Exercise, text: &str, seed: u64, runs: u64) -> Result<Self, String> {
+        let record = exercise.record_with(text).map_err(|error| error.to_string())?;
+        let search = Search::new(&record, &Options { seed, ..Options::default() })
+            .map_err(|error| error.to_string())?;
+        Ok(Self { results: Results::new(&search, runs, Shard::WHOLE), search, trial: None, work: 0 })
+    }
+
+    /// Takes a few steps. Returns the grade once it is known; a failure in it is not yet shrunk.
+    pub fn advance(&mut self) -> Option<Grade> {
+        let before = code::work_done();
+        if let Err(error) = self.take_steps() {
+            return Some(Grade::refused(&error));
+        }
+        self.work += code::work_done() - before;
+        self.verdict()
+    }
+
+    fn take_steps(&mut self) -> Result<(), FindError> {
+        match self.trial.as_mut().map(|trial| trial.advance(STEPS)) {
+            None => {
+                self.trial = self.results.next_run().map(|number| self.search.trial(number)).transpose()?;
+            }
+            Some(Some(outcome)) => {
+                self.results.add(outcome);
+                self.trial = None;
+            }
+            Some(None) => {}
+        }
+        Ok(())
+    }
+
+    fn verdict(&self) -> Option<Grade> {
+        let results = &self.results;
+        let (runs, undecided) = (results.runs(), results.undecided());
+        let (has_passed, reason) = if let Some(failure) = results.finding() {
+            (false, failure.sentence.clone())
+        } else if undecided > results.planned() / RUNS_PER_UNDECIDED {
+            (
+                false,
+                say!(
+                    "{undecided} of {runs} runs could not be judged: they were too long, or a check gave up.",
+                    undecided,
+                    runs
+                ),
+            )
+        } else if self.work > WORK_AT_FIRST + runs * WORK_PER_RUN {
+            (
+                false,
+                say!("The solution exceeds its budget of work. Look for long loops and very short timers.")
+                    .to_owned(),
+            )
+        } else if results.is_over() {
+            (true, results.summary())
+        } else {
+            return None;
+        };
+        Some(Grade { has_passed, runs, reason, failure: results.finding().cloned() })
+    }
+
+    /// Shrinking has a budget of its own. If that does not suffice, the failure stays as it was found.
+    fn shrunk(&self, grade: Grade) -> Grade {
+        let Some(failure) = grade.failure.clone() else { return grade };
+        let (mut shrink, limit) = (self.search.shrink(failure), code::work_done() + WORK_AT_FIRST);
+        while !shrink.advance(STEPS) {
+            if code::work_done() > limit {
+                return grade;
+            }
+        }
+        let failure = shrink.finish();
+        Grade { reason: failure.sentence.clone(), failure: Some(failure), ..grade }
+    }
 }

@@ -7,6 +7,7 @@
 //! |---|---|---|
 //! | `this.log` | `+this.log` | the unary operator charges for the copy |
 //! | `log.sort()` | `log.metered_sort()` | a wrapper charges for the receiver and the result |
+//! | `this.begin()`, in checks | `this.metered_guarded_begin()` | a wrapper enforces the [contract](crate::contract) |
 //! | `Fn("sort")` | `metered_Fn("sort")` | the pointer leads to that wrapper |
 //! | <code>\|x\| x > n</code> | <code>-\|x\| x > n</code> | the captured variables are released after the handler |
 //! | <code>a.all(\|x\| x == a\[0\])</code> | `(+a).all(…)` | the closure can read `a`, which Rhai would have locked |
@@ -16,6 +17,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use netsplit_words::say;
 use rhai::{AST, ASTNode, Expr, FnCallExpr, Position, Stmt};
 
+use crate::contract::{Checks, GUARDED};
 use crate::library::{Library, METERED};
 use crate::meter::BYTES;
 use crate::mistake::ScriptError;
@@ -56,6 +58,9 @@ impl Markers {
             markers: Self::default(),
         };
         syntax::visit(ast, &mut |site| marker.mark(&site));
+        for at in Checks::of(text).guarded_calls(ast) {
+            marker.insert(at, 0, GUARDED);
+        }
         marker.markers
     }
 

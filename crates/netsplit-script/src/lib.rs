@@ -30,7 +30,8 @@
 //! | what is kept between calls, for speed | `interpreter.rs`, `node_list.rs`, `working_copy.rs` |
 //! | what a script asks the stage to show | `show.rs` |
 //! | warnings | `lint.rs` |
-//! | the work limit, and how all work is counted | `meter.rs`, `instrument.rs`, `library/` |
+//! | the work limit, and how all work is counted | `meter.rs`, `instrument.rs`, `library/`, `work.rs` |
+//! | read-only fields and types, which the checks of an exercise declare | `contract.rs` |
 //! | information available even if the script cannot run | [`text`] |
 //! | textbook protocols | [`classics`] |
 //!
@@ -40,6 +41,7 @@
 
 mod calls;
 pub mod classics;
+mod contract;
 pub mod data;
 mod draws;
 pub mod functions;
@@ -61,6 +63,8 @@ pub mod show;
 mod syntax;
 pub mod text;
 pub mod turn;
+#[doc(hidden)]
+pub mod work;
 mod working_copy;
 
 pub use data::Data;

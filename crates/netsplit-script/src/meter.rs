@@ -62,6 +62,11 @@ impl Meter {
         )))
     }
 
+    /// The work of the running handler so far.
+    pub(crate) fn used(&self) -> u64 {
+        self.used.get().min(BUDGET)
+    }
+
     /// Charges for copying or scanning a value, checks its limits, and returns the cost.
     pub(crate) fn weigh(&self, value: &Dynamic) -> RhaiResult<u64> {
         let before = self.used.get();

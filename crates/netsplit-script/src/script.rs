@@ -16,6 +16,7 @@ use rhai::{AST, Dynamic, Engine, FuncArgs, INT, Map, OptimizationLevel, Position
 
 use self::observing::Observer;
 use crate::calls::CallGraph;
+use crate::contract::Contract;
 use crate::data::Data;
 use crate::functions::{self, Running, number_of};
 use crate::instrument::{self, Markers};
@@ -30,6 +31,7 @@ use crate::node_list::NodeList;
 use crate::show::{SHOW, Show};
 use crate::text::{first, start_of};
 use crate::turn::{Effect, Request, Turn};
+use crate::work;
 use crate::working_copy::WorkingCopy;
 
 /// The handler that runs before `start` if the disk is empty.
@@ -49,6 +51,7 @@ pub struct Script {
     names: Rc<Names>,
     usage: Usage,
     calls: CallGraph,
+    contract: Rc<Contract>,
     /// How to call `remember`, if the script has it, and each of the properties.
     remember: Option<Observer>,
     properties: Vec<Observer>,
@@ -108,6 +111,8 @@ impl Script {
         let constants: BTreeMap<String, Dynamic> =
             scope.iter().map(|(name, _, value)| (name.to_owned(), value)).collect();
         let names = Rc::new(Names::of(text, &folded, &constants, &usage)?);
+        let contract = Rc::new(Contract::of(text, &written, &constants)?);
+        contract.register(&mut engine);
         let mut warnings = usage.warnings(text, &written, &names);
         let entries = constants.get(SHOW).and_then(|it| it.as_map_ref().ok());
         // Before this name was reserved, scripts could use it for a map of their own.
@@ -138,6 +143,7 @@ impl Script {
             names,
             usage,
             calls,
+            contract,
             running,
             meter,
         })
@@ -260,20 +266,30 @@ impl Script {
         let this = states.entry(turn.me).or_default();
         self.running.borrow_mut().turn = Some(turn);
         let engine = if lines::are_noted() {
-            self.noting
-                .get_or_init(|| Interpreter::new(lines::noting(language(&self.running, &self.meter).0)))
+            self.noting.get_or_init(|| {
+                let (mut engine, _) = language(&self.running, &self.meter);
+                self.contract.register(&mut engine);
+                Interpreter::new(lines::noting(engine))
+            })
         } else {
             &self.engine
         };
+        let inputs = self.contract.inputs(function, state.value());
         let ended = self.call(engine, function, arguments, this.of(&std::mem::take(state)));
         let mut running = self.running.borrow_mut();
         let done =
             Done { effects: std::mem::take(&mut running.effects), drew: std::mem::take(&mut running.drew) };
         // Store the state even after an error, so that it can be inspected.
         let kept = this.commit().map(|kept| *state = kept);
+        work::add(self.meter.used());
         self.meter.release();
         let _returned = ended?;
-        kept.map_err(|what| ScriptError::at(start_of(&self.text, function), what))?;
+        kept.and_then(|()| self.contract.check_inputs(function, &inputs, state.value()))
+            // `start` follows in the same step, and may set the other fields.
+            .and_then(
+                |()| if function == FIRST_BOOT { Ok(()) } else { self.contract.check_types(state.value()) },
+            )
+            .map_err(|what| ScriptError::at(start_of(&self.text, function), what))?;
         Ok(done)
     }
 

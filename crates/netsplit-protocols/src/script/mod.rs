@@ -36,6 +36,8 @@ pub use netsplit_script::classics::{EARLIER as EARLIER_CLASSICS, LAZY as LAZY_CL
 pub use netsplit_script::lines;
 pub use netsplit_script::mistake::place_in;
 pub use netsplit_script::text::title_of;
+#[doc(hidden)]
+pub use netsplit_script::work;
 pub use server::Machine;
 pub use shown::{error_in, mistake_in};
 

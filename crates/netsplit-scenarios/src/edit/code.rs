@@ -115,6 +115,12 @@ pub fn trace<T>(lines: &mut BTreeSet<usize>, work: impl FnOnce() -> T) -> T {
     script::lines::trace(lines, work)
 }
 
+/// The units of work that the handlers of all scripts have done on this thread.
+#[doc(hidden)]
+pub fn work_done() -> u64 {
+    script::work::done()
+}
+
 /// The lines that servers printed in this step, as sentences.
 pub fn printed(run: &dyn Run, step: Step) -> Vec<String> {
     let notes = run

@@ -95,7 +95,7 @@ fn blanked(script: &str) -> Result<String, ExerciseError> {
 }
 
 /// The student's part of a script, with unchanged line numbers, and the teacher's.
-fn text_and_checks(script: &str) -> Result<(String, String), ExerciseError> {
+pub(super) fn text_and_checks(script: &str) -> Result<(String, String), ExerciseError> {
     if let Some((text, checks)) = split_at_checks(script) {
         return Ok((text.to_owned(), [checks.trim(), "\n"].concat()));
     }

@@ -7,6 +7,7 @@
 //! | the exercise, and the program for a student's text | here |
 //! | its file and its link | `document.rs` |
 //! | making one from a working solution | `authoring.rs` |
+//! | mutants of the solution, and undeclared fields | `weaknesses.rs` |
 //! | what a student's text must leave alone | `interference.rs` |
 //! | what a text defines and mentions | `outline.rs`, `tokens.rs` |
 //! | the exercises that come with Netsplit | [`shipped`] |
@@ -18,6 +19,8 @@ mod interference;
 mod outline;
 pub mod shipped;
 mod tokens;
+#[doc(hidden)]
+pub mod weaknesses;
 
 use netsplit_sim::describe::ParamValue;
 

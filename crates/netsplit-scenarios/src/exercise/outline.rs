@@ -10,6 +10,8 @@ use super::tokens::{Token, is_in_word, tokens};
 /// The constants that say how a script is judged.
 pub(super) const DECLARATIONS: [&str; 5] =
     ["SAFE_DESPITE", "LIVE_DESPITE", "CONSISTENCY", "MODEL", "TRAITORS"];
+/// The constants that declare read-only fields and types. They count only in the checks, so they are not reserved.
+pub(super) const CONTRACT: [&str; 2] = ["READ_ONLY_FIELDS", "FIELD_TYPES"];
 /// The function that maintains the memory of the properties.
 pub(super) const REMEMBER: &str = "remember";
 const SAFETY: [&str; 2] = ["always_", "never_"];
@@ -109,6 +111,7 @@ impl<'a> Definition<'a> {
             || self.is_named_like(&LIVENESS)
             || self.name.text == REMEMBER
             || DECLARATIONS.contains(&self.name.text)
+            || CONTRACT.contains(&self.name.text)
     }
 
     /// The timer whose handler this is.
@@ -125,6 +128,19 @@ impl<'a> Definition<'a> {
             [before, word, _] if before.text != "." => Some((Kind::Constant, *word)),
             _ => None,
         })
+    }
+
+    /// The fields that it assigns with `this.name = …`.
+    pub(super) fn fields_set(&self) -> impl Iterator<Item = &'a str> {
+        self.tokens.windows(5).filter_map(|window| match std::array::from_fn(|index| window[index].text) {
+            ["this", ".", name, "=", value] if value != "=" => Some(name),
+            _ => None,
+        })
+    }
+
+    /// The words that follow a dot.
+    pub(super) fn fields(&self) -> impl Iterator<Item = &'a str> {
+        self.tokens.windows(2).filter(|pair| pair[0].text == ".").map(|pair| pair[1].text)
     }
 
     fn is_named_like(&self, prefixes: &[&str]) -> bool {
