@@ -1,4 +1,5 @@
-// Stands in for `fetch` in the scripts that wasm-bindgen and wasm-split generate, which fetch nothing but modules:
+// Stands in for `fetch` and `WebAssembly.instantiateStreaming` in the scripts that wasm-bindgen and wasm-split
+// generate, which fetch nothing but modules:
 // `cargo xtask build --release` bundles them with esbuild's `--inject`.
 
 /** The workers of a search load the same script. */
@@ -6,7 +7,7 @@ const IS_PAGE = 'document' in globalThis;
 
 /** Downloads of parts count as stalled when none of them has received a byte for this long. */
 const STALLED_AFTER_MS = 15_000;
-/** How often a file is requested before its part fails. */
+/** How often a file is requested, or compiled, before its part fails. */
 const ATTEMPTS = 3;
 
 /**
@@ -117,4 +118,40 @@ async function showProgress(response) {
   bar.removeAttribute('value');
 }
 
-export { fetchModule as fetch };
+/**
+ * On a busy machine, WebKit sometimes never finishes with a module. So one that stalls is compiled again, and the
+ * first result counts.
+ * @param {Response} response
+ */
+async function compile(response) {
+  const arriving = response.clone().arrayBuffer();
+  const attempts = [WebAssembly.compileStreaming(response)];
+  await Promise.race([arriving, ...attempts]);
+  for (;;) {
+    /** @type {Promise<undefined>} */
+    const stalled = new Promise((resolve) => setTimeout(resolve, STALLED_AFTER_MS));
+    const module = await Promise.race([...attempts, stalled]);
+    if (module) return module;
+    if (attempts.length === ATTEMPTS) throw new Error(`Could not load ${response.url}: compiling it stalled`);
+    attempts.push(WebAssembly.compile(await arriving));
+  }
+}
+
+/**
+ * Instantiation writes to the memory that all modules share, so it cannot be repeated. Done synchronously, it
+ * cannot get lost either.
+ * @param {Response | Promise<Response>} source
+ * @param {WebAssembly.Imports} imports
+ */
+async function instantiate(source, imports) {
+  const module = await compile(await source);
+  try {
+    return { module, instance: new WebAssembly.Instance(module, imports) };
+  } catch (error) {
+    // Chrome refuses to instantiate large modules synchronously.
+    if (!(error instanceof RangeError)) throw error;
+    return { module, instance: await WebAssembly.instantiate(module, imports) };
+  }
+}
+
+export { fetchModule as fetch, instantiate as 'WebAssembly.instantiateStreaming' };

@@ -237,10 +237,12 @@ async fn a_link_whose_protocol_cannot_be_had_is_kept_and_opens_at_the_next_try()
     .await;
 }
 
+/// Shortens the time-outs of the page.
+const IMPATIENT: &str = "const wait = setTimeout;
+        window.setTimeout = (then, millis, ...rest) => wait(then, millis >= 10000 ? millis / 10 : millis, ...rest);";
+
 /// Opens the CAP lab from a site whose responses with that protocol stall after these numbers of bytes.
 async fn stalled(story: &Story, name: &str, stalls: &[usize]) -> (Site, Page) {
-    const IMPATIENT: &str = "const wait = setTimeout;
-        window.setTimeout = (then, millis, ...rest) => wait(then, millis >= 10000 ? millis / 10 : millis, ...rest);";
     let site = Site::with_page(name, "/");
     stalls.iter().for_each(|after| site.stall("split_stores.wasm", *after));
     let page = story.fresh().await;
@@ -258,6 +260,22 @@ async fn a_part_that_stalls_before_its_first_byte_or_halfway_is_requested_again(
         page.until("all parts are there", COMPLETE).await;
         assert!(site.asked().iter().filter(|path| path.ends_with("split_stores.wasm")).count() >= 3);
         assert_eq!(page.look("all('.notice.bad').length").await, 0);
+    })
+    .await;
+}
+
+#[tokio::test]
+async fn a_part_that_the_browser_never_finishes_is_compiled_again() {
+    tell("parts-never-compiled", async |story| {
+        let loses_one = "for (const name of ['compileStreaming', 'instantiateStreaming']) {
+            const real = WebAssembly[name];
+            WebAssembly[name] = async (source, imports) =>
+              (await source).url.endsWith('split_stores.wasm') ? new Promise(() => window.isLost = true) : real(source, imports);
+          }";
+        let page = story.fresh().await;
+        page.dev_tools("Page.addScriptToEvaluateOnNewDocument", json!({ "source": ([IMPATIENT, loses_one].concat()) })).await;
+        page.go("#scenario=register/cp-lab").await;
+        assert_eq!(page.look("window.isLost").await, true);
     })
     .await;
 }
