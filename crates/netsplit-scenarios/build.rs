@@ -35,6 +35,7 @@ fn main() {
     println!("cargo:rerun-if-changed={LESSONS}");
     let tables = format!("static LESSONS: &[LessonItem] = &[\n{}];\n{}", lessons(), translations());
     write("lessons.rs", &tables);
+    write("lesson_sources.rs", &lesson_sources());
     println!("cargo:rerun-if-changed={EXERCISES}");
     write("exercises.rs", &exercises());
     write("course_plan.rs", &course_plan::table());
@@ -154,14 +155,32 @@ fn is_lesson(file: &Path) -> bool {
     file.extension().is_some_and(|ending| ending == "md") && stem.chars().any(char::is_lowercase)
 }
 
-fn read_lesson(file: &Path) -> Value {
+/// The Markdown of a lesson. The page does not get the solutions.
+fn lesson_text(file: &Path) -> String {
     let text = fs::read_to_string(file).unwrap_or_else(|error| panic!("{}: {error}", file.display()));
-    let name = file.file_stem().and_then(|stem| stem.to_str()).expect("a lesson's file has a plain name");
-    let mut lesson = markdown::read(name, &text).unwrap_or_else(|error| panic!("lessons/{name}.md:{error}"));
-    if for_the_page() {
-        markdown::hide_solutions(&mut lesson);
+    if for_the_page() { markdown::without_solutions(&text) } else { text }
+}
+
+fn lesson_name(file: &Path) -> &str {
+    file.file_stem().and_then(|stem| stem.to_str()).expect("a lesson's file has a plain name")
+}
+
+fn read_lesson(file: &Path) -> Value {
+    let name = lesson_name(file);
+    markdown::read(name, &lesson_text(file)).unwrap_or_else(|error| panic!("lessons/{name}.md:{error}"))
+}
+
+/// The language, name and Markdown of every lesson, for teachers who edit a copy.
+fn lesson_sources() -> String {
+    let source =
+        |language: &str, file: &Path| [language.to_owned(), lesson_name(file).to_owned(), lesson_text(file)];
+    let mut sources = Vec::new();
+    for path in entries(Path::new(LESSONS)) {
+        let (language, files) =
+            if path.is_dir() { (lesson_name(&path), entries(&path)) } else { ("en", vec![path.clone()]) };
+        sources.extend(files.iter().filter(|file| is_lesson(file)).map(|file| source(language, file)));
     }
-    lesson
+    format!("&{sources:?}")
 }
 
 fn lesson_entry(lesson: &Value) -> String {

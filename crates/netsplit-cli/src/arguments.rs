@@ -55,6 +55,16 @@ pub enum Command {
     /// Check the consistency of a client history from Jepsen, another tool or a run
     #[command(after_long_help = check::HELP)]
     Check(CheckArguments),
+    /// Check a lesson of your own: its steps, predictions and goals
+    #[command(after_long_help = check_solution::LESSON_HELP)]
+    CheckLesson {
+        /// The lesson's Markdown (- for standard input)
+        #[arg(value_name = "FILE")]
+        file: PathBuf,
+        /// If it passes, print only the end of the link for students
+        #[arg(long)]
+        link: bool,
+    },
     /// Check whether links meet lesson goals, or grade solutions to an exercise
     #[command(after_long_help = check_solution::HELP)]
     CheckSolution(SolutionArguments),

@@ -1,6 +1,9 @@
 //! Grades a student's submission.
 
-use netsplit_scenarios::lesson::solution::{CheckRequest, Checked, Report, SolutionError, check};
+use netsplit_scenarios::lesson::Lesson;
+use netsplit_scenarios::lesson::solution::{
+    CheckRequest, Checked, Report, SolutionError, check, check_against,
+};
 use netsplit_scenarios::lesson::student::Student;
 use netsplit_scenarios::link::fragment::{Fragment, parse_fragment};
 
@@ -40,9 +43,9 @@ impl Mark {
     }
 }
 
-/// Checks all links of a student. For each goal the best one counts.
-pub(crate) fn of(arguments: &SolutionArguments, student: &Submission) -> Vec<Mark> {
-    let all = student.links.iter().flat_map(|link| tried(arguments, student, link));
+/// Checks all links of a student, against the teacher's `own` lesson if there is one. For each goal the best one counts.
+pub(crate) fn of(arguments: &SolutionArguments, own: Option<&Lesson>, student: &Submission) -> Vec<Mark> {
+    let all = student.links.iter().flat_map(|link| tried(arguments, own, student, link));
     let (checked, broken): (Vec<Mark>, Vec<Mark>) = all.partition(|mark| mark.result.is_ok());
     // A link without a goal is checked against all goals. If other links name goals, only the goals that it
     // meets are reported.
@@ -65,13 +68,16 @@ pub(crate) fn of(arguments: &SolutionArguments, student: &Submission) -> Vec<Mar
 }
 
 /// Checks one link against each goal that it applies to.
-fn tried(arguments: &SolutionArguments, student: &Submission, link: &str) -> Vec<Mark> {
+fn tried(arguments: &SolutionArguments, own: Option<&Lesson>, student: &Submission, link: &str) -> Vec<Mark> {
     let fragment = link.split_once('#').map_or(link, |(_, fragment)| fragment);
     let fragment = parse_fragment(fragment);
     let is_named =
         fragment.as_ref().is_ok_and(|fragment| fragment.goal.is_some()) || arguments.goal.is_some();
     let mark = |result| Mark { link: link.to_owned(), result, is_named, attempts: 1 };
-    match fragment.map_err(SolutionError::from).and_then(|fragment| checked(arguments, student, &fragment)) {
+    match fragment
+        .map_err(SolutionError::from)
+        .and_then(|fragment| checked(arguments, own, student, &fragment))
+    {
         Ok(report) => report.goals.iter().map(|goal| mark(Ok((report.clone(), goal.clone())))).collect(),
         Err(error) => vec![mark(Err(error))],
     }
@@ -79,6 +85,7 @@ fn tried(arguments: &SolutionArguments, student: &Submission, link: &str) -> Vec
 
 fn checked(
     arguments: &SolutionArguments,
+    own: Option<&Lesson>,
     student: &Submission,
     fragment: &Fragment,
 ) -> Result<Report, SolutionError> {
@@ -87,7 +94,7 @@ fn checked(
         goal: arguments.goal.clone(),
         student: arguments.student.as_deref().or_else(|| whose(student, fragment)).and_then(Student::new),
     };
-    check(fragment, &asked)
+    own.map_or_else(|| check(fragment, &asked), |lesson| check_against(lesson, fragment, &asked))
 }
 
 /// The student whose seed the run must use: the ID in the link if the file lists it for this student, and

@@ -53,6 +53,7 @@ pub(crate) fn find(what: &str, err: &mut dyn Write) -> Result<ResolvedInput> {
     let content = Content::of(&text);
     let has_run = match content {
         Content::Document | Content::Trace | Content::Flowchart | Content::Map => true,
+        Content::Lesson => bail!("{name} is a lesson: open it on the page, or pass it to check-lesson"),
         Content::Picture | Content::Other => first_link(&text).is_some(),
         _ => false,
     };

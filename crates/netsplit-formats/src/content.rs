@@ -3,6 +3,7 @@
 use netsplit_map::mermaid::is_flowchart;
 use netsplit_scenarios::document::json;
 use netsplit_scenarios::input::links_in_text::first_link;
+use netsplit_scenarios::lesson::own::is_lesson;
 use netsplit_words::say;
 
 use crate::history::form::is_history;
@@ -33,6 +34,8 @@ pub enum Content {
     Flowchart,
     /// A service map in JSON, without a scenario around it.
     Map,
+    /// A lesson in Markdown.
+    Lesson,
 }
 
 impl Content {
@@ -45,6 +48,8 @@ impl Content {
         };
         if text.is_empty() {
             Self::Nothing
+        } else if is_lesson(text) {
+            Self::Lesson
         } else if text.starts_with('<') && text.contains("<svg") {
             Self::Picture
         } else if begins_with("trace") {

@@ -1,11 +1,9 @@
-//! Tests the build's Markdown parser for lessons: errors are reported with their line, and the output
+//! Tests the Markdown parser for lessons: errors are reported with their line, and the output
 //! contains only plain values.
-
-#[path = "../src/lesson/markdown/mod.rs"]
-mod markdown;
 
 use netsplit_scenarios::lesson::action::{Done, LessonAction};
 use netsplit_scenarios::lesson::content::Lesson;
+use netsplit_scenarios::lesson::markdown;
 use netsplit_sim::describe::ParamValue;
 use netsplit_sim::time::SimTime;
 use serde_json::{Value, json};
@@ -74,11 +72,16 @@ fn what_a_block_says_about_runs_names_its_line() {
 
 #[test]
 fn solutions_stay_out_of_the_page() {
-    let goal = "```goal\nname = \"g\"\nsay = \"S\"\nexpect = { lost = { at_least = 1 } }\nsolution = [\"1s heal\"]\n```";
-    let mut lesson = read(&format!("## One\n{goal}\n")).expect("it reads");
-    assert!(lesson.to_string().contains("solution"));
-    markdown::hide_solutions(&mut lesson);
-    assert!(!lesson.to_string().contains("solution"));
+    let goal =
+        |solution| format!("{FRONT}## One\n```goal\nname = \"g\"\n{solution}say = \"solution = 1\"\n```\n");
+    for solution in [
+        "solution = [\"1s heal\"] # heal\n",
+        "  'solution'=[\n\"1s heal\",\n]\n",
+        "solution = \"#s=x\"\n",
+        "",
+    ] {
+        assert_eq!(markdown::without_solutions(&goal(solution)), goal(""));
+    }
 }
 
 #[test]
@@ -95,7 +98,7 @@ fn a_mistake_names_its_line_and_what_is_allowed() {
         ("## One\nText\n```step\nat = \"1s\"\n```\n", 12, "directly below its heading"),
         (
             "## One\n```step\nat = \"1s\"\nwhen = 3\n```\nText\n",
-            11,
+            12,
             "when is not valid here; expected one of at",
         ),
         ("## One\n```predict\nask = \"A\"\n```\n", 11, "at is missing"),

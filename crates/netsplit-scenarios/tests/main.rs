@@ -14,6 +14,7 @@ mod lesson_format;
 mod link_repair;
 mod links;
 mod muted;
+mod own_lessons;
 mod profile;
 mod scripts;
 mod service_maps;

@@ -17,8 +17,8 @@ pub struct SolutionArguments {
     /// The header of the one column that identifies a student [default: all names, addresses and ids together]
     #[arg(long, value_name = "HEADER", requires = "file")]
     pub student_column: Option<String>,
-    /// Override the lesson that a link names
-    #[arg(long, value_name = "NAME")]
+    /// Grade against this lesson, whichever a link names: a name from the gallery, or the file of your own
+    #[arg(long, value_name = "LESSON")]
     pub lesson: Option<String>,
     /// Check only this goal, instead of the one that a link names or all goals
     #[arg(long, value_name = "NAME")]
@@ -62,3 +62,13 @@ Examples:
 
 Exit codes: 0 every goal is met, 2 bad usage, 3 a goal is not met, a run does not count, a solution fails, or a
 link in a file cannot be opened.";
+
+pub(super) const LESSON_HELP: &str = "\
+Every step must open, and every control and link must work. Exactly one choice of each prediction must come true.
+Each goal must be met by its solution, and not by the untouched run.
+
+Examples:
+  netsplit check-lesson week-3.md
+  netsplit check-lesson week-3.md --link
+
+Exit codes: 0 the lesson passes, 2 bad usage, 3 it has problems, which are listed with their lines.";

@@ -5,11 +5,13 @@ use std::path::Path;
 
 use anyhow::Result;
 use netsplit_scenarios::input::links_in_text::first_link;
-use netsplit_scenarios::lesson::solution::{Checked, Report};
+use netsplit_scenarios::lesson::Lesson;
+use netsplit_scenarios::lesson::solution::{Checked, Report, right_choice, right_choice_in};
 use netsplit_scenarios::lesson::student::Student;
 use netsplit_scenarios::link::fragment::parse_fragment;
 use netsplit_words::say;
 
+use super::check_lesson::teachers_copy;
 use super::grade::grade_class;
 use crate::arguments::SolutionArguments;
 use crate::exit::Exit;
@@ -25,6 +27,8 @@ pub(super) fn check_solution(
     if let Some(exercise) = &arguments.exercise {
         return grade_class(arguments, exercise, out, err);
     }
+    let own = arguments.lesson.as_deref().map(teachers_copy).transpose()?.flatten();
+    let own = own.as_ref();
     if arguments.csv {
         row::write(
             &["student", "lesson", "goal", "met", "at_s", "interventions", "digest", "problem", "link"],
@@ -35,7 +39,7 @@ pub(super) fn check_solution(
     for link in &arguments.links {
         let links = vec![first_link(link).unwrap_or_else(|| link.clone())];
         let typed = Submission { links, ..Submission::default() };
-        let marks = marks::of(arguments, &typed);
+        let marks = marks::of(arguments, own, &typed);
         // An invalid link on the command line is a usage error; in a file it is only one row of many.
         if !arguments.csv
             && let Some(Err(error)) = marks.first().map(|mark| &mark.result)
@@ -46,13 +50,14 @@ pub(super) fn check_solution(
         exit = exit.with(tell(arguments, &typed, &marks, out)?);
     }
     for file in &arguments.file {
-        exit = exit.with(file_of_answers(arguments, file, out, err)?);
+        exit = exit.with(file_of_answers(arguments, own, file, out, err)?);
     }
     Ok(exit)
 }
 
 fn file_of_answers(
     arguments: &SolutionArguments,
+    own: Option<&Lesson>,
     file: &Path,
     out: &mut dyn Write,
     err: &mut dyn Write,
@@ -61,10 +66,10 @@ fn file_of_answers(
     let mut exit = Exit::Fine;
     for student in &paper.students {
         remark(student, err)?;
-        exit = exit.with(tell(arguments, student, &marks::of(arguments, student), out)?);
+        exit = exit.with(tell(arguments, student, &marks::of(arguments, own, student), out)?);
     }
     for predicted in paper.predictions.iter().filter(|_| !arguments.csv) {
-        writeln!(out, "{}", prediction(arguments, &paper.lesson, predicted)?)?;
+        writeln!(out, "{}", prediction(arguments, own, &paper.lesson, predicted)?)?;
     }
     Ok(exit)
 }
@@ -179,15 +184,18 @@ fn seconds(nanos: u64) -> String {
 }
 
 /// Checks a prediction on an answer sheet against the lesson.
-fn prediction(arguments: &SolutionArguments, lesson: &str, predicted: &Predicted) -> Result<String> {
-    let lesson = arguments.lesson.as_deref().unwrap_or(lesson);
+fn prediction(
+    arguments: &SolutionArguments,
+    own: Option<&Lesson>,
+    lesson: &str,
+    predicted: &Predicted,
+) -> Result<String> {
+    let lesson = own.map(|own| own.name.as_str()).or(arguments.lesson.as_deref()).unwrap_or(lesson);
     let student = arguments.student.as_deref().or(predicted.student.as_deref()).and_then(Student::new);
     let place = format!("{lesson}, prediction {} of step {}", predicted.block, predicted.step);
-    let right = netsplit_scenarios::lesson::solution::right_choice(
-        lesson,
-        (predicted.step, predicted.block),
-        student.as_ref(),
-    )?;
+    let (spot, student) = ((predicted.step, predicted.block), student.as_ref());
+    let right =
+        own.map_or_else(|| right_choice(lesson, spot, student), |own| right_choice_in(own, spot, student))?;
     Ok(match right {
         Some(right) if right == predicted.choice => format!("✓ {place}: choice {right} is correct"),
         Some(right) => format!("✗ {place}: chose {}, but choice {right} is correct", predicted.choice),

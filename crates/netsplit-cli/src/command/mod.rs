@@ -2,6 +2,7 @@
 
 mod ask;
 mod check;
+mod check_lesson;
 mod check_solution;
 mod export;
 mod find;
@@ -31,6 +32,7 @@ pub(crate) fn run(command: Command, out: &mut dyn Write, err: &mut dyn Write) ->
         Command::Run(arguments) => run::run(&arguments, out, err),
         Command::Replay { trace } => replay::replay(&trace, out),
         Command::Check(arguments) => check::check(&arguments, out, err),
+        Command::CheckLesson { file, link } => check_lesson::check_lesson(&file, link, out),
         Command::CheckSolution(arguments) => check_solution::check_solution(&arguments, out, err),
         Command::Export(arguments) => export::export(&arguments, out, err),
         Command::Picture(arguments) => picture::picture(&arguments, out, err),

@@ -20,6 +20,7 @@ mod judging;
 mod manual;
 mod measuring;
 mod namesakes;
+mod own_lessons;
 mod replaying;
 mod running;
 mod saved;

@@ -11,12 +11,13 @@ use crate::shell::{file, file_with, netsplit, shell_in};
 const ROOT: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/../..");
 
 /// The files that the examples expect a reader to have, and the sources they are copied from.
-const FILES: [(&str, &str); 7] = [
+const FILES: [(&str, &str); 8] = [
     ("my.json", "crates/netsplit-scenarios/gallery/raft/minority-leader.json"),
     ("my-scenario.json", "crates/netsplit-scenarios/gallery/raft/one-region.json"),
     ("history.edn", "crates/netsplit-formats/tests/data/cas-register.edn"),
     ("docs/examples/shop.mmd", "docs/examples/shop.mmd"),
     ("paxos.rhai", "tests/search/students/paxos.rhai"),
+    ("week-3.md", "docs/examples/lesson.md"),
     ("ada.rhai", "exercises/example.rhai"),
     ("ben.rhai", "exercises/example.rhai"),
 ];

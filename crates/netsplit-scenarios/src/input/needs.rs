@@ -9,6 +9,7 @@ use netsplit_words::Language;
 use serde_json::Value;
 
 use crate::document::json;
+use crate::lesson::stage::Written;
 use crate::link::codec;
 use crate::link::fragment::{Fragment, Source, parse_fragment};
 use crate::{gallery, lesson, registry};
@@ -22,6 +23,12 @@ pub fn parts() -> impl Iterator<Item = &'static dyn AnyPart> {
 #[doc(hidden)]
 pub fn translations() -> &'static dyn AnyPart {
     &lesson::TRANSLATED
+}
+
+/// The part that reads a teacher's own lessons.
+#[doc(hidden)]
+pub fn markdown() -> &'static dyn AnyPart {
+    &lesson::own::MARKDOWN
 }
 
 /// Checks that all protocols are loaded, for code that may use any of them.
@@ -45,6 +52,12 @@ pub fn of_lesson(name: &str) -> Result<(), Missing> {
         lesson::TRANSLATED.get()?;
     }
     loaded(|| protocols_of_lesson(name))
+}
+
+/// Checks that the protocols of all steps of this lesson are loaded.
+#[doc(hidden)]
+pub fn of_steps(lesson: &lesson::Lesson) -> Result<(), Missing> {
+    loaded(|| lesson.scenarios().flat_map(protocols_of_step))
 }
 
 /// The protocol that a document names.
@@ -81,8 +94,19 @@ pub(crate) fn protocols_of_lesson(name: &str) -> Vec<Named> {
     lesson.map(|lesson| lesson.scenarios().flat_map(protocols_of_step).collect()).unwrap_or_default()
 }
 
+fn protocols_of_step(scenario: &str) -> Vec<Named> {
+    match Written::of(scenario) {
+        Written::Document(text) => Vec::from_iter(protocol_in(text)),
+        Written::Path(path) => protocols_of_revisions(path).collect(),
+        Written::Fragment(text) => match parse_fragment(text).unwrap_or_default() {
+            Fragment { source: Source::Gallery { path, .. }, .. } => protocols_of_revisions(&path).collect(),
+            fragment => protocols_of(&fragment).collect(),
+        },
+    }
+}
+
 /// A step may use any revision of its scenario. Which one is known only once they can be opened.
-fn protocols_of_step(scenario: &str) -> impl Iterator<Item = Named> {
+fn protocols_of_revisions(scenario: &str) -> impl Iterator<Item = Named> {
     let path = scenario.split('@').next().unwrap_or_default();
     (1..).map_while(move |revision| protocol_of_item(path, Some(revision)))
 }

@@ -8,6 +8,7 @@ use netsplit_sim::history::Operation;
 use netsplit_sim::id::{Link, MessageId, NodeId, OrderName, TamperName, TimerName, WallId};
 use netsplit_sim::intervention::{CrashKind, Intervention};
 use netsplit_sim::latency::Delay;
+use netsplit_sim::network::LinkModel;
 use netsplit_sim::run::Run;
 use netsplit_sim::time::{SimDuration, SimTime};
 use serde::Deserialize;
@@ -122,7 +123,9 @@ fn free_wall(record: &RunRecord) -> WallId {
 }
 
 fn changed(run: &dyn Run, link: Link, change: Change) -> Intervention {
-    let mut model = run.link_model(link).clone();
+    // A link between unknown participants is refused when the intervention is checked.
+    let exists = [link.from, link.to].into_iter().all(|id| run.topology().contains(id));
+    let mut model = if exists { run.link_model(link).clone() } else { LinkModel::default() };
     match change {
         Change::Slow(by) => model.delay = Delay::Constant(by),
         Change::Lose(ppm) => model.loss_ppm = ppm,

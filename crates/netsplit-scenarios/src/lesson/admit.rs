@@ -3,9 +3,9 @@
 //! version of the protocol still counts as the same run, and is checked by replaying it with the current
 //! version.
 
-use netsplit_sim::network::LinkModel;
-use netsplit_sim::latency::Delay;
 use netsplit_sim::describe::ParamValue;
+use netsplit_sim::latency::Delay;
+use netsplit_sim::network::LinkModel;
 use netsplit_words::say;
 
 use super::allowed_changes::AllowedChanges;
@@ -47,7 +47,8 @@ fn as_searched(lesson: &RunRecord, given: &RunRecord) -> RunRecord {
     // A search that may slow links down but not reorder messages makes the links FIFO.
     ours.network.link.fifo |= theirs.network.link.fifo;
     // A run that was found step by step is replayed with constant delays.
-    if let (delay @ Delay::Constant(_), disk @ Delay::Constant(_)) = (&theirs.network.link.delay, &theirs.disk)
+    if let (delay @ Delay::Constant(_), disk @ Delay::Constant(_)) =
+        (&theirs.network.link.delay, &theirs.disk)
         && (&ours.network, &ours.disk, &ours.clocks) != (&theirs.network, &theirs.disk, &theirs.clocks)
     {
         ours.network.link = LinkModel { delay: delay.clone(), ..LinkModel::default() };

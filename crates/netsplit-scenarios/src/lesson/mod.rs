@@ -1,5 +1,5 @@
 //! Lessons: prose with steps, predictions and goals that refer to runs. They are written in Markdown
-//! (`lessons/README.md`) and converted at build time into this module's types.
+//! (`lessons/README.md`). Ours are converted at build time, and a teacher's own when they are opened.
 //!
 //! | concept | module |
 //! |---|---|
@@ -8,6 +8,7 @@
 //! | whether a run is eligible for a goal | [`admit`], `map_settings` |
 //! | when a goal is met, and what is missing until then | [`watch`], [`missing`] |
 //! | links as solutions, and per-student seeds | [`solution`], [`student`] |
+//! | the parser, a teacher's own lesson, and the checks that every lesson gets | `markdown`, `own`, `verify` |
 
 pub mod action;
 pub mod admit;
@@ -18,11 +19,17 @@ pub mod content;
 pub mod control;
 #[doc(hidden)]
 pub mod map_settings;
+#[doc(hidden)]
+pub mod markdown;
 pub mod missing;
+#[doc(hidden)]
+pub mod own;
 mod read;
 pub mod solution;
 pub mod stage;
 pub mod student;
+#[doc(hidden)]
+pub mod verify;
 pub mod watch;
 
 use netsplit_parts::{LazyPart, lazy};
@@ -68,7 +75,7 @@ include!(concat!(env!("OUT_DIR"), "/lessons.rs"));
 #[derive(Clone, Debug, PartialEq, Eq, Error)]
 pub enum LessonError {
     /// No lesson has this name.
-    #[error("there is no lesson “{name}”; the closest matches are {nearest}")]
+    #[error("{}", unknown(name, nearest))]
     Unknown {
         /// The name given.
         name: String,
@@ -93,6 +100,14 @@ pub enum LessonError {
         /// The names of the lesson's goals.
         known: String,
     },
+}
+
+fn unknown(name: &str, nearest: &str) -> String {
+    if own::is_named_so(name) {
+        format!("“{name}” is a teacher's own lesson; open its file first, or pass it with --lesson FILE")
+    } else {
+        format!("there is no lesson “{name}”; the closest matches are {nearest}")
+    }
 }
 
 impl LessonItem {

@@ -27,20 +27,29 @@ impl Lesson {
         let mut document: Value = serde_json::from_str(text)
             .map_err(|error| bad(OpenError::NotJson { line: error.line(), column: error.column() }))?;
         let lines = document.as_object_mut().and_then(|lesson| lesson.remove("lines"));
-        read(&document).map_err(|error| bad(with_line(error, &document, &lines.unwrap_or_default())))
+        read(&document).map_err(|error| match line_of(&error, &document, &lines.unwrap_or_default()) {
+            Some(line) => {
+                bad(OpenError::Impossible { place: format!("line {line}"), problem: error.to_string() })
+            }
+            None => bad(error),
+        })
     }
 }
 
-/// Annotates an error with the line in the lesson file at which the innermost enclosing block, or else the
-/// step, starts.
-fn with_line(error: OpenError, document: &Value, steps: &Value) -> OpenError {
-    let (OpenError::Bad { place, .. }
-    | OpenError::Impossible { place, .. }
-    | OpenError::UnknownField { place, .. }
-    | OpenError::Missing(place)) = &error
-    else {
-        return error;
-    };
+/// The path of the field that an error is about.
+pub(super) fn place_of(error: &OpenError) -> Option<&str> {
+    match error {
+        OpenError::Bad { place, .. }
+        | OpenError::Impossible { place, .. }
+        | OpenError::UnknownField { place, .. }
+        | OpenError::Missing(place) => Some(place),
+        _ => None,
+    }
+}
+
+/// The line in the lesson file at which the innermost block around an error, or else its step, starts.
+pub(super) fn line_of(error: &OpenError, document: &Value, steps: &Value) -> Option<u64> {
+    let place = place_of(error)?;
     let step = place.strip_prefix("steps[").and_then(|rest| rest.split(']').next()?.parse::<usize>().ok());
     let (mut here, mut line) = (Some(document), step.and_then(|step| steps.get(step)?.as_u64()));
     for name in place.split(['.', '[', ']']).filter(|name| !name.is_empty()) {
@@ -50,10 +59,7 @@ fn with_line(error: OpenError, document: &Value, steps: &Value) -> OpenError {
         });
         line = here.and_then(|value| value.get("line")?.as_u64()).or(line);
     }
-    match line {
-        Some(line) => OpenError::Impossible { place: format!("line {line}"), problem: error.to_string() },
-        None => error,
-    }
+    line
 }
 
 /// `{"at": …, "do": "crash:n3"}`, or `{"at": …, "what": {"crash": "n3"}}` in document syntax.

@@ -19,7 +19,7 @@ use crate::document::run_record::RunRecord;
 use crate::expect::{Tally, missing_now};
 use crate::link;
 use crate::link::fingerprint::Fingerprint;
-use crate::link::fragment::Fragment;
+use crate::link::fragment::{Fragment, Source};
 use crate::open::open;
 
 /// The result for one goal.
@@ -94,16 +94,31 @@ pub struct CheckRequest {
 pub fn check(fragment: &Fragment, asked: &CheckRequest) -> Result<Report, SolutionError> {
     let place = fragment.lesson.as_ref().map(|place| place.name.clone());
     let name = asked.lesson.clone().or(place).ok_or(SolutionError::NoLesson)?;
-    let lesson = find(&name)?.lesson()?;
+    check_against(&find(&name)?.lesson()?, fragment, asked)
+}
+
+/// Like [`check`], whichever lesson the link or the request names.
+#[doc(hidden)]
+pub fn check_against(
+    lesson: &Lesson,
+    fragment: &Fragment,
+    asked: &CheckRequest,
+) -> Result<Report, SolutionError> {
     let said = fragment.student.as_deref().and_then(Student::new);
     let student = asked.student.clone().or(said);
-    let given = link::load(fragment)?.record;
+    let given = match &fragment.lesson {
+        // The page shortens the link to an untouched run to its step.
+        Some(place) if fragment.source == Source::Bare => {
+            lesson.record(usize::from(place.step.unwrap_or(1).saturating_sub(1)), student.as_ref())?
+        }
+        _ => link::load(fragment)?.record,
+    };
     let departs = departs(fragment, &given)?;
     let goals: Vec<(usize, &Goal)> = match asked.goal.as_ref().or(fragment.goal.as_ref()) {
         Some(goal) => vec![lesson.goal(goal)?],
         None => lesson.goals().collect(),
     };
-    let mut report = judge(&lesson, &goals, &given, student)?;
+    let mut report = judge(lesson, &goals, &given, student)?;
     report.goals.iter_mut().for_each(|goal| goal.differences.extend(departs.clone()));
     Ok(report)
 }
@@ -124,9 +139,18 @@ pub fn right_choice(
     place: (usize, usize),
     student: Option<&Student>,
 ) -> Result<Option<usize>, SolutionError> {
-    let lesson = find(lesson)?.lesson()?;
+    right_choice_in(&find(lesson)?.lesson()?, place, student)
+}
+
+/// Like [`right_choice`], for any lesson.
+#[doc(hidden)]
+pub fn right_choice_in(
+    lesson: &Lesson,
+    place: (usize, usize),
+    student: Option<&Student>,
+) -> Result<Option<usize>, SolutionError> {
     let step = place.0.wrapping_sub(1);
-    let named = sheet_numbers(&lesson, step).into_iter().find(|(_, number)| *number == place.1);
+    let named = sheet_numbers(lesson, step).into_iter().find(|(_, number)| *number == place.1);
     let Some(Block::Predict(predict)) = named.map(|(block, _)| &lesson.steps[step].body[block]) else {
         return Ok(None);
     };

@@ -20,7 +20,8 @@ use crate::{link, open};
 /// The changes that a lesson or step makes to the run.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Deserialize)]
 pub struct Setting {
-    /// Switches to another gallery scenario and discards the settings of earlier steps.
+    /// Switches to another scenario and discards the settings of earlier steps: a path in the gallery, a link, or a
+    /// document in JSON.
     pub scenario: Option<String>,
     /// Overrides the seed.
     pub seed: Option<u64>,
@@ -50,6 +51,39 @@ impl Setting {
     }
 }
 
+/// The ways to give a scenario.
+pub(crate) enum Written<'a> {
+    Path(&'a str),
+    Fragment(&'a str),
+    Document(&'a str),
+}
+
+impl<'a> Written<'a> {
+    pub(crate) fn of(text: &'a str) -> Self {
+        match text.split_once('#') {
+            _ if text.trim_start().starts_with('{') => Self::Document(text),
+            Some((_, fragment)) => Self::Fragment(fragment),
+            None => Self::Path(text),
+        }
+    }
+
+    fn record(self) -> Result<RunRecord, LinkError> {
+        let mut fragment = match self {
+            Self::Document(text) => return Ok(RunRecord::from_file(text)?),
+            Self::Fragment(text) => parse_fragment(text)?,
+            Self::Path(path) => parse_fragment(&format!("#scenario={path}"))?,
+        };
+        // A lesson quotes times and code, so a later revision of its scenario must not replace the one it knows.
+        if let Source::Gallery { path, revision: revision @ None } = &mut fragment.source {
+            *revision = gallery::find(path).map(GalleryItem::oldest_current_revision);
+        }
+        match fragment.lesson.as_ref().filter(|_| fragment.source == Source::Bare) {
+            Some(_) => Err(LinkError::NoSource("lesson".to_owned())),
+            None => Ok(link::load(&fragment)?.record),
+        }
+    }
+}
+
 impl Lesson {
     /// The step whose run this step shows: the most recent one that has its own run.
     pub fn run_of(&self, step: usize) -> usize {
@@ -57,7 +91,7 @@ impl Lesson {
         self.steps.iter().take(step + 1).rposition(begins).unwrap_or(0)
     }
 
-    /// The gallery paths of the scenarios that the steps use.
+    /// The scenarios that the steps use, as in [`Setting::scenario`].
     pub fn scenarios(&self) -> impl Iterator<Item = &str> {
         let later = self.steps.iter().filter_map(|step| step.stage.as_ref()?.setting.as_ref());
         std::iter::once(&self.setting).chain(later).filter_map(|setting| setting.scenario.as_deref())
@@ -68,13 +102,7 @@ impl Lesson {
         let stages =
             self.steps.iter().take(step + 1).filter_map(|step| step.stage.as_ref()?.setting.as_ref());
         let setting = stages.fold(self.setting.clone(), |before, later| before.with(later));
-        let path = setting.scenario.as_deref().unwrap_or_default();
-        let mut fragment = parse_fragment(&format!("#scenario={path}"))?;
-        // A lesson quotes times and code, so a later revision of its scenario must not replace the one it knows.
-        if let Source::Gallery { path, revision: revision @ None } = &mut fragment.source {
-            *revision = gallery::find(path).map(GalleryItem::oldest_current_revision);
-        }
-        let mut record = link::load(&fragment)?.record;
+        let mut record = Written::of(setting.scenario.as_deref().unwrap_or_default()).record()?;
         record.expect.clear();
         let own = student.filter(|_| self.personal).map(|student| student.seed(&self.name));
         record.scenario.seed = own.or(setting.seed).unwrap_or(record.scenario.seed);
@@ -128,9 +156,7 @@ impl Lesson {
                     Ok(record)
                 })
             }
-            content::Solution::Link(link) => {
-                parse_fragment(link).and_then(|fragment| link::load(&fragment)).map(|opened| opened.record)
-            }
+            content::Solution::Link(link) => Written::of(link).record(),
             content::Solution::Doing(actions) => self.record(step, student).and_then(|mut record| {
                 action::perform(&mut record, actions)?;
                 open::check(&record)?;

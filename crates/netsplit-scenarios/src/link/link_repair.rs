@@ -8,9 +8,9 @@ use std::borrow::Cow;
 use super::percent;
 
 /// The recognized item names in a fragment.
-pub(crate) const ITEMS: [&str; 14] = [
+pub(crate) const ITEMS: [&str; 15] = [
     "scenario", "s", "src", "seed", "t", "step", "h", "vs", "lesson", "goal", "student", "ask", "draft",
-    "exercise",
+    "exercise", "markdown",
 ];
 
 /// Items whose value may itself contain an escaped `&`.

@@ -18,6 +18,8 @@ const ASK: &str = "ask";
 const DRAFT: &str = "draft";
 /// The item that holds the exercise whose solution the run is, packed like a run.
 pub(crate) const EXERCISE: &str = "exercise";
+/// The item that holds the text of a teacher's own lesson, packed like a run.
+pub(crate) const MARKDOWN: &str = "markdown";
 
 impl Fragment {
     /// Removes and returns the question that the link asks about its run.
@@ -35,6 +37,12 @@ impl Fragment {
     #[doc(hidden)]
     pub fn take_draft(&mut self) -> Option<Result<String, LinkError>> {
         self.take_item(DRAFT).map(|packed| codec::decode(&packed))
+    }
+
+    /// Removes and unpacks the text of a teacher's own lesson, if the link has one.
+    #[doc(hidden)]
+    pub fn take_markdown(&mut self) -> Option<Result<String, LinkError>> {
+        self.take_item(MARKDOWN).map(|packed| codec::decode(&packed))
     }
 
     /// Adds the draft of a script, unless the link would become too long to open.
@@ -58,9 +66,7 @@ impl Fragment {
         let means_nothing = |(name, value): &&(String, Option<String>)| {
             (value.is_some() || self.source != Source::Bare)
                 && !is_of_a_tracker(name)
-                && name != ASK
-                && name != DRAFT
-                && name != EXERCISE
+                && ![ASK, DRAFT, EXERCISE, MARKDOWN].contains(&name.as_str())
         };
         self.unknown.iter().filter(means_nothing).take(MOST).map(|(name, _)| remark(name)).collect()
     }

@@ -59,9 +59,10 @@ fn goal(text: &str, line: usize) -> Read<Fields> {
             fields.insert(name.to_owned(), toml_json::json(name, value));
         }
     }
-    let solution = match needed("solution")? {
-        toml::Value::String(link) => json!({ "link": link }),
-        list => json!({ "do": toml_json::doing(list, line)? }),
+    let solution = match table.get("solution") {
+        None => return Ok(fields),
+        Some(toml::Value::String(link)) => json!({ "link": link }),
+        Some(list) => json!({ "do": toml_json::doing(list, line)? }),
     };
     fields.insert("solution".to_owned(), solution);
     Ok(fields)

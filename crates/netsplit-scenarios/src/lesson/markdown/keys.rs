@@ -69,6 +69,7 @@ pub(super) fn table(text: &str, line: usize, known: &[&str]) -> Read<toml::Table
     })?;
     match table.keys().find(|key| !known.contains(&key.as_str())) {
         Some(key) => {
+            let line = line + text.lines().position(|it| it.starts_with(key.as_str())).unwrap_or(0);
             Err(error_at(line, format!("{key} is not valid here; expected one of {}", known.join(", "))))
         }
         None => Ok(table),

@@ -1,5 +1,5 @@
-//! Parses a lesson from Markdown at build time. Front matter, steps, prose and blocks become JSON, which is
-//! all that the page sees. The build script and the tests use this module; the library does not.
+//! Parses a lesson from Markdown into JSON. The build script does that for our lessons, so that the page needs
+//! this module only for a teacher's own.
 //!
 //! Only the structure is checked here. Names, times, expectations and controls are validated when the JSON is
 //! deserialized, and by running the lesson.
@@ -7,12 +7,20 @@
 mod block;
 mod keys;
 mod prose;
+mod solutions;
 mod toml_json;
 
 use std::fmt;
 
 use pulldown_cmark::{Event, MetadataBlockKind, Options, Parser, Tag, TagEnd};
 use serde_json::{Map, Value, json};
+
+pub use solutions::without_solutions;
+
+/// The parser and the page are recursive.
+const DEEPEST: usize = 16;
+/// Opening a lesson builds the run of each step.
+const MOST_STEPS: usize = 100;
 
 /// An error in a lesson, with its location.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -37,39 +45,40 @@ type Line<'a> = (Event<'a>, usize);
 
 /// Parses a lesson.
 pub fn read(name: &str, text: &str) -> Read<Value> {
-    let lines = events(text);
+    let lines = events(text)?;
     let (front, rest) = front_matter(&lines)?;
     let mut lesson = keys::front(front.0, front.1)?;
     lesson.insert("name".to_owned(), checked_name(name)?.into());
     let mut prose = prose::Prose::new(rest);
-    lesson.insert("intro".to_owned(), prose.blocks_until_heading()?.into());
+    lesson.insert("intro".to_owned(), prose.blocks_until_heading(false)?.into());
     let (steps, lines) = steps(&mut prose)?;
     lesson.insert("steps".to_owned(), steps.into());
     lesson.insert("lines".to_owned(), lines.into());
     Ok(Value::Object(lesson))
 }
 
-/// Removes the goals' solutions, so that they are not revealed.
-pub fn hide_solutions(lesson: &mut Value) {
-    match lesson {
-        Value::Array(items) => items.iter_mut().for_each(hide_solutions),
-        Value::Object(fields) => {
-            fields.remove("solution");
-            fields.values_mut().for_each(hide_solutions);
-        }
-        _ => {}
-    }
+fn parser(text: &str) -> Parser<'_> {
+    Parser::new_ext(text, Options::ENABLE_TABLES | Options::ENABLE_PLUSES_DELIMITED_METADATA_BLOCKS)
 }
 
-fn events(text: &str) -> Vec<Line<'_>> {
-    let options = Options::ENABLE_TABLES | Options::ENABLE_PLUSES_DELIMITED_METADATA_BLOCKS;
+fn events(text: &str) -> Read<Vec<Line<'_>>> {
     let starts: Vec<usize> =
         std::iter::once(0).chain(text.match_indices('\n').map(|(at, _)| at + 1)).collect();
     let line_of = |offset: usize| starts.partition_point(|start| *start <= offset);
-    Parser::new_ext(text, options)
-        .into_offset_iter()
-        .map(|(event, range)| (event, line_of(range.start)))
-        .collect()
+    let (mut lines, mut depth) = (Vec::new(), 0);
+    for (event, range) in parser(text).into_offset_iter() {
+        let line = line_of(range.start);
+        match event {
+            Event::Start(_) if depth == DEEPEST => {
+                return Err(error_at(line, format!("text can be nested at most {DEEPEST} levels deep")));
+            }
+            Event::Start(_) => depth += 1,
+            Event::End(_) => depth -= 1,
+            _ => {}
+        }
+        lines.push((event, line));
+    }
+    Ok(lines)
 }
 
 /// Returns the text of the front matter with its first line number, and the events that follow it.
@@ -89,8 +98,11 @@ fn front_matter<'a, 'b>(lines: &'b [Line<'a>]) -> Read<((&'b str, usize), &'b [L
 fn steps(prose: &mut prose::Prose<'_, '_>) -> Read<(Vec<Value>, Vec<usize>)> {
     let (mut steps, mut lines) = (Vec::new(), Vec::new());
     while let Some((title, line)) = prose.step_heading()? {
+        if steps.len() == MOST_STEPS {
+            return Err(error_at(line, format!("a lesson has at most {MOST_STEPS} steps; split it")));
+        }
         let stage = prose.stage()?;
-        let body = prose.blocks_until_heading()?;
+        let body = prose.blocks_until_heading(true)?;
         if body.is_empty() {
             return Err(error_at(line, "a step must not be empty"));
         }

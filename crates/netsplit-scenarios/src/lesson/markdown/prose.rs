@@ -62,15 +62,27 @@ impl<'a, 'b> Prose<'a, 'b> {
     }
 
     /// Parses all blocks up to the next step.
-    pub(super) fn blocks_until_heading(&mut self) -> Read<Vec<Value>> {
+    pub(super) fn blocks_until_heading(&mut self, is_step: bool) -> Read<Vec<Value>> {
         let mut blocks = Vec::new();
         while let Some(event) = self.peek() {
             if matches!(event, Event::Start(Tag::Heading { level: HeadingLevel::H2, .. })) {
                 break;
             }
-            blocks.push(self.block()?);
+            blocks.push(if is_step { self.block()? } else { self.plain_block()? });
         }
         Ok(blocks)
+    }
+
+    /// A block in a place where the reader's answers are not tracked.
+    fn plain_block(&mut self) -> Read<Value> {
+        let (line, block) = (self.line(), self.block()?);
+        match ["predict", "goal", "question"].into_iter().find(|kind| block.get(kind).is_some()) {
+            Some(kind) => Err(error_at(
+                line,
+                format!("a {kind} block must stand in a step, outside lists and quotations"),
+            )),
+            None => Ok(block),
+        }
     }
 
     fn block(&mut self) -> Read<Value> {
@@ -134,7 +146,7 @@ impl<'a, 'b> Prose<'a, 'b> {
                 }
                 Some(Event::Start(
                     Tag::Paragraph | Tag::List(_) | Tag::BlockQuote(_) | Tag::CodeBlock(_) | Tag::Table(_),
-                )) => blocks.push(self.block()?),
+                )) => blocks.push(self.plain_block()?),
                 Some(_) => blocks.push(json!({ "p": self.loose()? })),
             }
         }
@@ -172,7 +184,11 @@ impl<'a, 'b> Prose<'a, 'b> {
         loop {
             let line = self.line();
             match self.peek() {
-                Some(Event::End(_) | Event::Start(Tag::List(_) | Tag::Paragraph)) | None => return Ok(runs),
+                Some(
+                    Event::End(_)
+                    | Event::Start(Tag::List(_) | Tag::Paragraph | Tag::CodeBlock(_) | Tag::BlockQuote(_)),
+                )
+                | None => return Ok(runs),
                 Some(Event::Text(text)) => push_text(&mut runs, text),
                 Some(Event::SoftBreak | Event::HardBreak) => push_text(&mut runs, " "),
                 Some(Event::Code(text)) => runs.push(json!({ "code": &**text })),
@@ -191,7 +207,8 @@ impl<'a, 'b> Prose<'a, 'b> {
 
 /// Parses the inline spans of a single paragraph.
 pub(super) fn paragraph(text: &str, line: usize) -> Read<Value> {
-    let lines: Vec<Line<'_>> = events(text).into_iter().map(|(event, _)| (event, line)).collect();
+    let events = events(text).map_err(|error| MarkdownError { line, ..error })?;
+    let lines: Vec<Line<'_>> = events.into_iter().map(|(event, _)| (event, line)).collect();
     let mut prose = Prose::new(&lines);
     match prose.take() {
         Some(Event::Start(Tag::Paragraph)) => {}

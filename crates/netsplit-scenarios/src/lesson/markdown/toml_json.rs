@@ -4,6 +4,9 @@ use serde_json::{Value, json};
 
 use super::{Fields, Read, error_at};
 
+/// Each action replays the run up to its time.
+const MOST_ACTIONS: usize = 100;
+
 /// Converts a value to JSON. TOML has no null, so `"nothing"` under `ok` stands for a read that found no value.
 pub(super) fn json(key: &str, value: &toml::Value) -> Value {
     match value {
@@ -24,7 +27,9 @@ fn fields(table: &toml::Table) -> Fields {
 
 /// Converts a list of timed actions, each either `"1.2s crash:n3"` or `{ at = "1.2s", do = { … } }` in document syntax.
 pub(super) fn doing(value: &toml::Value, line: usize) -> Read<Value> {
-    let items = value.as_array().ok_or_else(|| error_at(line, "actions must be a list"))?;
+    let items = value.as_array().filter(|items| items.len() <= MOST_ACTIONS);
+    let items =
+        items.ok_or_else(|| error_at(line, format!("actions must be a list of at most {MOST_ACTIONS}")))?;
     items.iter().map(|item| done(item, line)).collect()
 }
 

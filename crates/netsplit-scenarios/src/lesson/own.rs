@@ -1,0 +1,186 @@
+//! A teacher's own lesson: Markdown that is read when it is opened, and travels in links.
+
+use netsplit_parts::{LazyPart, lazy};
+use netsplit_sim::time::SimTime;
+use netsplit_words::say;
+use serde_json::Value;
+
+use super::content::{Lesson, LessonPlace};
+use super::markdown::{self, MarkdownError};
+use super::read::{line_of, place_of};
+use crate::document::error::OpenError;
+use crate::document::run_record::RunRecord;
+use crate::document::written_form::read;
+use crate::link::fragment::Fragment;
+use crate::link::unknown_items;
+use crate::link::{self, Position, codec};
+
+/// Maximum size of the text.
+pub const BYTES: usize = 100_000;
+/// Maximum size of the text in a link. The rest of the link is for the reader's run.
+const PACKED_BYTES: usize = 40_000;
+/// No lesson of ours has such a name, so a copy is never graded as its original.
+const PREFIX: &str = "own-";
+
+/// The parser, and the texts of our lessons.
+pub struct Markdown {
+    read: fn(&str, &str) -> Result<Value, MarkdownError>,
+    without_solutions: fn(&str) -> String,
+    /// The language, the name and the text of each.
+    sources: &'static [[&'static str; 3]],
+}
+
+/// Readers of our lessons do not wait for it.
+pub static MARKDOWN: LazyPart<Markdown> = lazy!(parser in markdown: Markdown = Markdown {
+    read: markdown::read,
+    without_solutions: markdown::without_solutions,
+    sources: include!(concat!(env!("OUT_DIR"), "/lesson_sources.rs")),
+});
+
+/// A lesson with its text. It has been parsed; [`verify`](super::verify) checks what it says about runs.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct OwnLesson {
+    /// Its name follows from its title, so that a file and a link give students the same seeds.
+    pub lesson: Lesson,
+    text: String,
+    /// The line of each step's heading.
+    headings: Vec<usize>,
+    /// The text without solutions, for links.
+    packed: String,
+}
+
+/// Whether a text is meant to be a lesson.
+pub fn is_lesson(text: &str) -> bool {
+    text.trim_start_matches('\u{feff}').trim_start().starts_with("+++")
+}
+
+/// Whether this is the name of a teacher's own lesson.
+pub fn is_named_so(name: &str) -> bool {
+    name.starts_with(PREFIX)
+}
+
+impl Markdown {
+    /// The text of one of our lessons, in the reader's language if it has been translated.
+    pub fn source(&self, name: &str) -> Option<&'static str> {
+        let written_in = |language| self.sources.iter().find(|source| source[..2] == [language, name]);
+        written_in(netsplit_words::language().code).or_else(|| written_in("en")).map(|source| source[2])
+    }
+
+    /// Reads a lesson.
+    pub fn lesson(&self, text: &str) -> Result<OwnLesson, MarkdownError> {
+        let too_large = || MarkdownError {
+            line: 1,
+            problem: format!(
+                "a lesson has at most {BYTES} bytes, and {PACKED_BYTES} when compressed; split it"
+            ),
+        };
+        if text.len() > BYTES {
+            return Err(too_large());
+        }
+        let text = text.trim_start_matches('\u{feff}').replace("\r\n", "\n").replace('\r', "\n");
+        let (lesson, headings) = self.parse(&text)?;
+        let for_students = (self.without_solutions)(&text);
+        if !self.parse(&for_students).is_ok_and(|(it, _)| it.goals().all(|(_, goal)| goal.solution.is_none()))
+        {
+            let problem = "write each solution as solution = […], so that it can be kept from students";
+            return Err(MarkdownError {
+                line: line_with(&text, 1, "[solution"),
+                problem: problem.to_owned(),
+            });
+        }
+        let packed = codec::encode(for_students.trim());
+        if packed.len() > PACKED_BYTES {
+            return Err(too_large());
+        }
+        Ok(OwnLesson { lesson, text, headings, packed })
+    }
+
+    fn parse(&self, text: &str) -> Result<(Lesson, Vec<usize>), MarkdownError> {
+        let mut document = (self.read)(PREFIX, text)?;
+        let lines = document.as_object_mut().and_then(|it| it.remove("lines")).unwrap_or_default();
+        let lesson: Lesson = read(&document).map_err(|error| {
+            located(&error, text, line_of(&error, &document, &lines).unwrap_or(1) as usize)
+        })?;
+        let headings =
+            lines.as_array().into_iter().flatten().filter_map(Value::as_u64).map(|line| line as usize);
+        Ok((Lesson { name: name_of(&lesson.title), ..lesson }, headings.collect()))
+    }
+}
+
+impl OwnLesson {
+    /// The Markdown.
+    pub fn text(&self) -> &str {
+        &self.text
+    }
+
+    /// The line of a step's heading.
+    pub fn heading(&self, step: usize) -> usize {
+        self.headings.get(step).copied().unwrap_or(1)
+    }
+
+    /// The step and the beat that a line belongs to, counted from zero.
+    pub fn place_of(&self, line: usize) -> (usize, usize) {
+        let step = self.headings.iter().rposition(|heading| *heading <= line).unwrap_or(0);
+        let above = self.text.lines().take(line).skip(self.heading(step));
+        (step, above.filter(|text| text.starts_with("[▶]")).count())
+    }
+
+    /// Adds the text to a link.
+    pub fn attach_to(&self, fragment: &mut Fragment) {
+        fragment.unknown.push((unknown_items::MARKDOWN.to_owned(), Some(self.packed.clone())));
+    }
+
+    /// The link for students.
+    pub fn fragment(&self) -> Fragment {
+        let lesson = Some(LessonPlace { name: self.lesson.name.clone(), step: None });
+        let mut fragment = Fragment { lesson, ..Fragment::default() };
+        self.attach_to(&mut fragment);
+        fragment
+    }
+}
+
+/// The text with one more step, which shows this run at this time. It comes last, since the steps after it would
+/// inherit its scenario.
+pub fn with_step(text: &str, record: &RunRecord, at: SimTime) -> String {
+    let (text, link, millis) =
+        (text.trim_end(), link::share(record, &Position::default(), &[]), at.0.div_ceil(1_000_000));
+    let millis = millis.min(record.scenario.until.0 / 1_000_000);
+    let (title, body) = (say!("A new step"), say!("Say here what to look at."));
+    format!("{text}\n\n## {title}\n\n```step\nscenario = \"{link}\"\nat = \"{millis}ms\"\n```\n\n{body}\n")
+}
+
+fn name_of(title: &str) -> String {
+    let words = title.split(|letter: char| !letter.is_ascii_alphanumeric()).filter(|word| !word.is_empty());
+    match Vec::from_iter(words.take(8)).join("-").to_ascii_lowercase().as_str() {
+        "" => [PREFIX, "lesson"].concat(),
+        words => [PREFIX, words].concat(),
+    }
+}
+
+/// The first line from `from` on that contains these words, within its step; otherwise `from`.
+pub(super) fn line_with(text: &str, from: usize, words: &str) -> usize {
+    let lines = (1..).zip(text.lines()).skip(from.saturating_sub(1));
+    let mut step = lines.take_while(|(line, text)| from == 1 || *line == from || !text.starts_with("## "));
+    step.find(|(_, text)| text.contains(words)).map_or(from, |(line, _)| line)
+}
+
+/// An error names a path in the JSON, which the author never sees. This names the key and its line instead.
+fn located(error: &OpenError, text: &str, block: usize) -> MarkdownError {
+    let (problem, place) = (error.to_string(), place_of(error).unwrap_or_default());
+    let tables = ["setting.", "stage.", "predict.", "goal."];
+    let is_in_prose = place.contains(".control") || place.contains(".lesson");
+    let path = match tables.iter().find_map(|table| place.split_once(table)) {
+        _ if is_in_prose => "the link",
+        Some((_, path)) => path,
+        None => place,
+    };
+    let choice = path.strip_prefix("choices[").and_then(|rest| rest.split_once("]."));
+    let choices = choice.and_then(|(index, _)| index.parse::<usize>().ok()).map_or(0, |index| index + 1);
+    let from = (0..choices).fold(block, |line, _| line_with(text, line + 1, "[[choice]]"));
+    let path = choice.map_or(path, |(_, rest)| rest);
+    let words = match problem.split(['“', '”']).nth(1) {
+        Some(quoted) if is_in_prose => quoted.to_owned(),
+        _ => [path.split(['.', '[']).next().unwrap_or_default(), " ="].concat(),
+    };
+    MarkdownError { line: line_with(text, from, &words), problem: problem.replacen(place, path, 1) }
+}

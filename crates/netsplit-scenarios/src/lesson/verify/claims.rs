@@ -1,0 +1,82 @@
+//! Runs the predictions and goals of a lesson.
+
+use std::error::Error;
+
+use crate::expect::{Tally, missing_now};
+use crate::lesson::all;
+use crate::lesson::content::{Block, Goal, Lesson, Predict};
+use crate::lesson::markdown::MarkdownError;
+use crate::lesson::solution::judge;
+use crate::lesson::student::Student;
+use crate::open::open;
+
+/// The number of students that a lesson with personal seeds is tried for.
+const STUDENTS: usize = 20;
+
+type Checked = Result<(), Box<dyn Error>>;
+
+/// What is wrong with the block at this position in [`Lesson::blocks`].
+pub(super) fn problem(lesson: &Lesson, position: usize) -> Option<MarkdownError> {
+    let (step, block) = lesson.blocks().nth(position)?;
+    let students =
+        (0..STUDENTS).filter(|_| lesson.personal).map(|number| Student::new(&format!("student-{number}")));
+    [None].into_iter().chain(students).find_map(|student| {
+        let (line, checked) = match block {
+            Block::Predict(predict) => {
+                (predict.line, check_prediction(lesson, step, predict, student.as_ref()))
+            }
+            Block::Goal(goal) => (goal.line, check_goal(lesson, step, goal, student.as_ref())),
+            _ => return None,
+        };
+        let whose =
+            student.map(|student| format!(" (with the seed of {})", student.id())).unwrap_or_default();
+        Some(MarkdownError { line: line as usize, problem: format!("{}{whose}", checked.err()?) })
+    })
+}
+
+fn check_prediction(lesson: &Lesson, step: usize, predict: &Predict, student: Option<&Student>) -> Checked {
+    let record = lesson.revealing(step, predict, student)?;
+    let mut run = open(&record)?;
+    run.seek(predict.at)?;
+    let tally = Tally::so_far(&*run);
+    let (mut right, mut reasons) = (Vec::new(), Vec::new());
+    for (number, choice) in (1..).zip(&predict.choices) {
+        match missing_now(&*run, &record.scenario, &choice.expect, &tally) {
+            Some(reason) => reasons.push(format!("choice {number}: {reason}")),
+            None => right.push(number.to_string()),
+        }
+    }
+    match right.len() {
+        1 => Ok(()),
+        0 => Err(format!("no choice comes true at {} ({})", predict.at, reasons.join("; ")).into()),
+        _ => Err(format!("choices {} come true, but only one may", right.join(" and ")).into()),
+    }
+}
+
+fn check_goal(lesson: &Lesson, step: usize, goal: &Goal, student: Option<&Student>) -> Checked {
+    let check =
+        |record| judge(lesson, &[(step, goal)], &record, student.cloned()).map(|mut it| it.goals.remove(0));
+    if check(lesson.record(step, student)?)?.met.is_some() {
+        return Err("the untouched run meets this goal".into());
+    }
+    let with_solution = goal.solution.as_ref().map(|_| goal.clone()).or_else(|| original(goal));
+    let with_solution =
+        with_solution.ok_or("this goal has no solution; add one, as in solution = [\"1s crash:n1\"]")?;
+    // The page does not know the solutions of our goals.
+    let Some(solved) = lesson.solved(step, &with_solution, student) else { return Ok(()) };
+    let checked = check(solved.map_err(|error| format!("the solution does not open: {error}"))?)?;
+    if !checked.differences.is_empty() {
+        return Err(format!("the solution does not count: {}", checked.differences.join("; ")).into());
+    }
+    checked.met.map(drop).ok_or_else(|| "the solution does not meet this goal".into())
+}
+
+/// The goal of ours that this one is a copy of. A copy that was made on the page has no solution.
+fn original(copy: &Goal) -> Option<Goal> {
+    let candidates =
+        all().iter().filter(|item| item.document().contains(&format!("\"name\":\"{}\"", copy.name)));
+    let lessons = candidates.filter_map(|item| item.english().ok());
+    lessons
+        .filter_map(|lesson| Some(lesson.goal(&copy.name).ok()?.1.clone()))
+        .find(|goal| goal.expect == copy.expect)
+}

@@ -1,0 +1,33 @@
+//! The checks that every lesson gets, ours and a teacher's own.
+//!
+//! | what must hold | file |
+//! |---|---|
+//! | steps open, and the moments, participants and parameters that they name exist | `references.rs` |
+//! | exactly one choice comes true; a goal is met by its solution, and not by the untouched run | `claims.rs` |
+
+mod claims;
+mod references;
+
+use std::rc::Rc;
+
+use super::markdown::MarkdownError;
+use super::own::OwnLesson;
+
+/// The problems that keep a lesson from being shown. Its own protocols must be loaded.
+pub fn errors(own: &OwnLesson) -> Vec<MarkdownError> {
+    references::errors(own)
+}
+
+/// The other problems of a lesson without [`errors`], one check at a time. All protocols must be loaded.
+pub fn checks(own: Rc<OwnLesson>) -> impl Iterator<Item = Option<MarkdownError>> {
+    let links = references::broken_links(&own).into_iter().map(Some);
+    links.chain((0..own.lesson.blocks().count()).map(move |block| claims::problem(&own.lesson, block)))
+}
+
+/// All problems.
+pub fn problems(own: &OwnLesson) -> Vec<MarkdownError> {
+    match errors(own) {
+        errors if errors.is_empty() => checks(Rc::new(own.clone())).flatten().collect(),
+        errors => errors,
+    }
+}

@@ -1,0 +1,104 @@
+//! A teacher's own lesson: its problems with their lines, its link, and its limits.
+
+use netsplit_scenarios::lesson::markdown::without_solutions;
+use netsplit_scenarios::lesson::own::{self, MARKDOWN, Markdown};
+use netsplit_scenarios::lesson::verify;
+use netsplit_scenarios::link::fragment::parse_fragment;
+use netsplit_sim::time::SimTime;
+
+const EXAMPLE: &str = include_str!("../../../docs/examples/lesson.md");
+
+fn markdown() -> &'static Markdown {
+    MARKDOWN.get().expect("tests have all parts")
+}
+
+fn problems(text: &str) -> String {
+    let problems = markdown().lesson(text).map_or_else(|error| vec![error], |own| verify::problems(&own));
+    Vec::from_iter(problems.iter().map(ToString::to_string)).join("\n")
+}
+
+#[test]
+fn each_mistake_is_reported_with_its_line() {
+    assert_eq!(problems(EXAMPLE), "");
+    let mistakes = [
+        ("level = 1", "level = 7", "5: level must be"),
+        ("raft/playground", "raft/playgrund", "7: the gallery has no"),
+        ("900ms", "soon", "13: at must be"),
+        ("900ms", "9999s", "12: 9999.000 s lies after the end"),
+        ("select = \"n1\"", "select = \"n9\"", "12: this run has no n9"),
+        ("do:crash:n2", "do:crash:two", "17: the link: “crash:two” is not a control"),
+        ("do:crash:n2", "do:slow:n1>n9:1s", "17: "),
+        ("do:crash:n2", "lesson:cap/99", "17: the lesson cap has"),
+        ("do:crash:n2", "javascript:alert(1)", "17: “javascript:alert(1)” is not one of"),
+        ("nothing stops", "<img src=x>", "17: HTML is not allowed"),
+        ("at_least = 2", "at_least = \"two\"", "30: expect.together.at_least must be"),
+        ("at_least = 2", "at_least = 3", "20: no choice comes true"),
+        ("at_most = 1", "at_most = 2", "20: choices 1 and 2 come true"),
+        ("after = \"1s\"", "after = \"0s\"", "41: the untouched run meets"),
+        ("after = \"1s\"", "node = \"n9\"", "41: expect"),
+        ("1s crash:n1", "1s crash:n2", "41: the solution does not meet"),
+        ("hint =", "may = [\"walls\"]\nhint =", "41: the solution does not count"),
+        ("solution =", "# solution =", "41: this goal has no solution"),
+        (
+            "solution = [\"1s crash:n1\"]",
+            "[[solution]]\nat = \"1s\"\ndo = { crash = \"n1\" }",
+            "45: write each solution as",
+        ),
+        (
+            "Five servers",
+            "> ```question\n> ask = \"Why?\"\n> ```\n\n",
+            "17: a question block must stand in a step",
+        ),
+        ("Five servers", &">".repeat(20_000), "17: text can be nested at most"),
+        ("Five servers", &"x".repeat(own::BYTES), "1: a lesson has at most"),
+    ];
+    let said = mistakes.map(|(old, new, expected)| (problems(&EXAMPLE.replacen(old, new, 1)), expected));
+    let wrong = Vec::from_iter(said.iter().filter(|(said, expected)| !said.starts_with(expected)));
+    assert!(wrong.is_empty(), "{wrong:#?}");
+}
+
+#[test]
+fn the_link_has_the_lesson_without_its_solutions_however_the_file_was_saved() {
+    let link = |text: &str| markdown().lesson(text).expect("it parses").fragment().to_string();
+    let mut fragment = parse_fragment(&link(EXAMPLE)).expect("it is a link");
+    assert_eq!(fragment.remarks(), [""; 0]);
+    let text = fragment.take_markdown().expect("it has the text").expect("it is whole");
+    assert_eq!(text, EXAMPLE.replace("solution = [\"1s crash:n1\"]\n", "").trim());
+    assert_eq!(fragment.to_string(), "#lesson=own-a-leader-alone");
+    for saved in
+        [EXAMPLE.replace('\n', "\r\n"), EXAMPLE.replace('\n', "\r"), format!("\u{feff}\n{EXAMPLE}\n\n")]
+    {
+        assert!(own::is_lesson(&saved));
+        assert_eq!(link(&saved), link(EXAMPLE));
+    }
+}
+
+#[test]
+fn a_copy_from_the_page_is_checked_with_the_solutions_of_its_original() {
+    let copy = without_solutions(markdown().source("first-cut").expect("it is ours"));
+    assert_eq!(problems(&copy), "");
+    assert!(problems(&copy.replace("[\"walls\"]", "[]")).contains("the solution does not count"));
+}
+
+#[test]
+fn a_step_carries_its_scenario_as_a_link_or_as_a_document() {
+    let last_run = |text: &str| markdown().lesson(text).expect(text).lesson.record(2, None).expect(text);
+    let record = last_run(&EXAMPLE.replace("\"raft/playground\"", r#"'{ "protocol": "raft", "nodes": 7 }'"#));
+    assert_eq!(record.scenario.nodes, 7);
+    let text = own::with_step(EXAMPLE, &record, SimTime::from_millis(5));
+    assert_eq!((last_run(&text), problems(&text)), (record, String::new()));
+}
+
+#[test]
+fn a_text_that_is_being_typed_gives_a_lesson_or_a_line_in_it() {
+    for end in 0..EXAMPLE.len() {
+        for text in [EXAMPLE[..end].to_owned(), [&EXAMPLE[..end], &EXAMPLE[end + 1..]].concat()] {
+            let errors =
+                markdown().lesson(&text).map_or_else(|error| vec![error], |own| verify::errors(&own));
+            assert!(
+                errors.iter().all(|error| (1..=text.lines().count() + 1).contains(&error.line)),
+                "{text}"
+            );
+        }
+    }
+}
