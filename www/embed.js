@@ -16,7 +16,7 @@
   const BESIDE = /** @type {HTMLScriptElement} */ (script)?.src || location.href;
 
   // Which run it is stands in the fragment, which reaches no server; how it is shown stands in the query.
-  const RUN = ['scenario', 's', 'src', 'lesson', 'seed', 't', 'step', 'h', 'vs', 'draft', 'exercise'];
+  const RUN = ['scenario', 's', 'src', 'lesson', 'seed', 't', 'step', 'h', 'vs', 'draft', 'exercise', 'markdown'];
   const LOOK = ['play', 'speed', 'controls', 'panels', 'lock', 'verdict', 'motion', 'lang', 'zoom', 'allowLinks'];
   const PATIENCE_MS = 15000;
 
@@ -205,8 +205,11 @@
      * @param {Record<string, any>} options
      */
     address(options) {
+      // An anchor resolves the address of a file as the host page means it.
+      /** @type {(name: string) => any} */
+      const valueOf = (name) => name === 'src' ? make('a', { href: this.getAttribute(name) }).href : this.getAttribute(name);
       /** @type {(names: string[]) => [string, any][]} */
-      const given = (names) => names.filter((name) => this.hasAttribute(name)).map((name) => [name, this.getAttribute(name)]);
+      const given = (names) => names.filter((name) => this.hasAttribute(name)).map((name) => [name, valueOf(name)]);
       /** @type {(entries: [string, any][]) => string} */
       const items = (entries) => entries.map((entry) => written(...entry)).join('&');
       const query = items([...Object.entries(options), ...(options.embed ? given(LOOK) : [])]);

@@ -1,5 +1,5 @@
 // <script-editor>: a text box for a protocol in Rhai, with colours, completion and marks. editor.js is made of it by
-// `npm run editor`.
+// `npm run editor`. <text-editor> is the same for prose, without colours and completion.
 //
 //   text         attribute: the text. Another text is taken over as one step that can be undone.
 //   lit          attribute: the lines that ran, from 1, such as "3,4,9"
@@ -117,18 +117,22 @@ function complete(context) {
 
 // ---- The element --------------------------------------------------------------------------------------------
 
-const extensions = [
+const forText = [
   told,
   names,
   marks,
   mistake,
-  rhai,
-  syntaxHighlighting(classHighlighter),
   lineNumbers(),
   EditorView.lineWrapping,
   // What stands under the text in the page lies over its last lines.
   EditorView.scrollMargins.of(() => ({ bottom: 140 })),
   history(),
+];
+
+const forScripts = [
+  forText,
+  rhai,
+  syntaxHighlighting(classHighlighter),
   indentUnit.of('    '),
   indentOnInput(),
   bracketMatching(),
@@ -137,6 +141,8 @@ const extensions = [
   autocompletion({ override: [ifNotIn(['comment', 'string'], complete)], icons: false }),
   keymap.of([...closeBracketsKeymap, ...defaultKeymap, ...historyKeymap, indentWithTab]),
 ];
+
+const forProse = [forText, keymap.of([...defaultKeymap, ...historyKeymap])];
 
 /** The state of the editor that was last in the page. The page makes a new element whenever it shows the panel again.
  *  @type {EditorState | undefined} */
@@ -149,7 +155,7 @@ class ScriptEditor extends HTMLElement {
   // Read aloud with the text box. What a description refers to must be in the same root, and need not be seen.
   #mistake = hidden('mistake');
   #keys = hidden('keys');
-  #state = EditorState.create({ extensions });
+  #state = EditorState.create({ extensions: this.localName === 'text-editor' ? forProse : forScripts });
   /** There while the element is in a page, since it listens to the window. @type {EditorView | undefined} */
   #view;
 
@@ -260,7 +266,10 @@ function keepFromPage(event) {
   if (!isLeft) event.stopPropagation();
 }
 
-if ('adoptedStyleSheets' in document) customElements.define('script-editor', ScriptEditor);
+if ('adoptedStyleSheets' in document) {
+  customElements.define('script-editor', ScriptEditor);
+  customElements.define('text-editor', class extends ScriptEditor {});
+}
 
 /*! This file holds CodeMirror (@codemirror/*), Lezer (@lezer/*), @marijn/find-cluster-break, crelt, style-mod and
 w3c-keyname, under the MIT License:

@@ -8,6 +8,7 @@
 
 use netsplit_parts::{AnyPart, LazyPart, Missing, lazy};
 use netsplit_scenarios::document::run_record::RunRecord;
+use netsplit_scenarios::exercise::Exercise;
 use netsplit_scenarios::input::needs;
 use netsplit_scenarios::lesson::content::LessonPlace;
 use netsplit_scenarios::link::Position;
@@ -27,13 +28,14 @@ use crate::shell::text_view;
 use crate::stage::input::controller::StageController;
 use crate::stage::input::grip_name::GripName;
 use crate::stage::input::keys::KeyAction;
+use crate::state::drafts;
 use crate::state::judging::LiveResults;
 use crate::state::model::teaching::change::LessonChange;
 use crate::state::model::teaching::goal_progress::Goals;
+use crate::state::model::teaching::own_lesson;
 use crate::state::model::ui::history_view::HistoryViewChange;
 use crate::state::model::{CompareWith, Effects, Model};
 use crate::state::msg::{Dialog, Msg, Origin};
-use crate::state::own_protocols;
 use crate::state::stage_contract::{AppHandle, Side};
 use crate::transport::{self, Drag, TransportProps};
 use crate::{dialog, files, stage};
@@ -54,7 +56,7 @@ macro_rules! parts {
 
         /// All parts, in the order in which they are preloaded when none is needed immediately.
         pub(crate) fn all() -> impl Iterator<Item = &'static dyn AnyPart> {
-            [$(&$part as &dyn AnyPart),*].into_iter().chain(needs::parts()).chain([&GRAPHS as &dyn AnyPart, &DISPLAYS, needs::translations()])
+            [$(&$part as &dyn AnyPart),*].into_iter().chain(needs::parts()).chain([&GRAPHS as &dyn AnyPart, &DISPLAYS, needs::translations(), needs::markdown()])
         }
     };
 }
@@ -65,7 +67,7 @@ parts! {
         apply: fn(&mut Model, Msg) -> Result<Effects, Missing> = Model::apply_any,
         fragment: fn(&Model, &Position) -> String = Model::fragment,
         code_in_editor: fn(&Model) -> Option<String> = Model::code_in_editor,
-        keep_protocol: fn(&Model, &str) = own_protocols::keep,
+        keep_protocol: fn(&Model, &str) = drafts::keep,
         serve_host: fn(&mut App, &Scope<App>) = App::serve_host,
         key: fn(&StageController, KeyAction, Option<GripName>, bool) = StageController::key,
         menu: fn(&StageController) -> Html = stage::overlay::opened,
@@ -100,7 +102,8 @@ parts! {
 
     /// The lessons, and the gallery that lists them.
     LESSONS: Lessons = lessons in lessons {
-        needs: fn(&str) -> Result<(), Missing> = needs::of_lesson,
+        needs: fn(&LessonPlace, &Fragment) -> Result<(), Missing> = own_lesson::needs_of,
+        open_text: fn(&mut Model, &str, &str) -> Result<Effects, Missing> = Model::open_lesson_text,
         open: fn(&mut Model, &LessonPlace, Fragment, Origin) -> Effects = Model::open_lesson,
         change: fn(&mut Model, LessonChange) -> Result<Effects, Missing> = Model::change_lesson,
         panel: Panel = panel::lesson,
@@ -122,10 +125,16 @@ parts! {
         code: Panel = panel::code::code,
         find: Panel = crate::panel::find::panel::find,
         shipped_exercise: fn(&str) -> Option<&'static str> = netsplit_scenarios::exercise::shipped::document,
+        weaknesses: fn(&Exercise, &str) -> Html = dialog::share::weaknesses::draw,
         svg: fn(&Subject<'_>, What, &Options) -> String = netsplit_view::picture::svg,
         picture_tab: fn(&AppHandle, &str) -> Html = dialog::share::picture_tab,
         trace_tab: fn(&AppHandle) -> Html = dialog::share::trace::draw,
         recognise: fn(Option<&str>, &str) -> Result<Msg, Missing> = files::recognise::asked,
+    }
+
+    /// Editing a lesson.
+    LESSON_EDITOR: LessonEditor = lesson_editor in analysis {
+        draw: fn(&AppHandle, &Model) -> Html = panel::lesson::editor::draw,
     }
 
     /// Editing a service map.

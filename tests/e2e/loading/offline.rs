@@ -92,6 +92,22 @@ async fn a_new_version_waits_until_it_is_wanted_and_the_run_survives() {
 }
 
 #[tokio::test]
+async fn a_link_that_the_cached_version_refuses_reaches_the_new_one() {
+    const LINK: &str = "#scenario=raft/added-next-week";
+    tell("update-for-a-link", async |story| {
+        let site = Site::with_page("update-for-a-link", "/");
+        let page = visited_twice(story, &site).await;
+        update(&site, Rest::IsUpdated);
+        open_again(&page, &site, LINK).await;
+        page.until_it_is_told("/Reloading opens the link/").await;
+        page.click(NOTICE).await;
+        page.until("the new version is here", "document.querySelector('meta[name=edition]')").await;
+        assert_eq!(page.look("location.hash").await, LINK);
+    })
+    .await;
+}
+
+#[tokio::test]
 async fn a_site_that_is_updated_halfway_is_not_kept() {
     tell("update-halfway", async |story| {
         // The console reports the file that does not match the list.

@@ -110,6 +110,43 @@ async fn the_single_file_runs_in_a_sandbox_of_any_host() {
 }
 
 #[tokio::test]
+async fn in_a_sandbox_forms_work_and_a_blocked_download_can_be_copied() {
+    tell("forms-in-a-sandbox", async |story| {
+        // The console reports the download.
+        story.fails_on_purpose();
+        let frame = "<iframe sandbox=allow-scripts width=1100 height=600 src='netsplit.html#scenario=raft/minority-leader&step=5'></iframe>";
+        let host = Host::new().with_folder(&dist()).with_page("/", host_page("", frame)).open("localhost");
+        let page = story.fresh().await;
+        page.visit(&host).await;
+        page.enter("document.querySelector('iframe')").await;
+        page.click("button(/^More/)").await;
+        page.click("field(/^Run with this seed$/)").await;
+        page.keys(&["4", "2", "Enter"]).await;
+        page.until("the seed has changed", "/seed=42/.test(netsplit.link)").await;
+        page.click("button(/^Share$/)").await;
+        page.click("document.getElementById('share-tab-file')").await;
+        page.click("button(/^Download as a file$/)").await;
+        page.until("the text is offered", "button(/^Copy the text$/)?.closest('dialog[open]')").await;
+    })
+    .await;
+}
+
+#[tokio::test]
+async fn a_frame_without_scripts_says_what_works_instead() {
+    tell("frame-without-scripts", async |story| {
+        // The console reports each script.
+        story.fails_on_purpose();
+        let frame = "<iframe sandbox=allow-same-origin width=900 height=600 src=netsplit.html></iframe>";
+        let host = Host::new().with_folder(&dist()).with_page("/", host_page("", frame)).open("localhost");
+        let page = story.fresh().await;
+        page.visit(&host).await;
+        page.until("the remedy is shown", "/download the file/.test(frames[0].document.body?.innerText)")
+            .await;
+    })
+    .await;
+}
+
+#[tokio::test]
 async fn a_lab_asks_a_strict_host_for_nothing_but_its_script_and_its_frame() {
     tell("frame-of-a-strict-host", async |story| {
         let lab = "<netsplit-lab scenario=raft/minority-leader step=60><p>The poster.</p></netsplit-lab>";

@@ -46,6 +46,8 @@ async fn an_exercise_made_in_the_page_is_solved_rightly_and_wrongly_and_graded_i
         teacher.keys(&["Control+a", "2", "0"]).await;
         let exercise = teacher.at_rest("field(/^Link to the exercise$/)?.value").await;
         let exercise = exercise.as_str().expect("a link is text");
+let tried = "/reject the empty solution.*FIELD_TYPES = #{ awake/.test(all('.exercise-weaknesses')[0]?.textContent)";
+teacher.until("mutants are tried, and a type is suggested", tried).await;
         teacher.picture("exercise-making").await;
 
         let right = solve(&story.fresh().await, exercise, "this.awake = true;").await;

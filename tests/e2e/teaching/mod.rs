@@ -6,3 +6,4 @@ mod exercise;
 mod gallery;
 mod lesson;
 mod lesson_instructions;
+mod own_lesson;

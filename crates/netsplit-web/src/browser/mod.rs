@@ -1,6 +1,7 @@
 //! Small browser services. Any of them may be denied, and none is required.
 
 pub mod address;
+pub(crate) mod background;
 pub mod delayed_task;
 pub mod frame;
 pub mod frame_schedule;
@@ -10,13 +11,9 @@ pub mod panic_hook;
 pub mod size;
 pub mod slices;
 
-use js_sys::Array;
 use netsplit_words::say;
-use wasm_bindgen::{JsCast, JsValue};
-use web_sys::{
-    Blob, BlobPropertyBag, Document, HtmlAnchorElement, HtmlDialogElement, HtmlElement,
-    ScrollIntoViewOptions, ScrollLogicalPosition, Url,
-};
+use wasm_bindgen::JsCast;
+use web_sys::{Document, HtmlDialogElement, HtmlElement, ScrollIntoViewOptions, ScrollLogicalPosition, Url};
 
 /// A random seed that is short enough to read aloud.
 pub fn fresh_seed() -> u64 {
@@ -103,19 +100,10 @@ pub fn set_language(code: &str) {
     }
 }
 
-/// Offers text as a file download.
-pub fn download(name: &str, text: &str) -> Result<(), JsValue> {
-    let parts = Array::of1(&JsValue::from_str(text));
-    let kind = BlobPropertyBag::new();
-    kind.set_type("application/json");
-    let blob = Blob::new_with_str_sequence_and_options(&parts, &kind)?;
-    let url = Url::create_object_url_with_blob(&blob)?;
-    let document = document().ok_or(JsValue::NULL)?;
-    let anchor: HtmlAnchorElement = document.create_element("a")?.unchecked_into();
-    anchor.set_href(&url);
-    anchor.set_download(name);
-    anchor.click();
-    Url::revoke_object_url(&url)
+/// Whether the page is inside another.
+pub(crate) fn is_framed() -> bool {
+    web_sys::window()
+        .is_some_and(|window| window.parent().ok().flatten().is_some_and(|parent| parent != window))
 }
 
 /// Sets the size of text and controls, in percent. Everything that contains text is sized relative to the root font.
@@ -137,6 +125,11 @@ pub fn store(key: &str, value: &str) -> bool {
     storage().is_some_and(|storage| storage.set_item(key, value).is_ok())
 }
 
+/// The storage of this tab, which outlives a reload.
+pub(crate) fn tab_storage() -> Option<web_sys::Storage> {
+    web_sys::window()?.session_storage().ok().flatten()
+}
+
 /// Sandboxes and privacy settings deny access.
 fn storage() -> Option<web_sys::Storage> {
     web_sys::window()?.local_storage().ok().flatten()
@@ -152,8 +145,9 @@ pub fn matches(query: &str) -> bool {
     media(query).is_some_and(|list| list.matches())
 }
 
-/// The origin of an https URL.
+/// The origin of a URL that the page may fetch: one with https, or one on its own site.
 pub fn origin(address: &str) -> Option<String> {
     let url = Url::new(address).ok()?;
-    (url.protocol() == "https:").then(|| url.origin())
+    let is_ours = url.protocol() == "http:" && url.origin() == web_sys::window()?.origin();
+    (url.protocol() == "https:" || is_ours).then(|| url.origin())
 }

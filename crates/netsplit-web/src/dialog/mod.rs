@@ -8,6 +8,7 @@ mod modal;
 mod paste;
 pub(crate) mod share;
 mod system;
+mod unsaved;
 
 use netsplit_scenarios::input::needs;
 use netsplit_words::say;
@@ -35,6 +36,7 @@ pub fn open(app: &AppHandle, ui: &Ui) -> Html {
         Dialog::Share => ("sharing", say!("Share this run")),
         Dialog::Paste => ("pasting", say!("Open a link or a document")),
         Dialog::Fetch { .. } => ("fetching", say!("Fetch this file?")),
+        Dialog::Unsaved { .. } => ("fetching", say!("Was the file saved?")),
         Dialog::Staleness => ("staleness", say!("How stale can reads be?")),
         Dialog::System(_) => ("system", say!("Regions & load")),
         Dialog::Help => ("helping", say!("Help")),
@@ -60,6 +62,7 @@ pub(crate) fn content(app: &AppHandle, dialog: &Dialog) -> Option<Html> {
         Dialog::Share => html! { <Sharing app={app.clone()} revision={app.read(Model::revision)} /> },
         Dialog::Paste => paste::paste(app),
         Dialog::Fetch { address, fragment } => fetch::fetch(app, address, fragment),
+        Dialog::Unsaved { name, text } => unsaved::unsaved(app, name, text.as_deref()),
         Dialog::Staleness => (need(&ANALYSIS)?.staleness)(),
         Dialog::System(part) => {
             html! { <system::System app={app.clone()} part={*part} runs={app.read(Model::runs)} /> }

@@ -5,6 +5,7 @@ use netsplit_formats::trace;
 use netsplit_parts::Missing;
 use netsplit_scenarios::input::links_in_text::first_link;
 use netsplit_scenarios::input::{needs, text};
+use netsplit_scenarios::lesson::own::is_lesson;
 use netsplit_view::picture::caption;
 use netsplit_words::say;
 
@@ -13,6 +14,10 @@ use crate::state::msg::{Msg, Origin};
 
 /// The message that opens a text. Unrecognised input gives a warning and leaves the page unchanged.
 pub fn asked(name: Option<&str>, text: &str) -> Result<Msg, Missing> {
+    // Cleaning is for data, and would change prose and its line numbers.
+    if is_lesson(text) {
+        return Ok(Msg::OpenDocument { text: text.to_owned(), fragment: "#".to_owned() });
+    }
     let text = text::clean(text);
     let text = text.trim();
     let refused = |sentence: String| {
@@ -39,7 +44,9 @@ pub fn asked(name: Option<&str>, text: &str) -> Result<Msg, Missing> {
         }
         Content::Flowchart | Content::Map => super::flowchart::open(text).unwrap_or_else(refused),
         Content::History => bring::history(name, text),
-        Content::Document => Msg::OpenDocument { text: text.to_owned(), fragment: "#".to_owned() },
+        Content::Document | Content::Lesson => {
+            Msg::OpenDocument { text: text.to_owned(), fragment: "#".to_owned() }
+        }
         _ => match (content.why_not(), link(text)) {
             (Some(sentence), _) => refused(sentence.to_owned()),
             (None, Some(fragment)) => Msg::Open(fragment, Origin::Inside),

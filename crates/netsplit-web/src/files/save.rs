@@ -1,12 +1,12 @@
-//! Saving files. A sandbox may block this; the page then reports it and continues.
+//! Saving files. The sandbox of a frame may block a download without any sign, so a frame always offers
+//! another way.
 
 use js_sys::Array;
-use netsplit_words::say;
 use wasm_bindgen::{JsCast, JsValue};
 use web_sys::{Blob, BlobPropertyBag, HtmlAnchorElement, Url};
 
 use crate::browser;
-use crate::state::msg::Msg;
+use crate::state::msg::{Dialog, Msg};
 use crate::state::stage_contract::AppHandle;
 
 /// A text as a blob of this type.
@@ -16,10 +16,17 @@ pub fn blob(text: &str, kind: &str) -> Result<Blob, JsValue> {
     Blob::new_with_str_sequence_and_options(&Array::of1(&JsValue::from_str(text)), &options)
 }
 
-/// Offers a blob as a download, or reports that it could not be saved.
-pub fn save(app: &AppHandle, name: &str, blob: Result<Blob, JsValue>) {
-    if blob.and_then(|blob| offer(name, &blob)).is_err() {
-        app.send(Msg::Warn(say!("This browser did not let the page save a file.").to_owned()));
+/// Offers a text of this type as a download.
+pub fn text(app: &AppHandle, name: &str, text: &str, kind: &str) {
+    if blob(text, kind).and_then(|blob| offer(name, &blob)).is_err() || browser::is_framed() {
+        app.send(Msg::OpenDialog(Dialog::Unsaved { name: name.to_owned(), text: Some(text.to_owned()) }));
+    }
+}
+
+/// Offers a picture or a film as a download.
+pub fn binary(app: &AppHandle, name: &str, blob: &Blob) {
+    if offer(name, blob).is_err() || browser::is_framed() {
+        app.send(Msg::OpenDialog(Dialog::Unsaved { name: name.to_owned(), text: None }));
     }
 }
 

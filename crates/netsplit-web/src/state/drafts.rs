@@ -1,6 +1,4 @@
-//! The protocols that the user has edited in this browser, which the gallery offers again.
-//!
-//! The list is a convenience: the current script is always in the link, so nothing depends on storage.
+//! The protocols and lessons that the user has edited in this browser, which the gallery offers again.
 
 use netsplit_scenarios::document::limits;
 use netsplit_scenarios::link::Position;
@@ -10,21 +8,22 @@ use super::model::Model;
 use super::model::teaching::learning::Learning;
 use crate::browser;
 
-/// The key of the list in local storage.
-const KEY: &str = "netsplit-protocols";
-/// Maximum number of protocols; the one that was edited longest ago is dropped first.
+/// The keys of the two lists in local storage.
+pub(crate) const PROTOCOLS: &str = "netsplit-protocols";
+pub(crate) const LESSONS: &str = "netsplit-lessons";
+/// Maximum length of a list; the one that was edited longest ago is dropped first.
 pub const MOST: usize = 20;
 
-/// A protocol as it was last edited.
+/// A protocol or a lesson as it was last edited.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct OwnProtocol {
-    /// The script, which may have an error.
+pub struct StoredDraft {
+    /// The script or the Markdown, which may have an error.
     pub code: String,
     /// The fragment that opens it.
     pub fragment: String,
 }
 
-impl OwnProtocol {
+impl StoredDraft {
     /// The protocol in the editor, if it belongs in the list. An embedded page shares its storage with all
     /// other embeds of the site, so it keeps nothing; the edits that a lesson asks for are not the user's own.
     pub fn of(model: &Model) -> Option<Self> {
@@ -39,13 +38,13 @@ impl OwnProtocol {
 
 /// The list, most recently edited first.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct OwnProtocols(Vec<OwnProtocol>);
+pub struct StoredDrafts(Vec<StoredDraft>);
 
-impl OwnProtocols {
+impl StoredDrafts {
     /// Reads the stored form. Anything else counts as an empty list, since other pages of a site can write there.
     pub fn from_json(json: &str) -> Self {
         let pairs: Vec<(String, String)> = serde_json::from_str(json).unwrap_or_default();
-        Self(pairs.into_iter().map(|(code, fragment)| OwnProtocol { code, fragment }).collect())
+        Self(pairs.into_iter().map(|(code, fragment)| StoredDraft { code, fragment }).collect())
     }
 
     /// The stored form: a list of pairs of a script and its fragment.
@@ -53,26 +52,26 @@ impl OwnProtocols {
         self.0.iter().map(|own| json!([own.code, own.fragment])).collect::<Value>().to_string()
     }
 
-    /// All protocols.
-    pub fn all(&self) -> &[OwnProtocol] {
+    /// All drafts.
+    pub fn all(&self) -> &[StoredDraft] {
         &self.0
     }
 
-    /// Puts a protocol first.
-    pub fn add(&mut self, protocol: OwnProtocol) {
-        self.remove(&protocol.code);
-        self.0.insert(0, protocol);
+    /// Puts a draft first.
+    pub fn add(&mut self, draft: StoredDraft) {
+        self.remove(&draft.code);
+        self.0.insert(0, draft);
         self.0.truncate(MOST);
     }
 
-    /// Removes the protocol with this script.
+    /// Removes the draft with this text.
     pub fn remove(&mut self, code: &str) {
         self.0.retain(|own| own.code != code);
     }
 
     /// Records an edit of the script `before`. An entry is found by its script, so it is the same entry after
     /// a reload. An edit that replaces most of a script starts a new entry and leaves the old one.
-    pub fn note_edit(&mut self, before: &str, edited: OwnProtocol) {
+    pub fn note_edit(&mut self, before: &str, edited: StoredDraft) {
         if keeps_half(before, &edited.code) {
             self.remove(before);
         }
@@ -80,23 +79,23 @@ impl OwnProtocols {
     }
 
     /// The stored list; empty if storage is unavailable.
-    pub(crate) fn load() -> Self {
-        browser::stored(KEY).map(|json| Self::from_json(&json)).unwrap_or_default()
+    pub(crate) fn load(key: &str) -> Self {
+        browser::stored(key).map(|json| Self::from_json(&json)).unwrap_or_default()
     }
 
     /// Changes the stored list, which another tab may have changed too. Returns whether it was stored.
-    pub(crate) fn update(change: impl FnOnce(&mut Self)) -> bool {
-        let mut list = Self::load();
+    pub(crate) fn update(key: &str, change: impl FnOnce(&mut Self)) -> bool {
+        let mut list = Self::load(key);
         change(&mut list);
-        browser::store(KEY, &list.to_json())
+        browser::store(key, &list.to_json())
     }
 }
 
 /// Stores the protocol in the editor, whose script was `before` until the last edit.
 pub(crate) fn keep(model: &Model, before: &str) {
-    if let Some(edited) = OwnProtocol::of(model) {
+    if let Some(edited) = StoredDraft::of(model) {
         // A warning on every keystroke would not help where storage is denied; the link has the script.
-        let _stored = OwnProtocols::update(|list| list.note_edit(before, edited));
+        let _stored = StoredDrafts::update(PROTOCOLS, |list| list.note_edit(before, edited));
     }
 }
 

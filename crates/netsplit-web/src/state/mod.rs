@@ -2,13 +2,13 @@
 
 pub mod course_progress;
 pub mod decimal;
+pub mod drafts;
 pub mod judging;
 pub mod lab;
 pub mod model;
 pub mod msg;
 pub mod offline;
 pub mod options;
-pub mod own_protocols;
 pub mod parameter;
 pub mod playback;
 pub mod search;

@@ -283,6 +283,13 @@ pub enum Dialog {
         /// The fragment that named it.
         fragment: String,
     },
+    /// Another way to get a file whose download may have been blocked.
+    Unsaved {
+        /// The file's name.
+        name: String,
+        /// Its content, unless that is binary.
+        text: Option<String>,
+    },
     /// How soon reads see writes.
     Staleness,
     /// Things to try, a glossary, and all keyboard shortcuts.

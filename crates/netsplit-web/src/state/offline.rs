@@ -22,7 +22,7 @@ const TAKE_OVER: &str = "take over";
 /// Has the browser cache the whole page, and reports when a new version is available. Applies only to a
 /// standalone page: an embedded page is not cached, nor is one without a manifest (a single file, or a test).
 pub fn keep(app: &AppHandle) {
-    let is_own = !app.read(|model| model.options().embed) && is_outermost() && is_installable();
+    let is_own = !app.read(|model| model.options().embed) && !browser::is_framed() && is_installable();
     let Some(workers) = workers().filter(|_| is_own) else { return };
     let app = app.clone();
     spawn_local(async move {
@@ -36,9 +36,10 @@ pub fn keep(app: &AppHandle) {
     });
 }
 
-/// Switches to the waiting version, and reopens the run at its cursor.
+/// Switches to the waiting version, and reopens the link that this version refused, or else the run at its cursor.
 pub fn renew(app: &AppHandle) {
-    let fragment = app.fragment().unwrap_or_else(|_| address::fragment());
+    let refused = app.read(|model| model.ui().refused_link().map(str::to_owned));
+    let fragment = refused.or_else(|| app.fragment().ok()).unwrap_or_else(address::fragment);
     let Some(workers) = workers() else { return reopen(&fragment) };
     spawn_local(async move {
         let registration = JsFuture::from(workers.get_registration()).await;
@@ -73,6 +74,10 @@ fn tell_of_new_versions(app: &AppHandle, registration: ServiceWorkerRegistration
     if registration.waiting().is_some() {
         app.send(Msg::NewVersion);
     }
+    // Opening the page may have started an update before anybody listened.
+    if let Some(installing) = registration.installing() {
+        tell_once_installed(app, installing);
+    }
     let (app, found) = (app.clone(), registration.clone());
     let found_one = Closure::<dyn Fn()>::new(move || {
         if let Some(installing) = found.installing() {
@@ -98,11 +103,6 @@ fn workers() -> Option<ServiceWorkerContainer> {
     let navigator = web_sys::window()?.navigator();
     let workers = Reflect::get(&navigator, &JsValue::from_str("serviceWorker")).ok()?;
     workers.is_object().then(|| workers.unchecked_into())
-}
-
-fn is_outermost() -> bool {
-    let Some(window) = web_sys::window() else { return false };
-    window.parent().ok().flatten().is_none_or(|parent| parent == window)
 }
 
 fn is_installable() -> bool {

@@ -24,6 +24,7 @@ mod locking;
 mod long_load;
 mod map_editing;
 mod memory;
+mod own_lessons;
 mod own_protocols;
 mod param_form;
 #[path = "../browser/search.rs"]

@@ -1,9 +1,9 @@
 //! The list of the protocols that the user has edited.
 
+use netsplit_web::state::drafts::{MOST, StoredDraft, StoredDrafts};
 use netsplit_web::state::model::{Model, cold_start};
 use netsplit_web::state::msg::Msg;
 use netsplit_web::state::options::Options;
-use netsplit_web::state::own_protocols::{MOST, OwnProtocol, OwnProtocols};
 
 const STARTER: &str = "#scenario=script/new-protocol";
 const RING: &str = "// Token ring\nfn start() { this.passes = 0; }";
@@ -13,23 +13,23 @@ fn page(fragment: &str) -> Model {
 }
 
 /// Edits the script as the page does, with a round trip through storage.
-fn edit(model: &mut Model, list: &mut OwnProtocols, code: &str) {
+fn edit(model: &mut Model, list: &mut StoredDrafts, code: &str) {
     let before = model.code_in_editor().expect("the protocol is a script");
     model.update(Msg::Code(code.to_owned()));
-    if let Some(edited) = OwnProtocol::of(model) {
+    if let Some(edited) = StoredDraft::of(model) {
         list.note_edit(&before, edited);
     }
-    *list = OwnProtocols::from_json(&list.to_json());
+    *list = StoredDrafts::from_json(&list.to_json());
 }
 
 /// The scripts that the editor shows when the entries are opened.
-fn offered(list: &OwnProtocols) -> Vec<String> {
+fn offered(list: &StoredDrafts) -> Vec<String> {
     list.all().iter().filter_map(|own| page(&own.fragment).code_in_editor()).collect()
 }
 
 #[test]
 fn a_protocol_stays_one_entry_across_visits_even_with_an_error() {
-    let (mut list, unfinished) = (OwnProtocols::default(), [RING, "\nfn on_"].concat());
+    let (mut list, unfinished) = (StoredDrafts::default(), [RING, "\nfn on_"].concat());
     edit(&mut page(STARTER), &mut list, RING);
     let mut next_visit = page(&list.all()[0].fragment);
     edit(&mut next_visit, &mut list, &unfinished);
@@ -38,7 +38,7 @@ fn a_protocol_stays_one_entry_across_visits_even_with_an_error() {
 
 #[test]
 fn starting_over_keeps_the_earlier_protocol() {
-    let (mut model, mut list) = (page(STARTER), OwnProtocols::default());
+    let (mut model, mut list) = (page(STARTER), StoredDrafts::default());
     for code in [RING, "", "f", "fn", "fn start() {}", "// Pasted\nconst A = 1;"] {
         edit(&mut model, &mut list, code);
     }
@@ -47,17 +47,17 @@ fn starting_over_keeps_the_earlier_protocol() {
 
 #[test]
 fn embedded_pages_and_lessons_keep_nothing() {
-    let mut list = OwnProtocols::default();
+    let mut list = StoredDrafts::default();
     edit(&mut cold_start(STARTER, Options::parse("?embed=1"), false), &mut list, RING);
     edit(&mut page("#lesson=agreement"), &mut list, RING);
-    assert_eq!(list, OwnProtocols::default());
+    assert_eq!(list, StoredDrafts::default());
 }
 
 #[test]
 fn the_list_is_bounded_and_survives_foreign_data() {
-    let mut list = OwnProtocols::from_json("{\"not\": \"a list\"}");
+    let mut list = StoredDrafts::from_json("{\"not\": \"a list\"}");
     for number in 0..=MOST {
-        list.add(OwnProtocol { code: number.to_string(), fragment: String::new() });
+        list.add(StoredDraft { code: number.to_string(), fragment: String::new() });
     }
     assert_eq!((list.all().len(), list.all()[MOST - 1].code.as_str()), (MOST, "1"));
 }

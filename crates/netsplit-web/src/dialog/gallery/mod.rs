@@ -26,7 +26,6 @@ use crate::widgets::button::{ButtonStyle, button};
 use card::{PICTURE, card, level};
 use course::CourseSection;
 use entry::Entry;
-use own::OwnSection;
 use search::GallerySearch;
 use thumbs::Thumbs;
 
@@ -123,7 +122,7 @@ impl Component for Gallery {
                     if let Some(found) = found {
                         { self.results(ctx, &found) }
                     } else {
-                        <OwnSection app={app.clone()} />
+                        { own::sections(app) }
                         <CourseSection app={app.clone()} />
                         { contents::contents(app, &ctx.link().callback(|title| GalleryMsg::Chapter(Some(title)))) }
                         { exercises::section(app) }

@@ -1,69 +1,119 @@
-//! The gallery's section of the protocols that the user has edited in this browser.
+//! The gallery's sections of the protocols and lessons that the user has edited in this browser.
 
 use netsplit_scenarios::edit::own_script;
 use netsplit_words::say;
-use yew::prelude::{Callback, Html, MouseEvent, UseStateHandle, component, html, use_state};
+use yew::prelude::{Callback, Html, MouseEvent, Properties, UseStateHandle, component, html, use_state};
 
-use super::GalleryProps;
 use crate::browser::language;
+use crate::state::drafts::{LESSONS, PROTOCOLS, StoredDraft, StoredDrafts};
+use crate::state::model::teaching::change::{LessonChange, LessonEdit};
 use crate::state::msg::{Msg, Origin};
-use crate::state::own_protocols::{OwnProtocol, OwnProtocols};
 use crate::state::stage_contract::AppHandle;
 use crate::widgets::button::icon_button;
 use crate::widgets::icon::Icon;
 
-/// The section. A removed protocol stays in view until the gallery closes, so that it can be put back.
+#[derive(Clone, PartialEq, Properties)]
+struct Props {
+    app: AppHandle,
+    /// The list's key in storage.
+    list: &'static str,
+    title: &'static str,
+}
+
+/// What a card shows and does.
+struct Card {
+    title: String,
+    summary: String,
+    foot: String,
+    opens: Msg,
+    remove: &'static str,
+    put_back: &'static str,
+}
+
+pub(super) fn sections(app: &AppHandle) -> Html {
+    html! {
+        <>
+            <Section app={app.clone()} list={LESSONS} title={say!("Your lessons in this browser")} />
+            <Section app={app.clone()} list={PROTOCOLS} title={say!("Your protocols in this browser")} />
+        </>
+    }
+}
+
+/// A removed draft stays in view until the gallery closes, so that it can be put back.
 #[component]
-pub(super) fn OwnSection(props: &GalleryProps) -> Html {
-    let shown = use_state(OwnProtocols::load);
+fn Section(props: &Props) -> Html {
+    let shown = use_state(|| StoredDrafts::load(props.list));
     let stored = use_state(|| (*shown).clone());
     if shown.all().is_empty() || props.app.read(|model| model.options().embed) {
         return Html::default();
     }
     html! {
         <section class="topic">
-            <h3>{ say!("Your protocols in this browser") }</h3>
-            <ul class="cards">{ for shown.all().iter().map(|own| card(&props.app, own, &stored)) }</ul>
+            <h3>{ props.title }</h3>
+            <ul class="cards">{ for shown.all().iter().map(|own| draw(props, own, &stored)) }</ul>
         </section>
     }
 }
 
-fn card(app: &AppHandle, own: &OwnProtocol, stored: &UseStateHandle<OwnProtocols>) -> Html {
-    let is_stored = stored.all().iter().any(|other| other.code == own.code);
-    let (icon, name) = if is_stored {
-        (Icon::Close, say!("Remove this protocol"))
-    } else {
-        (Icon::Undo, say!("Put this protocol back"))
+fn protocol(own: &StoredDraft) -> Card {
+    Card {
+        title: language::of_document(&own_script::title(&own.code)).to_owned(),
+        summary: own_script::summary(&own.code),
+        foot: say!("{count, plural, one {# line} other {# lines}} of code", count = own.code.lines().count()),
+        opens: Msg::Open(own.fragment.clone(), Origin::Inside),
+        remove: say!("Remove this protocol"),
+        put_back: say!("Put this protocol back"),
+    }
+}
+
+/// The text may have errors, so its front matter is not parsed.
+fn lesson(own: &StoredDraft) -> Card {
+    let value = |key| {
+        let rest = own.code.lines().find_map(|line| line.strip_prefix(key)).unwrap_or_default();
+        rest.trim_matches([' ', '=', '"', '\'']).to_owned()
     };
-    let title = language::of_document(&own_script::title(&own.code)).to_owned();
-    let length =
-        say!("{count, plural, one {# line} other {# lines}} of code", count = own.code.lines().count());
+    Card {
+        title: value("title"),
+        summary: value("summary"),
+        foot: say!("{count, plural, one {# line} other {# lines}} of text", count = own.code.lines().count()),
+        opens: Msg::Lesson(LessonChange::Edit(LessonEdit::Open(own.code.clone()))),
+        remove: say!("Remove this lesson"),
+        put_back: say!("Put this lesson back"),
+    }
+}
+
+fn draw(props: &Props, own: &StoredDraft, stored: &UseStateHandle<StoredDrafts>) -> Html {
+    let card = if props.list == LESSONS { lesson(own) } else { protocol(own) };
+    let is_stored = stored.all().iter().any(|other| other.code == own.code);
+    let (icon, name) = if is_stored { (Icon::Close, card.remove) } else { (Icon::Undo, card.put_back) };
     html! {
         <li class="own-protocol">
-            <button type="button" class="card" disabled={!is_stored} onclick={app.sends(Msg::Open(own.fragment.clone(), Origin::Inside))}>
-                <span class="card-title">{ title }</span>
-                <span class="card-text">{ own_script::summary(&own.code) }</span>
-                <span class="card-foot">{ length }</span>
+            <button type="button" class="card" disabled={!is_stored} onclick={props.app.sends(card.opens)}>
+                <span class="card-title">{ card.title }</span>
+                <span class="card-text">{ card.summary }</span>
+                <span class="card-foot">{ card.foot }</span>
             </button>
-            { icon_button(icon, name, toggle(app, own, is_stored, stored)) }
+            { icon_button(icon, name, toggle(props, own, is_stored, stored)) }
         </li>
     }
 }
 
-/// Removes a protocol from storage, or puts it back.
+/// Removes a draft from storage, or puts it back.
 fn toggle(
-    app: &AppHandle,
-    own: &OwnProtocol,
+    props: &Props,
+    own: &StoredDraft,
     is_stored: bool,
-    stored: &UseStateHandle<OwnProtocols>,
+    stored: &UseStateHandle<StoredDrafts>,
 ) -> Callback<MouseEvent> {
-    let (app, own, stored) = (app.clone(), own.clone(), stored.clone());
+    let (props, own, stored) = (props.clone(), own.clone(), stored.clone());
     Callback::from(move |_: MouseEvent| {
         let change =
-            |list: &mut OwnProtocols| if is_stored { list.remove(&own.code) } else { list.add(own.clone()) };
-        if !OwnProtocols::update(change) {
-            app.send(Msg::Warn(say!("This browser did not let the page change your protocols.").to_owned()));
+            |list: &mut StoredDrafts| if is_stored { list.remove(&own.code) } else { list.add(own.clone()) };
+        if !StoredDrafts::update(props.list, change) {
+            props
+                .app
+                .send(Msg::Warn(say!("This browser did not let the page change your drafts.").to_owned()));
         }
-        stored.set(OwnProtocols::load());
+        stored.set(StoredDrafts::load(props.list));
     })
 }

@@ -14,7 +14,10 @@ use yew::prelude::{
 use super::DialogProps;
 use super::file::file_name;
 use super::text::selectable;
-use crate::browser::{self, address};
+use crate::browser::address;
+use crate::browser::loading::need;
+use crate::files::save;
+use crate::parts::ANALYSIS;
 use crate::state::model::Model;
 use crate::state::msg::Msg;
 use crate::state::stage_contract::AppHandle;
@@ -53,7 +56,7 @@ pub(super) fn ExerciseSection(props: &DialogProps) -> Html {
                 readonly=true
                 rows="10"
                 aria-label={say!("Your solution")}
-                value={script}
+                value={script.clone()}
             />
             <div class="exercise-tools">
                 { button(ButtonStyle::Framed, say!("Blank out the selected lines"), blanks_out(app, area.clone())) }
@@ -65,7 +68,10 @@ pub(super) fn ExerciseSection(props: &DialogProps) -> Html {
             <p class="exercise-problem" role="status">
                 if let Err(problem) = &made { { format::capital(problem) }{ "." } }
             </p>
-            if let Ok(exercise) = &made { { preview(app, exercise) } }
+            if let Ok(exercise) = &made {
+                { need(&ANALYSIS).map(|analysis| (analysis.weaknesses)(exercise, &script)) }
+                { preview(app, exercise) }
+            }
         </>
     }
 }
@@ -123,9 +129,7 @@ fn saves(app: &AppHandle, exercise: &Exercise) -> Callback<MouseEvent> {
     let (app, document) = (app.clone(), exercise.to_json());
     let name = file_name(&["exercise ", exercise.title()].concat());
     Callback::from(move |_| {
-        if browser::download(&name, &document).is_err() {
-            app.send(Msg::Warn(say!("This browser did not let the page save a file.").to_owned()));
-        }
+        save::text(&app, &name, &document, "application/json");
     })
 }
 

@@ -3,8 +3,7 @@
 use netsplit_words::say;
 use yew::prelude::{Callback, Html, MouseEvent, html};
 
-use crate::browser;
-use crate::state::msg::Msg;
+use crate::files::save;
 use crate::state::stage_contract::AppHandle;
 use crate::widgets::button::{ButtonStyle, button};
 
@@ -30,9 +29,7 @@ fn save(app: &AppHandle) -> Callback<MouseEvent> {
             let session = model.session();
             (file_name(&session.scenario().title), session.record().to_json())
         });
-        if browser::download(&name, &text).is_err() {
-            app.send(Msg::Warn(say!("This browser did not let the page save a file.").to_owned()));
-        }
+        save::text(&app, &name, &text, "application/json");
     })
 }
 

@@ -8,6 +8,7 @@ mod picture;
 mod qr;
 mod text;
 pub(crate) mod trace;
+pub(crate) mod weaknesses;
 
 use netsplit_words::say;
 use wasm_bindgen::JsCast;

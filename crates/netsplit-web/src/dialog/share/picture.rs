@@ -127,7 +127,7 @@ impl PictureSection {
         let name = |ending| app.read(|model| file_name(model, short(self.what), ending));
         let save_svg = {
             let (app, svg, name) = (app.clone(), svg.to_owned(), name("svg"));
-            Callback::from(move |_| save::save(&app, &name, save::blob(&svg, "image/svg+xml")))
+            Callback::from(move |_| save::text(&app, &name, &svg, "image/svg+xml"))
         };
         let copied = svg.to_owned();
         let copy_svg = Callback::from(move |()| Some(Clip::Text(copied.clone())));
@@ -158,7 +158,7 @@ impl PictureSection {
             let (app, svg, name) = (app.clone(), svg.clone(), name.clone());
             spawn_local(async move {
                 match raster::png(&svg, scale).await {
-                    Ok(blob) => save::save(&app, &name, Ok(blob)),
+                    Ok(blob) => save::binary(&app, &name, &blob),
                     Err(_) => app.send(Msg::Warn(no_pixels().to_owned())),
                 }
             });
@@ -206,7 +206,7 @@ impl PictureSection {
             match shot.record(told, ends).await {
                 Ok(film) => {
                     let name = app.read(|model| file_name(model, "film", film::ending(&film)));
-                    save::save(&app, &name, Ok(film));
+                    save::binary(&app, &name, &film);
                 }
                 Err(NoFilm::Cancelled) => {}
                 Err(NoFilm::Unable) => app.send(Msg::Warn(

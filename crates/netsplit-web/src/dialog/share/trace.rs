@@ -17,7 +17,7 @@ pub(crate) fn draw(app: &AppHandle) -> Html {
     let schema = {
         let app = app.clone();
         Callback::from(move |_| {
-            save::save(&app, "netsplit-trace.schema.json", save::blob(SCHEMA, "application/schema+json"));
+            save::text(&app, "netsplit-trace.schema.json", SCHEMA, "application/schema+json");
         })
     };
     let has_map = app.read(|model| model.session().scenario().has_map());
@@ -42,7 +42,7 @@ fn entry(app: &AppHandle, format: Format) -> Html {
                 let name = app.read(|model| {
                     file_name(model, if format == Format::Flowchart { "map" } else { "trace" }, ending)
                 });
-                save::save(&app, &name, save::blob(&text, kind));
+                save::text(&app, &name, &text, kind);
             }
         })
     };

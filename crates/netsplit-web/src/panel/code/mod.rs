@@ -100,7 +100,7 @@ fn Editor() -> Html {
 }
 
 /// Sends the current value of an editor property to the model. The fallback text area does not report lines.
-fn hears<E: AsRef<web_sys::Event> + 'static>(
+pub(super) fn hears<E: AsRef<web_sys::Event> + 'static>(
     app: &AppHandle,
     property: &'static str,
     msg: fn(JsValue) -> Option<Msg>,

@@ -8,10 +8,11 @@ use yew::prelude::{
     Callback, Html, NodeRef, Properties, component, html, use_effect_with, use_mut_ref, use_node_ref,
 };
 
-use super::{prose, sheet};
+use super::{prose, sheet, stored};
 use crate::browser::{self, address};
+use crate::files::save;
 use crate::state::model::Model;
-use crate::state::model::teaching::change::{LessonChange, Spot};
+use crate::state::model::teaching::change::{LessonChange, LessonEdit, Spot};
 use crate::state::model::teaching::learning::Learning;
 use crate::state::msg::{Dialog, Msg};
 use crate::state::options::PANELS;
@@ -42,12 +43,19 @@ pub fn LessonPanel(props: &LessonProps) -> Html {
         }
     });
     let place = props.app.read(|model| model.lesson().map(|learning| (learning.place(), learning.beats().1)));
+    let (app, is_editing) = (props.app.clone(), props.app.read(|model| model.lesson_draft().is_some()));
+    use_effect_with((), move |()| {
+        // The page was reloaded with the editor open.
+        if let Some(edit @ LessonEdit::Open(_)) = app.read(way_to_edit).filter(|_| stored::was_editing()) {
+            app.send(Msg::Lesson(LessonChange::Edit(edit)));
+        }
+    });
     let target = heading.clone();
     use_effect_with(place, move |place| {
-        // Move the focus to the heading when the beat changes, but not when a lesson is first opened.
+        // Move the focus to the heading when the beat changes, but not when a lesson is first opened or edited.
         let turned = before.borrow().as_ref().is_some_and(|before| before != place);
         before.replace(Some(place.clone()));
-        if let Some(heading) = target.cast::<HtmlElement>().filter(|_| turned) {
+        if let Some(heading) = target.cast::<HtmlElement>().filter(|_| turned && !is_editing) {
             let _taken = heading.focus();
         }
     });
@@ -155,6 +163,7 @@ fn all_steps(app: &AppHandle, learning: &Learning) -> Html {
             <ol>{ for steps }</ol>
             <div class="lesson-deeds">
                 { control(app, say!("Restart this step’s run"), Msg::Lesson(LessonChange::Again)) }
+                { edit_button(app) }
                 { sheet_buttons(app, learning) }
                 { whole_page() }
                 { control(app, say!("Close the lesson"), Msg::Lesson(LessonChange::Close)) }
@@ -167,6 +176,29 @@ fn control(app: &AppHandle, words: &'static str, msg: Msg) -> Html {
     html! { <button type="button" class="button framed" onclick={app.sends(msg)}>{ words }</button> }
 }
 
+fn can_edit(model: &Model) -> bool {
+    !model.options().embed && model.lesson_draft().is_none()
+}
+
+/// A lesson that came without solutions continues from its draft, if this browser has that.
+fn way_to_edit(model: &Model) -> Option<LessonEdit> {
+    let own = model.lesson().filter(|_| can_edit(model))?.own.as_deref();
+    let for_students = own.filter(|own| own.lesson.goals().all(|(_, goal)| goal.solution.is_none()));
+    Some(for_students.and_then(stored::draft_of).map_or(LessonEdit::Copy, LessonEdit::Open))
+}
+
+fn edit_button(app: &AppHandle) -> Option<Html> {
+    let handle = app.clone();
+    let onclick = move |_| {
+        if let Some(edit) = handle.read(way_to_edit) {
+            handle.send(Msg::Lesson(LessonChange::Edit(edit)));
+        }
+    };
+    app.read(can_edit).then(
+        || html! { <button type="button" class="button framed" {onclick}>{ say!("Edit a copy") }</button> },
+    )
+}
+
 fn sheet_buttons(app: &AppHandle, learning: &Learning) -> Html {
     let copy = {
         let app = app.clone();
@@ -175,11 +207,7 @@ fn sheet_buttons(app: &AppHandle, learning: &Learning) -> Html {
     let name = ["netsplit-", &learning.lesson().name, ".md"].concat();
     let save = {
         let app = app.clone();
-        move |_| {
-            if browser::download(&name, &answers(&app)).is_err() {
-                app.send(Msg::Warn(say!("This browser cannot save files here; copy instead.").to_owned()));
-            }
-        }
+        move |_| save::text(&app, &name, &answers(&app), "text/markdown")
     };
     html! {
         <>

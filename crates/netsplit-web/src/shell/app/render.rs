@@ -8,6 +8,7 @@ use super::{App, pair};
 use crate::browser::frame_schedule::PartRevisions;
 use crate::browser::loading;
 use crate::panel::{Details, DetailsProps};
+use crate::parts::LESSON_EDITOR;
 use crate::shell::header::header;
 use crate::stage::Palette;
 use crate::state::model::{Model, Ui};
@@ -35,6 +36,8 @@ impl App {
         let tools = options.controls == Controls::Full && model.closed(Lock::Faults).is_none();
         let has_panel =
             ui.map_editing.is_some() || ui.sheet.is_some_and(|panel| model.shown_panels().has(panel));
+        let editor =
+            model.lesson_draft().filter(|_| !ui.fills_page()).and_then(|_| loading::need(&LESSON_EDITOR));
         let class = classes!(
             "app",
             (ui.frame == Frame::Stacked).then_some("compact"),
@@ -44,6 +47,7 @@ impl App {
             embedded.then_some("embedded"),
             (embedded && options.resize).then_some("sized"),
             model.keeps_verdict().then_some("keeps-verdict"),
+            editor.map(|_| "edits-lesson"),
             comparing
         );
         html! {
@@ -61,6 +65,7 @@ impl App {
                         <Transport ..self.transport_props(model) />
                     }
                     <Details turns={self.revisions()} of={self.details_props(model)} />
+                    { editor.map(|editor| (editor.draw)(app, model)) }
                 </div>
                 { self.spoken(ui) }
                 { dialog::open(app, ui) }

@@ -40,6 +40,7 @@ use netsplit_view::timeline::Window;
 use self::import::Import;
 use self::ran_lines::RanLines;
 use self::teaching::change::GoalMet;
+use self::teaching::editing::LessonDraft;
 use self::teaching::learning::Learning;
 use self::ui::timeline_window::timeline_window;
 use super::judging::LiveResults;
@@ -53,6 +54,7 @@ pub struct Model {
     live: LiveResults,
     import: Option<Import>,
     lesson: Option<Learning>,
+    lesson_draft: Option<LessonDraft>,
     met: Vec<GoalMet>,
     playback: Playback,
     ui: Ui,

@@ -6,6 +6,7 @@ use netsplit_scenarios::edit::code;
 use netsplit_scenarios::exercise::is_exercise;
 use netsplit_scenarios::gallery;
 use netsplit_scenarios::input::{needs, warnings};
+use netsplit_scenarios::lesson::own::is_lesson;
 use netsplit_scenarios::link::fingerprint::Departure;
 use netsplit_scenarios::link::fragment::{Fragment, Source, parse_fragment};
 use netsplit_scenarios::link::{self, Opened, Position};
@@ -47,6 +48,7 @@ pub fn cold_start(fragment: &str, options: Options, still: bool) -> Model {
         live: LiveResults::default(),
         import: None,
         lesson: None,
+        lesson_draft: None,
         met: Vec::new(),
         ui: Ui::opened(&options),
         options,
@@ -74,7 +76,7 @@ pub fn needs_to_open(fragment: &str, document: Option<&str>) -> Result<(), Missi
 
 fn needs_of(fragment: &Fragment) -> Result<(), Missing> {
     if let Some(place) = &fragment.lesson {
-        (LESSONS.get()?.needs)(&place.name)?;
+        (LESSONS.get()?.needs)(place, fragment)?;
     }
     needs::of_fragment(fragment)
 }
@@ -82,6 +84,15 @@ fn needs_of(fragment: &Fragment) -> Result<(), Missing> {
 impl Model {
     /// Opens what a fragment names.
     pub(super) fn open(&mut self, text: &str, origin: Origin) -> Result<Effects, Missing> {
+        let notices = self.ui.next_notice;
+        let effects = self.open_fragment(text, origin)?;
+        if !effects.link && self.ui.next_notice != notices {
+            self.ui.note_refused_link(text);
+        }
+        Ok(effects)
+    }
+
+    fn open_fragment(&mut self, text: &str, origin: Origin) -> Result<Effects, Missing> {
         let mut fragment = match parse_fragment(text) {
             Ok(fragment) => fragment,
             Err(error) => return Ok(self.ui.refuse(&error.to_string())),
@@ -142,6 +153,9 @@ impl Model {
     /// Opens a document at the position given by the fragment that named it. It never autoplays, because its
     /// author is untrusted.
     pub(super) fn open_document(&mut self, text: &str, fragment: &str) -> Result<Effects, Missing> {
+        if is_lesson(text) {
+            return (LESSONS.get()?.open_text)(self, text, fragment);
+        }
         let runs = self.runs;
         let effects = self.open_json(text, fragment)?;
         if self.runs != runs {

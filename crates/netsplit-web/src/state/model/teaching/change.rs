@@ -25,6 +25,27 @@ pub enum LessonChange {
     Do(Control),
     /// Closes the lesson.
     Close,
+    /// A command of the lesson editor.
+    Edit(LessonEdit),
+}
+
+/// A command of the lesson editor.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum LessonEdit {
+    /// Opens the editor with the text of the open lesson.
+    Copy,
+    /// Opens the editor with this text.
+    Open(String),
+    /// The text has changed.
+    Type(String),
+    /// Shows the text as a lesson, or finds its errors.
+    Preview,
+    /// The caret has moved to this line, and the preview follows it.
+    Follow(usize),
+    /// Adds the run on the stage as a step.
+    AddRun,
+    /// Closes the editor, and leaves the lesson open.
+    Close,
 }
 
 /// The location of a prediction, goal or question: the step, and the index in the step's body.

@@ -1,12 +1,14 @@
 //! The user's position in a lesson, their answers, and the saved runs of other steps.
 
 use std::collections::BTreeMap;
+use std::rc::Rc;
 
 use netsplit_scenarios::document::run_record::RunRecord;
 use netsplit_scenarios::lesson::Control;
 use netsplit_scenarios::lesson::admit::differences;
 use netsplit_scenarios::lesson::beats::{Beat, beats};
 use netsplit_scenarios::lesson::content::{Block, Lesson, LessonPlace, Predict, Step};
+use netsplit_scenarios::lesson::own::OwnLesson;
 use netsplit_scenarios::lesson::student::Student;
 use netsplit_sim::history::Moment;
 use netsplit_sim::run::Run;
@@ -20,6 +22,8 @@ use crate::state::wall_lines::with_wall_lines;
 /// A lesson that is open.
 pub struct Learning {
     lesson: Lesson,
+    /// Its text, if it is a teacher's own.
+    pub(crate) own: Option<Rc<OwnLesson>>,
     student: Option<Student>,
     /// The step that is shown.
     pub(crate) step: usize,
@@ -50,10 +54,11 @@ pub struct Predicted {
 
 impl Learning {
     /// Starts a lesson at its first step.
-    pub(crate) fn new(lesson: Lesson, student: Option<Student>) -> Self {
+    pub(crate) fn new(lesson: Lesson, own: Option<Rc<OwnLesson>>, student: Option<Student>) -> Self {
         Self {
             goals: Goals::new(&lesson),
             lesson,
+            own,
             student,
             step: 0,
             shows: None,

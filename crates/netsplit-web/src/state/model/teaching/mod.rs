@@ -7,20 +7,26 @@
 //! | its predictions | `predictions` |
 //! | its goals: which are met, and the links that prove it | `goals`, `met` |
 //! | the user's position and answers | [`learning`] |
+//! | opening and editing a teacher's own lesson | `own_lesson`, [`editing`] |
 //! | its commands and reported results | [`change`] |
 
 pub mod change;
+pub mod editing;
 pub mod goal_progress;
 mod goals;
 pub mod learning;
+pub(crate) mod own_lesson;
 mod predictions;
 mod steps;
+
+use std::rc::Rc;
 
 use netsplit_parts::Missing;
 use netsplit_scenarios::edit::code;
 use netsplit_scenarios::input::needs;
 use netsplit_scenarios::lesson::action::LessonAction;
 use netsplit_scenarios::lesson::content::LessonPlace;
+use netsplit_scenarios::lesson::own::{self, OwnLesson};
 use netsplit_scenarios::lesson::student::Student;
 use netsplit_scenarios::lesson::{Control, LessonItem, find};
 use netsplit_scenarios::link::fragment::{Fragment, Source};
@@ -69,9 +75,31 @@ impl Model {
     }
 
     /// Opens a lesson, or a run that belongs to one.
-    pub(crate) fn open_lesson(&mut self, place: &LessonPlace, fragment: Fragment, origin: Origin) -> Effects {
+    pub(crate) fn open_lesson(
+        &mut self,
+        place: &LessonPlace,
+        mut fragment: Fragment,
+        origin: Origin,
+    ) -> Effects {
+        match self.own_lesson_in(place, &mut fragment) {
+            Err(sentence) => self.ui.refuse(&sentence),
+            // The proof of a goal leaves the lesson's text out, so that it fits into a form.
+            Ok(None) if own::is_named_so(&place.name) && fragment.source != Source::Bare => {
+                self.open_run(fragment, origin)
+            }
+            Ok(own) => self.show_lesson(place, own, fragment, origin),
+        }
+    }
+
+    fn show_lesson(
+        &mut self,
+        place: &LessonPlace,
+        own: Option<Rc<OwnLesson>>,
+        fragment: Fragment,
+        origin: Origin,
+    ) -> Effects {
         let student = fragment.student.as_deref().and_then(Student::new);
-        if let Err(sentence) = self.begin_lesson(place, student) {
+        if let Err(sentence) = self.begin_lesson(place, own, student) {
             return self.ui.refuse(&sentence);
         }
         let step = place.step.map_or(0, |step| usize::from(step) - 1);
@@ -92,15 +120,27 @@ impl Model {
     }
 
     /// Starts a lesson unless it is already open. Returns an error for an invalid name or step.
-    fn begin_lesson(&mut self, place: &LessonPlace, student: Option<Student>) -> Result<(), String> {
-        let lesson = find(&place.name).and_then(LessonItem::lesson).map_err(|error| error.to_string())?;
+    fn begin_lesson(
+        &mut self,
+        place: &LessonPlace,
+        own: Option<Rc<OwnLesson>>,
+        student: Option<Student>,
+    ) -> Result<(), String> {
+        let lesson = match &own {
+            Some(own) => own.lesson.clone(),
+            None => find(&place.name).and_then(LessonItem::lesson).map_err(|error| error.to_string())?,
+        };
         let steps = lesson.steps.len();
         if place.step.is_some_and(|step| usize::from(step) > steps) {
             return Err(say!("the lesson “{name}” has {steps} steps", name = &lesson.name, steps));
         }
-        let same = |open: &Learning| open.lesson().name == lesson.name && open.student() == student.as_ref();
+        let same = |open: &Learning| {
+            open.lesson().name == lesson.name
+                && open.own.as_ref().map(|it| it.text()) == own.as_ref().map(|it| it.text())
+                && open.student() == student.as_ref()
+        };
         if !self.lesson.as_ref().is_some_and(same) {
-            self.lesson = Some(Learning::new(lesson, student));
+            (self.lesson, self.lesson_draft) = (Some(Learning::new(lesson, own, student)), None);
         }
         // The lesson says what to look at from now on.
         self.ui.notices.retain(|notice| notice.offers.is_empty());
@@ -132,8 +172,9 @@ impl Model {
                 Effects::default()
             }
             LessonChange::Do(control) => self.control(control),
+            LessonChange::Edit(edit) => self.edit_lesson(edit)?,
             LessonChange::Close => {
-                self.lesson = None;
+                (self.lesson, self.lesson_draft) = (None, None);
                 self.revision += 1;
                 self.ui.show(Ui::put_lesson_away)
             }
@@ -195,6 +236,7 @@ impl Model {
             }
         }
         fragment.lesson = Some(learning.place());
+        learning.own.iter().for_each(|own| own.attach_to(&mut fragment));
         fragment.student = learning.student().map(|student| student.id().to_owned());
         fragment
     }

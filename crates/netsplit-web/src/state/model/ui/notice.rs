@@ -18,6 +18,8 @@ pub struct Notice {
     pub text: String,
     /// The actions offered.
     pub offers: &'static [Offer],
+    /// The link that it refuses, which a newer version may be able to open.
+    pub(crate) link: Option<String>,
 }
 
 /// Whether something went wrong.
@@ -70,14 +72,39 @@ impl Ui {
         let id = self.next_notice;
         self.next_notice += 1;
         self.tell(text.clone());
-        self.notices.push(Notice { id, tone, text, offers });
+        self.notices.push(Notice { id, tone, text, offers, link: None });
     }
 
     /// Announces that a new version of the page is available. It is not activated until the user asks for it.
     pub(crate) fn offer_new_version(&mut self) {
-        let text =
-            say!("A new version of Netsplit is available. Reloading returns you to this moment of this run.");
-        self.notify(NoticeTone::Told, text.to_owned(), &[Offer::Renew]);
+        self.notify(NoticeTone::Told, self.promise_of_new_version().to_owned(), &[Offer::Renew]);
+    }
+
+    fn promise_of_new_version(&self) -> &'static str {
+        match self.refused_link() {
+            Some(_) => say!(
+                "This version of Netsplit cannot open the link, but a new one is available. Reloading opens the link with it."
+            ),
+            None => say!(
+                "A new version of Netsplit is available. Reloading returns you to this moment of this run."
+            ),
+        }
+    }
+
+    /// The last link that was refused, as long as its notice is there.
+    pub(crate) fn refused_link(&self) -> Option<&str> {
+        self.notices.iter().rev().find_map(|notice| notice.link.as_deref())
+    }
+
+    /// Records the link that the latest refusal is about. The offer of a new version moves in front of it.
+    pub(crate) fn note_refused_link(&mut self, link: &str) {
+        if let Some(refusal) = self.notices.iter_mut().rfind(|notice| notice.offers.contains(&Offer::Paste)) {
+            refusal.link = Some(link.to_owned());
+        }
+        if let Some(offer) = self.notices.iter().position(|notice| notice.offers == [Offer::Renew]) {
+            self.notices.remove(offer);
+            self.offer_new_version();
+        }
     }
 
     /// Announces a message in the live region.
