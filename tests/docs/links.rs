@@ -31,7 +31,10 @@ fn sources() -> Vec<PathBuf> {
 
 /// All Markdown files but the lessons, whose links are controls that `lessons.rs` checks.
 fn documents(sources: &[PathBuf]) -> impl Iterator<Item = &PathBuf> {
-    let is_lesson = |path: &Path| path.starts_with(root().join("lessons")) && !path.ends_with("README.md");
+    let is_lesson = |path: &Path| {
+        path.starts_with(root().join("lessons")) && !path.ends_with("README.md")
+            || path.ends_with("examples/lesson.md")
+    };
     sources.iter().filter(move |path| path.extension().is_some_and(|kind| kind == "md") && !is_lesson(path))
 }
 

@@ -13,8 +13,8 @@ use super::find_nothing::holds;
 const RAFT: &str = include_str!("students/raft.rhai");
 const PAXOS: &str = include_str!("students/paxos.rhai");
 
-fn record(script: &str) -> RunRecord {
-    RunRecord::from_json(&code::document(script, 3)).expect("it compiles")
+fn record(script: &str, servers: u16) -> RunRecord {
+    RunRecord::from_json(&code::document(script, servers)).expect("it compiles")
 }
 
 #[test]
@@ -23,7 +23,8 @@ fn each_bug_is_found_and_its_shrunk_run_fails_when_it_is_opened_from_a_file() {
     Vec::from_iter(bugs).par_iter().for_each(|(name, edit)| {
         let (script, runs) = if name.starts_with("raft") { (RAFT, 100) } else { (PAXOS, 3_000) };
         let [old, new] = ["old", "new"].map(|it| edit[it].as_str().expect(it));
-        let search = Search::new(&record(&script.replace(old, new)), &Options::default()).expect(name);
+        // Five servers, as `netsplit find` gives a script.
+        let search = Search::new(&record(&script.replace(old, new), 5), &Options::default()).expect(name);
         let finding = (0..runs).find_map(|number| search.trial(number).expect(name).finish().finding);
         let shrunk = search.shrink(finding.expect(name)).finish();
         let mut run = open(&RunRecord::from_json(&shrunk.record.to_json()).expect(name)).expect(name);
@@ -41,5 +42,5 @@ fn each_bug_is_found_and_its_shrunk_run_fails_when_it_is_opened_from_a_file() {
 fn the_scripts_without_bugs_hold() {
     [("Raft", RAFT), ("Paxos", PAXOS)]
         .par_iter()
-        .for_each(|(name, script)| holds(name, &record(script), scaled(1_000).max(15)));
+        .for_each(|(name, script)| holds(name, &record(script, 3), scaled(1_000).max(15)));
 }

@@ -46,8 +46,7 @@ fn there_are_lessons() {
 fn every_lesson_passes_the_checks_that_a_teachers_own_gets() {
     let markdown = MARKDOWN.get().expect("tests have all parts");
     nothing(complaints(|lesson, found| {
-        let mut copy =
-            markdown.lesson(markdown.source(&lesson.name).expect("it is ours")).expect("it parses");
+        let mut copy = markdown.lesson(own::source(&lesson.name).expect("it is ours")).expect("it parses");
         assert!(own::is_named_so(&copy.lesson.name) && !own::is_named_so(&lesson.name));
         copy.lesson.name.clone_from(&lesson.name);
         assert_eq!(copy.lesson, *lesson);

@@ -24,7 +24,7 @@ fn each_mistake_is_reported_with_its_line() {
         ("level = 1", "level = 7", "5: level must be"),
         ("raft/playground", "raft/playgrund", "7: the gallery has no"),
         ("900ms", "soon", "13: at must be"),
-        ("900ms", "9999s", "12: 9999.000 s lies after the end"),
+        ("900ms", "7000s", "12: 7000.000 s lies after the end"),
         ("select = \"n1\"", "select = \"n9\"", "12: this run has no n9"),
         ("do:crash:n2", "do:crash:two", "17: the link: “crash:two” is not a control"),
         ("do:crash:n2", "do:slow:n1>n9:1s", "17: "),
@@ -75,7 +75,7 @@ fn the_link_has_the_lesson_without_its_solutions_however_the_file_was_saved() {
 
 #[test]
 fn a_copy_from_the_page_is_checked_with_the_solutions_of_its_original() {
-    let copy = without_solutions(markdown().source("first-cut").expect("it is ours"));
+    let copy = without_solutions(own::source("first-cut").expect("it is ours"));
     assert_eq!(problems(&copy), "");
     assert!(problems(&copy.replace("[\"walls\"]", "[]")).contains("the solution does not count"));
 }

@@ -56,7 +56,7 @@ macro_rules! parts {
 
         /// All parts, in the order in which they are preloaded when none is needed immediately.
         pub(crate) fn all() -> impl Iterator<Item = &'static dyn AnyPart> {
-            [$(&$part as &dyn AnyPart),*].into_iter().chain(needs::parts()).chain([&GRAPHS as &dyn AnyPart, &DISPLAYS, needs::translations(), needs::markdown()])
+            [$(&$part as &dyn AnyPart),*].into_iter().chain(needs::parts()).chain([&GRAPHS as &dyn AnyPart, &DISPLAYS, needs::translations()]).chain(needs::markdown())
         }
     };
 }

@@ -25,10 +25,10 @@ pub fn translations() -> &'static dyn AnyPart {
     &lesson::TRANSLATED
 }
 
-/// The part that reads a teacher's own lessons.
+/// The parts for a teacher's own lessons: the parser, and our texts to copy.
 #[doc(hidden)]
-pub fn markdown() -> &'static dyn AnyPart {
-    &lesson::own::MARKDOWN
+pub fn markdown() -> [&'static dyn AnyPart; 2] {
+    [&lesson::own::MARKDOWN, &lesson::own::SOURCES]
 }
 
 /// Checks that all protocols are loaded, for code that may use any of them.

@@ -1,6 +1,6 @@
 //! A teacher's own lesson: Markdown that is read when it is opened, and travels in links.
 
-use netsplit_parts::{LazyPart, lazy};
+use netsplit_parts::{LazyPart, Missing, lazy};
 use netsplit_sim::time::SimTime;
 use netsplit_words::say;
 use serde_json::Value;
@@ -22,20 +22,22 @@ const PACKED_BYTES: usize = 40_000;
 /// No lesson of ours has such a name, so a copy is never graded as its original.
 const PREFIX: &str = "own-";
 
-/// The parser, and the texts of our lessons.
+/// The parser.
 pub struct Markdown {
     read: fn(&str, &str) -> Result<Value, MarkdownError>,
     without_solutions: fn(&str) -> String,
-    /// The language, the name and the text of each.
-    sources: &'static [[&'static str; 3]],
 }
 
 /// Readers of our lessons do not wait for it.
-pub static MARKDOWN: LazyPart<Markdown> = lazy!(parser in markdown: Markdown = Markdown {
+pub static MARKDOWN: LazyPart<Markdown> = lazy!(parser in analysis: Markdown = Markdown {
     read: markdown::read,
     without_solutions: markdown::without_solutions,
-    sources: include!(concat!(env!("OUT_DIR"), "/lesson_sources.rs")),
 });
+
+/// The language, the name and the text of each of our lessons.
+pub(crate) static SOURCES: LazyPart<&[[&str; 3]]> =
+    lazy!(sources in sources: &'static [[&'static str; 3]] = TEXTS);
+const TEXTS: &[[&str; 3]] = include!(concat!(env!("OUT_DIR"), "/lesson_sources.rs"));
 
 /// A lesson with its text. It has been parsed; [`verify`](super::verify) checks what it says about runs.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -59,13 +61,16 @@ pub fn is_named_so(name: &str) -> bool {
     name.starts_with(PREFIX)
 }
 
-impl Markdown {
-    /// The text of one of our lessons, in the reader's language if it has been translated.
-    pub fn source(&self, name: &str) -> Option<&'static str> {
-        let written_in = |language| self.sources.iter().find(|source| source[..2] == [language, name]);
-        written_in(netsplit_words::language().code).or_else(|| written_in("en")).map(|source| source[2])
-    }
+/// The text of one of our lessons, in the reader's language if it has been translated; empty for any other name.
+pub fn source(name: &str) -> Result<&'static str, Missing> {
+    let sources = SOURCES.get()?;
+    let written_in = |language| sources.iter().find(|source| source[..2] == [language, name]);
+    Ok(written_in(netsplit_words::language().code)
+        .or_else(|| written_in("en"))
+        .map_or("", |source| source[2]))
+}
 
+impl Markdown {
     /// Reads a lesson.
     pub fn lesson(&self, text: &str) -> Result<OwnLesson, MarkdownError> {
         let too_large = || MarkdownError {
@@ -143,7 +148,7 @@ impl OwnLesson {
 /// inherit its scenario.
 pub fn with_step(text: &str, record: &RunRecord, at: SimTime) -> String {
     let (text, link, millis) =
-        (text.trim_end(), link::share(record, &Position::default(), &[]), at.0.div_ceil(1_000_000));
+        (text.trim_end(), link::share(record, &Position::default(), &[]), (at.0 / 1_000).div_ceil(1_000));
     let millis = millis.min(record.scenario.until.0 / 1_000_000);
     let (title, body) = (say!("A new step"), say!("Say here what to look at."));
     format!("{text}\n\n## {title}\n\n```step\nscenario = \"{link}\"\nat = \"{millis}ms\"\n```\n\n{body}\n")

@@ -35,13 +35,13 @@ impl Model {
 
     pub(super) fn edit_lesson(&mut self, edit: LessonEdit) -> Result<Effects, Missing> {
         // The checks of a lesson follow its links, which may lead to any protocol.
-        let markdown = needs::all_protocols().and(MARKDOWN.get())?;
+        needs::all_protocols().and(MARKDOWN.get())?;
         self.revision += 1;
         let (text, caret) = match (edit, &mut self.lesson_draft) {
             (LessonEdit::Copy, _) => {
                 let Some(open) = &self.lesson else { return Ok(Effects::default()) };
-                let text = open.own.as_ref().map(|own| own.text()).or(markdown.source(&open.lesson().name));
-                (text.unwrap_or_default().to_owned(), None)
+                let ours = own::source(&open.lesson().name)?;
+                (open.own.as_ref().map_or(ours, |own| own.text()).to_owned(), None)
             }
             (LessonEdit::Open(text), _) => {
                 (self.ui.dialog, self.lesson_draft) = (None, None);
