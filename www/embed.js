@@ -207,9 +207,9 @@
     address(options) {
       // An anchor resolves the address of a file as the host page means it.
       /** @type {(name: string) => any} */
-      const valueOf = (name) => name === 'src' ? make('a', { href: this.getAttribute(name) }).href : this.getAttribute(name);
+      const attribute = (name) => name === 'src' ? make('a', { href: this.getAttribute(name) }).href : this.getAttribute(name);
       /** @type {(names: string[]) => [string, any][]} */
-      const given = (names) => names.filter((name) => this.hasAttribute(name)).map((name) => [name, valueOf(name)]);
+      const given = (names) => names.filter((name) => this.hasAttribute(name)).map((name) => [name, attribute(name)]);
       /** @type {(entries: [string, any][]) => string} */
       const items = (entries) => entries.map((entry) => written(...entry)).join('&');
       const query = items([...Object.entries(options), ...(options.embed ? given(LOOK) : [])]);

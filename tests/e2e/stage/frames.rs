@@ -119,7 +119,8 @@ async fn in_a_sandbox_forms_work_and_a_blocked_download_can_be_copied() {
         let page = story.fresh().await;
         page.visit(&host).await;
         page.enter("document.querySelector('iframe')").await;
-        page.click("button(/^More/)").await;
+        page.until("all parts are there", "document.querySelector('[data-loaded]')").await;
+page.click("document.querySelector('.bar-menu > button')").await;
         page.click("field(/^Run with this seed$/)").await;
         page.keys(&["4", "2", "Enter"]).await;
         page.until("the seed has changed", "/seed=42/.test(netsplit.link)").await;

@@ -28,7 +28,8 @@ async fn a_copy_of_a_lesson_gets_a_step_survives_a_reload_and_opens_for_a_studen
         page.until("the error has its line", &error).await;
         page.picture("lesson-editor").await;
 
-        let link = page.at_rest("location.href === netsplit.link && location.href").await;
+        let is_current = "location.hash.split('markdown=')[1] === netsplit.link.split('markdown=')[1]";
+        let link = page.at_rest(&format!("{is_current} && location.href")).await;
         page.client().refresh().await.expect("it reloads");
         page.until("the draft is back, with its error", &error).await;
 
@@ -48,8 +49,10 @@ async fn a_lab_shows_the_lesson_file_that_lies_beside_its_course_page() {
             .with_page("/book/week-3.md", include_str!("../../../docs/examples/lesson.md")).open("localhost");
         let page = story.fresh().await;
         page.visit(&format!("{host}book/")).await;
-        page.enter("document.querySelector('netsplit-lab').shadowRoot?.querySelector('.live iframe')").await;
-        page.click("button(/^Fetch it$/)").await;
+        let frame = "document.querySelector('netsplit-lab').shadowRoot?.querySelector('.live iframe')";
+page.until("the lab is ready", frame).await;
+page.enter(frame).await;
+page.click("button(/^Fetch it$/)").await;
         page.until("the lesson is shown", &shows(".lesson h3", "/A cluster at work/")).await;
     })
     .await;
