@@ -45,7 +45,8 @@ async fn becomes(page: &Page, version: &str, lacks: &str) {
 async fn a_browser_that_is_too_old_is_told_so_and_not_to_try_again() {
     tell("too-old", async |story| {
         story.fails_on_purpose();
-        let no_modules = "WebAssembly.instantiate = WebAssembly.instantiateStreaming =
+        let no_modules =
+            "WebAssembly.instantiate = WebAssembly.instantiateStreaming = WebAssembly.compileStreaming =
             () => Promise.reject(new WebAssembly.CompileError('disallowed by embedder'));";
         let no_streams = "delete window.DecompressionStream;";
         let site = Host::new().with_folder(&dist()).open("127.0.0.1");
