@@ -105,6 +105,11 @@ async fn a_paxos_that_forgets_its_promise_fails_and_holds_in_every_schedule_once
         page.choose_in_menu("/^Find a run$/").await;
         page.click("field(/^Try every schedule/)").await;
         page.click("button(/^Search$/)").await;
+        // On a busy machine, the whole search takes longer than one wait.
+        for states in [r"[3-9]\d\d,?", r"[6-9]\d\d,?", r"9\d\d,?"] {
+            let is_past = format!(r"/({states}|1,?\d\d\d,?)\d\d\d states/.test(document.body.textContent)");
+            page.until("it makes progress", &is_past).await;
+        }
         page.until(
             "it holds",
             &shows("/No violation of safety in any schedule .*1 restart, 2 timer firings/"),
