@@ -240,7 +240,9 @@ fn always_committed_entries_stay(nodes) {
         let count = node.commit + 1;
         while node.role == "leader" && count < this.commits.len()
             && this.commits[count].term <= node.term { count += 1; }
-        if node.log.extract(0, count) == this.entries.extract(0, count) { continue; }
+        if node.log.extract(0, count) == this.entries.extract(0, count) {
+            continue;
+        }
         let index = 0;
         while node.log.get(index) == this.entries[index] { index += 1; }
         let first = this.commits[index];
