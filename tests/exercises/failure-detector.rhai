@@ -6,10 +6,10 @@
 // in any order. While there are faults, the list may be wrong. Without faults,
 // a message takes 15 to 25 ms.
 //
-// Servers crash, perhaps before they have sent anything, and some restart.
-// Servers pause, walls come and go, and messages are lost, delayed, duplicated
-// and reordered. Two seconds after the last fault, every running server must
-// suspect exactly the crashed ones, and it must stay that way.
+// Servers crash, perhaps before they have sent anything, and fewer than half
+// stay down. Servers pause, walls come and go, and messages are lost, delayed,
+// duplicated and reordered. Two seconds after the last fault, every running
+// server must suspect exactly the crashed ones, and it must stay that way.
 
 fn begin() {
     // BEGIN SOLUTION

@@ -182,6 +182,26 @@ impl Plan {
         }
     }
 
+    /// An early wall of about eight seconds, a shorter one, and a crash just before the recovery. They show retries
+    /// that give up, and timeouts that grow without a limit.
+    pub(super) fn outages(search: &Search, number: u64) -> Self {
+        let mut plan = Self::random(search, number);
+        let allowed = search.faults_for_liveness.clone().unwrap_or_default();
+        let fault = |action, rests_until, seconds| Tactic {
+            rests_until,
+            ..Tactic::once(action, SimDuration::from_secs(seconds))
+        };
+        let early = SimTime::from_millis(plan.draw.pick([0, 30, 300, 1_000]));
+        let (to, mut tactics) = (
+            SimTime::from_millis(16_000),
+            vec![fault(Action::Wall, early, 8), fault(Action::Wall, SimTime::from_millis(11_000), 3)],
+        );
+        if allowed.contains(&FaultType::Crash) {
+            tactics.push(fault(Action::Crash(CrashKind::KeepWritten), SimTime::from_millis(15_700), 1));
+        }
+        Self { tactics, to, until: to + RECOVERY + LAST_LOOK, judges_liveness: true, allowed, ..plan }
+    }
+
     /// The n-th variation of this plan: the same tactics with other luck, and with very few faults.
     pub(super) fn frugal(mut self, n: u64) -> Self {
         let mut draw = keyed(self.draw.next_u64(), n);

@@ -17,6 +17,8 @@ use super::steps::{Choice, Label, Taken, untimed};
 
 /// The first runs all have aimed faults, which show a simple bug in the scenario's own network.
 const OPENING: u64 = 8;
+/// One run in this many has long outages. It takes about five times as long as the others.
+const RUNS_PER_OUTAGE: u64 = 27;
 /// With more servers, a walk ends before much has happened.
 pub(super) const MOST_SERVERS_OF_WALKS: u16 = 7;
 
@@ -27,6 +29,8 @@ pub(super) enum Method {
     Aimed,
     /// A few long walls and crashes at random times.
     Random,
+    /// Outages that outlast any bounded number of retries that a student is likely to choose.
+    Outages,
     /// Random schedules of steps.
     Walks,
 }
@@ -44,6 +48,7 @@ impl Method {
             _ if number < OPENING || !search.goal.includes_safety() || search.base.scenario.has_map() => {
                 Self::Aimed
             }
+            1 if search.has_outages && number % RUNS_PER_OUTAGE == 1 => Self::Outages,
             1 if allows(FaultType::Wall) || allows(FaultType::Crash) => Self::Random,
             2 if has_walks() => Self::Walks,
             _ => Self::Aimed,

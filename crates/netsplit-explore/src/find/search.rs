@@ -6,6 +6,7 @@ use netsplit_scenarios::document::error::OpenError;
 use netsplit_scenarios::document::limits;
 use netsplit_scenarios::document::run_record::RunRecord;
 use netsplit_scenarios::edit::{code, service_map};
+use netsplit_scenarios::exercise;
 use netsplit_scenarios::faults::types::{fault_types, labels};
 use netsplit_scenarios::faults::whole_faults::is_fault;
 use netsplit_scenarios::open::{check, open};
@@ -113,6 +114,8 @@ pub struct Search {
     /// The steps of all walks of one run together.
     pub(super) walk_steps: usize,
     pub(super) has_leaders: bool,
+    /// Whether it is an exercise that must recover from walls, however long they have stood.
+    pub(super) has_outages: bool,
     pub(super) seed: u64,
     /// For a script, the lines of each function that handlers can reach.
     pub(super) statements: BTreeMap<String, BTreeSet<usize>>,
@@ -166,6 +169,10 @@ impl Search {
             timeout,
             operations,
             has_leaders: run.about().roles.iter().any(|role| role.tone == Tone::Lead),
+            has_outages: exercise::has_checks(&base.scenario)
+                && faults_for_liveness
+                    .as_ref()
+                    .is_some_and(|faults: &FaultTypes| faults.contains(&FaultType::Wall)),
             walk_steps: walk_steps.clamp(WALK_STEPS[0], WALK_STEPS[1]) as usize,
             retry_wait: service_map::retry_wait(&base.scenario)
                 .map_or(SimDuration::ZERO, |wait| wait.clamp(RETRY_WAIT[0], RETRY_WAIT[1])),
@@ -201,6 +208,7 @@ impl Search {
         match Method::of(self, number) {
             Method::Aimed => self.start(number, Plan::of(self, number), &self.goal, traces),
             Method::Random => self.start(number, Plan::random(self, number), &self.goal, traces),
+            Method::Outages => self.start(number, Plan::outages(self, number), &self.goal, traces),
             Method::Walks => self.start_walks(number, traces),
         }
     }

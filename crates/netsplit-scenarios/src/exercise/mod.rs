@@ -24,6 +24,7 @@ pub mod weaknesses;
 
 use netsplit_sim::describe::ParamValue;
 
+use crate::document::Scenario;
 use crate::document::run_record::RunRecord;
 use crate::edit::code;
 use crate::open;
@@ -146,4 +147,10 @@ fn split_at_checks(script: &str) -> Option<(&str, &str)> {
     let before: usize =
         script.split_inclusive('\n').take_while(|line| line.trim() != CHECKS).map(str::len).sum();
     (before < script.len()).then(|| script.split_at(before))
+}
+
+/// Whether a scenario runs a script that has the checks of an exercise.
+#[doc(hidden)]
+pub fn has_checks(scenario: &Scenario) -> bool {
+    code::text(scenario).is_some_and(|text| text.lines().any(|line| line.trim() == CHECKS))
 }

@@ -22,6 +22,11 @@ pub struct Mutant {
     pub text: String,
 }
 
+/// The solution as a student would hand it in.
+pub fn students_part(solution: &str) -> Result<String, ExerciseError> {
+    Ok(text_and_checks(solution)?.0)
+}
+
 /// The skeleton, and then the solution with one small change each, spread over the lines that are blanked out.
 pub fn mutants(exercise: &Exercise, solution: &str) -> Result<Vec<Mutant>, ExerciseError> {
     let (text, _) = text_and_checks(solution)?;

@@ -1,8 +1,8 @@
 //! Shows a teacher which wrong solutions pass the checks, and what the checks should declare.
 
-use netsplit_explore::grade::Grading;
+use netsplit_explore::grade::{Grade, Grading};
 use netsplit_scenarios::exercise::Exercise;
-use netsplit_scenarios::exercise::weaknesses::{Mutant, missing_declarations, mutants};
+use netsplit_scenarios::exercise::weaknesses::{missing_declarations, mutants, students_part};
 use netsplit_words::say;
 use yew::prelude::{Html, Properties, component, html, use_memo};
 
@@ -28,13 +28,21 @@ fn Weaknesses(props: &Props) -> Html {
     let all = use_memo(props.clone(), |_| mutants(exercise, solution).unwrap_or_default());
     let advice = missing_declarations(exercise, solution).unwrap_or_default();
     let runs = exercise.runs().min(MOST_RUNS);
-    let tried = use_background((exercise.clone(), all.to_vec(), runs), |input| {
-        let (exercise, all, runs) = input.clone();
-        all.into_iter().flat_map(move |mutant| whether_it_passes(&exercise, &mutant, runs))
+    let tried = use_background((props.clone(), all.to_vec(), runs), |input| {
+        let (Props { exercise, solution }, all, runs) = input.clone();
+        let texts = [students_part(&solution).unwrap_or_default()]
+            .into_iter()
+            .chain(all.into_iter().map(|it| it.text));
+        texts.flat_map(move |text| grading(&exercise, &text, runs))
     });
-    let passing = Vec::from_iter(all.iter().zip(&tried.items).filter(|(_, has_passed)| **has_passed));
-    let (done, count) = (tried.items.len(), all.len());
+    let of_mutants = tried.items.get(1..).unwrap_or_default();
+    let passing = Vec::from_iter(all.iter().zip(of_mutants).filter(|(_, grade)| grade.has_passed));
+    let (done, count) = (of_mutants.len(), all.len());
     let verdict = match passing.len() {
+        // Such checks reject every mutant, and would look strict.
+        _ if let Some(own) = tried.items.first().filter(|own| !own.has_passed) => {
+            say!("Your own solution fails the checks: {reason}", reason = own.reason)
+        }
         _ if !tried.is_complete => {
             say!("Trying the empty solution and small changes to yours: {done} of {count}.", done, count)
         }
@@ -60,13 +68,9 @@ fn Weaknesses(props: &Props) -> Html {
 }
 
 /// The pieces of one grading. The last has the verdict.
-fn whether_it_passes(
-    exercise: &Exercise,
-    mutant: &Mutant,
-    runs: u64,
-) -> impl Iterator<Item = Option<bool>> + use<> {
-    let mut grading = Grading::new(exercise, &mutant.text, 0, runs);
+fn grading(exercise: &Exercise, text: &str, runs: u64) -> impl Iterator<Item = Option<Grade>> + use<> {
+    let mut grading = Grading::new(exercise, text, 0, runs);
     let mut advance =
-        move || grading.as_mut().map_or(Some(false), |it| it.advance().map(|grade| grade.has_passed));
+        move || grading.as_mut().map_or_else(|reason| Some(Grade::refused(reason)), Grading::advance);
     std::iter::successors(Some(None), move |verdict| verdict.is_none().then(&mut advance))
 }
