@@ -38,7 +38,8 @@ impl Mark {
         self.attempts = attempts;
     }
 
-    fn goal(&self) -> Option<(&str, &str)> {
+    /// The lesson and the goal, if the link could be checked.
+    pub(crate) fn goal(&self) -> Option<(&str, &str)> {
         self.result.as_ref().ok().map(|(report, goal)| (&*report.lesson, &*goal.goal))
     }
 }

@@ -66,12 +66,40 @@ fn file_of_answers(
     let mut exit = Exit::Fine;
     for student in &paper.students {
         remark(student, err)?;
-        exit = exit.with(tell(arguments, student, &marks::of(arguments, own, student), out)?);
+        let marks = marks::of(arguments, own, student);
+        exit = exit.with(tell(arguments, student, &marks, out)?);
+        if let Some(lesson) = own.filter(|_| arguments.goal.is_none()) {
+            tell_omitted(lesson, &student.name, &marks, err)?;
+        }
     }
-    for predicted in paper.predictions.iter().filter(|_| !arguments.csv) {
-        writeln!(out, "{}", prediction(arguments, own, &paper.lesson, predicted)?)?;
+    for predicted in &paper.predictions {
+        match (prediction(arguments, own, &paper.lesson, predicted), arguments.csv) {
+            (line, false) => writeln!(out, "{}", line?)?,
+            // The table has a row for each goal, and programs read it.
+            (Ok(line), true) => writeln!(err, "netsplit: {}: {line}", file.display())?,
+            (Err(error), true) => writeln!(err, "netsplit: {}: {error:#}", file.display())?,
+        }
+    }
+    if let Some(lesson) = own.filter(|_| !paper.lesson.is_empty() || !paper.predictions.is_empty()) {
+        if paper.students.is_empty() {
+            tell_omitted(lesson, "", &[], err)?;
+        }
+        let (made, all) = (paper.predictions.len(), lesson.predictions().count());
+        if made < all {
+            writeln!(err, "netsplit: {} has only {made} of {all} predictions", file.display())?;
+        }
     }
     Ok(exit)
+}
+
+/// Names the goals of the teacher's lesson that a student has no mark for.
+fn tell_omitted(lesson: &Lesson, name: &str, marks: &[Mark], err: &mut dyn Write) -> io::Result<()> {
+    let is_marked = |goal: &str| marks.iter().filter_map(Mark::goal).any(|(_, marked)| marked == goal);
+    let omitted = Vec::from_iter(lesson.goals().map(|(_, goal)| &*goal.name).filter(|goal| !is_marked(goal)));
+    if omitted.is_empty() {
+        return Ok(());
+    }
+    writeln!(err, "netsplit: {}goals that were not handed in: {}", before(name), omitted.join(", "))
 }
 
 /// Writes warnings about meaningless parts of links to `err`, separate from the marks that scripts parse.

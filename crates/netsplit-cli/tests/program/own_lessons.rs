@@ -43,4 +43,6 @@ fn only_the_teachers_copy_counts() {
     let sheet = file_with("own-sheet.md", "# A leader alone\n\n- One (right) `predict 1.2 = 1`\n");
     let called = netsplit(&["check-solution", "--lesson", &file, "--file", &sheet]);
     assert!(called.out.contains("chose 1, but choice 2 is correct"), "{called:?}");
+    let called = netsplit(&["check-solution", "--lesson", &file, "--file", &sheet, "--csv"]);
+    assert!(called.err.contains("chose 1") && called.err.contains("not handed in: election"), "{called:?}");
 }

@@ -24,7 +24,7 @@ pub(super) fn fetch(app: &AppHandle, address: &str, fragment: &str) -> Html {
     };
     html! {
         <>
-            <p>{ say!("This link opens a run from a file at") }</p>
+            <p>{ say!("This link opens a file at") }</p>
             <p class="mono origin">{ origin }</p>
             <p class="soft address">{ address.to_owned() }</p>
             <p>{ say!("That site will see your request for the file. Nothing else is sent.") }</p>
