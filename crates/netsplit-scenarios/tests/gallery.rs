@@ -172,27 +172,19 @@ fn every_wall_has_a_sketch_to_be_drawn_by() {
 }
 
 #[test]
-fn every_intervention_of_a_story_has_an_effect() {
+fn every_story_is_short_and_each_of_its_interventions_has_an_effect() {
     use netsplit_sim::event::EventKind;
     for item in gallery() {
         let record = item.record().expect(item.path);
         let mut run = open(&record).expect(item.path);
-        run.seek(run.until()).expect(item.path);
-        let refused =
-            run.past().filter(|event| matches!(event.kind, EventKind::Intervene { refused: Some(_), .. }));
-        assert_eq!(refused.count(), 0, "{}", item.path);
-        assert_eq!(run.own_before(run.applied()), record.script.len(), "{}", item.path);
-    }
-}
-
-#[test]
-fn every_story_is_short_enough_to_be_there_at_once() {
-    for item in gallery() {
-        let mut run = open(&item.record().expect(item.path)).expect(item.path);
         // Queues and percentiles need thousands of requests.
         let most = if run.graph().is_some() { 300_000 } else { 20_000 };
         let progress = run.run_until(run.until(), most).expect(item.path);
         assert_ne!(progress, Progress::Underway, "{} has more than {most} events", item.path);
+        let refused =
+            run.past().filter(|event| matches!(event.kind, EventKind::Intervene { refused: Some(_), .. }));
+        assert_eq!(refused.count(), 0, "{}", item.path);
+        assert_eq!(run.own_before(run.applied()), record.script.len(), "{}", item.path);
     }
 }
 

@@ -25,7 +25,13 @@ pub fn cases(count: u32) -> u32 {
 
 /// All cases if loops run in full, otherwise every fourth. For slow tests over many moments or views.
 pub fn sample<T>(cases: impl IntoIterator<Item = T>) -> impl Iterator<Item = T> {
-    cases.into_iter().step_by(if is_full() { 1 } else { 4 })
+    quarter(0, cases)
+}
+
+/// Like [`sample`], from the case at this position on. Four tests that take turns cover all cases together.
+pub fn quarter<T>(turn: usize, cases: impl IntoIterator<Item = T>) -> impl Iterator<Item = T> {
+    let step = if is_full() { 1 } else { 4 };
+    cases.into_iter().skip(turn % step).step_by(step)
 }
 
 /// Whether loops run in full, in which case a test must not skip anything.

@@ -1,6 +1,7 @@
 //! Accessibility: axe-core on every view in every theme, narrow and zoomed pages, forced colours, touch
 //! target sizes, and drawing a wall by touch.
 
+use netsplit_seeds::{quarter, sample};
 use serde_json::json;
 
 use super::look::{violations, weak_contrasts};
@@ -87,9 +88,9 @@ async fn at_320_pixels_and_at_twice_the_size_no_view_has_to_be_scrolled_sideways
         let page = story.fresh().await;
         let mut complaints = Vec::new();
         // A window of 1440 by 900 at 200 % zoom shows 720 by 450.
-        for (width, height) in [(320, 640), (720, 450)] {
+        for (turn, (width, height)) in [(320, 640), (720, 450)].into_iter().enumerate() {
             page.resize(width, height).await;
-            for view in PANELS.iter().take(1).chain(&WAYS) {
+            for view in quarter(turn, PANELS.iter().take(1).chain(&WAYS)) {
                 open(&page, view, "light").await;
                 page.picture(&format!("reflow-{width}-{}", view.name.replace(' ', "-"))).await;
                 let found = page.look("overflowing()").await.to_string();
@@ -108,9 +109,9 @@ async fn what_can_be_pressed_is_large_enough_for_a_finger() {
     tell("access-targets", async |story| {
         let page = story.fresh().await;
         let mut complaints = Vec::new();
-        for (width, height) in [(1440, 900), (390, 844)] {
+        for (turn, (width, height)) in [(390, 844), (1440, 900)].into_iter().enumerate() {
             page.resize(width, height).await;
-            for view in PANELS.iter().take(2).chain(&WAYS) {
+            for view in quarter(turn, PANELS.iter().take(2).chain(&WAYS)) {
                 open(&page, view, "light").await;
                 let found = page.look("small_targets()").await.to_string();
                 if found != "[]" {
@@ -176,7 +177,7 @@ const END_FADES: &str = "document.getAnimations()
 async fn look_at(story: &Story, views: &[View]) {
     let page = story.fresh().await;
     let mut complaints = Vec::new();
-    for view in views {
+    for view in sample(views) {
         open(&page, view, "light").await;
         page.picture(&format!("access-{}", view.name.replace(' ', "-"))).await;
         for theme in ["light", "dark", "contrast"] {

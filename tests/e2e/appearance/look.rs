@@ -10,6 +10,11 @@ pub const SIZES: [(u32, u32); 3] = [(1440, 900), (1024, 768), (390, 844)];
 /// A moment with an active wall, two leaders, and messages in flight.
 const MOMENT: &str = "#scenario=raft/minority-leader&step=300";
 
+/// The sizes at which a theme is looked at. In the default tier the two themes share the widest and the narrowest.
+pub fn sizes(theme: &str) -> impl Iterator<Item = (u32, u32)> + use<> {
+    netsplit_seeds::quarter(if theme == "light" { 0 } else { 2 }, SIZES)
+}
+
 #[tokio::test]
 async fn the_light_page_shows_what_matters_at_three_sizes_and_is_accessible() {
     tell("look-light", async |story| look_at(&story.fresh().await, "light").await).await;
@@ -41,7 +46,7 @@ async fn a_phone_held_sideways_has_a_stage_and_scrolls_to_the_rest() {
 /// Saves a screenshot at each size for review, and reports all failures together.
 async fn look_at(page: &Page, theme: &str) {
     let mut complaints = Vec::new();
-    for (width, height) in SIZES {
+    for (width, height) in sizes(theme) {
         let size = format!("{width}x{height}");
         page.resize(width, height).await;
         page.go(&format!("?theme={theme}&size={size}{MOMENT}")).await;

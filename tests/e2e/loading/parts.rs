@@ -70,6 +70,8 @@ async fn each_way_in_waits_for_its_own_parts_and_the_rest_comes_by_itself() {
             page.go(way).await;
             assert_eq!(page.look("neededFirst").await, parts, "{way}");
             assert_eq!(page.look("all('.notice.bad').length").await, 0, "{way}");
+            // A page that plays on would take the cores from the next one.
+            page.visit("about:blank").await;
         }
     })
     .await;

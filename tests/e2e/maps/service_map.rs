@@ -1,6 +1,6 @@
 //! Service maps: a retry storm and its cure, traces, a wall through a cluster, and a double charge.
 
-use crate::appearance::look::{SIZES, out_of_sight, violations};
+use crate::appearance::look::{out_of_sight, sizes, violations};
 use crate::harness::{Page, tell};
 
 const TRACES: &str = "named('[role=tab]', /^Traces$/)";
@@ -135,7 +135,7 @@ async fn a_shop_shows_what_matters_at_three_sizes_in_both_themes_and_is_accessib
         let page = story.fresh().await;
         let mut complaints = Vec::new();
         for theme in ["light", "dark"] {
-            for (width, height) in SIZES {
+            for (width, height) in sizes(theme) {
                 let size = format!("{width}x{height}");
                 page.resize(width, height).await;
                 page.go(&format!("?theme={theme}&size={size}#scenario=services/shop&t=10000000")).await;

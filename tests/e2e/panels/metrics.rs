@@ -9,13 +9,13 @@ use netsplit_sim::id::Step;
 use netsplit_sim::run::Run;
 use serde_json::Value;
 
+use crate::appearance::look::sizes;
 use crate::appearance::look::violations;
 use crate::harness::{Page, tell};
 use crate::stage::time_machine::scrub_to;
 
 /// A wall cuts n1 and its client off from two to five seconds.
 const LAB: &str = "#scenario=quorum-replication/lab&t=4800000";
-const SIZES: [(u32, u32); 3] = [(1440, 900), (1024, 768), (390, 844)];
 
 /// Counts taken from the metrics or from a history.
 #[derive(Debug, PartialEq)]
@@ -244,7 +244,7 @@ async fn metrics_and_staleness_look_as_they_should_in_the_dark_and_are_accessibl
 /// Saves screenshots for review, and reports all failures together.
 async fn look_at(page: &Page, theme: &str) {
     let mut complaints = Vec::new();
-    for (width, height) in SIZES {
+    for (width, height) in sizes(theme) {
         let size = format!("{width}x{height}");
         page.resize(width, height).await;
         page.go(&format!("?theme={theme}&size={size}{LAB}")).await;

@@ -1,12 +1,12 @@
 //! The space-time diagram: events by time and participant, and their causal relationships.
 
+use crate::appearance::look::sizes;
 use crate::appearance::look::violations;
 use crate::harness::{Page, Spot, tell};
 
 /// A moment some time after a wall was added: it has dropped messages, and there are two leaders.
 const MOMENT: &str = "#scenario=raft/minority-leader&step=250";
 const PLOT: &str = "document.querySelector('.spacetime-plot')";
-const SIZES: [(u32, u32); 3] = [(1440, 900), (1024, 768), (390, 844)];
 
 #[tokio::test]
 async fn the_light_diagram_shows_a_wall_a_lost_message_and_a_cone() {
@@ -20,7 +20,7 @@ async fn the_dark_diagram_shows_a_wall_a_lost_message_and_a_cone() {
 
 /// Opens the diagram at each size, selects an event with the keyboard, and saves a screenshot.
 async fn show(page: &Page, theme: &str) {
-    for (width, height) in SIZES {
+    for (width, height) in sizes(theme) {
         page.resize(width, height).await;
         page.go(&format!("?theme={theme}&size={width}{MOMENT}")).await;
         open(page).await;

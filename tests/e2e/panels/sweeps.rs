@@ -1,5 +1,6 @@
 //! Sweeps over parameters: p99 against rate, and a map of where a server recovers.
 
+use netsplit_seeds::sample;
 use serde_json::{Value, json};
 
 use crate::appearance::look::violations;
@@ -51,7 +52,7 @@ async fn open_metrics(page: &Page) {
 async fn p99_against_rate_says_where_the_limit_is_crossed_and_a_point_opens_its_run() {
     tell("sweep-line", async |story| {
         let link = server(&json!({ "constant": "10ms" }), 30, "600s", &json!([]));
-        for theme in ["light", "dark"] {
+        for theme in sample(["light", "dark"]) {
             let page = story.open(&format!("?theme={theme}&play=0{link}")).await;
             open_metrics(&page).await;
             assert_eq!(page.look("field(/^length of a run/).value").await, "30s");
@@ -86,7 +87,7 @@ async fn a_map_shows_at_which_rates_and_pauses_a_server_recovers() {
         let time = json!({ "shifted_exponential": { "min": 0, "mean": "100ms" } });
         let link =
             server(&time, 7, "90s", &json!([{ "do": "pause", "target": "n1", "at": "20s", "for": "5s" }]));
-        for theme in ["light", "dark"] {
+        for theme in sample(["dark", "light"]) {
             let page = story.open(&format!("?theme={theme}&play=0{link}")).await;
             open_metrics(&page).await;
             choose(&page, "Second variable", "fault-length").await;

@@ -3,6 +3,7 @@
 
 use serde_json::json;
 
+use crate::appearance::look::sizes;
 use crate::appearance::look::violations;
 use crate::harness::{Page, tell};
 
@@ -13,7 +14,6 @@ const ROWS: &str = include_str!("../../../crates/netsplit-formats/tests/data/row
 const LOG: &str = include_str!("../../../crates/netsplit-formats/tests/data/jepsen.log");
 const MALFORMED: &str =
     include_str!("../../../crates/netsplit-formats/tests/data/malformed/invokes-twice.edn");
-const SIZES: [(u32, u32); 3] = [(1440, 900), (1024, 768), (390, 844)];
 
 /// The location of the fixtures, for the command line.
 const DATA: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/../crates/netsplit-formats/tests/data/");
@@ -86,7 +86,7 @@ async fn the_history_of_a_file_is_shown_in_both_themes_at_three_sizes() {
     tell("import-look", async |story| {
         let page = story.fresh().await;
         for theme in ["light", "dark"] {
-            for (width, height) in SIZES {
+            for (width, height) in sizes(theme) {
                 page.resize(width, height).await;
                 page.go(&format!("?theme={theme}&size={width}#scenario=raft/playground&step=60")).await;
                 choose_file(&page, "cas-register-stale.edn", STALE).await;

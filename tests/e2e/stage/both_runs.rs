@@ -2,12 +2,12 @@
 
 use serde_json::{Value, json};
 
+use crate::appearance::look::sizes;
 use crate::appearance::look::violations;
 use crate::harness::{Page, tell};
 
 /// The smaller side of the wall.
 const MINORITY: [&str; 3] = ["n1", "n2", "c1"];
-const SIZES: [(u32, u32); 3] = [(1440, 900), (1024, 768), (390, 844)];
 
 #[tokio::test]
 async fn one_wall_drawn_by_pointer_parts_cp_and_ap_and_a_link_carries_both_with_their_verdicts() {
@@ -111,7 +111,7 @@ async fn two_runs_are_shown_in_both_themes_at_three_sizes_and_no_words_lie_over_
         let link = page.copy_link().await;
         let fragment = link.split_once('#').expect("a link has a fragment").1;
         for theme in ["light", "dark"] {
-            for (width, height) in SIZES {
+            for (width, height) in sizes(theme) {
                 page.resize(width, height).await;
                 page.go(&format!("?theme={theme}&size={width}#{fragment}")).await;
                 page.until("both are judged", &format!("{VERDICTS}.every((said) => /inearizab/.test(said))"))

@@ -3,12 +3,12 @@
 
 use serde_json::{Value, json};
 
+use crate::appearance::look::sizes;
 use crate::appearance::look::violations;
 use crate::harness::{Page, Story, tell};
 
 /// The smaller side of the wall.
 const MINORITY: [&str; 3] = ["n1", "n2", "c1"];
-const SIZES: [(u32, u32); 3] = [(1440, 900), (1024, 768), (390, 844)];
 
 #[tokio::test]
 async fn a_wall_silences_the_minority_of_the_consistent_design_and_no_answer_is_wrong() {
@@ -113,7 +113,7 @@ async fn the_history_with_its_witness_is_shown_in_both_themes_at_three_sizes() {
         let link = page.copy_link().await;
         let fragment = link.split_once('#').expect("a link has a fragment").1;
         for theme in ["light", "dark"] {
-            for (width, height) in SIZES {
+            for (width, height) in sizes(theme) {
                 page.resize(width, height).await;
                 page.go(&format!("?theme={theme}&size={width}#{fragment}")).await;
                 open_history(&page).await;

@@ -40,7 +40,7 @@ fn check(table: &str, more: &[&str]) -> Called {
 }
 
 proptest! {
-    #![proptest_config(ProptestConfig::with_cases(8))]
+    #![proptest_config(ProptestConfig::with_cases(netsplit_seeds::scaled(20) as u32))]
 
     #[test]
     fn each_namesake_gets_the_best_of_their_own_attempts(

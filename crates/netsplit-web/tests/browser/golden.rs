@@ -4,7 +4,7 @@
 use gloo::timers::future::TimeoutFuture;
 use netsplit_scenarios::gallery::gallery;
 use netsplit_scenarios::open::open;
-use netsplit_seeds::scaled;
+use netsplit_seeds::is_full;
 use wasm_bindgen_test::wasm_bindgen_test;
 
 /// Number of seeds per scenario in the golden file.
@@ -18,7 +18,7 @@ async fn every_scenario_has_its_golden_digest_in_the_browser() {
         let mut record = item.record().expect("a gallery scenario is valid");
         for seed in 1..=SEEDS {
             let line = golden.next();
-            if seed <= scaled(SEEDS) {
+            if seed == 1 || is_full() {
                 record.set_seed(seed);
                 let mut run = open(&record).expect("a gallery scenario opens");
                 run.seek(run.until()).expect("a gallery scenario runs to its end");

@@ -88,7 +88,7 @@ fn wasm_pack(
     test.args(["test", "--headless", "--mode", "no-install", browser, driver_option]).arg(driver);
     test.args(["crates/netsplit-web", "--test", "browser"]);
     // These tests spend their time in runs, not in opening or checking them.
-    for package in ["netsplit-checkers", "netsplit-explore", "netsplit-map", "netsplit-scenarios"] {
+    for package in ["netsplit-checkers", "netsplit-explore", "netsplit-scenarios"] {
         test.arg(format!("--config=profile.dev.package.{package}.opt-level=0"));
     }
     // Line tables are useless in a browser, and triple the module's size.

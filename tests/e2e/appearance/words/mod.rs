@@ -7,7 +7,7 @@ mod views;
 
 use std::collections::BTreeMap;
 
-use netsplit_seeds::sample;
+use netsplit_seeds::{quarter, sample};
 use serde_json::Value;
 
 use crate::harness::{Page, Story, tell};
@@ -96,15 +96,17 @@ async fn texts_of_twice_the_length_fit_a_wide_page() {
 
 #[tokio::test]
 async fn texts_of_twice_the_length_fit_a_phone() {
-    tell("words-long-phone", async |story| texts_of_twice_the_length_fit(story, VIEWS, (390, 844)).await)
-        .await;
+    tell("words-long-phone", async |story| {
+        texts_of_twice_the_length_fit(story, quarter(1, VIEWS), (390, 844)).await;
+    })
+    .await;
 }
 
 #[tokio::test]
 async fn texts_from_right_to_left_stay_in_their_boxes() {
     tell("words-right", async |story| {
         let page = story.fresh().await;
-        let clipped = on_views(&page, sample(VIEWS), "xx-right", "misfits()").await;
+        let clipped = on_views(&page, quarter(2, VIEWS), "xx-right", "misfits()").await;
         assert!(clipped.is_empty(), "{clipped:#?}");
     })
     .await;
@@ -114,7 +116,7 @@ async fn texts_from_right_to_left_stay_in_their_boxes() {
 async fn markup_in_a_text_stays_text() {
     tell("words-markup", async |story| {
         let page = story.fresh().await;
-        let made = on_views(&page, VIEWS, "xx-script", "injected()").await;
+        let made = on_views(&page, quarter(3, VIEWS), "xx-script", "injected()").await;
         assert!(made.is_empty(), "{made:#?}");
         let shown = page.look("tidy(document.body.textContent).includes('<img src=x onerror=')").await;
         assert_eq!(shown, Value::Bool(true), "the markup is there to be read");
