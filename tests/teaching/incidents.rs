@@ -59,7 +59,7 @@ fn prevent(record: &mut RunRecord, name: &str, call: Option<&str>, setting: &str
 /// Changes a setting of a part at 30 s, long after the system has collapsed.
 fn rescue(record: &mut RunRecord, name: &str, setting: &str, value: Value) {
     let map = record.scenario.map().expect("it has a map").expect("the map is valid");
-    let before = map.part(name).expect(name);
+    let before = map.changes.last().or(map.part(name)).expect(name);
     let mut after = before.clone();
     after.set(setting, value).expect(setting);
     for order in record.add_change(before, &after).expect("the change is allowed") {
@@ -128,8 +128,11 @@ fn github_2018_does_not_diverge_without_failover() {
 }
 
 #[test]
-fn dynamodb_2015_recovers_with_more_capacity() {
-    let fix = |record: &mut RunRecord| rescue(record, "metadata", "workers", json!(10));
+fn dynamodb_2015_recovers_once_requests_are_turned_away_and_capacity_is_added() {
+    let fix = |record: &mut RunRecord| {
+        rescue(record, "metadata", "queue", json!(0));
+        rescue(record, "metadata", "workers", json!(10));
+    };
     let healthy = json!({ "ops": { "outcome": "ok", "after": "40s", "at_least": 250 } });
     assert_fixed("services/dynamodb-2015", fix, &healthy);
 }
