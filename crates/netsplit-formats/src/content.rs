@@ -36,6 +36,8 @@ pub enum Content {
     Map,
     /// A lesson in Markdown.
     Lesson,
+    /// An architecture in a format that is not read.
+    ForeignArchitecture,
 }
 
 impl Content {
@@ -62,6 +64,8 @@ impl Content {
             Self::Document
         } else if is_flowchart(text) && !is_markdown_with_link(text) {
             Self::Flowchart
+        } else if is_foreign_architecture(text) && first_link(text).is_none() {
+            Self::ForeignArchitecture
         } else if text.starts_with("sequenceDiagram") {
             Self::SequenceDiagram
         } else if text.starts_with("(?<") || text.lines().nth(1).is_some_and(is_clocked) {
@@ -93,9 +97,26 @@ impl Content {
                 "It is a history in Porcupine's format, which can be exported but not imported: open the same \
                  history as EDN instead."
             )),
+            Self::ForeignArchitecture => Some(say!(
+                "It is an architecture for Docker Compose, Kubernetes, Graphviz or PlantUML, or in Mermaid's architecture-beta or C4 form. Only flowcharts are read: write `flowchart LR`, and then a line such as `web --> db` for each call."
+            )),
             _ => None,
         }
     }
+}
+
+fn is_foreign_architecture(text: &str) -> bool {
+    const STARTS: [&str; 8] = [
+        "services:",
+        "apiVersion:",
+        "digraph ",
+        "@startuml",
+        "architecture-beta",
+        "C4Context",
+        "C4Container",
+        "C4Deployment",
+    ];
+    text.lines().take(100).any(|line| STARTS.iter().any(|start| line.starts_with(start)))
 }
 
 fn is_map(text: &str) -> bool {

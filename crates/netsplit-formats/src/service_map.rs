@@ -15,7 +15,12 @@ pub fn read(text: &str) -> Result<(RunRecord, Vec<String>), Problem> {
         return read_json(text.trim_start_matches('\u{feff}'));
     }
     let imported = mermaid::import(text)?;
-    Ok((record(imported.title.as_deref(), &imported.map)?, imported.remarks))
+    Ok((run_of(&imported)?, imported.lines()))
+}
+
+/// A run of an imported flowchart, with the default load.
+pub fn run_of(imported: &mermaid::Imported) -> Result<RunRecord, Problem> {
+    record(imported.title.as_deref(), &imported.map)
 }
 
 fn read_json(text: &str) -> Result<(RunRecord, Vec<String>), Problem> {

@@ -3,6 +3,7 @@
 use netsplit_sim::time::SimDuration;
 use serde::{Deserialize, Serialize};
 
+use crate::Kind;
 use crate::json::{duration, optional_duration};
 
 /// An arrow of a map. Only the [settings](crate::Kind::call_settings) of its caller's kind may differ from their
@@ -13,6 +14,8 @@ pub struct Call {
     pub to: String,
     /// The requests for which it is made. Queues and logs only get writes, and views only reads.
     pub on: Requests,
+    /// Its weight among the calls of a gateway or of users; `None` counts as 1.
+    pub share: Option<u32>,
     /// How long the caller waits for an attempt. Users wait this long unless their retry policy has a timeout.
     #[serde(serialize_with = "duration")]
     pub timeout: SimDuration,
@@ -35,6 +38,8 @@ pub struct Call {
     pub hedge: Option<SimDuration>,
     /// Fails calls at once while too many fail.
     pub breaker: Option<Breaker>,
+    /// Whether an instance that has timed out is avoided until it answers a health check.
+    pub eject: bool,
     /// The number of connections. Further attempts wait for one, and that counts towards their timeout.
     pub pool: Option<u32>,
     /// Whether a write carries a key, here and in all further calls, by which a part that charges knows a repeat.
@@ -48,11 +53,21 @@ pub struct Call {
 }
 
 impl Call {
+    /// Whether it is made for a read, or else for a write, if it goes to this kind of part.
+    pub fn carries(&self, is_read: bool, target: Kind) -> bool {
+        if is_read {
+            self.on != Requests::Writes && !target.is_asynchronous()
+        } else {
+            self.on != Requests::Reads && target != Kind::View
+        }
+    }
+
     /// A call with the defaults. Stored maps omit them, so they must never change.
     pub fn new(to: &str) -> Self {
         Self {
             to: to.to_owned(),
             on: Requests::All,
+            share: None,
             timeout: SimDuration::from_secs(1),
             deadline: false,
             retries: 0,
@@ -62,6 +77,7 @@ impl Call {
             budget: None,
             hedge: None,
             breaker: None,
+            eject: false,
             pool: None,
             idempotency_key: false,
             fan_out: 1,

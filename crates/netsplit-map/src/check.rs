@@ -4,12 +4,10 @@ use netsplit_sim::time::SimDuration;
 use netsplit_words::say;
 use thiserror::Error;
 
-use crate::{Budget, Call, Kind, MOST_CHANGES, MOST_CLIENTS, MOST_SERVERS, Map, Part, Requests};
+use crate::{Budget, Call, Kind, MOST_CHANGES, MOST_CLIENTS, MOST_SERVERS, Map, Part, Requests, Routes};
 
 /// The most characters in a name.
 pub(crate) const NAME: usize = 40;
-/// The most attempts that one request of a user may cause, so that a small map cannot exhaust the memory.
-const ATTEMPTS: u64 = 10_000;
 
 /// An error in a map, with its place and its remedy.
 #[derive(Clone, Debug, PartialEq, Eq, Error)]
@@ -54,14 +52,16 @@ impl Map {
             self.check_part(part)?;
         }
         self.changes.iter().try_for_each(|change| self.check_change(change))?;
-        let mut attempts = vec![None; self.parts.len()];
-        (0..self.parts.len()).try_for_each(|at| self.attempts(at, &mut Vec::new(), &mut attempts).map(drop))
+        self.check_attempts()?;
+        self.check_routes()
     }
 
     /// What will run, but probably not as its author meant: the parts that no request reaches or leaves.
     pub fn warnings(&self) -> Vec<Problem> {
         let warning = |part: &Part| match part.kind {
-            Kind::Users | Kind::Balancer | Kind::Limiter | Kind::Cdn if part.calls.is_empty() => {
+            Kind::Users | Kind::Balancer | Kind::Gateway | Kind::Limiter | Kind::Cdn
+                if part.calls.is_empty() =>
+            {
                 Some(say!("it calls nothing, so its requests fail; connect it to a part"))
             }
             Kind::Queue if part.calls.is_empty() => {
@@ -118,7 +118,7 @@ impl Map {
         let wrong = |text: String| Problem::of_part(&part.name, text);
         part_ranges(part).map_err(wrong)?;
         let mut callers = self.callers(&part.name).map(|at| &self.parts[at]);
-        if part.autoscale.is_some() && !callers.all(|caller| caller.kind == Kind::Balancer) {
+        if part.autoscale.is_some() && !callers.all(|caller| caller.kind.balances()) {
             return Err(wrong(
                 say!("autoscaling needs a load balancer in front; call it only through one").into(),
             ));
@@ -149,41 +149,21 @@ impl Map {
         self.check_part(change)
     }
 
-    /// The most attempts that a request to a part causes, itself included. `path` leads to that part.
-    fn attempts(&self, at: usize, path: &mut Vec<usize>, known: &mut [Option<u64>]) -> Result<u64, Problem> {
-        if let Some(attempts) = known[at] {
-            return Ok(attempts);
+    /// Each route is measured for each users part, which takes memory.
+    fn check_routes(&self) -> Result<(), Problem> {
+        const MOST: usize = 300;
+        if Routes::of(self).ends.len() * usize::from(self.topology().clients) > MOST {
+            return Err(Problem::of_map(say!(
+                "the routes times the parts that are users may be {most}; merge some users",
+                most = MOST
+            )));
         }
-        let part = &self.parts[at];
-        let versions = || self.changes.iter().filter(|change| change.name == part.name).chain([part]);
-        path.push(at);
-        let mut attempts = 1;
-        for (index, call) in part.calls.iter().enumerate() {
-            let Some(target) = self.position(&call.to) else { continue };
-            if path.contains(&target) {
-                let text = say!("this call closes a cycle, so a request would never end; remove it");
-                return Err(Problem::of_call(&part.name, &call.to, text));
-            }
-            let each = versions().map(|version| most_attempts(&version.calls[index])).max().unwrap_or(1);
-            let below = each * self.attempts(target, path, known)?;
-            let chooses_one = matches!(part.kind, Kind::Users | Kind::Balancer | Kind::Queue);
-            attempts = if chooses_one { attempts.max(1 + below) } else { attempts + below };
-        }
-        path.pop();
-        if attempts > ATTEMPTS {
-            let text = say!(
-                "one request can cause more than {most} attempts; use fewer retries or a smaller fan-out",
-                most = ATTEMPTS
-            );
-            return Err(Problem::of_part(&part.name, text));
-        }
-        known[at] = Some(attempts);
-        Ok(attempts)
+        Ok(())
     }
 }
 
 impl Part {
-    /// Whether a running system can switch to these settings: they need the same servers and links.
+    /// Whether a running system can switch to these settings: they need the same servers, links and routes.
     pub fn can_change_to(&self, other: &Self) -> bool {
         let frame = |part: &Self| (part.kind, part.instances, part.shards, part.replicas, part.replication);
         let keeps_keys = self.kind != Kind::Database || self.sharding == other.sharding;
@@ -191,17 +171,16 @@ impl Part {
             && self.name == other.name
             && frame(self) == frame(other)
             && keeps_keys
-            && self.calls.iter().map(|call| &call.to).eq(other.calls.iter().map(|call| &call.to))
+            && self
+                .calls
+                .iter()
+                .map(|call| (&call.to, call.share))
+                .eq(other.calls.iter().map(|call| (&call.to, call.share)))
     }
-}
-
-fn most_attempts(call: &Call) -> u64 {
-    u64::from(call.fan_out) * (1 + u64::from(call.retries) + u64::from(call.hedge.is_some()))
 }
 
 /// Why one part cannot call another.
 fn refusal(caller: &Part, call: &Call, target: &Part) -> Option<&'static str> {
-    let is_service = matches!(caller.kind, Kind::Service | Kind::Worker);
     Some(match (caller.kind, target.kind) {
         (_, Kind::Users) => say!("users cannot be called; reverse the connection"),
         (Kind::Database | Kind::View, _) => {
@@ -209,13 +188,13 @@ fn refusal(caller: &Part, call: &Call, target: &Part) -> Option<&'static str> {
         }
         (Kind::Log, Kind::View) => return None,
         (Kind::Log, _) => say!("a log feeds only views; use a queue to feed this part"),
-        (Kind::Users | Kind::Balancer | Kind::Queue, Kind::Database) => {
+        (kind, Kind::Database) if kind.chooses_one() || kind.is_broker() => {
             say!("a database needs a client; put a service in between")
         }
-        _ if target.is_cache_aside() && !is_service => {
+        _ if target.is_cache_aside() && !caller.kind.is_service() => {
             say!("this cache has nothing to read from; first connect it to a part")
         }
-        (_, Kind::Queue | Kind::Log) if call.on == Requests::Reads => {
+        (_, kind) if kind.is_asynchronous() && call.on == Requests::Reads => {
             say!("this part takes only writes; change `on`")
         }
         (_, Kind::View) if call.on == Requests::Writes => say!("a view answers only reads; change `on`"),
@@ -267,6 +246,7 @@ fn part_ranges(part: &Part) -> Result<(), String> {
 pub(crate) fn call_counts(call: &Call) -> Vec<Count> {
     let percent = if let Some(Budget::Percent(percent)) = call.budget { Some(percent) } else { None };
     vec![
+        ("share", call.share, 1, 10_000),
         ("retries", Some(call.retries), 0, 20),
         ("budget.percent", percent, 0, 1_000),
         ("pool", call.pool, 1, 10_000),

@@ -22,7 +22,7 @@ impl Map {
         let mut part = Part::new(&self.fresh_name(usual_name(kind)), kind);
         let name = part.name.clone();
         let caller = beside.map(|beside| self.caller_beside(beside)).transpose()?;
-        let passes_on = matches!(kind, Kind::Balancer | Kind::Limiter | Kind::Cdn | Kind::Cache);
+        let passes_on = kind.balances() || matches!(kind, Kind::Limiter | Kind::Cdn | Kind::Cache);
         match caller {
             _ if kind == Kind::Users => {
                 let first = self.parts.iter().find(|part| part.kind == Kind::Users);
@@ -158,12 +158,14 @@ const fn usual_name(kind: Kind) -> &'static str {
     match kind {
         Kind::Users => "users",
         Kind::Balancer => "balancer",
+        Kind::Gateway => "gateway",
         Kind::Limiter => "limiter",
         Kind::Service => "service",
         Kind::Cache => "cache",
         Kind::Cdn => "cdn",
         Kind::Database => "database",
         Kind::Queue => "queue",
+        Kind::Topic => "topic",
         Kind::Worker => "worker",
         Kind::Log => "log",
         Kind::View => "view",

@@ -18,6 +18,9 @@ use serde_json::{Value, json};
 use crate::settings::allowed::{allowed, one_of};
 use crate::{Call, Kind, MOST_CHANGES, MOST_CLIENTS, MOST_SERVERS, Map, Part, Problem};
 
+/// The fields of a part that do not affect a run.
+const NOTES: &[&str] = &["at", "assumed"];
+
 impl Map {
     /// The map of a scenario, which is read and checked only once.
     pub fn of(embedded: &Embedded) -> Result<&Self, Problem> {
@@ -98,7 +101,7 @@ impl Part {
 
     /// Changes a setting to a value as a file has it.
     pub fn set(&mut self, setting: &str, value: Value) -> Result<(), Problem> {
-        let known = if setting == "at" { &["at"] } else { self.kind.settings() };
+        let known = if NOTES.contains(&setting) { NOTES } else { self.kind.settings() };
         let changed = with(self, known, setting, value).map_err(|text| Problem::of_part(&self.name, text))?;
         *self = Self { calls: std::mem::take(&mut self.calls), ..changed };
         Ok(())

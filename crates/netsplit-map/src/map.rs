@@ -1,8 +1,10 @@
 //! A map, and the servers and clients that its parts run on.
 
+use std::collections::BTreeSet;
+
 use netsplit_sim::id::{NodeId, Topology};
 
-use crate::part::{Kind, Part};
+use crate::{Call, Kind, Part};
 
 /// The most servers that all parts together may have.
 pub const MOST_SERVERS: usize = 100;
@@ -50,6 +52,27 @@ impl Map {
     /// The positions of the parts that call the one with this name.
     pub fn callers<'a>(&'a self, name: &'a str) -> impl Iterator<Item = usize> + 'a {
         (0..self.parts.len()).filter(move |at| self.parts[*at].calls.iter().any(|call| call.to == name))
+    }
+
+    /// The calls of the part at `position`, each with the position of the part that is called.
+    pub fn calls(&self, position: usize) -> impl Iterator<Item = (&Call, usize)> {
+        self.parts[position].calls.iter().filter_map(|call| Some((call, self.position(&call.to)?)))
+    }
+
+    /// The positions of a part and of all that it calls, directly or not.
+    pub fn reach(&self, position: usize) -> BTreeSet<usize> {
+        let (mut reached, mut next) = (BTreeSet::new(), vec![position]);
+        while let Some(at) = next.pop() {
+            if reached.insert(at) {
+                next.extend(self.calls(at).map(|(_, target)| target));
+            }
+        }
+        reached
+    }
+
+    /// The number of the first server of the part at `position`.
+    pub(crate) fn first_server(&self, position: usize) -> u16 {
+        count(&self.parts[..position]).1
     }
 
     /// The servers that must be given the order to change a part from `before` to `after`: its own, and those of

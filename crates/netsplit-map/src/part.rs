@@ -1,165 +1,11 @@
-//! A part of a map: its kind, its settings and their defaults.
+//! A part of a map: its settings and their defaults.
 
 use netsplit_sim::time::SimDuration;
-use netsplit_words::{told, word};
 use serde::{Deserialize, Serialize};
 
 use crate::call::Call;
 use crate::json::{duration, optional_duration};
-
-/// What a part is.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
-#[serde(rename_all = "snake_case")]
-pub enum Kind {
-    /// A client. The scenario's `load` gives its rate and keys, and its retry policy its timeout and retries.
-    Users,
-    /// Passes each request to one instance of one of the parts that it calls.
-    Balancer,
-    /// Passes on requests while it has tokens, and refuses the others.
-    Limiter,
-    /// Workers with a queue. A worker stays busy while it waits for its calls.
-    Service,
-    /// Without calls, its callers look in it first and fill it (cache-aside). With calls, it reads through them.
-    Cache,
-    /// A cache near the users, which reads through its calls.
-    Cdn,
-    /// Shards of replicas that store the keys.
-    Database,
-    /// Stores writes as jobs, and delivers each at least once to one of the parts that it calls.
-    Queue,
-    /// A service that takes jobs from a queue.
-    Worker,
-    /// Stores writes for good. The views that it calls fetch them.
-    Log,
-    /// A table that is built by replaying a log, and answers reads.
-    View,
-}
-
-impl Kind {
-    /// All kinds, in the order of a palette.
-    pub const ALL: [Self; 11] = [
-        Self::Users,
-        Self::Balancer,
-        Self::Limiter,
-        Self::Service,
-        Self::Cache,
-        Self::Cdn,
-        Self::Database,
-        Self::Queue,
-        Self::Worker,
-        Self::Log,
-        Self::View,
-    ];
-
-    /// Its name in the reader's language.
-    pub fn title(self) -> &'static str {
-        told(match self {
-            Self::Users => word!("users"),
-            Self::Balancer => word!("load balancer"),
-            Self::Limiter => word!("rate limiter"),
-            Self::Service => word!("service"),
-            Self::Cache => word!("cache"),
-            Self::Cdn => word!("CDN"),
-            Self::Database => word!("database"),
-            Self::Queue => word!("message queue"),
-            Self::Worker => word!("worker"),
-            Self::Log => word!("event log"),
-            Self::View => word!("materialized view"),
-        })
-    }
-
-    /// The settings of a part of this kind, besides `name`, `kind`, `at` and `calls`.
-    pub const fn settings(self) -> &'static [&'static str] {
-        match self {
-            Self::Users => &[],
-            Self::Balancer => &["instances", "strategy", "health_check", "stale"],
-            Self::Limiter => &["rate", "burst", "concurrency"],
-            Self::Service | Self::Worker => &[
-                "instances",
-                "running",
-                "workers",
-                "time",
-                "spread",
-                "slow",
-                "queue",
-                "discipline",
-                "order",
-                "autoscale",
-                "charges",
-            ],
-            Self::Cache | Self::Cdn => &[
-                "instances",
-                "running",
-                "sharding",
-                "workers",
-                "time",
-                "spread",
-                "queue",
-                "size",
-                "ttl",
-                "coalesce",
-            ],
-            Self::Database => &[
-                "shards",
-                "replicas",
-                "sharding",
-                "replication",
-                "workers",
-                "time",
-                "spread",
-                "slow",
-                "queue",
-                "discipline",
-                "lag",
-                "failover",
-                "read_replicas",
-                "rebuild",
-            ],
-            Self::Queue => &["size", "visibility", "deliveries"],
-            Self::Log => &[],
-            Self::View => &["time", "snapshot"],
-        }
-    }
-
-    /// The settings of a call from a part of this kind, besides `to`.
-    pub const fn call_settings(self) -> &'static [&'static str] {
-        match self {
-            Self::Users => &["on", "deadline", "timeout", "idempotency_key", "fresh_reads"],
-            Self::Queue => &["idempotency_key"],
-            Self::Database | Self::Log | Self::View => &[],
-            Self::Service | Self::Worker => &[
-                "on",
-                "timeout",
-                "deadline",
-                "retries",
-                "backoff",
-                "backoff_cap",
-                "jitter",
-                "budget",
-                "hedge",
-                "breaker",
-                "pool",
-                "idempotency_key",
-                "fan_out",
-                "optional",
-            ],
-            Self::Balancer | Self::Limiter | Self::Cache | Self::Cdn => &[
-                "on",
-                "timeout",
-                "deadline",
-                "retries",
-                "backoff",
-                "backoff_cap",
-                "jitter",
-                "budget",
-                "hedge",
-                "breaker",
-                "pool",
-                "idempotency_key",
-            ],
-        }
-    }
-}
+use crate::{Kind, Problem};
 
 /// One box of a map. Only the [settings](Kind::settings) of its kind may differ from their defaults.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -170,6 +16,8 @@ pub struct Part {
     pub kind: Kind,
     /// Where somebody has put it, in thousandths of the stage's width and height. This does not affect the run.
     pub at: Option<[u16; 2]>,
+    /// The [names](crate::Field::name) of the settings that an import has chosen. This does not affect the run.
+    pub assumed: Vec<String>,
     /// What it calls, in order.
     #[serde(skip)]
     pub calls: Vec<Call>,
@@ -266,6 +114,7 @@ impl Part {
             name: name.to_owned(),
             kind,
             at: None,
+            assumed: Vec::new(),
             calls: Vec::new(),
             instances: 1,
             running: None,
@@ -284,7 +133,7 @@ impl Part {
             rate: Some(100),
             burst: 20,
             concurrency: None,
-            size: if kind == Kind::Queue { 10_000 } else { 1_000 },
+            size: if kind.is_broker() { 10_000 } else { 1_000 },
             ttl: SimDuration::from_secs(30),
             coalesce: false,
             shards: 1,
@@ -299,6 +148,23 @@ impl Part {
             deliveries: 5,
             snapshot: None,
         }
+    }
+
+    /// A part of another kind, with the settings and calls that both kinds have.
+    pub fn as_kind(&self, kind: Kind) -> Result<Self, Problem> {
+        let (usual, mut part) =
+            (Self::new("", self.kind), Self { at: self.at, ..Self::new(&self.name, kind) });
+        for setting in kind.settings().iter().filter(|setting| self.get(setting) != usual.get(setting)) {
+            part.set(setting, self.get(setting))?;
+        }
+        for old in &self.calls {
+            let mut call = Call::new(&old.to);
+            kind.call_settings()
+                .iter()
+                .try_for_each(|setting| call.set(&self.name, kind, setting, old.get(setting)))?;
+            part.calls.push(call);
+        }
+        Ok(part)
     }
 
     /// The number of servers that it runs on.

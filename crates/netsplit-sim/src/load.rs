@@ -1,6 +1,7 @@
 //! Current and past load statistics for a server with limited capacity. They are only displayed and are not
 //! part of any digest.
 
+use crate::describe::graph::Usage;
 use crate::time::{SimDuration, SimTime};
 
 /// The load of one server.
@@ -41,6 +42,23 @@ const MOST_PERIODS: u64 = 64;
 const SHORTEST_PERIOD: SimDuration = SimDuration::from_millis(25);
 
 impl Load {
+    /// The load of a server whose protocol has workers of its own, as one period.
+    #[doc(hidden)]
+    pub fn of_usage(usage: &Usage) -> Option<Self> {
+        // A period of a million nanoseconds is busy for as many of them as the utilisation has parts.
+        let (period, busy) = (SimDuration::from_millis(1), SimDuration(usage.utilization_ppm?.into()));
+        Some(Self {
+            begun: usage.received - usage.dropped,
+            delayed: usage.delayed,
+            waited: SimDuration(usage.waited),
+            dropped: usage.dropped,
+            periods: vec![Period { busy, longest_queue: 0 }],
+            period,
+            counted_until: SimTime::ZERO + period,
+            ..Self::default()
+        })
+    }
+
     /// The fraction of the time so far that the workers were busy, in parts per million.
     pub fn utilisation_ppm(&self) -> u32 {
         self.utilisation_since(0)

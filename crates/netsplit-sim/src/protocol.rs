@@ -71,6 +71,11 @@ pub trait Server<P: Protocol>: Clone + Encode + Footprint + 'static {
     fn on_order_about(&mut self, _subject: NodeId, order: OrderName, ctx: &mut ServerContext<'_, P>) {
         self.on_order(order, ctx);
     }
+    /// A quick estimate of the memory for its unfinished work. It must be the same on every platform.
+    #[doc(hidden)]
+    fn held_bytes(&self, _disk: &P::Disk) -> usize {
+        0
+    }
     /// The disk reports that some writes are durable; see
     /// [`ServerContext::durable`](crate::context::Context::durable).
     fn on_durable(&mut self, _ctx: &mut ServerContext<'_, P>) {}
@@ -89,6 +94,17 @@ pub trait Client<P: Protocol>: Clone + Encode + Footprint + 'static {
     /// The client has no other operation in flight. The operation ends with a call to
     /// [`complete`](crate::context::Context::complete).
     fn on_request(&mut self, operation: Operation, via: Option<NodeId>, ctx: &mut ClientContext<'_, P>);
+    /// The same, with the operation's route if the system has routes.
+    #[doc(hidden)]
+    fn on_routed_request(
+        &mut self,
+        operation: Operation,
+        via: Option<NodeId>,
+        _route: Option<u8>,
+        ctx: &mut ClientContext<'_, P>,
+    ) {
+        self.on_request(operation, via, ctx);
+    }
     /// Handles a message.
     fn on_message(&mut self, from: NodeId, message: P::Message, ctx: &mut ClientContext<'_, P>);
     /// Handles the expiry of a timer that this client set.

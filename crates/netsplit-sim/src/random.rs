@@ -121,6 +121,16 @@ impl Draw {
         below(self.next_u64(), n)
     }
 
+    /// A position, chosen in proportion to these weights; `None` if all are zero.
+    #[doc(hidden)]
+    pub fn weighted(&mut self, weights: impl Iterator<Item = u64> + Clone) -> Option<usize> {
+        let (point, mut sum) = (self.below(weights.clone().sum::<u64>().max(1)), 0);
+        weights.into_iter().position(|weight| {
+            sum += weight;
+            point < sum
+        })
+    }
+
     /// A number in `low ..= high`.
     pub fn between(&mut self, low: u64, high: u64) -> u64 {
         low + self.below((high - low).saturating_add(1))

@@ -9,7 +9,7 @@ use thiserror::Error;
 
 use crate::clock::LocalTime;
 use crate::describe::display::{Annotations, Plot, Presentation};
-use crate::describe::graph::{Activity, Graph, RequestTrace, Sample};
+use crate::describe::graph::{Activity, Graph, RequestTrace, Sample, Usage};
 use crate::describe::membership::Membership;
 use crate::describe::{
     About, Answer, Ask, Mark, MessageView, NodeView, Paper, Question, Replicas, SideView, Subject, TimerView,
@@ -258,6 +258,11 @@ pub trait Run {
     fn activity(&self) -> Activity {
         Activity::default()
     }
+    /// What each server has done up to the cursor; empty without a graph.
+    #[doc(hidden)]
+    fn usage(&self) -> Vec<Usage> {
+        Vec::new()
+    }
     /// A server's load in each of the last whole seconds, at most 60 and oldest first; empty without a graph.
     #[doc(hidden)]
     fn series(&self, _server: NodeId) -> Vec<Sample> {
@@ -418,8 +423,9 @@ pub enum Progress {
 /// Why a run cannot continue.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Error)]
 pub enum Stopped {
-    /// Too many events occur at one instant: the system is busy but makes no progress.
-    #[error("{}", say!("livelock: more than {limit} events at {at}; time no longer advances", limit, at))]
+    /// Too many events occur at one instant: the system is busy but makes no progress. A service map whose
+    /// unfinished work exceeds its memory stops in the same way, with a `limit` of zero.
+    #[error("{}", overwhelmed(*at, *limit))]
     Livelock {
         /// The time of the livelock.
         at: SimTime,
@@ -440,6 +446,17 @@ pub enum Stopped {
         /// The number of steps in the run.
         has: u64,
     },
+}
+
+fn overwhelmed(at: SimTime, limit: u32) -> String {
+    match limit {
+        0 => say!(
+            "at {at}, unfinished calls and jobs need more than {most} MB; lower the rate, a fan-out, a timeout or a queue's size",
+            at,
+            most = crate::limits::HELD_BYTES >> 20
+        ),
+        _ => say!("livelock: more than {limit} events at {at}; time no longer advances", limit, at),
+    }
 }
 
 /// Whether a participant is running.

@@ -1,7 +1,10 @@
 //! The inputs of a world: the compiled form of a scenario.
 
 use std::collections::BTreeMap;
+use std::rc::Rc;
+use std::sync::Arc;
 
+use crate::describe::graph::Graph;
 use crate::extension::Extension;
 use crate::id::{Link, NodeId, Topology};
 use crate::latency::Delay;
@@ -51,20 +54,37 @@ pub struct Configs<P: Protocol> {
     own: BTreeMap<NodeId, P::Config>,
     extension: Extension,
     load_limit: Option<LoadLimit>,
+    graph: Option<Arc<Graph>>,
 }
 
 impl<P: Protocol> Configs<P> {
     /// Uses the same parameters for all participants.
     pub fn shared(everybody: P::Config) -> Self {
-        Self { everybody, own: BTreeMap::new(), extension: Extension::default(), load_limit: None }
+        Self {
+            everybody,
+            own: BTreeMap::new(),
+            extension: Extension::default(),
+            load_limit: None,
+            graph: None,
+        }
     }
 
-    pub(crate) fn extended(self, extension: Extension, load_limit: Option<LoadLimit>) -> Self {
-        Self { extension, load_limit, ..self }
+    pub(crate) fn extended(
+        self,
+        extension: Extension,
+        load_limit: Option<LoadLimit>,
+        graph: Option<Rc<Graph>>,
+    ) -> Self {
+        // An `Rc` would keep this public type from being `Send`.
+        Self { extension, load_limit, graph: graph.map(|graph| Arc::new(Graph::clone(&graph))), ..self }
     }
 
     pub(crate) fn extension(&self) -> &Extension {
         &self.extension
+    }
+
+    pub(crate) fn graph(&self) -> Option<Arc<Graph>> {
+        self.graph.clone()
     }
 
     pub(crate) fn load_limit(&self) -> Option<LoadLimit> {

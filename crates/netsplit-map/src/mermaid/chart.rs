@@ -38,6 +38,7 @@ pub(super) struct Arrow {
     pub(super) to: usize,
     pub(super) line: usize,
     pub(super) is_dotted: bool,
+    pub(super) has_two_heads: bool,
     pub(super) meaning: Meaning,
 }
 
@@ -49,6 +50,13 @@ pub(super) enum Meaning {
     Produces,
     Consumes,
     Replicates,
+    ProducesAndConsumes,
+    /// What a cache does when it lacks a key.
+    Misses,
+    Reads,
+    Writes,
+    /// Metrics, logs or a registration, which no request waits for.
+    Reports,
 }
 
 impl Chart<'_> {

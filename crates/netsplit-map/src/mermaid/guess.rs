@@ -2,128 +2,119 @@
 
 use super::chart::{Meaning, Node};
 use super::label;
-use crate::{Kind, MOST_SERVERS, Part, Replication};
+use super::words::Words;
+use crate::{Kind, Part, Replication};
 
-/// The words for each kind. Two words in a row are written as one, and plurals are implied.
-const KINDS: [(Kind, &str); 10] = [
+/// The words for each kind.
+const KINDS: [(Kind, &str); 12] = [
     (
         Kind::Users,
-        "user client browser customer visitor shopper mobile ios android internet actor person people",
+        "user client browser customer visitor shopper mobile ios android internet actor person people usuario \
+         cliente 用户 客户端 浏览器",
     ),
+    (Kind::Balancer, "balancer balancing lb alb elb nlb haproxy 负载均衡 均衡器"),
     (
-        Kind::Balancer,
-        "balancer lb alb elb nlb nginx haproxy envoy traefik caddy ingress proxy gateway apigw kong router",
+        Kind::Gateway,
+        "gateway gw apigw kong zuul ocelot router nginx envoy traefik caddy ingress proxy dns route53 waf \
+         firewall tunnel 网关",
     ),
     (Kind::Limiter, "limiter ratelimit ratelimiting throttle throttler"),
-    (Kind::Cache, "cache caching redis memcache memcached valkey elasticache hazelcast varnish"),
+    (Kind::Cache, "cache caching redis memcache memcached valkey elasticache hazelcast varnish 缓存"),
     (Kind::Cdn, "cdn cloudfront cloudflare fastly akamai edgecache"),
     (
         Kind::Database,
-        "db database datastore storage postgres postgresql pg sql mysql mariadb sqlite oracle rds aurora mongo \
+        "db dbs database datastore storage postgres postgresql pg sql mysql mariadb sqlite oracle rds aurora mongo \
          mongodb dynamo dynamodb cassandra scylla scylladb riak etcd zookeeper consul cockroach cockroachdb spanner \
-         tidb elasticsearch opensearch clickhouse bigquery firestore neo4j s3 minio bucket warehouse readreplica",
+         tidb elasticsearch opensearch clickhouse bigquery firestore neo4j s3 minio bucket datawarehouse readreplica \
+         shard qdrant pinecone milvus objectstore vectorstore 数据库 主库 从库",
     ),
+    (Kind::Queue, "queue mq rabbit rabbitmq activemq sqs broker 队列"),
     (
-        Kind::Queue,
-        "queue mq kafka rabbit rabbitmq activemq sqs sns nats pubsub pulsar kinesis broker bus topic",
+        Kind::Topic,
+        "topic kafka kafkabroker redpanda sns nats pubsub pulsar kinesis bus eventbridge eventhub redisstream \
+         eventstream changestream",
     ),
-    (Kind::Worker, "worker consumer celery sidekiq subscriber"),
+    (Kind::Worker, "worker consumer celery sidekiq subscriber listener"),
     (Kind::Log, "eventlog eventstore commitlog journal"),
     (Kind::View, "materializedview materialisedview projection readmodel"),
 ];
 /// Words that make a service of "user service", but leave "database server" a database.
 const SERVICES: &str =
-    "service svc microservice api server backend bff handler controller manager management";
+    "service svc microservice api server backend bff handler controller manager management 服务";
+/// Words that make a service of whatever precedes them.
+const HELPERS: &str = "producer publisher connector adapter processor bouncer pgbouncer frontend";
 const PAYMENTS: &str = "payment billing stripe paypal adyen braintree psp charge";
-/// What serves no requests of users.
-const BYSTANDERS: &str = "prometheus grafana datadog jaeger zipkin kibana loki tempo sentry cloudwatch splunk \
-                          alertmanager otel opentelemetry monitoring observability dlq deadletter";
+/// What serves no requests of users: products, and nouns that a service may have in its name too.
+pub(super) const TOOLS: &str = "prometheus grafana datadog jaeger zipkin kibana logstash elk loki tempo sentry cloudwatch splunk \
+                     alertmanager otel opentelemetry eureka servicediscovery discoveryserver \
+                     serviceregistry configserver tracing";
+pub(super) const DEAD_LETTERS: &str = "dlq deadletter";
+/// What works by the clock, and not for requests.
+pub(super) const BACKGROUND: &str =
+    "scheduler cron cronjob beat timer job batch sweeper cleanup migration backup chaos ci";
+const ASIDES: &str = "monitoring observability metric log logging alert alerting legend note return response";
 
-/// The lowercase words of a text, which may be written in camel case.
-struct Words(Vec<String>);
-
-impl Words {
-    fn of(text: &str) -> Self {
-        let letters: Vec<char> = text.chars().take(200).collect();
-        let mut spaced = String::new();
-        for (at, &letter) in letters.iter().enumerate() {
-            let follows_lower = at > 0 && letters[at - 1].is_lowercase();
-            let begins_word = letters.get(at + 1).is_some_and(|next| next.is_lowercase() && *next != 's');
-            if letter.is_uppercase() && (follows_lower || begins_word) {
-                spaced.push(' ');
-            }
-            spaced.push(if letter == '×' { 'x' } else { letter });
-        }
-        let lower = spaced.to_lowercase();
-        let words = lower.split(|letter: char| !letter.is_alphanumeric());
-        Self(words.filter(|word| !word.is_empty()).map(str::to_owned).collect())
-    }
-
-    /// The position of the last word that is in a list, alone or joined to the one before it.
-    fn last(&self, list: &str) -> Option<usize> {
-        let is_listed = |word: &str| {
-            let stem = word.trim_end_matches(|letter: char| letter.is_ascii_digit());
-            list.split(' ')
-                .any(|entry| entry == word || entry == stem || stem.strip_suffix('s') == Some(entry))
-        };
-        let joined = |at: usize| [self.0[at - 1].as_str(), self.0[at].as_str()].concat();
-        (0..self.0.len()).rfind(|&at| is_listed(&self.0[at]) || (at > 0 && is_listed(&joined(at))))
-    }
-
-    fn has(&self, list: &str) -> bool {
-        self.last(list).is_some()
-    }
-
-    /// The last noun decides, as in English: a "Redis queue" is a queue, and a "queue worker" a worker.
-    fn kind(&self) -> Option<Kind> {
-        let found = KINDS.iter().filter_map(|(kind, list)| Some((self.last(list)?, *kind)));
-        match found.max_by_key(|(at, _)| *at) {
-            Some((at, Kind::Users)) if self.last(SERVICES).is_some_and(|other| other > at) => {
-                Some(Kind::Service)
-            }
-            Some((_, Kind::Users | Kind::Balancer)) | None if self.has(PAYMENTS) => Some(Kind::Service),
-            Some((_, kind)) => Some(kind),
-            None => self.has(SERVICES).then_some(Kind::Service),
-        }
-    }
-
-    /// The number before one of these nouns.
-    fn count(&self, nouns: &str) -> Option<u16> {
-        let number = self.0.get(self.last(nouns)?.checked_sub(1)?)?;
-        number.parse().ok().filter(|count| (1..=MOST_SERVERS as u16).contains(count))
-    }
-
-    /// The number in "x3", "3x" or "x 3".
-    fn times(&self) -> Option<u16> {
-        let number = |(at, word): (usize, &String)| match word.as_str() {
-            "x" => self.0.get(at + 1)?.parse::<u16>().ok(),
-            // A processor, not a count.
-            "x86" | "x64" => None,
-            word => word.strip_prefix('x').or(word.strip_suffix('x'))?.parse::<u16>().ok(),
-        };
-        self.0.iter().enumerate().find_map(number).filter(|count| (1..=MOST_SERVERS as u16).contains(count))
+/// The last noun decides, as in English: a "Redis queue" is a queue, and a "queue worker" a worker.
+fn kind(words: &Words) -> Option<Kind> {
+    let found = KINDS.iter().filter_map(|(kind, list)| Some((words.last(list)?, *kind)));
+    match found.max_by_key(|(at, _)| *at) {
+        Some((at, _)) if words.last(HELPERS) > Some(at) => Some(Kind::Service),
+        Some((at, Kind::Users)) if words.last(SERVICES) > Some(at) => Some(Kind::Service),
+        Some((_, Kind::Users | Kind::Gateway)) | None if words.has(PAYMENTS) => Some(Kind::Service),
+        Some((_, kind)) => Some(kind),
+        None => words.has(SERVICES).then_some(Kind::Service),
     }
 }
 
-/// The part that a box probably stands for, without a name; `None` if it serves no requests.
-pub(super) fn part(node: &Node<'_>) -> Option<Part> {
+/// The words of a box's first line, and of all its lines.
+pub(super) fn words(node: &Node<'_>) -> (Words, Words) {
     let lines = label::lines(node.label.unwrap_or(node.id));
-    let (first, all) = (Words::of(lines.first().map_or("", String::as_str)), Words::of(&lines.join(" ")));
-    if first.has(BYSTANDERS) {
-        return None;
-    }
-    let named = first.kind().or_else(|| all.kind());
+    // Brackets hold a remark: `Workers (insert into Postgres)`.
+    let head = lines.first().and_then(|line| line.split('(').next());
+    (Words::of(head.unwrap_or_default()), Words::of(&lines.join(" ")))
+}
+
+/// Whether a box's label says that it serves no requests.
+pub(super) fn is_bystander(node: &Node<'_>) -> bool {
+    let (first, _) = words(node);
+    let is_note =
+        ["text", "comment", "brace", "braces"].contains(&node.shape) || Words::of(node.id).has("note");
+    // Every queue has its dead letters, which `SQS + DLQ` only mentions.
+    let has_only_dead_letters =
+        first.has(DEAD_LETTERS) && node.label.is_none_or(|label| !label.contains('+'));
+    has_only_dead_letters || first.has(TOOLS) || kind(&first).is_none() && (first.has(ASIDES) || is_note)
+}
+
+/// Whether only a remark in a plain box suggests a kind. That may as well name what the box uses.
+pub(super) fn is_hinted(node: &Node<'_>) -> bool {
+    let (first, all) = words(node);
+    node.shape != "[("
+        && kind(&first).is_none()
+        && kind(&all) != kind(&Words::of(node.id))
+        && kind(&all).is_some_and(|kind| !kind.is_service())
+}
+
+/// The kind that a box's words or shape suggest.
+pub(super) fn kind_of(node: &Node<'_>) -> Option<Kind> {
+    let (first, all) = words(node);
+    let named = kind(&first).or_else(|| kind(&all));
     let named =
-        named.or_else(|| [node.id, node.class, node.shape].iter().find_map(|text| Words::of(text).kind()));
-    let is_cylinder = ["[(", "cyl", "cylinder", "db", "database", "lin-cyl", "disk"].contains(&node.shape);
-    let kind = match named {
-        Some(kind @ (Kind::Cache | Kind::Queue | Kind::Log | Kind::View)) => kind,
-        _ if is_cylinder => Kind::Database,
-        Some(kind) => kind,
-        None if ["h-cyl", "das", "horizontal-cylinder"].contains(&node.shape) => Kind::Queue,
-        None => Kind::Service,
-    };
-    let mut part = Part::new("", kind);
+        named.or_else(|| [node.id, node.class, node.shape].iter().find_map(|text| kind(&Words::of(text))));
+    match named {
+        Some(Kind::Cache) if !all.has("cache") && kind(&all).is_some_and(Kind::is_broker) => kind(&all),
+        Some(Kind::Cache | Kind::Queue | Kind::Topic | Kind::Log | Kind::View) => named,
+        None | Some(Kind::Service) if first.has("provider api") => named,
+        _ if ["[(", "cyl", "cylinder", "db", "database", "lin-cyl", "disk"].contains(&node.shape) => {
+            Some(Kind::Database)
+        }
+        None if ["h-cyl", "das", "horizontal-cylinder"].contains(&node.shape) => Some(Kind::Queue),
+        _ => named,
+    }
+}
+
+/// A part with the settings that the words of its box give.
+pub(super) fn part(name: &str, kind: Kind, all: &Words) -> Part {
+    let mut part = Part::new(name, kind);
     let count = all.times().or_else(|| all.count("instance replica node pod server worker copies"));
     if kind == Kind::Database {
         if all.has("etcd zookeeper consul raft cockroach cockroachdb spanner tidb") {
@@ -131,30 +122,55 @@ pub(super) fn part(node: &Node<'_>) -> Option<Part> {
         } else if all.has("cassandra scylla scylladb riak quorum") {
             part.replication = Replication::Quorum;
         }
-        part.replicas = count.unwrap_or(if part.is_cluster() { 3 } else { 1 }).min(9);
+        let has_copies = all.has("multiaz replicaset replicated") || all.has(REPLICAS) && !is_replica(all);
+        part.replicas = count
+            .unwrap_or(if part.is_cluster() || all.has("replicas") && has_copies {
+                3
+            } else {
+                1 + u16::from(has_copies)
+            })
+            .min(9);
+        part.assumed.extend((count.is_none() && part.replicas > 1).then(|| "replicas".to_owned()));
         part.shards = all.count("shard partition").unwrap_or(1);
     } else if kind.settings().contains(&"instances") {
-        part.instances = count.unwrap_or(1);
+        let are_several = all.has("xn instances pods servers replicas");
+        part.instances = count.unwrap_or(1 + u16::from(are_several));
+        part.assumed.extend((count.is_none() && are_several).then(|| "instances".to_owned()));
     }
-    part.charges = kind.settings().contains(&"charges") && all.has(PAYMENTS);
-    Some(part)
+    part.charges = kind.is_service() && all.has(PAYMENTS);
+    part
 }
 
-/// Whether a database's name says that it copies another.
-pub(super) fn is_replica(name: &str) -> bool {
-    Words::of(name).has("replica standby secondary slave follower")
+const REPLICAS: &str = "replica standby secondary slave follower reader 从库";
+pub(super) const PRIMARIES: &str = "primary master leader writer main 主库";
+
+/// Whether a store's words say that it copies another, and not that it has copies.
+pub(super) fn is_replica(words: &Words) -> bool {
+    let is_whole =
+        words.has(PRIMARIES) || words.has("replicaset with") || words.has("shard") && words.has("replicas");
+    words.has(REPLICAS) && !is_whole && words.count("replicas").is_none()
 }
 
 /// What the label of an arrow says about it.
 pub(super) fn meaning(label: &str) -> Meaning {
     let words = Words::of(label);
-    if words.has("replicate replication replicated replica wal binlog sync") {
-        Meaning::Replicates
-    } else if words.has("publish publishes produce enqueue emit send push pushes write") {
-        Meaning::Produces
-    } else if words.has("consume subscribe poll pull dequeue listen read fetch fetches receive") {
-        Meaning::Consumes
-    } else {
-        Meaning::Unknown
-    }
+    let produces = words.has("publish publishes pub produce enqueue emit send push pushes");
+    let consumes = words.has("consume subscribe sub poll pull dequeue listen fetch fetches receive");
+    let (reads, writes) = (words.has("read select"), words.has("write insert update save persist"));
+    [
+        (words.has("replicate replication replicated replica wal binlog sync"), Meaning::Replicates),
+        (produces && consumes, Meaning::ProducesAndConsumes),
+        (produces, Meaning::Produces),
+        (reads && !writes, Meaning::Reads),
+        (writes && !reads, Meaning::Writes),
+        (words.has("miss"), Meaning::Misses),
+        (consumes, Meaning::Consumes),
+        (
+            words.has("metrics traces telemetry scrape registers deploy") && !label.contains('/'),
+            Meaning::Reports,
+        ),
+    ]
+    .into_iter()
+    .find_map(|(applies, meaning)| applies.then_some(meaning))
+    .unwrap_or_default()
 }

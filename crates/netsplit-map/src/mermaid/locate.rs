@@ -37,7 +37,7 @@ fn is_fence(line: &str) -> bool {
     ["```", "~~~", ":::"].iter().any(|fence| line.starts_with(fence))
 }
 
-/// The flowchart that begins at `start`, after any front matter, directives and comments.
+/// The flowchart that begins at `start`, after any front matter, directives, headings and comments.
 fn flowchart(text: &str, mut start: usize) -> Option<Located<'_>> {
     let (mut title, mut in_front_matter, mut in_directive) = (None, false, false);
     for whole in text[start..].split_inclusive('\n') {
@@ -48,7 +48,7 @@ fn flowchart(text: &str, mut start: usize) -> Option<Located<'_>> {
             title = title.or(line.strip_prefix("title:"));
         } else if in_directive || line.starts_with("%%{") {
             in_directive = !line.contains("}%%");
-        } else if !line.is_empty() && !line.starts_with("%%") {
+        } else if !line.is_empty() && !line.starts_with("%%") && !line.starts_with("# ") {
             let rest = after_header(line)?;
             return Some(Located { title, body: &text[start + whole.len() - rest.len()..], start });
         }

@@ -4,32 +4,61 @@
 //! |---|---|
 //! | finding the diagram in a text | `locate.rs` |
 //! | its syntax: boxes and arrows | `syntax.rs`, `chart.rs`, `label.rs` |
-//! | from boxes to parts | `draft.rs`, `guess.rs` |
-//! | from arrows to calls that can run | `repair.rs` |
+//! | a first draft, by the words of each box | `draft.rs`, `guess.rs`, `words.rs` |
+//! | the passes over it, and what they share | `kinds.rs`, `merge.rs`, `arrows.rs`, `implied.rs`; `steps.rs` |
+//! | the map, its settings, and how it was read | `finish.rs`, `defaults.rs`, `reading.rs` |
 //! | writing a flowchart, and reading back the settings in its comments | `write.rs`, `saved.rs` |
 //!
 //! The parser is our own because it needs only boxes and arrows, and its size counts on the page.
 
+mod arrows;
 mod chart;
+mod defaults;
 mod draft;
+mod finish;
 mod guess;
+mod implied;
+mod kinds;
 mod label;
 mod locate;
-mod repair;
+mod merge;
+mod reading;
 mod saved;
+mod steps;
 mod syntax;
+mod words;
 mod write;
 
 use netsplit_words::say;
 
 use crate::{Map, Problem};
 use draft::Draft;
+pub use reading::{Corrections, Reading, Subject};
 pub use write::export;
 
 /// The longest text, in megabytes.
 const MEGABYTES: usize = 4;
 /// The most remarks that are listed.
 const REMARKS: usize = 200;
+
+/// In this order, since each relies on those before it. They change nothing in an export that was not edited.
+const PASSES: &[fn(&mut Draft)] = &[
+    Draft::drop_bystanders,
+    Draft::follow_requests,
+    Draft::revise_ends,
+    Draft::merge_boxes,
+    Draft::add_change_feeds,
+    Draft::direct_links,
+    Draft::revise_brokers,
+    Draft::break_cycles,
+    Draft::revise_routers,
+    Draft::add_gateways,
+    Draft::add_users,
+    Draft::add_other_users,
+    Draft::add_services,
+    Draft::drop_idle,
+    Draft::widen_unused_links,
+];
 
 /// A map that was read from a flowchart.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -39,8 +68,24 @@ pub struct Imported {
     pub map: Map,
     /// The title in the diagram's front matter.
     pub title: Option<String>,
-    /// What was guessed, repaired or skipped, a sentence each.
+    /// How its boxes and arrows were read, the doubtful ones first. Empty for an unchanged export.
+    pub readings: Vec<Reading>,
+    /// What else there is to say, a sentence each.
     pub remarks: Vec<String>,
+}
+
+impl Imported {
+    /// The readings and the remarks, a line each.
+    pub fn lines(&self) -> Vec<String> {
+        let mut lines = Vec::from_iter(
+            self.readings.iter().filter_map(Reading::line).chain(self.remarks.iter().cloned()),
+        );
+        if lines.len() > REMARKS {
+            let count = lines.split_off(REMARKS).len();
+            lines.push(say!("Further remarks that are not listed: {count}.", count));
+        }
+        lines
+    }
 }
 
 /// Whether a text is a flowchart, or Markdown that contains one. It need not be valid.
@@ -50,6 +95,11 @@ pub fn is_flowchart(text: &str) -> bool {
 
 /// Reads the first flowchart of a text.
 pub fn import(text: &str) -> Result<Imported, Problem> {
+    import_with(text, &Corrections::new())
+}
+
+/// Like [`import`], where the reader has said what some boxes and arrows mean.
+pub fn import_with(text: &str, corrections: &Corrections) -> Result<Imported, Problem> {
     if text.len() > MEGABYTES << 20 {
         let text = say!("the text is longer than {most} MB; keep only the flowchart", most = MEGABYTES);
         return Err(Problem::of_map(text));
@@ -60,9 +110,9 @@ pub fn import(text: &str) -> Result<Imported, Problem> {
     };
     let line = text[..first.start].matches('\n').count() + 1;
     let chart = syntax::parse(first.body, line)?;
-    let mut draft = Draft::of(&chart)?;
-    draft.repair();
-    let (map, mut remarks) = draft.finish()?;
+    let mut draft = Draft::of(&chart, corrections)?;
+    PASSES.iter().for_each(|pass| pass(&mut draft));
+    let (map, readings, mut remarks) = (draft.map()?, draft.readings(&chart), draft.remarks);
     if found.next().is_some() {
         remarks.insert(0, say!("Only the first flowchart was read, at line {line}.", line));
     }
@@ -74,12 +124,12 @@ pub fn import(text: &str) -> Result<Imported, Problem> {
             lines = lines.join(", ")
         ));
     }
-    if remarks.len() > REMARKS {
-        let count = remarks.len() - REMARKS;
-        remarks.truncate(REMARKS);
-        remarks.push(say!("Further remarks that are not listed: {count}.", count));
-    }
-    Ok(Imported { map, title: first.title.map(label::title).filter(|title| !title.is_empty()), remarks })
+    Ok(Imported {
+        map,
+        readings,
+        title: first.title.map(label::title).filter(|title| !title.is_empty()),
+        remarks,
+    })
 }
 
 /// An error in a line of the text.

@@ -219,6 +219,9 @@ impl<'a> Parser<'a> {
 
     /// An arrow without its ends, and whether it is drawn.
     fn arrow(&mut self) -> Result<Option<(Arrow, bool)>, String> {
+        if ["--", "==", "-.", "<-"].iter().any(|start| self.rest.trim_start().starts_with(start)) {
+            self.take_while(char::is_whitespace);
+        }
         let id = id_length(self.rest);
         if id > 0 && self.rest[id..].starts_with('@') {
             self.take(id + 1);
@@ -228,7 +231,7 @@ impl<'a> Parser<'a> {
         if !["--", "==", "-.", "~~~", "->"].iter().any(|start| shaft.starts_with(start)) {
             return Ok(None);
         }
-        self.take(self.rest.len() - shaft.len());
+        let has_two_heads = self.take(self.rest.len() - shaft.len()) == "<";
         let line = self.line;
         let shaft = self.take_while(is_shaft);
         let mut label = "";
@@ -246,6 +249,7 @@ impl<'a> Parser<'a> {
         }
         let arrow = Arrow {
             line,
+            has_two_heads,
             is_dotted: shaft.contains('.'),
             meaning: guess::meaning(label),
             ..Arrow::default()

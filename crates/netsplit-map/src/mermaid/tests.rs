@@ -3,8 +3,8 @@
 use proptest::prelude::{ProptestConfig, any, prop_assert_eq, proptest};
 use proptest::{collection, sample};
 
-use super::{export, import, is_flowchart};
-use crate::{Kind, Map, Part, Replication};
+use super::{Corrections, Subject, export, import, import_with, is_flowchart};
+use crate::{Kind, Map, Part, Replication, Requests};
 
 /// The calls of a diagram's map: `a>b b>c`.
 fn calls(body: &str) -> String {
@@ -14,9 +14,9 @@ fn calls(body: &str) -> String {
     map.parts.iter().flat_map(of).collect::<Vec<_>>().join(" ")
 }
 
-/// The part for a box that a service calls and that calls another.
+/// The part for a box that calls another, as far as its own words decide.
 fn part(node: &str) -> Part {
-    import(&format!("graph TD\n{node}\nuser --> a\nn --> z")).expect("it is valid").map.parts.remove(0)
+    import(&format!("graph TD\n{node}\nn --> z[z service] --> y")).expect("it is valid").map.parts.remove(0)
 }
 
 fn error(text: &str) -> String {
@@ -75,6 +75,10 @@ fn what_could_not_run_is_repaired() {
         ("user --> api --> cache & db; cache --> db", "user>api api>cache api>db"),
         ("user --> api --> db & r[(Replica)]; db --> r", "user>api api>db"),
         ("user --> db", "user>db API db API>db"),
+        ("user\n--> api", "user>api"),
+        ("user --> api --> kafka; kafka <--> stock", "user>api api>kafka kafka>stock stock>kafka"),
+        ("user --> api --> db --> x[Holds all orders]; api -.- note1[Stateless]", "user>api api>db"),
+        ("user --> api --> db --> worker", "user>api api>db api>db changes db changes>worker"),
         ("api --> db & Prometheus", "api>db users>api"),
         ("user --> browser --> api", "browser>api"),
         ("db --> api --> user", "api>db user>api"),
@@ -85,13 +89,74 @@ fn what_could_not_run_is_repaired() {
     }
 }
 
+/// The part with this name in a diagram's map.
+fn named(body: &str, name: &str) -> Part {
+    import(&format!("graph TD\n{body}")).expect(body).map.part(name).expect(body).clone()
+}
+
+#[test]
+fn arrows_decide_before_words() {
+    for (body, name, kind) in [
+        ("user --> shop --> s[Stock client] --> stock", "Stock client", Kind::Service),
+        ("user --> shop --> kafka --> l[Kafka listener] --> mail", "Kafka listener", Kind::Worker),
+        ("user --> lb --> checkout & search", "lb", Kind::Gateway),
+        ("user --> lb --> east & west", "lb", Kind::Balancer),
+        ("user --> api --> redis --> worker", "redis", Kind::Queue),
+        ("user --> api --> queue --> mailer & ledger", "queue", Kind::Topic),
+        ("user --> api --> queue --> worker1 & worker2", "queue", Kind::Queue),
+        ("user --> s[Storage service] --> S3", "Storage service", Kind::Service),
+        ("user --> api; Partners --> api", "Partners", Kind::Users),
+        ("Angular --> api --> Angular", "Angular", Kind::Users),
+    ] {
+        assert_eq!(named(body, name).kind, kind, "{body}");
+    }
+}
+
+#[test]
+fn copies_shards_and_replicas_are_one_part() {
+    assert_eq!(named("user --> lb --> a[Server 1] & b[Server 2] & c[Server N]", "Server").instances, 3);
+    let sharded = named("api --> a[(DB shard 1<br>+ replicas)] & b[(DB shard 2<br>+ replicas)]", "DB shard");
+    assert_eq!((sharded.shards, sharded.replicas), (2, 3));
+    let primary = named("api --> p[(Primary DB)]; api -->|read| r[(Read replica)]", "Primary DB");
+    assert_eq!((primary.replicas, primary.read_replicas), (2, true));
+    assert_eq!(
+        calls("gateway --> a[Service A] & b[Service B]"),
+        "gateway>Service A gateway>Service B users>gateway"
+    );
+}
+
+#[test]
+fn the_label_of_an_arrow_says_which_requests_take_it() {
+    let body = "api -->|read| a[(A)]; api -->|write| b[(B)]; api --> queue --> worker -->|read| a";
+    let on = |name| Vec::from_iter(named(body, name).calls.iter().map(|call| call.on));
+    assert_eq!(on("api"), [Requests::Reads, Requests::Writes, Requests::All]);
+    assert_eq!(on("worker"), [Requests::All]);
+}
+
+#[test]
+fn doubtful_readings_come_first_and_can_be_corrected() {
+    let text = "graph TD\nuser --> lb --> one & other";
+    let readings = import(text).expect("it is valid").readings;
+    assert_eq!((readings.len(), &*readings[0].title, readings[0].is_doubtful), (7, "lb", true));
+    let choose = |subject: Subject, wanted| {
+        (subject, subject.choices().iter().position(|it| *it == wanted).expect(wanted))
+    };
+    let corrections = [choose(readings[0].subject, "load balancer"), choose(Subject::Arrow(2), "reads only")];
+    let corrected = import_with(text, &corrections.into()).expect("it is valid");
+    let balancer = &corrected.map.parts[1];
+    assert_eq!(
+        (balancer.kind, balancer.calls[1].on, corrected.readings[0].is_doubtful),
+        (Kind::Balancer, Requests::Reads, false)
+    );
+}
+
 #[test]
 fn a_flowchart_is_found_in_a_readme() {
     let text = "\u{feff}# Shop\r\n```sh\r\nmake\r\n```\r\n```mermaid\r\n---\r\ntitle: Shop\r\n---\r\n%%{init: {\r\n}}%%\r\n\
                 flowchart LR\r\nuser --> api\r\nstyle api fill:#f9f\r\n```\r\nMore.";
     let imported = import(text).expect("it is valid");
     assert_eq!((imported.title.as_deref(), imported.map.parts.len()), (Some("Shop"), 2));
-    assert!(imported.remarks[1].ends_with("skipped: 13."), "{:?}", imported.remarks);
+    assert!(imported.remarks[0].ends_with("skipped: 13."), "{:?}", imported.remarks);
     for other in ["graph theory is fun", "graph {\n}", "sequenceDiagram\n", ""] {
         assert!(!is_flowchart(other), "{other}");
     }
@@ -154,11 +219,16 @@ proptest! {
     }
 
     #[test]
-    fn any_arrows_between_any_kinds_run(arrows in collection::vec((0..14_usize, 0..14_usize), 0..25)) {
+    fn any_arrows_between_any_kinds_run(
+        arrows in collection::vec((0..16_usize, 0..16_usize), 0..25),
+        corrected in collection::vec((any::<bool>(), 1..16_usize, 0..14_usize), 0..4),
+    ) {
         let ids: Vec<&str> =
-            "api user browser lb limiter cache cdn db db2 queue worker journal journal2 projection".split(' ').collect();
+            "api user browser lb gw bus limiter cache cdn db db2 queue worker journal journal2 projection".split(' ').collect();
         let body: String = arrows.iter().map(|(from, to)| format!("{} --> {}\n", ids[*from], ids[*to])).collect();
-        let map = import(&format!("graph TD\napi\n{body}")).expect("everything can be repaired").map;
+        let subject = |is_box, at| if is_box { Subject::Box(at) } else { Subject::Arrow(at) };
+        let corrections = Corrections::from_iter(corrected.into_iter().map(|(is_box, at, it)| (subject(is_box, at), it)));
+        let map = import_with(&format!("graph TD\napi\n{body}"), &corrections).expect("everything can be repaired").map;
         prop_assert_eq!(import(&export(&map)).map(|imported| imported.map), Ok(map));
     }
 }

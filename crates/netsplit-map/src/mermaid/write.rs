@@ -12,7 +12,7 @@ pub fn export(map: &Map) -> String {
         lines.push(format!("  {id}{open}\"{}\"{close}", label::escape(&part.name)));
     }
     for (part, id) in map.parts.iter().zip(&ids) {
-        let arrow = if matches!(part.kind, Kind::Queue | Kind::Log) { "-.->" } else { "-->" };
+        let arrow = if part.kind.is_asynchronous() { "-.->" } else { "-->" };
         let targets = part.calls.iter().filter_map(|call| map.position(&call.to));
         lines.extend(targets.map(|target| format!("  {id} {arrow} {}", ids[target])));
     }
@@ -33,12 +33,12 @@ fn id(position: usize, name: &str) -> String {
 pub(super) const fn brackets(kind: Kind) -> (&'static str, &'static str) {
     match kind {
         Kind::Users => ("([", "])"),
-        Kind::Balancer => ("{{", "}}"),
+        Kind::Balancer | Kind::Gateway => ("{{", "}}"),
         Kind::Limiter => ("[\\", "/]"),
         Kind::Service => ("[", "]"),
         Kind::Worker => ("(", ")"),
         Kind::Cdn => ("((", "))"),
         Kind::Cache | Kind::Database | Kind::View => ("[(", ")]"),
-        Kind::Queue | Kind::Log => ("[[", "]]"),
+        Kind::Queue | Kind::Topic | Kind::Log => ("[[", "]]"),
     }
 }

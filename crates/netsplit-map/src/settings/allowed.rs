@@ -12,6 +12,7 @@ use crate::{Call, Kind, MOST_SERVERS, Part};
 pub(crate) fn allowed(name: &str) -> String {
     match PART.iter().chain(CALL).find(|setting| setting.name == name) {
         Some(setting) => values(setting, name),
+        None if name == "assumed" => say!("a list of names of settings").to_owned(),
         None => say!("a list of two whole numbers from 0 to 1000").to_owned(),
     }
 }

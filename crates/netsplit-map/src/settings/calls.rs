@@ -7,6 +7,12 @@ use super::{Control, Setting, common, rare};
 /// Those of calls from all kinds of part.
 pub(super) const CALL: &[Setting] = &[
     common(
+        "share",
+        Control::OptionalCount,
+        word!("Share of the traffic"),
+        word!("A weight: routes with 80 and 20 get 80 % and 20 %. Without one, it is 1."),
+    ),
+    common(
         "on",
         Control::Choice(&[
             ("all", word!("reads and writes")),
@@ -65,6 +71,12 @@ pub(super) const CALL: &[Setting] = &[
         Control::Group(BREAKER),
         word!("Circuit breaker"),
         word!("Fails calls at once while too many fail."),
+    ),
+    rare(
+        "eject",
+        Control::Switch,
+        word!("Avoid dead instances"),
+        word!("After a timeout, an instance gets no requests until it answers a health check."),
     ),
     rare(
         "pool",

@@ -58,6 +58,16 @@ impl Field {
         self.outer.map_or_else(|| name.to_owned(), |outer| format!("{}.{name}", outer.name))
     }
 
+    /// Its name among all settings of a part and its calls: `workers`, `db.timeout`.
+    pub fn name(&self) -> String {
+        self.call.as_ref().map_or_else(|| self.path(), |to| format!("{to}.{}", self.path()))
+    }
+
+    /// Whether it takes a time.
+    pub fn is_duration(&self) -> bool {
+        matches!(self.setting.control, Control::Duration | Control::OptionalDuration)
+    }
+
     /// What it shows.
     pub fn input(&self) -> Input {
         let choice = |choices: &[(&'static str, &'static str)], name: &str| {
@@ -121,10 +131,16 @@ impl Part {
         fields(&named(CALL, self.kind.call_settings()), Some(&call.to), &|name| call.get(name))
     }
 
+    /// Its own fields, and then those of its calls.
+    pub fn all_fields(&self) -> Vec<Field> {
+        self.fields().into_iter().chain(self.calls.iter().flat_map(|call| self.fields_of(call))).collect()
+    }
+
     /// Changes a setting to what somebody has typed or chosen.
     pub fn fill(&mut self, field: &Field, text: &str) -> Result<(), Problem> {
         let (name, kind) = (self.name.clone(), self.kind);
         let value = field.read(text).map_err(|text| Problem::of_part(&name, text))?;
+        self.assumed.retain(|assumed| *assumed != field.name());
         let Some(to) = &field.call else {
             let (setting, value) = field.change(value, |setting| self.get(setting));
             return self.set(setting, value);
@@ -167,12 +183,8 @@ mod tests {
         Part { calls: vec![Call::new("db")], ..Part::new("it", kind) }
     }
 
-    fn all_fields(part: &Part) -> Vec<Field> {
-        [part.fields(), part.fields_of(&part.calls[0])].concat()
-    }
-
     fn fill(part: &mut Part, path: &str, text: &str) -> Result<(), Problem> {
-        let field = all_fields(part).into_iter().find(|field| field.path() == path).unwrap();
+        let field = part.all_fields().into_iter().find(|field| field.path() == path).unwrap();
         part.fill(&field, text)
     }
 
@@ -180,10 +192,10 @@ mod tests {
     fn every_setting_has_a_field_that_shows_what_it_was_filled_in_with() {
         for kind in Kind::ALL {
             let mut part = calling(kind);
-            assert_eq!(all_fields(&part).len(), kind.settings().len() + kind.call_settings().len());
+            assert_eq!(part.all_fields().len(), kind.settings().len() + kind.call_settings().len());
             // Groups unfold their members as they are switched on.
             let mut at = 0;
-            while let Some(field) = all_fields(&part).get(at).cloned() {
+            while let Some(field) = part.all_fields().get(at).cloned() {
                 let is_count = matches!(field.setting.control, Control::Count | Control::OptionalCount);
                 let typed = if is_count { "7" } else { "70ms" };
                 let answers = match field.input() {
@@ -195,7 +207,7 @@ mod tests {
                 };
                 for (text, shown) in answers {
                     part.fill(&field, text).unwrap();
-                    assert_eq!(all_fields(&part)[at].input(), shown, "{kind:?} {}", field.path());
+                    assert_eq!(part.all_fields()[at].input(), shown, "{kind:?} {}", field.path());
                 }
                 at += 1;
             }

@@ -62,6 +62,7 @@ fn part(kind: Kind) -> Value {
     part["name"] = name;
     part["kind"] = json!({ "const": kind });
     part["at"] = json!({ "$ref": "#/$defs/place" });
+    part["assumed"] = json!({ "$ref": "#/$defs/assumed" });
     object(part, &["name", "kind"])
 }
 
@@ -78,6 +79,11 @@ fn schema() -> Value {
             "items": { "type": "integer", "minimum": 0, "maximum": 1000 },
             "minItems": 2,
             "maxItems": 2,
+        },
+        "assumed": {
+            "description": "The settings that an import has chosen, for a review to list.",
+            "type": "array",
+            "items": { "type": "string" },
         },
         "part": { "oneOf": Kind::ALL.map(part) },
     });

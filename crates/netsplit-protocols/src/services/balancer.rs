@@ -1,6 +1,6 @@
-//! A load balancer: its strategies and health checks.
+//! A load balancer or a gateway: its strategies and health checks.
 
-use netsplit_map::Strategy;
+use netsplit_map::{Kind, Strategy};
 use netsplit_sim::encode::Encode;
 use netsplit_sim::footprint::Footprint;
 use netsplit_sim::id::NodeId;
@@ -105,9 +105,10 @@ impl Instance {
         self.backends_in_use(config).filter(|backend| !is_checked || backend.is_healthy()).count()
     }
 
-    /// Chooses an edge and an instance; `None` if no call applies to the request.
+    /// Chooses an edge and an instance; `None` if no call applies to the request. A gateway stays with `edge`.
     pub(super) fn balance(
         &mut self,
+        edge: u8,
         request: &Request,
         previous: Option<NodeId>,
         ctx: &mut Context<'_>,
@@ -119,7 +120,8 @@ impl Instance {
             // Of a cache, only the instance that owns the key. Idempotency keys are dealt with below.
             let owner =
                 (!target.charges).then(|| owner(config, part, target, request, call(backend))).flatten();
-            applies(call(backend), target, &request.operation)
+            (settings.kind == Kind::Balancer || backend.edge == edge)
+                && applies(call(backend), target, &request.operation)
                 && owner.is_none_or(|owner| owner == backend.number)
         };
         let mut choices: Vec<Backend> = self.backends_in_use(config).filter(takes).copied().collect();
@@ -139,6 +141,13 @@ impl Instance {
         prefer(&mut choices, |backend| settings.health_check.is_none() || backend.is_healthy());
         prefer(&mut choices, is_closed);
         prefer(&mut choices, |backend| Some(backend.id) != previous);
+        if request.route.is_some() {
+            let weights = config.routes.weights(self.part.into(), request.operation.is_read(), request.route);
+            // A call without any gateway behind it serves every route.
+            let all = config.routes.weights(self.part.into(), request.operation.is_read(), None);
+            let serves = Vec::from_iter(weights.zip(all).map(|(own, all)| own > 0 || all == 0));
+            prefer(&mut choices, |backend| serves[usize::from(backend.edge)]);
+        }
 
         let load = |at: &usize| {
             if settings.stale.is_some() { choices[*at].reported } else { choices[*at].in_flight }
@@ -173,6 +182,9 @@ impl Instance {
     }
 
     pub(super) fn on_alive(&mut self, from: NodeId, ctx: &mut Context<'_>) {
+        for edge in &mut self.calls.edges {
+            edge.ejected.remove(&from);
+        }
         let Some(backend) = self.balancer.backend(from) else { return };
         if !backend.is_healthy() {
             ctx.note(Note::new(HEALTHY, [node(ctx.me), node(from)]));

@@ -47,6 +47,9 @@ pub(super) struct Edge {
     pub(super) turn: u32,
     /// For each shard of a database, the replica that is believed to be its primary, if not the first.
     pub(super) primaries: BTreeMap<u16, u16>,
+    /// The instances that are avoided, each with the time of its last health check.
+    #[encode(unless_default)]
+    pub(super) ejected: BTreeMap<NodeId, SimTime>,
 }
 
 #[derive(Clone, Copy, Debug, Encode, Footprint)]
@@ -87,6 +90,10 @@ struct Attempt {
 impl Calls {
     pub(super) fn new(edges: usize) -> Self {
         Self { edges: vec![Edge::default(); edges], open: BTreeMap::new(), attempts: BTreeMap::new() }
+    }
+
+    pub(super) fn open(&self) -> usize {
+        self.open.len()
     }
 
     pub(super) fn edge(&mut self, edge: u8) -> &mut Edge {
@@ -207,6 +214,9 @@ impl Instance {
         let is_failure = matches!(result, None | Some(Status::Refused | Status::Failed));
         let Some(attempt) = self.close_attempt(number, rule, is_failure, ctx) else { return };
         self.follow_primary(attempt.edge, attempt.to, result, ctx.config);
+        if result.is_none() && self.policy(attempt.edge, ctx).eject {
+            self.calls.edge(attempt.edge).ejected.entry(attempt.to).or_default();
+        }
         let Some(call) = self.calls.open.get_mut(&attempt.call) else { return };
         let other = [call.attempts.0, call.attempts.1].into_iter().flatten().find(|other| *other != number);
         call.attempts = (other, None);
@@ -249,6 +259,8 @@ impl Instance {
         state.circuit.record(policy.breaker, attempt.generation, is_failure, to, now, ctx);
         if is_failure {
             state.flow.fail(now);
+        } else {
+            state.flow.answer(now);
         }
         self.fill_pool(edge, ctx);
         Some(attempt)

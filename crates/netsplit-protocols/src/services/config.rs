@@ -1,8 +1,9 @@
 //! A checked map, with the tables that handlers look things up in.
 
+use std::collections::BTreeSet;
 use std::rc::Rc;
 
-use netsplit_map::{Call, Kind, Map, Part, Replication};
+use netsplit_map::{Call, Kind, Map, Part, Replication, Routes};
 use netsplit_sim::describe::graph::Graph;
 use netsplit_sim::describe::{BadSetting, Settings};
 use netsplit_sim::id::{NodeId, Topology};
@@ -20,8 +21,11 @@ const USUAL_KEYS: u32 = 100;
 /// The configuration, identical for all nodes and constant during a run.
 pub struct Config {
     pub(super) map: Map,
+    pub(super) routes: Routes,
     /// By part.
     pub(super) wiring: Vec<Wiring>,
+    /// By part, the others that charge for an order instead of it.
+    pub(super) rivals: Vec<Vec<usize>>,
     /// The part of each server, and then of each client.
     parts: Vec<u16>,
     topology: Topology,
@@ -67,7 +71,17 @@ impl Config {
             wiring.nodes.iter().for_each(|id| parts[topology.position(*id)] = part);
         }
         let keys = extension.load.iter().map(|users| users.keys).max().unwrap_or(USUAL_KEYS);
-        Ok(Self { graph: Rc::new(graph::structure(&map)), map, wiring, parts, topology, keys })
+        let (routes, rivals) = (Routes::of(&map), rivals(&map));
+        Ok(Self {
+            graph: Rc::new(graph::structure(&map, &routes)),
+            map,
+            routes,
+            rivals,
+            wiring,
+            parts,
+            topology,
+            keys,
+        })
     }
 
     /// The position of the part that a server or a client belongs to.
@@ -130,6 +144,29 @@ impl Wiring {
             quorum: runs(Replication::Quorum).then(|| cluster::configs(part.replicas)).transpose()?,
         })
     }
+}
+
+/// Two parts that charge are rivals unless one request is meant to reach both, as with a payment service and its
+/// provider. So only a retry or a redelivery takes an order to both.
+fn rivals(map: &Map) -> Vec<Vec<usize>> {
+    let all = 0..map.parts.len();
+    let charges = |at: &usize| {
+        map.parts.iter().chain(&map.changes).any(|part| part.charges && part.name == map.parts[*at].name)
+    };
+    let charging = BTreeSet::from_iter(all.clone().filter(charges));
+    let reached = Vec::from_iter(all.clone().map(|at| &map.reach(at) & &charging));
+    let mut together = BTreeSet::new();
+    for at in all.clone().filter(|at| !map.parts[*at].kind.chooses_one()) {
+        let mut earlier = BTreeSet::from([at]);
+        for (_, target) in map.calls(at) {
+            together
+                .extend(earlier.iter().flat_map(|one| reached[target].iter().map(|other| (*one, *other))));
+            earlier.extend(&reached[target]);
+        }
+    }
+    let are_rivals =
+        |one, other| one != other && !together.contains(&(one, other)) && !together.contains(&(other, one));
+    all.map(|at| charging.iter().copied().filter(|other| are_rivals(at, *other)).collect()).collect()
 }
 
 /// The map of a run that has none: all clients call one service.

@@ -5,7 +5,7 @@ use std::ops::RangeInclusive;
 use std::rc::Rc;
 
 use netsplit_map::{Kind, Part};
-use netsplit_sim::describe::graph::{Activity, Graph, RequestTrace, Sample};
+use netsplit_sim::describe::graph::{Activity, Graph, RequestTrace, Sample, Usage};
 use netsplit_sim::describe::{
     About, BadSetting, Describe, Field, Images, MessageView, NodeView, Settings, SideView, Window,
     shown_value,
@@ -140,6 +140,10 @@ impl Describe for Services {
         graph::activity(world, now)
     }
 
+    fn usage(world: &World<Self>, now: SimTime) -> Vec<Usage> {
+        world.topology().servers().map(|id| graph::usage(world, now, id)).collect()
+    }
+
     fn series(world: &World<Self>, now: SimTime, id: NodeId) -> Vec<Sample> {
         graph::series(world, now, id)
     }
@@ -181,7 +185,7 @@ fn fields(instance: &Instance, config: &Config, disk: &Disk) -> Vec<Field> {
         field("retries", totals.retries, word!("Those attempts that repeated a failed one.")),
     ];
     match settings.kind {
-        Kind::Balancer => fields.push(field(
+        Kind::Balancer | Kind::Gateway => fields.push(field(
             "running",
             instance.in_rotation(config),
             word!("The instances that get requests."),
@@ -190,7 +194,7 @@ fn fields(instance: &Instance, config: &Config, disk: &Disk) -> Vec<Field> {
             field("hits", totals.hits, word!("The reads whose key it had.")),
             field("misses", totals.misses, word!("The reads whose key was missing or too old.")),
         ]),
-        Kind::Queue => fields.extend([
+        Kind::Queue | Kind::Topic => fields.extend([
             field("redelivered", totals.retries, word!("The jobs that became visible again.")),
             field("dead_letters", disk.dead_letters, word!("The jobs that it has given up on.")),
         ]),

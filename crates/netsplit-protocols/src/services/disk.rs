@@ -1,6 +1,7 @@
 //! What an instance keeps across crashes. Each kind of part uses some of the fields.
 
 use std::collections::BTreeMap;
+use std::ops::Range;
 use std::rc::Rc;
 
 use netsplit_sim::context::guest::Contains;
@@ -24,9 +25,9 @@ pub struct Disk {
     /// The idempotency keys of the orders that a service has charged for.
     pub(super) charged: OrderSet,
     pub(super) table: Table,
-    /// A queue's unfinished jobs, by their position in it.
+    /// A queue's unfinished jobs, by their position in it. A topic has a [range](lane) for each subscriber.
     pub(super) jobs: BTreeMap<u64, Request>,
-    /// The position of the next one. Never decreases.
+    /// The number of jobs so far. Never decreases.
     pub(super) enqueued: u64,
     pub(super) dead_letters: u32,
     /// A log's writes, each as its key and value.
@@ -36,18 +37,31 @@ pub struct Disk {
     quorum: quorum_replication::Kept,
 }
 
+/// The positions of the jobs for the subscriber along this edge. All jobs of a queue are in the first range.
+pub(super) fn lane(edge: u8) -> Range<u64> {
+    u64::from(edge) << 56..(u64::from(edge) + 1) << 56
+}
+
 /// A write to the disk.
 #[derive(Clone, Encode, Footprint)]
 pub enum Write {
-    Change { part: u16, change: u8 },
+    Change {
+        part: u16,
+        change: u8,
+    },
     Charge(i64),
     Table(TableWrite),
     Enqueue(Request),
-    Dequeue { position: u64, is_dead: bool },
+    Dequeue {
+        position: u64,
+        is_dead: bool,
+    },
     Append(u32, Value),
     Snapshot(Rc<Projection>),
     Raft(raft::Write),
     Quorum(quorum_replication::Write),
+    /// An event, for this many subscribers.
+    Publish(Request, u8),
 }
 
 impl protocol::Disk for Disk {
@@ -65,6 +79,10 @@ impl protocol::Disk for Disk {
             Write::Enqueue(request) => {
                 self.jobs.insert(self.enqueued, *request);
                 self.enqueued += 1;
+            }
+            Write::Publish(request, subscribers) => {
+                self.jobs.extend((0..*subscribers).map(|edge| (lane(edge).start + self.enqueued, *request)));
+                self.enqueued += u64::from(*subscribers);
             }
             Write::Dequeue { position, is_dead } => {
                 self.jobs.remove(position);

@@ -1,8 +1,8 @@
 //! A map as the generic [`Graph`] that the page draws, and what flows through it.
 
-use netsplit_map::{Kind, Map, Part};
+use netsplit_map::{Kind, Map, Part, Routes};
 use netsplit_sim::describe::graph::{
-    Activity, Edge, EdgeActivity, Graph, Group, NodeActivity, Sample, Symbol,
+    Activity, Edge, EdgeActivity, Graph, Group, JobCounts, NodeActivity, Route, Sample, Symbol, Usage,
 };
 use netsplit_sim::id::NodeId;
 use netsplit_sim::time::SimTime;
@@ -16,7 +16,7 @@ use super::jobs::workers;
 use super::routing::running;
 use super::user::flow_time;
 
-pub(super) fn structure(map: &Map) -> Graph {
+pub(super) fn structure(map: &Map, routes: &Routes) -> Graph {
     let group = |(at, part): (usize, &Part)| Group {
         name: part.name.clone(),
         caption: part.caption(),
@@ -30,19 +30,32 @@ pub(super) fn structure(map: &Map) -> Graph {
         edges.extend(part.calls.iter().filter_map(|call| map.position(&call.to)).map(|to| Edge { from, to }));
     }
     let changes = (0..map.changes.len()).map(|change| map.describe_change(change)).collect();
-    Graph { groups: map.parts.iter().enumerate().map(group).collect(), edges, changes }
+    let users = (0..map.parts.len()).filter(|at| map.parts[*at].kind == Kind::Users);
+    let route = |(number, end): (u8, &usize)| {
+        let weights = |at| [false, true].map(|is_read| routes.weights(at, is_read, Some(number)).sum());
+        Route { group: *end, weights: users.clone().map(weights).collect() }
+    };
+    Graph {
+        groups: map.parts.iter().enumerate().map(group).collect(),
+        edges,
+        changes,
+        routes: (0..).zip(&routes.ends).map(route).collect(),
+        weaknesses: (0..map.parts.len()).filter_map(|at| Some((at, map.weakness(at)?))).collect(),
+    }
 }
 
 fn symbol(kind: Kind) -> Symbol {
     match kind {
         Kind::Users => Symbol::People,
         Kind::Balancer => Symbol::Fork,
+        Kind::Gateway => Symbol::Signpost,
         Kind::Limiter => Symbol::Funnel,
         Kind::Service => Symbol::Box,
         Kind::Cache => Symbol::Bolt,
         Kind::Cdn => Symbol::Globe,
         Kind::Database => Symbol::Cylinder,
         Kind::Queue => Symbol::Slots,
+        Kind::Topic => Symbol::Waves,
         Kind::Worker => Symbol::Cog,
         Kind::Log => Symbol::Lines,
         Kind::View => Symbol::Table,
@@ -63,7 +76,7 @@ pub(super) fn activity(world: &World<Services>, now: SimTime) -> Activity {
     for (part, wiring) in (0..).zip(&config.wiring) {
         for (edge, target) in wiring.targets.iter().enumerate() {
             activity.edges.push(edge_activity(world, part, edge, now));
-            let is_balancer = config.part(part).kind == Kind::Balancer;
+            let is_balancer = config.part(part).kind.balances();
             let balancer = is_balancer.then(|| world.server(wiring.nodes[0])).flatten();
             if let Some(in_use) = balancer.map(|balancer| balancer.instances_in_use(edge as u8, config)) {
                 for (number, id) in (0..).zip(&config.wiring(*target).nodes) {
@@ -94,8 +107,6 @@ fn server_activity(world: &World<Services>, id: NodeId, now: SimTime) -> Option<
 
 fn edge_activity(world: &World<Services>, part: u16, edge: usize, now: SimTime) -> EdgeActivity {
     let (config, mut sum) = (world.config(), EdgeActivity::default());
-    let mut add =
-        |(rate, errors): (f32, f32)| (sum.rate, sum.errors) = (sum.rate + rate, sum.errors + errors);
     let mut state = None;
     for id in config.wiring(part).nodes.iter().copied() {
         if id.is_client() {
@@ -103,10 +114,10 @@ fn edge_activity(world: &World<Services>, part: u16, edge: usize, now: SimTime) 
             world
                 .clients_and_users()
                 .filter(|user| user.part == part)
-                .for_each(|user| add(user.flows[edge].rates(now)));
+                .for_each(|user| user.flows[edge].add_to(&mut sum, now));
         } else if let Some((instance, now)) = instance(world, id, now) {
             let own = &instance.calls.edges[edge];
-            add(own.flow.rates(now));
+            own.flow.add_to(&mut sum, now);
             state = match own.circuit.state(instance.settings(config).calls[edge].breaker, now) {
                 State::Open(_) => Some(say!("breaker open")),
                 State::HalfOpen(_) => state.or(Some(say!("breaker half open"))),
@@ -120,4 +131,26 @@ fn edge_activity(world: &World<Services>, part: u16, edge: usize, now: SimTime) 
 pub(super) fn series(world: &World<Services>, now: SimTime, id: NodeId) -> Vec<Sample> {
     let Some((instance, now)) = instance(world, id, now) else { return Vec::new() };
     instance.meter.at(now).series(workers(instance.settings(world.config())))
+}
+
+pub(super) fn usage(world: &World<Services>, now: SimTime, id: NodeId) -> Usage {
+    let (config, disk) = (world.config(), world.disk(id));
+    let jobs = config.part(config.part_of(id)).kind.is_broker().then(|| {
+        let (waiting, dead) = (disk.jobs.len() as u64, u64::from(disk.dead_letters));
+        JobCounts { finished: disk.enqueued - waiting - dead, waiting, dead }
+    });
+    let Some((instance, now)) = instance(world, id, now) else { return Usage { jobs, ..Usage::default() } };
+    let (settings, totals) = (instance.settings(config), instance.meter.at(now).totals);
+    let share = |nanos: u64, of: u32| {
+        (u128::from(nanos / u64::from(of)) * 1_000_000 / u128::from(now.0.max(1))).min(1_000_000) as u32
+    };
+    let utilization_ppm = match settings.kind {
+        Kind::Limiter => {
+            let of_tokens = settings.rate.map(|rate| share(u64::from(totals.received) * 1_000_000_000, rate));
+            of_tokens.max(settings.concurrency.map(|most| share(totals.working, most)))
+        }
+        _ => workers(settings).map(|workers| share(totals.working, workers)),
+    };
+    let [received, delayed, dropped] = [totals.received, totals.waited, totals.dropped].map(u64::from);
+    Usage { utilization_ppm, received, delayed, waited: totals.queueing, dropped, jobs }
 }

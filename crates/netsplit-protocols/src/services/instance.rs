@@ -6,6 +6,7 @@ use netsplit_map::{Kind, Part};
 use netsplit_sim::encode::Encode;
 use netsplit_sim::footprint::Footprint;
 use netsplit_sim::id::{NodeId, OrderName, TimerName};
+use netsplit_sim::limits::HELD_BYTES;
 use netsplit_sim::note::{Note, node};
 use netsplit_sim::protocol::Server;
 
@@ -17,7 +18,7 @@ use super::calls::Calls;
 use super::cluster::Guests;
 use super::config::Config;
 use super::database::Replica;
-use super::disk::Write;
+use super::disk::{Disk, Write};
 use super::jobs::Jobs;
 use super::limiter::Bucket;
 use super::log::View;
@@ -33,7 +34,7 @@ use crate::raft::{self, Raft};
 pub struct Instance {
     /// The position of its part in the map.
     pub(super) part: u16,
-    /// A copy of [`Disk::changes`](super::disk::Disk::changes).
+    /// A copy of [`Disk::changes`].
     changes: BTreeMap<u16, u8>,
     /// The last number that it gave to a job, a call or an attempt.
     serial: u32,
@@ -83,7 +84,7 @@ impl Server<Services> for Instance {
 
     fn on_message(&mut self, from: NodeId, message: Message, ctx: &mut Context<'_>) {
         self.begin_handler(ctx);
-        let is_queue = self.settings(ctx.config).kind == Kind::Queue;
+        let is_queue = self.settings(ctx.config).kind.is_broker();
         match message {
             Message::Request(request) => self.on_request(from, request, ctx),
             Message::Reply { attempt, status, .. } if is_queue => self.on_receipt(attempt, status, ctx),
@@ -104,7 +105,10 @@ impl Server<Services> for Instance {
         self.agenda.tick(ctx.now());
         self.agenda.fire();
         self.meter.advance(self.agenda.now());
-        while let Some(task) = self.agenda.due() {
+        // After a pause, thousands of jobs can fan out at once. The kernel must get its chance to stop the run.
+        while self.held_bytes(ctx.disk()) <= HELD_BYTES
+            && let Some(task) = self.agenda.due()
+        {
             self.perform(task, ctx);
         }
         self.end_handler(ctx);
@@ -124,6 +128,13 @@ impl Server<Services> for Instance {
         self.fill_pools(ctx);
         self.deliver(ctx);
         self.end_handler(ctx);
+    }
+
+    /// The sizes are those on a 64-bit machine, with half-empty B-tree nodes and both images of the disk.
+    fn held_bytes(&self, disk: &Disk) -> usize {
+        let jobs =
+            (self.jobs.busy() + self.jobs.waiting()) as usize + self.queue.deliveries() + disk.jobs.len();
+        700 * self.calls.open() + 400 * jobs + 50 * disk.events.len()
     }
 
     fn on_durable(&mut self, ctx: &mut Context<'_>) {
@@ -163,14 +174,14 @@ impl Instance {
         let is_restart = ctx.operations() > 0;
         let settings = self.settings(ctx.config);
         match settings.kind {
-            Kind::Balancer => self.balancer = Balancer::new(self.part, ctx.config),
+            Kind::Balancer | Kind::Gateway => self.balancer = Balancer::new(self.part, ctx.config),
             Kind::Limiter => self.bucket = Bucket::new(settings, is_restart),
             Kind::Database if settings.is_cluster() => {
                 self.start_guest::<Raft>(ctx);
                 self.start_guest::<QuorumReplication>(ctx);
             }
             Kind::Database => self.start_replica(is_restart, ctx),
-            Kind::Queue => self.start_queue(ctx),
+            Kind::Queue | Kind::Topic => self.start_queue(ctx),
             Kind::View => self.start_view(is_restart, ctx),
             Kind::Users | Kind::Service | Kind::Worker | Kind::Cache | Kind::Cdn | Kind::Log => {}
         }
@@ -192,7 +203,7 @@ impl Instance {
         self.meter.receive();
         let status = match self.settings(ctx.config).kind {
             Kind::Limiter if !self.admit(&request, ctx) => Status::Refused,
-            Kind::Queue => self.enqueue(request, ctx),
+            Kind::Queue | Kind::Topic => self.enqueue(from, request, ctx),
             Kind::Log => Self::append(&request, ctx),
             Kind::View => self.view.read(request.operation.key),
             _ => return self.accept(from, request, ctx),
@@ -235,9 +246,9 @@ impl Instance {
     fn schedule(&mut self, routine: Routine, config: &Config) {
         let settings = self.settings(config);
         let interval = match (routine, settings.kind) {
-            (Routine::CheckHealth, Kind::Balancer) => settings.health_check,
-            (Routine::RefreshLoads, Kind::Balancer) => settings.stale,
-            (Routine::Autoscale(call), Kind::Balancer) => {
+            (Routine::CheckHealth, Kind::Balancer | Kind::Gateway) => settings.health_check,
+            (Routine::RefreshLoads, Kind::Balancer | Kind::Gateway) => settings.stale,
+            (Routine::Autoscale(call), Kind::Balancer | Kind::Gateway) => {
                 self.target(call, config).1.autoscale.map(|rule| rule.every)
             }
             (Routine::Replicate, Kind::Database) if !settings.is_cluster() && settings.replicas > 1 => {

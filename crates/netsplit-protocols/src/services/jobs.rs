@@ -16,7 +16,7 @@ use super::agenda::Task;
 use super::disk::Write;
 use super::instance::Instance;
 use super::message::{Message, Request, Status};
-use super::routing::applies;
+use super::routing::{applies, edge_of_route};
 use super::waiting::Waiting;
 use super::{Context, purpose};
 
@@ -103,6 +103,7 @@ impl Instance {
         let workers = workers(settings);
         let present = self.jobs.all.len() as u32;
         if present >= workers.map_or(CONNECTIONS, |workers| workers + settings.queue) {
+            self.meter.totals.dropped += 1;
             ctx.note(Note::new(QUEUE_FULL, [node(ctx.me), request.trace.into()]));
             return self.answer(from, &request, Status::Refused, ctx);
         }
@@ -159,7 +160,7 @@ impl Instance {
                 self.finish(id, status, ctx);
             }
             (Kind::Cache | Kind::Cdn, _) => self.look_up(id, &request, ctx),
-            (_, Some(order)) if settings.charges => {
+            (_, Some(order)) if settings.charges && !request.trail.is_follow_up => {
                 self.charge(order, request.has_key, ctx);
                 self.jobs.all.entry(id).and_modify(|job| job.has_acted = true);
                 self.advance(id, ctx);
@@ -170,18 +171,24 @@ impl Instance {
 
     /// Makes the calls of a part that cannot answer by itself.
     pub(super) fn pass_on(&mut self, id: u32, ctx: &mut Context<'_>) {
-        let Some(operation) = self.jobs.get(id).map(|job| job.request.operation) else { return };
-        let settings = self.settings(ctx.config);
+        let Some(Request { operation, route, .. }) = self.jobs.get(id).map(|job| job.request) else { return };
+        let (config, settings) = (ctx.config, self.settings(ctx.config));
         let takes = |call: &u8| {
-            applies(&settings.calls[usize::from(*call)], self.target(*call, ctx.config).1, &operation)
+            applies(&settings.calls[usize::from(*call)], self.target(*call, config).1, &operation)
         };
-        match (0..settings.calls.len() as u8).find(takes) {
+        let first = if settings.kind == Kind::Gateway {
+            let edge = edge_of_route(ctx.config, self.part, &operation, route, &mut ctx.draw(purpose::ROUTE));
+            edge.map(|edge| edge as u8).filter(takes)
+        } else {
+            (0..settings.calls.len() as u8).find(takes)
+        };
+        match first {
             None => {
                 // It has no step left. A cache then ends its fetch, for which other reads would wait forever.
                 self.jobs.all.entry(id).and_modify(|job| job.steps = u16::MAX);
                 self.finish(id, Status::Refused, ctx);
             }
-            Some(call) if settings.kind == Kind::Balancer => {
+            Some(call) if settings.kind.balances() => {
                 self.jobs.all.entry(id).and_modify(|job| (job.steps, job.open_calls) = (u16::MAX, 1));
                 self.start_call(id, call, 0, ctx);
             }
@@ -222,7 +229,8 @@ impl Instance {
                 Phase::Call => !(target.is_cache_aside() || job.is_hit && target.kind == Kind::Database),
                 Phase::Invalidate => target.is_cache_aside() && !operation.is_read(),
             };
-            if is_due && applies(call, target, &operation) {
+            if is_due && applies(call, target, &operation) && self.publishes(index, &job.request, ctx.config)
+            {
                 due.extend((0..call.fan_out as u16).map(|copy| (index, copy)));
             }
         }

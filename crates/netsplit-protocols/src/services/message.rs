@@ -2,6 +2,7 @@
 
 use std::rc::Rc;
 
+use netsplit_map::Trail;
 use netsplit_sim::encode::Encode;
 use netsplit_sim::footprint::Footprint;
 use netsplit_sim::history::{Operation, Value};
@@ -49,6 +50,10 @@ pub struct Request {
     pub time_left: Option<SimDuration>,
     /// Whether it has an idempotency key, which is the number of its order.
     pub has_key: bool,
+    #[encode(unless_default)]
+    pub route: Option<u8>,
+    #[encode(unless_default)]
+    pub trail: Trail,
 }
 
 impl Request {

@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use netsplit_sim::describe::graph::Sample;
+use netsplit_sim::describe::graph::{EdgeActivity, Sample};
 use netsplit_sim::encode::Encode;
 use netsplit_sim::footprint::Footprint;
 use netsplit_sim::time::SimTime;
@@ -27,12 +27,22 @@ pub(super) struct Totals {
     pub(super) charges: u32,
     pub(super) hits: u32,
     pub(super) misses: u32,
+    /// The requests that found the queue full.
+    #[encode(skip)]
+    pub(super) dropped: u32,
+    /// The integrals of the busy workers and of the queue's length, in nanoseconds.
+    #[encode(skip)]
+    pub(super) working: u64,
+    #[encode(skip)]
+    pub(super) queueing: u64,
 }
 
 /// Counts of one second.
 #[derive(Clone, Copy, Debug, Default, Encode, Footprint)]
 struct Second {
     received: u32,
+    #[encode(skip)]
+    answers: u32,
     errors: u32,
     hits: u32,
     misses: u32,
@@ -56,6 +66,10 @@ pub(super) struct Meter {
 impl Meter {
     /// Accounts for the time up to `now`.
     pub(super) fn advance(&mut self, now: SimTime) {
+        let integral =
+            |sum: u64, level: u32| sum.saturating_add(now.since(self.now).0.saturating_mul(level.into()));
+        (self.totals.working, self.totals.queueing) =
+            (integral(self.totals.working, self.busy), integral(self.totals.queueing, self.queue));
         // Nothing changes while no handler runs, so seconds that will not be kept need not be counted.
         self.now = self.now.max(SimTime(now.0.saturating_sub((KEPT as u64 + 1) * SECOND)));
         while self.now < now {
@@ -94,7 +108,8 @@ impl Meter {
             Status::Refused | Status::Redirect(_) => self.totals.refused += 1,
             Status::Failed => self.totals.failed += 1,
         }
-        self.current.errors += u32::from(matches!(status, Status::Refused | Status::Failed));
+        let is_error = matches!(status, Status::Refused | Status::Failed);
+        *if is_error { &mut self.current.errors } else { &mut self.current.answers } += 1;
     }
 
     pub(super) fn look_up(&mut self, is_hit: bool) {
@@ -115,6 +130,7 @@ impl Meter {
         let (now, before) = (self.current, self.past.last().copied().unwrap_or_default());
         let both = Second {
             received: now.received + before.received,
+            answers: now.answers + before.answers,
             errors: now.errors + before.errors,
             work: now.work + before.work,
             queue: self.queue,
@@ -139,6 +155,7 @@ impl Second {
         let busy = self.work as f32 / SECOND as f32 / seconds;
         Sample {
             rate: self.received as f32 / seconds,
+            answers: self.answers as f32 / seconds,
             errors: self.errors as f32 / seconds,
             utilization: workers.map(|workers| (busy / workers as f32).min(1.0)),
             queue: self.queue,
@@ -151,37 +168,53 @@ fn recent_seconds(now: SimTime) -> f32 {
     now.0.min(SECOND + now.0 % SECOND).max(SECOND / 4) as f32 / SECOND as f32
 }
 
-/// The attempts along an edge, and how many of them failed.
+/// The attempts along an edge, and how they ended.
 #[derive(Clone, Copy, Debug, Default, Encode, Footprint)]
 pub(super) struct Flow {
+    /// Attempts and failures.
+    attempts: TwoSeconds<(u32, u32)>,
+    /// Counted apart, because the digests of stored runs cover the other counts.
+    #[encode(skip)]
+    answers: TwoSeconds<u32>,
+}
+
+#[derive(Clone, Copy, Debug, Default, Encode, Footprint)]
+struct TwoSeconds<T> {
     second: u32,
-    current: (u32, u32),
-    previous: (u32, u32),
+    current: T,
+    previous: T,
+}
+
+impl<T: Copy + Default> TwoSeconds<T> {
+    fn at(&mut self, now: SimTime) -> &mut Self {
+        let second = (now.0 / SECOND) as u32;
+        if second != self.second {
+            let previous = if second == self.second + 1 { self.current } else { T::default() };
+            *self = Self { second, current: T::default(), previous };
+        }
+        self
+    }
 }
 
 impl Flow {
-    fn advance(&mut self, now: SimTime) {
-        let second = (now.0 / SECOND) as u32;
-        if second != self.second {
-            let previous = if second == self.second + 1 { self.current } else { (0, 0) };
-            *self = Self { second, current: (0, 0), previous };
-        }
-    }
-
     pub(super) fn attempt(&mut self, now: SimTime) {
-        self.advance(now);
-        self.current.0 += 1;
+        self.attempts.at(now).current.0 += 1;
     }
 
     pub(super) fn fail(&mut self, now: SimTime) {
-        self.advance(now);
-        self.current.1 += 1;
+        self.attempts.at(now).current.1 += 1;
     }
 
-    /// Attempts and failures a second, since the start of the previous second.
-    pub(super) fn rates(mut self, now: SimTime) -> (f32, f32) {
-        self.advance(now);
+    pub(super) fn answer(&mut self, now: SimTime) {
+        self.answers.at(now).current += 1;
+    }
+
+    /// Adds its rates since the start of the previous second.
+    pub(super) fn add_to(mut self, sum: &mut EdgeActivity, now: SimTime) {
+        let (attempts, answers) = (self.attempts.at(now), self.answers.at(now));
         let rate = |count: u32| count as f32 / recent_seconds(now);
-        (rate(self.current.0 + self.previous.0), rate(self.current.1 + self.previous.1))
+        sum.rate += rate(attempts.current.0 + attempts.previous.0);
+        sum.errors += rate(attempts.current.1 + attempts.previous.1);
+        sum.answers += rate(answers.current + answers.previous);
     }
 }

@@ -120,7 +120,7 @@ impl Properties<Services> for ServiceProperties {
         let has_no_disk = world.has_lost_disk(id) && world.status(id) == Status::Crashed;
         let (part, mut report) = (config.part(config.part_of(id)), self.findings.report(found));
         let is_lost = match part.kind {
-            Kind::Queue | Kind::Log => {
+            Kind::Queue | Kind::Topic | Kind::Log => {
                 let holds_orders = !disk.jobs.is_empty() || disk.events.last().is_some();
                 if holds_orders {
                     report.tested(property::NOTHING_LOST);
@@ -154,7 +154,9 @@ impl Properties<Services> for ServiceProperties {
         let map = &world.config().map;
         let applies = map.parts.iter().chain(&map.changes).any(|part| match property {
             property::CHARGED_ONCE => part.charges,
-            property::NOTHING_LOST => matches!(part.kind, Kind::Database | Kind::Queue | Kind::Log),
+            property::NOTHING_LOST => {
+                matches!(part.kind, Kind::Database | Kind::Queue | Kind::Topic | Kind::Log)
+            }
             property::RATE_LIMIT => part.kind == Kind::Limiter,
             property::CLUSTERS_SAFE => is_cluster(part),
             _ => true,
@@ -173,7 +175,9 @@ impl ServiceProperties {
     }
 
     fn check_charge(&mut self, config: &Config, id: NodeId, order: u64) -> Option<Note> {
-        let is_first = self.charged[usize::from(config.part_of(id))].insert(order as i64);
+        let part = usize::from(config.part_of(id));
+        let is_first = self.charged[part].insert(order as i64)
+            && !config.rivals[part].iter().any(|rival| self.charged[*rival].contains(order as i64));
         (!is_first).then(|| Note::new(CHARGED_TWICE, [node(id), order]))
     }
 

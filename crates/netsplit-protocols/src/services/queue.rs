@@ -1,8 +1,9 @@
 //! A message queue that delivers at least once: a job stays on its disk until a consumer reports it done, and is
-//! delivered again when its visibility timeout passes.
+//! delivered again when its visibility timeout passes. A topic is such a queue for each of its subscribers.
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use netsplit_map::Kind;
 use netsplit_sim::encode::Encode;
 use netsplit_sim::footprint::Footprint;
 use netsplit_sim::id::NodeId;
@@ -11,7 +12,8 @@ use netsplit_sim::note::{Note, int, node};
 use super::Context;
 use super::about::{CALL, CALL_ANSWERED, CALL_FAILED, CALL_TIMED_OUT, DEAD_LETTER, QUEUE_FULL, REDELIVER};
 use super::agenda::{Task, Ticket};
-use super::disk::Write;
+use super::config::Config;
+use super::disk::{Write, lane};
 use super::instance::Instance;
 use super::message::{Message, Request, Status};
 use super::routing::{applies, owner, running};
@@ -42,6 +44,10 @@ struct Delivery {
 }
 
 impl Queue {
+    pub(super) fn deliveries(&self) -> usize {
+        self.deliveries.len()
+    }
+
     pub(super) fn waiting(&self) -> u32 {
         self.visible.len() as u32
     }
@@ -53,24 +59,55 @@ impl Instance {
         self.deliver(ctx);
     }
 
-    pub(super) fn enqueue(&mut self, request: Request, ctx: &mut Context<'_>) -> Status {
+    pub(super) fn enqueue(&mut self, from: NodeId, request: Request, ctx: &mut Context<'_>) -> Status {
         if ctx.disk().jobs.len() >= self.settings(ctx.config).size as usize {
             ctx.note(Note::new(QUEUE_FULL, [node(ctx.me), request.trace.into()]));
             return Status::Refused;
         }
-        self.queue.visible.insert(ctx.disk().enqueued);
-        // Nobody waits for a job, so the request's deadline ends here.
-        ctx.persist(Write::Enqueue(Request { time_left: None, ..request }));
+        // Nobody waits for a job, so the request's deadline and route end here.
+        let job = Request { time_left: None, route: None, ..request };
+        if self.settings(ctx.config).kind == Kind::Topic {
+            self.publish(from, job, ctx);
+        } else {
+            self.queue.visible.insert(ctx.disk().enqueued);
+            ctx.persist(Write::Enqueue(job));
+        }
         self.deliver(ctx);
         Status::Done(request.operation.value)
     }
 
-    /// Delivers the oldest visible jobs while a consumer has an idle worker.
+    fn publish(&mut self, from: NodeId, event: Request, ctx: &mut Context<'_>) {
+        let trail = if from.is_client() {
+            event.trail.published(None, ctx.me.index())
+        } else {
+            ctx.config.map.trail_after(event.trail, ctx.config.part_of(from).into(), self.part.into())
+        };
+        let (Some(trail), subscribers) = (trail, self.calls.edges.len() as u8) else { return };
+        self.queue.visible.extend((0..subscribers).map(|edge| lane(edge).start + ctx.disk().enqueued));
+        ctx.persist(Write::Publish(Request { trail, ..event }, subscribers));
+    }
+
+    /// False if this edge leads to a topic that would drop the event.
+    pub(super) fn publishes(&self, edge: u8, request: &Request, config: &Config) -> bool {
+        config.map.trail_after(request.trail, self.part.into(), self.target(edge, config).0.into()).is_some()
+    }
+
+    /// A subscriber that is slow or down does not hold up the others.
     pub(super) fn deliver(&mut self, ctx: &mut Context<'_>) {
+        match self.settings(ctx.config).kind {
+            Kind::Topic => {
+                (0..self.calls.edges.len() as u8).for_each(|edge| self.deliver_to(Some(edge), ctx));
+            }
+            _ => self.deliver_to(None, ctx),
+        }
+    }
+
+    /// Delivers the oldest visible jobs while this subscriber, or else any consumer, has an idle worker.
+    fn deliver_to(&mut self, subscriber: Option<u8>, ctx: &mut Context<'_>) {
         let settings = self.settings(ctx.config);
-        while let Some(job) = self.queue.visible.first().copied() {
+        while let Some(job) = self.queue.visible.range(lane(subscriber.unwrap_or(0))).next().copied() {
             let stored = ctx.disk().jobs[&job];
-            let Some((edge, to)) = self.idle_consumer(&stored, ctx) else { return };
+            let Some((edge, to)) = self.idle_consumer(subscriber, &stored, ctx) else { return };
             let attempt = self.next_serial();
             let has_key = stored.has_key || settings.calls[usize::from(edge)].idempotency_key;
             let visibility = self.agenda.add(settings.visibility, Task::Visible(attempt));
@@ -91,11 +128,18 @@ impl Instance {
     }
 
     /// The next consumer in turn that may take this job and has an idle worker.
-    fn idle_consumer(&mut self, job: &Request, ctx: &Context<'_>) -> Option<(u8, NodeId)> {
+    fn idle_consumer(
+        &mut self,
+        subscriber: Option<u8>,
+        job: &Request,
+        ctx: &Context<'_>,
+    ) -> Option<(u8, NodeId)> {
         let mut idle = Vec::new();
         for (edge, call) in (0..).zip(&self.settings(ctx.config).calls) {
             let (part, target) = self.target(edge, ctx.config);
-            if !applies(call, target, &job.operation) {
+            if subscriber.is_some_and(|subscriber| subscriber != edge)
+                || !applies(call, target, &job.operation)
+            {
                 continue;
             }
             let owner = owner(ctx.config, part, target, job, call);
@@ -110,8 +154,12 @@ impl Instance {
                     .map(|(_, id)| (edge, *id)),
             );
         }
-        self.queue.turn = self.queue.turn.wrapping_add(1);
-        idle.get((self.queue.turn as usize).checked_rem(idle.len())?).copied()
+        let turn = match subscriber {
+            Some(edge) => &mut self.calls.edge(edge).turn,
+            None => &mut self.queue.turn,
+        };
+        *turn = turn.wrapping_add(1);
+        idle.get((*turn as usize).checked_rem(idle.len())?).copied()
     }
 
     /// A consumer reports on a delivery. After an error, the job stays invisible until its timeout.
@@ -153,9 +201,8 @@ impl Instance {
                 rule,
                 [node(ctx.me), delivery.trace.into(), node(delivery.to), attempt.into()],
             ));
-            if rule != CALL_ANSWERED {
-                self.calls.edge(delivery.edge).flow.fail(self.agenda.now());
-            }
+            let (flow, now) = (&mut self.calls.edge(delivery.edge).flow, self.agenda.now());
+            if rule == CALL_ANSWERED { flow.answer(now) } else { flow.fail(now) }
         }
         if !self.queue.attempts.contains_key(&delivery.job) {
             self.queue.deliveries.remove(&attempt);

@@ -1,13 +1,14 @@
 //! Which instance of a part gets a request.
 
-use netsplit_map::{Call, Kind, Part, Requests, Sharding};
+use netsplit_map::{Call, Kind, Part, Sharding};
 use netsplit_sim::history::Operation;
 use netsplit_sim::id::NodeId;
 use netsplit_sim::random::{Draw, Purpose, Stream, below};
+use netsplit_sim::time::SimDuration;
 
 use super::config::Config;
 use super::instance::Instance;
-use super::message::{Request, Status};
+use super::message::{Message, Request, Status};
 use super::{Context, purpose};
 
 /// The points of each owner on a ring. With this many, their shares differ by about a tenth.
@@ -43,11 +44,21 @@ pub(super) fn hash_of(value: u64) -> u64 {
 
 /// Whether a call is made for this operation.
 pub(super) fn applies(call: &Call, target: &Part, operation: &Operation) -> bool {
-    if operation.is_read() {
-        call.on != Requests::Writes && !matches!(target.kind, Kind::Queue | Kind::Log)
-    } else {
-        call.on != Requests::Reads && target.kind != Kind::View
-    }
+    call.carries(operation.is_read(), target.kind)
+}
+
+/// The call of users or of a gateway that leads to a request's route. A request that has none of this part's routes,
+/// such as a job, is divided by the shares.
+pub(super) fn edge_of_route(
+    config: &Config,
+    part: u16,
+    operation: &Operation,
+    route: Option<u8>,
+    draw: &mut Draw,
+) -> Option<usize> {
+    [route, None]
+        .into_iter()
+        .find_map(|route| draw.weighted(config.routes.weights(part.into(), operation.is_read(), route)))
 }
 
 /// The number of a part's instances that callers use.
@@ -99,7 +110,7 @@ impl Instance {
     ) -> (u8, NodeId) {
         let (config, settings) = (ctx.config, self.settings(ctx.config));
         if let Some(choice) =
-            (settings.kind == Kind::Balancer).then(|| self.balance(request, previous, ctx)).flatten()
+            settings.kind.balances().then(|| self.balance(edge, request, previous, ctx)).flatten()
         {
             return choice;
         }
@@ -112,12 +123,13 @@ impl Instance {
         let nodes = &config.wiring(part).nodes;
         let to = match owner {
             Some(shard) if target.kind == Kind::Database => {
-                let replica = if target.read_replicas && request.operation.is_read() && !target.is_cluster() {
-                    ctx.draw(purpose::ROUTE).below(target.replicas.into()) as u16
+                let replicas = config.shard(part, shard);
+                if target.read_replicas && request.operation.is_read() && !target.is_cluster() {
+                    let chosen = replicas[ctx.draw(purpose::ROUTE).below(target.replicas.into()) as usize];
+                    self.unless_ejected(edge, chosen, replicas, ctx)
                 } else {
-                    state.primaries.get(&shard).copied().unwrap_or(0)
-                };
-                config.shard(part, shard)[usize::from(replica)]
+                    replicas[usize::from(state.primaries.get(&shard).copied().unwrap_or(0))]
+                }
             }
             Some(instance) => nodes[usize::from(instance)],
             None => {
@@ -127,10 +139,29 @@ impl Instance {
                     nodes[(state.turn.wrapping_add(ctx.me.index().into()) % running) as usize]
                 };
                 let first = next();
-                if Some(first) == previous { next() } else { first }
+                let chosen = if Some(first) == previous { next() } else { first };
+                self.unless_ejected(edge, chosen, &nodes[..running as usize], ctx)
             }
         };
         (edge, to)
+    }
+
+    /// The chosen instance; or, if that is ejected, one of its peers that is not.
+    fn unless_ejected(
+        &mut self,
+        edge: u8,
+        chosen: NodeId,
+        peers: &[NodeId],
+        ctx: &mut Context<'_>,
+    ) -> NodeId {
+        let (now, ejected) = (self.agenda.now(), &mut self.calls.edge(edge).ejected);
+        let Some(checked) = ejected.get_mut(&chosen) else { return chosen };
+        if now.since(*checked) >= SimDuration::from_secs(1) {
+            *checked = now;
+            ctx.send(chosen, Message::Probe);
+        }
+        let weights = peers.iter().map(|peer| u64::from(!ejected.contains_key(peer)));
+        ctx.draw(purpose::ROUTE).weighted(weights).map_or(chosen, |at| peers[at])
     }
 
     /// Learns from the result of an attempt which replica of a database to ask next.

@@ -1,5 +1,6 @@
 //! A user: one request to the first part of the map, and its outcome. The kernel does the retries.
 
+use netsplit_map::Trail;
 use netsplit_sim::clock::LocalTime;
 use netsplit_sim::context::ClientContext;
 use netsplit_sim::describe::value_arg;
@@ -17,7 +18,7 @@ use super::about::{
 };
 use super::message::{Message, Request, Status};
 use super::meter::Flow;
-use super::routing::{applies, owner, running};
+use super::routing::{applies, edge_of_route, owner, running};
 use super::{Services, purpose};
 
 type Context<'a> = ClientContext<'a, Services>;
@@ -55,19 +56,41 @@ impl Client<Services> for User {
         Self { part, pending: None, flows: vec![Flow::default(); ctx.config.part(part).calls.len()] }
     }
 
-    /// The map decides where a request goes, so `via` is only followed among the instances that could get it.
     fn on_request(&mut self, operation: Operation, via: Option<NodeId>, ctx: &mut Context<'_>) {
+        self.on_routed_request(operation, via, None, ctx);
+    }
+
+    /// The map decides where a request goes, so `via` is only followed among the instances that could get it.
+    fn on_routed_request(
+        &mut self,
+        operation: Operation,
+        via: Option<NodeId>,
+        route: Option<u8>,
+        ctx: &mut Context<'_>,
+    ) {
         let (config, trace, mut draw) = (ctx.config, ctx.operations(), ctx.draw(purpose::ROUTE));
         let (calls, targets) = (&config.part(self.part).calls, &config.wiring(self.part).targets);
         let edges =
             (0..calls.len()).filter(|edge| applies(&calls[*edge], config.part(targets[*edge]), &operation));
-        let Some(edge) = edges.clone().nth(draw.below(edges.count().max(1) as u64) as usize) else {
+        let edge = match route {
+            Some(_) => edge_of_route(config, self.part, &operation, route, &mut draw),
+            None => edges.clone().nth(draw.below(edges.count().max(1) as u64) as usize),
+        };
+        let Some(edge) = edge else {
             ctx.note(Note::new(USER_REFUSED, [trace.into()]));
             return ctx.complete(Outcome::Fail);
         };
         let (call, target) = (&calls[edge], config.part(targets[edge]));
         let time_left = call.deadline.then_some(call.timeout);
-        let request = Request { attempt: trace, trace, operation, time_left, has_key: call.idempotency_key };
+        let request = Request {
+            attempt: trace,
+            trace,
+            operation,
+            time_left,
+            has_key: call.idempotency_key,
+            route,
+            trail: Trail::default(),
+        };
         let instances = &config.wiring(targets[edge]).nodes[..usize::from(running(target))];
         let to = match owner(config, targets[edge], target, &request, call) {
             Some(owner) => instances[usize::from(owner)],
@@ -102,6 +125,7 @@ impl Client<Services> for User {
         } else {
             USER_READ_DONE
         };
+        self.flows[usize::from(pending.edge)].answer(flow_time(ctx.now()));
         let took = ctx.now().since(LocalTime(pending.sent));
         ctx.note(Note::new(rule, [attempt.into(), pending.operation.key.into(), value_arg(value), took.0]));
         ctx.complete(Outcome::Ok(value));

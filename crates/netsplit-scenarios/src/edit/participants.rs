@@ -133,7 +133,7 @@ impl RunRecord {
             extension.load.retain_mut(|users| rename_one(&mut users.client, to));
             extension.access.retain_mut(|access| access.node.as_mut().is_none_or(|id| rename_one(id, to)));
             extension.faults.retain_mut(|rule| match &mut rule.target {
-                Target::Node(id) => rename_one(id, to),
+                Target::Node(id) | Target::PartOf(id) => rename_one(id, to),
                 _ => true,
             });
         });

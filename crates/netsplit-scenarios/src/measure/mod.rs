@@ -20,6 +20,7 @@ mod summary;
 use std::collections::BTreeSet;
 use std::ops::Range;
 
+use netsplit_sim::describe::graph::Graph;
 use netsplit_sim::id::NodeId;
 use netsplit_sim::load::Load;
 use netsplit_sim::run::Run;
@@ -46,16 +47,40 @@ pub struct Selection {
     pub reads: Option<bool>,
     /// Only the requests of these clients.
     pub clients: Option<BTreeSet<NodeId>>,
+    /// Only the requests of this route.
+    #[doc(hidden)]
+    pub route: Option<u8>,
+    /// The servers that measures such as the utilisation are about.
+    #[doc(hidden)]
+    pub servers: Option<BTreeSet<NodeId>>,
 }
 
 impl Selection {
     /// Selects by kind and by client; `None` selects all.
     pub const fn new(reads: Option<bool>, clients: Option<BTreeSet<NodeId>>) -> Self {
-        Self { reads, clients }
+        Self { reads, clients, route: None, servers: None }
+    }
+
+    /// Only the requests of this route, if one is given.
+    #[doc(hidden)]
+    pub fn on_route(self, route: Option<u8>) -> Self {
+        Self { route, ..self }
+    }
+
+    /// The servers of one group, and the requests of its route if it has one. For users, their requests.
+    #[doc(hidden)]
+    pub fn of_group(graph: &Graph, group: usize) -> Self {
+        let members = BTreeSet::from_iter(graph.groups[group].members.iter().copied());
+        if members.iter().any(|id| id.is_client()) {
+            return Self::new(None, Some(members));
+        }
+        let route = graph.routes.iter().position(|route| route.group == group).map(|route| route as u8);
+        Self { route, servers: Some(members), ..Self::default() }
     }
 
     fn has(&self, group: Group) -> bool {
         self.reads.is_none_or(|reads| reads == group.is_read)
+            && (self.route.is_none() || self.route == group.route)
             && self.clients.as_ref().is_none_or(|clients| clients.contains(&group.client))
     }
 
@@ -85,12 +110,15 @@ pub enum Period {
     During(usize),
     /// From its end to the next fault.
     After(usize),
+    /// Between two whole seconds of a run of at most four minutes.
+    #[doc(hidden)]
+    Between(SimTime, SimTime),
 }
 
 impl Period {
     fn fault(self) -> Option<usize> {
         match self {
-            Self::Whole => None,
+            Self::Whole | Self::Between(..) => None,
             Self::Before(fault) | Self::During(fault) | Self::After(fault) => Some(fault),
         }
     }
@@ -103,7 +131,7 @@ pub struct Measurements {
     in_flight: Vec<InFlight>,
     faults: Vec<FaultPeriod>,
     /// Of the servers that have a service time.
-    loads: Vec<Load>,
+    loads: Vec<(NodeId, Load)>,
     /// The end of the warm-up that the scenario asks for.
     warm_up: Option<SimTime>,
     now: SimTime,
@@ -112,11 +140,13 @@ pub struct Measurements {
 impl Measurements {
     /// Measures a run at its cursor.
     pub fn of(run: &dyn Run) -> Self {
+        let usage = run.usage();
+        let load = |id: NodeId| run.load(id).or_else(|| Load::of_usage(usage.get(usize::from(id.index()))?));
         Self {
             telemetry: run.telemetry(),
             in_flight: run.requests_in_flight(),
             faults: faults::faults(run),
-            loads: run.topology().servers().filter_map(|id| run.load(id)).collect(),
+            loads: run.topology().servers().filter_map(|id| Some((id, load(id)?))).collect(),
             warm_up: run.extension().end_of_warm_up(run.until()),
             now: run.now(),
         }
@@ -155,6 +185,7 @@ impl Measurements {
         let fault = |index: usize| self.faults.get(index);
         let range = match period {
             Period::Whole => Some(self.start()..NEVER),
+            Period::Between(from, to) => Some(from..to),
             Period::Before(index) => return self.baseline(selection, index),
             Period::During(index) => fault(index).map(|fault| fault.from..fault.to.unwrap_or(NEVER)),
             Period::After(index) => fault(index).and_then(|it| it.to).map(|to| to..self.next_fault(to)),

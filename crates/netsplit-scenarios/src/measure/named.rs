@@ -165,6 +165,8 @@ impl Measurements {
     /// recover is infinite if the system has not recovered.
     pub fn value(&self, measure: Measure, selection: &Selection, period: Period) -> Option<f64> {
         let fault = period.fault();
+        let is_selected = |id| selection.servers.as_ref().is_none_or(|servers| servers.contains(id));
+        let loads = self.loads.iter().filter(|(id, _)| is_selected(id)).map(|(_, load)| load);
         match measure.source {
             Source::Outage => {
                 let length = self.outage(selection, fault).map_or(0.0, |outage| seconds(outage.length));
@@ -174,9 +176,9 @@ impl Measurements {
                 value(self.recovery(selection, fault.or(self.faults.len().checked_sub(1))?))
             }
             Source::Server(value) => {
-                value(self.loads.iter().max_by_key(|load| load.utilisation_ppm())?, self.now.0 as f64)
+                value(loads.max_by_key(|load| load.utilisation_ppm())?, self.now.0 as f64)
             }
-            Source::Dropped => self.loads.iter().map(|load| load.dropped as f64).reduce(|sum, own| sum + own),
+            Source::Dropped => loads.map(|load| load.dropped as f64).reduce(|sum, own| sum + own),
             _ => measure.of_summary(&self.summary(selection, period)),
         }
     }

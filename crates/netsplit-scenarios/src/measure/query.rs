@@ -71,7 +71,7 @@ impl Measurements {
         let (selection, last) = (&query.selection, self.faults.len().checked_sub(1));
         let load_stopped = self.load_stopped();
         let period = match (query.period, last) {
-            (Period::Whole, _) => Period::Whole,
+            (Period::Whole | Period::Between(..), _) => query.period,
             (Period::Before(fault), Some(last)) => Period::Before(fault.min(last)),
             (Period::During(fault), Some(last)) => Period::During(fault.min(last)),
             (Period::After(fault), Some(last)) => Period::After(fault.min(last)),

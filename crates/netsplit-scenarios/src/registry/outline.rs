@@ -1,6 +1,6 @@
 //! A service map for code that must not link the code of maps.
 
-use netsplit_map::{Kind, Map};
+use netsplit_map::Map;
 use netsplit_sim::extension::Embedded;
 use netsplit_sim::id::Topology;
 use netsplit_sim::time::SimDuration;
@@ -22,7 +22,7 @@ pub(crate) fn outline(embedded: &Embedded) -> Result<Outline, String> {
     let map = Map::of(embedded).map_err(|problem| problem.to_string())?;
     let parts = map.parts.iter().chain(&map.changes);
     let calls = parts.clone().flat_map(|part| &part.calls).filter(|call| call.retries > 0);
-    let queues = parts.filter(|part| part.kind == Kind::Queue);
+    let queues = parts.filter(|part| part.kind.is_broker());
     let waits = calls.map(|call| call.timeout).chain(queues.map(|queue| queue.visibility));
     let retry_wait = waits.max().unwrap_or_default();
     Ok(Outline { topology: map.topology(), changes: map.changes.len(), retry_wait, json: map.to_json() })

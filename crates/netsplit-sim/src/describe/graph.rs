@@ -1,5 +1,7 @@
 //! A system that is a graph of named groups of nodes, what flows through it, and the traces of its requests.
 
+use serde::{Deserialize, Serialize};
+
 use crate::history::{Moment, Operation};
 use crate::id::NodeId;
 use crate::time::{SimDuration, SimTime};
@@ -9,13 +11,37 @@ use crate::time::{SimDuration, SimTime};
 pub struct Graph {
     /// Every node is in exactly one group.
     pub groups: Vec<Group>,
-    /// The edges, which form no cycle.
+    /// The edges. They may form cycles.
     pub edges: Vec<Edge>,
     /// What each [order](crate::id::OrderName) changes: `api: workers 32`.
     pub changes: Vec<String>,
+    /// The kinds of request that are measured apart; at most 256.
+    pub routes: Vec<Route>,
+    /// The positions of groups that do not survive the loss of one member, each with the reason as a sentence.
+    pub weaknesses: Vec<(usize, String)>,
+}
+
+/// The requests that are meant for one group.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Route {
+    /// The position of that group.
+    pub group: usize,
+    /// By client, the weight of this route among its writes, and among its reads.
+    pub weights: Vec<[u64; 2]>,
 }
 
 impl Graph {
+    /// The position of the group with this name, in any case.
+    pub fn position(&self, name: &str) -> Option<usize> {
+        let alike = || self.groups.iter().position(|group| group.name.to_lowercase() == name.to_lowercase());
+        self.groups.iter().position(|group| group.name == name).or_else(alike)
+    }
+
+    /// The number and the name of each route.
+    pub fn named_routes(&self) -> impl Iterator<Item = (u8, &str)> {
+        (0..=u8::MAX).zip(self.routes.iter().map(|route| self.groups[route.group].name.as_str()))
+    }
+
     /// The group of a node.
     pub fn group_of(&self, id: NodeId) -> Option<&Group> {
         self.groups.iter().find(|group| group.members.contains(&id))
@@ -57,6 +83,10 @@ pub enum Symbol {
     People,
     /// One way that branches into several.
     Fork,
+    /// A signpost.
+    Signpost,
+    /// Waves that spread from a point.
+    Waves,
     /// A funnel.
     Funnel,
     /// A plain box.
@@ -111,6 +141,8 @@ pub struct NodeActivity {
 pub struct Sample {
     /// Requests a second that arrive.
     pub rate: f32,
+    /// Requests a second that it answers.
+    pub answers: f32,
     /// Requests a second that it refuses or fails.
     pub errors: f32,
     /// The share of its workers that is busy, from 0 to 1; `None` if it has no limit on them.
@@ -119,11 +151,52 @@ pub struct Sample {
     pub queue: u32,
 }
 
+/// What one server has done since it started.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Usage {
+    /// The share of its capacity that was used, in parts per million; `None` if it has no limit, or is down.
+    pub utilization_ppm: Option<u32>,
+    /// The requests that have arrived.
+    pub received: u64,
+    /// Those that had to wait.
+    pub delayed: u64,
+    /// Their total wait, in nanoseconds.
+    pub waited: u64,
+    /// Those that found its queue full.
+    pub dropped: u64,
+    /// The jobs that it has stored in the whole run, if it stores any.
+    pub jobs: Option<JobCounts>,
+}
+
+/// What has become of stored jobs.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub struct JobCounts {
+    /// Reported done.
+    pub finished: u64,
+    /// Neither finished nor dead.
+    pub waiting: u64,
+    /// Given up.
+    pub dead: u64,
+}
+
+impl JobCounts {
+    /// The sum over some servers; `None` if none of them stores jobs.
+    pub fn total(servers: &[Usage]) -> Option<Self> {
+        servers.iter().filter_map(|server| server.jobs).reduce(|sum, own| Self {
+            finished: sum.finished + own.finished,
+            waiting: sum.waiting + own.waiting,
+            dead: sum.dead + own.dead,
+        })
+    }
+}
+
 /// What flows along an edge.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct EdgeActivity {
     /// Attempts a second.
     pub rate: f32,
+    /// Attempts a second that are answered.
+    pub answers: f32,
     /// Attempts a second that fail or time out.
     pub errors: f32,
     /// An unusual state, in the reader's language: `breaker open`.

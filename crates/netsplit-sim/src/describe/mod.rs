@@ -484,6 +484,11 @@ pub trait Describe: Protocol {
     fn activity(_world: &World<Self>, _now: SimTime) -> graph::Activity {
         graph::Activity::default()
     }
+    /// What each server of that graph has done by `now`.
+    #[doc(hidden)]
+    fn usage(_world: &World<Self>, _now: SimTime) -> Vec<graph::Usage> {
+        Vec::new()
+    }
     /// A server's load in each of the last whole seconds before `now`, oldest first.
     #[doc(hidden)]
     fn series(_world: &World<Self>, _now: SimTime, _id: NodeId) -> Vec<graph::Sample> {

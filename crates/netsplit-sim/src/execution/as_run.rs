@@ -6,7 +6,7 @@ use std::rc::Rc;
 
 use crate::clock::LocalTime;
 use crate::describe::display::{Annotations, Plot, Presentation};
-use crate::describe::graph::{Activity, Graph, RequestTrace, Sample};
+use crate::describe::graph::{Activity, Graph, RequestTrace, Sample, Usage};
 use crate::describe::membership::Membership;
 use crate::describe::{
     About, Answer, Ask, Describe, Images, MessageView, NodeView, Paper, Question, Replicas, SideView,
@@ -182,6 +182,10 @@ impl<P: Describe, O: Properties<P>> Run for Execution<P, O> {
 
     fn activity(&self) -> Activity {
         P::activity(self.world(), self.now())
+    }
+
+    fn usage(&self) -> Vec<Usage> {
+        P::usage(self.world(), self.now())
     }
 
     fn series(&self, server: NodeId) -> Vec<Sample> {

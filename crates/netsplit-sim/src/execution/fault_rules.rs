@@ -5,7 +5,7 @@ use std::rc::Rc;
 
 use crate::conditions::regions::Regions;
 use crate::describe::Tone;
-use crate::extension::FaultRule;
+use crate::extension::{FaultRule, Target};
 use crate::id::{NodeId, WallId};
 use crate::intervention::Scheduled;
 use crate::run::Status;
@@ -61,7 +61,10 @@ impl Timeline {
         while let Some(&strike) = self.strikes.all.get(self.strikes.added).filter(|strike| strike.at == at) {
             self.strikes.added += 1;
             let rule = &self.here.kernel().extension().faults[strike.rule];
-            let members = rule.target.members(leader, &regions, topology);
+            let mut members = rule.target.members(leader, &regions, topology);
+            if let (Target::PartOf(id), Some(graph)) = (&rule.target, self.here.kernel().graph()) {
+                members.extend(graph.group_of(*id).into_iter().flat_map(|group| &group.members));
+            }
             for entry in rule.entries(at, &members, WallId(FIRST_WALL + strike.rule as u32), topology) {
                 insert(&mut self.script, &mut self.origins, entry, strike);
             }

@@ -67,7 +67,8 @@ pub fn configure<P: Describe>(settings: &Settings, topology: Topology) -> Result
     }
     let unit = if P::compacts(configs.everybody()) { LoadLimit::Processes } else { LoadLimit::Attempts };
     let load_limit = P::most_requests_of(configs.everybody()).map(unit);
-    Ok(configs.extended(settings.extension.clone(), load_limit))
+    let graph = P::graph(configs.everybody());
+    Ok(configs.extended(settings.extension.clone(), load_limit, graph))
 }
 
 /// A run of protocol `P`, checked by `O`. Pass `()` to check nothing; the digest is the same.

@@ -73,6 +73,8 @@ pub enum Target {
     LeaderRegion,
     /// Any other text is the name of a region.
     Region(String),
+    /// `part-of-n2`: in a service map, all instances of the part that this server belongs to.
+    PartOf(NodeId),
 }
 
 impl From<&str> for Target {
@@ -80,6 +82,7 @@ impl From<&str> for Target {
         match text {
             "leader" => Self::Leader,
             "leader-region" => Self::LeaderRegion,
+            _ if let Some(Ok(id)) = text.strip_prefix("part-of-").map(str::parse) => Self::PartOf(id),
             _ => text.parse().map_or_else(|_| Self::Region(text.to_owned()), Self::Node),
         }
     }
@@ -90,6 +93,7 @@ impl fmt::Display for Target {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
             Self::Node(id) => id.fmt(f),
+            Self::PartOf(id) => write!(f, "part-of-{id}"),
             Self::Leader => f.write_str("leader"),
             Self::LeaderRegion => f.write_str("leader-region"),
             Self::Region(name) => f.write_str(name),
@@ -110,10 +114,11 @@ impl<'de> Deserialize<'de> for Target {
 }
 
 impl Target {
-    /// The participants that it stands for while `leader` leads; none for an unknown region.
+    /// The participants that it stands for while `leader` leads; none for an unknown region. Of a part, which only
+    /// a run knows, this gives the one server that is named.
     pub fn members(&self, leader: NodeId, regions: &Regions, topology: Topology) -> BTreeSet<NodeId> {
         let region = match self {
-            Self::Node(id) => return BTreeSet::from([*id]),
+            Self::Node(id) | Self::PartOf(id) => return BTreeSet::from([*id]),
             Self::Leader => return BTreeSet::from([leader]),
             Self::LeaderRegion => Some(regions.of(leader)),
             Self::Region(name) => regions.0.iter().position(|region| region.name == *name),

@@ -30,6 +30,9 @@ pub struct Group {
     pub client: NodeId,
     /// Whether the requests are reads.
     pub is_read: bool,
+    /// Their route, if the system has routes.
+    #[doc(hidden)]
+    pub route: Option<u8>,
 }
 
 /// A request that has not ended.

@@ -36,6 +36,14 @@ impl Kernel {
         Ok(self.acting_user.or(kind.node()))
     }
 
+    /// Only in a graph can requests multiply. The sum visits every server, so it is not taken at every step.
+    fn is_out_of_memory(&self) -> bool {
+        const EVENT_BYTES: usize = 300;
+        self.graph().is_some()
+            && self.step.0.is_multiple_of(16)
+            && self.participants.held_bytes() + self.queue.len() * EVENT_BYTES > limits::HELD_BYTES
+    }
+
     fn count_event(&mut self, at: SimTime) -> Result<(), Stopped> {
         let events_now = self.events_at(at) + 1;
         if events_now > LIVELOCK_LIMIT {
@@ -43,6 +51,9 @@ impl Kernel {
             if events_now > limit {
                 return Err(Stopped::Livelock { at, limit });
             }
+        }
+        if self.is_out_of_memory() {
+            return Err(Stopped::Livelock { at, limit: 0 });
         }
         self.advance(at);
         self.events_now = events_now;

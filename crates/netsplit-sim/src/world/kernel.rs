@@ -2,10 +2,12 @@
 
 use std::collections::VecDeque;
 use std::rc::Rc;
+use std::sync::Arc;
 
 use crate::clock::Clock;
 use crate::conditions::retries::RetryPolicy;
 use crate::describe::TimerView;
+use crate::describe::graph::Graph;
 use crate::encode::Digest;
 use crate::event::StepReport;
 use crate::extension::Extension;
@@ -60,6 +62,7 @@ pub(super) struct Fixed {
     pub(super) topology: Topology,
     pub(super) extension: Extension,
     pub(super) load_limit: Option<LoadLimit>,
+    pub(super) graph: Option<Arc<Graph>>,
     /// The timer whose expiry makes a client give up.
     pub(super) timeout_timer: Option<TimerName>,
 }
@@ -106,6 +109,10 @@ impl<N> Kernel<N> {
 }
 
 impl Kernel {
+    pub(crate) fn graph(&self) -> Option<&Graph> {
+        self.fixed.graph.as_deref()
+    }
+
     /// Boots every server and client. The conditions in `initial` apply to the links first, because booting
     /// already sends messages.
     pub(super) fn boot(&mut self, initial: &[Scheduled], report: &mut StepReport) {

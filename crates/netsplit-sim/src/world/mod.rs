@@ -90,6 +90,7 @@ impl<P: Protocol> World<P> {
             setup,
             extension: configs.extension().clone(),
             load_limit: configs.load_limit(),
+            graph: configs.graph(),
             timeout_timer: P::Client::timeout_timer(),
         });
         Self::booted(fixed, configs, initial, report)

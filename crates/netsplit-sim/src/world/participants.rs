@@ -18,6 +18,8 @@ pub(crate) trait Participants {
     fn run_server(&mut self, server: usize, input: ServerInput, call: Call<'_>);
     /// See [`Server::rank_for`](crate::protocol::Server::rank_for).
     fn rank_for(&self, server: usize, subject: NodeId, order: OrderName) -> Option<u64>;
+    /// The sum of [`Server::held_bytes`](crate::protocol::Server::held_bytes).
+    fn held_bytes(&self) -> usize;
     /// Adds a client at the next position.
     fn boot_client(&mut self, home: NodeId, call: Call<'_>);
     /// Runs a client's handler.
@@ -43,7 +45,8 @@ pub(crate) enum ServerInput {
 
 /// Selects a handler of [`Client`](crate::protocol::Client).
 pub(crate) enum ClientInput {
-    Request(Operation, Option<NodeId>),
+    /// With the server to ask first, and the route.
+    Request(Operation, Option<NodeId>, Option<u8>),
     Message(NodeId, Payload),
     Timer(TimerName),
 }

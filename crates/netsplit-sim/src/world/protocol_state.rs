@@ -152,6 +152,10 @@ impl<P: Protocol> Participants for ProtocolState<P> {
         server.memory.as_ref()?.rank_for(subject, order, &server.live)
     }
 
+    fn held_bytes(&self) -> usize {
+        self.servers.iter().filter_map(|server| Some(server.memory.as_ref()?.held_bytes(&server.live))).sum()
+    }
+
     fn boot_client(&mut self, home: NodeId, mut call: Call<'_>) {
         let ctx = &mut context(&mut call, &self.configs, &self.deployment, &mut self.effects, ());
         self.clients.push(Rc::new(P::Client::boot(home, ctx)));
@@ -162,7 +166,9 @@ impl<P: Protocol> Participants for ProtocolState<P> {
         let client = Rc::make_mut(&mut self.clients[client]);
         let ctx = &mut context(&mut call, &self.configs, &self.deployment, &mut self.effects, ());
         match input {
-            ClientInput::Request(operation, via) => client.on_request(operation, via, ctx),
+            ClientInput::Request(operation, via, route) => {
+                client.on_routed_request(operation, via, route, ctx);
+            }
             ClientInput::Message(from, payload) => client.on_message(from, self.envelopes.open(payload), ctx),
             ClientInput::Timer(timer) => client.on_timer(timer, ctx),
         }

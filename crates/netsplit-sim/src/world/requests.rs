@@ -148,7 +148,7 @@ impl Kernel {
         if wanted < self.now || retry_of.is_some() {
             report.history.push(HistoryChange::Deferred(Deferred { invoked, wanted, retry_of }));
         }
-        self.call_client(client, ClientInput::Request(operation, via));
+        self.call_client(client, ClientInput::Request(operation, via, group.route));
         if let Some((timer, after)) = timeout.filter(|_| self.output.outcome.is_none()) {
             self.output.timers.push((timer, Some(after)));
         }
@@ -260,8 +260,20 @@ impl Kernel {
         all
     }
 
-    fn group(&self, client: NodeId, request: &Request) -> Group {
-        Group { client: self.place(client), is_read: request.operation.is_read() }
+    pub(super) fn group(&self, client: NodeId, request: &Request) -> Group {
+        let (client, is_read) = (self.place(client), request.operation.is_read());
+        let route = self.graph().filter(|graph| !graph.routes.is_empty()).and_then(|graph| {
+            // Keyed by the arrival, so that a retry takes the same route.
+            let mut draw =
+                Draw::keyed(self.fixed.setup.seed, Stream::Node(client), Purpose::Route, request.wanted.0);
+            draw.weighted(
+                graph
+                    .routes
+                    .iter()
+                    .map(|route| route.weights[usize::from(client.index())][usize::from(is_read)]),
+            )
+        });
+        Group { client, is_read, route: route.map(|route| route as u8) }
     }
 
     fn is_closed_loop(&self, client: NodeId) -> bool {

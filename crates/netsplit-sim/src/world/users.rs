@@ -11,7 +11,7 @@ use crate::limits;
 use crate::queue::{Class, Key};
 use crate::random::{Draw, Purpose, Stream};
 use crate::setup::LoadLimit;
-use crate::telemetry::{Ending, Group};
+use crate::telemetry::Ending;
 use crate::time::SimTime;
 
 use super::kernel::{Kernel, Pending};
@@ -85,12 +85,13 @@ impl Kernel {
         let operation = users.mix().operation(fixed.setup.seed, client, fixed.topology.clients, index);
         let via = fixed.setup.clients[usize::from(client.index())].roaming.then(|| self.route(client, index));
         let user = self.take_user(client, report);
+        let request = Request::first(operation, via, false, self.now);
         match user {
             Some(user) => {
-                self.request(user, Request::first(operation, via, false, self.now), report);
+                self.request(user, request, report);
             }
             None => {
-                let (group, now) = (Group { client, is_read: operation.is_read() }, self.now);
+                let (group, now) = (self.group(client, &request), self.now);
                 self.telemetry_mut().arrive(group, now);
                 self.telemetry_mut().end(group, now, now, Ending::Shed);
             }

@@ -1,7 +1,7 @@
 //! Does it serve a load? Some of its many requests are always slow, so shares count instead of single operations.
 
 use netsplit_checkers::measures::Quantile;
-use netsplit_scenarios::measure::{Measurements, Outage, Period, Selection};
+use netsplit_scenarios::measure::{Measurements, Outage, Period, Selection, Summary};
 use netsplit_sim::run::Run;
 use netsplit_sim::time::{SimDuration, SimTime};
 use netsplit_words::say;
@@ -15,15 +15,15 @@ const RECENT: SimDuration = SimDuration::from_secs(1);
 
 /// The numbers of answers and failures.
 #[derive(Clone, Copy, Default)]
-struct Ended {
-    served: u64,
-    failed: u64,
+pub(super) struct Ended {
+    pub(super) served: u64,
+    pub(super) failed: u64,
     /// The start of the latest interval that has any.
     latest: Option<SimTime>,
 }
 
 pub(super) fn answer(run: &dyn Run, requests: Requests) -> Answer {
-    let recent = recent(run);
+    let recent = recent(run, None);
     let (served, failed) = (recent.iter().map(|it| it.served).sum(), recent.iter().map(|it| it.failed).sum());
     let unserved = run.topology().clients().zip(&recent).filter(|(_, it)| it.served == 0 && it.failed > 0);
     let unserved = Vec::from_iter(unserved.map(|(client, _)| client));
@@ -34,15 +34,9 @@ pub(super) fn answer(run: &dyn Run, requests: Requests) -> Answer {
         .intervals()
         .rfind(|it| it.groups.iter().any(|(_, counts)| counts.failures > 0))
         .map(|it| it.start);
-    let count = format::grouped(requests.served);
-    let p99 = || measurements.summary(&Selection::default(), Period::Whole).percentile(Quantile(990_000));
-    let detail = match requests.failed() {
-        0 if let Some(p99) = p99() => {
-            say!("{count} served, 99 % within {time}", count, time = format::elapsed(p99))
-        }
-        0 => say!("{count} served", count),
-        failed => say!("{count} served, {share} failed", count, share = share(failed, requests.served)),
-    };
+    let detail = detail(requests.served, requests.failed(), || {
+        measurements.summary(&Selection::default(), Period::Whole)
+    });
     let mut verdict = match outage {
         _ if !unserved.is_empty() => Service::Unavailable.finding(&unserved, &detail),
         _ if failed > 0 => {
@@ -75,7 +69,21 @@ pub(super) fn answer(run: &dyn Run, requests: Requests) -> Answer {
         _ => Service::Available.finding(&[], &detail),
     };
     verdict.explanation.push(requests.text() + ".");
-    Answer { verdict, findings: Vec::new() }
+    let mut answer = Answer { verdict, findings: Vec::new() };
+    super::map::extend(&mut answer, run, &measurements);
+    answer
+}
+
+/// The latencies are merged only if they are shown.
+pub(super) fn detail(served: u64, failed: u64, summary: impl Fn() -> Summary) -> String {
+    let count = format::grouped(served);
+    match failed {
+        0 if let Some(p99) = summary().percentile(Quantile(990_000)) => {
+            say!("{count} served, 99 % within {time}", count, time = format::elapsed(p99))
+        }
+        0 => say!("{count} served", count),
+        _ => say!("{count} served, {share} failed", count, share = share(failed, served)),
+    }
 }
 
 /// The outage of reads or of writes that still lasts, or else the longest. Without a fault there is no baseline.
@@ -85,11 +93,12 @@ fn outage(measurements: &Measurements) -> Option<Outage> {
     outages.into_iter().flatten().max_by_key(|outage| (!outage.is_over, outage.length))
 }
 
-/// By client, the requests that have ended shortly before its latest one.
-fn recent(run: &dyn Run) -> Vec<Ended> {
+/// By client, the requests that have ended shortly before its latest one: all, or those of a route.
+pub(super) fn recent(run: &dyn Run, route: Option<u8>) -> Vec<Ended> {
     let mut ended = vec![Ended::default(); usize::from(run.topology().clients)];
     for interval in run.telemetry().intervals().rev() {
-        for (group, counts) in interval.groups.iter().filter(|(_, it)| it.answers + it.failures > 0) {
+        let groups = interval.groups.iter().filter(|(group, _)| route.is_none() || group.route == route);
+        for (group, counts) in groups.filter(|(_, it)| it.answers + it.failures > 0) {
             let own = &mut ended[usize::from(group.client.index())];
             if own.latest.get_or_insert(interval.start).since(interval.start) <= RECENT {
                 own.served += counts.answers;

@@ -3,7 +3,7 @@
 //! | question | file |
 //! |---|---|
 //! | Is it right? | `correctness.rs`, from `consistency.rs` and `properties.rs` |
-//! | Does it serve? | `availability.rs`; under load, `load.rs` |
+//! | Does it serve? | `availability.rs`; under load, `load.rs` and `map.rs` |
 //! | What was not checked, or had no effect? | `caveats.rs` |
 
 mod availability;
@@ -11,6 +11,7 @@ mod caveats;
 mod consistency;
 mod correctness;
 mod load;
+mod map;
 mod properties;
 
 use netsplit_checkers::search::{Budget, judge_with};
@@ -165,6 +166,9 @@ impl Summary {
         for finding in answers.flat_map(|answer| answer.findings.iter_mut().chain([&mut answer.verdict])) {
             graph::rename(run, &mut finding.title);
             graph::rename(run, &mut finding.detail);
+            if run.graph().is_some() {
+                finding.explanation.iter_mut().for_each(|sentence| graph::rename(run, sentence));
+            }
         }
         summary
     }

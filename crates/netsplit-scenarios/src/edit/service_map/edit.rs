@@ -2,7 +2,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use netsplit_map::{Kind, Map, Part, Problem};
+use netsplit_map::{Kind, Map, Part, Problem, Routes};
 use netsplit_protocols::services;
 use netsplit_sim::extension::{Embedded, Rate, Users};
 use netsplit_sim::id::{NodeId, OrderName};
@@ -18,8 +18,8 @@ use crate::registry;
 /// The settings of a new map's run.
 const NEW_RUN: &str =
     r#"{"until": "120s", "speed": 250000, "network": {"link": {"delay": {"constant": "1ms"}}}}"#;
-/// The load of new users: requests a second, keys, and the share of reads in parts per million.
-const NEW_LOAD: (f64, u32, u32) = (20.0, 100, 800_000);
+/// The load of new users: keys, and the share of reads in parts per million.
+const NEW_LOAD: (u32, u32) = (100, 800_000);
 
 /// The old and the new names of parts.
 type Renamed<'a> = &'a [(&'a str, &'a str)];
@@ -98,12 +98,17 @@ impl RunRecord {
         self.rename(&|id| successors.get(&id).copied());
         self.change_extension(|extension| extension.load.sort_by_key(|users| users.client));
         let known = BTreeSet::from_iter(successors.into_values());
-        let (rate, keys, reads) = NEW_LOAD;
+        let ((keys, reads), routes) = (NEW_LOAD, Routes::of(map));
         for (position, part) in map.parts.iter().enumerate() {
             let nodes = map.nodes(position);
             for (place, id) in nodes.iter().enumerate().filter(|(_, id)| !known.contains(*id)) {
                 if part.kind == Kind::Users {
-                    let rate = Rate::new(rate).unwrap_or_default();
+                    let rate = Rate::new(routes.usual_rate(position)).unwrap_or_default();
+                    let reads = match [true, false].map(|is_read| routes.serves(position, is_read)) {
+                        [false, true] => 0,
+                        [true, false] => 1_000_000,
+                        _ => reads,
+                    };
                     self.set_users(Users::new(*id, rate, &Mix::uniform(keys, reads)));
                 } else if let Some(neighbor) = nodes[..place].last() {
                     self.put_beside(*id, *neighbor);

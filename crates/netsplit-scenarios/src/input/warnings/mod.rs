@@ -28,6 +28,12 @@ pub fn of_file(text: &str, record: &RunRecord) -> Vec<String> {
     warnings.extend(inert::links(&record.scenario));
     warnings.extend(inert::after_the_end(record));
     warnings.extend(inert::periods(&record.scenario));
+    if document["map"].is_object()
+        && document["network"]["link"]["delay"].is_null()
+        && record.regions().is_none()
+    {
+        warnings.push(say!("The links have the default delay of about 20 ms, so each call keeps a worker busy for 40 ms more; within a datacenter, set network.link.delay to 1 ms.").to_owned());
+    }
     shortened(warnings)
 }
 

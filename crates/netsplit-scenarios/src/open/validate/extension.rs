@@ -83,7 +83,10 @@ fn check_target(rule: &FaultRule, record: &RunRecord, about: &About, place: &str
     let has_leader = about.roles.iter().any(|role| role.tone == Tone::Lead);
     let problem = match &rule.target {
         Target::Node(id) if rule.action == Action::Cut => return check_node(place, *id, topology),
-        Target::Node(id) => return check_server(place, *id, topology),
+        Target::PartOf(_) if !record.scenario.has_map() => {
+            "only a service map has parts; name a server".to_owned()
+        }
+        Target::Node(id) | Target::PartOf(id) => return check_server(place, *id, topology),
         Target::Leader | Target::LeaderRegion if !has_leader => {
             format!("{} has no leader; name a server or a region", about.title)
         }

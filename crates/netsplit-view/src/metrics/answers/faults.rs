@@ -58,6 +58,11 @@ fn victims(target: &Target, what: &Intervention, run: &dyn Run, regions: &Region
             region.and_then(|position| regions.0.get(position)).map(|region| region.name.clone()),
             say!("the leader's region").to_owned(),
         ),
+        Target::PartOf(id)
+            if let Some(group) = run.graph().as_ref().and_then(|graph| graph.group_of(*id)) =>
+        {
+            (None, graph::names::protected(&group.name))
+        }
         named => (None, named.to_string()),
     };
     [own.unwrap_or_else(|| general.clone()), general]

@@ -43,6 +43,9 @@ pub struct Answers {
     regions: Regions,
     topology: Topology,
     client_names: BTreeMap<NodeId, String>,
+    /// The names of the routes, and why redundancy has not helped, in a service map.
+    routes: Vec<String>,
+    weaknesses: Vec<String>,
     now: SimTime,
     is_at_end: bool,
 }
@@ -62,6 +65,13 @@ impl Answers {
                 .clients()
                 .map(|id| (id, graph::named(run, id.to_string())))
                 .collect(),
+            routes: run
+                .graph()
+                .iter()
+                .flat_map(|graph| graph.named_routes())
+                .map(|(_, name)| name.to_owned())
+                .collect(),
+            weaknesses: graph::weaknesses(run),
             now: run.now(),
             is_at_end: run.now() >= run.until(),
         }

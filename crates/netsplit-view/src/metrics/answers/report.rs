@@ -99,7 +99,33 @@ impl Answers {
         if !parts.is_empty() {
             sentences.push(parts.join(" "));
         }
+        if report.runs == 1 && self.routes.len() > 1 {
+            let route = |(name, figures): (&str, Figures)| {
+                say!(
+                    "{name} ({share} failed, p99 {time})",
+                    name,
+                    share = figures.failed(),
+                    time = figures.percentile(super::P99)
+                )
+            };
+            sentences.push(say!(
+                "By route: {routes}.",
+                routes = Vec::from_iter(self.by_route(question).map(route)).join(", ")
+            ));
+        }
+        if report.figures(question).unanswered > 0 {
+            sentences.extend(self.weaknesses.iter().cloned());
+        }
         sentences
+    }
+
+    /// The figures of each route of a service map, in this run.
+    pub fn by_route(&self, question: &Question) -> impl Iterator<Item = (&str, Figures)> {
+        (0..=u8::MAX).zip(&self.routes).map(|(route, name)| {
+            let mut query = self.query(question);
+            (query.selection.route, query.with_disruption) = (Some(route), false);
+            (name.as_str(), Figures::of(self.measurements.read(&query).summary))
+        })
     }
 
     /// The limits of the simulation that have shaped the figures.

@@ -40,6 +40,11 @@ pub struct Diagram {
 }
 
 impl Diagram {
+    /// Whether the cards are too small for their figures.
+    pub fn is_crowded(&self) -> bool {
+        self.form != Form::Full
+    }
+
     /// Lays out a graph. Regions stand side by side, as on every stage, so the tiers in them run downward.
     pub(super) fn new(
         graph: Rc<Graph>,

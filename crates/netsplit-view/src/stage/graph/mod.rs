@@ -5,7 +5,7 @@
 //! convert between stage points and the `at` that pins a card.
 //!
 //! The layout is the usual layered one. The crates for it (`dagre`, `graphlay`) are young, and they take boxes of
-//! given sizes and return a drawing of any size. The stage neither scrolls nor zooms, so most of the work here is
+//! given sizes and return a drawing of any size. The stage has a size of its own, so most of the work here is
 //! the reverse: fitting cards into a given size. What a crate would replace is the fifty lines of `tiers`.
 
 mod area;
@@ -19,12 +19,31 @@ mod members;
 pub(crate) mod names;
 mod packing;
 mod picking;
+
+/// Why the groups that have lost some of their members so far could not make up for them.
+pub(crate) fn weaknesses(run: &dyn Run) -> Vec<String> {
+    let Some(graph) = run.graph() else { return Vec::new() };
+    let has_failed = |id: &NodeId| {
+        run.script()[..run.applied()].iter().any(|entry| match &entry.what {
+            Intervention::Crash(other, _) | Intervention::Pause(other) => other == id,
+            Intervention::SetWall(_, cuts) => cuts.iter().all(|link| link.from == *id || link.to == *id),
+            _ => false,
+        })
+    };
+    let is_hit = |members: &[NodeId]| {
+        (1..members.len().max(2)).contains(&members.iter().filter(|id| has_failed(id)).count())
+    };
+    let weak = graph.weaknesses.iter().filter(|(at, _)| is_hit(&graph.groups[*at].members));
+    weak.map(|(_, why)| names::protected(why)).collect()
+}
 #[cfg(test)]
 mod tests;
 mod tiers;
 
 use netsplit_parts::{LazyPart, lazy};
 use netsplit_sim::describe::graph::Graph;
+use netsplit_sim::id::NodeId;
+use netsplit_sim::intervention::Intervention;
 use netsplit_sim::run::Run;
 
 use super::board::Board;

@@ -32,7 +32,7 @@ fn graph(servers: &[u16], edges: impl IntoIterator<Item = (usize, usize)>) -> Gr
     Graph {
         groups,
         edges: edges.into_iter().map(|(from, to)| Edge { from, to }).collect(),
-        changes: Vec::new(),
+        ..Graph::default()
     }
 }
 
@@ -155,4 +155,9 @@ fn ids_become_names_and_a_whole_group_is_named_once() {
     let once = named(&shop, "n1 crashes.");
     assert_eq!(once.replace('\u{2060}', ""), "n2 crashes.");
     assert_eq!(named(&shop, &once), once);
+}
+
+#[test]
+fn a_cycle_takes_no_more_tiers_than_it_has_groups() {
+    assert_eq!(super::tiers::tiers(&graph(&[1, 1], [(0, 1), (1, 2), (2, 1)])), [[0], [1], [2]]);
 }

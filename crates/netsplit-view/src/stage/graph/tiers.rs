@@ -1,8 +1,8 @@
 //! Sorts the groups into tiers, and orders each tier so that few edges cross.
 
-use netsplit_sim::describe::graph::{Edge, Graph};
+use netsplit_sim::describe::graph::{Edge, Graph, Symbol};
 
-/// The positions of the groups, tier by tier. Every edge leads to a later tier.
+/// The positions of the groups, tier by tier. Every edge that closes no cycle leads to a later tier.
 pub(super) fn tiers(graph: &Graph) -> Vec<Vec<usize>> {
     let depths = depths(graph);
     let mut tiers = vec![Vec::new(); depths.iter().max().map_or(0, |deepest| deepest + 1)];
@@ -26,12 +26,33 @@ pub(super) fn tiers(graph: &Graph) -> Vec<Vec<usize>> {
 /// The length of the longest path to each group.
 fn depths(graph: &Graph) -> Vec<usize> {
     let mut depths = vec![0_usize; graph.groups.len()];
-    for _ in &graph.groups {
-        for edge in &graph.edges {
-            depths[edge.to] = depths[edge.to].max(depths[edge.from] + 1);
+    let (mut is_seen, mut order) = (vec![false; depths.len()], Vec::new());
+    let sources = (0..depths.len()).filter(|group| graph.edges.iter().all(|edge| edge.to != *group));
+    sources.chain(0..depths.len()).for_each(|group| visit(graph, group, &mut is_seen, &mut order));
+    // In reverse postorder, exactly the edges that close a cycle lead back.
+    while let Some(group) = order.pop() {
+        for edge in graph.edges.iter().filter(|edge| edge.from == group && order.contains(&edge.to)) {
+            depths[edge.to] = depths[edge.to].max(depths[group] + 1);
         }
     }
     depths
+}
+
+fn visit(graph: &Graph, group: usize, is_seen: &mut [bool], postorder: &mut Vec<usize>) {
+    if !std::mem::replace(&mut is_seen[group], true) {
+        for edge in graph.edges.iter().filter(|edge| edge.from == group && !is_subscription(graph, edge)) {
+            visit(graph, edge.to, is_seen, postorder);
+        }
+        postorder.push(group);
+    }
+}
+
+/// Whether an edge leads from a topic back to one of its publishers that has other callers. Such services belong side
+/// by side, before their topic.
+fn is_subscription(graph: &Graph, Edge { from, to }: &Edge) -> bool {
+    graph.groups[*from].symbol == Symbol::Waves
+        && graph.edges.contains(&Edge { from: *to, to: *from })
+        && graph.edges.iter().any(|other| other.to == *to && other.from != *from)
 }
 
 fn spread(tier: &[usize], heights: &mut [f64]) {

@@ -16,6 +16,8 @@ const NAME: f64 = 12.5;
 const NOTE: f64 = 12.0;
 /// The size of a name that would otherwise be cut short.
 const SMALL: f64 = 10.0;
+/// How much wider names are than other text.
+const BOLD: f64 = 1.15;
 /// From this utilization on, queues grow quickly.
 const HOT: f32 = 0.85;
 
@@ -30,14 +32,13 @@ pub(super) fn card(card: &Card, group: &Group, figures: &Figures, form: Form) ->
         if form != Form::Tiny && text_width(&group.name, NAME) * 1.1 <= room {
             text("part-name", at, group.name.clone())
         } else {
-            text("part-name is-small", at, clipped(&group.name, SMALL, room))
+            text("part-name is-small", at, clipped(&group.name, SMALL * BOLD, room))
         }
     };
     content.extend(match form {
         Form::Full => vec![
             icon(group.symbol, Point::new(20.0, 20.0), true),
-            text("part-name", Point::new(38.0, 18.0), clipped(&group.name, NAME, width - 42.0)),
-            text("part-note", Point::new(38.0, 32.0), clipped(group.caption, NOTE, width - 40.0)),
+            heading(group, width),
             footer(figures, card.area.size),
         ],
         Form::Compact => vec![
@@ -63,6 +64,23 @@ pub(super) fn card(card: &Card, group: &Group, figures: &Figures, form: Form) ->
     ];
     let (position, transform) = (card.group.to_string(), translate(card.area.corner()));
     element!("g", "class" = class, "data-part" = position, "transform" = transform).with(content).into()
+}
+
+/// The name above the caption. A long name takes both lines.
+fn heading(group: &Group, width: f64) -> Content {
+    let (name, room, upper, lower) =
+        (group.name.as_str(), width - 42.0, Point::new(38.0, 18.0), Point::new(38.0, 32.0));
+    let fits = |line: &str| clipped(line, NAME * BOLD, room) == line;
+    let gap = name.match_indices([' ', '-']).map(|(at, _)| at + 1).rfind(|at| fits(name[..*at].trim_end()));
+    let caption = text("part-note", lower, clipped(group.caption, NOTE, width - 40.0));
+    Content::List(match gap {
+        _ if fits(name) => vec![text("part-name", upper, name.to_owned()), caption],
+        Some(at) => vec![
+            text("part-name", upper, name[..at].to_owned()),
+            text("part-name", lower, clipped(&name[at..], NAME * BOLD, room)),
+        ],
+        None => vec![text("part-name is-small", upper, clipped(name, SMALL * BOLD, room)), caption],
+    })
 }
 
 /// Everything about the card, for its tooltip.
@@ -147,9 +165,20 @@ fn text(class: &'static str, at: Point, words: String) -> Content {
 }
 
 fn clipped(text: &str, size: f64, room: f64) -> String {
-    let letters = (room / (size * 0.55)) as usize;
-    if text.chars().count() <= letters {
+    let width = |letter: char| {
+        size * match letter {
+            'A'..='Z' => 0.62,
+            '\u{2e80}'.. => 1.0,
+            _ => 0.55,
+        }
+    };
+    if text.chars().map(width).sum::<f64>() <= room {
         return text.to_owned();
     }
-    text.chars().take(letters.saturating_sub(1)).chain(['…']).collect()
+    let mut left = room - width('…');
+    let fitting = text.chars().take_while(|letter| {
+        left -= width(*letter);
+        left >= 0.0
+    });
+    fitting.chain(['…']).collect()
 }

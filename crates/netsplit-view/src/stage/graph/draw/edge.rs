@@ -21,7 +21,7 @@ pub(super) fn edge(arrow: &Arrow, graph: &Graph, activity: &EdgeActivity, form: 
     let [start, first, second, end] =
         [start, first, second - back, base].map(|at| [num(at.x), num(at.y)].join(" "));
     let line = format!("M{start}C{first} {second} {end}");
-    let errors = error_share(activity.rate, activity.errors);
+    let errors = error_share(activity.answers, activity.errors);
     let rate = arrow.label.filter(|_| activity.rate > 0.0 && form != Form::Tiny);
     let state = activity
         .state
@@ -51,7 +51,7 @@ fn summary(arrow: &Arrow, graph: &Graph, activity: &EdgeActivity) -> String {
     let edge = &graph.edges[arrow.edge];
     let ends = format!("{} → {}", graph.groups[edge.from].name, graph.groups[edge.to].name);
     let mut words = vec![ends, flow(activity.rate)];
-    words.extend(error_share(activity.rate, activity.errors).map(errors_text));
+    words.extend(error_share(activity.answers, activity.errors).map(errors_text));
     words.extend(activity.state.map(str::to_owned));
     words.join(", ")
 }

@@ -11,6 +11,7 @@ use crate::stage::graph::Card;
 #[derive(Default)]
 pub(super) struct Figures {
     rate: f32,
+    answers: f32,
     errors: f32,
     queue: u64,
     pub(super) utilization: Option<f32>,
@@ -27,6 +28,7 @@ impl Figures {
             let edges = graph.edges.iter().zip(&activity.edges);
             for (_, flow) in edges.filter(|(edge, _)| edge.from == card.group) {
                 figures.rate += flow.rate;
+                figures.answers += flow.answers;
                 figures.errors += flow.errors;
             }
             return figures;
@@ -36,6 +38,7 @@ impl Figures {
         let servers = Vec::from_iter(servers.filter(|server| !server.is_standby));
         for server in &servers {
             figures.rate += server.now.rate;
+            figures.answers += server.now.answers;
             figures.errors += server.now.errors;
             figures.queue += u64::from(server.now.queue);
         }
@@ -60,7 +63,7 @@ impl Figures {
     }
 
     pub(super) fn error_share(&self) -> Option<f32> {
-        error_share(self.rate, self.errors)
+        error_share(self.answers, self.errors)
     }
 }
 
@@ -69,9 +72,9 @@ fn mean(values: impl Iterator<Item = f32>) -> Option<f32> {
     (count > 0).then(|| sum / f32::from(count))
 }
 
-/// The share of requests that fail, if it is at least one in a hundred.
-pub(super) fn error_share(rate: f32, errors: f32) -> Option<f32> {
-    (errors > 0.0 && errors >= rate / 100.0).then(|| errors / rate.max(errors))
+/// The share of the ended requests that failed, if it is at least one in a hundred.
+pub(super) fn error_share(answers: f32, errors: f32) -> Option<f32> {
+    (errors > 0.0).then(|| errors / (answers + errors)).filter(|share| *share >= 0.01)
 }
 
 pub(super) fn errors_text(share: f32) -> String {

@@ -9,6 +9,10 @@ pub(super) const fn strokes(symbol: Symbol) -> &'static str {
             "M.5-3.5a2.5 2.5 0 1 1-5 0 2.5 2.5 0 1 1 5 0M-7 6.5a5 4.5 0 0 1 10 0M3.2-5.8a2.5 2.5 0 0 1 0 4.6M4.6 2.2Q7 3.4 7 6.5"
         }
         Symbol::Fork => "M-7 0H7M-3 0C1 0 0-5.5 4-5.5H7M-3 0C1 0 0 5.5 4 5.5H7",
+        Symbol::Signpost => "M0-1.5V1M0 5V7.5M-5-6H4.5L7-3.7 4.5-1.5H-5ZM5 1H-4.5L-7 3-4.5 5H5Z",
+        Symbol::Waves => {
+            "M1 0A1 1 0 1 1-1 0 1 1 0 1 1 1 0M3-3Q5.4 0 3 3M-3-3Q-5.4 0-3 3M5.2-5.5Q9.6 0 5.2 5.5M-5.2-5.5Q-9.6 0-5.2 5.5"
+        }
         Symbol::Funnel => "M-7-6H7L1.8 .5V7L-1.8 5V.5Z",
         Symbol::Box => "M0-7 6.2-3.5V3.5L0 7-6.2 3.5V-3.5ZM-6.2-3.5 0 0 6.2-3.5M0 0V7",
         Symbol::Bolt => "M1.5-7.5-5.5 1.5H-.5L-1.5 7.5 5.5-1.5H.5Z",
@@ -29,9 +33,9 @@ pub(super) const fn strokes(symbol: Symbol) -> &'static str {
 pub(super) const fn tone(symbol: Symbol) -> Tone {
     match symbol {
         Symbol::People => Tone::Client,
-        Symbol::Fork | Symbol::Funnel | Symbol::Globe => Tone::Plain,
+        Symbol::Fork | Symbol::Signpost | Symbol::Funnel | Symbol::Globe => Tone::Plain,
         Symbol::Box | Symbol::Cog => Tone::Contend,
-        Symbol::Bolt | Symbol::Slots => Tone::Lead,
+        Symbol::Bolt | Symbol::Slots | Symbol::Waves => Tone::Lead,
         Symbol::Cylinder | Symbol::Lines | Symbol::Table => Tone::Assent,
     }
 }

@@ -1,0 +1,148 @@
+//! Makes one part of several boxes: instances, replicas, shards, and people with their devices.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use netsplit_words::say;
+
+use super::chart::{Arrow, Meaning};
+use super::draft::{Draft, Link};
+use super::guess::{self, PRIMARIES};
+use super::reading::{Role, Subject};
+use super::words::stem;
+use crate::Kind;
+
+const SHARDS: &str = "shard partition";
+/// Numbered boxes with these words are copies, whoever calls them.
+const COPIES: &str = "instance replica pod node broker shard partition";
+
+impl Draft {
+    pub(super) fn merge_boxes(&mut self) {
+        while let Some((kept, gone)) = self.links.iter().find_map(|link| self.joined_by(link)) {
+            self.merge_copy(gone, kept, false);
+        }
+        for at in self.guesses() {
+            if let Some(primary) = self.primary_of(at) {
+                self.merge_copy(at, primary, false);
+            }
+        }
+        // Once the callers are one part, what they call may turn out to be one too.
+        while self.merge_namesakes() {}
+        self.merge_users();
+    }
+
+    fn is_replica(&self, at: usize) -> bool {
+        matches!(self.kind(at), Kind::Database | Kind::Cache) && guess::is_replica(&self.pieces[at].words)
+    }
+
+    /// The primary and the replica, if an arrow connects such a pair.
+    fn joined_by(&self, link: &Link) -> Option<(usize, usize)> {
+        let Arrow { from, to, meaning, .. } = link.arrow;
+        if link.is_given || from == to {
+            return (from != to && self.roles.get(&link.drawn?) == Some(&Role::Within)).then_some((from, to));
+        }
+        if self.kind(from) != self.kind(to) || !matches!(self.kind(to), Kind::Database | Kind::Cache) {
+            return None;
+        }
+        let are_shards = self.says(from, SHARDS) && self.says(to, SHARDS);
+        let pair = match (self.is_replica(from), self.is_replica(to)) {
+            (true, false) => (to, from),
+            (false, false) if meaning != Meaning::Replicates || are_shards => return None,
+            _ => (from, to),
+        };
+        self.is_guess(pair.1).then_some(pair)
+    }
+
+    /// The primary of a replica that no arrow connects to one.
+    fn primary_of(&self, replica: usize) -> Option<usize> {
+        if !self.is_replica(replica) {
+            return None;
+        }
+        let callers = BTreeSet::from_iter(self.sources(replica));
+        let others = self
+            .present()
+            .into_iter()
+            .rev()
+            .filter(|at| self.kind(*at) == self.kind(replica) && !self.is_replica(*at));
+        others.max_by_key(|at| {
+            (self.says(*at, PRIMARIES), self.sources(*at).any(|caller| callers.contains(&caller)))
+        })
+    }
+
+    /// Merges boxes such as `Server 1` and `Server 2`. Returns whether there were any.
+    fn merge_namesakes(&mut self) -> bool {
+        let mut groups = BTreeMap::<_, Vec<usize>>::new();
+        for at in self.guesses().into_iter().filter(|at| self.may_be_copy(*at)) {
+            let callers = BTreeSet::from_iter(self.sources(at).filter(|_| !self.says(at, COPIES)));
+            groups
+                .entry((stem(&self.pieces[at].label).to_owned(), self.kind(at) as u8, callers))
+                .or_default()
+                .push(at);
+        }
+        groups.retain(|_, group| group.len() > 1);
+        for ((stem, ..), group) in &groups {
+            let kept = group[0];
+            let are_shards = self.says(kept, SHARDS) || !self.says(kept, COPIES);
+            if !self.says(kept, COPIES)
+                && !self.says(kept, "server worker user client")
+                && !self.is_balanced(kept)
+            {
+                self.doubt(
+                    Subject::Box(kept),
+                    say!("boxes with the same name and callers were taken for copies"),
+                );
+            }
+            group[1..].iter().for_each(|gone| self.merge_copy(*gone, kept, are_shards));
+            if *stem != self.name(kept) && !stem.is_empty() {
+                self.pieces[kept].part.name = self.free_name(stem);
+            }
+        }
+        !groups.is_empty()
+    }
+
+    fn is_balanced(&self, at: usize) -> bool {
+        self.sources(at).any(|caller| matches!(self.kind(caller), Kind::Balancer | Kind::Queue))
+    }
+
+    /// `Service A` and `Service B` differ, and so do two queues.
+    fn may_be_copy(&self, at: usize) -> bool {
+        let is_placeholder =
+            self.says(at, "service microservice consumer subscriber step") && !self.is_balanced(at);
+        self.says(at, COPIES) || !(is_placeholder || self.kind(at).is_asynchronous())
+    }
+
+    fn merge_copy(&mut self, gone: usize, kept: usize, is_shard: bool) {
+        let is_read = self.sources(gone).any(|at| self.kind(at) != Kind::Database);
+        let (more, part) = (self.pieces[gone].part.clone(), &mut self.pieces[kept].part);
+        match part.kind {
+            kind if kind != more.kind => {}
+            Kind::Database if is_shard => {
+                (part.shards, part.replicas) =
+                    (part.shards.saturating_add(more.shards), part.replicas.max(more.replicas));
+                part.read_replicas |= more.read_replicas;
+            }
+            Kind::Database => {
+                // The boxes now say how many there are.
+                let own = if std::mem::take(&mut part.assumed).is_empty() { part.replicas } else { 1 };
+                part.replicas =
+                    own.saturating_add(if more.assumed.is_empty() { more.replicas } else { 1 }).min(9);
+                part.read_replicas |= is_read;
+            }
+            kind if kind.settings().contains(&"instances") => {
+                part.instances = part.instances.saturating_add(more.instances);
+            }
+            _ => {}
+        }
+        self.merge(gone, kept);
+    }
+
+    /// A person in front of a browser is one source of requests, not two.
+    fn merge_users(&mut self) {
+        for at in self.present() {
+            let devices = Vec::from_iter(self.targets(at).filter(|to| self.kind(*to) == Kind::Users));
+            if let (Kind::Users, Some(device)) = (self.kind(at), devices.first()) {
+                self.remove_links(Role::Within, |arrow| arrow.from == at && devices.contains(&arrow.to));
+                self.merge(at, *device);
+            }
+        }
+    }
+}

@@ -1,0 +1,93 @@
+//! The words of a label. In a list of words, two in a row are written as one, and plurals are implied.
+
+use crate::MOST_SERVERS;
+
+/// The lowercase words of a text, which may be written in camel case.
+#[derive(Clone, Default)]
+pub(super) struct Words(Vec<String>);
+
+impl Words {
+    pub(super) fn of(text: &str) -> Self {
+        let letters: Vec<char> = text.chars().take(200).collect();
+        let mut spaced = String::new();
+        for (at, &letter) in letters.iter().enumerate() {
+            let follows_lower = at > 0 && letters[at - 1].is_lowercase();
+            let begins_word = letters.get(at + 1).is_some_and(|next| next.is_lowercase() && *next != 's');
+            let changes_script = at > 0 && is_ideograph(letter) != is_ideograph(letters[at - 1]);
+            if letter.is_uppercase() && (follows_lower || begins_word) || changes_script {
+                spaced.push(' ');
+            }
+            spaced.push(if letter == '×' { 'x' } else { letter });
+        }
+        let lower = spaced.to_lowercase();
+        let words = lower.split(|letter: char| !letter.is_alphanumeric());
+        Self(words.filter(|word| !word.is_empty()).map(str::to_owned).collect())
+    }
+
+    /// The position of the last word that is in a list, alone or joined to the one before it.
+    pub(super) fn last(&self, list: &str) -> Option<usize> {
+        let is_listed = |word: &str| {
+            let stem = word.trim_end_matches(|letter: char| letter.is_ascii_digit());
+            list.split(' ').any(|entry| {
+                entry == word
+                    || entry == stem
+                    || entry.len() > 2 && stem.strip_suffix('s') == Some(entry)
+                    || entry.starts_with(is_ideograph) && word.ends_with(entry)
+            })
+        };
+        let joined = |at: usize| [self.0[at - 1].as_str(), self.0[at].as_str()].concat();
+        // A number continues a word only if the list has it so: "Route 53", but not "Broker :9092".
+        let continues = |at: usize| !self.0[at].starts_with(char::is_numeric) || list.contains(&joined(at));
+        (0..self.0.len())
+            .rfind(|&at| is_listed(&self.0[at]) || (at > 0 && continues(at) && is_listed(&joined(at))))
+    }
+
+    pub(super) fn has(&self, list: &str) -> bool {
+        self.last(list).is_some()
+    }
+
+    /// The number before one of these nouns, unless it numbers the box, as in "shard 2 + replicas".
+    pub(super) fn count(&self, nouns: &str) -> Option<u16> {
+        let (number, before) = self.0[..self.last(nouns)?].split_last()?;
+        if before.last().is_some_and(|word| ["shard", "node", "region", "partition"].contains(&word.as_str()))
+        {
+            return None;
+        }
+        number.parse().ok().filter(|count| (1..=MOST_SERVERS as u16).contains(count))
+    }
+
+    /// The number in "x3", "3x" or "x 3".
+    pub(super) fn times(&self) -> Option<u16> {
+        let number = |(at, word): (usize, &String)| match word.as_str() {
+            "x" => self.0.get(at + 1)?.parse::<u16>().ok(),
+            // A processor, not a count.
+            "x86" | "x64" => None,
+            word => word.strip_prefix('x').or(word.strip_suffix('x'))?.parse::<u16>().ok(),
+        };
+        self.0.iter().enumerate().find_map(number).filter(|count| (1..=MOST_SERVERS as u16).contains(count))
+    }
+}
+
+/// Such scripts have no spaces between words.
+fn is_ideograph(letter: char) -> bool {
+    letter >= '\u{3000}'
+}
+
+/// A name without the number or letter that tells copies apart, and without what follows that: `App Server` for
+/// `App Server #2 (east)`.
+pub(super) fn stem(name: &str) -> &str {
+    let is_gap = |letter: char| !letter.is_alphanumeric();
+    let marks = |&(at, letter): &(usize, char)| {
+        let (before, after) = (&name[..at], &name[at + letter.len_utf8()..]);
+        let is_alone = before.ends_with(is_gap) && after.chars().next().is_none_or(is_gap);
+        // In "EC2 instance", the digit is part of the name.
+        let is_number = letter.is_ascii_digit() && (before.ends_with(is_gap) || after.is_empty());
+        at > 0
+            && (is_number
+                || is_alone
+                    && ("ABCDENn".contains(letter) || before.ends_with('-') && "abc".contains(letter)))
+    };
+    name.char_indices()
+        .find(marks)
+        .map_or(name.trim_end_matches(['.', '…', ' ']), |(at, _)| name[..at].trim_end_matches(is_gap))
+}

@@ -1,0 +1,71 @@
+//! Does a service map serve? Each route must, and its jobs must get done.
+
+use netsplit_scenarios::measure::{Measurements, Period, Selection};
+use netsplit_sim::describe::graph::JobCounts;
+use netsplit_sim::run::Run;
+use netsplit_words::say;
+
+use super::{Answer, Finding, Status, load};
+use crate::format;
+use crate::stage::graph::{self, names::protected};
+
+/// Adds a finding for each route and one for the jobs. The verdict becomes theirs if they are worse.
+pub(super) fn extend(answer: &mut Answer, run: &dyn Run, measurements: &Measurements) {
+    let Some(graph) = run.graph() else { return };
+    let mut down = Vec::new();
+    for (route, name) in graph.named_routes().filter(|_| graph.routes.len() > 1) {
+        let selection = Selection::default().on_route(Some(route));
+        let (all, name) = (measurements.summary(&selection, Period::Whole), protected(name));
+        let recent = load::recent(run, Some(route));
+        let status = if recent.iter().all(|it| it.served == 0) && recent.iter().any(|it| it.failed > 0) {
+            down.push(name.clone());
+            Status::Failed
+        } else if all.failed() > 0 {
+            Status::Degraded
+        } else if all.answered() > 0 {
+            Status::Ok
+        } else {
+            Status::Untested
+        };
+        let detail = load::detail(all.answered(), all.failed(), || all.clone());
+        answer.findings.push(Finding::new("route", status, &say!("Route {name}", name), &detail));
+    }
+    let verdict = &mut answer.verdict;
+    if (1..graph.routes.len()).contains(&down.len()) {
+        let names = if down.len() > 2 { say!("{count} routes", count = down.len()) } else { down.join(", ") };
+        (verdict.name, verdict.status, verdict.title) =
+            ("unavailable", Status::Failed, say!("Unavailable: {names}", names));
+    }
+    if verdict.status <= Status::Degraded {
+        verdict.explanation.extend(graph::weaknesses(run));
+    }
+    if let Some(jobs) = jobs(run) {
+        if jobs.status < verdict.status.min(Status::Pending) {
+            *verdict = Finding { explanation: verdict.explanation.clone(), ..jobs.clone() };
+        }
+        answer.findings.push(jobs);
+    }
+}
+
+fn jobs(run: &dyn Run) -> Option<Finding> {
+    /// A backlog is what more than this many seconds bring, and more than a few jobs.
+    const SECONDS: u64 = 2;
+    const FEW: u64 = 10;
+    let JobCounts { finished, waiting, dead } = JobCounts::total(&run.usage())?;
+    let is_backlog =
+        waiting > FEW && waiting * (run.now().0 / 1_000_000_000) > SECONDS * (finished + waiting + dead);
+    let (status, title) = match (dead, finished) {
+        _ if dead > finished => (Status::Failed, say!("Most jobs die")),
+        (1.., _) => (Status::Degraded, say!("Jobs have died")),
+        _ if is_backlog => (Status::Degraded, say!("Jobs pile up")),
+        (_, 0) => (Status::Untested, say!("No job finished yet")),
+        _ => (Status::Ok, say!("Jobs get done")),
+    };
+    let [finished, waiting, dead] = [finished, waiting, dead].map(format::grouped);
+    Some(Finding::new(
+        "jobs",
+        status,
+        title,
+        &say!("{finished} finished, {waiting} waiting, {dead} dead", finished, waiting, dead),
+    ))
+}
