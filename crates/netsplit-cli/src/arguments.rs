@@ -9,6 +9,7 @@ mod find;
 mod pbs;
 mod picture;
 mod queues;
+mod review;
 mod sweep;
 mod system;
 
@@ -28,6 +29,7 @@ pub use find::FindArguments;
 pub use pbs::PbsArguments;
 pub use picture::PictureArguments;
 pub use queues::QueuesArguments;
+pub use review::{Demand, ReviewArguments};
 pub use sweep::{SweepArguments, SweepCommand};
 pub use system::SystemArguments;
 
@@ -83,6 +85,9 @@ pub enum Command {
     /// Report what happens to reads and writes before, during and after a fault, by region or client
     #[command(after_long_help = ask::HELP)]
     Ask(Box<AskArguments>),
+    /// Find what takes a service map down, and how many instances it needs
+    #[command(after_long_help = review::HELP)]
+    Review(ReviewArguments),
     /// Measure queueing at a server and compare it with the formulas
     #[command(after_long_help = queues::HELP)]
     Queues(QueuesArguments),

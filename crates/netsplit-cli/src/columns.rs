@@ -10,7 +10,7 @@ pub(crate) fn write(rows: &[Vec<String>], names: usize, out: &mut dyn Write) -> 
             let width = width(column);
             if column < names { format!("{cell:<width$}") } else { format!("{cell:>width$}") }
         });
-        writeln!(out, "{}", cells.collect::<Vec<_>>().join("  "))?;
+        writeln!(out, "{}", cells.collect::<Vec<_>>().join("  ").trim_end())?;
     }
     Ok(())
 }

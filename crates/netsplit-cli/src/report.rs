@@ -6,6 +6,7 @@ use netsplit_formats::mermaid::LeftOut;
 use netsplit_scenarios::document::run_record::RunRecord;
 use netsplit_scenarios::link::Opened;
 use netsplit_scenarios::link::fingerprint::Departure;
+use netsplit_sim::describe::graph::JobCounts;
 use netsplit_sim::event::Event;
 use netsplit_sim::run::Run;
 use netsplit_view::format;
@@ -65,7 +66,7 @@ impl Report<'_> {
     pub(crate) fn json(&self, out: &mut dyn Write) -> io::Result<()> {
         let (record, run) = (&self.opened.record, self.run);
         let summary = Summary::of(run, record);
-        let report = json!({
+        let mut report = json!({
             "seed": record.scenario.seed.to_string(),
             "time": run.now().0,
             "step": run.step().0,
@@ -76,6 +77,9 @@ impl Report<'_> {
             "caveats": Vec::from_iter(summary.caveats.iter().flat_map(|it| &it.findings).map(summary::finding)),
             "expectations": Vec::from_iter(self.checked.iter().map(Checked::json)),
         });
+        if let Some(jobs) = JobCounts::total(&run.usage()) {
+            report["jobs"] = json!(jobs);
+        }
         writeln!(out, "{report}")
     }
 

@@ -96,6 +96,7 @@ fn document(text: &str, err: &mut dyn Write) -> Result<Opened> {
             diagnostics::remarks(&remarks, err)?;
             return Ok(link::load_text(&Fragment::default(), &record.to_json())?);
         }
+        content @ Content::ForeignArchitecture => bail!("{}", content.why_not().unwrap_or_default()),
         Content::Trace => {
             let recorded = trace::read(text.as_bytes())?;
             let at_its_end = Fragment { step: Some(recorded.steps.0), ..Fragment::default() };

@@ -18,6 +18,9 @@ pub(crate) fn write(summary: &Summary, out: &mut dyn Write) -> io::Result<()> {
     }
     if let Some(Answer { verdict, findings, .. }) = &summary.availability {
         write_finding(verdict, out)?;
+        for finding in findings.iter().filter(|it| !it.is_in_history && it.name != verdict.name) {
+            writeln!(out, "  {}", visible(&finding.line()))?;
+        }
         for finding in findings.iter().filter(|finding| finding.moment.is_some()) {
             writeln!(out, "  {}.", visible(&finding.detail))?;
         }

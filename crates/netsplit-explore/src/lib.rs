@@ -13,6 +13,7 @@
 //! | runs at some points with some seeds, measured and aggregated | `batch` |
 //! | a table with one row for each seed | [`sweep`] |
 //! | one scenario over the values of one or two variables | `study` |
+//! | what takes a service map down, and how many instances it needs | `review` |
 //! | searching for a failure, and shrinking it | [`find`] |
 //! | grading a solution to an exercise | [`grade`] |
 //!
@@ -47,6 +48,8 @@ mod normal;
 pub mod pbs;
 pub mod queueing;
 pub mod renewals;
+#[doc(hidden)]
+pub mod review;
 #[doc(hidden)]
 pub mod study;
 pub mod sweep;

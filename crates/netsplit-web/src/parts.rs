@@ -137,10 +137,12 @@ parts! {
         draw: fn(&AppHandle, &Model) -> Html = panel::lesson::editor::draw,
     }
 
-    /// Editing a service map.
+    /// Editing, importing and reviewing a service map.
     MAP_EDITOR: MapEditor = map_editor in analysis {
         open_starter: fn(&mut Model) -> Result<Effects, Missing> = Model::open_starter_map,
         overlay: crate::stage::map_editor::Overlay = crate::stage::map_editor::draw_overlay,
         sheet: fn(&AppHandle, &Model) -> Html = crate::stage::map_editor::draw_sheet,
+        import: fn(&AppHandle, &std::rc::Rc<str>) -> Html = dialog::import::draw,
+        review: fn(&AppHandle) -> Html = dialog::review::draw,
     }
 }

@@ -1,31 +1,41 @@
-//! A pasted Mermaid flowchart runs, and the page lists what it guessed.
+//! From a pasted Mermaid flowchart to its review.
 
 use serde_json::json;
 
+use crate::appearance::look::violations;
 use crate::harness::tell;
 
-const SHOP: &str = include_str!("../../../docs/examples/shop.mmd");
+const SHOP: &str = "flowchart LR\n Browser --> LB --> Checkout & Search\n Checkout --> Orders";
 
 #[tokio::test]
-async fn a_pasted_flowchart_runs_and_its_remarks_stay_until_dismissed() {
+async fn a_pasted_flowchart_is_corrected_reviewed_and_sized() {
     tell("flowchart-pasted", async |story| {
         let page = story.open("#scenario=raft/playground&step=60").await;
+        let says = async |place: &str, words: &str| {
+            page.until(words, &format!("all('{place}')[0]?.textContent.includes('{words}')")).await;
+        };
         page.click("document.querySelector('.crumb')").await;
         page.click("button(/^Open a link or a file$/)").await;
         page.until("the form is shown", "!!document.querySelector('.paste textarea')").await;
-        page.script(&format!(
-            "document.querySelector('.paste textarea').value = {}; return true;",
-            json!(SHOP)
-        ))
-        .await;
+        page.script(&format!("document.querySelector('.paste textarea').value = {};", json!(SHOP))).await;
         page.click("button(/^Open$/)").await;
-        page.until("the parts are drawn", "document.querySelectorAll('[data-part]').length >= 8").await;
-        let remarks = "!!document.querySelector('.notice')?.textContent.includes('Redis: cache')";
-        page.until("the guesses are listed", remarks).await;
-        page.until("it plays", "moment().step > 200").await;
-        page.until("the guesses are still listed", remarks).await;
-        page.click("document.querySelector('.notice button')").await;
-        page.until("they are dismissed", "!document.querySelector('.notice .remarks')").await;
+        says(".map-import tbody tr", "doubtful: behind a load balancer").await;
+        page.script("all('.map-choice select')[4].focus();").await;
+        page.keys(&["d"]).await;
+        says(".stage-svg", "Orders, database").await;
+        assert_eq!(violations(&page).await, [""; 0]);
+
+        page.click("named('dialog button', /^Review$/)").await;
+        says(".review-answer", "The route Search fails with any one of: LB, Search.").await;
+        page.click("field(/^Requests a second/)").await;
+        page.keys(&["Control+a", "2", "0", "0", "0", "Enter"]).await;
+        says(".review-size", "Checkout.instances 2, Search.instances 1").await;
+        assert_eq!(violations(&page).await, [""; 0]);
+
+        page.click("button(/^Orders crashes$/)").await;
+        says(".stage", "Unavailable: Checkout").await;
+        page.click("button(/^Review$/)").await;
+        says(".review-size", "Checkout.instances 2").await;
     })
     .await;
 }

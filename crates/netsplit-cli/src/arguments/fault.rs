@@ -1,8 +1,10 @@
 //! The options that add a fault to a scenario: `--pause leader --for 2s --every 5s`.
 
-use anyhow::{Result, bail, ensure};
+use anyhow::{Result, anyhow, bail, ensure};
 use clap::Args;
 use netsplit_scenarios::document::run_record::RunRecord;
+use netsplit_scenarios::open::open;
+use netsplit_sim::describe::graph::Graph;
 use netsplit_sim::extension::{Action, FaultRule, Target};
 use netsplit_sim::limits;
 use netsplit_sim::run::Run;
@@ -15,7 +17,7 @@ pub(crate) const PHASE: SimDuration = OUTAGE[1].since(OUTAGE[0]);
 /// Adds one fault.
 #[derive(Args, Debug)]
 pub struct FaultArguments {
-    /// Crash a server (n2), a region, the leader or the leader-region, from 10 s to 20 s
+    /// Crash a server (n2), a part of a map (api, or "api 2"), a region, the leader or the leader-region, from 10 s to 20 s
     #[arg(long, value_name = "TARGET", conflicts_with_all = ["pause", "cut"])]
     pub crash: Option<String>,
     /// Pause such a target instead
@@ -143,6 +145,15 @@ fn target(record: &RunRecord, action: Action, name: &str) -> Result<Target> {
     let names = Vec::from_iter(regions.0.iter().map(|region| region.name.as_str()));
     let known = region(record, name).map(|position| Target::Region(names[position].to_owned()));
     let target = known.clone().unwrap_or_else(|| Target::from(name));
+    if known.is_none()
+        && matches!(target, Target::Region(_))
+        && let Some(graph) = open(record)?.graph()
+    {
+        return part(&graph, name).ok_or_else(|| {
+            let all = Vec::from_iter(graph.groups.iter().map(|group| group.name.as_str()).chain(names));
+            anyhow!("there is no part or region {name}; there are {}", all.join(", "))
+        });
+    }
     if matches!(target, Target::Region(_) | Target::LeaderRegion) {
         ensure!(
             names.len() > usize::from(action == Action::Cut),
@@ -155,4 +166,17 @@ fn target(record: &RunRecord, action: Action, name: &str) -> Result<Target> {
         );
     }
     Ok(target)
+}
+
+/// A part by its name, or one instance by its name and number.
+fn part(graph: &Graph, name: &str) -> Option<Target> {
+    let members = |name| Some(&graph.groups[graph.position(name)?].members[..]);
+    match members(name) {
+        Some([only]) => Some(Target::Node(*only)),
+        Some(all) => all.first().copied().map(Target::PartOf),
+        None => {
+            let (name, number) = name.rsplit_once(' ')?;
+            members(name)?.get(number.parse::<usize>().ok()?.checked_sub(1)?).copied().map(Target::Node)
+        }
+    }
 }

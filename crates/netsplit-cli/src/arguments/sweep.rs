@@ -46,6 +46,9 @@ pub struct SweepArguments {
     /// What to measure, such as p99,goodput,recovered [default with --vary: p99]
     #[arg(long, value_name = "MEASURES", value_delimiter = ',')]
     pub measure: Vec<Measure>,
+    /// In a service map, measure only this part: its servers, and its route if it has one
+    #[arg(long, value_name = "NAME", requires = "vary", conflicts_with_all = ["shard", "judge", "steps"])]
+    pub part: Option<String>,
     /// Say between which values the first measure crosses this limit, such as 50ms or 1%
     #[arg(long, value_name = "VALUE", requires = "vary", conflicts_with_all = ["shard", "judge", "steps"])]
     pub limit: Option<String>,
@@ -102,6 +105,7 @@ reads, messages and bytes. The same seeds give identical output on any machine a
 With --vary, it prints one row per point instead. Values are a range (100..2000), a range with a step (1s..10s:3s) or
 a list (3,5,7); without any, a range that suits the scenario. The variables are rate, request-time, workers, queue,
 timeout, retries, backoff, retry-budget, fault-length, nodes, delay, round-trip, loss, the protocol's parameters,
+any setting of a map's parts and calls (api.instances, api.db.timeout),
 and any number of the document by its JSON pointer. A sweep has at most 400 points and 20,000 runs. In CSV and JSON,
 a column's name ends in its unit, and each point has a link to its median run.
 

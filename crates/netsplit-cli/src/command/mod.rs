@@ -15,6 +15,7 @@ mod pbs;
 mod picture;
 mod queues;
 mod replay;
+mod review;
 mod run;
 mod study;
 mod sweep;
@@ -39,6 +40,7 @@ pub(crate) fn run(command: Command, out: &mut dyn Write, err: &mut dyn Write) ->
         Command::Sweep(arguments) => sweep::run(&arguments, out, err),
         Command::Find(arguments) => find::find(&arguments, out, err),
         Command::Ask(arguments) => ask::ask(&arguments, out, err),
+        Command::Review(arguments) => review::review(&arguments, out, err),
         Command::Queues(arguments) => queues::queues(&arguments, out),
         Command::Levels => levels::levels(out),
         Command::Pbs(arguments) => pbs::run(&arguments, out),

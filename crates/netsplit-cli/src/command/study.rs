@@ -68,7 +68,11 @@ fn plan(record: &RunRecord, arguments: &SweepArguments) -> Result<Plan> {
             Axis::parse(variable, values, arguments.vary.len()).with_context(|| format!("--vary {name}"))?,
         );
     }
-    Ok(Plan::new(record, axes, arguments.until, arguments.seeds.clone())?)
+    let plan = Plan::new(record, axes, arguments.until, arguments.seeds.clone())?;
+    Ok(match &arguments.part {
+        Some(name) => plan.of_part(name)?,
+        None => plan,
+    })
 }
 
 /// Where the first measure crosses the limit, then the notes of all measures, each once.

@@ -17,7 +17,7 @@ fn a_flowchart_runs_with_its_remarks_apart_and_a_row_for_each_part() {
     let called = netsplit(&["run", SHOP, "--until", "10s"]);
     assert_eq!(called.code, 0, "{called:?}");
     assert!(called.out.starts_with("A small shop, seed"), "{}", called.out);
-    for remark in ["Redis: cache", "became a replica of Postgres primary", "Order queue was reversed"] {
+    for remark in ["Redis: cache", "in the part Postgres primary", "Order queue: the other way"] {
         assert!(called.err.contains(remark) && !called.out.contains(remark), "{called:?}");
     }
     let row = called.out.lines().find(|line| line.starts_with("Shop API")).expect("it has a row");
@@ -55,4 +55,15 @@ fn errors_name_the_line_or_the_missing_map() {
     assert!(called.code == 2 && called.err.contains("line 2 of the flowchart"), "{called:?}");
     let called = netsplit(&["export", "raft/first-election", "--format", "flowchart"]);
     assert!(called.code == 2 && called.err.contains("has no service map"), "{called:?}");
+}
+
+#[test]
+fn other_forms_of_an_architecture_are_named() {
+    for (text, name) in [
+        ("services:\n  web:\n    image: nginx\n", "Docker Compose"),
+        ("architecture-beta\n service a\n", "architecture-beta"),
+    ] {
+        let called = netsplit_reading(&["run", "-"], text);
+        assert!(called.code == 2 && called.err.contains(name), "{called:?}");
+    }
 }

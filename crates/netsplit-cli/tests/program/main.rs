@@ -18,10 +18,12 @@ mod judging;
 // The examples are written for a POSIX shell.
 #[cfg(unix)]
 mod manual;
+mod maps;
 mod measuring;
 mod namesakes;
 mod own_lessons;
 mod replaying;
+mod reviewing;
 mod running;
 mod saved;
 mod shell;

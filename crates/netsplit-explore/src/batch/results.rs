@@ -3,6 +3,7 @@
 use std::collections::BTreeMap;
 
 use netsplit_scenarios::measure::aggregate::Aggregate;
+use netsplit_sim::describe::graph::Usage;
 use netsplit_words::say;
 
 use super::{BadRun, Batch, Outcome, Probe, Verdict};
@@ -22,6 +23,8 @@ pub struct PointResults {
     pub aggregates: Vec<Aggregate>,
     /// By seed.
     pub verdicts: BTreeMap<u64, Verdict>,
+    /// That of the run with the lowest seed.
+    pub usage: Vec<Usage>,
     /// Why the point cannot be run.
     pub invalid: Option<BadRun>,
 }
@@ -52,6 +55,7 @@ impl PointResults {
             aggregates: probe.queries.iter().map(Aggregate::new).collect(),
             verdicts: BTreeMap::new(),
             invalid: None,
+            usage: Vec::new(),
         }
     }
 
@@ -63,6 +67,9 @@ impl PointResults {
                     aggregate.add(sample.seed, reading);
                 }
                 self.verdicts.insert(sample.seed, sample.verdict);
+                if self.verdicts.keys().next() == Some(&sample.seed) {
+                    self.usage = sample.usage;
+                }
             }
             Err(error) => self.invalid = Some(error),
         }

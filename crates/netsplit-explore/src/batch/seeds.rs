@@ -61,6 +61,12 @@ impl Seeds {
         }
     }
 
+    /// One seed. A range cannot hold the largest, for which the one before it stands.
+    pub(crate) fn only(seed: u64) -> Self {
+        let end = seed.saturating_add(1);
+        Self { range: end - 1..end, shard: Shard::WHOLE }
+    }
+
     /// Restricts the seeds to one shard.
     pub fn of_shard(self, shard: Shard) -> Self {
         Self { shard, ..self }

@@ -13,6 +13,7 @@ use netsplit_scenarios::measure::Measurements;
 use netsplit_scenarios::measure::query::Reading;
 use netsplit_scenarios::open::open;
 use netsplit_scenarios::registry::judge;
+use netsplit_sim::describe::graph::Usage;
 use netsplit_sim::run::{Limits, Progress, Run};
 use serde::{Deserialize, Serialize};
 
@@ -30,6 +31,8 @@ pub struct Sample {
     pub readings: Vec<Reading>,
     /// What went wrong, if anything.
     pub verdict: Verdict,
+    /// By server, in a service map.
+    pub usage: Vec<Usage>,
 }
 
 /// What went wrong in one run. The default is nothing.
@@ -117,6 +120,7 @@ impl Trial {
     /// Ends the run at its cursor.
     pub fn stop(&mut self) {
         self.sample.verdict.violated = self.violated().map(str::to_owned).collect();
+        self.sample.usage = self.run.usage();
         self.measured = Some(Measurements::of(&*self.run));
         if self.probe.checks.is_some() {
             self.history = judge::history(&*self.run, self.run.step()).map(Arc::new);

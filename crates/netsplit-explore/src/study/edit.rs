@@ -25,6 +25,8 @@ use super::values::in_unit;
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(super) enum Edit {
     Pointer(String),
+    /// A part of a map, and the name of one of its fields.
+    Setting(String, String),
     Param(&'static str),
     Nodes,
     Rate,
@@ -53,6 +55,7 @@ impl Edit {
         };
         match self {
             Self::Pointer(pointer) => set_number_at(record, pointer, value)?,
+            Self::Setting(part, setting) => super::settings::set(record, part, setting, value)?,
             Self::Param(name) => record.scenario.set_param(name, ParamValue::Number(value)),
             Self::Nodes => record.set_servers(within(1, NODES)? as u16),
             Self::Rate => record.set_rate(Rate::new(in_unit(value, Unit::PerSecond))?),

@@ -64,6 +64,12 @@ pub enum BadStudy {
     /// A fault that would have no length, or outlast the run.
     #[error("{}", say!("the fault must last more than 0 and end before the run does; shorten it, or lengthen the runs"))]
     FaultLength,
+    /// No part of the service map has this name.
+    #[error("{}", say!("this run has no part “{name}”", name = _0))]
+    UnknownPart(String),
+    /// A setting with which a service map cannot run.
+    #[error(transparent)]
+    Map(#[from] netsplit_map::Problem),
     /// An invalid rate.
     #[error(transparent)]
     Rate(#[from] BadRate),

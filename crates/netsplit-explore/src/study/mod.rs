@@ -2,7 +2,7 @@
 //!
 //! | concept | module |
 //! |---|---|
-//! | what can be varied, and over what range | `variable` |
+//! | what can be varied, and over what range | `variable`; in a service map, `settings` |
 //! | how a value changes a record | `edit` |
 //! | the syntax of values | [`values`] |
 //! | the points, seeds and length of the runs | `plan` |
@@ -15,6 +15,7 @@ mod edit;
 mod error;
 mod plan;
 mod results;
+mod settings;
 pub mod values;
 mod variable;
 

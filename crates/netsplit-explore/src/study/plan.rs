@@ -6,7 +6,8 @@ use netsplit_scenarios::document::run_record::RunRecord;
 use netsplit_scenarios::link::{self, Position};
 use netsplit_scenarios::measure::grid::GridAxis;
 use netsplit_scenarios::measure::query::Query;
-use netsplit_scenarios::measure::{Measure, Unit};
+use netsplit_scenarios::measure::{Measure, Selection, Unit};
+use netsplit_scenarios::open::open;
 use netsplit_sim::limits;
 use netsplit_sim::time::{SimDuration, SimTime};
 
@@ -34,7 +35,7 @@ impl Axis {
         let parts = if variables > 1 { 7 } else { 12 };
         let variable = variable.written_as(text.unwrap_or_default());
         let values = match text {
-            Some(text) => values::all(text, variable.unit, parts)?,
+            Some(text) => values::all(&variable.numbered(text), variable.unit, parts)?,
             None => values::spread(variable.range.0, variable.range.1, parts)?,
         };
         Ok(Self { variable, values })
@@ -62,6 +63,8 @@ pub struct Plan {
     pub(super) x: Axis,
     pub(super) y: Option<Axis>,
     seeds: Seeds,
+    /// The position of the part of a service map that is measured.
+    part: Option<usize>,
 }
 
 impl Plan {
@@ -79,7 +82,7 @@ impl Plan {
         if y.as_ref().is_some_and(|y| y.variable.edit == x.variable.edit) {
             return Err(BadStudy::Variables);
         }
-        let mut plan = Self { record: record.clone(), x, y, seeds: Seeds::new(0..1)? };
+        let mut plan = Self { record: record.clone(), x, y, seeds: Seeds::new(0..1)?, part: None };
         let length = length.unwrap_or_else(|| plan.usual_length());
         if !(1..=limits::UNTIL).contains(&length.0) {
             return Err(BadStudy::Length);
@@ -92,6 +95,21 @@ impl Plan {
             None => Seeds::new(0..plan.usual_seeds())?,
         };
         if plan.points() > POINTS || plan.runs() > RUNS { Err(BadStudy::TooManyRuns) } else { Ok(plan) }
+    }
+
+    /// Measures only the servers of one part of a service map, and its route if it has one.
+    pub fn of_part(self, name: &str) -> Result<Self, BadStudy> {
+        let part = open(&self.record)?.graph().and_then(|graph| graph.position(name));
+        Ok(Self {
+            part: Some(part.ok_or_else(|| BadStudy::UnknownPart(name.chars().take(60).collect()))?),
+            ..self
+        })
+    }
+
+    /// The part's servers differ from point to point. A point that cannot open says so when it is run.
+    fn selection(&self, point: usize) -> Option<Selection> {
+        let (part, graph) = (self.part?, open(&self.record(point, 0).ok()?).ok()?.graph()?);
+        Some(Selection::of_group(&graph, part))
     }
 
     /// Until 30 s after the last change. A run with changes and few requests is not shortened, since a recovery may
@@ -157,10 +175,14 @@ impl Plan {
 
     /// Its runs. Each has all measures, so choosing another one needs no new runs.
     pub fn batch(&self) -> Batch {
-        let probe = Probe { until: self.length(), queries: vec![Query::whole(Measure::ALL)], checks: None };
+        let probe = |point| {
+            let query =
+                Query { selection: self.selection(point).unwrap_or_default(), ..Query::whole(Measure::ALL) };
+            Probe { until: self.length(), queries: vec![query], checks: None }
+        };
         let plan = self.clone();
         let record_of = move |point| plan.record(point, 0).map_err(|error| BadRun(error.to_string()));
-        Batch::computed(vec![probe; self.points()], Arc::new(record_of), self.seeds.clone())
+        Batch::computed((0..self.points()).map(probe).collect(), Arc::new(record_of), self.seeds.clone())
     }
 
     /// The run of one point with one seed. It is validated when it is opened.

@@ -9,6 +9,7 @@ use netsplit_words::say;
 
 use super::BadStudy;
 use super::edit::{self, Edit, typical};
+use super::settings;
 use super::values::{round_up, typed};
 
 const MILLISECOND: u64 = 1_000_000;
@@ -30,6 +31,8 @@ pub struct Variable {
     /// The default range.
     pub range: (u64, u64),
     pub(super) edit: Edit,
+    /// The names of its values 0, 1, …, if it is no number.
+    pub(super) choices: Vec<&'static str>,
 }
 
 /// The current value and the default range.
@@ -37,11 +40,23 @@ type Span = (Option<u64>, (u64, u64));
 
 impl Variable {
     fn new(name: &str, title: &str, unit: Unit, edit: Edit, (current, range): Span) -> Self {
-        Self { name: name.to_owned(), title: title.to_owned(), unit, current, range, edit }
+        Self {
+            name: name.to_owned(),
+            title: title.to_owned(),
+            unit,
+            current,
+            range,
+            edit,
+            choices: Vec::new(),
+        }
     }
 
     /// The named variables that apply to a record, the most useful first.
     pub fn all(record: &RunRecord, about: &About) -> Vec<Self> {
+        [Self::general(record, about), settings::variables(record, |_| true)].concat()
+    }
+
+    fn general(record: &RunRecord, about: &About) -> Vec<Self> {
         let mut all: Vec<Self> = Vec::new();
         if !about.functions.is_empty() {
             all.extend(of_servers(record));
@@ -60,14 +75,23 @@ impl Variable {
 
     /// The variable with this name, or at this JSON pointer into the record's document.
     pub fn find(name: &str, record: &RunRecord, about: &About) -> Result<Self, BadStudy> {
+        if let Some(setting) = settings::at_pointer(record, name) {
+            return Ok(setting);
+        }
         if name.starts_with('/') {
             let current = edit::number_at(record, name)?;
             let span = around(current, (0, 10));
             return Ok(Self::new(name, name, Unit::Count, Edit::Pointer(name.to_owned()), span));
         }
-        let all = Self::all(record, about);
-        all.iter().find(|variable| variable.name == name).cloned().ok_or_else(|| {
-            let known = Vec::from_iter(all.iter().map(Self::with_value)).join(", ");
+        let lower = name.to_lowercase();
+        let of_part =
+            settings::variables(record, |part| lower.starts_with(&format!("{}.", part.to_lowercase())));
+        let all = [of_part, Self::general(record, about)].concat();
+        let alike = || all.iter().find(|variable| variable.name.to_lowercase() == lower);
+        all.iter().find(|variable| variable.name == name).or_else(alike).cloned().ok_or_else(|| {
+            let mut examples = settings::variables(record, |_| true);
+            examples.retain(|it| it.name.ends_with(".instances") && !all.contains(it));
+            let known = Vec::from_iter(all.iter().chain(&examples).map(Self::with_value)).join(", ");
             BadStudy::UnknownVariable { name: name.chars().take(60).collect(), known }
         })
     }
@@ -77,6 +101,17 @@ impl Variable {
             Some(value) => format!("{} ({})", self.name, typed(value, self.unit)),
             None => self.name.clone(),
         }
+    }
+
+    /// A list of values, with numbers for the names of choices.
+    pub(super) fn numbered(&self, values: &str) -> String {
+        let number = |value: &str| {
+            self.choices
+                .iter()
+                .position(|name| *name == value.trim())
+                .map_or(value.to_owned(), |at| at.to_string())
+        };
+        Vec::from_iter(values.split(',').map(number)).join(",")
     }
 
     /// Documents have no units, so the number at a pointer is a time if its values are written as times.
@@ -89,7 +124,7 @@ impl Variable {
 }
 
 /// From a fifth of the current value to four times as much.
-fn around(current: Option<u64>, otherwise: (u64, u64)) -> Span {
+pub(super) fn around(current: Option<u64>, otherwise: (u64, u64)) -> Span {
     let range = |value: u64| ((value / 5).max(1), value.saturating_mul(4));
     (current, current.filter(|value| *value > 0).map_or(otherwise, range))
 }

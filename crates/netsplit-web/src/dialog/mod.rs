@@ -4,8 +4,10 @@ mod compare;
 mod fetch;
 mod gallery;
 mod help;
+pub(crate) mod import;
 mod modal;
 mod paste;
+pub(crate) mod review;
 pub(crate) mod share;
 mod system;
 mod unsaved;
@@ -16,7 +18,7 @@ use yew::prelude::{Html, html};
 
 use crate::browser::loading::{self, need};
 use crate::panel::metrics::StalenessDialog;
-use crate::parts::{ANALYSIS, DIALOGS, LESSONS};
+use crate::parts::{ANALYSIS, DIALOGS, LESSONS, MAP_EDITOR};
 use crate::stage::{EditedWall, PartitionDialog};
 use crate::state::model::{Model, Ui};
 use crate::state::msg::Dialog;
@@ -38,6 +40,8 @@ pub fn open(app: &AppHandle, ui: &Ui) -> Html {
         Dialog::Fetch { .. } => ("fetching", say!("Fetch this file?")),
         Dialog::Unsaved { .. } => ("fetching", say!("Was the file saved?")),
         Dialog::Staleness => ("staleness", say!("How stale can reads be?")),
+        Dialog::Import(_) => ("map-import", say!("How the diagram was read")),
+        Dialog::Review => ("map-review", say!("Review")),
         Dialog::System(_) => ("system", say!("Regions & load")),
         Dialog::Help => ("helping", say!("Help")),
         Dialog::Partition(_) => ("partitioning", say!("Partition")),
@@ -64,6 +68,8 @@ pub(crate) fn content(app: &AppHandle, dialog: &Dialog) -> Option<Html> {
         Dialog::Fetch { address, fragment } => fetch::fetch(app, address, fragment),
         Dialog::Unsaved { name, text } => unsaved::unsaved(app, name, text.as_deref()),
         Dialog::Staleness => (need(&ANALYSIS)?.staleness)(),
+        Dialog::Import(text) => (need(&MAP_EDITOR)?.import)(app, text),
+        Dialog::Review => (need(&MAP_EDITOR)?.review)(app),
         Dialog::System(part) => {
             html! { <system::System app={app.clone()} part={*part} runs={app.read(Model::runs)} /> }
         }

@@ -128,9 +128,9 @@ mod tests {
     }
 
     #[test]
-    fn a_flowchart_opens_with_remarks_or_is_refused_with_its_line() {
+    fn a_flowchart_opens_with_its_readings_or_is_refused_with_its_line() {
         let opened = asked(None, "graph LR; user --> api");
-        assert!(matches!(opened, Msg::OpenImported { remarks, .. } if remarks.contains("api: service")));
+        assert!(matches!(opened, Msg::OpenImported { flowchart: Some(_), .. }));
         assert!(refusal("graph LR\na --> b[").contains("line 2"));
     }
 

@@ -43,6 +43,8 @@ pub enum Msg {
         document: String,
         /// What was guessed, repaired or skipped, a line each.
         remarks: String,
+        /// The flowchart, if it has readings to check.
+        flowchart: Option<Rc<str>>,
     },
     /// Run or pause.
     TogglePlay,
@@ -290,6 +292,10 @@ pub enum Dialog {
         /// Its content, unless that is binary.
         text: Option<String>,
     },
+    /// How this flowchart was read.
+    Import(Rc<str>),
+    /// The review of a service map.
+    Review,
     /// How soon reads see writes.
     Staleness,
     /// Things to try, a glossary, and all keyboard shortcuts.

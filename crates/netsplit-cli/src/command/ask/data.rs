@@ -32,6 +32,14 @@ pub(super) fn json(answer: &Answer<'_>, out: &mut dyn Write) -> io::Result<()> {
         ("link", answer.link.clone().into()),
         ("rows", rows.into()),
     ]));
+    let routes =
+        Vec::from_iter(answers.by_route(question).filter(|_| report.runs() == 1).map(|(name, figures)| {
+            let measures = Measure::ALL.iter().filter(|measure| measure.is_of_summary());
+            let values =
+                measures.map(|measure| (measure.name(), number(measure.of_summary(figures.summary()))));
+            object(values.chain([("route", name.into())]).collect())
+        }));
+    all.extend((!routes.is_empty()).then(|| ("routes".to_owned(), routes.into())));
     writeln!(out, "{:#}", Value::Object(all))
 }
 

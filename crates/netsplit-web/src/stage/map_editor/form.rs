@@ -148,6 +148,7 @@ impl FormProps {
                     { text(say!("Name"), part.name.clone(), "", act.reform(MapAction::Rename)) }
                     { refusal(&self.editing, "name") }
                 </div>
+                { self.kind(part, act) }
                 { self.timing(part, act) }
                 { fields(&part.fields(), &self.editing, act) }
                 if part.kind == Kind::Users {
@@ -164,6 +165,19 @@ impl FormProps {
                     { button(ButtonStyle::Framed, say!("Delete"), self.does(MapAction::Delete)) }
                 </div>
             </>
+        }
+    }
+
+    fn kind(&self, part: &Part, act: &Callback<MapAction>) -> Html {
+        let (titles, choose) =
+            (Kind::ALL.map(|kind| kind.title().to_owned()), act.reform(|at| MapAction::Kind(Kind::ALL[at])));
+        let chosen = Kind::ALL.iter().position(|kind| *kind == part.kind).unwrap_or_default();
+        html! {
+            // A list keeps showing a refused choice unless it is recreated.
+            <div class="map-field" key={self.editing.refusal_at("kind").unwrap_or_default()}>
+                { list(say!("Kind of part"), &titles, chosen, choose) }
+                { refusal(&self.editing, "kind") }
+            </div>
         }
     }
 

@@ -8,7 +8,7 @@ use netsplit_map::Kind;
 use netsplit_view::format;
 use netsplit_view::geometry::Point;
 use netsplit_view::stage::board::Board;
-use netsplit_view::stage::graph::Card;
+use netsplit_view::stage::graph::{Card, Diagram};
 use netsplit_view::stage::scene::Scene;
 use netsplit_words::say;
 use web_sys::{Element, KeyboardEvent, MouseEvent, PointerEvent};
@@ -21,8 +21,9 @@ use super::gesture::{Drag, Drawn, Held};
 use super::placed::Placed;
 use crate::stage::dom;
 use crate::state::model::map_editing::{MapAction, MapEditing};
+use crate::state::msg::{Dialog, Msg};
 use crate::state::stage_contract::AppHandle;
-use crate::widgets::button::{ButtonStyle, button};
+use crate::widgets::button::{ButtonStyle, button, toggle};
 
 /// The pixels by which an arrow key moves a card.
 const NUDGE: f64 = 16.0;
@@ -56,11 +57,21 @@ pub(super) fn Surface(props: &SurfaceProps) -> Html {
         Some(_) => (ButtonStyle::Primary, say!("Done")),
         None => (ButtonStyle::Framed, say!("Edit map")),
     };
+    let is_zoomed = use_state_eq(|| false);
+    let is_crowded = props.scene.layout.diagram().is_some_and(Diagram::is_crowded);
+    let (setter, zooms) = (is_zoomed.setter(), !*is_zoomed);
+    let zoom = (*is_zoomed || is_crowded)
+        .then(|| toggle(say!("Zoom"), *is_zoomed, Callback::from(move |_| setter.set(zooms))));
+    let review = editing.is_none().then(|| {
+        button(ButtonStyle::Framed, say!("Review"), props.app.sends(Msg::OpenDialog(Dialog::Review)))
+    });
     let surface = editing.and_then(|editing| editor.with(|drawn| Some(editor.draw(drawn, &editing))));
     html! {
         <>
             { surface.unwrap_or_default() }
-            <div class="map-toggle">{ button(style, words, props.app.sends(MapAction::Toggle.into())) }</div>
+            <div class={classes!("map-corner", is_zoomed.then_some("is-zoomed"))}>
+                <div class="map-toggle">{ zoom }{ review }{ button(style, words, props.app.sends(MapAction::Toggle.into())) }</div>
+            </div>
         </>
     }
 }

@@ -42,6 +42,8 @@ pub enum MapAction {
     Select(Option<String>, Option<String>),
     /// Sets [`MapEditing::from_start`].
     FromStart(bool),
+    /// Shows another run of the map, as one step of undo.
+    Replace(Box<RunRecord>),
     /// Adds a part beside the selected one, or within the selected call.
     Add(Kind),
     /// Adds a part beside this one.
@@ -60,6 +62,8 @@ pub enum MapAction {
     CallEarlier(String),
     /// Renames the part.
     Rename(String),
+    /// Gives the part another kind.
+    Kind(Kind),
     /// Copies the part.
     Duplicate,
     /// Removes the part or the call.
@@ -118,6 +122,12 @@ impl Model {
                 Some(MapEditing { part: part.clone(), call: call.clone(), ..before })
             }
             MapAction::FromStart(from_start) => Some(MapEditing { from_start: *from_start, ..before }),
+            MapAction::Replace(record) => {
+                effects = self
+                    .run_edited(record, SimTime::ZERO)
+                    .unwrap_or_else(|error| self.ui.refuse(&error.to_string()));
+                None
+            }
             edit => {
                 let mut after = before.clone();
                 match self.edit_map(edit, &mut after) {
@@ -223,6 +233,7 @@ impl MapEditing {
 fn field_of(action: &MapAction) -> String {
     match action {
         MapAction::Fill(field, _) => field.path(),
+        MapAction::Kind(_) => "kind".to_owned(),
         MapAction::Rename(_) => "name".to_owned(),
         _ => String::new(),
     }
@@ -275,6 +286,7 @@ fn apply(map: &mut Map, action: &MapAction, editing: &mut MapEditing) -> Result<
 fn set(part: &mut Part, action: &MapAction, call: Option<&str>) -> Result<(), Problem> {
     match (action, call) {
         (MapAction::Fill(field, text), _) => part.fill(field, text),
+        (MapAction::Kind(kind), _) => part.as_kind(*kind).map(|changed| *part = changed),
         (MapAction::Preset(preset), Some(to)) => {
             part.call_mut(to).map(|call| *call = preset.applied_to(call))
         }

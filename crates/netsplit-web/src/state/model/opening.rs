@@ -1,5 +1,7 @@
 //! Opening a fragment or a document as a run. On failure, a notice is shown and the current run is unchanged.
 
+use std::rc::Rc;
+
 use netsplit_parts::Missing;
 use netsplit_scenarios::document::error::{LinkError, OpenError};
 use netsplit_scenarios::edit::code;
@@ -179,13 +181,19 @@ impl Model {
     }
 
     /// Opens a document that the page has made from a map. It contains no script, so it may play at once.
-    pub(super) fn open_imported(&mut self, document: &str, remarks: String) -> Result<Effects, Missing> {
+    pub(super) fn open_imported(
+        &mut self,
+        document: &str,
+        remarks: String,
+        flowchart: Option<Rc<str>>,
+    ) -> Result<Effects, Missing> {
         let runs = self.runs;
         let effects = self.open_json(document, "#")?;
         if self.runs == runs {
             return Ok(effects);
         }
         self.ui.list(remarks);
+        self.ui.dialog = flowchart.map(Dialog::Import);
         Ok(self.begin(true, Origin::Inside))
     }
 

@@ -156,7 +156,9 @@ impl Model {
             | Msg::ShowChosen => self.apply_basic(msg)?,
             Msg::Open(fragment, origin) => self.open(&fragment, origin)?,
             Msg::OpenDocument { text, fragment } => self.open_document(&text, &fragment)?,
-            Msg::OpenImported { document, remarks } => self.open_imported(&document, remarks)?,
+            Msg::OpenImported { document, remarks, flowchart } => {
+                self.open_imported(&document, remarks, flowchart)?
+            }
             Msg::StepForward => self.step_forward(),
             Msg::StepBack => self.step_back(),
             Msg::NextMark => self.drive(Drive::NextMark(self.sides.active.run().step())),

@@ -26,12 +26,16 @@ pub(super) fn draw(
     let seeds = form.seeds.or(plan.as_ref().map(Plan::seeds)).unwrap_or(1);
     let counts = SEEDS.iter().map(|count| (count.to_string(), count.to_string())).collect();
     let measures = Measure::ALL.iter().map(|it| (it.name().to_owned(), it.title().to_owned())).collect();
+    let whole = (String::new(), say!("of the whole map").to_owned());
+    let parts =
+        [whole].into_iter().chain(subject.parts.iter().map(|name| (name.clone(), name.clone()))).collect();
     // A select that the user has changed ignores `selected`, so other variables need new elements.
     let names: String = subject.variables.iter().map(|variable| variable.name.as_str()).collect();
     html! {
         <div class="study-form" key={format!("{} {names}", record.scenario.title)}>
             <div class="study-group">
                 { select(say!("Measure"), measures, form.measure.name(), edit.reform(Edit::Measure)) }
+                if !subject.parts.is_empty() { { select(say!("Measured part"), parts, &form.part, edit.reform(Edit::Part)) } }
             </div>
             { varied(0, &form.varied[0], subject, edit) }
             { varied(1, &form.varied[1], subject, edit) }

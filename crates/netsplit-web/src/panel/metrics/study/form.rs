@@ -14,11 +14,21 @@ pub(super) struct Subject {
     pub(super) record: Rc<RunRecord>,
     about: &'static About,
     pub(super) variables: Vec<Variable>,
+    /// The names of the parts of its service map.
+    pub(super) parts: Vec<String>,
 }
 
 impl Subject {
     pub(super) fn new(record: &Rc<RunRecord>, about: &'static About) -> Self {
-        Self { record: Rc::clone(record), about, variables: Variable::all(record, about) }
+        let parts = record
+            .scenario
+            .map()
+            .into_iter()
+            .flatten()
+            .flat_map(|map| map.parts)
+            .map(|part| part.name)
+            .collect();
+        Self { record: Rc::clone(record), about, parts, variables: Variable::all(record, about) }
     }
 
     fn find(&self, name: &str) -> Result<Variable, BadStudy> {
@@ -58,6 +68,8 @@ impl Varied {
 pub enum Edit {
     /// Chooses the measure with this name.
     Measure(String),
+    /// Chooses the part that is measured; empty for the whole system.
+    Part(String),
     /// Chooses a variable.
     Variable(usize, String),
     /// Types the JSON pointer of a variable.
@@ -75,6 +87,7 @@ pub enum Edit {
 #[derive(Clone, Debug)]
 pub(super) struct Form {
     pub(super) measure: Measure,
+    pub(super) part: String,
     pub(super) varied: [Varied; 2],
     pub(super) limit: String,
     pub(super) length: Option<String>,
@@ -85,7 +98,7 @@ impl Default for Form {
     fn default() -> Self {
         let measure = "p99".parse().unwrap_or(Measure::ALL[0]);
         let varied = [Varied::named("rate"), Varied::default()];
-        Self { measure, varied, limit: String::new(), length: None, seeds: None }
+        Self { measure, part: String::new(), varied, limit: String::new(), length: None, seeds: None }
     }
 }
 
@@ -104,6 +117,7 @@ impl Form {
                 self.varied[which].name = format!("/{}", text.trim_start_matches('/'));
             }
             Edit::End(which, end, text) => self.varied[which].ends[end] = Some(text),
+            Edit::Part(name) => self.part = name,
             Edit::Limit(text) => self.limit = text,
             Edit::Length(text) => self.length = Some(text),
             Edit::Seeds(count) => self.seeds = count.parse().ok(),
@@ -133,6 +147,7 @@ impl Form {
         }
         let length = self.length.as_deref().map(|text| values::one(text, Unit::Seconds)).transpose()?;
         let seeds = self.seeds.map(|count| Seeds::new(0..count)).transpose()?;
-        Plan::new(record, axes, length.map(SimTime), seeds)
+        let plan = Plan::new(record, axes, length.map(SimTime), seeds)?;
+        if subject.parts.contains(&self.part) { plan.of_part(&self.part) } else { Ok(plan) }
     }
 }

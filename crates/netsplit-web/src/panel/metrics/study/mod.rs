@@ -74,6 +74,8 @@ impl Component for ParameterSweep {
         match message {
             SweepMsg::Edit(edit) => {
                 let mut state = self.state.borrow_mut();
+                // The runs have measured another part.
+                state.swept.take_if(|_| matches!(edit, Edit::Part(_)));
                 state.form.edit(edit);
                 state.wrong = None;
             }

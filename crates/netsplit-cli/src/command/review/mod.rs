@@ -1,0 +1,71 @@
+//! `netsplit review`: what takes a service map down, and how many instances it needs.
+
+mod output;
+
+use std::io::Write;
+
+use anyhow::Result;
+use netsplit_explore::review::{Impact, Report, Review};
+use netsplit_scenarios::measure::Recovery;
+
+use crate::arguments::{Demand, ReviewArguments};
+use crate::exit::Exit;
+use crate::{driver, source};
+use output::Output;
+
+pub(super) fn review(arguments: &ReviewArguments, out: &mut dyn Write, err: &mut dyn Write) -> Result<Exit> {
+    let mut record = source::open(&arguments.what, err)?.record;
+    if let Some(rate) = arguments.rate {
+        record.set_rate(rate);
+    }
+    record.set_seed(arguments.seed.unwrap_or(record.scenario.seed));
+    let review = Review::new(&record)?;
+    let results = driver::results(&review.batch());
+    let report = match review.report(&results) {
+        Ok(report) => report,
+        Err(reason) => {
+            writeln!(err, "netsplit: {reason}")?;
+            return Ok(Exit::NotAsExpected);
+        }
+    };
+    let wanted = arguments.serve.zip(arguments.p99);
+    let sizing = wanted.map(|(rate, limit)| review.sizing(&results, rate, limit)).transpose()?;
+    let size = sizing.as_ref().and_then(|sizing| sizing.answer(&driver::results(&sizing.batch())));
+    let checked = Vec::from_iter(
+        arguments.require.iter().map(|(text, demand)| (text.as_str(), breach(demand, &report))),
+    );
+
+    let output = Output { review: &review, report: &report, size: size.as_ref(), page: &arguments.page };
+    match (arguments.json, arguments.markdown) {
+        (true, _) => writeln!(out, "{:#}", output.json(&checked))?,
+        (_, true) => output.markdown(out)?,
+        _ => output.text(out)?,
+    }
+    let breaches = Vec::from_iter(checked.iter().filter_map(|(text, breach)| Some((text, breach.as_ref()?))));
+    for (text, breach) in &breaches {
+        writeln!(err, "netsplit: {text} is not met: {breach}")?;
+    }
+    let is_finished = report.impacts.iter().all(|impact| impact.problem.is_none());
+    Ok(Exit::of_run(!breaches.is_empty() || size.is_some_and(|size| !size.is_enough), is_finished))
+}
+
+/// Why a demand is not met.
+fn breach(demand: &Demand, report: &Report) -> Option<String> {
+    let first = |is_bad: &dyn Fn(&Impact) -> bool| {
+        report.impacts.iter().find(|it| is_bad(it)).map(|it| format!("see “{}”", it.case.title()))
+    };
+    let found = match demand {
+        Demand::NoSinglePoint => first(&Impact::is_single_point),
+        Demand::NoDataLoss => first(&Impact::loses_data),
+        Demand::NoDoubleCharge => first(&Impact::charges_twice),
+        Demand::Recovers => first(&|impact| impact.recovery == Recovery::Never),
+        Demand::Threshold(limit) => {
+            first(&|impact| impact.case.is_single() && !limit.check(&impact.during).is_met)
+        }
+        Demand::Capacity(rate) => {
+            let bottleneck = report.bottleneck.as_ref().filter(|it| it.rate < rate.per_second());
+            bottleneck.map(|it| format!("{} saturates at about {:.0} requests a second", it.name, it.rate))
+        }
+    };
+    found.or_else(|| (!report.is_healthy).then(|| "the map fails even without a fault".to_owned()))
+}

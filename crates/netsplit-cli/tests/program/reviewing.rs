@@ -1,0 +1,74 @@
+//! `netsplit review`.
+
+use serde_json::{Value, json};
+
+use crate::maps::{answer, chart, document, number};
+use crate::shell::{file_with, netsplit};
+
+const SHOP: &str = "Browser --> Gateway --> Checkout & s[Search x2]; Checkout --> DB --> r[(Replica)]";
+
+fn row<'a>(review: &'a Value, [fault, scope, target]: [&str; 3]) -> &'a Value {
+    let mut rows = review["rows"].as_array().expect("it has rows").iter();
+    rows.find(|row| row["fault"] == fault && row["scope"] == scope && row["target"] == target).expect(target)
+}
+
+#[test]
+fn single_points_are_the_parts_whose_routes_stay_down_and_each_row_has_its_run() {
+    let review = answer("review", &chart(SHOP), &["--rate", "300"]);
+    assert_eq!(review["single_points"], json!(["Gateway", "Checkout"]));
+    let [one, all] = ["server", "part"].map(|scope| row(&review, ["crash", scope, "Search x2"]));
+    assert_eq!(
+        (&one["routes"][0]["throughout"], &all["routes"][0]["throughout"]),
+        (&json!(false), &json!(true))
+    );
+    assert_eq!((&all["routes"][0]["route"], &all["routes"][1]), (&json!("Search x2"), &Value::Null));
+
+    let worst = &review["rows"][0];
+    assert_eq!((&worst["target"], &worst["violated"]), (&json!("DB"), &json!(["nothing-lost"])));
+    assert_eq!(netsplit(&["run", worst["link"].as_str().expect("it has one")]).code, 1);
+    let assumed = review["assumed"].to_string();
+    assert!(
+        assumed.contains("Checkout: instances 1, workers 16") && assumed.contains("Search x2: workers 16"),
+        "{assumed}"
+    );
+}
+
+#[test]
+fn the_bottleneck_is_the_saturated_part_and_not_the_one_that_waits_for_it() {
+    let first = json!({ "name": "a", "kind": "service", "calls": ["b"] });
+    let parts = [first, json!({ "name": "b", "kind": "service", "workers": 2, "time": "20ms" })];
+    for rate in [20, 150] {
+        let review = answer("review", &document(rate, &parts), &[]);
+        assert_eq!((&review["bottleneck"]["part"], &review["healthy"]), (&json!("b"), &json!(rate < 100)));
+        assert!((number(&review["bottleneck"]["rate"]) - 100.0).abs() < 5.0, "{}", review["bottleneck"]);
+    }
+}
+
+#[test]
+fn a_size_is_the_smallest_that_a_run_confirms() {
+    let map = document(20, &[json!({ "name": "a", "kind": "service", "workers": 1 })]);
+    // Each instance is an M/M/1 queue, whose p99 is 4.6 / (100 − its rate): 275 ms with three, 123 ms with four.
+    let size = |limit| answer("review", &map, &["--serve", "250", "--p99", limit])["size"].clone();
+    assert_eq!(
+        (&size("600ms")["settings"]["a.instances"], &size("170ms")["settings"]["a.instances"]),
+        (&json!(3), &json!(4))
+    );
+    assert_eq!(size("20ms")["suffices"], false);
+}
+
+#[test]
+fn regions_fail_too() {
+    let review: Value = serde_json::from_str(&netsplit(&["review", "services/github-2018", "--json"]).out)
+        .expect("it is JSON");
+    assert_eq!(row(&review, ["cut", "region", "East Coast"])["violated"], json!(["nothing-lost"]));
+}
+
+#[test]
+fn requirements_set_the_exit_code_and_names_stay_text() {
+    let map = file_with("markup.mmd", &chart("Browser --> a[\"a|b #lt;i#gt;\"]"));
+    let review = |demand| netsplit(&["review", &map, "--markdown", "--require", demand]);
+    let demands = ["recovers", "capacity>1000", "capacity>2000", "no-single-point", "failed<5%", "fast"];
+    assert_eq!(demands.map(|demand| review(demand).code), [0, 0, 1, 1, 1, 2]);
+    assert!(review("no-data-loss").out.contains(r"| [a\|b \<i\> crashes][run-1] |"));
+    assert_eq!(netsplit(&["review", "raft/first-election"]).code, 2);
+}

@@ -1,0 +1,160 @@
+//! What a fault did, compared with the healthy run.
+
+use netsplit_checkers::measures::Quantile;
+use netsplit_scenarios::measure::aggregate::Aggregate;
+use netsplit_scenarios::measure::query::Query;
+use netsplit_scenarios::measure::{Measure, Period, Recovery, Summary};
+use netsplit_sim::describe::graph::JobCounts;
+use netsplit_sim::time::{SimDuration, SimTime};
+
+use super::{Case, Fault, Review, START};
+use crate::batch::PointResults;
+
+pub(super) const P99: Quantile = Quantile(990_000);
+/// A route is down for good if it fails in this many last seconds of the fault.
+const LAST_SECONDS: usize = 5;
+
+/// What one fault did.
+#[derive(Clone, Debug)]
+pub struct Impact {
+    /// The fault.
+    pub case: Case,
+    /// All measures of all requests while it lasted.
+    pub during: Aggregate,
+    /// The routes that failed or were slow.
+    pub routes: Vec<RouteImpact>,
+    /// How the requests came out of it.
+    pub recovery: Recovery,
+    /// The names of the properties that were violated.
+    pub violated: Vec<String>,
+    /// The jobs at the end of the run.
+    pub jobs: JobCounts,
+    /// Why the run has no full result.
+    pub problem: Option<String>,
+}
+
+/// What a fault did to one route.
+#[derive(Clone, Debug)]
+pub struct RouteImpact {
+    /// The route.
+    pub name: String,
+    /// The seconds from the start of the fault until its requests stopped failing; zero if they were only slow.
+    pub seconds: usize,
+    /// The share of its requests that failed in those seconds.
+    pub failed: f64,
+    /// Whether they failed until the fault ended.
+    pub persists: bool,
+    /// The 99th percentile of those that were answered.
+    pub p99: Option<SimDuration>,
+}
+
+impl Impact {
+    /// Whether one crashed server keeps a route failing.
+    pub fn is_single_point(&self) -> bool {
+        self.case.is_single()
+            && self.case.fault == Fault::Crash
+            && self.routes.iter().any(|route| route.persists)
+    }
+
+    /// Whether an acknowledged write was lost.
+    pub fn loses_data(&self) -> bool {
+        self.violated.iter().any(|name| name == "nothing-lost")
+    }
+
+    /// Whether a customer paid twice.
+    pub fn charges_twice(&self) -> bool {
+        self.violated.iter().any(|name| name == "charged-once")
+    }
+
+    /// Whether its damage outlasts the fault.
+    pub fn is_lasting(&self) -> bool {
+        !self.violated.is_empty() || self.recovery == Recovery::Never || self.jobs.dead > 0
+    }
+
+    /// Damage that outlasts the fault comes first, then what one server does to a route; then the share that failed.
+    pub(super) fn severity(&self) -> impl Ord + use<> {
+        let persists = self.routes.iter().any(|route| route.persists);
+        let percent = (100.0 * self.during.pooled.failed_share().unwrap_or_default()).ceil() as u8;
+        (
+            self.problem.is_some(),
+            self.is_lasting(),
+            self.is_single_point(),
+            persists,
+            percent,
+            self.routes.len(),
+        )
+    }
+}
+
+impl Review {
+    /// The moment of a case's run that shows its impact.
+    pub fn moment(&self, impact: &Impact) -> SimTime {
+        if impact.is_lasting() { self.until() } else { START + SimDuration::from_secs(self.lasts - 1) }
+    }
+
+    /// All requests during the fault; and for each route, those of the fault and then of each of its seconds.
+    pub(super) fn queries(&self) -> Vec<Query> {
+        let second = |number| -> SimTime { START + SimDuration::from_secs(number) };
+        let mut queries = vec![Query { period: Period::During(0), ..Query::whole(Measure::ALL) }];
+        for (_, selection) in self.routes() {
+            let of = |period| Query { selection: selection.clone(), period, ..Query::whole(&[]) };
+            queries.push(Query { with_disruption: true, ..of(Period::During(0)) });
+            queries.extend(
+                (0..self.lasts).map(|number| of(Period::Between(second(number), second(number + 1)))),
+            );
+        }
+        queries
+    }
+
+    pub(super) fn impact(&self, case: &Case, point: &PointResults, healthy: &PointResults) -> Impact {
+        let of_routes = point.aggregates[1..].chunks(1 + self.lasts as usize);
+        let recoveries =
+            of_routes.clone().flat_map(|all| all[0].disruptions.values()).map(|(_, recovery)| *recovery);
+        let recovery = recoveries.max_by_key(|recovery| match recovery {
+            Recovery::Never => Some((2, SimDuration::ZERO)),
+            Recovery::Slower(time) => Some((1, *time)),
+            Recovery::After(time) => Some((0, *time)),
+            _ => None,
+        });
+        let routes = self.routes().into_iter().zip(of_routes).zip(&healthy.aggregates);
+        Impact {
+            case: case.clone(),
+            during: point.aggregates[0].clone(),
+            routes: routes
+                .filter_map(|(((name, _), all), normal)| {
+                    of_route(name, &all[0].pooled, &all[1..], &normal.pooled)
+                })
+                .collect(),
+            recovery: recovery.unwrap_or(Recovery::Unknown),
+            violated: point.verdicts.values().flat_map(|verdict| verdict.violated.clone()).collect(),
+            jobs: JobCounts::total(&point.usage).unwrap_or_default(),
+            problem: problem(point),
+        }
+    }
+}
+
+pub(super) fn problem(point: &PointResults) -> Option<String> {
+    point.invalid.as_ref().map(ToString::to_string).or_else(|| point.stopped())
+}
+
+fn of_route(name: &str, during: &Summary, each: &[Aggregate], normal: &Summary) -> Option<RouteImpact> {
+    let usual = normal.failed_share().unwrap_or_default();
+    // Four standard deviations above the failures that it has anyway.
+    let fails = |summary: &Summary| {
+        let expected = usual * summary.ended() as f64;
+        summary.failed() as f64 > expected + 4.0 * expected.sqrt()
+    };
+    let persists = fails(&pooled(&each[each.len() - LAST_SECONDS..]));
+    let last = each.iter().rposition(|second| fails(&second.pooled));
+    let seconds = if persists { each.len() } else { last.map_or(0, |last| last + 1) };
+    let p99 = during.percentile(P99);
+    let is_slow = during.mean() > normal.mean().map(|mean| mean + mean);
+    let failed = pooled(&each[..seconds]).failed_share().unwrap_or_default();
+    (seconds > 0 || is_slow).then(|| RouteImpact { name: name.to_owned(), seconds, failed, persists, p99 })
+}
+
+fn pooled(seconds: &[Aggregate]) -> Summary {
+    let mut all = Summary::default();
+    seconds.iter().for_each(|second| all.merge(&second.pooled));
+    all
+}

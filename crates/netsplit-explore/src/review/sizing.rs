@@ -1,0 +1,172 @@
+//! How many instances serve a rate within a latency. All parts are sized for one utilization, and runs decide how
+//! high that may be.
+
+use netsplit_map::{Kind, Map, Part};
+use netsplit_scenarios::document::run_record::RunRecord;
+use netsplit_scenarios::measure::query::Query;
+use netsplit_sim::describe::graph::{JobCounts, Usage};
+use netsplit_sim::extension::Rate;
+use netsplit_sim::time::SimDuration;
+use netsplit_words::{grouped, say};
+
+use super::impact::{P99, problem};
+use super::report::percent;
+use super::{ROOMY, Review, measurable};
+use crate::batch::{BadRun, Batch, PointResults, Probe, Results, Task};
+use crate::sweep::Seeds;
+
+/// From the smallest system to the largest.
+const UTILIZATIONS: [f64; 6] = [0.97, 0.9, 0.8, 0.7, 0.55, 0.4];
+
+/// Some sizes of a map to try.
+#[derive(Clone, Debug)]
+pub struct Sizing {
+    /// At least one, ascending.
+    candidates: Vec<Candidate>,
+    limit: SimDuration,
+}
+
+/// One size of a map.
+#[derive(Clone, Debug)]
+pub struct Candidate {
+    /// Its run at the wanted rate.
+    pub record: RunRecord,
+    /// The settings that were sized: `api.instances`, and its value.
+    pub settings: Vec<(String, u32)>,
+}
+
+/// The smallest size that suffices, or else the largest that was tried.
+pub struct Verdict<'a> {
+    /// That size.
+    pub candidate: &'a Candidate,
+    /// Whether it suffices.
+    pub is_enough: bool,
+    /// The answer in words.
+    pub sentence: String,
+}
+
+impl Review {
+    /// The sizes to try for a rate and a limit on the 99th percentile, given the results of the review.
+    pub fn sizing(&self, results: &Results, rate: Rate, limit: SimDuration) -> Result<Sizing, BadRun> {
+        if rate.per_second() == 0.0 {
+            return Err(BadRun(say!("the rate must be more than 0").to_owned()));
+        }
+        let mut all = UTILIZATIONS.iter().map(|it| self.candidate(&results.points[ROOMY].usage, rate, *it));
+        let smallest = all.next().transpose()?;
+        // The larger ones may exceed the limit of instances.
+        let mut candidates = Vec::from_iter(smallest.into_iter().chain(all.map_while(Result::ok)));
+        candidates.dedup_by(|one, other| one.settings == other.settings);
+        Ok(Sizing { candidates, limit })
+    }
+
+    fn candidate(&self, roomy: &[Usage], rate: Rate, utilization: f64) -> Result<Candidate, BadRun> {
+        let (mut map, mut settings) = (Map { changes: Vec::new(), ..self.map.clone() }, Vec::new());
+        for (at, part) in map.parts.iter_mut().enumerate() {
+            let needed =
+                self.demands(at, roomy).iter().sum::<f64>() * rate.per_second() / self.rate() / utilization;
+            let sized = if needed > 0.0 { resize(part, needed) } else { Vec::new() };
+            settings.extend(
+                sized.into_iter().map(|(setting, value)| (format!("{}.{setting}", part.name), value)),
+            );
+        }
+        let mut record = self.base.clone();
+        let too_large = |problem| {
+            BadRun(say!(
+                "this rate needs a larger map than can run ({problem}); try a lower rate, or more workers",
+                problem
+            ))
+        };
+        record.set_map(&map, &[]).map_err(too_large)?;
+        record.set_rate(rate);
+        record.set_until(measurable(rate.per_second()));
+        Ok(Candidate { record, settings })
+    }
+}
+
+/// Gives a part the capacity of this many instances or shards, and returns the settings for that.
+fn resize(part: &mut Part, needed: f64) -> Vec<(&'static str, u32)> {
+    let count = needed.ceil() as u16;
+    match part.kind {
+        Kind::Limiter => {
+            let limits = [("rate", &mut part.rate), ("concurrency", &mut part.concurrency)];
+            let raised = |(setting, limit): (_, &mut Option<u32>)| {
+                // A limiter has no queue, so it needs room for bursts.
+                *limit = limit.map(|limit| limit.max((1.25 * needed * f64::from(limit)) as u32));
+                Some((setting, (*limit)?))
+            };
+            limits.into_iter().filter_map(raised).collect()
+        }
+        Kind::Database => {
+            part.shards = count;
+            vec![("shards", count.into())]
+        }
+        // With fewer instances, a cache would hold fewer keys.
+        Kind::Cache | Kind::Cdn if count <= part.instances => Vec::new(),
+        _ => {
+            (part.instances, part.running, part.autoscale) = (count, None, None);
+            vec![("instances", count.into())]
+        }
+    }
+}
+
+impl Sizing {
+    /// One run for each size.
+    pub fn batch(&self) -> Batch {
+        let task = |Candidate { record, .. }: &Candidate| {
+            let probe =
+                Probe { until: record.scenario.until, queries: vec![Query::whole(&[])], checks: None };
+            Task { record: record.clone(), probe }
+        };
+        Batch::new(
+            self.candidates.iter().map(task).collect(),
+            Seeds::only(self.candidates[0].record.scenario.seed),
+        )
+    }
+
+    /// The answer, as soon as the runs so far decide it.
+    pub fn answer(&self, results: &Results) -> Option<Verdict<'_>> {
+        let ended =
+            results.points.iter().take_while(|point| point.invalid.is_some() || !point.verdicts.is_empty());
+        let (at, point) =
+            ended.enumerate().find(|(at, point)| self.suffices(point) || at + 1 == self.candidates.len())?;
+        let (candidate, is_enough, all) =
+            (&self.candidates[at], self.suffices(point), &point.aggregates[0].pooled);
+        let sizes = Vec::from_iter(candidate.settings.iter().map(|(name, value)| format!("{name} {value}")))
+            .join(", ");
+        let rate = grouped(candidate.record.rate().round() as u64);
+        let p99 = all.percentile(P99).map_or_else(|| "–".to_owned(), |time| time.to_string());
+        let sentence = if is_enough {
+            say!(
+                "{rate} requests a second have a p99 of {p99} with: {sizes}. This includes no spare for a failure.",
+                rate,
+                p99,
+                sizes
+            )
+        } else if let Some(error) = problem(point) {
+            say!("No size could be confirmed: {error}.", error)
+        } else {
+            let (share, count) =
+                (percent(all.failed_share().unwrap_or_default()), grouped(backlog(point).waiting));
+            say!(
+                "No size that was tried suffices. The largest has a p99 of {p99}, {share} failures and {count} waiting jobs: {sizes}.",
+                p99,
+                share,
+                count,
+                sizes
+            )
+        };
+        Some(Verdict { candidate, is_enough, sentence })
+    }
+
+    /// A failed request is infinitely slow, and the workers must keep up with their jobs.
+    fn suffices(&self, point: &PointResults) -> bool {
+        let (p99, jobs) = (point.aggregates[0].pooled.percentile_with_failures(P99), backlog(point));
+        problem(point).is_none()
+            && p99.is_some_and(|p99| p99 * 1e9 < self.limit.0 as f64)
+            && jobs.waiting <= jobs.finished / 50
+    }
+}
+
+fn backlog(point: &PointResults) -> JobCounts {
+    JobCounts::total(&point.usage).unwrap_or_default()
+}

@@ -1,0 +1,192 @@
+//! The review of a service map: its conclusions, a question about size, and a row for each fault.
+
+mod state;
+
+use std::cell::RefCell;
+
+use netsplit_explore::review::{Impact, Report, Review};
+use netsplit_scenarios::document::run_record::RunRecord;
+use netsplit_sim::time::SimTime;
+use netsplit_view::format;
+use netsplit_words::{say, word};
+use yew::prelude::{Component, Context, Html, Properties, SubmitEvent, classes, html};
+
+use crate::state::model::map_editing::MapAction;
+use crate::state::msg::Msg;
+use crate::state::stage_contract::AppHandle;
+use crate::widgets::button::{ButtonStyle, button};
+use crate::widgets::field::field;
+use crate::workers::batch::BatchJob;
+use state::Reviewed;
+
+thread_local! {
+    /// The latest review, between two visits to the dialog.
+    static KEPT: RefCell<Option<Reviewed>> = const { RefCell::new(None) };
+}
+
+#[derive(Clone, PartialEq, Properties)]
+struct Props {
+    app: AppHandle,
+}
+
+pub(crate) fn draw(app: &AppHandle) -> Html {
+    html! { <ReviewDialog app={app.clone()} /> }
+}
+
+struct ReviewDialog {
+    reviewed: Result<Reviewed, String>,
+    rate: String,
+    limit: String,
+}
+
+enum Action {
+    /// More runs have ended.
+    Progress,
+    Rate(String),
+    Limit(String),
+    Size,
+    OpenRow(usize),
+    OpenSize,
+}
+
+impl Component for ReviewDialog {
+    type Message = Action;
+    type Properties = Props;
+
+    fn create(ctx: &Context<Self>) -> Self {
+        let review = ctx.props().app.read(|model| Review::new(model.session().record()));
+        let reviewed = review.map_err(|error| error.to_string()).map(|review| {
+            let kept = KEPT.take().filter(|kept| kept.review.base() == review.base());
+            let mut reviewed = kept.unwrap_or_else(|| Reviewed::new(review));
+            reviewed.latest_job().resume(ctx.link().callback(|()| Action::Progress));
+            reviewed
+        });
+        Self { reviewed, rate: "1000".to_owned(), limit: "250".to_owned() }
+    }
+
+    fn rendered(&mut self, ctx: &Context<Self>, is_first: bool) {
+        // The runs need the cores.
+        if is_first {
+            ctx.props().app.send(Msg::Pause);
+        }
+    }
+
+    fn destroy(&mut self, _ctx: &Context<Self>) {
+        if let Ok(mut reviewed) = std::mem::replace(&mut self.reviewed, Err(String::new())) {
+            reviewed.latest_job().pause();
+            KEPT.set(Some(reviewed));
+        }
+    }
+
+    fn update(&mut self, ctx: &Context<Self>, action: Action) -> bool {
+        let (Ok(reviewed), app) = (&mut self.reviewed, &ctx.props().app) else { return false };
+        match action {
+            Action::Progress if reviewed.size().is_some() => reviewed.latest_job().cancel(),
+            Action::Rate(text) => self.rate = text,
+            Action::Limit(text) => self.limit = text,
+            Action::Size => {
+                reviewed.start_sizing(&self.rate, &self.limit);
+                reviewed.latest_job().resume(ctx.link().callback(|()| Action::Progress));
+            }
+            Action::OpenRow(row) if let Some(Ok(report)) = reviewed.report() => {
+                let impact = &report.impacts[row];
+                open(app, reviewed.review.record(&impact.case), reviewed.review.moment(impact));
+            }
+            Action::OpenSize if let Some((record, _)) = reviewed.size() => {
+                open(app, record.clone(), record.scenario.until);
+            }
+            Action::Progress | Action::OpenRow(_) | Action::OpenSize => {}
+        }
+        true
+    }
+
+    fn view(&self, ctx: &Context<Self>) -> Html {
+        match self.reviewed.as_ref().map(|reviewed| (reviewed, reviewed.report())) {
+            Err(reason) => refusal(reason),
+            Ok((_, Some(Err(reason)))) => refusal(&reason.0),
+            Ok((reviewed, None)) => html! {
+                <><p>{ say!("Crashing, cutting off and slowing each part in turn…") }</p>{ progress(&reviewed.job) }</>
+            },
+            Ok((reviewed, Some(Ok(report)))) => html! {
+                <>
+                    <div class="review-answer" role="status">
+                        { for report.conclusions.iter().map(|sentence| html! { <p>{ sentence }</p> }) }
+                        { lines(&report.details) }
+                    </div>
+                    { self.sizing(ctx, reviewed) }
+                    { table(ctx, report) }
+                    <p class="soft">{ &report.method }</p>
+                    <h3>{ say!("Assumed, not given") }</h3>
+                    { lines(&report.assumptions) }
+                </>
+            },
+        }
+    }
+}
+
+impl ReviewDialog {
+    fn sizing(&self, ctx: &Context<Self>, reviewed: &Reviewed) -> Html {
+        let link = ctx.link();
+        let onsubmit = link.callback(|event: SubmitEvent| {
+            event.prevent_default();
+            Action::Size
+        });
+        let answer = match (reviewed.size(), &reviewed.sizing) {
+            (Some((_, sentence)), _) => html! {
+                <><p>{ sentence }</p>{ button(ButtonStyle::Framed, say!("Use this size"), link.callback(|_| Action::OpenSize)) }</>
+            },
+            (_, Some(Ok((_, job)))) => progress(job),
+            (_, Some(Err(reason))) => refusal(reason),
+            (_, None) => Html::default(),
+        };
+        html! {
+            <form class="review-size" {onsubmit}>
+                { field(word!("Requests a second"), &self.rate, link.callback(Action::Rate)) }
+                { field(word!("p99 under, ms"), &self.limit, link.callback(Action::Limit)) }
+                <button type="submit" class={ButtonStyle::Framed.class()}>{ say!("How many instances?") }</button>
+                <div role="status">{ answer }</div>
+            </form>
+        }
+    }
+}
+
+fn table(ctx: &Context<ReviewDialog>, report: &Report) -> Html {
+    let row = |(number, impact): (usize, &Impact)| {
+        let ([case, others @ ..], onclick) =
+            (impact.cells(), ctx.link().callback(move |_| Action::OpenRow(number)));
+        html! {
+            <tr class={classes!((impact.is_single_point() || impact.is_lasting()).then_some("is-bad"))}>
+                <th scope="row"><button type="button" title={say!("Open its run")} {onclick}>{ case }</button></th>
+                { for others.into_iter().map(|cell| html! { <td>{ cell }</td> }) }
+            </tr>
+        }
+    };
+    html! {
+        <div class="map-table">
+            <table>
+                <thead><tr>{ for Impact::headings().map(|heading| html! { <th scope="col">{ heading }</th> }) }</tr></thead>
+                <tbody>{ for report.impacts.iter().enumerate().map(row) }</tbody>
+            </table>
+        </div>
+    }
+}
+
+fn open(app: &AppHandle, record: RunRecord, at: SimTime) {
+    app.send(Msg::CloseDialog);
+    app.send(MapAction::Replace(Box::new(record)).into());
+    app.send(Msg::Seek(at));
+}
+
+fn lines(all: &[String]) -> Html {
+    html! { <ul class="review-lines">{ for all.iter().map(|line| html! { <li>{ line }</li> }) }</ul> }
+}
+
+/// Each point has one run.
+fn progress(job: &BatchJob) -> Html {
+    let (done, all) = (job.results().runs(), job.results().points.len());
+    html! { <progress max={all.to_string()} value={done.to_string()} aria-label={say!("Runs done")} /> }
+}
+
+fn refusal(reason: &str) -> Html {
+    html! { <p class="map-refusal" role="alert">{ say!("{error}.", error = format::capital(reason)) }</p> }
+}
