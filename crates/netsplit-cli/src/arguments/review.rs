@@ -18,7 +18,7 @@ pub struct ReviewArguments {
     /// Use this seed instead of the map's own
     #[arg(long, value_name = "NUMBER")]
     pub seed: Option<u64>,
-    /// Also find how many instances serve this many requests a second
+    /// Also find how many instances serve this many requests a second (needs --p99)
     #[arg(long, value_name = "NUMBER", requires = "p99")]
     pub serve: Option<Rate>,
     /// The latency that 99 % of those must stay under, such as 200ms

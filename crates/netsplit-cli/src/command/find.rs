@@ -14,6 +14,7 @@ use netsplit_scenarios::open::open;
 use netsplit_sim::id::Step;
 use netsplit_sim::property::CheckStatus;
 use netsplit_view::explanation::Explanation;
+use netsplit_view::stage::graph::rename;
 
 use crate::arguments::FindArguments;
 use crate::driver::drive;
@@ -158,9 +159,12 @@ fn shrink(search: &Search, found: &Finding, err: &mut dyn Write) -> Result<Shrun
         progress.shrinking(found.faults(), shrink.best().faults());
     }
     drop(progress);
-    let (finding, elapsed) = (shrink.best().clone(), begun.elapsed());
+    let (mut finding, elapsed) = (shrink.best().clone(), begun.elapsed());
 
     let mut run = open(&finding.record)?;
+    if run.graph().is_some() {
+        rename(&*run, &mut finding.sentence);
+    }
     let mut explanation =
         Explanation::new(run.fork(), Step(finding.step), finding.property(), finding.claim());
     explanation.advance(u32::MAX)?;

@@ -72,3 +72,18 @@ fn requirements_set_the_exit_code_and_names_stay_text() {
     assert!(review("no-data-loss").out.contains(r"| [a\|b \<i\> crashes][run-1] |"));
     assert_eq!(netsplit(&["review", "raft/first-election"]).code, 2);
 }
+
+#[test]
+fn rare_routes_overload_and_delayed_jobs_are_not_passed_over() {
+    let map = file_with(
+        "jobs.mmd",
+        &chart("Browser --> Gateway --> Checkout & Search; Checkout --> Queue --> Worker"),
+    );
+    let review = |rate| netsplit(&["review", &map, "--rate", rate]).out;
+    assert!(review("1").contains("Too few requests to judge: Checkout, Search."));
+    let usual = review("20");
+    assert!(usual.contains("its jobs are delayed") && !usual.contains("Too few"), "{usual}");
+
+    let small = document(150, &[json!({ "name": "a", "kind": "service", "workers": 1 })]);
+    assert!(netsplit(&["review", &file_with("small.json", &small)]).out.contains("a is overloaded"));
+}

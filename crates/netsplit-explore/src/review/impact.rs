@@ -12,7 +12,7 @@ use crate::batch::PointResults;
 
 pub(super) const P99: Quantile = Quantile(990_000);
 /// A route is down for good if it fails in this many last seconds of the fault.
-const LAST_SECONDS: usize = 5;
+pub(super) const LAST_SECONDS: usize = 5;
 
 /// What one fault did.
 #[derive(Clone, Debug)]
@@ -29,6 +29,8 @@ pub struct Impact {
     pub violated: Vec<String>,
     /// The jobs at the end of the run.
     pub jobs: JobCounts,
+    /// Whether it hit all instances of a consumer.
+    pub delays_jobs: bool,
     /// Why the run has no full result.
     pub problem: Option<String>,
 }
@@ -106,6 +108,11 @@ impl Review {
         queries
     }
 
+    fn consumes(&self, at: usize) -> bool {
+        let brokers = self.map.parts.iter().filter(|part| part.kind.is_broker());
+        brokers.flat_map(|broker| &broker.calls).any(|call| call.to == self.map.parts[at].name)
+    }
+
     pub(super) fn impact(&self, case: &Case, point: &PointResults, healthy: &PointResults) -> Impact {
         let of_routes = point.aggregates[1..].chunks(1 + self.lasts as usize);
         let recoveries =
@@ -128,6 +135,9 @@ impl Review {
             recovery: recovery.unwrap_or(Recovery::Unknown),
             violated: point.verdicts.values().flat_map(|verdict| verdict.violated.clone()).collect(),
             jobs: JobCounts::total(&point.usage).unwrap_or_default(),
+            delays_jobs: case.part.is_some_and(|at| {
+                self.consumes(at) && case.members.len() == self.graph.groups[at].members.len()
+            }),
             problem: problem(point),
         }
     }

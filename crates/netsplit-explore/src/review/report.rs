@@ -7,9 +7,12 @@ use netsplit_sim::time::SimDuration;
 use netsplit_words::{grouped, say};
 
 use super::case::{AFTERWARDS, SLOW};
-use super::impact::problem;
+use super::impact::{LAST_SECONDS, problem};
 use super::{Bottleneck, FIRST_CASE, HEALTHY, Impact, ROOMY, Review, RouteImpact};
 use crate::batch::{BadRun, PointResults, Results};
+
+/// With fewer requests in the last seconds of a fault, a route that is down may show no failure.
+const FEWEST_REQUESTS: f64 = 5.0;
 
 /// The result of a review.
 #[derive(Clone, Debug)]
@@ -47,7 +50,11 @@ impl Review {
         let bottleneck = self.bottleneck(&results.points[ROOMY].usage);
 
         let mut conclusions = self.ailments(healthy);
-        let is_healthy = conclusions.is_empty() && bottleneck.as_ref().is_none_or(|it| it.rate > self.rate());
+        let overloaded = bottleneck.iter().filter(|it| it.rate <= self.rate());
+        conclusions
+            .extend(overloaded.map(|it| say!("Even without a fault, {name} is overloaded.", name = it.name)));
+        let is_healthy = conclusions.is_empty();
+        conclusions.extend(self.blind_spots(healthy));
         conclusions.push(match &single_points[..] {
             [] => say!("No crash of a single server keeps requests failing.").to_owned(),
             names => say!("Single points of failure: {names}.", names = names.join(", ")),
@@ -89,6 +96,16 @@ impl Review {
             .chain(violated)
             .chain((dead > 0).then(|| say!("dead jobs: {count}", count = grouped(dead))));
         all.map(|what| say!("Even without a fault: {what}.", what)).collect()
+    }
+
+    /// Names the routes whose failures the runs could miss.
+    fn blind_spots(&self, healthy: &PointResults) -> Option<String> {
+        let counts = healthy.aggregates.iter().map(|all| all.pooled.ended() as f64);
+        let scale = LAST_SECONDS as f64 * self.rate() / counts.clone().sum::<f64>().max(1.0);
+        let rare = self.routes().into_iter().zip(counts).filter(|(_, count)| count * scale < FEWEST_REQUESTS);
+        let names = Vec::from_iter(rare.map(|((name, _), _)| name)).join(", ");
+        (!names.is_empty())
+            .then(|| say!("Too few requests to judge: {names}. Raise the rate or the share.", names))
     }
 
     fn details(&self, singles: &[&Impact]) -> Vec<String> {
@@ -158,7 +175,9 @@ impl Impact {
             let names = Vec::from_iter(routes.iter().map(|route| route.name.as_str())).join(", ");
             Some(format!("{names}: {}", fate(&routes)?))
         };
-        let all = Vec::from_iter([(true, true), (false, true), (false, false)].iter().filter_map(of_kind));
+        let mut all =
+            Vec::from_iter([(true, true), (false, true), (false, false)].iter().filter_map(of_kind));
+        all.extend(self.delays_jobs.then(|| say!("its jobs are delayed").to_owned()));
         if all.is_empty() { say!("users notice nothing").to_owned() } else { all.join("; ") }
     }
 }

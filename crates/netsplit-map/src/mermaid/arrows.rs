@@ -133,6 +133,10 @@ impl Draft {
                 Fate::Doubtful(Role::Skipped, say!("only a service looks in a cache on the way"))
             }
             (_, Kind::Cache) => return None,
+            (kind, _) if meaning == Meaning::Optional => {
+                let role = if kind.is_service() { Role::Optional } else { Role::Call };
+                Fate::Doubtful(role, say!("its label suggests that not every request needs it"))
+            }
             _ if meaning == Meaning::Reads => Fate::Plain(Role::Reads),
             _ if meaning == Meaning::Writes => Fate::Plain(Role::Writes),
             _ => return None,

@@ -57,6 +57,8 @@ pub(super) enum Meaning {
     Writes,
     /// Metrics, logs or a registration, which no request waits for.
     Reports,
+    /// The caller can do without it.
+    Optional,
 }
 
 impl Chart<'_> {

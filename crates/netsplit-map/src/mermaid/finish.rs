@@ -55,7 +55,9 @@ impl Draft {
                     (None, Some(saved)) => part.calls.push(Call { to, ..saved.clone() }),
                     (None, None) => {
                         open.calls.push((position, part.calls.len()));
-                        part.calls.push(Call { on: link.on, ..Call::new(&to) });
+                        let role = link.drawn.and_then(|drawn| self.roles.get(&drawn));
+                        let optional = role == Some(&Role::Optional) && part.kind.is_service();
+                        part.calls.push(Call { on: link.on, optional, ..Call::new(&to) });
                     }
                 }
             }

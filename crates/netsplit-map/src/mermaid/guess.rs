@@ -40,7 +40,7 @@ const KINDS: [(Kind, &str); 12] = [
 ];
 /// Words that make a service of "user service", but leave "database server" a database.
 const SERVICES: &str =
-    "service svc microservice api server backend bff handler controller manager management 服务";
+    "service svc microservice api server backend bff handler controller manager management messaging 服务";
 /// Words that make a service of whatever precedes them.
 const HELPERS: &str = "producer publisher connector adapter processor bouncer pgbouncer frontend";
 const PAYMENTS: &str = "payment billing stripe paypal adyen braintree psp charge";
@@ -159,6 +159,7 @@ pub(super) fn meaning(label: &str) -> Meaning {
     let (reads, writes) = (words.has("read select"), words.has("write insert update save persist"));
     [
         (words.has("replicate replication replicated replica wal binlog sync"), Meaning::Replicates),
+        (words.has("optional fallback besteffort"), Meaning::Optional),
         (produces && consumes, Meaning::ProducesAndConsumes),
         (produces, Meaning::Produces),
         (reads && !writes, Meaning::Reads),

@@ -10,6 +10,8 @@ use super::reading::Subject;
 use crate::Kind;
 
 const FRONTENDS: &str = "frontend ui spa react angular vue flutter web website dashboard portal admin cli";
+/// What a gateway asks before it passes a request on.
+const GUARDS: &str = "authorizer iam cognito keycloak oidc";
 /// Words of parts that stand in for each other.
 const SITES: &str =
     "region zone az datacenter dc east west blue green canary primary secondary standby backup";
@@ -73,7 +75,7 @@ impl Draft {
                     remark(self, Subject::Box(at), say!("nothing calls it, so requests begin here"));
                 }
                 Kind::Service | Kind::Database if let Some(kind) = self.copied_kind(at) => {
-                    self.revise(at, kind)
+                    self.revise(at, kind);
                 }
                 Kind::Database | Kind::Cache if self.uses_stores(at) => {
                     self.revise(at, Kind::Service);
@@ -84,7 +86,7 @@ impl Draft {
                     self.doubt(Subject::Box(at), say!("named like a cache, but workers take jobs from it"));
                 }
                 _ if self.pieces[at].origin == Origin::Hinted => {
-                    self.doubt(Subject::Box(at), say!("only a remark in its label says so"))
+                    self.doubt(Subject::Box(at), say!("only a remark in its label says so"));
                 }
                 _ => {}
             }
@@ -193,10 +195,13 @@ impl Draft {
             match self.kind(at) {
                 Kind::Balancer | Kind::Gateway if targets.iter().all(|to| self.is_store(*to)) => {
                     self.revise(at, Kind::Service);
+                    if targets.is_empty() {
+                        self.doubt(subject, say!("nothing is drawn behind it, so it answers by itself"));
+                    }
                 }
                 // The router of a web framework.
                 Kind::Gateway if self.says(at, "router") && services < targets.len() => {
-                    self.revise(at, Kind::Service)
+                    self.revise(at, Kind::Service);
                 }
                 Kind::Limiter | Kind::Cdn if targets.is_empty() => {
                     self.revise(at, Kind::Service);
@@ -207,6 +212,15 @@ impl Draft {
                 {
                     self.revise(at, if are_sites { Kind::Balancer } else { Kind::Gateway });
                     self.doubt(subject, say!("behind a load balancer, parts stand in for each other; behind a gateway, each is a route"));
+                }
+                Kind::Gateway
+                    if targets.len() > 1
+                        && targets.iter().any(|to| self.is_store(*to) || self.says(*to, GUARDS)) =>
+                {
+                    self.doubt(
+                        subject,
+                        say!("a service makes all its calls for each request, a gateway one"),
+                    );
                 }
                 Kind::Service if services > 1 && self.is_first_tier(at) => {
                     if services == targets.len() && self.says(at, FRONTENDS) {

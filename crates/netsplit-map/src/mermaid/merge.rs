@@ -91,12 +91,22 @@ impl Draft {
                     say!("boxes with the same name and callers were taken for copies"),
                 );
             }
+            if group.iter().any(|at| self.stems_called(*at) != self.stems_called(kept)) {
+                self.doubt(
+                    Subject::Box(kept),
+                    say!("its copies have different arrows, and each now has all of them"),
+                );
+            }
             group[1..].iter().for_each(|gone| self.merge_copy(*gone, kept, are_shards));
             if *stem != self.name(kept) && !stem.is_empty() {
                 self.pieces[kept].part.name = self.free_name(stem);
             }
         }
         !groups.is_empty()
+    }
+
+    fn stems_called(&self, at: usize) -> BTreeSet<&str> {
+        self.targets(at).map(|to| stem(&self.pieces[to].label)).collect()
     }
 
     fn is_balanced(&self, at: usize) -> bool {
@@ -106,7 +116,7 @@ impl Draft {
     /// `Service A` and `Service B` differ, and so do two queues.
     fn may_be_copy(&self, at: usize) -> bool {
         let is_placeholder =
-            self.says(at, "service microservice consumer subscriber step") && !self.is_balanced(at);
+            self.says(at, "service microservice consumer subscriber step external") && !self.is_balanced(at);
         self.says(at, COPIES) || !(is_placeholder || self.kind(at).is_asynchronous())
     }
 

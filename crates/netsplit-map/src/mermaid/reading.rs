@@ -45,17 +45,27 @@ pub(super) enum Role {
     /// It joins two boxes of one part.
     Within,
     Skipped,
+    Optional,
 }
 
 impl Role {
-    pub(super) const ALL: [Self; 7] =
-        [Self::Call, Self::Reads, Self::Writes, Self::Reversed, Self::BothWays, Self::Within, Self::Skipped];
+    pub(super) const ALL: [Self; 8] = [
+        Self::Call,
+        Self::Reads,
+        Self::Writes,
+        Self::Reversed,
+        Self::BothWays,
+        Self::Within,
+        Self::Skipped,
+        Self::Optional,
+    ];
 
     fn title(self) -> &'static str {
         match self {
             Self::Call => say!("requests or events"),
             Self::Reads => say!("reads only"),
             Self::Writes => say!("writes only"),
+            Self::Optional => say!("requests that may fail"),
             Self::Reversed => say!("the other way"),
             Self::BothWays => say!("publishes and consumes"),
             Self::Within => say!("within one part"),

@@ -102,7 +102,7 @@ impl Draft {
         let reversed =
             Link { arrow: Arrow { from: link.arrow.to, to: link.arrow.from, ..link.arrow }, ..link.clone() };
         match role {
-            Role::Call | Role::Within => self.links.push(link),
+            Role::Call | Role::Within | Role::Optional => self.links.push(link),
             Role::Reads => self.links.push(Link { on: Requests::Reads, ..link }),
             Role::Writes => self.links.push(Link { on: Requests::Writes, ..link }),
             Role::Reversed => self.links.push(reversed),

@@ -66,6 +66,24 @@ fn kinds_follow_whole_words_and_shapes() {
 }
 
 #[test]
+fn a_call_that_is_labelled_optional_may_fail() {
+    let map = import("graph TD\nuser --> api -->|optional| ads; api --> db").expect("it is valid").map;
+    assert_eq!(Vec::from_iter(map.parts[1].calls.iter().map(|call| call.optional)), [true, false]);
+}
+
+#[test]
+fn guards_dead_ends_and_unequal_copies_are_doubtful() {
+    for (body, title) in [
+        ("user --> gateway --> api & authorizer", "gateway"),
+        ("user --> api --> proxy", "proxy"),
+        ("user --> lb --> server1 & server2; server1 --> db", "server1"),
+    ] {
+        let readings = import(&format!("graph TD\n{body}")).expect("it is valid").readings;
+        assert_eq!((readings[0].title.as_str(), readings[0].is_doubtful), (title, true), "{body}");
+    }
+}
+
+#[test]
 fn what_could_not_run_is_repaired() {
     for (body, expected) in [
         ("user --> api --> db --> api --> user", "user>api api>db"),

@@ -11,6 +11,8 @@ use super::{FaultPeriod, Measurements, NEVER, Selection, Summary};
 const TOLERANCE: f64 = 0.05;
 /// A recovery is believed if the good requests after it are less likely than this to be luck.
 const LUCK: f64 = 0.01;
+/// How soon an outage must begin to count as the effect of a fault, in a system that stays slow.
+const ONSET: SimDuration = SimDuration::from_secs(1);
 
 /// How a system came out of a fault. Times count from the end of the fault, or from its start if it has not ended.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -61,17 +63,16 @@ impl Measurements {
         let share = normal.failed_share().unwrap_or_default();
         let answers_again =
             outages.iter().max_by_key(|it| it.length).map_or(origin, |it| it.from + it.length);
-        let after = |bad: fn(&Outcomes) -> u64| {
-            Some(
-                end_of_trouble(&outcomes, bad, share + TOLERANCE * (1.0 - share))?
-                    .max(answers_again)
-                    .since(origin),
-            )
-        };
-        match (after(|it| it.failed), after(|it| it.failed + it.slow)) {
+        let end =
+            |bad: fn(&Outcomes) -> u64| end_of_trouble(&outcomes, bad, share + TOLERANCE * (1.0 - share));
+        match (end(|it| it.failed), end(|it| it.failed + it.slow)) {
             (None, _) => Recovery::Never,
-            (Some(time), None) => Recovery::Slower(time),
-            (Some(one), Some(other)) => Recovery::After(one.max(other)),
+            (Some(time), None) => {
+                // Among slow answers, long gaps occur by chance.
+                let own = outages.iter().filter(|it| it.from <= time.max(origin) + ONSET);
+                Recovery::Slower(own.map(|it| it.from + it.length).fold(time, SimTime::max).since(origin))
+            }
+            (Some(one), Some(other)) => Recovery::After(one.max(other).max(answers_again).since(origin)),
         }
     }
 
