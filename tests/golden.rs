@@ -1,4 +1,4 @@
-//! Cross-platform determinism: checks every gallery scenario under twenty seeds against one committed file,
+//! Cross-platform determinism: checks every gallery scenario under up to twenty seeds against one committed file,
 //! which the browser test also reads. `cargo xtask accept` rewrites it; review the diff and bump the
 //! behaviour version.
 //!
@@ -12,7 +12,7 @@ use netsplit_scenarios::gallery::{GalleryItem, gallery};
 use netsplit_scenarios::link;
 use netsplit_scenarios::link::fragment::parse_fragment;
 use netsplit_scenarios::open::{open, open_unwatched};
-use netsplit_seeds::scaled;
+use netsplit_seeds::{few, is_full, quarter};
 use netsplit_sim::id::Step;
 use netsplit_sim::run::{Progress, Run};
 use netsplit_sim::time::SimTime;
@@ -73,29 +73,32 @@ fn golden_file() -> PathBuf {
 }
 
 #[test]
-fn every_scenario_has_its_golden_digest_under_twenty_seeds() {
+fn every_scenario_has_its_golden_digests() {
+    let updates = env::var_os("UPDATE_GOLDEN").is_some();
+    let seeds = if updates || is_full() { SEEDS } else { SEEDS / 4 };
     let line = |item: &GalleryItem, seed| {
         // Properties cannot affect a digest, and those of scripts take most of the time.
-        let open = if seed <= scaled(SEEDS) { open } else { open_unwatched };
+        let open = if seed <= few(SEEDS) { open } else { open_unwatched };
         let mut run = open(&record(item, seed)).expect("a gallery scenario opens");
         run.seek(run.until()).expect("a gallery scenario runs to its end");
         format!("{} {seed} {}\n", item.path, run.digest())
     };
     let seen: String =
-        gallery().par_iter().flat_map_iter(|item| (1..=SEEDS).map(move |seed| line(item, seed))).collect();
-    if env::var_os("UPDATE_GOLDEN").is_some() {
+        gallery().par_iter().flat_map_iter(|item| (1..=seeds).map(move |seed| line(item, seed))).collect();
+    if updates {
         fs::write(golden_file(), &seen).expect("the golden file can be written");
     }
     let golden = fs::read_to_string(golden_file()).expect("the golden file is committed");
-    let differing: Vec<_> =
-        golden.lines().zip(seen.lines()).filter(|(golden, seen)| golden != seen).collect();
+    let lines = Vec::from_iter(golden.lines());
+    let expected = lines.chunks(SEEDS as usize).flat_map(|all| all.iter().copied().take(seeds as usize));
+    let differing: Vec<_> = expected.zip(seen.lines()).filter(|(golden, seen)| golden != seen).collect();
     assert_eq!(differing, [], "golden, seen");
-    assert_eq!(golden.lines().count(), seen.lines().count());
+    assert_eq!(lines.len(), gallery().len() * SEEDS as usize);
 }
 
 #[test]
 fn steps_slices_and_seeks_end_in_the_golden_digest() {
-    for golden in golden_runs(scaled(SEEDS)) {
+    for golden in quarter(3, golden_runs(few(SEEDS))) {
         let mut run = golden.open();
         let end = run.until();
         match golden.number % 3 {
@@ -120,7 +123,7 @@ fn wander(run: &mut dyn Run, end: SimTime) {
 
 #[test]
 fn observers_cannot_act() {
-    for golden in golden_runs(scaled(SEEDS)) {
+    for golden in golden_runs(few(SEEDS)) {
         let mut run = open_unwatched(&golden.record).expect("a gallery scenario opens");
         golden.check_end(&mut *run);
         assert!(run.violations().is_empty(), "{}: something has checked its properties", golden.path);

@@ -9,7 +9,7 @@ use netsplit_scenarios::open::open;
 use netsplit_scenarios::registry;
 use netsplit_scenarios::registry::promises::{PROMISES, Promise, promises};
 use netsplit_script::classics;
-use netsplit_seeds::scaled;
+use netsplit_seeds::few;
 use netsplit_sim::conditions::Condition;
 use netsplit_sim::conditions::capacity::Capacity;
 use netsplit_sim::conditions::retries::RetryPolicy;
@@ -86,7 +86,7 @@ fn no_property_breaks_in_the_weakest_model_in_which_safety_is_promised() {
     for promise in PROMISES.iter().filter(|promise| promise.is_safety && promise.of != "services") {
         for maker in promise.of.split(' ') {
             let trial = |seed| in_model(promise, maker, seed);
-            hold(&maker.replace('/', "-"), 1..=scaled(SEEDS), trial, |_, run| properties_hold(run));
+            hold(&maker.replace('/', "-"), 1..=few(SEEDS), trial, |_, run| properties_hold(run));
         }
     }
 }
@@ -109,7 +109,7 @@ fn what_is_promised_to_happen_does_in_the_weakest_model_once_faults_have_ended()
                 }
                 record
             };
-            hold(&maker.replace('/', "-"), 1..=scaled(SEEDS), long, |_, run| {
+            hold(&maker.replace('/', "-"), 1..=few(SEEDS), long, |_, run| {
                 has_happened(maker, run).then_some(()).ok_or_else(|| promise.sentence.to_owned())
             });
         }
@@ -221,7 +221,7 @@ fn full_queues_and_impatient_clients_leave_histories_linearizable() {
             record.set_condition(Condition::Retries(policy));
             record
         };
-        hold(&maker.replace('/', "-"), 1..=scaled(SEEDS), overloaded, |record, run| {
+        hold(&maker.replace('/', "-"), 1..=few(SEEDS), overloaded, |record, run| {
             properties_hold(run).and_then(|()| linearizable(record, run))
         });
     }

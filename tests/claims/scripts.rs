@@ -26,7 +26,7 @@ fn trial(name: &str, faults: &[FaultKind], seed: u64) -> RunRecord {
 
 /// Checks a script's claims under these faults.
 fn bears(name: &str, faults: &[FaultKind], claims: Claims) {
-    hold(name, 1..=scaled(SEEDS), |seed| trial(name, faults, seed), claims);
+    hold(name, 1..=netsplit_seeds::few(SEEDS), |seed| trial(name, faults, seed), claims);
 }
 
 /// Like `bears`, for a script that requires accurate timeouts and servers that stay down.

@@ -3,7 +3,7 @@
 
 use netsplit_protocols::raft::Raft;
 use netsplit_scenarios::gallery::gallery;
-use netsplit_seeds::scaled;
+use netsplit_seeds::{quarter, scaled};
 use netsplit_sim::describe::Describe;
 use netsplit_sim::event::StepReport;
 use netsplit_sim::id::{NodeId, Step};
@@ -38,7 +38,7 @@ fn wander(run: &mut dyn Run, draw: &mut Draw) {
 
 #[test]
 fn seeks_under_any_limits_end_in_the_golden_digest() {
-    for golden in golden_runs(scaled(SEEDS)) {
+    for golden in quarter(0, golden_runs(scaled(SEEDS))) {
         let (mut run, mut draw) = (golden.open(), draws(golden.number));
         run.limit(limits(&mut draw));
         wander(&mut *run, &mut draw);
@@ -48,7 +48,7 @@ fn seeks_under_any_limits_end_in_the_golden_digest() {
 
 #[test]
 fn a_fork_that_goes_another_way_leaves_the_golden_digest() {
-    for golden in golden_runs(scaled(SEEDS)) {
+    for golden in quarter(1, golden_runs(scaled(SEEDS))) {
         let (mut run, mut draw) = (golden.open(), draws(golden.number));
         wander(&mut *run, &mut draw);
         let mut branch = run.fork();
@@ -60,7 +60,7 @@ fn a_fork_that_goes_another_way_leaves_the_golden_digest() {
 
 #[test]
 fn lines_taken_out_and_put_back_leave_the_golden_digest() {
-    for golden in golden_runs(scaled(SEEDS)) {
+    for golden in quarter(2, golden_runs(scaled(SEEDS))) {
         let (mut run, mut draw) = (golden.open(), draws(golden.number));
         let script = run.script().to_vec();
         run.seek(run.until()).expect("it runs");

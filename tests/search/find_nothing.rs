@@ -4,7 +4,7 @@ use netsplit_explore::find::{Goal, Options, Search};
 use netsplit_scenarios::document::run_record::RunRecord;
 use netsplit_scenarios::edit::code;
 use netsplit_scenarios::gallery;
-use netsplit_seeds::scaled;
+use netsplit_seeds::few;
 use rayon::prelude::{IntoParallelRefIterator, ParallelIterator};
 use serde_json::json;
 
@@ -32,7 +32,7 @@ fn the_protocols_keep_their_promises() {
     records.push(
         gallery::find("register/ca-splits-its-brain").and_then(|item| item.record().ok()).expect("it exists"),
     );
-    records.par_iter().for_each(|record| holds(&record.scenario.protocol, record, scaled(10_000)));
+    records.par_iter().for_each(|record| holds(&record.scenario.protocol, record, few(10_000)));
 }
 
 #[test]
@@ -42,7 +42,7 @@ fn raft_keeps_its_promises_under_orders_in_every_safe_read_mode() {
             "members": 3, "snapshot_threshold": 5, "read_mode": mode, "follower_reads": "read_index",
         });
         let record = bugs::scenario("raft/spare-servers", &json!({ "params": params }).to_string());
-        holds(mode, &bugs::with_busy_clients(record), scaled(34_000));
+        holds(mode, &bugs::with_busy_clients(record), few(34_000));
     });
 }
 
@@ -52,7 +52,7 @@ fn quorum_reads_go_back_in_time_only_without_blocking_repair() {
         let fields = json!({ "params": { "preset": "cassandra", "read_repair": repairs } });
         bugs::with_busy_clients(bugs::scenario("quorum-replication/playground", &fields.to_string()))
     };
-    holds("blocking repair", &with_repair(true), scaled(100_000));
+    holds("blocking repair", &with_repair(true), few(100_000));
     let search = Search::new(&with_repair(false), &Options::default()).expect("the search starts");
     let found = (0..5_000).find_map(|number| search.trial(number).expect("the run starts").finish().finding);
     assert_eq!(found.map(|finding| finding.goal), Some(Goal::Property("quorum-reads-advance".to_owned())));
@@ -61,6 +61,6 @@ fn quorum_reads_go_back_in_time_only_without_blocking_repair() {
 #[test]
 fn the_classics_keep_their_promises() {
     bugs::classics().par_iter().for_each(|classic| {
-        holds(classic, &RunRecord::from_json(&code::document(classic, 5)).expect(classic), scaled(300));
+        holds(classic, &RunRecord::from_json(&code::document(classic, 5)).expect(classic), few(300));
     });
 }

@@ -4,7 +4,7 @@ use netsplit_explore::find::{Goal, Options, Search};
 use netsplit_scenarios::document::run_record::RunRecord;
 use netsplit_scenarios::edit::code;
 use netsplit_scenarios::open::open;
-use netsplit_seeds::{sample, scaled};
+use netsplit_seeds::{few, sample};
 use netsplit_sim::id::Step;
 use rayon::prelude::{IntoParallelRefIterator, ParallelIterator};
 
@@ -42,5 +42,5 @@ fn each_bug_is_found_and_its_shrunk_run_fails_when_it_is_opened_from_a_file() {
 fn the_scripts_without_bugs_hold() {
     [("Raft", RAFT), ("Paxos", PAXOS)]
         .par_iter()
-        .for_each(|(name, script)| holds(name, &record(script, 3), scaled(1_000).max(15)));
+        .for_each(|(name, script)| holds(name, &record(script, 3), few(1_000)));
 }

@@ -4,7 +4,7 @@ use std::rc::Rc;
 
 use netsplit_script::turn::Request;
 use netsplit_script::{Data, Effect, Script, Turn, classics};
-use netsplit_seeds::scaled;
+use netsplit_seeds::few;
 use netsplit_sim::history::Operation;
 use netsplit_sim::id::NodeId;
 use netsplit_sim::random::{Draw, Purpose, Stream};
@@ -103,7 +103,7 @@ fn run(script: &Script) -> usize {
 #[test]
 fn no_text_takes_the_page_with_it() {
     let (mut understood, mut ended) = (0, 0);
-    let texts = scaled(TEXTS);
+    let texts = few(TEXTS);
     for number in 0..texts {
         let text = mutated(number);
         let held = allocation_counter::measure(|| {

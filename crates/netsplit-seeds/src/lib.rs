@@ -13,6 +13,11 @@ pub fn scaled(full: u64) -> u64 {
     scale(full, setting())
 }
 
+/// Like `scaled`, but a quarter of that unless loops run in full. For the longest searches.
+pub fn few(full: u64) -> u64 {
+    scaled(if is_full() { full } else { full.div_ceil(4) })
+}
+
 /// Like `scaled`, but never less than `count`. For loops that are cheap, or whose seeds have found a bug.
 pub fn at_least(count: u64) -> u64 {
     scaled(count).max(count)

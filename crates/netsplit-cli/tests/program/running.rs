@@ -34,7 +34,7 @@ fn a_name_a_link_and_a_file_are_the_same_run() {
 /// The link and the digest are the ones that the page's share dialog shows.
 #[test]
 fn every_scenario_shared_amid_its_run_has_the_digest_of_its_link() {
-    for item in gallery() {
+    for item in netsplit_seeds::sample(gallery()) {
         let record = item.record().expect(item.path);
         let mut run = open(&record).expect(item.path);
         run.seek(run.until()).expect(item.path);

@@ -10,8 +10,8 @@ use netsplit_sim::run::Run;
 const SHORT: u64 = 2_000;
 
 /// The gallery's runs, each run to its end, with name and record. Long runs are included only in the long tier.
-pub fn runs() -> impl Iterator<Item = (&'static str, RunRecord, Box<dyn Run>)> {
-    let all = gallery().iter().map(|item| {
+pub fn runs(turn: usize) -> impl Iterator<Item = (&'static str, RunRecord, Box<dyn Run>)> {
+    let all = netsplit_seeds::quarter(turn, gallery()).map(|item| {
         let (record, run) = run(item.path);
         (item.path, record, run)
     });

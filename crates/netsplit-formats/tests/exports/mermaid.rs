@@ -54,7 +54,7 @@ fn is_row(line: &str) -> bool {
 #[test]
 fn mermaid_draws_every_story_and_says_what_it_leaves_out() {
     let mut shortened = 0;
-    for (name, _, run) in runs() {
+    for (name, _, run) in runs(0) {
         let Diagram { text, left_out, .. } = mermaid::draw(&*run, tell).expect("it has just run");
         assert_eq!(refused(&text), None, "{name}");
         let length = text.encode_utf16().count();
@@ -116,7 +116,8 @@ fn a_message_caught_by_a_wall_that_came_later_is_crossed_out_where_it_was_lost()
         let changed = run.past().flat_map(|event| run.changed(event.step));
         changed.filter(|message| matches!(message.fate, Fate::Lost(_))).count()
     };
-    let (name, _, run) = runs().find(|(_, _, run)| caught(&**run) > 0).expect("some wall catches a message");
+    let (name, _, run) =
+        (0..4).flat_map(runs).find(|(_, _, run)| caught(&**run) > 0).expect("some wall catches a message");
     let text = diagram(&*run);
     let crossed = text
         .lines()

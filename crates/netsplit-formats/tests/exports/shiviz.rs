@@ -56,7 +56,7 @@ fn refused(log: &[Logged]) -> Option<String> {
 
 #[test]
 fn shiviz_accepts_every_story() {
-    for (name, _, run) in runs() {
+    for (name, _, run) in runs(3) {
         let log = log_of(&*run);
         assert_eq!(log.len() as u64, run.step().0, "{name}");
         assert_eq!(refused(&log), None, "{name}");

@@ -36,7 +36,7 @@ fn difference(text: &str) -> String {
 
 #[test]
 fn every_line_of_every_story_is_as_the_schema_says() {
-    for (name, record, run) in runs() {
+    for (name, record, run) in runs(0) {
         let text = text(|out| trace::write(&record, &*run, tell, out).expect("memory takes a trace"));
         for line in text.lines() {
             let value = serde_json::from_str(line).expect("a line is JSON");
@@ -73,7 +73,7 @@ fn an_election_is_told_by_its_cause_its_messages_and_what_it_changed() {
 
 #[test]
 fn every_story_replays_from_its_trace() {
-    for (name, record, run) in runs() {
+    for (name, record, run) in runs(1) {
         let text = text(|out| trace::write(&record, &*run, tell, out).expect("memory takes a trace"));
         let found = replayed(&text).expect(name);
         assert_eq!((found.events, found.differs, found.reworded), (run.step().0, None, None), "{name}");
@@ -82,7 +82,7 @@ fn every_story_replays_from_its_trace() {
 
 #[test]
 fn every_delivered_message_has_an_earlier_sent_entry() {
-    for (name, record, run) in runs() {
+    for (name, record, run) in runs(2) {
         let text = text(|out| trace::write(&record, &*run, tell, out).expect("memory takes a trace"));
         let mut sent = BTreeSet::new();
         for line in text.lines() {

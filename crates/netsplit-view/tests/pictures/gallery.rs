@@ -2,6 +2,7 @@
 
 use netsplit_scenarios::gallery::{GalleryItem, gallery};
 use netsplit_scenarios::open::open;
+use netsplit_seeds::quarter;
 use netsplit_sim::id::Step;
 use netsplit_sim::intervention::Intervention;
 use netsplit_sim::run::Run;
@@ -26,7 +27,7 @@ fn at(item: &GalleryItem, percent: u64) -> (Box<dyn Run>, Scene) {
 
 #[test]
 fn every_moment_of_the_gallery_has_a_stage_and_its_text() {
-    for item in gallery() {
+    for item in quarter(1, gallery()) {
         for percent in [0, 5, 20, 40, 60, 80, 100] {
             let (run, scene) = at(item, percent);
             let picture = stage(&*run, &scene);

@@ -3,6 +3,7 @@
 use expect_test::expect_file;
 use netsplit_scenarios::gallery::find;
 use netsplit_scenarios::open::open;
+use netsplit_seeds::quarter;
 use netsplit_sim::describe::{Mark, Sentence, Subject};
 use netsplit_sim::event::EventKind;
 use netsplit_sim::id::{NodeId, Step};
@@ -146,7 +147,7 @@ fn what_has_not_happened_is_explained_by_the_protocol() {
 
 #[test]
 fn what_is_offered_can_be_told_wherever_the_cursor_stands() {
-    for item in netsplit_scenarios::gallery::gallery() {
+    for item in quarter(2, netsplit_scenarios::gallery::gallery()) {
         for millis in [0, 300, 1_100, 2_000, 4_000] {
             let run = story(item.path, millis);
             let mut flights = Vec::new();

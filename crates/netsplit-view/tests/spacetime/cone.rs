@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 
 use expect_test::expect;
 use netsplit_scenarios::gallery::gallery;
-use netsplit_seeds::sample;
+use netsplit_seeds::{quarter, sample};
 use netsplit_sim::event::{Arrival, Event, EventKind};
 use netsplit_sim::id::{NodeId, Step};
 use netsplit_sim::run::Run;
@@ -67,7 +67,7 @@ fn in_past(run: &dyn Run, cone: &Cone) -> BTreeSet<u64> {
 
 #[test]
 fn the_past_is_what_arrows_of_influence_lead_from() {
-    for item in gallery() {
+    for item in quarter(0, gallery()) {
         let path = item.path;
         let told = gallery_story(path, 0);
         let (run, edges) = (&*told.run, edges(&*told.run));

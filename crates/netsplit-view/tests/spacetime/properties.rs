@@ -3,7 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use netsplit_scenarios::gallery::gallery;
-use netsplit_seeds::sample;
+use netsplit_seeds::{quarter, sample};
 use netsplit_sim::event::{EventKind, Fate};
 use netsplit_sim::history::Moment;
 use netsplit_sim::id::{MessageId, NodeId, Step};
@@ -17,8 +17,8 @@ use super::told::{PlayedScenario, cut_late, gallery_story, troubled, window};
 
 const SPACINGS: [Spacing; 3] = [Spacing::Even, Spacing::Quiet, Spacing::Causal];
 
-fn stories() -> impl Iterator<Item = (&'static str, PlayedScenario)> {
-    let told = gallery().iter().map(|item| (item.path, gallery_story(item.path, 900)));
+fn stories(turn: usize) -> impl Iterator<Item = (&'static str, PlayedScenario)> {
+    let told = quarter(turn, gallery()).map(|item| (item.path, gallery_story(item.path, 900)));
     told.chain([("troubled", troubled()), ("cut late", cut_late())])
 }
 
@@ -53,7 +53,7 @@ fn journeys(run: &dyn Run) -> BTreeMap<MessageId, (SimTime, SimTime, bool)> {
 
 #[test]
 fn every_message_of_a_window_is_drawn_exactly_once() {
-    for (path, told) in stories() {
+    for (path, told) in stories(0) {
         let journeys = journeys(&*told.run);
         for window in windows(&*told.run) {
             let picture = told.picture(&View::new(window));
@@ -72,7 +72,7 @@ fn every_message_of_a_window_is_drawn_exactly_once() {
 
 #[test]
 fn arrows_begin_and_end_where_their_events_lie() {
-    for (path, told) in stories() {
+    for (path, told) in stories(1) {
         for window in windows(&*told.run) {
             for spacing in SPACINGS {
                 let picture = told.picture(&View { spacing, ..View::new(window) });
@@ -112,7 +112,7 @@ fn check_arrows(path: &str, run: &dyn Run, picture: &SpaceTime) {
 
 #[test]
 fn what_is_earlier_never_lies_farther_right() {
-    for (path, told) in stories() {
+    for (path, told) in stories(2) {
         for window in windows(&*told.run) {
             for spacing in SPACINGS {
                 let scale = told.picture(&View { spacing, ..View::new(window) }).scale;
@@ -166,7 +166,7 @@ fn what_is_not_known_yet_is_not_drawn_narrow() {
 
 #[test]
 fn under_causal_spacing_causes_lie_left_of_what_they_lead_to() {
-    for (path, told) in stories() {
+    for (path, told) in stories(3) {
         for window in windows(&*told.run) {
             let picture = told.picture(&View { spacing: Spacing::Causal, ..View::new(window) });
             let arrived =
@@ -179,7 +179,7 @@ fn under_causal_spacing_causes_lie_left_of_what_they_lead_to() {
 
 #[test]
 fn what_is_drawn_together_is_counted() {
-    for (path, told) in stories() {
+    for (path, told) in stories(0) {
         let view = View::new(Window::whole(&*told.run));
         let total = |view: &View| -> (u32, u32, usize) {
             let picture = told.picture(view);
@@ -198,7 +198,7 @@ fn what_is_drawn_together_is_counted() {
 
 #[test]
 fn up_to_the_cursor_nothing_later_is_told() {
-    for (path, told) in stories() {
+    for (path, told) in stories(1) {
         let now = told.run.now();
         let near = Window { from: SimTime(now.0 - 150_000_000), to: SimTime(now.0 + 150_000_000) };
         let picture = told.picture(&View { reach: Reach::Cursor, ..View::new(near) });
