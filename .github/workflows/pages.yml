@@ -15,7 +15,7 @@ concurrency:
 jobs:
   test:
     runs-on: ubuntu-latest
-    timeout-minutes: 90
+    timeout-minutes: 120
     # On Debian the test command installs a browser automatically.
     container:
       image: rust:1.95.0-bookworm
@@ -24,6 +24,7 @@ jobs:
       - uses: actions/checkout@v7
       # The container runs as root, but HOME belongs to the runner's user, and Firefox does not start there.
       - run: HOME=/root .ci/run
+      - run: HOME=/root .ci/run --only firefox
       - uses: actions/upload-pages-artifact@v5
         if: github.ref_name == github.event.repository.default_branch
         with:

@@ -26,7 +26,7 @@ cargo xtask <command>
   figures [--built]          measure page load times on a desktop and a phone; print a table and write target/figures.json
   pictures [--built]         capture the screenshots, animation and tour of the docs, into www/screenshots/
 
-Steps of test: format scripts clippy wasm native doc page size e2e firefox; with --long: webkit tables courses trunk semver.
+Steps of test: format scripts clippy wasm native doc page size e2e; with --long: firefox webkit tables courses trunk semver.
 Parts of bench: native wasm page; only if named: hour (plays for an hour of real time).
 ";
 
@@ -253,11 +253,11 @@ mod tests {
 
     #[test]
     fn test_without_only_runs_every_step_of_its_tier() {
-        let all = ["format", "scripts", "clippy", "wasm", "native", "doc", "page", "size", "e2e", "firefox"];
+        let all = ["format", "scripts", "clippy", "wasm", "native", "doc", "page", "size", "e2e"];
         assert_eq!(steps_of("test"), all);
         assert_eq!(
             steps_of("test --long"),
-            [&all[..], &["webkit", "tables", "courses", "trunk", "semver"]].concat()
+            [&all[..], &["firefox", "webkit", "tables", "courses", "trunk", "semver"]].concat()
         );
         assert_eq!(read("test --only doc --long"), Ok(Command::Test { only: vec![Step::Doc], long: true }));
     }

@@ -30,7 +30,7 @@ pub(crate) enum Step {
 
 /// The default tier, in an order that finds cheap errors first. The tests inside a browser use one core, so they
 /// run while the page is still being built.
-const DEFAULT: [Step; 10] = [
+const DEFAULT: [Step; 9] = [
     Step::Format,
     Step::Scripts,
     Step::Clippy,
@@ -40,11 +40,10 @@ const DEFAULT: [Step; 10] = [
     Step::Page,
     Step::Size,
     Step::EndToEnd,
-    Step::Firefox,
 ];
 
 /// The steps that the long tier adds.
-const LONG: [Step; 5] = [Step::WebKit, Step::Tables, Step::Courses, Step::Trunk, Step::Semver];
+const LONG: [Step; 6] = [Step::Firefox, Step::WebKit, Step::Tables, Step::Courses, Step::Trunk, Step::Semver];
 
 /// Returns the named steps in suite order, or the whole tier if there are no names. A step that checks the
 /// page in dist/ pulls in the step that builds it, so that a stale page is never tested.
