@@ -87,3 +87,11 @@ fn rare_routes_overload_and_delayed_jobs_are_not_passed_over() {
     let small = document(150, &[json!({ "name": "a", "kind": "service", "workers": 1 })]);
     assert!(netsplit(&["review", &file_with("small.json", &small)]).out.contains("a is overloaded"));
 }
+
+#[test]
+fn too_few_requests_meet_no_requirement() {
+    let map = file_with("idle.mmd", &chart("Browser --> Gateway --> Checkout & Search"));
+    let review = netsplit(&["review", &map, "--rate", "0.01", "--require", "no-single-point"]);
+    assert!(review.code == 1 && review.err.contains("raise --rate"), "{review:?}");
+    assert!(!review.out.contains("No crash"), "{review:?}");
+}

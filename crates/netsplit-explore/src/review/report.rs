@@ -25,6 +25,8 @@ pub struct Report {
     pub bottleneck: Option<Bottleneck>,
     /// Whether nothing goes wrong without a fault.
     pub is_healthy: bool,
+    /// Whether every route has enough requests for its failures to show.
+    pub is_conclusive: bool,
     /// What it comes to, a sentence each.
     pub conclusions: Vec<String>,
     /// For each route, the single points of failure that it has; and why redundancy did not help.
@@ -49,15 +51,19 @@ impl Review {
         let single_points = Vec::from_iter(singles.iter().map(|impact| impact.case.name.clone()));
         let bottleneck = self.bottleneck(&results.points[ROOMY].usage);
 
-        let mut conclusions = self.ailments(healthy);
+        let mut conclusions = self.baseline_problems(healthy);
         let overloaded = bottleneck.iter().filter(|it| it.rate <= self.rate());
         conclusions
             .extend(overloaded.map(|it| say!("Even without a fault, {name} is overloaded.", name = it.name)));
         let is_healthy = conclusions.is_empty();
-        conclusions.extend(self.blind_spots(healthy));
-        conclusions.push(match &single_points[..] {
-            [] => say!("No crash of a single server keeps requests failing.").to_owned(),
-            names => say!("Single points of failure: {names}.", names = names.join(", ")),
+        let rare_routes = self.rare_routes(healthy);
+        let is_conclusive = rare_routes.is_none();
+        conclusions.extend(rare_routes);
+        conclusions.extend(match &single_points[..] {
+            [] => {
+                is_conclusive.then(|| say!("No crash of a single server keeps requests failing.").to_owned())
+            }
+            names => Some(say!("Single points of failure: {names}.", names = names.join(", "))),
         });
         conclusions.extend(bottleneck.as_ref().map(|Bottleneck { name, rate }| {
             say!(
@@ -79,12 +85,13 @@ impl Review {
             single_points,
             bottleneck,
             is_healthy,
+            is_conclusive,
             conclusions,
         })
     }
 
     /// What is wrong without any fault.
-    fn ailments(&self, healthy: &PointResults) -> Vec<String> {
+    fn baseline_problems(&self, healthy: &PointResults) -> Vec<String> {
         let routes = self.routes().into_iter().zip(&healthy.aggregates).filter_map(|((route, _), all)| {
             let share = all.pooled.failed_share().filter(|share| *share >= 0.01)?;
             Some(say!("{route}: {share} fail", route, share = percent(share)))
@@ -99,7 +106,7 @@ impl Review {
     }
 
     /// Names the routes whose failures the runs could miss.
-    fn blind_spots(&self, healthy: &PointResults) -> Option<String> {
+    fn rare_routes(&self, healthy: &PointResults) -> Option<String> {
         let counts = healthy.aggregates.iter().map(|all| all.pooled.ended() as f64);
         let scale = LAST_SECONDS as f64 * self.rate() / counts.clone().sum::<f64>().max(1.0);
         let rare = self.routes().into_iter().zip(counts).filter(|(_, count)| count * scale < FEWEST_REQUESTS);

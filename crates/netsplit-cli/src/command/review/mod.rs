@@ -67,5 +67,7 @@ fn breach(demand: &Demand, report: &Report) -> Option<String> {
             bottleneck.map(|it| format!("{} saturates at about {:.0} requests a second", it.name, it.rate))
         }
     };
-    found.or_else(|| (!report.is_healthy).then(|| "the map fails even without a fault".to_owned()))
+    found
+        .or_else(|| (!report.is_healthy).then(|| "the map fails even without a fault".to_owned()))
+        .or_else(|| (!report.is_conclusive).then(|| "a route has too few requests; raise --rate".to_owned()))
 }

@@ -74,6 +74,7 @@ impl Output<'_> {
         json!({
             "rate": self.review.rate(),
             "healthy": report.is_healthy,
+            "conclusive": report.is_conclusive,
             "single_points": report.single_points,
             "bottleneck": report.bottleneck.as_ref().map(|it| json!({ "part": it.name, "rate": it.rate })),
             "size": size,
