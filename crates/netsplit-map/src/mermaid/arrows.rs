@@ -4,6 +4,7 @@ use netsplit_words::say;
 
 use super::chart::{Arrow, Meaning};
 use super::draft::{Draft, Link};
+use super::guess::IDENTITY;
 use super::reading::{Role, Subject};
 use super::steps::reach;
 use crate::Kind;
@@ -83,7 +84,13 @@ impl Draft {
             _ if from == broker => Fate::Plain(Role::Call),
             Meaning::Consumes | Meaning::Reads => Fate::Because(consumes, say!("it consumes")),
             Meaning::Produces | Meaning::Writes => Fate::Plain(Role::Call),
-            _ if self.says(service, "scheduler cron beat producer publisher") => Fate::Plain(Role::Call),
+            _ if self.says(
+                service,
+                "scheduler cron beat producer publisher events source sensor device webhook",
+            ) =>
+            {
+                Fate::Plain(Role::Call)
+            }
             _ if is_worker
                 && (has_no_work
                     || !self.calls(broker) && !self.sources(service).any(|at| self.kind(at).is_broker())) =>
@@ -97,7 +104,7 @@ impl Draft {
         })
     }
 
-    fn of_others(&self, Arrow { from, to, meaning, .. }: Arrow) -> Option<Fate> {
+    fn of_others(&self, Arrow { from, to, meaning, is_dotted, .. }: Arrow) -> Option<Fate> {
         let is_reply = || self.targets(to).any(|at| at == from);
         let reply = Fate::Because(Role::Skipped, say!("replies need no arrow"));
         let reversed = Fate::Doubtful(Role::Reversed, say!("requests go against the flow of data"));
@@ -122,6 +129,11 @@ impl Draft {
             {
                 reversed
             }
+            (Kind::Service, Kind::Service | Kind::Gateway)
+                if self.says(from, IDENTITY) && !self.is_called(from) =>
+            {
+                reversed
+            }
             (Kind::Cache, Kind::Database) if self.is_beside(from, to) => {
                 Fate::Because(Role::Skipped, say!("the service reads the database after a miss"))
             }
@@ -133,12 +145,15 @@ impl Draft {
                 Fate::Doubtful(Role::Skipped, say!("only a service looks in a cache on the way"))
             }
             (_, Kind::Cache) => return None,
-            (kind, _) if meaning == Meaning::Optional => {
+            (kind, _) if meaning == Meaning::Optional || kind.is_service() && self.says(to, "optional") => {
                 let role = if kind.is_service() { Role::Optional } else { Role::Call };
                 Fate::Doubtful(role, say!("its label suggests that not every request needs it"))
             }
             _ if meaning == Meaning::Reads => Fate::Plain(Role::Reads),
             _ if meaning == Meaning::Writes => Fate::Plain(Role::Writes),
+            (Kind::Service | Kind::Worker, Kind::Service) if is_dotted && !is_reply() => {
+                Fate::Doubtful(Role::Call, say!("it is dotted, but the request waits for it"))
+            }
             _ => return None,
         })
     }

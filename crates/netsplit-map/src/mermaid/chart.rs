@@ -59,6 +59,8 @@ pub(super) enum Meaning {
     Reports,
     /// The caller can do without it.
     Optional,
+    /// A check of who is asking.
+    Verifies,
 }
 
 impl Chart<'_> {

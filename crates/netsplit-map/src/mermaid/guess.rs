@@ -39,19 +39,27 @@ const KINDS: [(Kind, &str); 12] = [
     (Kind::View, "materializedview materialisedview projection readmodel"),
 ];
 /// Words that make a service of "user service", but leave "database server" a database.
-const SERVICES: &str =
-    "service svc microservice api server backend bff handler controller manager management messaging 服务";
+const SERVICES: &str = "service svc microservice api server backend bff handler controller manager management \
+                        messaging function lambda 服务";
 /// Words that make a service of whatever precedes them.
 const HELPERS: &str = "producer publisher connector adapter processor bouncer pgbouncer frontend";
 const PAYMENTS: &str = "payment billing stripe paypal adyen braintree psp charge";
 /// What serves no requests of users: products, and nouns that a service may have in its name too.
 pub(super) const TOOLS: &str = "prometheus grafana datadog jaeger zipkin kibana logstash elk loki tempo sentry cloudwatch splunk \
                      alertmanager otel opentelemetry eureka servicediscovery discoveryserver \
-                     serviceregistry configserver tracing";
+                     serviceregistry configserver tracing xray newrelic appinsights applicationinsights \
+                     iamrole secretsmanager keyvault terraform jenkins argocd hubactions githubactions \
+                     containerregistry ecr ghcr hpa certbot";
 pub(super) const DEAD_LETTERS: &str = "dlq deadletter";
 /// What works by the clock, and not for requests.
 pub(super) const BACKGROUND: &str =
     "scheduler cron cronjob beat timer job batch sweeper cleanup migration backup chaos ci";
+pub(super) const FRONTENDS: &str =
+    "frontend ui spa react angular vue flutter web website dashboard portal admin cli";
+/// What others ask who a user is.
+pub(super) const IDENTITY: &str = "authorizer iam cognito keycloak oidc auth0 okta";
+/// Stores that serve files without a service.
+pub(super) const FILES: &str = "s3 minio bucket storage static";
 const ASIDES: &str = "monitoring observability metric log logging alert alerting legend note return response";
 
 /// The last noun decides, as in English: a "Redis queue" is a queue, and a "queue worker" a worker.
@@ -122,7 +130,8 @@ pub(super) fn part(name: &str, kind: Kind, all: &Words) -> Part {
         } else if all.has("cassandra scylla scylladb riak quorum") {
             part.replication = Replication::Quorum;
         }
-        let has_copies = all.has("multiaz replicaset replicated") || all.has(REPLICAS) && !is_replica(all);
+        let has_copies =
+            all.has("multiaz replicaset replicated cluster rac ha") || all.has(REPLICAS) && !is_replica(all);
         part.replicas = count
             .unwrap_or(if part.is_cluster() || all.has("replicas") && has_copies {
                 3
@@ -131,9 +140,11 @@ pub(super) fn part(name: &str, kind: Kind, all: &Words) -> Part {
             })
             .min(9);
         part.assumed.extend((count.is_none() && part.replicas > 1).then(|| "replicas".to_owned()));
-        part.shards = all.count("shard partition").unwrap_or(1);
+        let shards = all.count("shard partition");
+        part.shards = shards.unwrap_or(1 + u16::from(all.has("sharded")));
+        part.assumed.extend((shards.is_none() && part.shards > 1).then(|| "shards".to_owned()));
     } else if kind.settings().contains(&"instances") {
-        let are_several = all.has("xn instances pods servers replicas");
+        let are_several = all.has("xn instances pods servers replicas fleet asg autoscaling cluster");
         part.instances = count.unwrap_or(1 + u16::from(are_several));
         part.assumed.extend((count.is_none() && are_several).then(|| "instances".to_owned()));
     }
@@ -154,12 +165,13 @@ pub(super) fn is_replica(words: &Words) -> bool {
 /// What the label of an arrow says about it.
 pub(super) fn meaning(label: &str) -> Meaning {
     let words = Words::of(label);
-    let produces = words.has("publish publishes pub produce enqueue emit send push pushes");
+    let produces = words.has("publish publishes pub produce enqueue emit send push pushes trigger cdc");
     let consumes = words.has("consume subscribe sub poll pull dequeue listen fetch fetches receive");
     let (reads, writes) = (words.has("read select"), words.has("write insert update save persist"));
     [
         (words.has("replicate replication replicated replica wal binlog sync"), Meaning::Replicates),
         (words.has("optional fallback besteffort"), Meaning::Optional),
+        (words.has("validate verify authenticate authorize introspect jwks"), Meaning::Verifies),
         (produces && consumes, Meaning::ProducesAndConsumes),
         (produces, Meaning::Produces),
         (reads && !writes, Meaning::Reads),

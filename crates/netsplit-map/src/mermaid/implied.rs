@@ -4,8 +4,9 @@ use std::collections::BTreeSet;
 
 use netsplit_words::say;
 
+use super::chart::Meaning;
 use super::draft::{Draft, Link, Origin};
-use super::guess::BACKGROUND;
+use super::guess::{BACKGROUND, FRONTENDS};
 use super::reading::Subject;
 use crate::Kind;
 
@@ -16,18 +17,25 @@ impl Draft {
             let is_fed = |at: &usize| {
                 let relays =
                     self.kind(*at) == Kind::Worker || self.targets(*at).any(|to| self.kind(to).is_broker());
-                self.kind(*at).is_broker() || relays && self.depends_on(*at, store)
+                let is_triggered =
+                    self.kind(*at).is_service() && self.is_labelled(store, *at, Meaning::Produces);
+                self.kind(*at).is_broker() || (relays || is_triggered) && self.depends_on(*at, store)
             };
             let fed = BTreeSet::from_iter(
                 self.targets(store).filter(|_| self.kind(store) == Kind::Database).filter(is_fed),
             );
+            if fed.is_empty() {
+                continue;
+            }
+            // Users may upload to it directly, but only a service can publish.
+            self.add_service(store);
             let behind = self.reach(fed.iter().copied());
             let tables = self.sources(store).filter(|at| self.kind(*at) == Kind::Database).chain([store]);
             let writers = tables.flat_map(|table| self.sources(table));
             let writers = BTreeSet::from_iter(writers.filter(|at| {
                 self.kind(*at).is_service() && (!behind.contains(at) || self.depends_on(store, *at))
             }));
-            if fed.is_empty() || writers.is_empty() {
+            if writers.is_empty() {
                 continue;
             }
             let feed = self.add(&format!("{} changes", self.name(store)), Kind::Topic);
@@ -37,33 +45,6 @@ impl Draft {
                 Subject::Box(store),
                 &say!("its writers also publish to {name}, which was added", name = self.name(feed)),
             );
-        }
-    }
-
-    /// A CDN would ask all its origins for each miss.
-    pub(super) fn add_gateways(&mut self) {
-        for at in self.present() {
-            let targets = BTreeSet::from_iter(self.targets(at));
-            if matches!(self.kind(at), Kind::Cdn | Kind::Limiter)
-                && targets.len() > 1
-                && self.pieces[at].origin != Origin::Saved
-            {
-                let gateway = self.add(&format!("{} routes", self.name(at)), Kind::Gateway);
-                self.move_links(at, gateway, &targets);
-                self.link(at, gateway);
-                self.note(
-                    Subject::Box(at),
-                    &say!("{name} was added to choose among its arrows", name = self.name(gateway)),
-                );
-            }
-        }
-    }
-
-    fn move_links(&mut self, old: usize, new: usize, targets: &BTreeSet<usize>) {
-        for Link { arrow, .. } in &mut self.links {
-            if arrow.from == old && targets.contains(&arrow.to) {
-                arrow.from = new;
-            }
         }
     }
 
@@ -108,7 +89,10 @@ impl Draft {
             let is_needed = self
                 .targets(*at)
                 .any(|to| !reached.contains(&to) && (!self.is_store(to) || !self.says(*at, BACKGROUND)));
-            is_caller && is_unasked && is_needed
+            let is_client = self.says(*at, FRONTENDS) && self.calls(*at)
+                || !self.says(*at, BACKGROUND)
+                    && self.targets(*at).any(|to| self.kind(to).balances() || self.kind(to) == Kind::Service);
+            is_caller && is_unasked && (is_needed || is_client)
         };
         for entry in Vec::from_iter(self.guesses().into_iter().filter(is_entry)) {
             if self.reached().contains(&entry) {
@@ -126,28 +110,27 @@ impl Draft {
 
     /// Puts a service in front of each database or cache whose caller cannot use it directly.
     pub(super) fn add_services(&mut self) {
-        for store in self.present() {
-            let needs_service = |caller: &usize| match self.kind(*caller) {
-                Kind::Service | Kind::Worker => false,
-                kind if kind.chooses_one() || kind.is_broker() => true,
-                _ => self.kind(store) == Kind::Cache,
-            };
-            let callers = Vec::from_iter(self.sources(store).filter(needs_service));
-            if callers.is_empty() || !self.is_store(store) {
-                continue;
-            }
-            let service = self.add(&format!("{} API", self.name(store)), Kind::Service);
-            for Link { arrow, .. } in &mut self.links {
-                if arrow.to == store && callers.contains(&arrow.from) {
-                    arrow.to = service;
-                }
-            }
-            self.link(service, store);
-            self.doubt(
-                Subject::Box(store),
-                &say!("{name} was added in front of it", name = self.name(service)),
-            );
+        self.present().into_iter().for_each(|store| self.add_service(store));
+    }
+
+    fn add_service(&mut self, store: usize) {
+        let needs_service = |caller: &usize| match self.kind(*caller) {
+            Kind::Service | Kind::Worker => false,
+            kind if kind.chooses_one() || kind.is_broker() => true,
+            _ => self.kind(store) == Kind::Cache,
+        };
+        let callers = Vec::from_iter(self.sources(store).filter(needs_service));
+        if callers.is_empty() || !self.is_store(store) {
+            return;
         }
+        let service = self.add(&format!("{} API", self.name(store)), Kind::Service);
+        for Link { arrow, .. } in &mut self.links {
+            if arrow.to == store && callers.contains(&arrow.from) {
+                arrow.to = service;
+            }
+        }
+        self.link(service, store);
+        self.doubt(Subject::Box(store), &say!("{name} was added in front of it", name = self.name(service)));
     }
 
     /// What no request reaches stays only if it is connected and looks like a part. Otherwise it is a note.

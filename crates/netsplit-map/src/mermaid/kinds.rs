@@ -4,17 +4,11 @@ use std::collections::BTreeSet;
 
 use netsplit_words::say;
 
+use super::chart::Meaning;
 use super::draft::{Draft, Origin};
-use super::guess;
+use super::guess::{self, FILES, FRONTENDS, IDENTITY};
 use super::reading::Subject;
 use crate::Kind;
-
-const FRONTENDS: &str = "frontend ui spa react angular vue flutter web website dashboard portal admin cli";
-/// What a gateway asks before it passes a request on.
-const GUARDS: &str = "authorizer iam cognito keycloak oidc";
-/// Words of parts that stand in for each other.
-const SITES: &str =
-    "region zone az datacenter dc east west blue green canary primary secondary standby backup";
 
 impl Draft {
     /// Leaves out monitoring and notes, unless requests have to pass through them.
@@ -38,7 +32,9 @@ impl Draft {
             {
                 self.doubt(Subject::Box(at), say!("it may serve no requests, but other parts depend on it"));
             } else {
-                self.note(Subject::Box(at), say!("it serves no requests of users"));
+                let has_work = self.targets(at).any(|to| !is_bystander(to));
+                let remark = if has_work && !self.says(at, guess::TOOLS) { Self::doubt } else { Self::note };
+                remark(self, Subject::Box(at), say!("it serves no requests of users"));
                 self.leave_out(at);
             }
         }
@@ -48,13 +44,14 @@ impl Draft {
         let is_plain =
             self.pieces[at].origin == Origin::Unknown && !guess::is_replica(&self.pieces[at].words);
         let is_used_store = |from: usize| match self.kind(from) {
-            Kind::Database => self.is_called(from),
+            Kind::Database => self.is_called(from) && !self.is_labelled(from, at, Meaning::Produces),
             Kind::Cache => self.sources(from).any(|it| self.kind(it).is_service()),
             _ => false,
         };
         let is_reply =
             |to: usize| self.sources(at).any(|store| self.sources(store).any(|caller| caller == to));
         is_plain
+            && !self.says(at, FRONTENDS)
             && self.is_called(at)
             && self.targets(at).all(is_reply)
             && self.sources(at).all(is_used_store)
@@ -121,7 +118,10 @@ impl Draft {
     fn is_entry(&self, at: usize) -> bool {
         let is_front_door =
             |to: usize| self.kind(to).balances() || self.kind(to) == Kind::Cdn || self.says(to, FRONTENDS);
-        let has_data = self.targets(at).any(|to| self.is_store(to) || self.kind(to).is_broker());
+        let has_data = self.targets(at).any(|to| {
+            self.is_store(to) && !(self.says(to, FILES) && self.says(at, FRONTENDS))
+                || self.kind(to).is_broker()
+        });
         let gets_only_replies = self.sources(at).all(|from| self.targets(at).any(|to| to == from));
         let has_users =
             self.present().into_iter().any(|other| self.kind(other) == Kind::Users && self.calls(other));
@@ -136,6 +136,7 @@ impl Draft {
             && !has_data
             && !is_served
             && !self.says(at, guess::BACKGROUND)
+            && !self.says(at, IDENTITY)
     }
 
     fn feeds_workers(&self, cache: usize) -> bool {
@@ -153,12 +154,31 @@ impl Draft {
         self.kind(at) == Kind::Database || self.kind(at) == Kind::Cache && !self.calls(at)
     }
 
+    /// The crash of a cache fails no request, but that of the only place for the data does.
+    pub(super) fn revise_caches(&mut self) {
+        for at in self.guesses() {
+            let has_nothing_else =
+                |caller: usize| self.targets(caller).all(|to| to == at || self.kind(to).is_broker());
+            let is_only_store =
+                self.is_store(at) && self.is_called(at) && self.sources(at).all(has_nothing_else);
+            if self.kind(at) == Kind::Cache && is_only_store && !self.says(at, "cache") {
+                let copies = self.pieces[at].part.instances;
+                self.revise(at, Kind::Database);
+                self.pieces[at].part.replicas = copies.min(9);
+                self.doubt(Subject::Box(at), say!("named like a cache, but its callers have no other store"));
+            }
+        }
+    }
+
     /// By who consumes.
     pub(super) fn revise_brokers(&mut self) {
         for at in self.guesses() {
             let (subject, consumers) = (Subject::Box(at), BTreeSet::from_iter(self.targets(at)));
             match self.kind(at) {
                 Kind::Log if self.calls(at) && self.may_be_topic(at) => self.revise(at, Kind::Topic),
+                Kind::Queue | Kind::Topic if consumers.is_empty() && self.says(at, "cache") => {
+                    self.revise(at, Kind::Cache)
+                }
                 Kind::Queue | Kind::Topic if consumers.is_empty() => {
                     // A queue would fill up.
                     self.revise(at, Kind::Topic);
@@ -181,64 +201,5 @@ impl Draft {
 
     pub(super) fn may_be_topic(&self, log: usize) -> bool {
         self.is_guess(log) && self.targets(log).all(|at| self.kind(at) != Kind::View)
-    }
-
-    /// By whether a request needs one of the parts that are called, any of them, or all.
-    pub(super) fn revise_routers(&mut self) {
-        for at in self.guesses() {
-            let (subject, targets) = (Subject::Box(at), BTreeSet::from_iter(self.targets(at)));
-            let services = targets
-                .iter()
-                .filter(|to| !self.is_store(**to) && !self.kind(**to).is_asynchronous())
-                .count();
-            let are_sites = services > 1 && targets.iter().all(|to| self.says(*to, SITES));
-            match self.kind(at) {
-                Kind::Balancer | Kind::Gateway if targets.iter().all(|to| self.is_store(*to)) => {
-                    self.revise(at, Kind::Service);
-                    if targets.is_empty() {
-                        self.doubt(subject, say!("nothing is drawn behind it, so it answers by itself"));
-                    }
-                }
-                // The router of a web framework.
-                Kind::Gateway if self.says(at, "router") && services < targets.len() => {
-                    self.revise(at, Kind::Service);
-                }
-                Kind::Limiter | Kind::Cdn if targets.is_empty() => {
-                    self.revise(at, Kind::Service);
-                    self.note(subject, say!("nothing is drawn behind it, so it answers by itself"));
-                }
-                Kind::Balancer | Kind::Gateway
-                    if are_sites || services > 1 && self.kind(at) == Kind::Balancer =>
-                {
-                    self.revise(at, if are_sites { Kind::Balancer } else { Kind::Gateway });
-                    self.doubt(subject, say!("behind a load balancer, parts stand in for each other; behind a gateway, each is a route"));
-                }
-                Kind::Gateway
-                    if targets.len() > 1
-                        && targets.iter().any(|to| self.is_store(*to) || self.says(*to, GUARDS)) =>
-                {
-                    self.doubt(
-                        subject,
-                        say!("a service makes all its calls for each request, a gateway one"),
-                    );
-                }
-                Kind::Service if services > 1 && self.is_first_tier(at) => {
-                    if services == targets.len() && self.says(at, FRONTENDS) {
-                        self.revise(at, Kind::Gateway);
-                    }
-                    self.doubt(
-                        subject,
-                        say!("a service makes all its calls for each request, a gateway one"),
-                    );
-                }
-                _ => {}
-            }
-        }
-    }
-
-    fn is_first_tier(&self, at: usize) -> bool {
-        self.sources(at).all(|from| {
-            !self.kind(from).is_broker() && (!self.kind(from).is_service() || self.says(from, FRONTENDS))
-        })
     }
 }

@@ -8,8 +8,8 @@ use super::chart::{Arrow, Meaning};
 use super::draft::{Draft, Link};
 use super::guess::{self, PRIMARIES};
 use super::reading::{Role, Subject};
-use super::words::stem;
-use crate::Kind;
+use super::words::{stem, without_rank};
+use crate::{Kind, Part};
 
 const SHARDS: &str = "shard partition";
 /// Numbered boxes with these words are copies, whoever calls them.
@@ -43,7 +43,7 @@ impl Draft {
         if self.kind(from) != self.kind(to) || !matches!(self.kind(to), Kind::Database | Kind::Cache) {
             return None;
         }
-        let are_shards = self.says(from, SHARDS) && self.says(to, SHARDS);
+        let are_shards = self.says(from, SHARDS) && self.says(to, SHARDS) && !self.says(to, "readreplica");
         let pair = match (self.is_replica(from), self.is_replica(to)) {
             (true, false) => (to, from),
             (false, false) if meaning != Meaning::Replicates || are_shards => return None,
@@ -63,6 +63,8 @@ impl Draft {
             .into_iter()
             .rev()
             .filter(|at| self.kind(*at) == self.kind(replica) && !self.is_replica(*at));
+        // A social network keeps its followers in a database of their own.
+        let others = others.filter(|at| !self.says(replica, "followers") || self.says(*at, "leader"));
         others.max_by_key(|at| {
             (self.says(*at, PRIMARIES), self.sources(*at).any(|caller| callers.contains(&caller)))
         })
@@ -74,7 +76,7 @@ impl Draft {
         for at in self.guesses().into_iter().filter(|at| self.may_be_copy(*at)) {
             let callers = BTreeSet::from_iter(self.sources(at).filter(|_| !self.says(at, COPIES)));
             groups
-                .entry((stem(&self.pieces[at].label).to_owned(), self.kind(at) as u8, callers))
+                .entry((self.common_name(at).to_owned(), self.kind(at) as u8, callers))
                 .or_default()
                 .push(at);
         }
@@ -105,8 +107,14 @@ impl Draft {
         !groups.is_empty()
     }
 
+    /// What a box has in common with its copies. A store's standby is a replica instead.
+    fn common_name(&self, at: usize) -> &str {
+        let name = stem(&self.pieces[at].label);
+        if self.is_store(at) { name } else { without_rank(name) }
+    }
+
     fn stems_called(&self, at: usize) -> BTreeSet<&str> {
-        self.targets(at).map(|to| stem(&self.pieces[to].label)).collect()
+        self.targets(at).map(|to| self.common_name(to)).collect()
     }
 
     fn is_balanced(&self, at: usize) -> bool {
@@ -132,9 +140,11 @@ impl Draft {
             }
             Kind::Database => {
                 // The boxes now say how many there are.
-                let own = if std::mem::take(&mut part.assumed).is_empty() { part.replicas } else { 1 };
-                part.replicas =
-                    own.saturating_add(if more.assumed.is_empty() { more.replicas } else { 1 }).min(9);
+                let drawn = |part: &Part| {
+                    if part.assumed.iter().any(|it| it == "replicas") { 1 } else { part.replicas }
+                };
+                part.replicas = drawn(part).saturating_add(drawn(&more)).min(9);
+                part.assumed.retain(|setting| setting != "replicas");
                 part.read_replicas |= is_read;
             }
             kind if kind.settings().contains(&"instances") => {

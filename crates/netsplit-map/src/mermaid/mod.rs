@@ -5,7 +5,7 @@
 //! | finding the diagram in a text | `locate.rs` |
 //! | its syntax: boxes and arrows | `syntax.rs`, `chart.rs`, `label.rs` |
 //! | a first draft, by the words of each box | `draft.rs`, `guess.rs`, `words.rs` |
-//! | the passes over it, and what they share | `kinds.rs`, `merge.rs`, `arrows.rs`, `implied.rs`; `steps.rs` |
+//! | the passes over it, and what they share | `kinds.rs`, `merge.rs`, `arrows.rs`, `routers.rs`, `implied.rs`; `steps.rs` |
 //! | the map, its settings, and how it was read | `finish.rs`, `defaults.rs`, `reading.rs` |
 //! | writing a flowchart, and reading back the settings in its comments | `write.rs`, `saved.rs` |
 //!
@@ -23,6 +23,7 @@ mod label;
 mod locate;
 mod merge;
 mod reading;
+mod routers;
 mod saved;
 mod steps;
 mod syntax;
@@ -50,13 +51,16 @@ const PASSES: &[fn(&mut Draft)] = &[
     Draft::add_change_feeds,
     Draft::direct_links,
     Draft::revise_brokers,
+    Draft::revise_caches,
     Draft::break_cycles,
     Draft::revise_routers,
+    Draft::split_guarded_gateways,
     Draft::add_gateways,
     Draft::add_users,
     Draft::add_other_users,
     Draft::add_services,
     Draft::drop_idle,
+    Draft::separate_reads_from_writes,
     Draft::widen_unused_links,
 ];
 

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeSet;
 
-use super::chart::Arrow;
+use super::chart::{Arrow, Meaning};
 use super::draft::{Draft, Link, Origin};
 use super::guess;
 use super::reading::{Role, Subject};
@@ -57,6 +57,12 @@ impl Draft {
         self.sources(to).next().is_some()
     }
 
+    pub(super) fn is_labelled(&self, from: usize, to: usize, meaning: Meaning) -> bool {
+        self.links
+            .iter()
+            .any(|Link { arrow, .. }| (arrow.from, arrow.to, arrow.meaning) == (from, to, meaning))
+    }
+
     /// Whether no arrow leads to `to` but from `from`.
     pub(super) fn depends_on(&self, to: usize, from: usize) -> bool {
         self.sources(to).all(|source| source == from)
@@ -108,6 +114,15 @@ impl Draft {
             Role::Reversed => self.links.push(reversed),
             Role::BothWays => self.links.extend([link, reversed]),
             Role::Skipped => {}
+        }
+    }
+
+    /// Lets another part make the calls to some targets.
+    pub(super) fn move_links(&mut self, old: usize, new: usize, targets: &BTreeSet<usize>) {
+        for Link { arrow, .. } in &mut self.links {
+            if arrow.from == old && targets.contains(&arrow.to) {
+                arrow.from = new;
+            }
         }
     }
 

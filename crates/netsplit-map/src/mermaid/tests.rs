@@ -75,6 +75,7 @@ fn a_call_that_is_labelled_optional_may_fail() {
 fn guards_dead_ends_and_unequal_copies_are_doubtful() {
     for (body, title) in [
         ("user --> gateway --> api & authorizer", "gateway"),
+        ("user --> api -.-> mail", "api → mail"),
         ("user --> api --> proxy", "proxy"),
         ("user --> lb --> server1 & server2; server1 --> db", "server1"),
     ] {
@@ -98,6 +99,8 @@ fn what_could_not_run_is_repaired() {
         ("user --> api --> db --> x[Holds all orders]; api -.- note1[Stateless]", "user>api api>db"),
         ("user --> api --> db --> worker", "user>api api>db api>db changes db changes>worker"),
         ("api --> db & Prometheus", "api>db users>api"),
+        ("user --> api; Keycloak --> api; HPA --> api", "user>api api>Keycloak"),
+        ("user --> api --> a[(Posts)] & b[(Followers)]", "user>api api>Posts api>Followers"),
         ("user --> browser --> api", "browser>api"),
         ("db --> api --> user", "api>db user>api"),
         ("user --> a[API] --> b[API]", "user>API API>API 2"),
@@ -123,6 +126,12 @@ fn arrows_decide_before_words() {
         ("user --> api --> queue --> mailer & ledger", "queue", Kind::Topic),
         ("user --> api --> queue --> worker1 & worker2", "queue", Kind::Queue),
         ("user --> s[Storage service] --> S3", "Storage service", Kind::Service),
+        ("user --> api --> cart & stock --> db", "api", Kind::Gateway),
+        ("user --> checkout --> cart & stock --> db", "checkout", Kind::Service),
+        ("user --> api --> redis", "redis", Kind::Database),
+        ("user --> api --> redis & db", "redis", Kind::Cache),
+        ("user --> api --> db & r[Cache/Queue]", "Cache/Queue", Kind::Cache),
+        ("React --> api & S3", "React", Kind::Users),
         ("user --> api; Partners --> api", "Partners", Kind::Users),
         ("Angular --> api --> Angular", "Angular", Kind::Users),
     ] {
@@ -135,6 +144,9 @@ fn copies_shards_and_replicas_are_one_part() {
     assert_eq!(named("user --> lb --> a[Server 1] & b[Server 2] & c[Server N]", "Server").instances, 3);
     let sharded = named("api --> a[(DB shard 1<br>+ replicas)] & b[(DB shard 2<br>+ replicas)]", "DB shard");
     assert_eq!((sharded.shards, sharded.replicas), (2, 3));
+    let drawn =
+        named("api --> a[(Shard 1)] & b[(Shard 2)]; a -->|replication| c[(Shard 1 read replicas)]", "Shard");
+    assert_eq!((drawn.shards, drawn.replicas), (2, 2));
     let primary = named("api --> p[(Primary DB)]; api -->|read| r[(Read replica)]", "Primary DB");
     assert_eq!((primary.replicas, primary.read_replicas), (2, true));
     assert_eq!(
@@ -149,6 +161,39 @@ fn the_label_of_an_arrow_says_which_requests_take_it() {
     let on = |name| Vec::from_iter(named(body, name).calls.iter().map(|call| call.on));
     assert_eq!(on("api"), [Requests::Reads, Requests::Writes, Requests::All]);
     assert_eq!(on("worker"), [Requests::All]);
+}
+
+#[test]
+fn every_route_needs_the_guard_of_its_gateway() {
+    for guard in ["--> g[Keycloak]", "-->|verify token| g[Accounts]", "--> g[(Sessions)]"] {
+        let body = format!("user --> gateway {guard}; gateway --> cart & search");
+        let (gateway, routes) = (named(&body, "gateway"), named(&body, "gateway routes"));
+        assert_eq!((gateway.kind, gateway.calls.len()), (Kind::Service, 2), "{guard}");
+        assert_eq!((routes.kind, routes.calls.len()), (Kind::Gateway, 2), "{guard}");
+    }
+    assert_eq!(named("user --> gateway --> api & S3", "gateway").kind, Kind::Gateway);
+}
+
+#[test]
+fn a_read_side_gets_no_writes() {
+    let on = |body| Vec::from_iter(named(body, "gateway").calls.iter().map(|call| call.on));
+    assert_eq!(on("gateway --> a[Query API] & b[Command API]"), [Requests::Reads, Requests::Writes]);
+    assert_eq!(on("gateway --> a & b; a -->|write| db; b -->|read| db"), [Requests::Writes, Requests::Reads]);
+    assert_eq!(on("gateway --> a[Query API] & cart"), [Requests::All; 2]);
+}
+
+#[test]
+fn an_upload_triggers_what_follows_its_store() {
+    assert_eq!(
+        calls("user --> S3 -->|triggers| resize"),
+        "user>S3 API S3 API>S3 S3 API>S3 changes S3 changes>resize"
+    );
+}
+
+#[test]
+fn standbys_and_clusters_are_redundant() {
+    assert_eq!(named("user --> lb --> a[Active Shop] & b[\"Shop (standby)\"]", "Shop").instances, 2);
+    assert_eq!(named("api --> a[(DB cluster)]", "DB cluster").replicas, 2);
 }
 
 #[test]

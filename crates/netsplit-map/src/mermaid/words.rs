@@ -91,3 +91,11 @@ pub(super) fn stem(name: &str) -> &str {
         .find(marks)
         .map_or(name.trim_end_matches(['.', '…', ' ']), |(at, _)| name[..at].trim_end_matches(is_gap))
 }
+
+/// `Proxy` for `Standby Proxy` and for `Proxy (active)`.
+pub(super) fn without_rank(name: &str) -> &str {
+    let is_rank = |word: &str| Words::of(word).has("primary secondary active passive standby");
+    let after_first = name.split_once(' ').filter(|(word, _)| is_rank(word)).map(|(_, rest)| rest);
+    let before_last = name.rsplit_once(' ').filter(|(_, word)| is_rank(word)).map(|(rest, _)| rest);
+    after_first.or(before_last).unwrap_or(name)
+}
