@@ -61,6 +61,8 @@ impl Map {
                 caller,
                 name
             ))
+        } else if has_spare && !goes_on && to.kind.balances() && !from.kind.is_service() {
+            Some(say!("{caller} keeps calling a dead instance of {name}; let it retry.", caller, name))
         } else {
             (has_spare && !goes_on).then(|| say!("{caller} keeps calling a dead instance of {name}; put a load balancer in between, or let a service avoid dead instances.", caller, name))
         }

@@ -2,7 +2,7 @@
 
 use serde_json::{Value, json};
 
-use crate::shell::netsplit_reading;
+use crate::shell::{netsplit, netsplit_reading};
 
 pub fn chart(body: &str) -> String {
     format!("flowchart LR\n{body}\n")
@@ -66,6 +66,34 @@ fn a_dead_service_takes_its_own_route_down_and_a_dead_gateway_all() {
         &[],
     );
     assert_eq!(run["availability"]["title"], "Unavailable: Checkout");
+}
+
+#[test]
+fn busy_routes_hide_neither_the_outage_nor_the_recovery_of_a_small_one() {
+    let service = |name| json!({ "name": name, "kind": "service" });
+    let gateway = json!({ "name": "a", "kind": "gateway", "calls": [{ "to": "x", "share": 49 }, "y"] });
+    let found = without("y", &document(200, &[gateway, service("x"), service("y")]));
+    assert!(number(&found["outage"]) > 28.0, "{}", found["outage"]);
+    assert_eq!(found["recovery"], "inf");
+}
+
+#[test]
+fn chance_gaps_between_slow_answers_do_not_put_off_the_recovery() {
+    let call = json!({ "to": "b", "optional": true, "timeout": "300ms" });
+    let parts = [
+        json!({ "name": "a", "kind": "service", "calls": [call] }),
+        json!({ "name": "b", "kind": "service" }),
+    ];
+    let found = without("b", &document(10, &parts));
+    assert!(number(&found["recovery"]) < 2.0, "{}", found["recovery"]);
+}
+
+#[test]
+fn findings_and_placements_name_parts() {
+    let found = netsplit(&["find", "services/double-charge", "--runs", "50"]).out;
+    assert!(found.contains("is violated: payment charged"), "{found}");
+    let asked = netsplit(&["ask", "services/github-2018"]).out;
+    assert!(asked.contains("Placement: East Coast (app east, "), "{asked}");
 }
 
 #[test]

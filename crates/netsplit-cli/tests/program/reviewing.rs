@@ -82,6 +82,7 @@ fn rare_routes_overload_and_delayed_jobs_are_not_passed_over() {
     let review = |rate| netsplit(&["review", &map, "--rate", rate]).out;
     assert!(review("1").contains("Too few requests to judge: Checkout, Search."));
     let usual = review("20");
+    assert!(usual.contains("of which 80 % are reads"), "{usual}");
     assert!(usual.contains("its jobs are delayed") && !usual.contains("Too few"), "{usual}");
 
     let small = document(150, &[json!({ "name": "a", "kind": "service", "workers": 1 })]);
@@ -93,5 +94,12 @@ fn too_few_requests_meet_no_requirement() {
     let map = file_with("idle.mmd", &chart("Browser --> Gateway --> Checkout & Search"));
     let review = netsplit(&["review", &map, "--rate", "0.01", "--require", "no-single-point"]);
     assert!(review.code == 1 && review.err.contains("raise --rate"), "{review:?}");
-    assert!(!review.out.contains("No crash"), "{review:?}");
+    assert!(!review.out.contains("No crash") && !review.out.contains("notice nothing"), "{review:?}");
+}
+
+#[test]
+fn an_unknown_capacity_meets_no_requirement() {
+    let map = file_with("unlimited.json", &document(20, &[json!({ "name": "a", "kind": "topic" })]));
+    let review = netsplit(&["review", &map, "--require", "capacity>10"]);
+    assert!(review.code == 1 && review.err.contains("capacity is unknown"), "{review:?}");
 }

@@ -31,6 +31,8 @@ pub struct Impact {
     pub jobs: JobCounts,
     /// Whether it hit all instances of a consumer.
     pub delays_jobs: bool,
+    /// Whether every route had enough requests for its failures to show.
+    pub(super) is_conclusive: bool,
     /// Why the run has no full result.
     pub problem: Option<String>,
 }
@@ -117,12 +119,6 @@ impl Review {
         let of_routes = point.aggregates[1..].chunks(1 + self.lasts as usize);
         let recoveries =
             of_routes.clone().flat_map(|all| all[0].disruptions.values()).map(|(_, recovery)| *recovery);
-        let recovery = recoveries.max_by_key(|recovery| match recovery {
-            Recovery::Never => Some((2, SimDuration::ZERO)),
-            Recovery::Slower(time) => Some((1, *time)),
-            Recovery::After(time) => Some((0, *time)),
-            _ => None,
-        });
         let routes = self.routes().into_iter().zip(of_routes).zip(&healthy.aggregates);
         Impact {
             case: case.clone(),
@@ -132,12 +128,13 @@ impl Review {
                     of_route(name, &all[0].pooled, &all[1..], &normal.pooled)
                 })
                 .collect(),
-            recovery: recovery.unwrap_or(Recovery::Unknown),
+            recovery: Recovery::worst(recoveries),
             violated: point.verdicts.values().flat_map(|verdict| verdict.violated.clone()).collect(),
             jobs: JobCounts::total(&point.usage).unwrap_or_default(),
             delays_jobs: case.part.is_some_and(|at| {
                 self.consumes(at) && case.members.len() == self.graph.groups[at].members.len()
             }),
+            is_conclusive: self.rare_routes(healthy).is_none(),
             problem: problem(point),
         }
     }

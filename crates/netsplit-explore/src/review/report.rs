@@ -106,7 +106,7 @@ impl Review {
     }
 
     /// Names the routes whose failures the runs could miss.
-    fn rare_routes(&self, healthy: &PointResults) -> Option<String> {
+    pub(super) fn rare_routes(&self, healthy: &PointResults) -> Option<String> {
         let counts = healthy.aggregates.iter().map(|all| all.pooled.ended() as f64);
         let scale = LAST_SECONDS as f64 * self.rate() / counts.clone().sum::<f64>().max(1.0);
         let rare = self.routes().into_iter().zip(counts).filter(|(_, count)| count * scale < FEWEST_REQUESTS);
@@ -130,10 +130,14 @@ impl Review {
     }
 
     fn method(&self) -> String {
+        let load = self.base.scenario.extension().load;
+        let reads: f64 =
+            load.iter().map(|users| users.rate.per_second() * f64::from(users.reads_ppm) / 1e6).sum();
         say!(
-            "Each fault was run once, for {seconds} s, at {rate} requests a second. Slow means that messages take {slow}. Rare damage may not show in one run; a search looks for it.",
+            "Each fault was run once, for {seconds} s, at {rate} requests a second, of which {reads} % are reads. Slow means that messages take {slow}. Rare damage may not show in one run; a search looks for it.",
             seconds = self.lasts,
             rate = grouped(self.rate().ceil() as u64),
+            reads = (100.0 * reads / self.rate()).round() as u8,
             slow = SLOW
         )
     }
@@ -185,7 +189,11 @@ impl Impact {
         let mut all =
             Vec::from_iter([(true, true), (false, true), (false, false)].iter().filter_map(of_kind));
         all.extend(self.delays_jobs.then(|| say!("its jobs are delayed").to_owned()));
-        if all.is_empty() { say!("users notice nothing").to_owned() } else { all.join("; ") }
+        match all[..] {
+            [] if self.is_conclusive => say!("users notice nothing").to_owned(),
+            [] => say!("too few requests to tell").to_owned(),
+            _ => all.join("; "),
+        }
     }
 }
 

@@ -16,6 +16,7 @@ pub mod query;
 mod recovery;
 mod series;
 mod summary;
+mod worst_route;
 
 use std::collections::BTreeSet;
 use std::ops::Range;

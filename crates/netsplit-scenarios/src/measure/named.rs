@@ -169,11 +169,11 @@ impl Measurements {
         let loads = self.loads.iter().filter(|(id, _)| is_selected(id)).map(|(_, load)| load);
         match measure.source {
             Source::Outage => {
-                let length = self.outage(selection, fault).map_or(0.0, |outage| seconds(outage.length));
+                let length = self.worst_outage(selection, fault).map_or(0.0, |outage| seconds(outage.length));
                 (self.summary(selection, Period::Whole).asked() > 0).then_some(length)
             }
             Source::Recovery(value) => {
-                value(self.recovery(selection, fault.or(self.faults.len().checked_sub(1))?))
+                value(self.worst_recovery(selection, fault.or(self.faults.len().checked_sub(1))?))
             }
             Source::Server(value) => {
                 value(loads.max_by_key(|load| load.utilisation_ppm())?, self.now.0 as f64)

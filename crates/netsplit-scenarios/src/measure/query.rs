@@ -93,8 +93,8 @@ impl Measurements {
         };
         let values = query.measures.iter().map(value).collect();
         let disruption = query.with_disruption.then(|| {
-            let recovery = period.fault().or(last).map(|fault| self.recovery(selection, fault));
-            (self.outage(selection, period.fault()), recovery.unwrap_or(Recovery::Unknown))
+            let recovery = period.fault().or(last).map(|fault| self.worst_recovery(selection, fault));
+            (self.worst_outage(selection, period.fault()), recovery.unwrap_or(Recovery::Unknown))
         });
         Reading { summary, values, disruption, load_stopped }
     }

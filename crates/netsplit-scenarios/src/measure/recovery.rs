@@ -28,6 +28,20 @@ pub enum Recovery {
     Unknown,
 }
 
+impl Recovery {
+    /// The worst of those that are known.
+    #[doc(hidden)]
+    pub fn worst(all: impl Iterator<Item = Self>) -> Self {
+        let severity = |recovery: &Self| match *recovery {
+            Self::Never => Some((2, SimDuration::ZERO)),
+            Self::Slower(time) => Some((1, time)),
+            Self::After(time) => Some((0, time)),
+            Self::Unknown => None,
+        };
+        all.max_by_key(severity).unwrap_or(Self::Unknown)
+    }
+}
+
 /// The ended requests that belong to one interval.
 #[derive(Clone, Copy)]
 struct Outcomes {

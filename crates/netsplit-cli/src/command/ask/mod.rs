@@ -46,7 +46,7 @@ pub(super) fn ask(arguments: &AskArguments, out: &mut dyn Write, err: &mut dyn W
     let run = Target::settle(None, until, &mut opened).run(&opened)?;
     arguments.system.fault.check_struck(&*run)?;
 
-    let answers = Answers::of(&*run);
+    let (answers, graph) = (Answers::of(&*run), run.graph());
     let question = question(arguments, &answers)?;
     let (cells, until) = (answers.cells(&question), run.now());
     let mut link = link::share(&opened.record, &Position::of(&*run), &[]);
@@ -67,7 +67,7 @@ pub(super) fn ask(arguments: &AskArguments, out: &mut dyn Write, err: &mut dyn W
     } else if arguments.csv {
         data::csv(&answer, out, err)?;
     } else {
-        text::write(&answer, &opened.record, arguments.link, out)?;
+        text::write(&answer, &opened.record, graph.as_deref(), arguments.link, out)?;
     }
     conclude(&answer, err)
 }

@@ -3,6 +3,7 @@
 use std::io::{self, Write};
 
 use netsplit_scenarios::document::run_record::RunRecord;
+use netsplit_sim::describe::graph::Graph;
 use netsplit_view::format;
 use netsplit_view::metrics::answers::{P50, P99, Phase};
 
@@ -12,6 +13,7 @@ use crate::columns;
 pub(super) fn write(
     answer: &Answer<'_>,
     record: &RunRecord,
+    graph: Option<&Graph>,
     with_link: bool,
     out: &mut dyn Write,
 ) -> io::Result<()> {
@@ -21,7 +23,7 @@ pub(super) fn write(
     writeln!(out, "{}\n", sentences.join("\n"))?;
     table(answer, out)?;
 
-    let mut notes = Vec::from_iter(placement(record));
+    let mut notes = Vec::from_iter(placement(record, graph));
     notes.extend(answers.notes(report));
     let met = answer.checked.iter().filter(|(_, checked)| checked.is_met);
     notes.extend(met.map(|(_, checked)| format!("{}.", checked.sentence)));
@@ -45,10 +47,14 @@ fn table(answer: &Answer<'_>, out: &mut dyn Write) -> io::Result<()> {
 }
 
 /// `Placement: Frankfurt (n1, c1), Virginia (n2).`
-fn placement(record: &RunRecord) -> Option<String> {
+fn placement(record: &RunRecord, graph: Option<&Graph>) -> Option<String> {
     let (regions, topology) = (record.regions()?, record.scenario.topology());
     let places = regions.0.iter().enumerate().map(|(position, region)| {
-        let members = format::names(topology.everyone().filter(|id| regions.of(*id) == position));
+        let ids = topology.everyone().filter(|id| regions.of(*id) == position);
+        let members = match graph {
+            Some(graph) => Vec::from_iter(ids.filter_map(|id| graph.name(id))).join(", "),
+            None => format::names(ids),
+        };
         format!("{} ({})", region.name, if members.is_empty() { "empty" } else { members.as_str() })
     });
     Some(format!("Placement: {}.", Vec::from_iter(places).join(", ")))

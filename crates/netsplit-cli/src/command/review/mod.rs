@@ -58,9 +58,12 @@ fn breach(demand: &Demand, report: &Report) -> Option<String> {
         Demand::NoSinglePoint => first(&Impact::is_single_point),
         Demand::NoDataLoss => first(&Impact::loses_data),
         Demand::NoDoubleCharge => first(&Impact::charges_twice),
-        Demand::Recovers => first(&|impact| impact.recovery == Recovery::Never),
+        Demand::Recovers => first(&|impact| matches!(impact.recovery, Recovery::Never | Recovery::Unknown)),
         Demand::Threshold(limit) => {
             first(&|impact| impact.case.is_single() && !limit.check(&impact.during).is_met)
+        }
+        Demand::Capacity(_) if report.bottleneck.is_none() => {
+            Some("no part has a limit, so the capacity is unknown; add a service with workers".to_owned())
         }
         Demand::Capacity(rate) => {
             let bottleneck = report.bottleneck.as_ref().filter(|it| it.rate < rate.per_second());

@@ -92,7 +92,11 @@ impl Answers {
             Operations::All => say!("Reads and writes"),
             one => one.title(),
         };
-        let mut parts = Vec::from_iter(disruption.outage(&self.requests(kind, question.clients)));
+        let mut requests = self.requests(kind, question.clients);
+        if self.routes.len() > 1 {
+            requests = say!("{requests} on the worst route", requests);
+        }
+        let mut parts = Vec::from_iter(disruption.outage(&requests));
         if let Some(index) = self.recovering_from(question) {
             parts.extend(disruption.recovery(self.faults[index].since, self.horizon(index)));
         }
