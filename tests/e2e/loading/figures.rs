@@ -9,13 +9,16 @@ use serde_json::{Value, json};
 use crate::bench::keep;
 use crate::harness::{Page, Site, Story, hurry, tell_within};
 
-const WAYS_IN: [(&str, &str); 6] = [
+const WAYS_IN: [(&str, &str); 9] = [
     ("bare address", ""),
     ("Raft link", "#scenario=raft/minority-leader"),
     ("Raft embed", "?embed=1#scenario=raft/minority-leader"),
     ("register link", "#scenario=register/cp-lab"),
     ("quorum link", "#scenario=quorum-replication/lab"),
     ("lesson", "#lesson=first-cut"),
+    ("PBFT link", "#scenario=pbft/four-servers"),
+    ("service map", "#scenario=services/shop"),
+    ("script", "#scenario=script/bully-election"),
 ];
 
 /// Runs before the page's own scripts. `seen` records the first frame in which each element had a size, and
