@@ -76,6 +76,7 @@ fn guards_dead_ends_and_unequal_copies_are_doubtful() {
     for (body, title) in [
         ("user --> gateway --> api & authorizer", "gateway"),
         ("user --> api -.-> mail", "api → mail"),
+        ("user --> api --> db; worker --> db", "worker"),
         ("user --> api --> proxy", "proxy"),
         ("user --> lb --> server1 & server2; server1 --> db", "server1"),
     ] {
@@ -101,6 +102,9 @@ fn what_could_not_run_is_repaired() {
         ("api --> db & Prometheus", "api>db users>api"),
         ("user --> api; Keycloak --> api; HPA --> api", "user>api api>Keycloak"),
         ("user --> api --> a[(Posts)] & b[(Followers)]", "user>api api>Posts api>Followers"),
+        ("db --> api --> gateway --> user", "api>db gateway>api user>gateway"),
+        ("user --> cdn --> a & b", "user>cdn cdn>cdn routes cdn routes>a cdn routes>b"),
+        ("user --> api; cron --> queue --> worker", "user>api cron>queue queue>worker users of cron>cron"),
         ("user --> browser --> api", "browser>api"),
         ("db --> api --> user", "api>db user>api"),
         ("user --> a[API] --> b[API]", "user>API API>API 2"),
