@@ -34,6 +34,15 @@ fn single_points_are_the_parts_whose_routes_stay_down_and_each_row_has_its_run()
 }
 
 #[test]
+fn a_guarded_gateway_keeps_its_redundancy_and_its_routes_apart() {
+    let map = chart("Browser --> LB --> g[Gateway x2] --> Keycloak & Cart & Search");
+    let review = answer("review", &map, &["--rate", "80"]);
+    assert!(!review["single_points"].to_string().contains("Gateway"), "{}", review["single_points"]);
+    let hit = |part| row(&review, ["crash", "server", part])["routes"].as_array().map(Vec::len);
+    assert_eq!([hit("Keycloak"), hit("Cart")], [Some(2), Some(1)]);
+}
+
+#[test]
 fn the_bottleneck_is_the_saturated_part_and_not_the_one_that_waits_for_it() {
     let first = json!({ "name": "a", "kind": "service", "calls": ["b"] });
     let parts = [first, json!({ "name": "b", "kind": "service", "workers": 2, "time": "20ms" })];

@@ -29,6 +29,12 @@ struct Demand {
     visits: Vec<(f64, f64)>,
 }
 
+impl Demand {
+    fn timeout_seconds(&self) -> u64 {
+        1 + (5.0 * self.seconds).min(600.0) as u64
+    }
+}
+
 /// The map must have passed its check.
 pub(super) fn choose(map: &mut Map, open: &Open) {
     let (routes, mut known) = (Routes::of(map), BTreeMap::new());
@@ -38,8 +44,11 @@ pub(super) fn choose(map: &mut Map, open: &Open) {
     for &at in &open.parts {
         let rate: f64 =
             users.iter().map(|from| HEADROOM * routes.usual_rate(*from) * demands[*from].visits[at].0).sum();
+        // In front of a gateway, the requests of one dead route must not take the workers of all others.
+        let has_routes = map.reach(at).iter().any(|to| map.parts[*to].kind == Kind::Gateway);
+        let held = if has_routes { demands[at].timeout_seconds() as f64 } else { demands[at].seconds };
         let part = &mut map.parts[at];
-        let workers = (rate * demands[at].seconds / f64::from(part.instances)).min(8_000.0) as u32;
+        let workers = (rate * held / f64::from(part.instances)).min(8_000.0) as u32;
         if part.kind.settings().contains(&"workers") && workers > part.workers {
             part.workers = workers.next_power_of_two();
             part.assumed.push("workers".to_owned());
@@ -75,7 +84,7 @@ pub(super) fn choose(map: &mut Map, open: &Open) {
         if target.is_cache_aside() {
             call.timeout = CACHE_TIMEOUT;
         } else if !part.kind.is_asynchronous() {
-            call.timeout = SimDuration::from_secs(1 + (5.0 * demands[position].seconds).min(600.0) as u64);
+            call.timeout = SimDuration::from_secs(demands[position].timeout_seconds());
         }
         let chosen =
             part.kind.call_settings().iter().filter(|setting| call.get(setting) != before.get(setting));

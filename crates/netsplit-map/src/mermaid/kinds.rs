@@ -66,7 +66,7 @@ impl Draft {
                     self.revise(at, Kind::Service);
                     self.doubt(Subject::Box(at), say!("named like users, but a part calls it"));
                 }
-                Kind::Service if is_unknown && self.is_entry(at) => {
+                Kind::Service if (is_unknown || self.says(at, "frontend")) && self.is_entry(at) => {
                     self.revise(at, Kind::Users);
                     let remark = if self.says(at, FRONTENDS) { Self::note } else { Self::doubt };
                     remark(self, Subject::Box(at), say!("nothing calls it, so requests begin here"));
@@ -77,6 +77,10 @@ impl Draft {
                 Kind::Database | Kind::Cache if self.uses_stores(at) => {
                     self.revise(at, Kind::Service);
                     self.doubt(Subject::Box(at), say!("named like a store, but it calls others"));
+                }
+                Kind::Queue if self.serves_requests(at) => {
+                    self.revise(at, Kind::Service);
+                    self.doubt(Subject::Box(at), say!("named like a queue, but it serves requests"));
                 }
                 Kind::Cache if self.feeds_workers(at) => {
                     self.revise(at, Kind::Queue);
@@ -99,6 +103,11 @@ impl Draft {
             .into_iter()
             .find(has)
             .filter(|kind| is_replica && (*kind == Kind::Database || self.sources(at).count() == 1))
+    }
+
+    fn serves_requests(&self, at: usize) -> bool {
+        let has_users = self.sources(at).any(|from| self.kind(from) == Kind::Users);
+        self.says(at, "api web service") && (has_users || self.targets(at).any(|to| self.is_store(to)))
     }
 
     fn uses_stores(&self, at: usize) -> bool {

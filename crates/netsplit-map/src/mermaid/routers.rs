@@ -123,6 +123,8 @@ impl Draft {
 
     fn add_gateway(&mut self, caller: usize, routes: &BTreeSet<usize>) {
         let gateway = self.add(&format!("{} routes", self.name(caller)), Kind::Gateway);
+        // Both stand for the same box, so neither may be less redundant.
+        self.pieces[gateway].part.instances = self.pieces[caller].part.instances;
         self.move_links(caller, gateway, routes);
         self.link(caller, gateway);
         self.note(

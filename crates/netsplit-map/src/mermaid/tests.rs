@@ -136,6 +136,8 @@ fn arrows_decide_before_words() {
         ("user --> api --> redis & db", "redis", Kind::Cache),
         ("user --> api --> db & r[Cache/Queue]", "Cache/Queue", Kind::Cache),
         ("React --> api & S3", "React", Kind::Users),
+        ("user --> q[Queue API] --> db", "Queue API", Kind::Service),
+        ("c[Client frontend] --> gateway --> api", "Client frontend", Kind::Users),
         ("user --> api; Partners --> api", "Partners", Kind::Users),
         ("Angular --> api --> Angular", "Angular", Kind::Users),
     ] {
