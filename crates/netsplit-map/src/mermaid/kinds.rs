@@ -186,7 +186,7 @@ impl Draft {
             match self.kind(at) {
                 Kind::Log if self.calls(at) && self.may_be_topic(at) => self.revise(at, Kind::Topic),
                 Kind::Queue | Kind::Topic if consumers.is_empty() && self.says(at, "cache") => {
-                    self.revise(at, Kind::Cache)
+                    self.revise(at, Kind::Cache);
                 }
                 Kind::Queue | Kind::Topic if consumers.is_empty() => {
                     // A queue would fill up.
