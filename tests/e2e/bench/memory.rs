@@ -17,14 +17,12 @@ const WATCH: &str = "
       if (task.startTime >= window.watched_since) window.long_tasks.push(task.duration);
     }
   }).observe({ type: 'longtask' });
-  for (const name of ['instantiate', 'instantiateStreaming']) {
-    const real = WebAssembly[name].bind(WebAssembly);
-    WebAssembly[name] = async (...given) => {
-      const made = await real(...given);
-      window.module_memory ??= (made.instance ?? made).exports.memory;
-      return made;
-    };
-  }";
+  WebAssembly.Instance = class extends WebAssembly.Instance {
+    constructor(...given) {
+      super(...given);
+      window.module_memory ??= this.exports.memory;
+    }
+  };";
 
 /// Metrics for the main thread's task time and CPU time, in seconds.
 const CLOCKS: [&str; 2] = ["TaskDuration", "ThreadTime"];
