@@ -14,7 +14,8 @@ async fn a_copy_of_a_lesson_gets_a_step_survives_a_reload_and_opens_for_a_studen
         let page = story.open("?motion=reduce#lesson=cap").await;
         page.click("document.querySelector('.lesson-more summary')").await;
         page.click("button(/^Edit a copy$/)").await;
-        page.until("it passes", &shows(".lesson-problems", "/No problems/")).await;
+        let passes = shows(".lesson-problems", "/^No problems found. Not checked: whether copied goals/");
+        page.until("it passes, as far as the page can tell", &passes).await;
         assert_eq!(page.look(&format!("/solution =/.test({EDITOR}.getAttribute('text'))")).await, false);
         page.click("button(/^Add the run on the stage/)").await;
         page.until("the step is shown", &shows(".lesson h3", "/A new step/")).await;

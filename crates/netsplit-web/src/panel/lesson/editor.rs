@@ -82,7 +82,7 @@ fn Editor(props: &Props) -> Html {
                 </details>
             </div>
             <div class="lesson-problems" role="status" tabindex="0">
-                { verdict(&problems, checked.is_complete) }
+                { verdict(draft, &problems, checked.is_complete) }
                 if !is_stored { <p class="bad">{ say!("This browser does not keep drafts. Save the file before you leave.") }</p> }
             </div>
             { ways_to_hand_out(app, draft) }
@@ -115,11 +115,17 @@ fn use_storage(text: &str, preview: Option<Rc<OwnLesson>>) -> bool {
     *is_stored
 }
 
-fn verdict(problems: &[MarkdownError], is_complete: bool) -> Html {
+fn verdict(draft: &LessonDraft, problems: &[MarkdownError], is_complete: bool) -> Html {
     let line = |MarkdownError { line, problem }: &MarkdownError| {
         html! { <p class="bad">{ say!("Line {line}: {problem}.", line, problem) }</p> }
     };
+    // Only a copy of one of our goals passes without a solution, and the page does not have ours.
+    let has_copied_goals =
+        draft.read.iter().flat_map(|own| own.lesson.goals()).any(|(_, goal)| goal.solution.is_none());
     match problems {
+        [] if is_complete && has_copied_goals => html! {
+            <p>{ say!("No problems found. Not checked: whether copied goals can still be met. Solve them once, or run netsplit check-lesson.") }</p>
+        },
         [] if is_complete => html! { <p>{ "✓ " }{ say!("No problems in steps, predictions or goals.") }</p> },
         [] => html! { <p class="soft">{ say!("Running the predictions and goals…") }</p> },
         _ => problems.iter().map(line).collect(),
