@@ -118,3 +118,13 @@ fn the_mutants_that_pass_show_what_the_checks_overlook() {
         ]
     );
 }
+
+#[test]
+fn the_lines_that_students_are_given_are_not_mutated() {
+    let solution = DOUBLING
+        .replace("// BEGIN", "this.before = 1;\n// BEGIN")
+        .replace("END SOLUTION", "END SOLUTION\nthis.after = 1;");
+    let all = mutants(&exercise(&solution), &solution).expect("it is readable");
+    let keeps_them = |text: &str| text.contains("this.before = 1") && text.contains("this.after = 1");
+    assert!(all.len() > 1 && all.iter().all(|it| keeps_them(&it.text)), "{all:#?}");
+}

@@ -4,7 +4,7 @@ use netsplit_scenarios::lesson::markdown::without_solutions;
 use netsplit_scenarios::lesson::own::{self, MARKDOWN, Markdown};
 use netsplit_scenarios::lesson::verify;
 use netsplit_scenarios::link::fragment::parse_fragment;
-use netsplit_sim::time::SimTime;
+use netsplit_sim::time::{SimDuration, SimTime};
 
 const EXAMPLE: &str = include_str!("../../../docs/examples/lesson.md");
 
@@ -78,6 +78,8 @@ fn a_copy_from_the_page_is_checked_with_the_solutions_of_its_original() {
     let copy = without_solutions(own::source("first-cut").expect("it is ours"));
     assert_eq!(problems(&copy), "");
     assert!(problems(&copy.replace("[\"walls\"]", "[]")).contains("the solution does not count"));
+    let changed = copy.replace("\"delete-conflict\", at_least = 1", "\"delete-conflict\", at_least = 2");
+    assert!(problems(&changed).contains("this goal has no solution"));
 }
 
 #[test]
@@ -85,8 +87,10 @@ fn a_step_carries_its_scenario_as_a_link_or_as_a_document() {
     let last_run = |text: &str| markdown().lesson(text).expect(text).lesson.record(2, None).expect(text);
     let record = last_run(&EXAMPLE.replace("\"raft/playground\"", r#"'{ "protocol": "raft", "nodes": 7 }'"#));
     assert_eq!(record.scenario.nodes, 7);
-    let text = own::with_step(EXAMPLE, &record, SimTime::from_millis(5));
-    assert_eq!((last_run(&text), problems(&text)), (record, String::new()));
+    for at in [SimTime::from_millis(5), record.scenario.until + SimDuration::from_millis(1)] {
+        let text = own::with_step(EXAMPLE, &record, at);
+        assert_eq!((&last_run(&text), problems(&text)), (&record, String::new()));
+    }
 }
 
 #[test]
@@ -101,4 +105,19 @@ fn a_text_that_is_being_typed_gives_a_lesson_or_a_line_in_it() {
             );
         }
     }
+}
+
+#[test]
+fn a_personal_lesson_must_hold_for_other_seeds_too() {
+    // The example relies on n1 being the leader.
+    let said = problems(&EXAMPLE.replace("level =", "personal = true\nlevel ="));
+    assert!(said.contains("the solution does not meet this goal (with the seed of student-"), "{said}");
+}
+
+#[test]
+fn a_text_that_does_not_fit_into_a_link_is_refused() {
+    let noise = (0..9_000_u32).map(|it| format!("{:x} ", crc32fast::hash(&it.to_le_bytes())));
+    let text = EXAMPLE.replace("Five servers", &String::from_iter(noise));
+    assert!(text.len() < own::BYTES);
+    assert!(problems(&text).contains("when compressed; split it"));
 }

@@ -6,7 +6,7 @@ use crate::shell::{Called, netsplit_reading};
 use crate::solving::link;
 
 /// Headers and rows. WHO stands for the student's number, and ROW for that of the row.
-const LAYOUTS: [(&str, &str); 9] = [
+const LAYOUTS: [(&str, &str); 10] = [
     // Canvas
     (
         "name,id,sis_id,section,section_id,section_sis_id,submitted,attempt,77: Paste your link,1.0,n correct,n incorrect,score",
@@ -32,6 +32,7 @@ const LAYOUTS: [(&str, &str); 9] = [
     ("first_name,last_name,student_id,link", "Sam,Sample,WHO,LINK"),
     ("first_name,last_name,link", "Sam,SampleWHO,LINK"),
     ("Name,Student ID,Tutor email,Link", "Sam,WHO,tutor@example.org,LINK"),
+    ("First name,Name,Link", "Sam,Sam SampleWHO,LINK"),
     ("Name,Seat,Link", "Sam,WHO,LINK"),
 ];
 
@@ -78,4 +79,11 @@ fn every_row_is_accounted_for() {
     }
     let wrong = check(table, &["--student-column", "Login"]);
     assert!(wrong.code == 2 && wrong.err.contains("choose one of “Name”, “Email”, “Link”"), "{wrong:?}");
+}
+
+#[test]
+fn an_address_that_a_team_shares_does_not_merge_its_namesakes() {
+    let table = "Name,Email,Seat,Link\nSam,team@x.org,1,\nSam,team@x.org,2,\nAda,team@x.org,3,\n";
+    let called = check(table, &[]);
+    assert!(called.err.contains("submissions: 3; students: 3"), "{called:?}");
 }

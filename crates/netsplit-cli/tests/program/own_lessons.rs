@@ -1,6 +1,7 @@
 //! `check-lesson`, and `check-solution` against a teacher's own lesson.
 
 use netsplit_scenarios::lesson::own::MARKDOWN;
+use netsplit_scenarios::lesson::student::Student;
 use netsplit_scenarios::link::{Position, share};
 
 use crate::shell::{file_with, netsplit};
@@ -8,12 +9,13 @@ use crate::shell::{file_with, netsplit};
 const LESSON: &str = include_str!("../../../../docs/examples/lesson.md");
 
 /// The link to the solution of a lesson's goal, with the text of that lesson.
-fn solved(text: &str) -> String {
+fn solved(text: &str, student: Option<&Student>) -> String {
     let own = MARKDOWN.get().expect("it is built in").lesson(text).expect("it parses");
     let (step, goal) = own.lesson.goals().next().expect("it has a goal");
-    let record = own.lesson.solved(step, goal, None).expect("it has a solution").expect("that opens");
+    let record = own.lesson.solved(step, goal, student).expect("it has a solution").expect("that opens");
     let mut link = own.fragment();
     link.source = share(&record, &Position::default(), &[]).source;
+    link.student = student.map(|it| it.id().to_owned());
     link.to_string()
 }
 
@@ -34,10 +36,10 @@ fn a_lesson_passes_or_has_its_problems_listed_by_line() {
 fn only_the_teachers_copy_counts() {
     let file = file_with("teachers.md", LESSON);
     let eased = LESSON.replace("after = \"1s\", ", "").replace("1s crash:n1", "1s crash:n2");
-    let grade = |text| netsplit(&["check-solution", "--lesson", &file, &solved(text)]);
+    let grade = |text| netsplit(&["check-solution", "--lesson", &file, &solved(text, None)]);
     assert!(grade(LESSON).out.starts_with("✓ own-a-leader-alone/election: met"));
     assert_eq!(grade(&eased).out, "✗ own-a-leader-alone/election: not met\n");
-    let called = netsplit(&["check-solution", &solved(&eased)]);
+    let called = netsplit(&["check-solution", &solved(&eased, None)]);
     assert!(called.code == 2 && called.err.contains("--lesson FILE"), "{called:?}");
 
     let sheet = file_with("own-sheet.md", "# A leader alone\n\n- One (right) `predict 1.2 = 1`\n");
@@ -45,4 +47,19 @@ fn only_the_teachers_copy_counts() {
     assert!(called.out.contains("chose 1, but choice 2 is correct"), "{called:?}");
     let called = netsplit(&["check-solution", "--lesson", &file, "--file", &sheet, "--csv"]);
     assert!(called.err.contains("chose 1") && called.err.contains("not handed in: election"), "{called:?}");
+}
+
+#[test]
+fn a_personal_seed_counts_for_a_student_with_a_namesake_but_not_for_one_who_copied_it() {
+    let for_any_leader =
+        r#"["1s cut:n1,n2|n3,n4,n5", "2s heal", "3s cut:n3,n4|n1,n2,n5", "4s heal", "5s crash:n5"]"#;
+    let text =
+        LESSON.replace("level =", "personal = true\nlevel =").replace(r#"["1s crash:n1"]"#, for_any_leader);
+    let link = solved(&text, Student::new("Sam").as_ref());
+    let table = format!("Name,Email,Link\nSam,a@x.org,{link}\nSam,b@x.org,\nAda,c@x.org,{link}\n");
+    let (lesson, table) = (file_with("personal.md", &text), file_with("personal.csv", &table));
+    let called = netsplit(&["check-solution", "--lesson", &lesson, "--file", &table, "--csv"]);
+    let marks = csv::Reader::from_reader(called.out.as_bytes()).into_records();
+    let passed = Vec::from_iter(marks.map(|row| &row.expect("it is a table")[3] == "yes"));
+    assert_eq!(passed, [true, false, false], "{called:?}");
 }
