@@ -82,7 +82,7 @@ fn every_row_is_accounted_for() {
 }
 
 #[test]
-fn an_address_that_a_team_shares_does_not_merge_its_namesakes() {
+fn an_address_that_several_names_use_does_not_merge_namesakes() {
     let table = "Name,Email,Seat,Link\nSam,team@x.org,1,\nSam,team@x.org,2,\nAda,team@x.org,3,\n";
     let called = check(table, &[]);
     assert!(called.err.contains("submissions: 3; students: 3"), "{called:?}");

@@ -50,16 +50,16 @@ fn only_the_teachers_copy_counts() {
 }
 
 #[test]
-fn a_personal_seed_counts_for_a_student_with_a_namesake_but_not_for_one_who_copied_it() {
+fn a_seed_made_from_a_name_counts_only_for_students_of_that_name() {
     let for_any_leader =
         r#"["1s cut:n1,n2|n3,n4,n5", "2s heal", "3s cut:n3,n4|n1,n2,n5", "4s heal", "5s crash:n5"]"#;
     let text =
         LESSON.replace("level =", "personal = true\nlevel =").replace(r#"["1s crash:n1"]"#, for_any_leader);
     let link = solved(&text, Student::new("Sam").as_ref());
-    let table = format!("Name,Email,Link\nSam,a@x.org,{link}\nSam,b@x.org,\nAda,c@x.org,{link}\n");
+    let table = format!("Name,Email,Link\nSam,a@x.org,{link}\nSam,b@x.org,{link}\nAda,c@x.org,{link}\n");
     let (lesson, table) = (file_with("personal.md", &text), file_with("personal.csv", &table));
     let called = netsplit(&["check-solution", "--lesson", &lesson, "--file", &table, "--csv"]);
     let marks = csv::Reader::from_reader(called.out.as_bytes()).into_records();
     let passed = Vec::from_iter(marks.map(|row| &row.expect("it is a table")[3] == "yes"));
-    assert_eq!(passed, [true, false, false], "{called:?}");
+    assert_eq!(passed, [true, true, false], "{called:?}");
 }
