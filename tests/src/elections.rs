@@ -3,7 +3,7 @@
 
 use std::collections::BTreeMap;
 
-use netsplit_protocols::raft::{Raft, Server};
+use netsplit_protocols::raft::{DeployedRaft, Server};
 use netsplit_sim::describe::{Describe, Mark, ParamValue};
 use netsplit_sim::execution::Execution;
 use netsplit_sim::history::Operation;
@@ -35,7 +35,7 @@ pub struct Cluster {
 const ELECTION: TimerName = TimerName(0);
 const HEARTBEAT: TimerName = TimerName(1);
 
-type RaftRun = Execution<Raft, ()>;
+type RaftRun = Execution<DeployedRaft, ()>;
 
 impl Cluster {
     fn majority(&self) -> u16 {
@@ -63,8 +63,8 @@ impl Cluster {
         ]);
         let params = params.into_iter().map(|(name, value)| (name.to_owned(), value)).collect();
         let setup = self.setup(seed);
-        let settings = Raft::about().settings(&params, &Default::default()).expect("in range");
-        let config = Raft::configure(&settings, setup.topology()).expect("they make sense together");
+        let settings = DeployedRaft::about().settings(&params, &Default::default()).expect("in range");
+        let config = DeployedRaft::configure(&settings, setup.topology()).expect("they make sense together");
         Execution::new(setup, config, Vec::new()).expect("nothing is scripted")
     }
 
@@ -123,7 +123,7 @@ impl Cluster {
         act(run, Intervention::Request { client: NodeId::client(0), operation: write, via: Some(writer) });
         let up_to_date = usize::from(self.servers - self.behind);
         step_until(run, |run| {
-            let logs = run.topology().servers().map(|id| run.world().disk(id).log.last_index().0);
+            let logs = run.topology().servers().map(|id| run.world().disk(id).contents().log.last_index().0);
             logs.filter(|&last| last == 1).count() == up_to_date
         });
         for link in hurried {
@@ -160,7 +160,7 @@ impl Cluster {
     fn agree_on_a_leader(&self, run: &RaftRun) -> bool {
         let heard = |id: NodeId| {
             let server = run.world().server(id).expect("survivors live");
-            (run.world().disk(id).current_term, server.leader())
+            (run.world().disk(id).contents().current_term, server.leader())
         };
         let first = heard(NodeId::server(1));
         first.1.is_some_and(|leader| leader != LEADER) && self.survivors().all(|id| heard(id) == first)
@@ -175,13 +175,13 @@ impl Cluster {
         };
         seek(&mut run, latency);
         act(&mut run, Intervention::Crash(LEADER, CrashKind::KeepWritten));
-        let term = run.world().disk(LEADER).current_term;
+        let term = run.world().disk(LEADER).contents().current_term;
         loop {
             run.step_forward().expect("an election is no livelock");
             if self.survivors().any(|id| is_leader(&run, id)) {
                 return false;
             }
-            if self.survivors().any(|id| run.world().disk(id).current_term > term.next()) {
+            if self.survivors().any(|id| run.world().disk(id).contents().current_term > term.next()) {
                 return true;
             }
         }

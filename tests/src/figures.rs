@@ -2,7 +2,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use netsplit_protocols::raft::{LogIndex, Raft, RaftProperties, Server, Term};
+use netsplit_protocols::raft::{DeployedProperties, DeployedRaft, LogIndex, Server, Term};
 use netsplit_sim::describe::{Describe, ParamValue};
 use netsplit_sim::execution::Execution;
 use netsplit_sim::history::Operation;
@@ -18,7 +18,7 @@ use netsplit_sim::workload::{ClientSpec, Workload};
 /// A cluster that does nothing on its own: timers only expire when fired explicitly, entries come from
 /// requests, and only the links that a step needs are open.
 pub struct Figure {
-    run: Execution<Raft, RaftProperties>,
+    run: Execution<DeployedRaft, DeployedProperties>,
     values: i64,
 }
 
@@ -43,7 +43,7 @@ impl Figure {
         ]);
         let params = params.into_iter().map(|(name, value)| (name.to_owned(), value)).collect();
         let flaws: BTreeSet<String> = flaws.iter().map(|&flaw| flaw.to_owned()).collect();
-        let settings = Raft::about().settings(&params, &flaws).expect("they are described");
+        let settings = DeployedRaft::about().settings(&params, &flaws).expect("they are described");
         let setup = Setup {
             seed: 1,
             until: SimTime::from_millis(30_000),
@@ -56,7 +56,7 @@ impl Figure {
             disk: Delay::Constant(SimDuration::from_micros(100)),
             clocks: Vec::new(),
         };
-        let config = Raft::configure(&settings, setup.topology()).expect("they make sense together");
+        let config = DeployedRaft::configure(&settings, setup.topology()).expect("they make sense together");
         Self { run: Execution::new(setup, config, Vec::new()).expect("nothing is scripted"), values: 0 }
     }
 
@@ -80,7 +80,11 @@ impl Figure {
     /// connected leader would repair logs.
     fn elect(&mut self, candidate: NodeId, term: u64) {
         assert!(self.stand(candidate, &self.everyone()), "{candidate} cannot win term {term}");
-        assert_eq!(self.run.world().disk(candidate).current_term, Term(term), "terms follow each other");
+        assert_eq!(
+            self.run.world().disk(candidate).contents().current_term,
+            Term(term),
+            "terms follow each other"
+        );
     }
 
     /// Makes this server stand for election among these servers, and cuts it off as soon as it wins. Returns
@@ -128,7 +132,7 @@ impl Figure {
 
     /// The log of one server as digits.
     pub fn log(&self, id: NodeId) -> String {
-        let log = &self.run.world().disk(id).log;
+        let log = &self.run.world().disk(id).contents().log;
         let terms = (1..=log.last_index().0).filter_map(|index| log.term_at(LogIndex(index)));
         terms.map(|term| term.0.to_string()).collect()
     }
@@ -143,12 +147,14 @@ impl Figure {
     /// Returns the names of the violated properties.
     pub fn broken(&self) -> BTreeSet<&'static str> {
         let broken = self.run.violations().iter();
-        broken.map(|(_, violation)| Raft::about().properties[usize::from(violation.property)].name).collect()
+        broken
+            .map(|(_, violation)| DeployedRaft::about().properties[usize::from(violation.property)].name)
+            .collect()
     }
 
     /// Returns the servers that denied a vote in this term because the candidate's log was behind their own.
     pub fn refused_votes(&self, term: u64) -> BTreeSet<NodeId> {
-        let about = Raft::about();
+        let about = DeployedRaft::about();
         let steps = (1..=self.run.step().0).map(netsplit_sim::id::Step);
         let notes = steps.flat_map(|step| self.run.notes(step).iter());
         let refusals = notes.filter(|note| {

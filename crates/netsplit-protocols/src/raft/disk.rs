@@ -57,6 +57,13 @@ impl protocol::Disk for Disk {
 #[derive(Clone, Debug, Default, Encode, Footprint)]
 pub struct Storage(pub(super) Disk);
 
+impl Storage {
+    /// The term, the vote and the log.
+    pub fn contents(&self) -> &Disk {
+        &self.0
+    }
+}
+
 /// One atomic write to such a disk.
 #[derive(Clone, Debug, Footprint)]
 pub enum StorageWrite {
