@@ -1,6 +1,7 @@
 //! The interface between the shell and the stage: one handle to the run and its messages, and painters that
 //! draw directly from the run on every frame.
 
+use std::any::Any;
 use std::cell::RefCell;
 use std::rc::Rc;
 
@@ -9,7 +10,6 @@ use yew::prelude::{Callback, Properties};
 
 use super::model::Model;
 use super::msg::{Msg, Selection, Tool};
-use super::search::Searches;
 use crate::parts::CONTROLS;
 
 /// A handle to the page's single model, its message dispatcher and its painters. Cloning it clones a pointer.
@@ -22,7 +22,7 @@ struct Shared {
     model: RefCell<Model>,
     painters: RefCell<Vec<Slot>>,
     dispatch: Callback<Msg>,
-    searches: Searches,
+    kept: RefCell<Vec<Rc<dyn Any>>>,
 }
 
 struct Slot {
@@ -62,7 +62,7 @@ impl AppHandle {
             model: RefCell::new(model),
             painters: RefCell::default(),
             dispatch,
-            searches: Searches::default(),
+            kept: RefCell::default(),
         };
         Self { shared: Rc::new(shared) }
     }
@@ -94,9 +94,15 @@ impl AppHandle {
         Ok(self.read(|model| write(model, &model.sides().position())))
     }
 
-    /// The latest searches for a run.
-    pub(crate) fn searches(&self) -> &Searches {
-        &self.shared.searches
+    /// The application's one value of this type, for state that outlives its component. A field for each type would
+    /// pull lazily loaded code into the main module.
+    pub(crate) fn kept<T: Default + 'static>(&self) -> Rc<T> {
+        let mut kept = self.shared.kept.borrow_mut();
+        kept.iter().find_map(|value| Rc::clone(value).downcast().ok()).unwrap_or_else(|| {
+            let value = Rc::<T>::default();
+            kept.push(value.clone());
+            value
+        })
     }
 
     /// Changes the model; for the shell's own update only.

@@ -32,10 +32,8 @@ use thumbs::Thumbs;
 /// From easy to hard.
 const LEVELS: [u8; 3] = [1, 2, 3];
 
-thread_local! {
-    /// The search with which the gallery was closed, so that one can try its results in turn.
-    static LAST_SEARCH: RefCell<GallerySearch> = RefCell::default();
-}
+/// The search with which the gallery was closed, so that one can try its results in turn.
+type LastSearch = RefCell<GallerySearch>;
 
 /// Choosing a lesson or a scenario.
 pub(super) struct Gallery {
@@ -68,17 +66,17 @@ impl Component for Gallery {
     type Message = GalleryMsg;
     type Properties = GalleryProps;
 
-    fn create(_ctx: &Context<Self>) -> Self {
+    fn create(ctx: &Context<Self>) -> Self {
         Self {
-            search: LAST_SEARCH.take(),
+            search: ctx.props().app.kept::<LastSearch>().take(),
             thumbs: Thumbs::new(),
             field: NodeRef::default(),
             list: NodeRef::default(),
         }
     }
 
-    fn destroy(&mut self, _ctx: &Context<Self>) {
-        LAST_SEARCH.set(self.search.clone());
+    fn destroy(&mut self, ctx: &Context<Self>) {
+        ctx.props().app.kept::<LastSearch>().replace(self.search.clone());
     }
 
     fn update(&mut self, ctx: &Context<Self>, heard: GalleryMsg) -> bool {

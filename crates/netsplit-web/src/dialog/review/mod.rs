@@ -19,10 +19,8 @@ use crate::widgets::field::field;
 use crate::workers::batch::BatchJob;
 use state::Reviewed;
 
-thread_local! {
-    /// The latest review, between two visits to the dialog.
-    static KEPT: RefCell<Option<Reviewed>> = const { RefCell::new(None) };
-}
+/// The latest review, between two visits to the dialog.
+type LastReview = RefCell<Option<Reviewed>>;
 
 #[derive(Clone, PartialEq, Properties)]
 struct Props {
@@ -56,7 +54,8 @@ impl Component for ReviewDialog {
     fn create(ctx: &Context<Self>) -> Self {
         let review = ctx.props().app.read(|model| Review::new(model.session().record()));
         let reviewed = review.map_err(|error| error.to_string()).map(|review| {
-            let kept = KEPT.take().filter(|kept| kept.review.base() == review.base());
+            let kept = ctx.props().app.kept::<LastReview>().take();
+            let kept = kept.filter(|kept| kept.review.base() == review.base());
             let mut reviewed = kept.unwrap_or_else(|| Reviewed::new(review));
             reviewed.latest_job().resume(ctx.link().callback(|()| Action::Progress));
             reviewed
@@ -71,10 +70,10 @@ impl Component for ReviewDialog {
         }
     }
 
-    fn destroy(&mut self, _ctx: &Context<Self>) {
+    fn destroy(&mut self, ctx: &Context<Self>) {
         if let Ok(mut reviewed) = std::mem::replace(&mut self.reviewed, Err(String::new())) {
             reviewed.latest_job().pause();
-            KEPT.set(Some(reviewed));
+            ctx.props().app.kept::<LastReview>().replace(Some(reviewed));
         }
     }
 

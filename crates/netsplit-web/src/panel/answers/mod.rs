@@ -22,11 +22,6 @@ use crate::widgets::field::choice;
 
 use seeds::{COUNT, Seeds};
 
-thread_local! {
-    /// They outlive the component, so that a look at another panel does not cost the results.
-    static SEEDS: Rc<RefCell<Option<Seeds>>> = Rc::default();
-}
-
 /// The panel.
 pub(crate) fn answers(props: &DetailsProps) -> Html {
     html! { <AnswersPanel ..props.clone() /> }
@@ -88,7 +83,8 @@ impl Component for AnswersPanel {
     type Properties = DetailsProps;
 
     fn create(ctx: &Context<Self>) -> Self {
-        let mut panel = Self { seeds: SEEDS.with(Rc::clone) };
+        // They outlive the component, so that a look at another panel does not cost the results.
+        let mut panel = Self { seeds: ctx.props().app.kept() };
         panel.changed(ctx, ctx.props());
         if let Some(seeds) = &mut *panel.seeds.borrow_mut() {
             seeds.job.resume(ctx.link().callback(|()| SeedsMsg::Progress));

@@ -15,6 +15,7 @@ use yew::prelude::{Callback, Html, MouseEvent, classes, hook, html, use_effect_w
 use super::{SharedJob, use_driver};
 use crate::browser;
 use crate::state::model::Model;
+use crate::state::search::Searches;
 use crate::state::search::automatic;
 use crate::state::search::job::{Job, Status};
 use crate::state::search::runs::Runs;
@@ -40,7 +41,7 @@ pub(crate) struct CodeVerdict {
 pub(crate) fn use_code_verdict(app: &AppHandle) -> CodeVerdict {
     let (subject, by_itself) =
         app.read(|model| (automatic::subject(model), automatic::starts_by_itself(model)));
-    let latest = app.searches().automatic.borrow().clone();
+    let latest = app.kept::<Searches>().automatic.borrow().clone();
     let job = latest.filter(|job| Some(job.0.borrow().subject()) == subject.as_ref());
     let redraw = use_force_update();
     let start = {
@@ -92,7 +93,7 @@ fn use_page_visibility() -> bool {
 }
 
 fn start_search(app: &AppHandle, subject: Rc<RunRecord>) {
-    let searches = app.searches();
+    let searches = app.kept::<Searches>();
     let mut job = app.read(|model| automatic::job(model, subject));
     for earlier in [&searches.automatic, &searches.manual] {
         if let Some(earlier) = earlier.borrow().as_ref().filter(|_| !job.has_found()) {

@@ -16,6 +16,7 @@ use super::story::{self, found_story};
 use super::{SharedJob, form, use_driver};
 use crate::browser;
 use crate::panel::DetailsProps;
+use crate::state::search::Searches;
 use crate::state::search::automatic::default_options;
 use crate::state::search::job::{Job, Status};
 use crate::state::search::runs::Runs;
@@ -36,7 +37,7 @@ fn FindPanel(props: &DetailsProps) -> Html {
     let app = &props.app;
     let subject = Rc::new(app.read(|model| model.session().search_subject()));
     let defaults = use_memo(Rc::clone(&subject), |subject| Search::new(subject, &Options::default()));
-    let latest = app.searches().manual.borrow().clone();
+    let latest = app.kept::<Searches>().manual.borrow().clone();
     let chosen = use_state(|| last_choices(latest.as_ref(), &subject));
     let options = applicable(app, &subject, (*defaults).as_ref().ok(), &chosen);
     let offered =
@@ -144,7 +145,7 @@ impl Actions {
             Some(bounds) => Job::exhaustive(subject, options, bounds),
             None => Job::new(subject, options, MOST_RUNS),
         });
-        *self.app.searches().manual.borrow_mut() = Some(job.clone());
+        *self.app.kept::<Searches>().manual.borrow_mut() = Some(job.clone());
         job
     }
 }

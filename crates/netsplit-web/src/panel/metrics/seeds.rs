@@ -32,10 +32,8 @@ const LINEARIZABLE: Claim = Claim("linearizable");
 /// The step budget for one check of one history.
 const BUDGET: Budget = Budget(20_000);
 
-thread_local! {
-    /// The state while another panel is shown, and the run that it belongs to.
-    static PARKED: Cell<Option<(Rc<RunRecord>, ManySeeds)>> = const { Cell::new(None) };
-}
+/// The state while another panel is shown, and the run that it belongs to.
+type Parked = Cell<Option<(Rc<RunRecord>, ManySeeds)>>;
 
 /// The properties of the seed sweep component.
 #[derive(Clone, PartialEq, Properties)]
@@ -82,7 +80,8 @@ impl Component for ManySeeds {
     type Properties = SeedsProps;
 
     fn create(ctx: &Context<Self>) -> Self {
-        let parked = PARKED.take().filter(|(record, _)| *record == ctx.props().record);
+        let parked =
+            ctx.props().app.kept::<Parked>().take().filter(|(record, _)| *record == ctx.props().record);
         let mut seeds = parked.map_or(Self { count: COUNTS[0], sweep: None }, |(_, seeds)| seeds);
         if let Some(Ok(sweep)) = &mut seeds.sweep {
             sweep.job.resume(ctx.link().callback(|()| SeedsMsg::Progress));
@@ -94,7 +93,7 @@ impl Component for ManySeeds {
         if let Some(Ok(sweep)) = &mut self.sweep {
             sweep.job.pause();
         }
-        PARKED.set(Some((
+        ctx.props().app.kept::<Parked>().set(Some((
             Rc::clone(&ctx.props().record),
             Self { count: self.count, sweep: self.sweep.take() },
         )));

@@ -26,11 +26,6 @@ use charts::Points;
 use form::Edit;
 use state::{State, Swept};
 
-thread_local! {
-    /// It outlives the component, so that a look at an opened point in another panel does not cost the results.
-    static STATE: Rc<RefCell<State>> = Rc::default();
-}
-
 /// The properties of the parameter sweep.
 #[derive(Clone, PartialEq, Properties)]
 pub struct SweepProps {
@@ -64,7 +59,8 @@ impl Component for ParameterSweep {
     type Properties = SweepProps;
 
     fn create(ctx: &Context<Self>) -> Self {
-        let sweep = Self { state: STATE.with(Rc::clone) };
+        // It outlives the component, so that a look at an opened point in another panel does not cost the results.
+        let sweep = Self { state: ctx.props().app.kept() };
         sweep.follow(ctx.props());
         sweep.resume(ctx);
         sweep
