@@ -29,14 +29,22 @@
     return ['light', 'dark', 'contrast', 'auto'].indexOf(String(choice)) >= 0;
   }
 
+  /**
+   * An address copied out of HTML has `&amp;` between its options.
+   * @param {string} name
+   */
+  function option(name) {
+    return new URLSearchParams(location.search.replace(/&amp;/g, '&')).get(name);
+  }
+
   // What an embedding page asks for is no habit of the reader's, nor the reverse.
-  // An address copied out of HTML has `&amp;` between its options.
-  var query = new URLSearchParams(location.search.replace(/&amp;/g, '&'));
-  var isEmbedded = query.get('embed') === '1' || location.protocol === 'about:';
+  function isEmbedded() {
+    return option('embed') === '1' || location.protocol === 'about:';
+  }
 
   // Storage throws in a sandbox and in some private windows; remembering is a bonus.
   function rememberedTheme() {
-    if (isEmbedded) return null;
+    if (isEmbedded()) return null;
     try {
       return localStorage.getItem(THEME_KEY);
     } catch (_) {
@@ -46,7 +54,7 @@
 
   /** @param {string} choice */
   function rememberTheme(choice) {
-    if (isEmbedded) return;
+    if (isEmbedded()) return;
     try {
       localStorage.setItem(THEME_KEY, choice);
     } catch (_) {
@@ -56,7 +64,7 @@
 
   // The link's wish goes before the reader's habit, because an embedding page asks through the link.
   function openingTheme() {
-    var wishes = [query.get('theme'), rememberedTheme()];
+    var wishes = [option('theme'), rememberedTheme()];
     return wishes.filter(isTheme)[0] || 'auto';
   }
 
@@ -86,7 +94,7 @@
   // English stands in the module. Sentences in another language are a file beside the page, named in its head, or
   // an element if the page is one file.
   function fetchSentences() {
-    var wish = query.get('lang') || 'auto';
+    var wish = option('lang') || 'auto';
     var code = (wish === 'auto' ? navigator.language || '' : wish).slice(0, 2);
     var element = document.getElementById('netsplit-words-' + code);
     var named = /** @type {HTMLMetaElement} */ (document.getElementsByName('words-' + code)[0]);
@@ -429,7 +437,7 @@
 
   showTheme();
   // Only then will the page show the cluster whose picture stands in the shell.
-  if (location.hash.length < 2 && !isEmbedded) root.classList.add('is-bare');
+  if (location.hash.length < 2 && !isEmbedded()) root.classList.add('is-bare');
   // Older Safari knows only `addListener`; there the theme simply stays as it was at the start.
   if (systemIsDark.addEventListener) systemIsDark.addEventListener('change', showTheme);
 
@@ -442,6 +450,12 @@
   window.addEventListener('error', onError, true);
   window.addEventListener('unhandledrejection', onRejection);
   window.addEventListener('TrunkApplicationStarted', function () { started = true; });
+  // The application starts again, at another address: see crates/netsplit-web/src/shell/mount.rs.
+  window.addEventListener('netsplit-mount', function () {
+    netsplit.link = null;
+    netsplit.theme = openingTheme();
+    showTheme();
+  });
 
   setTimeout(explainWait, SOON_MS);
 

@@ -147,6 +147,7 @@ const forProse = [forText, keymap.of([...defaultKeymap, ...historyKeymap])];
 /** The state of the editor that was last in the page. The page makes a new element whenever it shows the panel again.
  *  @type {EditorState | undefined} */
 let lastState;
+addEventListener('netsplit-unmount', () => { lastState = undefined; });
 
 class ScriptEditor extends HTMLElement {
   static observedAttributes = ['text', 'lit', 'unrun', 'wrong', 'mistake', 'label', 'keys', 'completions'];

@@ -35,10 +35,10 @@ pub mod transport;
 pub mod widgets;
 pub mod workers;
 
-use yew::{Callback, Renderer};
+use yew::Callback;
 
 use crate::browser::{address, language, loading, panic_hook};
-use crate::shell::app;
+use crate::shell::mount;
 use crate::state::model;
 
 /// Mounts the page in `#app`, or in the body if there is no such element, once the language is determined and
@@ -56,15 +56,7 @@ pub fn start() {
     let document = embed::inline::read().text;
     language::settle(|| {
         loading::when_possible(move || {
-            model::needs_to_open(&address::fragment(), document.as_deref()).map(|()| mount())
+            model::needs_to_open(&address::fragment(), document.as_deref()).map(|()| mount::start())
         });
     });
-}
-
-fn mount() {
-    let document = web_sys::window().and_then(|window| window.document());
-    match document.and_then(|document| document.get_element_by_id("app")) {
-        Some(root) => Renderer::<app::App>::with_root(root).render(),
-        None => Renderer::<app::App>::new().render(),
-    };
 }

@@ -3,6 +3,7 @@
 pub mod app;
 pub mod header;
 pub(crate) mod menu;
+pub(crate) mod mount;
 pub mod seed;
 #[cfg(test)]
 mod still_picture;
