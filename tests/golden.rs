@@ -12,16 +12,15 @@ use netsplit_scenarios::gallery::{GalleryItem, gallery};
 use netsplit_scenarios::link;
 use netsplit_scenarios::link::fragment::parse_fragment;
 use netsplit_scenarios::open::{open, open_unwatched};
-use netsplit_seeds::{few, is_full, quarter};
-use netsplit_sim::id::Step;
-use netsplit_sim::run::{Progress, Run};
-use netsplit_sim::time::SimTime;
+use netsplit_seeds::is_full;
+use netsplit_sim::run::Run;
 use rayon::prelude::{IntoParallelRefIterator, ParallelIterator};
 
 /// Number of seeds per scenario in the file.
 const SEEDS: u64 = 20;
 
 /// A line of the golden file.
+#[derive(Clone)]
 pub struct Golden {
     pub path: &'static str,
     pub record: RunRecord,
@@ -57,7 +56,8 @@ impl Golden {
         self.check(run);
     }
 
-    fn check(&self, run: &dyn Run) {
+    /// Asserts that a run has this digest.
+    pub fn check(&self, run: &dyn Run) {
         assert_eq!(run.digest().to_string(), self.digest, "{} {}", self.path, self.record.scenario.seed);
     }
 }
@@ -77,10 +77,10 @@ fn every_scenario_has_its_golden_digests() {
     let updates = env::var_os("UPDATE_GOLDEN").is_some();
     let seeds = if updates || is_full() { SEEDS } else { SEEDS / 4 };
     let line = |item: &GalleryItem, seed| {
-        // Properties cannot affect a digest, and those of scripts take most of the time.
-        let open = if seed <= few(SEEDS) { open } else { open_unwatched };
-        let mut run = open(&record(item, seed)).expect("a gallery scenario opens");
+        // Properties must not affect a digest: runs/travel.rs reaches the same ones while it checks them.
+        let mut run = open_unwatched(&record(item, seed)).expect("a gallery scenario opens");
         run.seek(run.until()).expect("a gallery scenario runs to its end");
+        assert!(run.violations().is_empty(), "{}: something has checked its properties", item.path);
         format!("{} {seed} {}\n", item.path, run.digest())
     };
     let seen: String =
@@ -94,40 +94,6 @@ fn every_scenario_has_its_golden_digests() {
     let differing: Vec<_> = expected.zip(seen.lines()).filter(|(golden, seen)| golden != seen).collect();
     assert_eq!(differing, [], "golden, seen");
     assert_eq!(lines.len(), gallery().len() * SEEDS as usize);
-}
-
-#[test]
-fn steps_slices_and_seeks_end_in_the_golden_digest() {
-    for golden in quarter(3, golden_runs(few(SEEDS))) {
-        let mut run = golden.open();
-        let end = run.until();
-        match golden.number % 3 {
-            0 => while run.step_forward().expect("it runs") == Progress::Arrived {},
-            1 => while run.run_until(end, 7).expect("it runs") == Progress::Underway {},
-            _ => wander(&mut *run, end),
-        }
-        golden.check(&*run);
-    }
-}
-
-/// Seeks forward, back, and then to the end.
-fn wander(run: &mut dyn Run, end: SimTime) {
-    run.seek(SimTime(end.0 / 3)).expect("it runs");
-    let third = run.digest();
-    run.seek(SimTime(end.0 / 7)).expect("it runs");
-    run.seek_step(Step(run.step().0 / 2)).expect("it has that step");
-    run.seek(SimTime(end.0 / 3)).expect("it runs");
-    assert_eq!(run.digest(), third);
-    run.seek(end).expect("it runs");
-}
-
-#[test]
-fn observers_cannot_act() {
-    for golden in golden_runs(few(SEEDS)) {
-        let mut run = open_unwatched(&golden.record).expect("a gallery scenario opens");
-        golden.check_end(&mut *run);
-        assert!(run.violations().is_empty(), "{}: something has checked its properties", golden.path);
-    }
 }
 
 /// Links and lessons name earlier revisions, so this file is never rewritten.

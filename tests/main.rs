@@ -3,6 +3,7 @@
 mod arrows;
 mod claims;
 mod docs;
+mod gallery;
 mod golden;
 mod outsider;
 mod released;

@@ -48,7 +48,7 @@ fn every_classic_runs_on_few_servers_or_says_how_many_it_needs() {
     }
 }
 
-/// The default tier runs the first twenty seconds.
+/// Except in the long tier, it runs the first twenty seconds.
 #[test]
 fn every_classic_runs_ten_minutes_with_busy_clients() {
     classics().par_iter().for_each(|classic| {

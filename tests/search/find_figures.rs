@@ -1,6 +1,6 @@
 //! How many runs the search needs for each known bug, beside faults at random times.
 //!
-//! The default tier tries the flaws only. `NETSPLIT_BUGS=word` selects bugs by protocol or name in any tier, and
+//! CI tries the flaws only. `NETSPLIT_BUGS=word` selects bugs by protocol or name in any tier, and
 //! `NETSPLIT_SEARCHES=20` takes the median of several search seeds. Pass `--nocapture` to see the table.
 
 use std::env;

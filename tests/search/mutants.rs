@@ -1,7 +1,7 @@
 //! Mutation testing of the classics: each handler is emptied and each `send` is dropped in turn. A mutant must be
 //! caught, or be listed in `mutants.toml` with the reason why it is harmless.
 //!
-//! The default tier mutates one classic. `NETSPLIT_MUTANTS=paxos,swim` selects others in any tier. Pass
+//! CI mutates one classic. `NETSPLIT_MUTANTS=paxos,swim` selects others in any tier. Pass
 //! `--nocapture` to see what catches each mutant.
 
 use std::collections::{BTreeMap, BTreeSet};

@@ -11,7 +11,7 @@ use netsplit_seeds::is_full;
 use rayon::prelude::{IntoParallelRefIterator, ParallelIterator};
 use serde_json::{Map, Value};
 
-/// The number of runs in which the default tier tries a reference solution.
+/// The number of runs in which CI tries a reference solution.
 const FEW_RUNS: u64 = 30;
 
 /// A reference solution, its settings, and the exercise that they make.

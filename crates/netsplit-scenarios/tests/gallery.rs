@@ -1,4 +1,5 @@
-//! The gallery's scenarios meet their expectations, are described well, and spell out every field.
+//! The gallery's scenarios are described well, and spell out every field. `tests/gallery.rs` at the top of the
+//! repository runs them.
 
 use std::fs;
 use std::path::{Path, PathBuf};
@@ -7,10 +8,8 @@ use netsplit_scenarios::document::expectation::Expectation;
 use netsplit_scenarios::document::run_record::RunRecord;
 use netsplit_scenarios::expect::check;
 use netsplit_scenarios::gallery::{GalleryItem, find, gallery};
-use netsplit_scenarios::open::open;
 use netsplit_sim::describe::ParamValue;
 use netsplit_sim::intervention::Intervention;
-use netsplit_sim::run::Progress;
 
 /// The scenarios that the page must offer.
 const PROMISED: [&str; 21] = [
@@ -55,15 +54,6 @@ fn unmet(record: &RunRecord) -> Vec<String> {
 fn every_promised_story_is_there() {
     for name in PROMISED {
         assert!(find(&format!("raft/{name}")).is_some(), "{name} is missing");
-    }
-}
-
-#[test]
-fn every_story_comes_true() {
-    for item in gallery() {
-        let record = item.record().expect(item.path);
-        assert!(record.expect.len() >= 4, "{} promises too little", item.path);
-        assert_eq!(unmet(&record), Vec::<String>::new(), "{}", item.path);
     }
 }
 
@@ -168,23 +158,6 @@ fn every_wall_has_a_sketch_to_be_drawn_by() {
             let is_wall = matches!(entry.what, Intervention::SetWall(..));
             assert_eq!(is_wall, entry.sketch.is_some_and(|sketch| sketch.path.len() >= 2), "{}", item.path);
         }
-    }
-}
-
-#[test]
-fn every_story_is_short_and_each_of_its_interventions_has_an_effect() {
-    use netsplit_sim::event::EventKind;
-    for item in gallery() {
-        let record = item.record().expect(item.path);
-        let mut run = open(&record).expect(item.path);
-        // Queues and percentiles need thousands of requests.
-        let most = if run.graph().is_some() { 300_000 } else { 20_000 };
-        let progress = run.run_until(run.until(), most).expect(item.path);
-        assert_ne!(progress, Progress::Underway, "{} has more than {most} events", item.path);
-        let refused =
-            run.past().filter(|event| matches!(event.kind, EventKind::Intervene { refused: Some(_), .. }));
-        assert_eq!(refused.count(), 0, "{}", item.path);
-        assert_eq!(run.own_before(run.applied()), record.script.len(), "{}", item.path);
     }
 }
 

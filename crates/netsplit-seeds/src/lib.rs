@@ -28,20 +28,39 @@ pub fn cases(count: u32) -> u32 {
     u32::try_from(at_least(count.into())).unwrap_or(u32::MAX)
 }
 
-/// All cases if loops run in full, otherwise every fourth. For slow tests over many moments or views.
-pub fn sample<T>(cases: impl IntoIterator<Item = T>) -> impl Iterator<Item = T> {
-    quarter(0, cases)
+/// Every case with every variant if loops run in full. Otherwise the variants take turns, so that each case and each
+/// variant is still tried at least once. For checks that are too slow for all combinations.
+pub fn combinations<C: Clone, V: Clone>(cases: impl IntoIterator<Item = C>, variants: &[V]) -> Vec<(C, V)> {
+    combine(&Vec::from_iter(cases), variants, is_full())
 }
 
-/// Like [`sample`], from the case at this position on. Four tests that take turns cover all cases together.
-pub fn quarter<T>(turn: usize, cases: impl IntoIterator<Item = T>) -> impl Iterator<Item = T> {
-    let step = if is_full() { 1 } else { 4 };
-    cases.into_iter().skip(turn % step).step_by(step)
+/// All moments of one run if loops run in full, otherwise every fourth and the last, which span the same time.
+pub fn spread<T>(moments: impl IntoIterator<Item = T>) -> Vec<T> {
+    thin_out(Vec::from_iter(moments), if is_full() { 1 } else { 4 })
 }
 
 /// Whether loops run in full, in which case a test must not skip anything.
 pub fn is_full() -> bool {
     setting() >= FULL
+}
+
+fn combine<C: Clone, V: Clone>(cases: &[C], variants: &[V], is_full: bool) -> Vec<(C, V)> {
+    let pair = |(case, variant): (&C, &V)| (case.clone(), variant.clone());
+    if is_full {
+        return cases.iter().flat_map(|case| std::iter::repeat(case).zip(variants)).map(pair).collect();
+    }
+    cases
+        .iter()
+        .cycle()
+        .zip(variants.iter().cycle())
+        .take(cases.len().max(variants.len()))
+        .map(pair)
+        .collect()
+}
+
+fn thin_out<T>(all: Vec<T>, step: usize) -> Vec<T> {
+    let count = all.len();
+    (0..).zip(all).filter_map(|(index, it)| (index % step == 0 || index + 1 == count).then_some(it)).collect()
 }
 
 fn scale(full: u64, setting: u64) -> u64 {
@@ -68,7 +87,19 @@ fn parse(given: Option<&str>) -> u64 {
 
 #[cfg(test)]
 mod tests {
-    use super::{parse, scale};
+    use super::{combine, parse, scale, thin_out};
+
+    #[test]
+    fn a_sample_of_combinations_has_every_case_and_every_variant() {
+        assert_eq!(combine(&[1, 2, 3], &['a', 'b'], false), [(1, 'a'), (2, 'b'), (3, 'a')]);
+        assert_eq!(combine(&[1], &['a', 'b'], false), [(1, 'a'), (1, 'b')]);
+        assert_eq!(combine(&[1, 2], &['a', 'b'], true), [(1, 'a'), (1, 'b'), (2, 'a'), (2, 'b')]);
+    }
+
+    #[test]
+    fn a_sample_of_moments_has_the_first_and_the_last() {
+        assert_eq!(thin_out(Vec::from_iter(0..7), 4), [0, 4, 6]);
+    }
 
     #[test]
     fn counts_follow_the_setting_in_proportion_and_are_rounded_up() {

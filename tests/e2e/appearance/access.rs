@@ -1,10 +1,9 @@
 //! Accessibility: axe-core on every view in every theme, narrow and zoomed pages, forced colours, touch
 //! target sizes, and drawing a wall by touch.
 
-use netsplit_seeds::{quarter, sample};
 use serde_json::json;
 
-use super::look::{violations, weak_contrasts};
+use super::look::violations_in_any_theme;
 use crate::harness::{Page, Spot, Story, tell};
 
 /// A moment with an active wall, two leaders, and messages in flight.
@@ -88,9 +87,9 @@ async fn at_320_pixels_and_at_twice_the_size_no_view_has_to_be_scrolled_sideways
         let page = story.fresh().await;
         let mut complaints = Vec::new();
         // A window of 1440 by 900 at 200 % zoom shows 720 by 450.
-        for (turn, (width, height)) in [(320, 640), (720, 450)].into_iter().enumerate() {
+        for (width, height) in [(320, 640), (720, 450)] {
             page.resize(width, height).await;
-            for view in quarter(turn, PANELS.iter().take(1).chain(&WAYS)) {
+            for view in PANELS.iter().take(1).chain(&WAYS) {
                 open(&page, view, "light").await;
                 page.picture(&format!("reflow-{width}-{}", view.name.replace(' ', "-"))).await;
                 let found = page.look("overflowing()").await.to_string();
@@ -109,9 +108,9 @@ async fn what_can_be_pressed_is_large_enough_for_a_finger() {
     tell("access-targets", async |story| {
         let page = story.fresh().await;
         let mut complaints = Vec::new();
-        for (turn, (width, height)) in [(390, 844), (1440, 900)].into_iter().enumerate() {
+        for (width, height) in [(390, 844), (1440, 900)] {
             page.resize(width, height).await;
-            for view in quarter(turn, PANELS.iter().take(2).chain(&WAYS)) {
+            for view in PANELS.iter().take(2).chain(&WAYS) {
                 open(&page, view, "light").await;
                 let found = page.look("small_targets()").await.to_string();
                 if found != "[]" {
@@ -127,7 +126,7 @@ async fn what_can_be_pressed_is_large_enough_for_a_finger() {
 #[tokio::test]
 async fn with_forced_colours_nodes_walls_and_the_focus_can_still_be_seen() {
     tell("access-forced", async |story| {
-        let page = story.fresh().await;
+        let page = story.cold().await;
         let forced = json!({ "features": [{ "name": "forced-colors", "value": "active" }] });
         page.dev_tools("Emulation.setEmulatedMedia", forced).await;
         open(&page, &PANELS[0], "light").await;
@@ -150,7 +149,7 @@ async fn with_forced_colours_nodes_walls_and_the_focus_can_still_be_seen() {
 #[tokio::test]
 async fn on_a_phone_a_finger_drags_the_wall_onto_the_cluster_and_plays() {
     tell("access-touch", async |story| {
-        let page = story.fresh().await;
+        let page = story.cold().await;
         page.resize(390, 844).await;
         page.dev_tools("Emulation.setTouchEmulationEnabled", json!({ "enabled": true })).await;
         page.go("?play=0#scenario=raft/playground&step=120").await;
@@ -167,33 +166,22 @@ async fn on_a_phone_a_finger_drags_the_wall_onto_the_cluster_and_plays() {
     .await;
 }
 
-/// Finishes all colour transitions immediately.
-const END_FADES: &str = "document.getAnimations()
-    .filter((animation) => animation instanceof CSSTransition)
-    .forEach((transition) => transition.finish());";
-
-/// Checks views in three themes and reports all failures together. Themes differ only in colour, so the full
-/// rule set runs only on the first.
+/// Checks views in three themes and reports all failures together.
 async fn look_at(story: &Story, views: &[View]) {
     let page = story.fresh().await;
     let mut complaints = Vec::new();
-    for view in sample(views) {
+    for view in views {
         open(&page, view, "light").await;
         page.picture(&format!("access-{}", view.name.replace(' ', "-"))).await;
-        for theme in ["light", "dark", "contrast"] {
-            let change = format!("document.documentElement.dataset.theme = '{theme}'; {END_FADES}");
-            page.script(&change).await;
-            let found = if theme == "light" { violations(&page).await } else { weak_contrasts(&page).await };
-            complaints.extend(found.into_iter().map(|found| format!("{}, {theme}: {found}", view.name)));
-        }
+        let found = violations_in_any_theme(&page).await;
+        complaints.extend(found.into_iter().map(|found| format!("{}, {found}", view.name)));
     }
     assert!(complaints.is_empty(), "{complaints:#?}");
 }
 
 async fn open(page: &Page, view: &View, theme: &str) {
-    let View { name, address, clicks } = view;
-    let name = name.replace(' ', "-");
-    page.go(&format!("?theme={theme}&play=0&view={name}{address}")).await;
+    let View { address, clicks, .. } = view;
+    page.go(&format!("?theme={theme}&play=0{address}")).await;
     page.until("everybody is on the stage", "people().length > 3").await;
     page.until("all of the page is there", "document.querySelector('.notices')").await;
     for click in *clicks {

@@ -10,9 +10,11 @@ pub const SIZES: [(u32, u32); 3] = [(1440, 900), (1024, 768), (390, 844)];
 /// A moment with an active wall, two leaders, and messages in flight.
 const MOMENT: &str = "#scenario=raft/minority-leader&step=300";
 
-/// The sizes at which a theme is looked at. In the default tier the two themes share the widest and the narrowest.
-pub fn sizes(theme: &str) -> impl Iterator<Item = (u32, u32)> + use<> {
-    netsplit_seeds::quarter(if theme == "light" { 0 } else { 2 }, SIZES)
+/// The sizes at which a theme is looked at. A theme changes only colours, so the two share the sizes between them.
+pub fn sizes(theme: &str) -> impl Iterator<Item = (u32, u32)> {
+    let [wide, medium, narrow] = SIZES;
+    let all = netsplit_seeds::combinations([wide, narrow, medium], &["light", "dark"]);
+    all.into_iter().filter_map(move |(size, its_theme)| (its_theme == theme).then_some(size))
 }
 
 #[tokio::test]
@@ -49,7 +51,7 @@ async fn look_at(page: &Page, theme: &str) {
     for (width, height) in sizes(theme) {
         let size = format!("{width}x{height}");
         page.resize(width, height).await;
-        page.go(&format!("?theme={theme}&size={size}{MOMENT}")).await;
+        page.go(&format!("?theme={theme}{MOMENT}")).await;
         page.until("the theme is on", &format!("document.documentElement.dataset.theme === '{theme}'")).await;
         page.until(
             "everybody is on the stage",
@@ -91,9 +93,20 @@ pub async fn violations(page: &Page) -> Vec<String> {
     axe(page, "{}").await
 }
 
-/// Returns the text that axe-core finds to have insufficient contrast.
-pub async fn weak_contrasts(page: &Page) -> Vec<String> {
-    axe(page, "{ runOnly: ['color-contrast'] }").await
+/// Finishes all colour transitions immediately.
+const END_FADES: &str = "document.getAnimations()
+    .filter((animation) => animation instanceof CSSTransition)
+    .forEach((transition) => transition.finish());";
+
+/// Returns the violations in three themes. They differ only in colour, so the full rule set runs only on the first.
+pub async fn violations_in_any_theme(page: &Page) -> Vec<String> {
+    const CONTRAST: &str = "{ runOnly: ['color-contrast'] }";
+    let mut found = Vec::new();
+    for (theme, options) in [("light", "{}"), ("dark", CONTRAST), ("contrast", CONTRAST)] {
+        page.script(&format!("document.documentElement.dataset.theme = '{theme}'; {END_FADES}")).await;
+        found.extend(axe(page, options).await.into_iter().map(|violation| format!("{theme}: {violation}")));
+    }
+    found
 }
 
 async fn axe(page: &Page, options: &str) -> Vec<String> {
@@ -108,7 +121,8 @@ async fn axe(page: &Page, options: &str) -> Vec<String> {
             "const done = arguments[0];
              const short = ({{ id, help, nodes }}) =>
                `${{id}}: ${{help}}: ${{nodes.slice(0, 3).map((node) => node.html.slice(0, 240)).join(' | ')}}`;
-             axe.run({options})
+             // Describing every element that passes would take longer than checking it.
+             axe.run({{ ...{options}, resultTypes: ['violations'] }})
                .then(({{ violations }}) => done(violations.map(short)), (error) => done([String(error)]));"
         ))
         .await;

@@ -10,7 +10,7 @@ const TEXT: &str = "document.querySelector('.app').textContent";
 async fn a_translated_page_says_the_same_as_an_untranslated_one() {
     tell("page-translation", async |story| {
         let (plain, translated) = (story.open(START).await, story.open(START).await);
-        translated.script(TRANSLATOR).await;
+        translated.alter(TRANSLATOR).await;
         for page in [&plain, &translated] {
             change_texts(page).await;
         }

@@ -15,7 +15,7 @@ const LONG: Duration = Duration::from_secs(5);
 #[tokio::test]
 async fn the_main_thread() {
     tell("bench-busy", async |story| {
-        let page = story.fresh().await;
+        let page = story.cold().await;
         page.dev_tools("Performance.enable", json!({})).await;
         page.go(&format!("?play=1{}", cluster::five())).await;
         page.until("it plays", "isPlaying()").await;

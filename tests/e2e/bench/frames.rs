@@ -38,7 +38,7 @@ const FRAME_MS: f64 = 1_000.0 / 60.0;
 #[tokio::test]
 async fn five_nodes() {
     tell("bench-frames-5", async |story| {
-        watch("5 nodes", &cluster::five(), &story.fresh().await).await;
+        watch("5 nodes", &cluster::five(), &story.cold().await).await;
     })
     .await;
 }
@@ -46,7 +46,7 @@ async fn five_nodes() {
 #[tokio::test]
 async fn fifty_nodes() {
     tell("bench-frames-50", async |story| {
-        watch("50 nodes", &cluster::fifty(), &story.fresh().await).await;
+        watch("50 nodes", &cluster::fifty(), &story.cold().await).await;
     })
     .await;
 }
@@ -54,7 +54,7 @@ async fn fifty_nodes() {
 #[tokio::test]
 async fn fifty_nodes_and_two_thousand_messages() {
     tell("bench-frames-crowded", async |story| {
-        watch("50 nodes, 2,000 messages", &cluster::crowded(), &story.fresh().await).await;
+        watch("50 nodes, 2,000 messages", &cluster::crowded(), &story.cold().await).await;
     })
     .await;
 }

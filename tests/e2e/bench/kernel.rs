@@ -11,7 +11,7 @@ use crate::harness::{address, tell};
 async fn as_a_module() {
     tell("bench-kernel", async |story| {
         let place = env::var("NETSPLIT_BENCH_PLACE").expect("NETSPLIT_BENCH_PLACE says which module this is");
-        let page = story.fresh().await;
+        let page = story.cold().await;
         page.visit(address()).await;
         page.until("the module is there", "window.measure").await;
         for part in PARTS {

@@ -58,7 +58,7 @@ async fn an_hour_of_real_time() {
 }
 
 async fn play_an_hour(story: &Story, name: &str, fragment: &str, speed: u32) -> Vec<Row> {
-    let page = story.fresh().await;
+    let page = story.cold().await;
     page.dev_tools("Performance.enable", json!({})).await;
     page.dev_tools("Page.addScriptToEvaluateOnNewDocument", json!({ "source": WATCH })).await;
     page.go(&format!("?play=1&speed={speed}{fragment}")).await;

@@ -2,7 +2,7 @@
 
 use serde_json::{Value, json};
 
-use super::browser::Browser;
+use super::browser::{Browser, dev_tools};
 use super::hand::Spot;
 use super::page::Page;
 
@@ -50,7 +50,7 @@ impl Page {
             return;
         }
         let permission = json!({ "permissions": ["clipboardReadWrite", "clipboardSanitizedWrite"] });
-        self.dev_tools("Browser.grantPermissions", permission).await;
+        dev_tools(self.client(), "Browser.grantPermissions", permission).await;
     }
 
     /// The link that the share dialog copies.

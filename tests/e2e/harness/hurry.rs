@@ -30,7 +30,7 @@ pub struct Plan {
 impl Plan {
     /// Determines the positions on a page of the same size.
     pub async fn rehearsed(story: &Story, site: &str) -> Self {
-        let page = story.fresh().await;
+        let page = story.cold().await;
         page.resize(390, 844).await;
         page.visit(&format!("{site}{LINK}")).await;
         page.until("the page is in use", "document.querySelector('#text-view-title')").await;

@@ -10,6 +10,7 @@ mod movement;
 mod page;
 mod phone;
 mod pool;
+mod reuse;
 mod server;
 mod site;
 mod stage;

@@ -38,6 +38,7 @@ pub struct Page {
     client: Client,
     frame: Rc<Cell<Frame>>,
     origins: Rc<RefCell<BTreeSet<String>>>,
+    is_reusable: Rc<Cell<bool>>,
 }
 
 /// The position of the current frame in the window. ChromeDriver interprets all coordinates relative to the window.
@@ -64,7 +65,12 @@ pub struct Moment {
 impl Page {
     /// The page in this browser.
     pub fn new(client: Client) -> Self {
-        Self { client, frame: Rc::new(Cell::new(WHOLE)), origins: Rc::default() }
+        Self {
+            client,
+            frame: Rc::new(Cell::new(WHOLE)),
+            origins: Rc::default(),
+            is_reusable: Rc::new(Cell::new(true)),
+        }
     }
 
     /// The browser.
@@ -77,11 +83,16 @@ impl Page {
         self.follow(&format!("{}{suffix}", address())).await;
     }
 
-    /// Opens a full link to the page, and waits until its run and all parts of the page have loaded.
+    /// Opens a full link to the page, and waits until its run and all parts of the page have loaded. A page that
+    /// is loaded already starts a new application, and keeps only its storage, unless it was [altered](Self::alter).
     pub async fn follow(&self, link: &str) {
-        self.visit(link).await;
+        if !self.remount(link).await {
+            self.visit(link).await;
+        }
         self.until("the page shows a run", "document.querySelector('main[data-time-ns]')").await;
         self.until("all parts are there", COMPLETE).await;
+        // The stage is redrawn one frame after it learns its size.
+        self.script_later(TWO_FRAMES).await;
     }
 
     /// Opens any URL without waiting for its content.
@@ -102,7 +113,7 @@ impl Page {
             return self.resize_window(width, height).await;
         }
         let metrics = json!({ "width": width, "height": height, "deviceScaleFactor": 1, "mobile": false });
-        self.dev_tools("Emulation.setDeviceMetricsOverride", metrics).await;
+        dev_tools(&self.client, "Emulation.setDeviceMetricsOverride", metrics).await;
     }
 
     /// Accounts for the window's border and toolbars, whose sizes must be queried from the browser.
@@ -114,9 +125,28 @@ impl Page {
         sized.expect("the window takes any size");
     }
 
-    /// Sends a command of the Chrome DevTools protocol.
+    /// Sends a command of the Chrome DevTools protocol. Any but input counts as [altering](Self::alter) the page.
     pub async fn dev_tools(&self, command: &'static str, given: Value) -> Value {
+        if !command.starts_with("Input.") {
+            self.never_reuse();
+        }
         dev_tools(&self.client, command, given).await
+    }
+
+    /// Runs a script that replaces one of the browser's functions, or has another effect that outlasts the
+    /// application. The page is then not reused.
+    pub async fn alter(&self, body: &str) {
+        self.never_reuse();
+        self.script(body).await;
+    }
+
+    /// Makes every later link load the page, and keeps this tab from other tests.
+    pub(super) fn never_reuse(&self) {
+        self.is_reusable.set(false);
+    }
+
+    pub(super) fn is_reusable(&self) -> bool {
+        self.is_reusable.get()
     }
 
     /// Switches to the frame found by an expression; later queries and input apply to that frame. The frame

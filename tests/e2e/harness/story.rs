@@ -14,7 +14,7 @@ use tokio::time::timeout;
 
 use super::browser::{Browser, Session, console_errors};
 use super::page::Page;
-use super::pool::Pool;
+use super::pool::{Pool, Tab};
 
 /// A test that takes longer is considered hung, however slow the machine is.
 const LONGEST: Duration = Duration::from_secs(600);
@@ -77,10 +77,22 @@ impl Story {
         page
     }
 
-    /// A fresh profile with no page in it yet.
+    /// A fresh profile, whose browser may have the page loaded already.
     pub async fn fresh(&self) -> Page {
+        self.pooled(Tab::Loaded).await
+    }
+
+    /// A fresh profile with an empty tab and an empty cache, in which every link loads the page. It is for tests of
+    /// loading, and of the page inside other pages.
+    pub async fn cold(&self) -> Page {
+        let page = self.pooled(Tab::Empty).await;
+        page.never_reuse();
+        page
+    }
+
+    async fn pooled(&self, tab: Tab) -> Page {
         match Browser::chosen() {
-            Browser::Chromium => self.add(self.pool.take().await, true).await,
+            Browser::Chromium => self.add(self.pool.take(tab).await, true).await,
             // Their drivers have no command to clear stored state.
             Browser::Firefox | Browser::WebKit => self.fresh_with(json!({})).await,
         }
@@ -97,7 +109,9 @@ impl Story {
 
     /// A fresh profile with settings that a user could choose, given as Chromium preferences.
     pub async fn fresh_with(&self, settings: Value) -> Page {
-        self.add(Session::start(settings).await, false).await
+        let page = self.add(Session::start(settings).await, false).await;
+        page.never_reuse();
+        page
     }
 
     async fn add(&self, session: Session, is_pooled: bool) -> Page {
@@ -131,7 +145,7 @@ impl Story {
     async fn close_pages(&self, went_well: bool) {
         for InUse { page, session, is_pooled } in self.browsers.take() {
             if is_pooled && went_well {
-                self.pool.put_back(session, &page.origins()).await;
+                self.pool.put_back(session, &page).await;
             } else {
                 session.close().await;
             }

@@ -8,7 +8,8 @@ use crate::harness::{Host, Page, dist, link, tell};
 async fn a_panic_leaves_an_overlay_whose_link_reopens_the_run_at_the_same_step() {
     tell("a-panic", async |story| {
         story.fails_on_purpose();
-        let page = story.open(&format!("?speed=0.2{}", link::quiet_cluster())).await;
+        let page = story.cold().await;
+        page.go(&format!("?speed=0.2{}", link::quiet_cluster())).await;
         page.play().await;
         page.leader().await;
         page.pause().await;
@@ -22,7 +23,7 @@ async fn a_panic_leaves_an_overlay_whose_link_reopens_the_run_at_the_same_step()
         .await;
         let kept = page.until("it holds a link", "document.querySelector('.failure-link').value").await;
 
-        let elsewhere = story.fresh().await;
+        let elsewhere = story.cold().await;
         elsewhere.follow(kept.as_str().expect("a link is text")).await;
         elsewhere.until_step(here.step).await;
         assert_eq!(elsewhere.moment().await, here, "the kept link reopens the run in a fresh profile");
@@ -55,7 +56,7 @@ async fn a_browser_that_is_too_old_is_told_so_and_not_to_try_again() {
             ("Chrome/90.0 Safari/537.36", no_modules, "?lang=de", "Version 90 dieses Browsers ist zu alt"),
             ("Version/16.2 Safari/605.1", no_streams, "netsplit.html", "Firefox 113 or Safari 16.4"),
         ] {
-            let page = story.fresh().await;
+            let page = story.cold().await;
             becomes(&page, version, lacks).await;
             page.visit(&format!("{site}{address}")).await;
             let told = page.until("it is told", "document.querySelector('.failure-text')?.textContent").await;
@@ -75,7 +76,7 @@ async fn a_page_that_is_kept_waiting_says_for_what() {
             ("split_lessons.wasm", "#lesson=first-cut"),
             ("split_script.wasm", "#scenario=script/bully-election"),
         ];
-        let page = story.fresh().await;
+        let page = story.cold().await;
         page.visit(&Host::new().with_page("/", "<p>A host").open("127.0.0.1")).await;
         // Use frames, since the driver waits for the top-level page to load. Load them concurrently, since
         // each takes ten seconds.

@@ -46,7 +46,7 @@ async fn forty_on(page: &Page) -> Moment {
 async fn a_page_that_was_open_once_opens_without_its_site_and_replays_links_alike() {
     tell("offline", async |story| {
         let mut site = Site::with_page("offline", "/a/folder/");
-        let page = story.fresh().await;
+        let page = story.cold().await;
         open(&page, &site, "#scenario=raft/minority-leader&step=0").await;
         let online = forty_on(&page).await;
         let kept = kept(&page).await;
@@ -130,11 +130,12 @@ async fn a_site_that_is_updated_halfway_is_not_kept() {
 #[tokio::test]
 async fn embeds_are_not_kept_and_a_browser_that_refuses_is_not_missed() {
     tell("not-kept", async |story| {
-        let page = story.open("?embed=1#scenario=raft/playground").await;
+        let page = story.cold().await;
+        page.go("?embed=1#scenario=raft/playground").await;
         let registered =
             "navigator.serviceWorker.getRegistrations().then((all) => arguments[0](all.length));";
         assert_eq!(page.script_later(registered).await, json!(0));
-        let page = story.fresh().await;
+        let page = story.cold().await;
         let refuses = "Object.defineProperty(Navigator.prototype, 'serviceWorker', {
             get() { throw new DOMException('refused', 'SecurityError'); } });";
         page.dev_tools("Page.addScriptToEvaluateOnNewDocument", json!({ "source": refuses })).await;
@@ -150,7 +151,7 @@ async fn a_whole_session_asks_nobody_but_its_own_site_until_a_file_of_another_is
         // The file on the other site does not exist.
         story.fails_on_purpose();
         let site = Site::with_page("own-site-only", "/lab/");
-        let page = story.fresh().await;
+        let page = story.cold().await;
         open(&page, &site, "").await;
         page.script("performance.setResourceTimingBufferSize(10_000);").await;
         page.leader().await;
@@ -189,7 +190,7 @@ async fn elsewhere(page: &Page) -> Value {
 
 /// Returns a page that the worker already controls.
 async fn visited_twice(story: &Story, site: &Site) -> Page {
-    let page = story.fresh().await;
+    let page = story.cold().await;
     open(&page, site, "#scenario=raft/minority-leader&step=0").await;
     kept(&page).await;
     open_again(&page, site, "#scenario=raft/minority-leader&step=0").await;

@@ -32,7 +32,7 @@ async fn slow_for(story: &Story, files: &str) -> Page {
          window.fetch = (what, ...how) =>
            {files}.test(what) ? way.then(() => fetchAnything(what, ...how)) : fetchAnything(what, ...how);"
     );
-    let page = story.fresh().await;
+    let page = story.cold().await;
     page.dev_tools("Page.addScriptToEvaluateOnNewDocument", json!({ "source": script })).await;
     page
 }
@@ -65,7 +65,7 @@ async fn each_way_in_waits_for_its_own_parts_and_the_rest_comes_by_itself() {
             (&packed, json!(["protocols"])),
             ("#lesson=first-cut", json!(["lessons"])),
         ] {
-            let page = story.fresh().await;
+            let page = story.cold().await;
             page.dev_tools("Page.addScriptToEvaluateOnNewDocument", json!({ "source": NOTE_NEEDED })).await;
             page.go(way).await;
             assert_eq!(page.look("neededFirst").await, parts, "{way}");
@@ -119,7 +119,7 @@ async fn without_any_part_a_run_plays_takes_a_wall_and_pauses_and_its_link_follo
         let shared = page.until("the dialog shows a link", SHARED).await;
         page.until("the address has the wall", "location.hash.startsWith('#s=')").await;
         page.until("nothing is left to do", &format!("!{IS_BUSY}")).await;
-        let elsewhere = story.fresh().await;
+        let elsewhere = story.cold().await;
         elsewhere.follow(shared.as_str().expect("a link is text")).await;
         assert_eq!(elsewhere.until_step(here.step).await, here);
     })
@@ -195,7 +195,7 @@ async fn a_host_that_loads_a_run_and_moves_it_means_that_run() {
 async fn a_part_that_fails_says_so_and_can_be_tried_again() {
     tell("parts-lost", async |story| {
         story.fails_on_purpose();
-        let page = story.fresh().await;
+        let page = story.cold().await;
         block(&page, &["*split_lessons*", "*split_protocols*"]).await;
         page.visit(&format!("{}{}", address(), link::fragment(&json!({ "schema": 1 })))).await;
         page.until("the controls are there", "document.querySelector('#text-view-title')").await;
@@ -222,7 +222,7 @@ async fn a_part_that_fails_says_so_and_can_be_tried_again() {
 async fn a_link_whose_protocol_cannot_be_had_is_kept_and_opens_at_the_next_try() {
     tell("parts-lost-at-the-start", async |story| {
         story.fails_on_purpose();
-        let page = story.fresh().await;
+        let page = story.cold().await;
         block(&page, &["*split_stores*"]).await;
         let link = format!("{}#scenario=register/cp-lab", address());
         page.visit(&link).await;
@@ -247,7 +247,7 @@ const IMPATIENT: &str = "const wait = setTimeout;
 async fn stalled(story: &Story, name: &str, stalls: &[usize]) -> (Site, Page) {
     let site = Site::with_page(name, "/");
     stalls.iter().for_each(|after| site.stall("split_stores.wasm", *after));
-    let page = story.fresh().await;
+    let page = story.cold().await;
     page.dev_tools("Page.addScriptToEvaluateOnNewDocument", json!({ "source": IMPATIENT })).await;
     page.visit(&site.url("#scenario=register/cp-lab")).await;
     (site, page)
@@ -274,7 +274,7 @@ async fn a_part_that_the_browser_never_finishes_is_compiled_again() {
             WebAssembly[name] = async (source, imports) =>
               (await source).url.endsWith('split_stores.wasm') ? new Promise(() => window.isLost = true) : real(source, imports);
           }";
-        let page = story.fresh().await;
+        let page = story.cold().await;
         page.dev_tools("Page.addScriptToEvaluateOnNewDocument", json!({ "source": ([IMPATIENT, loses_one].concat()) })).await;
         page.go("#scenario=register/cp-lab").await;
         assert_eq!(page.look("window.isLost").await, true);
@@ -301,7 +301,7 @@ async fn a_part_that_keeps_stalling_is_reported_and_can_be_tried_again() {
 async fn all_parts_come_from_a_host_that_does_not_know_modules() {
     tell("parts-unnamed", async |story| {
         let site = Host::new().with_folder(&dist()).without_kind(".wasm").open("127.0.0.1");
-        let page = story.fresh().await;
+        let page = story.cold().await;
         page.visit(&site).await;
         page.until("all parts are there", COMPLETE).await;
     })
@@ -315,7 +315,7 @@ async fn no_module_is_fetched_or_compiled_synchronously() {
         let refuse = "for (const [owner, name] of [[WebAssembly, 'Module'], [WebAssembly, 'Instance'], [window, 'XMLHttpRequest']]) {
             owner[name] = new Proxy(owner[name], { construct() { throw new RangeError(`${name} blocks`); } });
           }";
-        let page = story.fresh().await;
+        let page = story.cold().await;
         page.dev_tools("Page.addScriptToEvaluateOnNewDocument", json!({ "source": refuse })).await;
         page.go("#scenario=script/bully-election").await;
         page.until("its text is there", "document.querySelector('script-editor')").await;

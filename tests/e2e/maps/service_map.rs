@@ -36,7 +36,7 @@ async fn a_retry_storm_outlives_its_cause_and_a_budget_ends_it() {
         page.until("the database's last minute is charted", "all('.series svg').length === 4").await;
         page.picture("map-retry-storm").await;
 
-        page.go("?cured#scenario=services/retry-budget&t=3000000").await;
+        page.go("#scenario=services/retry-budget&t=3000000").await;
         run_to_the_end(&page, 60).await;
         let has_recovered =
             "all('.trace-request.is-good').length >= 4 && all('.trace-request.is-bad').length === 0";
@@ -138,7 +138,7 @@ async fn a_shop_shows_what_matters_at_three_sizes_in_both_themes_and_is_accessib
             for (width, height) in sizes(theme) {
                 let size = format!("{width}x{height}");
                 page.resize(width, height).await;
-                page.go(&format!("?theme={theme}&size={size}#scenario=services/shop&t=10000000")).await;
+                page.go(&format!("?theme={theme}#scenario=services/shop&t=10000000")).await;
                 page.until("everybody is on the stage", "people().length === 12").await;
                 page.picture(&format!("map-{theme}-{size}")).await;
                 let mut found = out_of_sight(&page).await;

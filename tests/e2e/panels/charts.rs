@@ -56,7 +56,7 @@ async fn charts_that_fill_the_page_look_as_they_should_and_are_accessible() {
 async fn open_at_the_end(page: &Page, theme: &str, width: u32, height: u32) {
     let link = fragment(&serde_json::from_str(STORM).expect("it is JSON"));
     page.resize(width, height).await;
-    page.go(&format!("?theme={theme}&size={width}x{height}{link}&step=0")).await;
+    page.go(&format!("?theme={theme}{link}&step=0")).await;
     page.open_panel("metrics").await;
     page.click("button(/^Run to the end$/)").await;
     page.until("the run is over", "moment().time_ns >= 120e9").await;

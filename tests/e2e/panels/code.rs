@@ -141,7 +141,8 @@ async fn typed_code_outlives_another_tab_a_reload_and_another_scenario() {
         page.keys(&["Control+y"]).await;
         page.until("and redone", &unfinished).await;
 
-        page.go("#scenario=raft/playground&t=0").await;
+        page.script("location.hash = '#scenario=raft/playground&t=0';").await;
+        page.until("the other scenario is open", &format!("!{EDITOR}")).await;
         page.click("crumb()").await;
         page.click("document.querySelector('.own-protocol .card')").await;
         page.until("the address has the draft", "location.hash.includes('&draft=')").await;

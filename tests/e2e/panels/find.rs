@@ -57,7 +57,8 @@ async fn a_pasted_election_fails_by_itself_is_shared_and_holds_once_it_is_fixed(
             &format!("{unrun}.some((line) => /confused/.test(line.textContent))"),
         )
         .await;
-        page.visit("about:blank").await;
+        // The search would compete with the next page for the cores.
+        page.go("#scenario=raft/playground&step=0").await;
 
         let elsewhere = story.fresh().await;
         elsewhere.follow(&link).await;

@@ -247,7 +247,7 @@ async fn look_at(page: &Page, theme: &str) {
     for (width, height) in sizes(theme) {
         let size = format!("{width}x{height}");
         page.resize(width, height).await;
-        page.go(&format!("?theme={theme}&size={size}{LAB}")).await;
+        page.go(&format!("?theme={theme}{LAB}")).await;
         page.open_panel("metrics").await;
         page.until("the metrics are drawn", "document.querySelector('.metrics .bar')").await;
         page.script("document.documentElement.style.setProperty('--drawer-height', '414px')").await;

@@ -22,7 +22,7 @@ async fn the_dark_diagram_shows_a_wall_a_lost_message_and_a_cone() {
 async fn show(page: &Page, theme: &str) {
     for (width, height) in sizes(theme) {
         page.resize(width, height).await;
-        page.go(&format!("?theme={theme}&size={width}{MOMENT}")).await;
+        page.go(&format!("?theme={theme}{MOMENT}")).await;
         open(page).await;
         page.until(
             "a wall and what it cost are told",

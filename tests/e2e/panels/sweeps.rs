@@ -1,9 +1,8 @@
 //! Sweeps over parameters: p99 against rate, and a map of where a server recovers.
 
-use netsplit_seeds::sample;
 use serde_json::{Value, json};
 
-use crate::appearance::look::violations;
+use crate::appearance::look::violations_in_any_theme;
 use crate::harness::link::fragment;
 use crate::harness::{Page, tell};
 
@@ -52,31 +51,29 @@ async fn open_metrics(page: &Page) {
 async fn p99_against_rate_says_where_the_limit_is_crossed_and_a_point_opens_its_run() {
     tell("sweep-line", async |story| {
         let link = server(&json!({ "constant": "10ms" }), 30, "600s", &json!([]));
-        for theme in sample(["light", "dark"]) {
-            let page = story.open(&format!("?theme={theme}&play=0{link}")).await;
-            open_metrics(&page).await;
-            assert_eq!(page.look("field(/^length of a run/).value").await, "30s");
-            page.script("field(/^with a limit of/).focus()").await;
-            page.type_text("50ms").await;
-            sweep(&page, 12).await;
-            // M/D/1 has a p99 of 50 ms at a utilisation of about one half.
-            let answer =
-                "/crossed between rate [3-6]0.s/.test(document.querySelector('.study-answer').textContent)";
-            page.until("the limit is placed", answer).await;
-            page.picture(&format!("sweep-line-{theme}")).await;
-            assert_eq!(violations(&page).await, Vec::<String>::new());
+        let page = story.open(&format!("?play=0{link}")).await;
+        open_metrics(&page).await;
+        assert_eq!(page.look("field(/^length of a run/).value").await, "30s");
+        page.script("field(/^with a limit of/).focus()").await;
+        page.type_text("50ms").await;
+        sweep(&page, 12).await;
+        // M/D/1 has a p99 of 50 ms at a utilisation of about one half.
+        let answer =
+            "/crossed between rate [3-6]0.s/.test(document.querySelector('.study-answer').textContent)";
+        page.until("the limit is placed", answer).await;
+        page.picture("sweep-line").await;
+        assert_eq!(violations_in_any_theme(&page).await, Vec::<String>::new());
 
-            page.script(&format!("{POINTS}[4].focus()")).await;
-            page.keys(&["Enter"]).await;
-            page.until("its run is shown at its end", "moment().time_ns >= 30e9").await;
-            page.click("named('[role=tab]', /^History$/)").await;
-            open_metrics(&page).await;
-            page.until("the results are kept", &format!("{POINTS}[4]?.hasAttribute('aria-current')")).await;
-            page.click("button(/^Undo the last change$/)").await;
-            let is_back =
-                format!("{POINTS}.length === 12 && !document.querySelector('.study-results [aria-current]')");
-            page.until("the swept run is back", &is_back).await;
-        }
+        page.script(&format!("{POINTS}[4].focus()")).await;
+        page.keys(&["Enter"]).await;
+        page.until("its run is shown at its end", "moment().time_ns >= 30e9").await;
+        page.click("named('[role=tab]', /^History$/)").await;
+        open_metrics(&page).await;
+        page.until("the results are kept", &format!("{POINTS}[4]?.hasAttribute('aria-current')")).await;
+        page.click("button(/^Undo the last change$/)").await;
+        let is_back =
+            format!("{POINTS}.length === 12 && !document.querySelector('.study-results [aria-current]')");
+        page.until("the swept run is back", &is_back).await;
     })
     .await;
 }
@@ -87,21 +84,18 @@ async fn a_map_shows_at_which_rates_and_pauses_a_server_recovers() {
         let time = json!({ "shifted_exponential": { "min": 0, "mean": "100ms" } });
         let link =
             server(&time, 7, "90s", &json!([{ "do": "pause", "target": "n1", "at": "20s", "for": "5s" }]));
-        for theme in sample(["dark", "light"]) {
-            let page = story.open(&format!("?theme={theme}&play=0{link}")).await;
-            open_metrics(&page).await;
-            choose(&page, "Second variable", "fault-length").await;
-            sweep(&page, 7 * 6).await;
-            choose(&page, "Measure", "recovered").await;
-            page.until("a light load recovers", "button(/rate 1.s, fault length 1 s: 100 %$/)").await;
-            page.until("a heavy one does not", "button(/rate 8.s, fault length 10 s: 0 %$/)").await;
-            page.picture(&format!("sweep-map-{theme}")).await;
-            assert_eq!(violations(&page).await, Vec::<String>::new());
+        let page = story.open(&format!("?play=0{link}")).await;
+        open_metrics(&page).await;
+        choose(&page, "Second variable", "fault-length").await;
+        sweep(&page, 7 * 6).await;
+        choose(&page, "Measure", "recovered").await;
+        page.until("a light load recovers", "button(/rate 1.s, fault length 1 s: 100 %$/)").await;
+        page.until("a heavy one does not", "button(/rate 8.s, fault length 10 s: 0 %$/)").await;
+        page.picture("sweep-map").await;
+        assert_eq!(violations_in_any_theme(&page).await, Vec::<String>::new());
 
-            page.script("button(/rate 8.s, fault length 10 s/).click()").await;
-            page.until("that cell is on the stage", "document.querySelector('.study-map [aria-current]')")
-                .await;
-        }
+        page.script("button(/rate 8.s, fault length 10 s/).click()").await;
+        page.until("that cell is on the stage", "document.querySelector('.study-map [aria-current]')").await;
     })
     .await;
 }

@@ -183,20 +183,3 @@ async fn a_model_chosen_by_keys_says_what_is_promised() {
     })
     .await;
 }
-
-#[tokio::test]
-async fn four_generals_bear_a_traitor_and_three_beside_them_do_not() {
-    tell("a-traitor", async |story| {
-        let page = story
-            .open("?speed=1#scenario=script/byzantine-generals&vs=script/byzantine-generals-three&step=0")
-            .await;
-        page.play().await;
-        let broken = "all('.pane').map((pane) => /violated at/.test(pane.textContent)).join()";
-        page.until(
-            "only among three a rule is broken",
-            &format!("!isPlaying() && {broken} === 'false,true'"),
-        )
-        .await;
-    })
-    .await;
-}

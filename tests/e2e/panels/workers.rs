@@ -17,9 +17,9 @@ const WATCH_WORKERS: &str = "window.outcomes = [];
 #[tokio::test]
 async fn a_worker_loads_a_lazy_protocol_and_makes_runs_of_a_search_and_of_a_batch() {
     tell("workers-search", async |story| {
-        let page = story.fresh().await;
+        let page = story.cold().await;
         page.go("#scenario=register/cp-lab&step=60").await;
-        page.script(WATCH_WORKERS).await;
+        page.alter(WATCH_WORKERS).await;
         page.choose_in_menu("/^Find a run$/").await;
         page.click("button(/^Search$/)").await;
         page.until("a worker has finished a run", "outcomes.length > 0").await;

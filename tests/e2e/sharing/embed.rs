@@ -29,7 +29,7 @@ const RUN: &str = "#scenario=raft/minority-leader";
 
 /// Opens a host page on its own site with these labs, each given as a query and a fragment.
 async fn host(story: &Story, labs: &[String]) -> Page {
-    let page = story.fresh().await;
+    let page = story.cold().await;
     page.visit(&Host::new().with_page("/", course(address(), labs)).open("localhost")).await;
     page
 }
@@ -115,7 +115,7 @@ async fn labs_out_of_sight_rest_on_the_host_of_the_page_too() {
     tell("six-labs-of-one-site", async |story| {
         // Browsers throttle cross-site frames on their own, but not same-site frames.
         let site = Host::new().with_folder(&dist()).with_page("/course.html", course("/", &labs("")));
-        let page = story.fresh().await;
+        let page = story.cold().await;
         page.visit(&format!("{}course.html", site.open("127.0.0.1"))).await;
         only_those_in_sight_run(&page).await;
     })

@@ -88,7 +88,7 @@ async fn the_history_of_a_file_is_shown_in_both_themes_at_three_sizes() {
         for theme in ["light", "dark"] {
             for (width, height) in sizes(theme) {
                 page.resize(width, height).await;
-                page.go(&format!("?theme={theme}&size={width}#scenario=raft/playground&step=60")).await;
+                page.go(&format!("?theme={theme}#scenario=raft/playground&step=60")).await;
                 choose_file(&page, "cas-register-stale.edn", STALE).await;
                 settled_verdict(&page, "cas-register-stale.edn").await;
                 page.picture(&format!("import-{theme}-{width}x{height}")).await;

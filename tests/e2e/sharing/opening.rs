@@ -9,7 +9,7 @@ use crate::harness::{FIRST_MOVEMENT, tell};
 #[tokio::test]
 async fn the_bare_page_shows_a_cluster_at_work_and_then_invites_to_cut_it() {
     tell("the-bare-page", async |story| {
-        let page = story.fresh().await;
+        let page = story.cold().await;
         page.dev_tools("Page.addScriptToEvaluateOnNewDocument", json!({ "source": FIRST_MOVEMENT })).await;
         page.go("").await;
         let moved = page.until("something moves", "window.firstMovement").await;
@@ -34,7 +34,8 @@ async fn the_bare_page_shows_a_cluster_at_work_and_then_invites_to_cut_it() {
 #[tokio::test]
 async fn the_page_asks_nothing_of_another_origin() {
     tell("one-origin", async |story| {
-        let page = story.open("").await;
+        let page = story.cold().await;
+        page.go("").await;
         page.leader().await;
         page.pause().await;
         page.copy_link().await;

@@ -75,7 +75,7 @@ async fn a_picture_is_copied_within_the_click_and_the_button_says_so() {
         page.until_step(300).await;
         section(&page, "Picture").await;
         page.allow_the_clipboard().await;
-        page.script(ONLY_WITHIN_A_CLICK).await;
+        page.alter(ONLY_WITHIN_A_CLICK).await;
         page.click("button(/^Copy PNG$/)").await;
         page.until("the button says so", "button(/^✓ Copied$/)").await;
         let told = "all('dialog[open] [role=status]').map((region) => tidy(region.textContent)).join('')";
@@ -94,7 +94,7 @@ async fn a_button_that_could_not_copy_says_what_to_do() {
         let page = story.open(LINK).await;
         page.until_step(300).await;
         page.click("button(/^Share$/)").await;
-        page.script("navigator.clipboard.writeText = () => Promise.reject(new Error('no')); document.execCommand = () => false;")
+        page.alter("navigator.clipboard.writeText = () => Promise.reject(new Error('no')); document.execCommand = () => false;")
             .await;
         page.click("button(/^Copy link$/)").await;
         let shown = "all('dialog[open] [role=status]').filter(isShown).map((region) => tidy(region.textContent)).join('')";
@@ -110,7 +110,7 @@ async fn a_browser_without_webm_records_mp4() {
     tell("pictures-film-mp4", async |story| {
         let page = story.open(LINK).await;
         page.until_step(300).await;
-        page.script(
+        page.alter(
             "const can = MediaRecorder.isTypeSupported.bind(MediaRecorder);
              MediaRecorder.isTypeSupported = (kind) => !kind.includes('webm') && can(kind);",
         )
@@ -297,7 +297,7 @@ async fn section(page: &Page, name: &str) {
 
 /// Intercepts all later downloads and records them instead.
 async fn record_saves(page: &Page) {
-    page.script(
+    page.alter(
         "window.saved = [];
          if (!window.kept) {
            window.kept = URL.createObjectURL;

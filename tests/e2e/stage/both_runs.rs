@@ -113,7 +113,7 @@ async fn two_runs_are_shown_in_both_themes_at_three_sizes_and_no_words_lie_over_
         for theme in ["light", "dark"] {
             for (width, height) in sizes(theme) {
                 page.resize(width, height).await;
-                page.go(&format!("?theme={theme}&size={width}#{fragment}")).await;
+                page.go(&format!("?theme={theme}#{fragment}")).await;
                 page.until("both are judged", &format!("{VERDICTS}.every((said) => /inearizab/.test(said))"))
                     .await;
                 page.picture(&format!("both-runs-{theme}-{width}x{height}")).await;

@@ -115,7 +115,7 @@ async fn the_history_with_its_witness_is_shown_in_both_themes_at_three_sizes() {
         for theme in ["light", "dark"] {
             for (width, height) in sizes(theme) {
                 page.resize(width, height).await;
-                page.go(&format!("?theme={theme}&size={width}#{fragment}")).await;
+                page.go(&format!("?theme={theme}#{fragment}")).await;
                 open_history(&page).await;
                 page.until("it is judged", "/^Linearizability violated/.test(tidy(document.querySelector('.history-says')?.textContent))").await;
                 page.picture(&format!("history-{theme}-{width}x{height}")).await;

@@ -19,7 +19,7 @@ async fn a_client_that_is_moved_across_a_wall_is_served_and_undo_and_links_agree
             [(Input::Pointer, 1366, 650), (Input::Keyboard, 1366, 650), (Input::Touch, 390, 664)]
         {
             page.resize(width, height).await;
-            page.go(&format!("?{input:?}#scenario=register/cp-lab&step=0")).await;
+            page.go("#scenario=register/cp-lab&step=0").await;
             page.until("the lab is ready", "button(/^AP$/)").await;
             raise_wall_and_cross(&page, input).await;
             page.until("c1 has changed sides", IS_ACROSS).await;
@@ -29,7 +29,6 @@ async fn a_client_that_is_moved_across_a_wall_is_served_and_undo_and_links_agree
             let link = page.copy_link().await;
             page.click("button(/^Undo the last change$/)").await;
             page.until("c1 is back behind the wall", &format!("walls().length === 1 && !{IS_ACROSS}")).await;
-            page.visit("about:blank").await;
             page.follow(&link).await;
             assert_eq!(page.until_step(92).await.digest, served.digest, "{input:?}");
             page.until("c1 is across again", IS_ACROSS).await;

@@ -84,7 +84,7 @@ async fn a_lab_runs_in_a_sandbox_that_has_no_origin() {
         let frame =
             format!("<iframe sandbox=allow-scripts width=900 height=600 src='{netsplit}?{RUN}'></iframe>");
         let host = Host::new().with_page("/", host_page("", &frame)).open("localhost");
-        let page = story.fresh().await;
+        let page = story.cold().await;
         page.visit(&host).await;
         enter_frame(&page).await;
         assert_eq!(page.look("origin").await, json!("null"));
@@ -100,7 +100,7 @@ async fn the_single_file_runs_in_a_sandbox_of_any_host() {
         let frame =
             format!("<iframe sandbox=allow-scripts width=900 height=600 src='netsplit.html?{RUN}'></iframe>");
         let host = Host::new().with_folder(&dist()).with_page("/", host_page("", &frame)).open("localhost");
-        let page = story.fresh().await;
+        let page = story.cold().await;
         page.visit(&host).await;
         enter_frame(&page).await;
         assert_eq!(page.look("origin").await, json!("null"));
@@ -116,7 +116,7 @@ async fn in_a_sandbox_forms_work_and_a_blocked_download_can_be_copied() {
         story.fails_on_purpose();
         let frame = "<iframe sandbox=allow-scripts width=1100 height=600 src='netsplit.html#scenario=raft/minority-leader&step=5'></iframe>";
         let host = Host::new().with_folder(&dist()).with_page("/", host_page("", frame)).open("localhost");
-        let page = story.fresh().await;
+        let page = story.cold().await;
         page.visit(&host).await;
         page.enter("document.querySelector('iframe')").await;
         page.until("all parts are there", "document.querySelector('[data-loaded]')").await;
@@ -139,7 +139,7 @@ async fn a_frame_without_scripts_says_what_works_instead() {
         story.fails_on_purpose();
         let frame = "<iframe sandbox=allow-same-origin width=900 height=600 src=netsplit.html></iframe>";
         let host = Host::new().with_folder(&dist()).with_page("/", host_page("", frame)).open("localhost");
-        let page = story.fresh().await;
+        let page = story.cold().await;
         page.visit(&host).await;
         page.until("the remedy is shown", "/download the file/.test(frames[0].document.body?.innerText)")
             .await;
@@ -161,7 +161,7 @@ async fn a_lab_asks_a_strict_host_for_nothing_but_its_script_and_its_frame() {
             .with_page("/", host_page(&script, lab))
             .with_header("Content-Security-Policy", &policy)
             .open("localhost");
-        let page = story.fresh().await;
+        let page = story.cold().await;
         page.resize(900, 900).await;
         page.visit(&host).await;
         enter_lab(&page).await;
@@ -195,7 +195,7 @@ async fn a_frame_without_an_address_takes_its_run_from_its_own_text() {
             .with_page("/host.js", embedding)
             .with_page("/lab.html", html)
             .open("localhost");
-        let page = story.fresh().await;
+        let page = story.cold().await;
         page.visit(&host).await;
         page.until("the host has a frame", "document.querySelector('iframe').srcdoc").await;
         page.enter("document.querySelector('iframe')").await;
@@ -210,7 +210,7 @@ async fn a_frame_without_an_address_takes_its_run_from_its_own_text() {
 async fn the_single_file_runs_from_a_disk() {
     tell("file-from-a-disk", async |story| {
         let file = dist().join("netsplit.html").canonicalize().expect("the page is there as one file");
-        let page = story.fresh().await;
+        let page = story.cold().await;
         page.visit(&format!("file://{}?{RUN}", file.display())).await;
         page.until_step(60).await;
         play_by_click(&page).await;
@@ -230,7 +230,7 @@ async fn a_host_that_forbids_frames_keeps_its_poster_and_a_way_out() {
             .with_page("/", host_page(&script, lab))
             .with_header("Content-Security-Policy", &format!("default-src 'none'; script-src {netsplit}"))
             .open("localhost");
-        let page = story.fresh().await;
+        let page = story.cold().await;
         page.visit(&host).await;
         let link = "document.querySelector('netsplit-lab').shadowRoot.querySelector('a')?.href";
         let found = page.until("there is a way out", link).await;

@@ -10,7 +10,7 @@ use crate::harness::{Host, Page, Story, dist, tell};
 const LABS: &str = "all('netsplit-lab').map((lab) => [lab.id, Boolean(lab.frame)])";
 
 async fn demo(story: &Story) -> Page {
-    let page = story.fresh().await;
+    let page = story.cold().await;
     let site = Host::new().with_folder(&dist()).open("127.0.0.1");
     page.visit(&format!("{site}embed/demo.html")).await;
     page.until("there are six labs", "all('netsplit-lab').length === 6").await;

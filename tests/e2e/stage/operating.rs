@@ -1,4 +1,4 @@
-//! What operators do, by pointer: replace a server, and cut off a region.
+//! What operators do, by pointer: replace a server.
 
 use crate::harness::{Page, tell};
 
@@ -30,7 +30,7 @@ async fn a_dead_server_is_replaced_and_the_wrong_order_is_explained() {
         page.until("n4 votes", &says(".voters-key", "2 of n1 n2 n4")).await;
         page.until("every request was served", &says(".availability .outcome", "✓ Available")).await;
 
-        page.go("?again#scenario=raft/spare-servers&t=1000000").await;
+        page.go("#scenario=raft/spare-servers&t=1000000").await;
         page.crash_by_menu("n3").await;
         page.crash_by_menu("n4").await;
         order(&page, "n4", "Add n4 as a voter").await;
@@ -42,25 +42,6 @@ async fn a_dead_server_is_replaced_and_the_wrong_order_is_explained() {
         page.click("button(/^Ask why$/)").await;
         page.click("named('.question', /membership change/)").await;
         page.until("the answer counts the new voter", &says(".answer", "2 of 4 voters")).await;
-    })
-    .await;
-}
-
-#[tokio::test]
-async fn a_region_that_is_cut_off_stops_quorum_and_leaves_local_quorum_stale() {
-    tell("cut-off-a-region", async |story| {
-        let page = story.fresh().await;
-        for (level, availability, consistency) in
-            [("quorum", "✗ Unavailable", "✓ Consistent"), ("local-quorum", "✓ Available", "✗ Not consistent")]
-        {
-            page.go(&format!("?{level}#scenario=quorum-replication/two-regions-{level}&t=1000000")).await;
-            page.click("named('.region-label button', /Virginia/)").await;
-            for _ in 0..5 {
-                go_on(&page).await;
-            }
-            page.until(availability, &says(".availability .outcome", availability)).await;
-            page.until(consistency, &says(".correctness .outcome", consistency)).await;
-        }
     })
     .await;
 }

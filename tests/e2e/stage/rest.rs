@@ -45,7 +45,6 @@ async fn the_canvas_is_painted_only_while_messages_move() {
         let empty = paintings_in_sixty_frames(&page).await;
         // The stage may change nine times a second, and sixty frames take a busy machine several seconds.
         assert!(empty < 30, "without a message it is painted {empty} times");
-        page.visit("about:blank").await;
         page.go(&format!("?speed=0.01{slow}&t=12000000")).await;
         let moving = paintings_in_sixty_frames(&page).await;
         assert!(moving > 50, "with messages it is painted {moving} times");
@@ -72,7 +71,7 @@ async fn paintings_in_sixty_frames(page: &Page) -> u64 {
 #[tokio::test]
 async fn under_reduced_motion_nothing_starts_by_itself_and_play_goes_event_by_event() {
     tell("reduced-motion", async |story| {
-        let page = story.fresh().await;
+        let page = story.cold().await;
         let reduced = json!({ "features": [{ "name": "prefers-reduced-motion", "value": "reduce" }] });
         page.dev_tools("Emulation.setEmulatedMedia", reduced).await;
         for address in ["", "?play=1"] {

@@ -96,11 +96,9 @@ async fn a_ring_and_a_figure_fit_three_sizes_and_are_accessible() {
         let page = story.fresh().await;
         let mut complaints = Vec::new();
         for (scenario, drawn) in [("chord&t=3000000", ".pointer"), ("blockchain-fork&t=12500000", ".block")] {
-            for ((width, height), theme) in
-                netsplit_seeds::sample(SIZES.into_iter().rev().zip(["light", "dark", "light"]))
-            {
+            for ((width, height), theme) in netsplit_seeds::combinations(SIZES, &["light", "dark"]) {
                 page.resize(width, height).await;
-                page.go(&format!("?theme={theme}&size={width}#scenario=script/{scenario}")).await;
+                page.go(&format!("?theme={theme}#scenario=script/{scenario}")).await;
                 page.until("it is drawn", &format!("all('{drawn}').length >= 3")).await;
                 let found = out_of_sight(&page).await.into_iter().chain(violations(&page).await);
                 complaints.extend(found.map(|complaint| format!("{scenario} at {width}: {complaint}")));

@@ -53,7 +53,7 @@ async fn has_theme(page: &Page, tool: &str, theme: &str) {
 #[tokio::test]
 async fn labs_in_a_book_of_mdbook() {
     tell("course-mdbook", async |story| {
-        let page = story.fresh().await;
+        let page = story.cold().await;
         page.visit(&format!("{}partitions.html", sample("mdbook"))).await;
         try_labs(&page).await;
         has_theme(&page, "mdbook", "light").await;
@@ -72,7 +72,7 @@ async fn labs_in_a_book_of_mdbook() {
 #[tokio::test]
 async fn labs_in_a_site_of_mkdocs() {
     tell("course-mkdocs", async |story| {
-        let page = story.fresh().await;
+        let page = story.cold().await;
         page.visit(&sample("mkdocs")).await;
         // Follow the link, since the theme then navigates without a page load.
         page.click("named('article a', /what a wall does/)").await;
@@ -87,7 +87,7 @@ async fn labs_in_a_site_of_mkdocs() {
 #[tokio::test]
 async fn labs_in_a_document_of_sphinx() {
     tell("course-sphinx", async |story| {
-        let page = story.fresh().await;
+        let page = story.cold().await;
         page.visit(&format!("{}partitions.html", sample("sphinx"))).await;
         try_labs(&page).await;
         has_theme(&page, "sphinx", "light").await;
@@ -102,7 +102,7 @@ async fn labs_in_a_document_of_sphinx() {
 #[tokio::test]
 async fn labs_in_slides_of_reveal() {
     tell("course-reveal", async |story| {
-        let page = story.fresh().await;
+        let page = story.cold().await;
         page.visit(&sample("reveal")).await;
         page.until("the slides are ready", "Reveal.isReady()").await;
         page.keys(&["ArrowRight"]).await;

@@ -2,7 +2,7 @@
 
 use serde_json::Value;
 
-use crate::harness::{Page, tell};
+use crate::harness::{Page, address, tell};
 
 #[tokio::test]
 async fn a_scenario_is_found_by_keyboard_and_back_returns_to_the_one_before() {
@@ -105,7 +105,7 @@ async fn the_course_remembers_what_was_opened_after_a_reload() {
         page.until("its first lesson is open", "!dialog(/./) && /lesson=what-is-a-/.test(location.hash)")
             .await;
 
-        page.go("?again").await;
+        page.visit(&format!("{}?again", address())).await;
         page.click("crumb()").await;
         page.until("the course can be continued", "button(/^Continue the course$/)").await;
         page.click("button(/^Week 1 of 13 Next: The first cut/)").await;

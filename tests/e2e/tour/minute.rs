@@ -18,7 +18,7 @@ async fn a_minute() {
         // there is none.
         story.fails_on_purpose();
         let site = Site::with_page("tour", "/");
-        let page = story.fresh().await;
+        let page = story.cold().await;
         page.resize(SIZE.0, SIZE.1).await;
         page.dev_tools("Page.addScriptToEvaluateOnNewDocument", json!({ "source": POINTER })).await;
         page.go("?theme=dark&speed=0.05").await;
@@ -30,7 +30,7 @@ async fn a_minute() {
         another_lab(&page, &mut film).await;
         share(&page, &mut film).await;
         let length = film.length();
-        let laboratory = story.fresh().await;
+        let laboratory = story.cold().await;
         laboratory.visit(&site.url("manifest.webmanifest")).await;
         keep("tour.webm", &film.developed(&laboratory).await);
         assert!((40..80).contains(&length.as_secs()), "it is a minute, more or less, and not {length:?}");

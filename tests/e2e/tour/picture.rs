@@ -14,7 +14,7 @@ const SCREENSHOTS: [(&str, (u32, u32), &str); 3] = [
 async fn of_the_docs() {
     tell("tour-picture", async |story| {
         for (name, (width, height), address) in SCREENSHOTS {
-            let page = story.fresh().await;
+            let page = story.cold().await;
             page.resize(width, height).await;
             page.go(address).await;
             page.until("everybody is on the stage", "people().length > 2").await;

@@ -19,7 +19,7 @@ const SPEED: i32 = 30;
 #[tokio::test]
 async fn being_drawn() {
     tell("tour-wall", async |story| {
-        let page = story.fresh().await;
+        let page = story.cold().await;
         page.resize(SIZE.0.into(), SIZE.1.into()).await;
         page.dev_tools("Page.addScriptToEvaluateOnNewDocument", json!({ "source": POINTER })).await;
         page.go("?embed=1&theme=dark&speed=0.05#scenario=raft/playground&t=300000").await;

@@ -2,9 +2,9 @@
 
 use std::fs;
 
-use netsplit_scenarios::gallery::gallery;
 use serde_json::Value;
 
+use crate::running::one_of_each_kind;
 use crate::shell::{Called, file_with, netsplit, netsplit_reading};
 
 /// The path of a history in the test data of `netsplit-formats`.
@@ -152,7 +152,7 @@ fn a_service_map_is_judged_as_a_register_only_on_request() {
 
 #[test]
 fn a_run_is_judged_as_the_file_that_it_is_exported_to() {
-    for item in netsplit_seeds::sample(gallery()) {
+    for item in one_of_each_kind() {
         let own = netsplit(&["check", item.path, "--json"]);
         if item.record().expect(item.path).scenario.has_map() {
             assert!(own.code == 2 && own.err.contains("claims no consistency model"), "{own:?}");

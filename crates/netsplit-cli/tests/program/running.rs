@@ -1,8 +1,10 @@
 //! `netsplit run`: the same run for a name, a link and a file.
 
+use std::collections::BTreeSet;
+
 use std::fs;
 
-use netsplit_scenarios::gallery::gallery;
+use netsplit_scenarios::gallery::{GalleryItem, gallery};
 use netsplit_scenarios::link::{Position, share};
 use netsplit_scenarios::open::open;
 use netsplit_sim::id::Step;
@@ -31,10 +33,19 @@ fn a_name_a_link_and_a_file_are_the_same_run() {
     assert_eq!(netsplit_reading(&["run", "-", "--digest"], &document).out, by_name);
 }
 
+/// The first scenario of each protocol in each chapter. A call simulates its scenario again, and the libraries behind
+/// the command line are checked with all of them in `tests/gallery.rs`.
+pub fn one_of_each_kind() -> impl Iterator<Item = &'static GalleryItem> {
+    let mut seen = BTreeSet::new();
+    gallery().iter().filter(move |item| {
+        seen.insert((item.topic, item.path.split('/').next())) || netsplit_seeds::is_full()
+    })
+}
+
 /// The link and the digest are the ones that the page's share dialog shows.
 #[test]
-fn every_scenario_shared_amid_its_run_has_the_digest_of_its_link() {
-    for item in netsplit_seeds::sample(gallery()) {
+fn a_scenario_shared_amid_its_run_has_the_digest_of_its_link() {
+    for item in one_of_each_kind() {
         let record = item.record().expect(item.path);
         let mut run = open(&record).expect(item.path);
         run.seek(run.until()).expect(item.path);

@@ -1,72 +1,17 @@
 //! Mermaid accepts the exported diagrams, and their arrows imply no false order.
 
-use netsplit_formats::mermaid::{self, CHARACTERS, Diagram, LeftOut};
+use netsplit_formats::mermaid::{self, LeftOut};
+use netsplit_scenarios::gallery::gallery;
 use netsplit_scenarios::open::open;
 use netsplit_sim::event::{Arrival, EventKind, Fate};
-use netsplit_sim::id::NodeId;
 use netsplit_sim::time::SimTime;
 
-use super::common::{run, runs, tell, text};
+use super::common::run;
+use crate::any_run::mermaid::{check, refused};
+use crate::any_run::{tell, text};
 
 fn diagram(run: &dyn netsplit_sim::run::Run) -> String {
     text(|out| mermaid::write(run, tell, out).expect("memory takes a diagram"))
-}
-
-/// Why Mermaid's grammar would reject the diagram; `None` if it would not.
-fn refused(diagram: &str) -> Option<String> {
-    let mut lines = diagram.lines();
-    if lines.next() != Some("sequenceDiagram") {
-        return Some("it does not begin as a sequence diagram".to_owned());
-    }
-    let mut open = 0_i32;
-    for line in lines.map(str::trim) {
-        match line {
-            "end" => open -= 1,
-            _ if line.starts_with("rect rgba(") => open += 1,
-            _ if is_row(line) => {}
-            _ => return Some(line.to_owned()),
-        }
-        if !(0..=1).contains(&open) {
-            return Some(format!("{open} rectangles are open"));
-        }
-    }
-    (open != 0).then(|| "a rectangle stays open".to_owned())
-}
-
-fn is_row(line: &str) -> bool {
-    let is_name = |text: &str| text.parse::<NodeId>().is_ok();
-    if let Some(name) = line.strip_prefix("participant ") {
-        return is_name(name);
-    }
-    let Some((head, label)) = line.split_once(": ") else { return false };
-    let plain = !label.replace("#35;", "").replace("#59;", "").contains(['#', ';']);
-    let words = label.split(|letter: char| !letter.is_alphanumeric() && letter != '"');
-    let ends = words.into_iter().any(|word| word.eq_ignore_ascii_case("end"));
-    let names = match head.strip_prefix("Note over ") {
-        Some(names) => names.split(',').all(is_name),
-        None => ["->>", "-x", "-)"]
-            .iter()
-            .any(|arrow| head.split_once(arrow).is_some_and(|(from, to)| is_name(from) && is_name(to))),
-    };
-    plain && !ends && names && !label.is_empty()
-}
-
-#[test]
-fn mermaid_draws_every_story_and_says_what_it_leaves_out() {
-    let mut shortened = 0;
-    for (name, _, run) in runs(0) {
-        let Diagram { text, left_out, .. } = mermaid::draw(&*run, tell).expect("it has just run");
-        assert_eq!(refused(&text), None, "{name}");
-        let length = text.encode_utf16().count();
-        assert!(length <= CHARACTERS, "{name}: {length}");
-        assert_eq!(text.matches(" quiet events omitted").count(), left_out.quiet_stretches, "{name}");
-        assert_eq!(text.contains(": this diagram starts at "), left_out.begins.is_some(), "{name}");
-        assert_eq!(left_out.sentence().is_some(), left_out != LeftOut::default(), "{name}");
-        // A shortened diagram still uses more than half of the limit.
-        assert!(left_out == LeftOut::default() || length > CHARACTERS / 2, "{name}: {length}");
-        shortened += u32::from(left_out != LeftOut::default());
-    }
-    assert!(shortened > 10, "{shortened}");
 }
 
 #[test]
@@ -75,10 +20,7 @@ fn a_long_run_is_drawn_from_where_it_fits() {
     record.scenario.until = SimTime(record.scenario.until.0 * 20);
     let mut run = open(&record).expect("it opens");
     run.seek(run.until()).expect("it runs");
-    let Diagram { text, left_out, .. } = mermaid::draw(&*run, tell).expect("it has just run");
-    assert!(text.encode_utf16().count() <= CHARACTERS);
-    assert_eq!(refused(&text), None);
-    assert!(left_out != LeftOut::default());
+    assert_ne!(check("a long run", &*run), LeftOut::default());
 }
 
 #[test]
@@ -116,8 +58,8 @@ fn a_message_caught_by_a_wall_that_came_later_is_crossed_out_where_it_was_lost()
         let changed = run.past().flat_map(|event| run.changed(event.step));
         changed.filter(|message| matches!(message.fate, Fate::Lost(_))).count()
     };
-    let (name, _, run) =
-        (0..4).flat_map(runs).find(|(_, _, run)| caught(&**run) > 0).expect("some wall catches a message");
+    let mut runs = gallery().iter().map(|item| (item.path, run(item.path).1));
+    let (name, run) = runs.find(|(_, run)| caught(&**run) > 0).expect("some wall catches a message");
     let text = diagram(&*run);
     let crossed = text
         .lines()

@@ -2,6 +2,12 @@
 
 mod common;
 mod mermaid;
-mod schema;
 mod shiviz;
 mod trace;
+
+#[test]
+fn every_export_of_a_run_with_a_wall_is_valid() {
+    const NAME: &str = "raft/minority-leader";
+    let (record, mut run) = common::run(NAME);
+    crate::any_run::check(NAME, &record, &mut *run);
+}

@@ -1,67 +1,9 @@
-//! Checks ShiViz's rules for logs, using a parser that is independent of the writer.
+//! What a ShiViz log says about clocks and messages.
 
-use std::collections::{BTreeMap, BTreeSet};
-
-use netsplit_formats::shiviz;
 use netsplit_sim::event::{Arrival, EventKind};
-use serde_json::Value;
 
-use super::common::{run, runs, tell, text};
-
-/// One logged event: its text, its host, and its clock.
-struct Logged {
-    text: String,
-    host: String,
-    clock: BTreeMap<String, u64>,
-}
-
-fn log_of(run: &dyn netsplit_sim::run::Run) -> Vec<Logged> {
-    let text = text(|out| shiviz::write(run, tell, out).expect("memory takes a log"));
-    let mut lines = text.lines();
-    assert_eq!(lines.next(), Some(r"(?<event>.*)\n(?<host>\S*) (?<clock>{.*})"), "the parser comes first");
-    assert_eq!(lines.next(), Some(""), "and no delimiter: it is one execution");
-    let lines: Vec<&str> = lines.collect();
-    lines.chunks(2).map(logged).collect()
-}
-
-fn logged(pair: &[&str]) -> Logged {
-    let (host, clock) = pair[1].split_once(' ').expect("host and clock");
-    let clock: Value = serde_json::from_str(clock).expect("a clock is JSON");
-    let entries = clock.as_object().expect("a clock is an object").iter();
-    let clock = entries.map(|(host, count)| (host.clone(), count.as_u64().expect("a count"))).collect();
-    Logged { text: pair[0].to_owned(), host: host.to_owned(), clock }
-}
-
-/// Why ShiViz would reject the log; `None` if it would not.
-fn refused(log: &[Logged]) -> Option<String> {
-    let mut events: BTreeMap<&str, BTreeSet<u64>> = BTreeMap::new();
-    for event in log {
-        let Some(own) = event.clock.get(&event.host) else {
-            return Some(format!("{} lacks itself", event.host));
-        };
-        events.entry(&event.host).or_default().insert(*own);
-    }
-    for (host, counts) in &events {
-        let logged = log.iter().filter(|event| event.host == *host).count() as u64;
-        if !counts.iter().copied().eq(1..=logged) {
-            return Some(format!("{host} does not count its events from one, by one"));
-        }
-    }
-    let named = log.iter().flat_map(|event| &event.clock);
-    let unknown = named
-        .into_iter()
-        .find(|(host, count)| !events.get(host.as_str()).is_some_and(|known| known.contains(count)));
-    unknown.map(|(host, count)| format!("{host} has no event {count}"))
-}
-
-#[test]
-fn shiviz_accepts_every_story() {
-    for (name, _, run) in runs(3) {
-        let log = log_of(&*run);
-        assert_eq!(log.len() as u64, run.step().0, "{name}");
-        assert_eq!(refused(&log), None, "{name}");
-    }
-}
+use super::common::run;
+use crate::any_run::shiviz::{log_of, refused};
 
 #[test]
 fn a_log_that_shiviz_refuses_is_noticed() {

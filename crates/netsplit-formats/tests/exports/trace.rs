@@ -1,13 +1,13 @@
 //! A trace records what happened, matches its schema and replays. A modified trace does not replay.
 
-use std::collections::BTreeSet;
 use std::io::Cursor;
 
 use netsplit_formats::trace::{self, Replayed, TraceError};
 use serde_json::Value;
 
-use super::common::{run, runs, tell, text};
-use super::schema::wrong;
+use super::common::run;
+use crate::any_run::schema::wrong;
+use crate::any_run::{tell, text};
 
 fn lines(name: &str) -> Vec<Value> {
     trace_of(name).lines().map(|line| serde_json::from_str(line).expect("a line is JSON")).collect()
@@ -35,18 +35,6 @@ fn difference(text: &str) -> String {
 }
 
 #[test]
-fn every_line_of_every_story_is_as_the_schema_says() {
-    for (name, record, run) in runs(0) {
-        let text = text(|out| trace::write(&record, &*run, tell, out).expect("memory takes a trace"));
-        for line in text.lines() {
-            let value = serde_json::from_str(line).expect("a line is JSON");
-            assert_eq!(wrong(&value), None, "{name}: {line}");
-        }
-        assert_eq!(text.lines().count() as u64, run.step().0 + 1, "{name}: a line an event, after the run");
-    }
-}
-
-#[test]
 fn a_line_that_breaks_the_schema_is_noticed() {
     let mut line = lines("raft/first-election").remove(1);
     line["colour"] = "red".into();
@@ -69,33 +57,6 @@ fn an_election_is_told_by_its_cause_its_messages_and_what_it_changed() {
     let arrival = lines.iter().find(|line| line["message"] == request["message"]).expect("it arrives");
     assert_eq!((&arrival["cause"], &arrival["time"]), (&asking["step"], &request["arrives"]));
     assert!(!candidacy["sections"].as_array().expect("the paper tells of it").is_empty());
-}
-
-#[test]
-fn every_story_replays_from_its_trace() {
-    for (name, record, run) in runs(1) {
-        let text = text(|out| trace::write(&record, &*run, tell, out).expect("memory takes a trace"));
-        let found = replayed(&text).expect(name);
-        assert_eq!((found.events, found.differs, found.reworded), (run.step().0, None, None), "{name}");
-    }
-}
-
-#[test]
-fn every_delivered_message_has_an_earlier_sent_entry() {
-    for (name, record, run) in runs(2) {
-        let text = text(|out| trace::write(&record, &*run, tell, out).expect("memory takes a trace"));
-        let mut sent = BTreeSet::new();
-        for line in text.lines() {
-            let line: Value = serde_json::from_str(line).expect("a line is JSON");
-            assert!(
-                line["kind"] != "deliver" || sent.contains(&line["message"].to_string()),
-                "{name}: {line}"
-            );
-            sent.extend(
-                line["sent"].as_array().into_iter().flatten().map(|entry| entry["message"].to_string()),
-            );
-        }
-    }
 }
 
 #[test]

@@ -1,46 +1,14 @@
 //! A Jepsen export reads back as the same history, with the same verdict.
 
-use std::collections::BTreeMap;
-
 use netsplit_checkers::history::{History, Key, Operation, Outcome, Process, Request, Time, Value};
 use netsplit_checkers::model::Model;
 use netsplit_checkers::search::{Budget, judge};
 use netsplit_checkers::verdict::Consistency;
-use netsplit_formats::history::{Band, Clock, ExportHistory, Imported, Names, read};
-use netsplit_formats::jepsen;
+use netsplit_formats::history::{Band, Clock, ExportHistory, Names, read};
 use proptest::prelude::{ProptestConfig, any, prop};
 use proptest::{prop_assert_eq, proptest};
 
-pub fn exported(told: &ExportHistory<'_>) -> String {
-    let mut out = Vec::new();
-    jepsen::write(told, &mut out).expect("memory takes a history");
-    String::from_utf8(out).expect("EDN is UTF-8")
-}
-
-pub fn read_back(told: &ExportHistory<'_>) -> Imported {
-    let text = exported(told);
-    read(&text).unwrap_or_else(|bad| panic!("{bad} in\n{text}"))
-}
-
-/// Reads an export as Knossos does: nil is a register's initial value, a read of nil matches any value, and
-/// `:absent` is an ordinary value, here one that is never written. Knossos ignores the `:absent` field.
-pub fn read_by_knossos(told: &ExportHistory<'_>) -> Imported {
-    let text = exported(told).replace(", :absent true", "").replace(":absent", "-987654321");
-    read(&text).unwrap_or_else(|bad| panic!("{bad} in\n{text}"))
-}
-
-/// The operations of each process, in order, with the names of their keys.
-pub fn by_process(history: &History, names: &Names) -> BTreeMap<String, Vec<(String, Operation)>> {
-    let mut all: BTreeMap<String, Vec<(String, Operation)>> = BTreeMap::new();
-    let keys = names.keys.len();
-    for operation in history.operations() {
-        // A single key loses its name.
-        let key = if keys == 1 { String::new() } else { names.key(operation.key).to_owned() };
-        let plain = Operation { process: Process(0), key: Key(0), ..operation.clone() };
-        all.entry(names.process(operation.process).to_owned()).or_default().push((key, plain));
-    }
-    all
-}
+use crate::any_run::jepsen::{by_process, exported, read_back, read_by_knossos};
 
 #[test]
 fn files_come_back_with_bands_lines_and_model() {

@@ -12,4 +12,3 @@ mod nemesis;
 mod porcupine;
 mod porcupine_page;
 mod random;
-mod runs;

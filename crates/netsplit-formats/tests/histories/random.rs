@@ -10,7 +10,7 @@ use netsplit_formats::history::{ExportHistory, Names};
 use proptest::prelude::{ProptestConfig, prop};
 use proptest::{prop_assert, prop_assert_eq, proptest};
 
-use super::exported::{by_process, read_back, read_by_knossos};
+use crate::any_run::jepsen::{by_process, read_back, read_by_knossos};
 
 /// The random choices for an operation: client, key, gap after the previous operation, duration, kind and outcome.
 type Drawn = (u32, u32, u64, u64, u8, u8);

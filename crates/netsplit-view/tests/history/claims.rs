@@ -2,9 +2,7 @@
 
 use std::sync::Arc;
 
-use netsplit_checkers::search::{Budget, judge};
-use netsplit_checkers::verdict::Consistency;
-use netsplit_scenarios::document::run_record::Entry;
+use netsplit_scenarios::document::run_record::{Entry, RunRecord};
 use netsplit_scenarios::gallery;
 use netsplit_scenarios::open::open;
 use netsplit_scenarios::registry::judge as judging;
@@ -14,15 +12,14 @@ use netsplit_sim::intervention::Intervention;
 use netsplit_sim::run::Run;
 use netsplit_sim::time::SimTime;
 use netsplit_view::history::Account;
-use netsplit_view::history::claims::{Standing, claims};
 use netsplit_view::history::losses::Losses;
-use netsplit_view::text::verdict::{Chip, Mood};
+use netsplit_view::summary::{Answer, Status, Summary};
 
 const RAISED: SimTime = SimTime::from_millis(500);
 const GONE: SimTime = SimTime::from_millis(3_000);
 
 /// A gallery lab with n1, n2 and c1 behind a wall for a while.
-fn lab(path: &str) -> (Box<dyn Run>, Consistency) {
+fn lab(path: &str) -> (Box<dyn Run>, RunRecord) {
     let mut record = gallery::find(path).expect("it is in the gallery").record().expect("it is well-formed");
     let small = [NodeId::server(0), NodeId::server(1), NodeId::client(0)];
     let large = [NodeId::server(2), NodeId::server(3), NodeId::server(4), NodeId::client(1)];
@@ -32,85 +29,69 @@ fn lab(path: &str) -> (Box<dyn Run>, Consistency) {
     let entry = |at, what| Entry { at, rank: 0, what, sketch: None, muted: false };
     record.script.push(entry(RAISED, Intervention::SetWall(wall, cuts)));
     record.script.push(entry(GONE, Intervention::RemoveWall(wall)));
-    let what = judging::headline(&record.scenario).expect("it stores something");
-    (open(&record).expect("it opens"), what)
+    (open(&record).expect("it opens"), record)
 }
 
 fn clients(link: &Link) -> bool {
     link.from.is_client() && link.to.is_client()
 }
 
-fn claimed(run: &dyn Run, what: Consistency) -> Vec<Chip> {
-    let history = Arc::new(judging::history(run, run.step()).expect("nothing was forgotten"));
-    let verdict = judge(what, &history, Budget::USUAL);
-    claims(run, &Account::of_run(run, history), what, Standing::Known(&verdict))
+fn correctness_at(run: &mut dyn Run, record: &RunRecord, time: SimTime) -> Answer {
+    run.seek(time).expect("it runs");
+    Summary::of(run, record).correctness
+}
+
+fn says(answer: &Answer, words: &str) -> bool {
+    answer.findings.iter().any(|finding| finding.line().contains(words))
 }
 
 #[test]
 fn behind_a_wall_the_available_design_answers_wrongly_and_agreement_takes_nothing_back() {
-    let (mut run, what) = lab("register/ap-lab");
-    run.seek(SimTime(RAISED.0 - 1)).expect("it runs");
-    assert!(claimed(&*run, what)[0].text.starts_with("No linearizability violation so far: "));
-    run.seek(SimTime(GONE.0 - 1)).expect("it runs");
-    let behind = claimed(&*run, what);
-    assert!(behind[0].text.starts_with("Not linearizable since "), "{}", behind[0].text);
-    assert!(behind[0].moment.is_some() && behind[0].mood == Mood::Bad);
-    assert!(behind[1].text.starts_with("Replicas differ on 1 key, "), "{}", behind[1].text);
+    let (mut run, record) = lab("register/ap-lab");
+    let mut at = |nanos| correctness_at(&mut *run, &record, SimTime(nanos));
+    assert_eq!(at(RAISED.0 - 1).verdict.status, Status::Ok);
+    let behind = at(GONE.0 - 1);
+    assert_eq!((behind.verdict.name, behind.verdict.status), ("linearizable", Status::Failed));
+    assert!(behind.verdict.moment.is_some() && says(&behind, "on 1 key"), "{behind:?}");
 
-    let healed = |run: &dyn Run| {
-        claimed(run, what).into_iter().find(|chip| chip.text.starts_with("Replicas agree again. "))
-    };
-    let agreed = (0..200).find_map(|tenth| {
-        run.seek(SimTime(GONE.0 + tenth * 10_000_000)).expect("it runs");
-        healed(&*run)
-    });
-    let agreed = agreed.expect("they agree some time after the wall has gone");
-    assert!(agreed.text.ends_with(" is still a violation"), "{}", agreed.text);
-    assert_eq!(agreed.moment, behind[0].moment, "it is still the same moment");
+    let mut later = (0..200).map(|step| at(GONE.0 + step * 10_000_000));
+    let agreed = later.find(|answer| says(answer, "Replicas now agree")).expect("the wall has gone");
+    assert_eq!((agreed.verdict.status, agreed.verdict.moment), (Status::Failed, behind.verdict.moment));
 }
 
 #[test]
 fn behind_the_same_wall_the_consistent_design_answers_nothing_wrong() {
-    let (mut run, what) = lab("register/cp-lab");
-    run.seek(SimTime(GONE.0 - 1)).expect("it runs");
-    let behind = claimed(&*run, what);
-    assert!(behind[0].text.starts_with("No linearizability violation so far: "), "{}", behind[0].text);
-    assert!(behind[0].moment.is_none() && behind[0].history);
+    let (mut run, record) = lab("register/cp-lab");
+    let behind = correctness_at(&mut *run, &record, SimTime(GONE.0 - 1)).verdict;
+    assert_eq!((behind.name, behind.status, behind.moment), ("linearizable", Status::Ok, None));
+    assert!(behind.is_in_history);
 }
 
-/// The headline of the quorum lab before, during and after its wall, and at the end.
-fn quorum_lab(reconciliation: &str, replicas: u64) -> [String; 4] {
+/// The correctness of the quorum lab before, during and after its wall, and at the end.
+fn quorum_lab(reconciliation: &str, replicas: u64) -> [Answer; 4] {
     let lab = gallery::find("quorum-replication/lab").expect("it is in the gallery");
     let mut record = lab.record().expect("it is well-formed");
     let params = &mut record.scenario.params;
     params.insert("reconciliation".to_owned(), ParamValue::Name(reconciliation.to_owned()));
     params.extend(["r", "w"].map(|name| (name.to_owned(), ParamValue::Number(replicas))));
-    let what = judging::headline(&record.scenario).expect("it stores registers");
     let mut run = open(&record).expect("it opens");
-    [1_990, 4_990, 5_500, 8_000].map(|millis| {
-        run.seek(SimTime::from_millis(millis)).expect("it runs");
-        claimed(&*run, what)[0].text.clone()
-    })
+    [1_990, 4_990, 5_500, 8_000]
+        .map(|millis| correctness_at(&mut *run, &record, SimTime::from_millis(millis)))
 }
 
 #[test]
 fn the_quorum_lab_says_what_quorums_promise_and_when_it_is_broken() {
-    let told = [
-        (
-            "siblings",
-            "No read has missed an acknowledged write so far: ",
-            "A read at 2.367 s missed an acknowledged write",
-        ),
-        ("last_writer_wins", "No linearizability violation so far: ", "Not linearizable since 2.367 s"),
-    ];
-    for (reconciliation, fine, broken) in told {
-        for said in quorum_lab(reconciliation, 2) {
-            assert!(said.starts_with(fine), "R + W > N: {said}");
+    for reconciliation in ["siblings", "last_writer_wins"] {
+        for Answer { verdict, .. } in quorum_lab(reconciliation, 2) {
+            assert_eq!(verdict.title, "Consistent so far", "R + W > N: {verdict:?}");
         }
         let [before, behind, _, end] = quorum_lab(reconciliation, 1);
-        assert!(before.starts_with(fine), "no wall stands yet: {before}");
-        assert_eq!(behind, broken, "one answer is not enough");
-        assert_eq!(end, "Replicas agree again. The stale read at 2.367 s is still a violation");
+        assert_eq!(before.verdict.status, Status::Ok, "no wall stands yet: {before:?}");
+        assert!(says(&end, "Replicas now agree"), "{end:?}");
+        for Answer { verdict, .. } in [behind, end] {
+            assert_eq!(verdict.status, Status::Failed, "one answer is not enough");
+            assert!(verdict.explanation[0].ends_with(" since 2.367 s."), "{verdict:?}");
+        }
     }
 }
 

@@ -9,13 +9,13 @@ use netsplit_scenarios::measure::{Measurements, Period, Selection};
 use netsplit_scenarios::open::open;
 use netsplit_sim::run::Run;
 use netsplit_sim::time::SimTime;
-use netsplit_view::history::coverage::{Coverage, early_verdict};
+use netsplit_view::history::coverage::Coverage;
 use netsplit_view::history::{Account, Look, picture};
 use netsplit_view::metrics::charts::{Charts, charts};
 use netsplit_view::metrics::overview::{Overview, overview};
 use netsplit_view::metrics::{Measured, load};
 use netsplit_view::picture::{Options, Subject, What, svg};
-use netsplit_view::text::verdict::{Mood, chips};
+use netsplit_view::summary::{Status, Summary};
 
 /// Seven requests a second at a server that is 70 % busy and pauses from 40 to 45 s. It never recovers.
 const STORM: &str = include_str!("retry_storm.json");
@@ -134,20 +134,19 @@ fn the_operations_of_a_load_get_few_lanes_and_never_overlap_in_one() {
 fn a_run_that_has_evicted_its_history_is_measured_whole_and_judged_in_part() {
     let (record, mut run) = (record(LONG), at(LONG, 28_000));
     assert!(run.memory().operations_forgotten > 0);
-    let verdict = early_verdict(&*run, &record.scenario).expect("the first part is kept");
-    assert_eq!(verdict.mood, Mood::Note, "{}", verdict.text);
-    assert!(verdict.text.contains("first 20,000 operations, up to "), "{}", verdict.text);
+    let Summary { correctness, requests, .. } = Summary::of(&*run, &record);
+    assert_eq!(correctness.verdict.status, Status::NotChecked, "{correctness:?}");
+    assert!(correctness.findings[0].detail.contains("first 20,000 operations, up to "), "{correctness:?}");
 
-    let total = chips(&*run, []).into_iter().find(|chip| chip.text.ends_with(" answered, 0 failed"));
-    let total = total.expect("requests are counted").text;
-    assert!(total.starts_with("13") || total.starts_with("14"), "{total}");
+    assert!((130_000..150_000).contains(&requests.served), "{requests:?}");
+    assert_eq!((requests.refused, requests.timed_out), (0, 0));
     assert!((4_000.0..6_000.0).contains(&rate(&charts_of(&*run), "goodput", 1_000)));
     assert!(
         overview_of(&*run).notes.iter().any(|note| note.starts_with("Staleness covers the first 20,000"))
     );
 
     run.seek(SimTime::from_millis(1_000)).expect("it runs");
-    assert_eq!(early_verdict(&*run, &record.scenario), None, "everything up to the cursor is kept");
+    assert_eq!(Summary::of(&*run, &record).caveats, None, "everything up to the cursor is kept");
     assert_eq!(
         Coverage::history(&*run).map(|it| it.operations().len()),
         Some(Coverage::of(&*run).rows.len())

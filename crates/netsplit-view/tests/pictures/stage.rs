@@ -9,13 +9,17 @@ use netsplit_view::panels::describe_state::{describe_state, narration};
 use netsplit_view::panels::inspector;
 use netsplit_view::stage::node_picture::StorePicture;
 use netsplit_view::stage::{StagePicture, legend_so_far, stage, stage_after, wall, wall_picture};
+use netsplit_view::summary::Summary;
 use netsplit_view::text::sentence::headline;
-use netsplit_view::text::verdict;
 
 use super::stories::{self, Story};
 
 fn picture(story: &Story) -> StagePicture {
     stage(&*story.run, &story.scene)
+}
+
+fn summary(story: &Story) -> Summary {
+    Summary::of(&*story.run, &story.record)
 }
 
 /// The stage as lines of text, with positions rounded.
@@ -25,9 +29,7 @@ fn shown(story: &Story) -> String {
     if let Some(said) = headline(&*story.run) {
         lines.push(format!("{} {} [{}]", said.text, said.detail, said.section));
     }
-    for chip in verdict::chips(&*story.run, []) {
-        lines.push(format!("{:?}: {}", chip.mood, chip.text));
-    }
+    lines.extend(summary(story).answers().map(|answer| answer.verdict.line()));
     for node in &picture.nodes {
         let timer = node.timer.map_or(0.0, |timer| timer.left(story.run.now()));
         lines.push(format!(
@@ -156,15 +158,11 @@ fn a_crashed_server_counts_on_no_side() {
 #[test]
 fn a_disk_lost_is_told_beside_every_verdict() {
     let mut story = stories::first(Mark::Election);
-    let moods = |story: &Story| {
-        verdict::chips(&*story.run, []).iter().filter(|chip| chip.mood == verdict::Mood::Note).count()
-    };
-    assert_eq!(moods(&story), 0);
+    assert_eq!(summary(&story).caveats, None);
     story.does(Intervention::Crash(NodeId::server(1), CrashKind::LoseDisk));
-    let chips = verdict::chips(&*story.run, []);
-    let told = chips.last().expect("there are chips");
-    assert_eq!(told.text, "assumption violated (n2's disk)");
-    assert!(!told.meaning.is_empty());
+    let told = summary(&story).caveats.expect("there is a caveat").verdict;
+    assert_eq!(told.title, "Assumption violated (n2's disk)");
+    assert!(!told.detail.is_empty());
 }
 
 #[test]

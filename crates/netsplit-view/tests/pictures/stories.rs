@@ -19,6 +19,7 @@ use netsplit_view::stage::wall;
 
 /// A run and its scene.
 pub struct Story {
+    pub record: RunRecord,
     pub run: Box<dyn Run>,
     pub scene: Scene,
 }
@@ -42,7 +43,11 @@ fn of_record(record: &RunRecord) -> Story {
     let homes: Vec<_> = record.scenario.clients.iter().map(|client| client.home).collect();
     let run = open(record).expect("it opens");
     let layout = Layout::new(run.topology(), &homes);
-    Story { run, scene: Scene { layout, sketches: Sketches::new(), size: StageSize::default() } }
+    Story {
+        record: record.clone(),
+        run,
+        scene: Scene { layout, sketches: Sketches::new(), size: StageSize::default() },
+    }
 }
 
 /// The run right after the first mark of a kind.

@@ -3,14 +3,12 @@
 use expect_test::expect_file;
 use netsplit_scenarios::gallery::find;
 use netsplit_scenarios::open::open;
-use netsplit_seeds::quarter;
 use netsplit_sim::describe::{Mark, Sentence, Subject};
 use netsplit_sim::event::EventKind;
 use netsplit_sim::id::{NodeId, Step};
 use netsplit_sim::run::Run;
 use netsplit_sim::time::SimTime;
-use netsplit_view::panels::inspector::Selection;
-use netsplit_view::panels::why::{Offer, Why, WhySubject, offered, told, why};
+use netsplit_view::panels::why::{Offer, Why, WhySubject, told, why};
 
 use super::stories;
 
@@ -143,30 +141,4 @@ fn what_has_not_happened_is_explained_by_the_protocol() {
         asked("raft/four-nodes-two-and-two", 2_500, &[Subject::System, server(0), client(0)]),
     ];
     expect_file!["snapshots/why_not.txt"].assert_eq(&shown.concat());
-}
-
-#[test]
-fn what_is_offered_can_be_told_wherever_the_cursor_stands() {
-    for item in quarter(2, netsplit_scenarios::gallery::gallery()) {
-        for millis in [0, 300, 1_100, 2_000, 4_000] {
-            let run = story(item.path, millis);
-            let mut flights = Vec::new();
-            run.flights(&mut flights);
-            let nodes = run.topology().everyone().map(Selection::Node);
-            let messages = flights.iter().map(|flight| Selection::Message(flight.id));
-            for selection in nodes.chain(messages).map(Some).chain([None]) {
-                for offer in offered(&*run, selection) {
-                    let told = told(&*run, &offer).expect("what is offered is known");
-                    let whole =
-                        |text: &str| text.ends_with('.') && !text.contains("  ") && !text.contains(" .");
-                    assert!(!told.sentences.is_empty() || !told.chain.is_empty(), "{}", offer.label);
-                    let missed = told.chain.iter().flat_map(|cause| &cause.missed);
-                    let sentences = told.sentences.iter().chain(missed).map(Sentence::text);
-                    for text in sentences.chain([told.in_short()]) {
-                        assert!(whole(&text), "{} at {millis} ms, {}: {text}", item.path, offer.label);
-                    }
-                }
-            }
-        }
-    }
 }

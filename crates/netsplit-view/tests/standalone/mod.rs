@@ -2,15 +2,14 @@
 
 use expect_test::expect_file;
 use netsplit_scenarios::document::run_record::RunRecord;
-use netsplit_scenarios::gallery::{self, gallery};
+use netsplit_scenarios::gallery;
 use netsplit_scenarios::open::open;
-use netsplit_seeds::sample;
 use netsplit_sim::run::Run;
 use netsplit_sim::time::SimTime;
 use netsplit_view::picture::{Caption, Options, Subject, Theme, What, caption, svg};
 use netsplit_view::stage::layout::StageSize;
 
-const ALL: [What; 4] = [What::Stage, What::Diagram, What::History, What::Metrics];
+use crate::any_run::svg::{ALL, captioned, stands_alone};
 
 fn record(path: &str) -> RunRecord {
     gallery::find(path).expect("it is in the gallery").record().expect("it is sound")
@@ -22,49 +21,12 @@ fn at(record: &RunRecord, time: SimTime) -> Box<dyn Run> {
     run
 }
 
-fn captioned(theme: Theme) -> Options {
-    let link = "https://example.org/#scenario=a/b&step=3".to_owned();
-    Options { theme, caption: Some(Caption::new(link)), ..Options::default() }
-}
-
 #[test]
 fn a_small_stage_is_drawn_like_this() {
     let record = record("raft/playground");
     let run = at(&record, SimTime(300_000_000));
     let options = Options { size: StageSize { width: 480.0, height: 300.0 }, ..captioned(Theme::Print) };
     expect_file!["stage.svg"].assert_eq(&svg(&Subject::new(&record, &*run), What::Stage, &options));
-}
-
-#[test]
-fn every_picture_of_the_gallery_is_well_formed_and_needs_nothing_from_elsewhere() {
-    let moments = gallery().iter().flat_map(|item| [0, 3, 30, 70, 100].map(|percent| (item, percent)));
-    for (item, percent) in sample(moments) {
-        let record = item.record().expect("the gallery is sound");
-        let mut run = open(&record).expect("it opens");
-        run.seek(SimTime(run.until().0 / 100 * percent)).expect("it runs");
-        for what in ALL {
-            let theme = [Theme::Light, Theme::Dark, Theme::Print][percent as usize % 3];
-            let picture = svg(&Subject::new(&record, &*run), what, &captioned(theme));
-            let name = format!("{} at {percent} %: {what:?}", item.path);
-            stands_alone(&picture, &name);
-        }
-        let small = svg(&Subject::new(&record, &*run), What::Stage, &Options::thumbnail(Theme::Dark));
-        stands_alone(&small, item.path);
-    }
-}
-
-/// Asserts that the image is well-formed and has no script, style sheet, names, URLs or invalid numbers.
-fn stands_alone(picture: &str, name: &str) {
-    let document = roxmltree::Document::parse(picture).unwrap_or_else(|error| panic!("{name}: {error}"));
-    for node in document.descendants().filter(roxmltree::Node::is_element) {
-        let tag = node.tag_name();
-        assert!(!["script", "style", "image", "use", "a"].contains(&tag.name()), "{name}: {tag:?}");
-        for attribute in node.attributes() {
-            let (key, value) = (attribute.name(), attribute.value());
-            assert!(!["id", "href", "style", "class"].contains(&key), "{name}: {key}={value}");
-            assert!(!value.contains("url(") && !value.contains("NaN"), "{name}: {key}={value}");
-        }
-    }
 }
 
 #[test]

@@ -295,3 +295,14 @@ fn a_doubtful_file_opens_with_a_notice() {
     assert_eq!(model.session().run().topology().servers, 3);
     assert!(model.ui().notices.iter().any(|notice| notice.text.starts_with("nodes is given twice")));
 }
+
+#[test]
+fn four_generals_bear_a_traitor_and_three_beside_them_do_not() {
+    let mut model = page("#scenario=script/byzantine-generals&vs=script/byzantine-generals-three&step=0");
+    model.update(Msg::Speed(Speed(1_000_000)));
+    model.update(Msg::TogglePlay);
+    settle(&mut model);
+    let verdict = |side| model.summary(side).expect("all parts are loaded").correctness.verdict;
+    assert_eq!(verdict(Side::First).status, Status::Ok);
+    assert!(verdict(Side::Second).title.contains("violated at"));
+}

@@ -3,6 +3,7 @@
 #![cfg(not(target_arch = "wasm32"))]
 
 mod asking;
+mod bad_links;
 mod both_runs;
 mod code;
 mod comparing;

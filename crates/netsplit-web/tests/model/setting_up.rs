@@ -16,6 +16,7 @@ use netsplit_view::geometry::Point;
 use netsplit_view::metrics::answers::{Answers, Question};
 use netsplit_view::panels::why;
 use netsplit_view::stage::layout::StageSize;
+use netsplit_view::stage::regions::wall_round;
 use netsplit_view::stage::wall;
 use netsplit_view::text::condition_text::promised;
 use netsplit_web::state::model::{CompareWith, Model, cold_start};
@@ -182,4 +183,26 @@ fn an_election_is_explained_by_the_queue_of_a_saturated_leader() {
         .missed;
     let told = missed.last().expect("something was missed").text();
     assert!(told.contains("n1 was too busy: its heartbeat timer had been queued since"), "{told}");
+}
+
+#[test]
+fn a_region_that_is_cut_off_stops_quorum_and_leaves_local_quorum_stale() {
+    for (level, verdicts) in
+        [("quorum", ["✓ Consistent", "✗ Unavailable"]), ("local-quorum", ["✗ Not consistent", "✓ Available"])]
+    {
+        let mut model = opened(&format!("#scenario=quorum-replication/two-regions-{level}"));
+        send(&mut model, Msg::Seek(SimTime::from_millis(1_000)));
+        let layout = model.session().layout();
+        let regions = layout.regions().expect("there are two");
+        let virginia = regions.0.iter().position(|region| region.name == "Virginia").expect("it is one");
+        let (cuts, sketch) = wall_round(regions, virginia, layout.topology());
+        let what = Intervention::SetWall(model.sides().free_wall(), cuts);
+        send(&mut model, Msg::Intervene { what, sketch: Some(sketch) });
+        send(&mut model, Msg::Seek(SimTime::from_millis(8_000)));
+        let summary = model.summary(Side::First).expect("all parts are loaded");
+        let shown = [summary.correctness, summary.availability.expect("it has clients")];
+        for (answer, start) in shown.iter().zip(verdicts) {
+            assert!(answer.verdict.line().starts_with(start), "{level}: {}", answer.verdict.line());
+        }
+    }
 }

@@ -96,10 +96,11 @@ fn the_bare_page_opens_on_a_cluster_at_work() {
 /// The playhead, marks, ticks and pointer share one scale, so the timeline is redrawn when the scale grows,
 /// even while nothing happens.
 #[test]
-fn the_page_is_drawn_anew_when_the_scale_of_its_timeline_grows() {
+fn every_scenario_opens_and_runs_and_is_drawn_anew_when_the_scale_of_its_timeline_grows() {
     let mut quiet = 0;
     for item in gallery() {
         let mut model = page(&fragment_of(item));
+        assert!(model.ui().notices.is_empty(), "{}: {:?}", item.path, model.ui().notices);
         model.update(Msg::Speed(Speed(1_000_000)));
         model.update(Msg::SkipQuiet(false));
         for _ in 0..200 {
@@ -110,6 +111,10 @@ fn the_page_is_drawn_anew_when_the_scale_of_its_timeline_grows() {
                 quiet += usize::from(model.session().run().step() == step);
             }
         }
+        model.update(Msg::Seek(model.session().run().until()));
+        settle(&mut model);
+        // The shortest is that of the two generals, with four messages.
+        assert!(model.session().run().step().0 > 4, "{}", item.path);
     }
     assert!(quiet > 0, "some scale grows while nothing happens");
 }
@@ -423,19 +428,6 @@ fn keys_that_come_before_the_cursor_has_arrived_go_on_from_where_it_is_bound() {
     assert_eq!(model.bound_for(), SimTime(250_000_999));
     settle(&mut model);
     assert_eq!(now(&model), model.bound_for());
-}
-
-#[test]
-fn every_scenario_of_the_gallery_opens_and_runs() {
-    for item in gallery() {
-        let mut model = page(&fragment_of(item));
-        assert!(model.ui().notices.is_empty(), "{}: {:?}", item.path, model.ui().notices);
-        let end = model.session().run().until();
-        model.update(Msg::Seek(end));
-        settle(&mut model);
-        // The shortest is that of the two generals, with four messages.
-        assert!(model.session().run().step().0 > 4, "{}", item.path);
-    }
 }
 
 #[test]

@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 use std::time::Duration;
 
 use netsplit_scenarios::gallery::gallery;
-use netsplit_seeds::{quarter, sample};
+use netsplit_seeds::combinations;
 
 use super::views::{MOMENT, View, view};
 use super::{open, texts};
@@ -41,9 +41,9 @@ async fn the_stage_is_legible_in_every_window() {
     tell("layout", async |story| {
         let page = story.fresh().await;
         let mut complaints = Vec::new();
-        for (turn, (width, height, options)) in WINDOWS.into_iter().enumerate() {
+        for (width, height, options) in WINDOWS {
             page.resize(width, height).await;
-            for (number, view) in quarter(turn, BEHIND_WALLS.iter().chain(&OTHERS).enumerate()) {
+            for (number, view) in BEHIND_WALLS.iter().chain(&OTHERS).enumerate() {
                 show(&page, view, options).await;
                 complaints.extend(faults(&page, view.name, width, number < BEHIND_WALLS.len()).await);
             }
@@ -53,22 +53,18 @@ async fn the_stage_is_legible_in_every_window() {
     .await;
 }
 
-/// By default a sample of the chapters is seen, each in one window; in the long tier, all in all windows.
 #[tokio::test]
 async fn the_stage_is_legible_in_every_chapter() {
     tell_within(Duration::from_mins(20), "layout-chapters", async |story| {
         let page = story.fresh().await;
         let firsts = BTreeMap::from_iter(gallery().iter().rev().map(|item| (item.topic, item)));
-        let windows = if netsplit_seeds::is_full() { WINDOWS.len() } else { 1 };
         let mut complaints = Vec::new();
-        for (number, item) in sample(firsts.into_values()).enumerate() {
+        for (item, (width, height, options)) in combinations(firsts.into_values(), &WINDOWS) {
             let micros = (item.record().expect("it opens").scenario.until.0 / 2_000).min(2_000_000);
             let address = format!("#scenario={}&t={micros}", item.path).leak();
-            for (width, height, options) in WINDOWS.into_iter().cycle().skip(number).take(windows) {
-                page.resize(width, height).await;
-                show(&page, &view(item.path, address, &[]), options).await;
-                complaints.extend(faults(&page, item.path, width, false).await);
-            }
+            page.resize(width, height).await;
+            show(&page, &view(item.path, address, &[]), options).await;
+            complaints.extend(faults(&page, item.path, width, false).await);
         }
         assert!(complaints.is_empty(), "{complaints:#?}");
     })

@@ -7,7 +7,6 @@ mod views;
 
 use std::collections::BTreeMap;
 
-use netsplit_seeds::{quarter, sample};
 use serde_json::Value;
 
 use crate::harness::{Page, Story, tell};
@@ -17,15 +16,10 @@ use views::{MOMENT, VIEWS, View};
 const LOOK: &str = include_str!("words.js");
 const SIZES: [(u32, u32); 3] = [(1440, 900), (1024, 768), (390, 844)];
 
-/// Runs a script on these views in one language, and returns each finding once, with the first view that has it.
-async fn on_views(
-    page: &Page,
-    views: impl IntoIterator<Item = &View>,
-    language: &str,
-    found_by: &str,
-) -> BTreeMap<String, &'static str> {
+/// Runs a script on all views in one language, and returns each finding once, with the first view that has it.
+async fn on_views(page: &Page, language: &str, found_by: &str) -> BTreeMap<String, &'static str> {
     let mut found = BTreeMap::new();
-    for view in views {
+    for view in VIEWS {
         if open(page, view, language).await {
             let here = page.script(&format!("{LOOK}\nreturn {found_by};")).await;
             for text in texts(&here) {
@@ -40,7 +34,6 @@ async fn on_views(
 
 /// Opens a view, and returns whether all the elements that lead to it were found.
 async fn open(page: &Page, view: &View, language: &str) -> bool {
-    page.visit("about:blank").await;
     page.go(&format!("?lang={language}{}", view.address)).await;
     page.until("the rest of the page is there", "document.querySelector('#text-view-title')").await;
     for step in view.steps {
@@ -67,7 +60,7 @@ fn texts(value: &Value) -> Vec<String> {
 async fn every_text_of_every_view_comes_from_the_table() {
     tell("words-all-told", async |story| {
         let page = story.fresh().await;
-        let mut untold = on_views(&page, VIEWS, "xx-brackets", "untoldTexts()").await;
+        let mut untold = on_views(&page, "xx-brackets", "untoldTexts()").await;
         // Names from a protocol's script are shown verbatim.
         untold.retain(|_, view| *view != "code");
         assert!(untold.is_empty(), "{} texts are in no table: {untold:#?}", untold.len());
@@ -75,21 +68,17 @@ async fn every_text_of_every_view_comes_from_the_table() {
     .await;
 }
 
-async fn texts_of_twice_the_length_fit(
-    story: &Story,
-    views: impl IntoIterator<Item = &View>,
-    (width, height): (u32, u32),
-) {
+async fn texts_of_twice_the_length_fit(story: &Story, (width, height): (u32, u32)) {
     let page = story.fresh().await;
     page.resize(width, height).await;
-    let clipped = on_views(&page, views, "xx-long", "misfits()").await;
+    let clipped = on_views(&page, "xx-long", "misfits()").await;
     assert!(clipped.is_empty(), "at {width} pixels: {clipped:#?}");
 }
 
 #[tokio::test]
 async fn texts_of_twice_the_length_fit_a_wide_page() {
     tell("words-long-wide", async |story| {
-        texts_of_twice_the_length_fit(story, sample(VIEWS), (1440, 900)).await;
+        texts_of_twice_the_length_fit(story, (1440, 900)).await;
     })
     .await;
 }
@@ -97,7 +86,7 @@ async fn texts_of_twice_the_length_fit_a_wide_page() {
 #[tokio::test]
 async fn texts_of_twice_the_length_fit_a_phone() {
     tell("words-long-phone", async |story| {
-        texts_of_twice_the_length_fit(story, quarter(1, VIEWS), (390, 844)).await;
+        texts_of_twice_the_length_fit(story, (390, 844)).await;
     })
     .await;
 }
@@ -106,7 +95,7 @@ async fn texts_of_twice_the_length_fit_a_phone() {
 async fn texts_from_right_to_left_stay_in_their_boxes() {
     tell("words-right", async |story| {
         let page = story.fresh().await;
-        let clipped = on_views(&page, quarter(2, VIEWS), "xx-right", "misfits()").await;
+        let clipped = on_views(&page, "xx-right", "misfits()").await;
         assert!(clipped.is_empty(), "{clipped:#?}");
     })
     .await;
@@ -116,7 +105,7 @@ async fn texts_from_right_to_left_stay_in_their_boxes() {
 async fn markup_in_a_text_stays_text() {
     tell("words-markup", async |story| {
         let page = story.fresh().await;
-        let made = on_views(&page, quarter(3, VIEWS), "xx-script", "injected()").await;
+        let made = on_views(&page, "xx-script", "injected()").await;
         assert!(made.is_empty(), "{made:#?}");
         let shown = page.look("tidy(document.body.textContent).includes('<img src=x onerror=')").await;
         assert_eq!(shown, Value::Bool(true), "the markup is there to be read");
@@ -127,7 +116,9 @@ async fn markup_in_a_text_stays_text() {
 #[tokio::test]
 async fn a_german_page_shows_the_same_run_with_german_words_and_marks() {
     tell("words-german", async |story| {
-        let (english, german) = (story.open(MOMENT).await, story.open(&format!("?lang=de{MOMENT}")).await);
+        let (english, german) = (story.cold().await, story.cold().await);
+        english.go(MOMENT).await;
+        german.go(&format!("?lang=de{MOMENT}")).await;
         assert_eq!(english.moment().await, german.moment().await, "no language changes a run");
         let said = "[document.documentElement.lang, button(/^Abspielen$/) !== undefined]";
         assert_eq!(german.look(said).await, serde_json::json!(["de", true]));
@@ -183,7 +174,7 @@ async fn pictures_of_the_german_page_at_three_sizes() {
         let mut misfits = Vec::new();
         for (width, height) in SIZES {
             page.resize(width, height).await;
-            page.go(&format!("?lang=de&size={width}{MOMENT}")).await;
+            page.go(&format!("?lang=de{MOMENT}")).await;
             page.until("the rest of the page is there", "document.querySelector('#text-view-title')").await;
             page.picture(&format!("words-de-{width}x{height}")).await;
             misfits.extend(texts(&page.script(&format!("{LOOK}\nreturn misfits();")).await));

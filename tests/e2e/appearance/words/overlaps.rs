@@ -1,6 +1,6 @@
 //! No overlaps: no text covers other text or a node on the stage, and none is clipped.
 
-use netsplit_seeds::{is_full, quarter};
+use netsplit_seeds::is_full;
 
 use crate::harness::{Page, tell};
 
@@ -22,14 +22,13 @@ fn halves() -> (&'static [View], &'static [View]) {
 }
 
 async fn look_alone(name: &'static str, language: &'static str, views: &'static [View]) {
-    // The default tier tests one font per language; German, whose words are longer, gets the wide one.
+    // Except in the long tier, a language gets one font; German, whose words are longer, gets the wide one.
     let fonts: &[&str] = match language {
         _ if is_full() => &[WIDE, HIGH],
         _ if language.starts_with("de") => &[WIDE],
         _ => &[HIGH],
     };
-    let views = Vec::from_iter(quarter(if language.starts_with("de") { 1 } else { 0 }, views));
-    tell(name, async move |story| look(&story.fresh().await, language, &views, &SIZES, fonts).await).await;
+    tell(name, async move |story| look(&story.fresh().await, language, views, &SIZES, fonts).await).await;
 }
 
 #[tokio::test]
@@ -73,19 +72,19 @@ async fn no_text_of_an_embedded_page_lies_over_another() {
     tell("overlaps-embeds", async |story| {
         let page = story.fresh().await;
         for language in ["en&theme=dark", "de&theme=light"] {
-            look(&page, language, &Vec::from_iter(EMBEDS), &FRAMES, &[WIDE, HIGH]).await;
+            look(&page, language, EMBEDS, &FRAMES, &[WIDE, HIGH]).await;
         }
     })
     .await;
 }
 
 /// Opens each view once, checks it at every size and font, and reports all failures together.
-async fn look(page: &Page, language: &str, views: &[&View], sizes: &[(u32, u32)], fonts: &[&str]) {
+async fn look(page: &Page, language: &str, views: &[View], sizes: &[(u32, u32)], fonts: &[&str]) {
     let mut complaints = Vec::new();
     // Some views are opened by their English names, and look the same in other languages.
     let is_english = language.starts_with("en");
     let can_open = |view: &&View| is_english || !view.steps.iter().any(|step| step.starts_with("button("));
-    for view in views.iter().copied().filter(can_open) {
+    for view in views.iter().filter(can_open) {
         page.resize(sizes[0].0, sizes[0].1).await;
         assert!(open(page, view, &format!("{language}&motion=reduce")).await, "{} does not open", view.name);
         for (&(width, height), font) in

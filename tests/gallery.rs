@@ -1,0 +1,69 @@
+//! Each scenario of the gallery is simulated once, and all checks of what it shows share that run. They are one test,
+//! because nextest gives every test a process of its own.
+
+#[path = "../crates/netsplit-formats/tests/any_run/mod.rs"]
+mod exports;
+#[path = "../crates/netsplit-view/tests/any_run/mod.rs"]
+mod views;
+
+use expect_test::expect_file;
+use netsplit_scenarios::document::run_record::RunRecord;
+use netsplit_scenarios::expect::check_run;
+use netsplit_scenarios::gallery::{GalleryItem, gallery};
+use netsplit_scenarios::input::warnings;
+use netsplit_scenarios::link::fragment::parse_fragment;
+use netsplit_scenarios::link::{self, Position};
+use netsplit_scenarios::open::open;
+use netsplit_sim::event::EventKind;
+use netsplit_sim::run::Run;
+use netsplit_view::summary::Summary;
+use rayon::prelude::{IndexedParallelIterator, IntoParallelRefIterator, ParallelIterator};
+
+/// A check gets the scenario's path, its record, and a fork of the run with the cursor at its end.
+type Check = fn(&str, &RunRecord, &mut dyn Run);
+
+const CHECKS: [Check; 5] =
+    [check_expectations, check_length_and_faults, check_link, views::check_played, exports::check];
+
+#[test]
+fn every_scenario_passes_every_check_and_is_summed_up_as_recorded() {
+    // A few scenarios take most of the time, so the cores take one at a time.
+    let summaries: String = gallery().par_iter().with_max_len(1).map(check).collect();
+    expect_file![concat!(env!("CARGO_MANIFEST_DIR"), "/golden/summaries.txt")].assert_eq(&summaries);
+}
+
+/// Returns the scenario's summary.
+fn check(item: &GalleryItem) -> String {
+    let record = item.record().expect(item.path);
+    let mut run = open(&record).expect(item.path);
+    views::check_while_playing(item.path, &record, &mut *run);
+    for check in CHECKS {
+        check(item.path, &record, &mut *run.fork());
+    }
+    let mut lines = vec![item.path.to_owned()];
+    lines.extend(Summary::of(&*run, &record).answers().map(|answer| answer.verdict.line()));
+    lines.extend(warnings::of_file(&record.to_json(), &record));
+    lines.join("\n  ") + "\n"
+}
+
+fn check_expectations(path: &str, record: &RunRecord, run: &mut dyn Run) {
+    assert!(record.expect.len() >= 4, "{path} promises too little");
+    assert_eq!(check_run(run, &record.scenario, &record.expect).expect(path), [], "{path}");
+}
+
+/// The run is short, and each of its interventions has an effect.
+fn check_length_and_faults(path: &str, record: &RunRecord, run: &mut dyn Run) {
+    // Queues and percentiles need thousands of requests.
+    let most = if run.graph().is_some() { 300_000 } else { 20_000 };
+    assert!(run.step().0 <= most, "{path} has more than {most} events");
+    let refused =
+        run.past().filter(|event| matches!(event.kind, EventKind::Intervene { refused: Some(_), .. }));
+    assert_eq!(refused.count(), 0, "{path}");
+    assert_eq!(run.own_before(run.applied()), record.script.len(), "{path}");
+}
+
+fn check_link(path: &str, record: &RunRecord, run: &mut dyn Run) {
+    let shared = link::share(record, &Position::of(run), &[]).to_string();
+    let opened = link::load(&parse_fragment(&shared).expect(path)).expect(path);
+    assert_eq!((&opened.record, opened.position.step), (record, Some(run.step().0)), "{path}");
+}
