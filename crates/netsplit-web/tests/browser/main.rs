@@ -4,6 +4,8 @@
 #[path = "../../../netsplit-scenarios/tests/awkward_calls.rs"]
 mod awkward_calls;
 mod golden;
+mod harness;
+mod labs;
 mod page;
 mod search;
 
