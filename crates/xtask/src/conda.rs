@@ -1,4 +1,4 @@
-//! Prebuilt programs from conda-forge, used if micromamba is installed. Otherwise they are compiled from source.
+//! Prebuilt programs from conda-forge, used if micromamba is installed. Each has a slower fallback.
 
 use std::fs;
 use std::path::PathBuf;
@@ -27,7 +27,7 @@ pub(crate) fn try_install(workspace: &Workspace, package: &str, version: &str) -
     create.args(["create", "--yes", "--quiet", "--override-channels", "--channel", "conda-forge"]);
     create.arg("--prefix").arg(root(workspace).join(package)).arg(format!("{package}={version}"));
     if let Err(why) = shell::run(&mut create) {
-        println!("{why:#}, so {package} is compiled instead");
+        println!("{why:#}, so {package} comes from another source");
     }
     Ok(())
 }

@@ -10,7 +10,7 @@ use crate::bundle::Build;
 use crate::csp::{self, Place};
 use crate::program::Program;
 use crate::workspace::Workspace;
-use crate::{editor, npm_tools, offline, one_file, search_worker, tables};
+use crate::{editor, npm_tools, offline, one_file, search_worker, tables, wasm_opt};
 
 /// Turns the files in this folder into the finished page.
 pub(crate) fn page(workspace: &Workspace, staging: &Path, build: Build) -> Result<()> {
@@ -39,7 +39,7 @@ fn lighten(workspace: &Workspace, staging: &Path, program: &Program, build: Buil
         return Ok(());
     }
     if build == Build::ReleaseInOnePiece {
-        npm_tools::wasm_opt(workspace, &program.modules)?;
+        wasm_opt::run(workspace, &program.modules)?;
     } else {
         // The script is in its own folder, whose modules are already optimised.
         npm_tools::minify_module(workspace, &program.script, &[])?;

@@ -40,6 +40,7 @@ mod suite;
 mod system;
 mod tables;
 mod trunk;
+mod wasm_opt;
 mod workspace;
 
 use std::process::ExitCode;

@@ -1,19 +1,15 @@
 //! The tools installed by npm: wasm-opt and esbuild for releases, and a linter and type checker for JavaScript.
 
-use std::cmp::Reverse;
 use std::fs;
-use std::path::{Path, PathBuf};
+use std::path::Path;
 
 use anyhow::{Context, Result, ensure};
-use data_encoding::HEXLOWER;
-use rayon::prelude::{ParallelBridge, ParallelIterator};
-use sha2::{Digest, Sha256};
 
 use crate::editor;
 use crate::shell;
 use crate::workspace::Workspace;
 
-const WASM_OPT: &str = "node_modules/.bin/wasm-opt";
+pub(crate) const WASM_OPT: &str = "node_modules/.bin/wasm-opt";
 const ESBUILD: &str = "node_modules/.bin/esbuild";
 const BIOME: &str = "node_modules/.bin/biome";
 const TSC: &str = "node_modules/.bin/tsc";
@@ -21,7 +17,6 @@ const TSC: &str = "node_modules/.bin/tsc";
 const SCRIPTS: [&str; 3] = ["www", "www/offline", "www/search"];
 /// The oldest supported browsers, as listed in HOSTING.md; syntax that they lack is transpiled.
 const OLDEST: &str = "--target=chrome97,firefox102,safari16";
-const OPTIMISE: [&str; 4] = ["-Oz", "--strip-debug", "--strip-producers", "--strip-target-features"];
 /// esbuild options for an ES module. wasm-bindgen lists the wasm-split loader once per part, which is harmless.
 const MODULE: [&str; 4] = ["--bundle", "--format=esm", OLDEST, "--log-override:duplicate-object-key=silent"];
 
@@ -43,42 +38,6 @@ pub(crate) fn check_scripts(workspace: &Workspace) -> Result<()> {
         "www/editor/editor.js did not match its source; it has been rebuilt, so commit it"
     );
     Ok(())
-}
-
-/// Replaces modules with smaller, equivalent ones.
-pub(crate) fn wasm_opt(workspace: &Workspace, modules: &[PathBuf]) -> Result<()> {
-    println!("wasm-opt {} on {} modules", OPTIMISE[0], modules.len());
-    // The largest go first, so that the cores finish together.
-    let mut modules = modules.to_vec();
-    modules.sort_by_cached_key(|module| Reverse(fs::metadata(module).map(|file| file.len()).ok()));
-    modules.iter().par_bridge().try_for_each(|module| optimise(workspace, module))
-}
-
-/// `--all-features` is omitted because Chromium rejects the resulting module ("Invalid import kind 126").
-/// This step takes longer than all others in a release, so its output is cached.
-fn optimise(workspace: &Workspace, module: &Path) -> Result<()> {
-    let folder = workspace.cargo_target().join("wasm-opt");
-    let kept = folder.join(format!("{}.wasm", made_from(workspace, module)?));
-    if !kept.is_file() {
-        fs::create_dir_all(&folder).with_context(|| format!("could not create {}", folder.display()))?;
-        let unfinished = kept.with_extension("unfinished");
-        let mut command = shell::command(workspace, WASM_OPT)?;
-        // The modules already occupy all cores, and each further thread takes time to start.
-        command.env("BINARYEN_CORES", "1");
-        shell::run_quietly(command.args(OPTIMISE).arg(module).arg("-o").arg(&unfinished))?;
-        fs::rename(&unfinished, &kept).with_context(|| format!("could not write {}", kept.display()))?;
-    }
-    fs::copy(&kept, module).with_context(|| format!("could not replace {}", module.display()))?;
-    Ok(())
-}
-
-/// Returns a cache key that covers the module, the options and the tool versions.
-fn made_from(workspace: &Workspace, module: &Path) -> Result<String> {
-    let mut digest = Sha256::new_with_prefix(OPTIMISE.concat());
-    for path in [module, &workspace.path("package-lock.json")] {
-        digest.update(fs::read(path).with_context(|| format!("could not read {}", path.display()))?);
-    }
-    Ok(HEXLOWER.encode(&digest.finalize()))
 }
 
 /// Minifies the scripts and style sheets in a folder. The wasm-bindgen script is a module, so its unused code

@@ -10,7 +10,7 @@ use super::Rows;
 use crate::bundle::Build;
 use crate::rust::WASM_TARGET;
 use crate::workspace::Workspace;
-use crate::{bundle, npm_tools, shell};
+use crate::{bundle, shell, wasm_opt};
 
 /// A Cargo profile, the label for its rows, and whether the module is then optimised for size.
 const BUILDS: [(&str, &str, bool); 2] =
@@ -31,7 +31,7 @@ pub(super) fn measure(workspace: &Workspace, rows: &Rows) -> Result<()> {
     for (profile, place, shipped) in BUILDS {
         let folder = build(workspace, profile)?;
         if shipped {
-            npm_tools::wasm_opt(workspace, &[folder.join("bench-page_bg.wasm")])?;
+            wasm_opt::run(workspace, &[folder.join("bench-page_bg.wasm")])?;
         }
         super::in_browser(workspace, rows, &folder, &["bench::kernel"], place)?;
     }

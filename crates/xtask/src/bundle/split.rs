@@ -11,7 +11,7 @@ use super::module::{self, Build};
 use crate::program::Program;
 use crate::release_tools::ReleaseTools;
 use crate::workspace::Workspace;
-use crate::{first_load, npm_tools};
+use crate::{first_load, npm_tools, wasm_opt};
 
 /// File stem of the script and the main module, as wasm-bindgen names them: `page.js` and `page_bg.wasm`.
 const STEM: &str = "page";
@@ -34,7 +34,7 @@ pub(super) fn write(workspace: &Workspace, linked: &Path, staging: &Path) -> Res
 
     module::bind(&main, &folder, STEM, Build::Release)?;
     fs::remove_file(&main).with_context(|| format!("could not remove {}", main.display()))?;
-    npm_tools::wasm_opt(workspace, &Program::find(&folder)?.modules)?;
+    wasm_opt::run(workspace, &Program::find(&folder)?.modules)?;
     let bound = folder.join(format!("{STEM}_bg.wasm"));
     let length = fs::metadata(&bound).context("the main module is missing")?.len();
     let options = [format!("--inject:{FETCH}"), format!("--define:MAIN_MODULE_BYTES={length}")];
