@@ -4,7 +4,7 @@ use anyhow::{Result, bail};
 use lexopt::prelude::{Long, Short, Value, ValueExt};
 
 use crate::bench::{self, BenchGroup};
-use crate::suite::steps::{self, Step};
+use crate::suite::steps::{self, Step, Tier};
 
 pub(crate) const HELP: &str = "\
 cargo xtask <command>
@@ -16,8 +16,10 @@ cargo xtask <command>
         [--dev]              rebuild and reload on every change
   quick [CRATE...]           run format checks, clippy and tests on the named crates, or on those with uncommitted changes
         [--story NAME]       also run the browser stories whose names contain NAME, on a development build
-  test [--only A,B]          run every kind of test and check, or only the named steps
-       [--long]              use the full seed counts, and include the slow steps
+  test                       run the native tests, and the tests inside a headless browser
+       [--all]               also everything else that CI runs: lints, slow searches, the release page and its stories
+       [--long]              all of that with the full seed counts, and the slowest steps
+       [--only A,B]          only the named steps; `rest` names those that --all adds
   accept                     update the defaults, scenarios, digests and snapshots for a new protocol or behaviour
   courses                    build the sample course material with the page in dist/, into target/courses/
   package [--built]          package the page as a zip and as one file, with checksums and licences, into target/package/
@@ -26,7 +28,8 @@ cargo xtask <command>
   figures [--built]          measure page load times on a desktop and a phone; print a table and write target/figures.json
   pictures [--built]         capture the screenshots, animation and tour of the docs, into www/screenshots/
 
-Steps of test: format scripts clippy wasm native doc page size e2e; with --long: firefox webkit tables courses trunk semver.
+Steps of test: native wasm; with --all: format scripts clippy doc searches tools page size e2e;
+  with --long: firefox webkit tables courses trunk semver.
 Parts of bench: native wasm page; only if named: hour (plays for an hour of real time).
 ";
 
@@ -177,16 +180,17 @@ fn parse_quick(mut parser: lexopt::Parser) -> Result<Command> {
 }
 
 fn parse_test(mut parser: lexopt::Parser) -> Result<Command> {
-    let (mut names, mut long) = (Vec::new(), false);
+    let (mut names, mut tier) = (Vec::new(), Tier::Default);
     while let Some(argument) = parser.next()? {
         match argument {
             Long("only") => names.extend(list(&mut parser)?),
-            Long("long") => long = true,
+            Long("all") => tier = tier.max(Tier::All),
+            Long("long") => tier = Tier::Long,
             Short('h') | Long("help") => return Ok(Command::Help),
             other => return Err(other.unexpected().into()),
         }
     }
-    Ok(Command::Test { only: steps::select(&names, long)?, long })
+    Ok(Command::Test { only: steps::select(&names, tier)?, long: tier == Tier::Long })
 }
 
 fn parse_bench(mut parser: lexopt::Parser) -> Result<Command> {
@@ -253,8 +257,12 @@ mod tests {
 
     #[test]
     fn test_without_only_runs_every_step_of_its_tier() {
-        let all = ["format", "scripts", "clippy", "wasm", "native", "doc", "page", "size", "e2e"];
-        assert_eq!(steps_of("test"), all);
+        let all = [
+            "native", "wasm", "format", "scripts", "clippy", "doc", "searches", "tools", "page", "size",
+            "e2e",
+        ];
+        assert_eq!(steps_of("test"), ["native", "wasm"]);
+        assert_eq!(steps_of("test --all"), all);
         assert_eq!(
             steps_of("test --long"),
             [&all[..], &["firefox", "webkit", "tables", "courses", "trunk", "semver"]].concat()
@@ -271,7 +279,7 @@ mod tests {
 
     #[test]
     fn only_keeps_the_order_of_the_suite() {
-        assert_eq!(steps_of("test --only wasm,format"), ["format", "wasm"]);
+        assert_eq!(steps_of("test --only format,wasm"), ["wasm", "format"]);
     }
 
     #[test]

@@ -91,8 +91,6 @@ fn wasm_pack(
     for package in ["netsplit-checkers", "netsplit-explore", "netsplit-scenarios"] {
         test.arg(format!("--config=profile.dev.package.{package}.opt-level=0"));
     }
-    // Line tables are useless in a browser, and triple the module's size.
-    test.env("CARGO_PROFILE_DEV_DEBUG", "false");
     // The test runner uses the first driver that it finds in the environment.
     test.env_remove("CHROMEDRIVER").env_remove("GECKODRIVER");
     counts::run(test.arg("--").args(filters))

@@ -59,6 +59,7 @@ pub(crate) fn run(workspace: &Workspace, steps: &[Step], is_long: bool) -> Resul
     let start = Instant::now();
     headline("Set-up");
     setup::ensure(workspace, &needs(steps), Report::MissingOnly)?;
+    let set_up = start.elapsed();
     let mut page = None;
     let mut outcomes = Vec::new();
     for (index, step) in steps.iter().enumerate() {
@@ -72,7 +73,7 @@ pub(crate) fn run(workspace: &Workspace, steps: &[Step], is_long: bool) -> Resul
         })?);
     }
     headline("Summary");
-    print!("{}", summary(&outcomes, start.elapsed()));
+    print!("{}", summary(set_up, &outcomes, start.elapsed()));
     Ok(())
 }
 
@@ -104,8 +105,9 @@ fn headline(text: &str) {
     println!("\n==== {text}");
 }
 
-fn summary(outcomes: &[Outcome], time: Duration) -> String {
+fn summary(set_up: Duration, outcomes: &[Outcome], time: Duration) -> String {
     let mut text = format!("{:<32} {:>7} {:>8} {:>9}\n", "step", "passed", "ignored", "time");
+    text += &row("Set-up", None, set_up);
     let mut total = Counts::default();
     for outcome in outcomes {
         total += outcome.counts.unwrap_or_default();
@@ -152,7 +154,7 @@ mod tests {
             Outcome { step: Step::Native, counts: counts(40, 1), time },
             Outcome { step: Step::Wasm, counts: counts(5, 0), time },
         ];
-        let text = summary(&outcomes, Duration::from_secs(61));
+        let text = summary(time, &outcomes, Duration::from_secs(61));
         let last: Vec<_> = text.lines().last().unwrap().split_whitespace().collect();
         assert_eq!(last, ["together", "45", "1", "1", "min", "01", "s"]);
         assert!(text.lines().any(|line| line.starts_with("Formatting") && line.contains("ok")));

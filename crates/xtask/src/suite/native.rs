@@ -1,5 +1,7 @@
 //! The tests that need no browser.
 
+use std::process::Command;
+
 use anyhow::Result;
 
 use super::Suite;
@@ -9,22 +11,61 @@ use crate::{release_tools, shell};
 /// The packages that are built alone.
 pub(super) const TOOLS: [&str; 2] = ["xtask", release_tools::PACKAGE];
 
-/// Tests the workspace's default members, then each tool. If tested together, the tools' dependencies
-/// would get their features too and be built a second time.
-pub(super) fn all(suite: Suite<'_>) -> Result<Counts> {
-    let mut counts = tests_of(suite, "")?;
+/// Parts of the names of the tests that try thousands of runs or inputs. The default tier keeps the random fault
+/// schedules of the protocols that are written in Rust.
+const SEARCHES: [&str; 13] = [
+    "claims::models::",
+    "claims::scripts::",
+    "fuzz::",
+    "no_text_takes_the_page_with_it",
+    "runs::travel::",
+    "search::classic_bugs::",
+    "search::find_",
+    "search::mutants::",
+    "search::student_bugs::",
+    "teaching::exercises::",
+    "teaching::fooling::",
+    "teaching::incidents::",
+    "theory::",
+];
+
+/// Tests the workspace's default members, except for the slow searches.
+pub(super) fn without_searches(suite: Suite<'_>) -> Result<Counts> {
+    filtered(suite, SEARCHES.map(|name| ["--skip", name]).as_flattened())
+}
+
+/// Runs exactly the tests that [`without_searches`] leaves out.
+pub(super) fn searches(suite: Suite<'_>) -> Result<Counts> {
+    filtered(suite, &SEARCHES)
+}
+
+fn filtered(suite: Suite<'_>, filters: &[&str]) -> Result<Counts> {
+    // nextest reports ignored and filtered tests as one number, so an ignored one would go unnoticed.
+    counts::run(runner(suite, "")?.args(["--", "--include-ignored"]).args(filters))
+        .map(|counts| Counts { ignored: 0, ..counts })
+}
+
+/// Tests each tool alone. If tested with the product, their dependencies would get its features too and be built a
+/// second time.
+pub(super) fn tools(suite: Suite<'_>) -> Result<Counts> {
+    let mut counts = Counts::default();
     for tool in TOOLS {
         counts += tests_of(suite, &format!("--package {tool}"))?;
     }
     Ok(counts)
 }
 
-/// Runs the unit and integration tests of the packages selected by these Cargo arguments. nextest keeps all
-/// cores busy across test binaries. The long tier does not use it, to verify that plain `cargo test` works.
+/// Runs the unit and integration tests of the packages selected by these Cargo arguments.
 pub(super) fn tests_of(suite: Suite<'_>, selection: &str) -> Result<Counts> {
+    counts::run(&mut runner(suite, selection)?)
+}
+
+/// nextest keeps all cores busy across test binaries. The long tier does not use it, to verify that plain `cargo test`
+/// works.
+fn runner(suite: Suite<'_>, selection: &str) -> Result<Command> {
     let has_nextest = shell::probe(&mut shell::cargo(suite.workspace, "nextest --version")?).is_some();
     let runner = if has_nextest && !suite.is_long { "nextest run" } else { "test" };
-    counts::run(&mut suite.cargo(&format!("{runner} {selection} --tests"))?)
+    suite.cargo(&format!("{runner} {selection} --tests"))
 }
 
 /// Runs the examples. The long tier also builds the API documentation, where a broken link is an error.

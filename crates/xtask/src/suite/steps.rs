@@ -15,6 +15,8 @@ pub(crate) enum Step {
     Scripts,
     Clippy,
     Native,
+    Searches,
+    Tools,
     Doc,
     Wasm,
     Page,
@@ -28,40 +30,61 @@ pub(crate) enum Step {
     Semver,
 }
 
-/// The default tier, in an order that finds cheap errors first. The tests inside a browser use one core, so they
-/// run while the page is still being built.
-const DEFAULT: [Step; 9] = [
-    Step::Format,
-    Step::Scripts,
-    Step::Clippy,
-    Step::Wasm,
-    Step::Native,
-    Step::Doc,
-    Step::Page,
-    Step::Size,
-    Step::EndToEnd,
+/// How much is tested. Each tier includes those before it.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub(crate) enum Tier {
+    /// For a newcomer, and for every commit. It builds no page.
+    Default,
+    /// What must pass before a change lands.
+    All,
+    /// Full seed counts, other browsers, and checks that need further tools.
+    Long,
+}
+
+/// The steps in their order, each with the first tier that has it.
+const STEPS: [(Step, Tier); 17] = [
+    (Step::Native, Tier::Default),
+    (Step::Wasm, Tier::Default),
+    (Step::Format, Tier::All),
+    (Step::Scripts, Tier::All),
+    (Step::Clippy, Tier::All),
+    (Step::Doc, Tier::All),
+    (Step::Searches, Tier::All),
+    (Step::Tools, Tier::All),
+    (Step::Page, Tier::All),
+    (Step::Size, Tier::All),
+    (Step::EndToEnd, Tier::All),
+    (Step::Firefox, Tier::Long),
+    (Step::WebKit, Tier::Long),
+    (Step::Tables, Tier::Long),
+    (Step::Courses, Tier::Long),
+    (Step::Trunk, Tier::Long),
+    (Step::Semver, Tier::Long),
 ];
 
-/// The steps that the long tier adds.
-const LONG: [Step; 6] = [Step::Firefox, Step::WebKit, Step::Tables, Step::Courses, Step::Trunk, Step::Semver];
+/// The name for all steps that `--all` adds to the default tier.
+const REST: &str = "rest";
 
 /// Returns the named steps in suite order, or the whole tier if there are no names. A step that checks the
 /// page in dist/ pulls in the step that builds it, so that a stale page is never tested.
-pub(crate) fn select(names: &[String], is_long: bool) -> Result<Vec<Step>> {
-    let all = [&DEFAULT[..], &LONG].concat();
+pub(crate) fn select(names: &[String], tier: Tier) -> Result<Vec<Step>> {
+    let known = STEPS.map(|(step, _)| step.name());
     for name in names {
         ensure!(
-            all.iter().any(|step| step.name() == name),
+            name == REST || known.contains(&name.as_str()),
             "test has no step `{name}`; its steps are {}",
-            all.iter().map(|step| step.name()).collect::<Vec<_>>().join(", ")
+            known.join(", ")
         );
     }
-    let is_wanted = |step: &Step| match names {
-        [] => is_long || DEFAULT.contains(step),
-        _ => names.iter().any(|name| name == step.name()),
+    let is_wanted = |step: Step, first: Tier| match names {
+        [] => first <= tier,
+        _ => names.iter().any(|name| name == step.name() || (name == REST && first == Tier::All)),
     };
-    let wants_page = all.iter().any(|step| is_wanted(step) && step.checks_page());
-    Ok(all.into_iter().filter(|step| is_wanted(step) || (*step == Step::Page && wants_page)).collect())
+    let wants_page = STEPS.into_iter().any(|(step, first)| is_wanted(step, first) && step.checks_page());
+    let wanted = STEPS
+        .into_iter()
+        .filter(|&(step, first)| is_wanted(step, first) || (step == Step::Page && wants_page));
+    Ok(wanted.map(|(step, _)| step).collect())
 }
 
 impl Step {
@@ -72,6 +95,8 @@ impl Step {
             Step::Scripts => "scripts",
             Step::Clippy => "clippy",
             Step::Native => "native",
+            Step::Searches => "searches",
+            Step::Tools => "tools",
             Step::Doc => "doc",
             Step::Wasm => "wasm",
             Step::Page => "page",
@@ -92,6 +117,8 @@ impl Step {
             Step::Scripts => "Lints and type checks of scripts",
             Step::Clippy => "Lints, native and wasm",
             Step::Native => "Native tests",
+            Step::Searches => "Slow native searches",
+            Step::Tools => "Tests of the build tools",
             Step::Doc => "Documentation examples",
             Step::Wasm => "Tests inside a browser",
             Step::Page => "Release build of the page",
@@ -111,7 +138,7 @@ impl Step {
             Step::Format => &[Need::Rustfmt],
             Step::Scripts => &[Need::NpmPackages],
             Step::Clippy => &[Need::Clippy, Need::WasmTarget],
-            Step::Native | Step::Doc | Step::Size | Step::Tables => &[],
+            Step::Native | Step::Searches | Step::Tools | Step::Doc | Step::Size | Step::Tables => &[],
             Step::Wasm => &[Need::WasmTarget, Need::WasmBindgen, Need::WasmPack, Need::Browser],
             // Include the optimisation tools, since the page that is tested and measured is the one that gets
             // published.
@@ -131,10 +158,10 @@ impl Step {
         matches!(self, Step::Size | Step::EndToEnd | Step::Firefox | Step::WebKit | Step::Courses)
     }
 
-    /// Linking and wasm-opt occupy one core for minutes, so the page is built concurrently with these steps.
+    /// Linking occupies one core for minutes, so the page is built concurrently with these steps.
     /// The script check is excluded because it rewrites one of the page's files.
     pub(super) fn runs_beside_page(self) -> bool {
-        matches!(self, Step::Clippy | Step::Native | Step::Doc | Step::Wasm)
+        matches!(self, Step::Clippy | Step::Doc | Step::Searches | Step::Tools)
     }
 
     /// Runs the step and returns its test counts, or `None` for a step that checks something else.
@@ -144,7 +171,9 @@ impl Step {
             Step::Format => lints::format(workspace).map(|()| None),
             Step::Scripts => npm_tools::check_scripts(workspace).map(|()| None),
             Step::Clippy => lints::clippy(workspace).map(|()| None),
-            Step::Native => native::all(suite).map(Some),
+            Step::Native => native::without_searches(suite).map(Some),
+            Step::Searches => native::searches(suite).map(Some),
+            Step::Tools => native::tools(suite).map(Some),
             Step::Doc => native::documentation(suite).map(Some),
             Step::Wasm => browser::in_chromium(suite).map(Some),
             Step::Page => bundle::build(workspace, Build::Release).map(|()| None),
@@ -162,39 +191,42 @@ impl Step {
 
 #[cfg(test)]
 mod tests {
-    use super::{DEFAULT, LONG, Step, select};
+    use super::{Step, Tier, select};
 
-    fn selected(names: &[&str], is_long: bool) -> Vec<Step> {
+    fn selected(names: &[&str], tier: Tier) -> Vec<Step> {
         let names: Vec<_> = names.iter().map(|name| (*name).to_owned()).collect();
-        select(&names, is_long).unwrap()
+        select(&names, tier).unwrap()
     }
 
     #[test]
-    fn no_name_selects_every_step_of_the_tier() {
-        assert_eq!(selected(&[], false), DEFAULT);
-        assert_eq!(selected(&[], true), [&DEFAULT[..], &LONG].concat());
+    fn the_default_tier_and_the_rest_are_all_steps() {
+        let in_ci = [selected(&[], Tier::Default), selected(&["rest"], Tier::Default)];
+        assert_eq!(in_ci.concat(), selected(&[], Tier::All));
     }
 
     #[test]
-    fn names_select_from_both_tiers_in_the_order_of_the_suite() {
-        assert_eq!(selected(&["semver", "wasm", "format"], false), [Step::Format, Step::Wasm, Step::Semver]);
+    fn names_select_from_all_tiers_in_the_order_of_the_suite() {
+        assert_eq!(
+            selected(&["semver", "wasm", "format"], Tier::Default),
+            [Step::Wasm, Step::Format, Step::Semver]
+        );
     }
 
     #[test]
     fn checking_the_page_builds_it_first() {
-        assert_eq!(selected(&["size"], false), [Step::Page, Step::Size]);
-        assert_eq!(selected(&["native"], true), [Step::Native]);
+        assert_eq!(selected(&["size"], Tier::Default), [Step::Page, Step::Size]);
+        assert_eq!(selected(&["native"], Tier::Long), [Step::Native]);
     }
 
     #[test]
     fn the_page_is_started_only_by_steps_that_come_before_it() {
-        let mut from_page_on = selected(&[], true).into_iter().skip_while(|step| *step != Step::Page);
+        let mut from_page_on = selected(&[], Tier::Long).into_iter().skip_while(|step| *step != Step::Page);
         assert!(!from_page_on.any(Step::runs_beside_page));
     }
 
     #[test]
     fn an_unknown_step_is_refused_by_name() {
-        let sentence = select(&["speed".to_owned()], false).unwrap_err().to_string();
+        let sentence = select(&["speed".to_owned()], Tier::Default).unwrap_err().to_string();
         assert!(sentence.contains("`speed`") && sentence.contains("format"));
     }
 }
