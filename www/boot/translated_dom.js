@@ -86,19 +86,25 @@
 
   // ---- The page's own edits ---------------------------------------------------------------------------------
 
+  let isEditing = false;
+
   /**
    * @template Result
    * @param {() => Node | null} findParent Called once all earlier changes are recorded.
    * @param {() => Result} edit
    */
   function editOriginal(findParent, edit) {
+    // A custom element builds its content while it is being inserted. That insertion is not a translator's change.
+    if (isEditing) return edit();
     recordOriginals(observer.takeRecords());
+    isEditing = true;
     try {
       restore(findParent());
       return edit();
     } finally {
       // These changes are the page's own.
       observer.takeRecords();
+      isEditing = false;
     }
   }
 

@@ -28,6 +28,14 @@ async fn solve(page: &Page, exercise: &str, answer: &str) -> String {
     page.keys(&["Control+End", "ArrowLeft", "ArrowLeft"]).await;
     page.type_text(answer).await;
     page.until("it is typed", &format!("{EDITOR}.value.includes('{answer}}}')")).await;
+    // This time the editor is loaded before the panel is drawn.
+    page.open_panel("settings").await;
+    page.open_panel("code").await;
+    page.until(
+        "task and answer are back",
+        &format!("all('.exercise-task')[0] && {EDITOR}?.value.includes('{answer}')"),
+    )
+    .await;
     page.copy_link().await
 }
 
