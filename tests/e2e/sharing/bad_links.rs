@@ -1,5 +1,5 @@
 //! An invalid link reaches the page while it loads, and through the address bar. The messages for each defect are
-//! tested natively, in `netsplit-web/tests/model/bad_links.rs`.
+//! tested on the model, in `netsplit-web/tests/browser/bad_links.rs`.
 
 use serde_json::json;
 

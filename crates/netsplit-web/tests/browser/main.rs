@@ -3,6 +3,7 @@
 
 #[path = "../../../netsplit-scenarios/tests/awkward_calls.rs"]
 mod awkward_calls;
+mod bad_links;
 mod golden;
 mod harness;
 mod labs;

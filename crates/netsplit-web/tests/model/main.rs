@@ -3,6 +3,7 @@
 #![cfg(not(target_arch = "wasm32"))]
 
 mod asking;
+#[path = "../browser/bad_links.rs"]
 mod bad_links;
 mod both_runs;
 mod code;

@@ -1,4 +1,5 @@
-//! Invalid links: a message names the error, and the run is unchanged.
+//! Invalid links: a message names the error, and the run is unchanged. The native model tests include this file;
+//! in a browser, the same lengths and numbers meet a 32-bit `usize`.
 
 #[path = "../../../../tests/e2e/harness/link.rs"]
 mod link;
@@ -62,7 +63,8 @@ fn assert_refused(model: &Model, bad: &Bad) {
     assert!(bad.says.iter().all(|words| text.contains(words)), "a link that is {}: {text}", bad.what);
 }
 
-#[test]
+#[cfg_attr(target_arch = "wasm32", wasm_bindgen_test::wasm_bindgen_test)]
+#[cfg_attr(not(target_arch = "wasm32"), test)]
 fn each_defect_is_named_at_the_start_and_nothing_plays() {
     for bad in bad_links() {
         let model = cold_start(&bad.fragment, Options::default(), false);
@@ -71,7 +73,8 @@ fn each_defect_is_named_at_the_start_and_nothing_plays() {
     }
 }
 
-#[test]
+#[cfg_attr(target_arch = "wasm32", wasm_bindgen_test::wasm_bindgen_test)]
+#[cfg_attr(not(target_arch = "wasm32"), test)]
 fn each_defect_is_named_later_and_the_run_stays() {
     for bad in bad_links() {
         let mut model = cold_start(&format!("{}&step=12", link::quiet_cluster()), Options::default(), false);
