@@ -186,6 +186,7 @@ fn parse_test(mut parser: lexopt::Parser) -> Result<Command> {
             Long("only") => names.extend(list(&mut parser)?),
             Long("all") => tier = tier.max(Tier::All),
             Long("long") => tier = Tier::Long,
+            Value(name) => bail!("a step is selected with `--only {}`", name.string()?),
             Short('h') | Long("help") => return Ok(Command::Help),
             other => return Err(other.unexpected().into()),
         }
@@ -287,6 +288,7 @@ mod tests {
         assert!(read("paint").unwrap_err().contains("paint"));
         assert!(read("size --loud").unwrap_err().contains("loud"));
         assert!(read("test --only speed").unwrap_err().contains("speed"));
+        assert!(read("test native").unwrap_err().contains("--only native"));
         assert!(read("bench --only speed").unwrap_err().contains("speed"));
     }
 }

@@ -72,7 +72,7 @@ pub(crate) fn select(names: &[String], tier: Tier) -> Result<Vec<Step>> {
     for name in names {
         ensure!(
             name == REST || known.contains(&name.as_str()),
-            "test has no step `{name}`; its steps are {}",
+            "test has no step `{name}`; its steps are {}, and `{REST}` names those that --all adds",
             known.join(", ")
         );
     }
