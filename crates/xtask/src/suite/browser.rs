@@ -87,8 +87,12 @@ fn wasm_pack(
     // Setup has already installed its tools, so wasm-pack need not download any.
     test.args(["test", "--headless", "--mode", "no-install", browser, driver_option]).arg(driver);
     test.args(["crates/netsplit-web", "--test", "browser"]);
-    // These tests spend their time in runs, not in opening or checking them.
-    for package in ["netsplit-checkers", "netsplit-explore", "netsplit-scenarios"] {
+    // These tests spend their time in runs, not in opening or checking them. With one seed for each scenario, even the
+    // protocols take longer to optimise than to run.
+    let protocols = (!suite.is_long).then_some("netsplit-protocols");
+    for package in
+        ["netsplit-checkers", "netsplit-explore", "netsplit-scenarios"].into_iter().chain(protocols)
+    {
         test.arg(format!("--config=profile.dev.package.{package}.opt-level=0"));
     }
     // The test runner uses the first driver that it finds in the environment.
