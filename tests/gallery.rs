@@ -22,18 +22,19 @@ use rayon::prelude::{IndexedParallelIterator, IntoParallelRefIterator, ParallelI
 /// A check gets the scenario's path, its record, and a fork of the run with the cursor at its end.
 type Check = fn(&str, &RunRecord, &mut dyn Run);
 
-const CHECKS: [Check; 5] =
-    [check_expectations, check_length_and_faults, check_link, views::check_played, exports::check];
+const CHECKS: [Check; 4] = [check_expectations, check_length_and_faults, check_link, views::check_played];
 
 #[test]
 fn every_scenario_passes_every_check_and_is_summed_up_as_recorded() {
     // A few scenarios take most of the time, so the cores take one at a time.
-    let summaries: String = gallery().par_iter().with_max_len(1).map(check).collect();
+    let (summaries, exported): (String, Vec<_>) = gallery().par_iter().with_max_len(1).map(check).unzip();
+    assert!(exported.iter().filter(|it| it.is_diagram_shortened).count() > 10);
+    assert!(exported.iter().map(|it| it.operations).sum::<usize>() > 100);
     expect_file![concat!(env!("CARGO_MANIFEST_DIR"), "/golden/summaries.txt")].assert_eq(&summaries);
 }
 
-/// Returns the scenario's summary.
-fn check(item: &GalleryItem) -> String {
+/// Returns the scenario's summary, and what was checked of its exports.
+fn check(item: &GalleryItem) -> (String, exports::Checked) {
     let record = item.record().expect(item.path);
     let mut run = open(&record).expect(item.path);
     views::check_while_playing(item.path, &record, &mut *run);
@@ -43,7 +44,7 @@ fn check(item: &GalleryItem) -> String {
     let mut lines = vec![item.path.to_owned()];
     lines.extend(Summary::of(&*run, &record).answers().map(|answer| answer.verdict.line()));
     lines.extend(warnings::of_file(&record.to_json(), &record));
-    lines.join("\n  ") + "\n"
+    (lines.join("\n  ") + "\n", exports::check(item.path, &record, &mut *run))
 }
 
 fn check_expectations(path: &str, record: &RunRecord, run: &mut dyn Run) {

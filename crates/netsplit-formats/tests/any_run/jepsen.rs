@@ -12,10 +12,11 @@ use netsplit_scenarios::document::run_record::RunRecord;
 use netsplit_scenarios::registry::judge;
 use netsplit_sim::run::Run;
 
-pub fn check(name: &str, record: &RunRecord, run: &dyn Run) {
+/// Returns the number of operations that were compared.
+pub fn check(name: &str, record: &RunRecord, run: &dyn Run) -> usize {
     // A map's history has no verdict.
     if record.scenario.has_map() {
-        return;
+        return 0;
     }
     let history = judge::history(run, run.step()).expect("nothing was forgotten");
     let model = judge::model(&record.scenario).expect("its protocol is known");
@@ -30,6 +31,7 @@ pub fn check(name: &str, record: &RunRecord, run: &dyn Run) {
     if model != Model::Siblings {
         assert_eq!(verdict(&read_by_knossos(&told).history), verdict(&history), "{name} in Knossos");
     }
+    history.operations().len()
 }
 
 pub fn exported(told: &ExportHistory<'_>) -> String {

@@ -15,16 +15,22 @@ use netsplit_sim::run::Run;
 /// Six in seven scenarios of the gallery have at most this many events. The others have two thirds of all events.
 const SHORT: Step = Step(2_000);
 
+/// What the checks of one run had to work on.
+pub struct Checked {
+    pub operations: usize,
+    pub is_diagram_shortened: bool,
+}
+
 /// Checks every export of a run whose cursor is at its end. Except in the long tier, the formats that list events
 /// get only the first part of a long run.
-pub fn check(name: &str, record: &RunRecord, run: &mut dyn Run) {
-    jepsen::check(name, record, run);
+pub fn check(name: &str, record: &RunRecord, run: &mut dyn Run) -> Checked {
+    let operations = jepsen::check(name, record, run);
     if run.step() > SHORT && !netsplit_seeds::is_full() {
         run.seek_step(SHORT).expect("it was there");
     }
     trace::check(name, record, run);
     shiviz::check(name, run);
-    mermaid::check(name, run);
+    Checked { operations, is_diagram_shortened: mermaid::check(name, run).sentence().is_some() }
 }
 
 /// Describes an event with the protocol's own sentences.

@@ -1,5 +1,6 @@
 //! The main job: a wall is dragged onto each lab, the verdicts follow, and the link brings both back.
 
+use gloo::timers::future::TimeoutFuture;
 use netsplit_scenarios::gallery::labs::LABS;
 use netsplit_view::geometry::Point;
 use netsplit_web::browser::address;
@@ -122,5 +123,7 @@ async fn an_embedded_lab_takes_a_wall_and_leaves_the_address_alone() {
     let before = address::fragment();
     AP.drop_wall(&page).await;
     AP.play_to_the_verdicts(&page).await;
+    // A page writes its address half a second after a change, and timers fire in order.
+    TimeoutFuture::new(1_000).await;
     assert_eq!(address::fragment(), before);
 }
