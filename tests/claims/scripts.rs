@@ -71,7 +71,7 @@ fn ben_or_decides_one_value() {
 
 #[test]
 fn zab_is_linearizable() {
-    bears("zab@3", ANY, is_one_object);
+    bears("zab@4", ANY, is_one_object);
 }
 
 #[test]
@@ -96,22 +96,22 @@ fn fencing_tokens_keep_an_earlier_lease_out() {
 
 #[test]
 fn chain_replication_is_linearizable() {
-    bears("chain-replication@3", ANY, is_one_object);
+    bears("chain-replication@4", ANY, is_one_object);
 }
 
 #[test]
 fn primary_backup_is_linearizable() {
-    bears_when_synchronous("primary-backup@3", &[Crash], is_one_object);
+    bears_when_synchronous("primary-backup@4", &[Crash], is_one_object);
 }
 
 #[test]
 fn a_broker_keeps_what_it_acknowledged() {
-    bears("broker-log@3", ANY, keeps_properties);
+    bears("broker-log@4", ANY, keeps_properties);
 }
 
 #[test]
 fn a_broker_is_linearizable_whoever_crashes() {
-    bears("broker-log@3", &[Crash], is_one_object);
+    bears("broker-log@4", &[Crash], is_one_object);
 }
 
 /// In this run, one of 100,000, so many messages are lost that a leader is replaced without learning of it.

@@ -108,7 +108,7 @@ fn every_protocol_serves_concurrent_users_correctly_through_a_crash_and_counts_e
             json!({ "protocol": "multi-paxos", "nodes": 3 }),
             json!({ "protocol": "pbft", "nodes": 4 }),
             json!({ "protocol": "gossip", "nodes": 5 }),
-            json!({ "protocol": "script", "nodes": 3, "params": { "code": "zab@3" } }),
+            json!({ "protocol": "script", "nodes": 3, "params": { "code": "zab@4" } }),
         ]
         .iter()
         .map(record),

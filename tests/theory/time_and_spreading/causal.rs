@@ -13,8 +13,8 @@ use serde_json::{Value, json};
 
 use super::{finished, violated};
 
-const EVENTUAL: &str = "causal-store@2 CHECK_DEPENDENCIES=false";
-const CONVERGENT: &str = "causal-store@2 LAST_WRITER_WINS=true";
+const EVENTUAL: &str = "causal-store@3 CHECK_DEPENDENCIES=false";
+const CONVERGENT: &str = "causal-store@3 LAST_WRITER_WINS=true";
 
 /// Three to six servers on links that lose, repeat and reorder messages.
 fn unreliable(seed: u64) -> Value {
@@ -51,7 +51,7 @@ fn values(run: &dyn Run, name: &str) -> BTreeSet<String> {
 #[test]
 fn every_history_of_the_causal_store_is_causal() {
     on_all_cores(1..=scaled(100).max(4), |seed| {
-        let run = finished("causal-store@2", seed, with_clients(seed));
+        let run = finished("causal-store@3", seed, with_clients(seed));
         assert!(violated(&*run).is_empty(), "seed {seed}: {:?}", violated(&*run));
         assert!(is_causal(&*run), "seed {seed}");
     });
@@ -83,7 +83,7 @@ fn last_writer_wins_converges_but_is_not_causal_memory() {
     let convergent = finished(CONVERGENT, 1, document.clone());
     assert!(violated(&*convergent).is_empty());
     assert!(!is_causal(&*convergent));
-    assert!(is_causal(&*finished("causal-store@2", 1, document)));
+    assert!(is_causal(&*finished("causal-store@3", 1, document)));
 }
 
 #[test]
