@@ -19,10 +19,13 @@ use netsplit_sim::run::Run;
 use netsplit_view::summary::Summary;
 use rayon::prelude::{IndexedParallelIterator, IntoParallelRefIterator, ParallelIterator};
 
+use crate::runs::availability;
+
 /// A check gets the scenario's path, its record, and a fork of the run with the cursor at its end.
 type Check = fn(&str, &RunRecord, &mut dyn Run);
 
-const CHECKS: [Check; 4] = [check_expectations, check_length_and_faults, check_link, views::check_played];
+const CHECKS: [Check; 5] =
+    [check_expectations, check_length_and_faults, check_link, views::check_played, availability::check];
 
 #[test]
 fn every_scenario_passes_every_check_and_is_summed_up_as_recorded() {

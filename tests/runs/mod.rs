@@ -1,6 +1,9 @@
 //! Features of a run that span several crates.
 
+pub mod availability;
 mod fault_rules;
+mod lost_writes;
+mod orders;
 mod released_types;
 mod script_display;
 mod summaries;

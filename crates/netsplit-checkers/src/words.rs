@@ -33,31 +33,39 @@ pub fn verdict(names: &dyn Names, what: Consistency, history: &History, verdict:
             }
             None => say!("{noun} violated", noun = begun(noun)),
         },
-        Verdict::Ok(_) => none_so_far(what, counts(history)),
+        Verdict::Ok(_) => {
+            let ((ended, open), refused) = (counts(history), refusals(what, history));
+            unviolated(what, ended - refused, refused, open)
+        }
     }
 }
 
 /// States that nothing contradicts a claim, with the numbers of answered and unanswered operations.
-pub fn none_so_far(what: Consistency, counts: (usize, usize)) -> String {
-    let noun = noun(what);
-    match (what, counts) {
-        (_, (0, _)) => told(NOTHING).to_owned(),
-        (Consistency::Regular(_), (answered, 0)) => {
+pub fn none_so_far(what: Consistency, (answered, open): (usize, usize)) -> String {
+    unviolated(what, answered, 0, open)
+}
+
+fn unviolated(what: Consistency, answered: usize, refused: usize, open: usize) -> String {
+    if answered + refused == 0 {
+        return told(NOTHING).to_owned();
+    }
+    let mut parts = vec![match what {
+        Consistency::Regular(_) => {
             say!("No read has missed an acknowledged write so far: {answered} answered", answered)
         }
-        (Consistency::Regular(_), (answered, open)) => say!(
-            "No read has missed an acknowledged write so far: {answered} answered, {open} unanswered (may or may not have happened)",
-            answered,
-            open
-        ),
-        (_, (answered, 0)) => say!("No {noun} violation so far: {answered} answered", noun, answered),
-        (_, (answered, open)) => say!(
-            "No {noun} violation so far: {answered} answered, {open} unanswered (may or may not have happened)",
-            noun,
-            answered,
-            open
-        ),
-    }
+        _ => say!("No {noun} violation so far: {answered} answered", noun = noun(what), answered),
+    }];
+    parts.extend((refused > 0).then(|| say!("{count} refused", count = refused)));
+    parts.extend((open > 0).then(|| say!("{open} unanswered (may or may not have happened)", open)));
+    parts.join(", ")
+}
+
+/// The number of operations that were refused. A compare-and-set that found another value was answered.
+#[doc(hidden)]
+pub fn refusals(what: Consistency, history: &History) -> usize {
+    let lacks = |request: &Request| matches!(what, Consistency::Linearizable(model) | Consistency::Regular(model) | Consistency::Sequential(model) if !model.has(request));
+    let failed = history.operations().iter().filter(|it| matches!(it.returned, Some((_, Outcome::Fail))));
+    failed.filter(|it| !matches!(it.request, Request::Cas { .. }) || lacks(&it.request)).count()
 }
 
 fn stopped(names: &dyn Names, history: &History, spent: &Spent) -> String {

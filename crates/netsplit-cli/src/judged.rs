@@ -63,8 +63,7 @@ impl CheckedClaim<'_> {
 
     /// The full result as one JSON object.
     pub(crate) fn json(&self) -> Value {
-        let history = &self.case.account.history;
-        let (answered, unanswered) = words::counts(history);
+        let [answered, refused, unanswered] = self.counts();
         let mut object = json!({
             "history": self.case.title,
             "claim": self.claim.name(),
@@ -72,6 +71,7 @@ impl CheckedClaim<'_> {
             "verdict": if self.is_vacuous() { "unknown" } else { self.verdict.name() },
             "sentence": self.sentence(),
             "answered": answered,
+            "refused": refused,
             "unanswered": unanswered,
             "order": self.verdict.order().0,
         });
@@ -88,10 +88,17 @@ impl CheckedClaim<'_> {
         if self.is_vacuous() { Exit::NotAsExpected } else { Exit::of_verdict(self.verdict) }
     }
 
-    /// Whether the claim holds only because every operation went unanswered. A system that is down would
+    /// Whether the claim holds only because every operation was refused or went unanswered. A system that is down would
     /// otherwise pass every check.
     fn is_vacuous(&self) -> bool {
-        matches!((self.verdict, words::counts(&self.case.account.history)), (Verdict::Ok(_), (0, 1..)))
+        matches!((self.verdict, self.counts()), (Verdict::Ok(_), [0, refused, unanswered]) if refused + unanswered > 0)
+    }
+
+    /// The numbers of answered, refused and unanswered operations.
+    fn counts(&self) -> [usize; 3] {
+        let history = &self.case.account.history;
+        let ((ended, unanswered), refused) = (words::counts(history), words::refusals(self.claim, history));
+        [ended - refused, refused, unanswered]
     }
 
     fn sentence(&self) -> String {

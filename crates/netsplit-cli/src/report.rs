@@ -73,6 +73,7 @@ impl Report<'_> {
             "digest": run.digest().to_string(),
             "correctness": summary::answer(&summary.correctness),
             "availability": summary.availability.as_ref().map(summary::answer),
+            "outage": summary::outage(run),
             "requests": summary::requests(summary.requests),
             "caveats": Vec::from_iter(summary.caveats.iter().flat_map(|it| &it.findings).map(summary::finding)),
             "expectations": Vec::from_iter(self.checked.iter().map(Checked::json)),

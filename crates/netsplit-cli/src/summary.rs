@@ -2,6 +2,9 @@
 
 use std::io::{self, Write};
 
+use netsplit_sim::availability::Availability;
+use netsplit_sim::run::Run;
+use netsplit_view::format;
 use netsplit_view::summary::{Answer, Finding, Requests, Status, Summary};
 use serde_json::{Value, json};
 
@@ -21,8 +24,9 @@ pub(crate) fn write(summary: &Summary, out: &mut dyn Write) -> io::Result<()> {
         for finding in findings.iter().filter(|it| !it.is_in_history && it.name != verdict.name) {
             writeln!(out, "  {}", visible(&finding.line()))?;
         }
-        for finding in findings.iter().filter(|finding| finding.moment.is_some()) {
-            writeln!(out, "  {}.", visible(&finding.detail))?;
+        let is_told = |it: &Finding| it.moment == verdict.moment && verdict.status <= Status::Degraded;
+        for finding in findings.iter().filter(|it| it.moment.is_some() && !is_told(it)) {
+            writeln!(out, "  {}.", visible(&format::capital(&finding.detail)))?;
         }
     }
     summary.caveats.iter().flat_map(|caveats| &caveats.findings).try_for_each(|it| write_finding(it, out))
@@ -54,4 +58,18 @@ pub(crate) fn finding(finding: &Finding) -> Value {
 
 pub(crate) fn requests(Requests { served, refused, timed_out, waiting, .. }: Requests) -> Value {
     json!({ "served": served, "refused": refused, "timed_out": timed_out, "waiting": waiting })
+}
+
+/// The longest outage, if there is one.
+pub(crate) fn outage(run: &dyn Run) -> Option<Value> {
+    Availability::of(run).longest().map(|(group, outage)| {
+        json!({
+            "client": group.client,
+            "of": if group.is_read { "reads" } else { "writes" },
+            "from": outage.from.0,
+            "length": outage.length().0,
+            "unobserved": outage.unobserved.0,
+            "over": outage.is_over,
+        })
+    })
 }

@@ -62,7 +62,8 @@ pub fn so_far(run: &dyn Run) -> Vec<Fault<'_>> {
     within(run, run.applied())
 }
 
-fn within(run: &dyn Run, entries: usize) -> Vec<Fault<'_>> {
+/// The faults of the first entries of the schedule.
+pub(crate) fn within(run: &dyn Run, entries: usize) -> Vec<Fault<'_>> {
     let mut faults: Vec<Fault<'_>> = Vec::new();
     let mut lasting: Vec<usize> = Vec::new();
     for (entry, scheduled) in run.script().iter().enumerate().take(entries) {
@@ -146,6 +147,11 @@ impl Intervention {
             | Self::Set(_) => return None,
         };
         Some(Change { kind, starts })
+    }
+
+    /// Whether it is an operator's order.
+    pub fn is_order(&self) -> bool {
+        matches!(self, Self::Order(..))
     }
 
     /// Whether it starts a fault that lasts until another intervention ends it.

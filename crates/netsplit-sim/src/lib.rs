@@ -10,8 +10,10 @@
 //! | regions, server capacity, retries, system models | [`conditions`], [`load`] |
 //! | load as a rate, fault rules | [`extension`] |
 //! | counts and latencies of requests | [`telemetry`] |
+//! | outages, and whether clients are served | `availability` |
 //! | faults and other interventions | [`intervention`] |
 //! | the faults of a run, each from its start to its end | `fault` |
+//! | what became of an operator's orders | `order` |
 //! | events and their execution | [`event`], [`world`] |
 //! | the life cycle of a message | [`journey`] |
 //! | serializing run data in documents | serde's derives, with the bounds of [`bounded`] and [`limits`] |
@@ -26,6 +28,8 @@
 #[allow(unused_extern_crates)]
 extern crate self as netsplit_sim;
 
+#[doc(hidden)]
+pub mod availability;
 pub mod bounded;
 pub mod clock;
 pub mod conditions;
@@ -47,6 +51,8 @@ pub mod limits;
 pub mod load;
 pub mod network;
 pub mod note;
+#[doc(hidden)]
+pub mod order;
 pub mod property;
 pub mod protocol;
 mod queue;

@@ -25,6 +25,7 @@ use crate::intervention::{BadIntervention, Intervention, NoEffect, Scheduled};
 use crate::load::Load;
 use crate::network::LinkModel;
 use crate::note::Note;
+use crate::order::GivenOrder;
 use crate::property::CheckStatus;
 use crate::telemetry::{InFlight, Telemetry};
 use crate::time::SimTime;
@@ -61,6 +62,11 @@ pub trait Run {
     fn step(&self) -> Step;
     /// The time of the next event or intervention; `None` if there are no more.
     fn next_at(&self) -> Option<SimTime>;
+    /// Whether nothing more would happen, even after the end of the run.
+    #[doc(hidden)]
+    fn is_idle(&self) -> bool {
+        self.next_at().is_none()
+    }
     /// The end of the run; the cursor never passes it.
     fn until(&self) -> SimTime;
     /// Advances by one event or intervention.
@@ -124,11 +130,21 @@ pub trait Run {
     fn traffic(&self) -> &[Traffic];
     /// All known marks in order, including those after the cursor.
     fn known_marks(&self) -> &[Marked];
+    /// Whether the oldest marks are gone. Unlike [`memory`](Self::memory), this is cheap.
+    #[doc(hidden)]
+    fn has_evicted_marks(&self) -> bool {
+        false
+    }
     /// A server's role changes since boot, each with the new role, including those after the cursor. Empty
     /// for a client.
     fn roles(&self, id: NodeId) -> &[(Moment, u16)];
     /// The outcome of the intervention at `index` in the fault schedule; `None` if it is not known yet.
     fn outcome(&self, index: usize) -> Option<Applied>;
+    /// The orders up to the cursor, each as it stands there.
+    #[doc(hidden)]
+    fn orders(&self) -> &[GivenOrder] {
+        &[]
+    }
     /// Violations found up to the cursor.
     fn violations(&self) -> &[(Moment, Violation)];
     /// How far the property at this position of [`About::properties`] has been checked up to the cursor.

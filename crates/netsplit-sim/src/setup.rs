@@ -6,6 +6,7 @@ use std::sync::Arc;
 
 use crate::describe::graph::Graph;
 use crate::extension::Extension;
+use crate::history::Function;
 use crate::id::{Link, NodeId, Topology};
 use crate::latency::Delay;
 use crate::network::{LinkModel, UnderWay};
@@ -55,6 +56,8 @@ pub struct Configs<P: Protocol> {
     extension: Extension,
     load_limit: Option<LoadLimit>,
     graph: Option<Arc<Graph>>,
+    /// The operations that the protocol does not have with these parameters.
+    pub(crate) unsupported: Vec<Function>,
 }
 
 impl<P: Protocol> Configs<P> {
@@ -66,6 +69,7 @@ impl<P: Protocol> Configs<P> {
             extension: Extension::default(),
             load_limit: None,
             graph: None,
+            unsupported: Vec::new(),
         }
     }
 

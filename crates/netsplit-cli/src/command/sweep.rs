@@ -6,7 +6,7 @@ use std::path::{Path, PathBuf};
 
 use anyhow::{Context, Result, ensure};
 use netsplit_checkers::search::Budget;
-use netsplit_explore::batch::Sample;
+use netsplit_explore::batch::{Sample, Shortfalls};
 use netsplit_explore::sweep::{self, Form, Outliers, Plan, Row, Seeds, Underway};
 use netsplit_scenarios::document::expectation::Claim;
 use netsplit_scenarios::document::run_record::RunRecord;
@@ -76,14 +76,14 @@ fn swept(what: &str, arguments: &SweepArguments, out: &mut dyn Write, err: &mut 
     let plan = Plan::new(&record, &claims, Budget(arguments.steps))?;
     let seeds = arguments.seeds.clone().unwrap_or(Seeds::new(0..1_000)?).of_shard(arguments.shard);
     let Some(path) = &arguments.out else {
-        return Ok(exit(&rows(&plan, &seeds, &measures, Form::Csv, out)?));
+        return conclude(&rows(&plan, &seeds, &measures, Form::Csv, out)?, err);
     };
     let name = || path.display().to_string();
     let mut file = BufWriter::new(File::create(path).with_context(name)?);
     let found = rows(&plan, &seeds, &measures, form_of(path), &mut file).with_context(name)?;
     file.flush().with_context(name)?;
     outliers::tell(&plan, seeds.count(), &found.outliers, out)?;
-    Ok(exit(&found))
+    conclude(&found, err)
 }
 
 /// The results of a sweep other than its rows.
@@ -92,18 +92,21 @@ struct SweepSummary {
     violated: bool,
     unfinished: bool,
     outliers: Outliers,
+    shortfalls: Shortfalls,
 }
 
 impl SweepSummary {
     fn add(&mut self, plan: &Plan, row: &Row, sample: &Sample) {
         self.violated |= !row.violated.is_empty();
         self.unfinished |= sample.verdict.stopped.is_some();
+        self.shortfalls.add(sample);
         self.outliers.add_measured(plan, row, sample);
     }
 }
 
-fn exit(found: &SweepSummary) -> Exit {
-    Exit::of_run(found.violated, !found.unfinished)
+fn conclude(found: &SweepSummary, err: &mut dyn Write) -> Result<Exit> {
+    found.shortfalls.clauses().iter().try_for_each(|clause| writeln!(err, "netsplit: {clause}"))?;
+    Ok(Exit::of_run(found.violated, !found.unfinished))
 }
 
 /// Writes all rows, in seed order.

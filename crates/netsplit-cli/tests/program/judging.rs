@@ -22,7 +22,7 @@ fn a_valid_history_of_jepsen_ends_with_zero() {
         let called = check(name);
         assert_eq!((called.code, &*called.err), (0, ""), "{called:?}");
         let words = "90 operations of 8 processes, 2 faults, model cas-register\n\
-                     ✓ No linearizability violation so far: 85 answered, 5 unanswered (may or may not have happened)\n";
+                     ✓ No linearizability violation so far: 84 answered, 1 refused, 5 unanswered (may or may not have happened)\n";
         assert!(called.out.ends_with(words), "{}", called.out);
     }
 }
@@ -188,7 +188,7 @@ fn json_says_all_that_words_say() {
         (told["claim"].as_str(), told["model"].as_str()),
         (Some("linearizable"), Some("cas-register"))
     );
-    assert_eq!((told["answered"].as_u64(), told["unanswered"].as_u64()), (Some(85), Some(5)));
+    assert_eq!((told["answered"].as_u64(), told["unanswered"].as_u64()), (Some(84), Some(5)));
     let witness = told["witness"].as_array().expect("a list");
     let stuck = witness.iter().find(|row| row["row"] == told["stuck"]).expect("it is part of the proof");
     assert_eq!((stuck["called"].as_u64(), stuck["returned"].as_u64()), (Some(75), Some(79)));

@@ -31,4 +31,5 @@ mod solving;
 mod summing_up;
 mod typed_files;
 mod varying;
+mod verdicts;
 mod writing;

@@ -46,11 +46,11 @@ fn an_outage_has_a_length_and_neither_timeouts_nor_the_first_election_spoil_the_
     let out = ask_file("etcd-three-regions", "").out;
     assert!(out.contains("\nWrites were unavailable for "), "{out}");
     let during = json(&ask_file("etcd-three-regions", "--json"));
-    // An election takes 1 to 2 s, and clients give up after 1 s.
-    assert!(
-        (1.0..3.5).contains(&number(&during, "outage")) && number(&during, "p99.9") <= 1.01,
-        "{during:#}"
-    );
+    // The client in the region that is cut off waits for all 10 s, and the others for an election of 1 to 2 s.
+    assert!((10.0..11.5).contains(&number(&during, "outage")), "{during:#}");
+    let elsewhere = during["rows"].as_array().unwrap().iter().find(|row| row["clients"] == "us-west-2");
+    assert!((1.0..3.5).contains(&number(elsewhere.unwrap(), "outage")), "{during:#}");
+    assert!(number(&during, "p99.9") <= 1.01, "clients give up after 1 s");
     let before = json(&ask_file("etcd-three-regions", "--json --when before"));
     assert_eq!(number(&before, "failed"), 0.0);
 }
@@ -168,7 +168,9 @@ fn seeds_that_run_in_pieces_give_the_text_of_the_terminal() {
         let mut trial = batch.trial(number).expect("it opens");
         results.add(number, Ok((0..u32::MAX).find_map(|_| trial.advance(256)).expect("it ends")));
     }
-    let text = answers.sentences(&question, &Report::new(&cells, &results.points[0].aggregates)).join("\n");
+    let text = answers
+        .sentences(&question, &Report::new(&cells, &results.points[0].aggregates, Vec::new()))
+        .join("\n");
     assert!(text.contains(", over 5 seeds: 54 of 54 answered"), "{text}");
     assert!(ask("ask raft/leader-far-away --seeds 0..5 --until 7s").out.starts_with(&text), "{text}");
 }

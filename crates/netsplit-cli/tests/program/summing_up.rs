@@ -74,7 +74,7 @@ fn a_client_is_available_again_only_once_it_has_been_served() {
     script.push(at(4_000, json!({ "remove_wall": 1 })));
     says(&run(&cluster("register", &json!({}), &script)), &["! Was unavailable for c1"]);
     script.push(read(4_500, "c1"));
-    says(&run(&cluster("register", &json!({}), &script)), &["! Available again after 2.1"]);
+    says(&run(&cluster("register", &json!({}), &script)), &["! Available again after 0.48 s to 2.12 s"]);
 }
 
 #[test]

@@ -6,6 +6,7 @@
 
 mod results;
 pub(crate) mod seeds;
+mod shortfalls;
 mod trial;
 
 use std::sync::Arc;
@@ -19,6 +20,7 @@ use serde::{Deserialize, Serialize};
 use thiserror::Error;
 
 pub use results::{PointResults, Results};
+pub use shortfalls::Shortfalls;
 pub use trial::{Sample, Staleness, Trial, Verdict};
 
 use seeds::Seeds;

@@ -6,7 +6,7 @@ use netsplit_scenarios::measure::aggregate::Aggregate;
 use netsplit_sim::describe::graph::Usage;
 use netsplit_words::say;
 
-use super::{BadRun, Batch, Outcome, Probe, Verdict};
+use super::{BadRun, Batch, Outcome, Probe, Shortfalls, Verdict};
 
 /// The results of the runs that have ended.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -25,6 +25,8 @@ pub struct PointResults {
     pub verdicts: BTreeMap<u64, Verdict>,
     /// That of the run with the lowest seed.
     pub usage: Vec<Usage>,
+    /// What did not happen or was not checked.
+    pub shortfalls: Shortfalls,
     /// Why the point cannot be run.
     pub invalid: Option<BadRun>,
 }
@@ -54,6 +56,7 @@ impl PointResults {
         Self {
             aggregates: probe.queries.iter().map(Aggregate::new).collect(),
             verdicts: BTreeMap::new(),
+            shortfalls: Shortfalls::default(),
             invalid: None,
             usage: Vec::new(),
         }
@@ -63,6 +66,7 @@ impl PointResults {
     pub fn add(&mut self, outcome: Outcome) {
         match outcome {
             Ok(sample) => {
+                self.shortfalls.add(&sample);
                 for (aggregate, reading) in self.aggregates.iter_mut().zip(sample.readings) {
                     aggregate.add(sample.seed, reading);
                 }

@@ -9,12 +9,13 @@ use netsplit_checkers::model::Model;
 use netsplit_checkers::search::{self, Budget, Search};
 use netsplit_scenarios::document::error::OpenError;
 use netsplit_scenarios::document::expectation::Answer;
-use netsplit_scenarios::measure::Measurements;
 use netsplit_scenarios::measure::query::Reading;
+use netsplit_scenarios::measure::{Measurements, experiment};
 use netsplit_scenarios::open::open;
 use netsplit_scenarios::registry::judge;
 use netsplit_sim::describe::graph::Usage;
 use netsplit_sim::run::{Limits, Progress, Run};
+use netsplit_words::say;
 use serde::{Deserialize, Serialize};
 
 use super::{Probe, Task};
@@ -33,6 +34,8 @@ pub struct Sample {
     pub verdict: Verdict,
     /// By server, in a service map.
     pub usage: Vec<Usage>,
+    /// What did not happen or was not checked, as clauses in the user's language.
+    pub shortfalls: Vec<String>,
 }
 
 /// What went wrong in one run. The default is nothing.
@@ -121,10 +124,18 @@ impl Trial {
     pub fn stop(&mut self) {
         self.sample.verdict.violated = self.violated().map(str::to_owned).collect();
         self.sample.usage = self.run.usage();
+        self.sample.shortfalls = experiment::shortfalls(&*self.run);
+        self.sample.shortfalls.extend(experiment::cut_short(&*self.run));
         self.measured = Some(Measurements::of(&*self.run));
         if self.probe.checks.is_some() {
             self.history = judge::history(&*self.run, self.run.step()).map(Arc::new);
             self.sample.verdict.staleness = self.history.as_deref().map(Staleness::of).unwrap_or_default();
+            if self.history.is_none() {
+                let clause = say!(
+                    "the history was too long to keep, so its operations are neither checked nor counted"
+                );
+                self.sample.shortfalls.push(clause.to_owned());
+            }
         }
     }
 

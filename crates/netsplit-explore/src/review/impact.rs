@@ -50,6 +50,8 @@ pub struct RouteImpact {
     pub persists: bool,
     /// The 99th percentile of those that were answered.
     pub p99: Option<SimDuration>,
+    /// The length of its longest outage.
+    pub outage: Option<SimDuration>,
 }
 
 impl Impact {
@@ -124,9 +126,7 @@ impl Review {
             case: case.clone(),
             during: point.aggregates[0].clone(),
             routes: routes
-                .filter_map(|(((name, _), all), normal)| {
-                    of_route(name, &all[0].pooled, &all[1..], &normal.pooled)
-                })
+                .filter_map(|(((name, _), all), normal)| of_route(name, &all[0], &all[1..], &normal.pooled))
                 .collect(),
             recovery: Recovery::worst(recoveries),
             violated: point.verdicts.values().flat_map(|verdict| verdict.violated.clone()).collect(),
@@ -144,7 +144,9 @@ pub(super) fn problem(point: &PointResults) -> Option<String> {
     point.invalid.as_ref().map(ToString::to_string).or_else(|| point.stopped())
 }
 
-fn of_route(name: &str, during: &Summary, each: &[Aggregate], normal: &Summary) -> Option<RouteImpact> {
+fn of_route(name: &str, whole: &Aggregate, each: &[Aggregate], normal: &Summary) -> Option<RouteImpact> {
+    let outage = whole.disruptions.values().filter_map(|(outage, _)| outage.map(|it| it.length)).max();
+    let during = &whole.pooled;
     let usual = normal.failed_share().unwrap_or_default();
     // Four standard deviations above the failures that it has anyway.
     let fails = |summary: &Summary| {
@@ -157,7 +159,15 @@ fn of_route(name: &str, during: &Summary, each: &[Aggregate], normal: &Summary) 
     let p99 = during.percentile(P99);
     let is_slow = during.mean() > normal.mean().map(|mean| mean + mean);
     let failed = pooled(&each[..seconds]).failed_share().unwrap_or_default();
-    (seconds > 0 || is_slow).then(|| RouteImpact { name: name.to_owned(), seconds, failed, persists, p99 })
+    // A route that fails anyway also has outages anyway.
+    (seconds > 0 || is_slow || outage.is_some() && usual == 0.0).then(|| RouteImpact {
+        name: name.to_owned(),
+        seconds,
+        failed,
+        persists,
+        p99,
+        outage,
+    })
 }
 
 fn pooled(seconds: &[Aggregate]) -> Summary {

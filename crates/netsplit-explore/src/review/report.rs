@@ -201,11 +201,14 @@ fn fate(routes: &[&RouteImpact]) -> Option<String> {
     let shares = routes.iter().map(|route| route.failed);
     let (least, most) = (percent(shares.clone().reduce(f64::min)?), percent(shares.reduce(f64::max)?));
     let share = if least == most { most } else { format!("{least} – {most}") };
-    Some(match routes.iter().map(|route| route.seconds).max()? {
-        0 => say!("slow, p99 {time}", time = routes.iter().filter_map(|route| route.p99).max()?),
+    let outage = routes.iter().filter_map(|route| route.outage).max().filter(|_| !routes[0].persists);
+    let p99 = routes.iter().filter_map(|route| route.p99).max();
+    let fate = match routes.iter().map(|route| route.seconds).max()? {
+        0 => p99.map_or_else(|| say!("No answer yet").to_owned(), |time| say!("slow, p99 {time}", time)),
         _ if routes[0].persists => say!("{share} fail throughout", share),
         seconds => say!("{share} fail for {seconds} s", share, seconds),
-    })
+    };
+    Some(outage.map(|time| say!("{fate} (outage {time})", fate, time)).unwrap_or(fate))
 }
 
 fn violation(property: &str) -> String {

@@ -163,7 +163,7 @@ impl Sizing {
         let (p99, jobs) = (point.aggregates[0].pooled.percentile_with_failures(P99), backlog(point));
         problem(point).is_none()
             && p99.is_some_and(|p99| p99 * 1e9 < self.limit.0 as f64)
-            && jobs.waiting <= jobs.finished / 50
+            && jobs.waiting + jobs.dead <= jobs.finished / 50
     }
 }
 

@@ -36,7 +36,7 @@ fn warnings(point: &PointResults) -> Vec<String> {
         (whole.pooled.asked() == 0, say!("no request was measured; set a rate, or lengthen the runs")),
     ];
     let applying = all.into_iter().filter(|(applies, _)| *applies).map(|(_, warning)| warning.to_owned());
-    applying.chain(point.stopped()).collect()
+    applying.chain(point.stopped()).chain(point.shortfalls.clauses()).collect()
 }
 
 /// The name of a measure's column, which ends in its unit: `p99_s`.

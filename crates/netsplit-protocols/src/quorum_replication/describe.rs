@@ -7,6 +7,8 @@ use netsplit_sim::describe::{
     Settings, SideView, Subject, Window,
 };
 use netsplit_sim::id::{NodeId, OrderName, Topology};
+use netsplit_sim::note::Note;
+use netsplit_sim::order::{GivenOrder, OrderState};
 use netsplit_sim::run::Run;
 use netsplit_sim::world::World;
 
@@ -15,7 +17,7 @@ use super::client::Client;
 use super::object::Reconciliation;
 use super::server::Server;
 use super::variant::{DeployedQuorums, Variant};
-use super::{QuorumReplication, questions, views};
+use super::{QuorumReplication, order_ends, questions, views};
 use crate::quorum::ServerSet;
 
 /// The orphan rule forbids one implementation for every [`Variant`].
@@ -79,6 +81,10 @@ macro_rules! describe {
 
             fn replicas(world: &World<Self>) -> Replicas {
                 views::cluster::replicas(world)
+            }
+
+            fn follow_order(world: &World<Self>, order: &GivenOrder, _: &[Note]) -> OrderState {
+                order_ends::follow(world, order)
             }
 
             fn order_text(subject: NodeId, order: OrderName) -> Option<String> {

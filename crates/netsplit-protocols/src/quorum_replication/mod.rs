@@ -55,6 +55,7 @@ mod merkle;
 mod message;
 mod object;
 mod options;
+mod order_ends;
 mod orders;
 mod placement;
 mod properties;

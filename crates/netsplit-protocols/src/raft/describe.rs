@@ -8,6 +8,8 @@ use netsplit_sim::describe::{
     SideView, Subject, Window,
 };
 use netsplit_sim::id::{NodeId, OrderName, Topology};
+use netsplit_sim::note::Note;
+use netsplit_sim::order::{GivenOrder, OrderState};
 use netsplit_sim::run::Run;
 use netsplit_sim::world::World;
 
@@ -17,7 +19,7 @@ use super::observer::Observer;
 use super::questions::Facts;
 use super::server::Server;
 use super::variant::{DeployedRaft, Raft, Variant};
-use super::{questions, views};
+use super::{order_ends, questions, views};
 use crate::kit::shown::fields_named;
 
 /// The orphan rule forbids one implementation for every [`Variant`].
@@ -90,6 +92,10 @@ macro_rules! describe {
             fn membership(world: &World<Self>) -> Option<Membership> {
                 let options = Self::options(world.config());
                 Self::TAKES_ORDERS.then(|| views::cluster::membership(Observer::of(world), options))
+            }
+
+            fn follow_order(world: &World<Self>, order: &GivenOrder, notes: &[Note]) -> OrderState {
+                order_ends::follow(world, Self::options(world.config()), order, notes)
             }
 
             fn order_text(subject: NodeId, order: OrderName) -> Option<String> {

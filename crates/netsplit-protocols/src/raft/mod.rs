@@ -69,6 +69,7 @@ mod membership;
 mod message;
 mod observer;
 mod options;
+mod order_ends;
 mod orders;
 mod pre_vote;
 mod properties;

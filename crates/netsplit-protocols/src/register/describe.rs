@@ -6,6 +6,7 @@ use netsplit_sim::describe::{
     About, Answer, Ask, BadSetting, Describe, Images, MessageView, NodeView, Paper, Question, Replicas,
     Settings, SideView, Subject, Window,
 };
+use netsplit_sim::history::Function;
 use netsplit_sim::id::{NodeId, Topology};
 use netsplit_sim::run::Run;
 use netsplit_sim::world::World;
@@ -21,6 +22,10 @@ use super::{Register, questions, views};
 impl Describe for Register {
     fn about() -> &'static About {
         &ABOUT
+    }
+
+    fn supports(config: &Config, function: Function) -> bool {
+        config.kind.supports(function)
     }
 
     fn papers() -> &'static [Paper] {

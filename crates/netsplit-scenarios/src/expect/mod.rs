@@ -3,11 +3,13 @@
 mod count;
 mod now;
 mod shown;
+mod standing;
 mod tally;
 mod walls;
 
 use netsplit_sim::run::{Run, Stopped};
 use netsplit_sim::time::SimTime;
+use netsplit_words::in_english;
 use thiserror::Error;
 
 use crate::document::Scenario;
@@ -18,6 +20,7 @@ pub(crate) use count::{count_faults, count_now, servers_showing};
 pub(crate) use now::duration;
 pub use now::missing_now;
 pub use shown::{field, log_labels};
+use standing::Standing;
 pub use tally::Tally;
 
 /// An expectation that a run did not meet.
@@ -47,7 +50,7 @@ pub fn check_run(
 ) -> Result<Vec<Unmet>, Stopped> {
     let mut unmet = Vec::new();
     for expectation in expectations {
-        if let Some(found) = missing(run, scenario, expectation)? {
+        if let Some(found) = standing(run, scenario, expectation)?.missing() {
             unmet.push(Unmet { expected: written(expectation), found });
         }
     }
@@ -58,31 +61,14 @@ fn written(expectation: &Expectation) -> String {
     serde_json::to_string(expectation).expect("all keys in an expectation are strings")
 }
 
-/// The actual result if it differs from the expectation; `None` if the expectation is met.
-fn missing(
-    run: &mut dyn Run,
-    scenario: &Scenario,
-    expectation: &Expectation,
-) -> Result<Option<String>, Stopped> {
-    let unmet = |run: &mut dyn Run, parts: &[Expectation]| check_run(run, scenario, parts);
-    match expectation {
-        Expectation::All(parts) => {
-            let unmet = unmet(run, parts)?;
-            Ok((!unmet.is_empty()).then(|| listed(&unmet)))
-        }
-        Expectation::Any(parts) => {
-            let unmet = unmet(run, parts)?;
-            Ok((unmet.len() == parts.len()).then(|| listed(&unmet)))
-        }
-        Expectation::None(parts) => {
-            let met = parts.len() - unmet(run, parts)?.len();
-            Ok((met > 0).then(|| format!("{met} of them")))
-        }
-        _ => {
-            run.seek(moment(expectation).unwrap_or(run.until()))?;
-            Ok(missing_now(run, scenario, expectation, &Tally::of(run, expectation)))
-        }
+/// Checks each part of an expectation at its own moment.
+fn standing(run: &mut dyn Run, scenario: &Scenario, expectation: &Expectation) -> Result<Standing, Stopped> {
+    if let Expectation::All(parts) | Expectation::Any(parts) | Expectation::None(parts) = expectation {
+        let parts = parts.iter().map(|part| standing(run, scenario, part)).collect::<Result<_, _>>()?;
+        return Ok(Standing::combined(expectation, parts));
     }
+    run.seek(moment(expectation).unwrap_or(run.until()))?;
+    Ok(in_english(|| now::standing(run, scenario, expectation, &Tally::of(run, expectation))))
 }
 
 /// The time at which an expectation is checked; `None` means the end of the run.
@@ -95,8 +81,4 @@ pub(crate) fn moment(expectation: &Expectation) -> Option<SimTime> {
         | Expectation::Replicas { at, .. } => *at,
         _ => None,
     }
-}
-
-fn listed(unmet: &[Unmet]) -> String {
-    unmet.iter().map(|unmet| unmet.found.as_str()).collect::<Vec<_>>().join("; ")
 }

@@ -10,7 +10,7 @@ use netsplit_sim::time::SimDuration;
 use netsplit_words::in_english;
 
 use super::count::count_now;
-use super::{Tally, field, log_labels};
+use super::{Standing, Tally, field, log_labels};
 use crate::document::Scenario;
 use crate::document::expectation::{Answer, Claim, Expectation, ExpectedOutcome};
 use crate::registry::judge;
@@ -26,16 +26,16 @@ pub fn missing_now(
     expectation: &Expectation,
     tally: &Tally,
 ) -> Option<String> {
-    in_english(|| missing(run, scenario, expectation, tally))
+    in_english(|| standing(run, scenario, expectation, tally)).missing()
 }
 
-fn missing(run: &dyn Run, scenario: &Scenario, expectation: &Expectation, tally: &Tally) -> Option<String> {
-    let met = |part: &&Expectation| missing(run, scenario, part, tally).is_none();
-    let found = |parts: &[Expectation]| {
-        let found = parts.iter().filter_map(|part| missing(run, scenario, part, tally));
-        found.collect::<Vec<_>>().join("; ")
-    };
-    match expectation {
+pub(super) fn standing(
+    run: &dyn Run,
+    scenario: &Scenario,
+    expectation: &Expectation,
+    tally: &Tally,
+) -> Standing {
+    let missing = match expectation {
         Expectation::Mark { .. }
         | Expectation::Together { .. }
         | Expectation::Ops { .. }
@@ -60,16 +60,15 @@ fn missing(run: &dyn Run, scenario: &Scenario, expectation: &Expectation, tally:
             None => Some("no answer".to_owned()),
         },
         Expectation::Lost { at_least } => missing_losses(run, *at_least),
-        Expectation::Verdict { claim, is, .. } => missing_verdict(run, scenario, *claim, *is),
+        Expectation::Verdict { claim, is, .. } => return of_verdict(run, scenario, *claim, *is),
         Expectation::Replicas { equal, .. } => missing_replicas(run, *equal),
         Expectation::Digest(digest) => (run.digest() != *digest).then(|| run.digest().to_string()),
-        Expectation::All(parts) => (!parts.iter().all(|part| met(&part))).then(|| found(parts)),
-        Expectation::Any(parts) => (!parts.iter().any(|part| met(&part))).then(|| found(parts)),
-        Expectation::None(parts) => {
-            let met = parts.iter().filter(met).count();
-            (met > 0).then(|| format!("{met} of them"))
+        Expectation::All(parts) | Expectation::Any(parts) | Expectation::None(parts) => {
+            let parts = parts.iter().map(|part| standing(run, scenario, part, tally));
+            return Standing::combined(expectation, parts.collect());
         }
-    }
+    };
+    Standing::of(run, expectation, missing)
 }
 
 fn unless_within((count, at_least, at_most): (u32, u32, Option<u32>)) -> Option<String> {
@@ -133,14 +132,18 @@ pub(crate) fn duration(run: &dyn Run, client: NodeId, n: u32) -> Option<SimDurat
     answered.map(|(moment, _)| moment.time.since(row.invoked.time))
 }
 
-fn missing_verdict(run: &dyn Run, scenario: &Scenario, claim: Claim, expected: Answer) -> Option<String> {
-    let Some(model) = judge::model(scenario) else { return Some("nothing that can be checked".to_owned()) };
-    let Some(history) = judge::history(run, run.step()) else {
-        return Some("a history whose start was discarded".to_owned());
+fn of_verdict(run: &dyn Run, scenario: &Scenario, claim: Claim, expected: Answer) -> Standing {
+    let Some(model) = judge::model(scenario) else {
+        return Standing::Unmet("nothing that can be checked".to_owned());
     };
-    let answer =
-        Answer::of(&search::judge_with(claim.of(model), &history, &judge::sessions(run), Budget::USUAL));
-    (answer != expected).then(|| answer.name().to_owned())
+    let Some(history) = judge::history(run, run.step()) else {
+        return Standing::Unknown("a history whose start was discarded".to_owned());
+    };
+    match Answer::of(&search::judge_with(claim.of(model), &history, &judge::sessions(run), Budget::USUAL)) {
+        answer if answer == expected => Standing::Met,
+        answer @ Answer::Unknown => Standing::Unknown(answer.name().to_owned()),
+        answer => Standing::Unmet(answer.name().to_owned()),
+    }
 }
 
 fn missing_replicas(run: &dyn Run, equal: bool) -> Option<String> {

@@ -14,16 +14,25 @@ pub struct Tally {
 }
 
 impl Tally {
-    /// Counts up to the cursor, if the expectation needs a tally. Evicted events are not counted.
+    /// Counts up to the cursor, if the expectation needs a tally.
     pub(super) fn of(run: &dyn Run, expectation: &Expectation) -> Self {
         let asks = matches!(expectation, Expectation::Rule { .. });
         if asks { Self::so_far(run) } else { Self::default() }
     }
 
-    /// Counts up to the cursor. Evicted events are not counted.
+    /// Counts up to the cursor. If the run has evicted events, this replays it.
     pub fn so_far(run: &dyn Run) -> Self {
         let mut tally = Self::default();
-        run.past().for_each(|event| tally.count_event(run, event.step));
+        if run.past().count() as u64 >= run.step().0 {
+            run.past().for_each(|event| tally.count_event(run, event.step));
+            return tally;
+        }
+        let mut again = run.fork();
+        // A replay stops only where the run did, and that is not before its cursor.
+        let mut moved = again.seek_step(Step(0));
+        while moved.is_ok() && again.step() < run.step() {
+            moved = again.step_forward().map(|_| tally.count_event(&*again, again.step()));
+        }
         tally
     }
 

@@ -6,6 +6,8 @@
 #[doc(hidden)]
 pub mod aggregate;
 mod breakdown;
+#[doc(hidden)]
+pub mod experiment;
 mod faults;
 #[doc(hidden)]
 pub mod grid;
@@ -21,6 +23,7 @@ mod worst_route;
 use std::collections::BTreeSet;
 use std::ops::Range;
 
+use netsplit_sim::availability::Availability;
 use netsplit_sim::describe::graph::Graph;
 use netsplit_sim::id::NodeId;
 use netsplit_sim::load::Load;
@@ -129,6 +132,7 @@ impl Period {
 #[derive(Clone, Debug)]
 pub struct Measurements {
     telemetry: Telemetry,
+    availability: Availability,
     in_flight: Vec<InFlight>,
     faults: Vec<FaultPeriod>,
     /// Of the servers that have a service time.
@@ -141,16 +145,29 @@ pub struct Measurements {
 impl Measurements {
     /// Measures a run at its cursor.
     pub fn of(run: &dyn Run) -> Self {
-        let usage = run.usage();
+        let (usage, in_flight) = (run.usage(), run.requests_in_flight());
         let load = |id: NodeId| run.load(id).or_else(|| Load::of_usage(usage.get(usize::from(id.index()))?));
         Self {
             telemetry: run.telemetry(),
-            in_flight: run.requests_in_flight(),
+            availability: Availability::with(run, &in_flight),
+            in_flight,
             faults: faults::faults(run),
             loads: run.topology().servers().filter_map(|id| Some((id, load(id)?))).collect(),
             warm_up: run.extension().end_of_warm_up(run.until()),
             now: run.now(),
         }
+    }
+
+    /// What each client has seen.
+    #[doc(hidden)]
+    pub fn availability(&self) -> &Availability {
+        &self.availability
+    }
+
+    /// The requests that have not ended.
+    #[doc(hidden)]
+    pub fn in_flight(&self) -> &[InFlight] {
+        &self.in_flight
     }
 
     /// The faults that have started, in order.

@@ -169,8 +169,8 @@ impl Measurements {
         let loads = self.loads.iter().filter(|(id, _)| is_selected(id)).map(|(_, load)| load);
         match measure.source {
             Source::Outage => {
-                let length = self.worst_outage(selection, fault).map_or(0.0, |outage| seconds(outage.length));
-                (self.summary(selection, Period::Whole).asked() > 0).then_some(length)
+                let length = self.outage(selection, fault).map_or(0.0, |outage| seconds(outage.length));
+                self.streams(selection).next().map(|_| length)
             }
             Source::Recovery(value) => {
                 value(self.worst_recovery(selection, fault.or(self.faults.len().checked_sub(1))?))
@@ -186,8 +186,7 @@ impl Measurements {
     /// The same for a threshold: a failed request is infinitely slow, and an outage that is not over is infinitely
     /// long.
     pub fn strict_value(&self, measure: Measure, selection: &Selection, period: Period) -> Option<f64> {
-        let is_down =
-            || self.outages(&self.normal(selection), selection, None).last().is_some_and(|it| !it.is_over);
+        let is_down = || self.streams(selection).any(|stream| stream.open.is_some());
         match measure.source {
             _ if measure.is_latency() => measure.strict_of_summary(&self.summary(selection, period)),
             Source::Outage if is_down() => Some(f64::INFINITY),

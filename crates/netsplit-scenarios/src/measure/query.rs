@@ -94,7 +94,7 @@ impl Measurements {
         let values = query.measures.iter().map(value).collect();
         let disruption = query.with_disruption.then(|| {
             let recovery = period.fault().or(last).map(|fault| self.worst_recovery(selection, fault));
-            (self.worst_outage(selection, period.fault()), recovery.unwrap_or(Recovery::Unknown))
+            (self.outage(selection, period.fault()), recovery.unwrap_or(Recovery::Unknown))
         });
         Reading { summary, values, disruption, load_stopped }
     }

@@ -1,10 +1,11 @@
 //! When requests fared normally again after a fault.
 
+use netsplit_checkers::measures::Quantile;
+use netsplit_sim::availability::Verdict;
 use netsplit_sim::telemetry::InFlight;
 use netsplit_sim::time::{SimDuration, SimTime};
 use serde::{Deserialize, Serialize};
 
-use super::outage::slow;
 use super::{FaultPeriod, Measurements, NEVER, Selection, Summary};
 
 /// The share of bad requests, beyond the normal one, that counts as trouble.
@@ -13,6 +14,10 @@ const TOLERANCE: f64 = 0.05;
 const LUCK: f64 = 0.01;
 /// How soon an outage must begin to count as the effect of a fault, in a system that stays slow.
 const ONSET: SimDuration = SimDuration::from_secs(1);
+/// No request counts as slow below this.
+const NEVER_SLOW: SimDuration = SimDuration::from_millis(50);
+/// What counts as slow if no request was answered before the first fault.
+const SLOW_WITHOUT_BASELINE: SimDuration = SimDuration::from_secs(1);
 
 /// How a system came out of a fault. Times count from the end of the fault, or from its start if it has not ended.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -24,7 +29,7 @@ pub enum Recovery {
     Slower(SimDuration),
     /// They were still failing at the cursor or at the next fault.
     Never,
-    /// No request has ended since.
+    /// No request has ended since, or a client that was not served has not tried again.
     Unknown,
 }
 
@@ -66,17 +71,22 @@ impl Measurements {
     ) -> Recovery {
         let origin = fault.to.unwrap_or(fault.from);
         let next = self.next_fault(origin + SimDuration(1));
-        let outages = self.outages(normal, selection, Some(fault));
-        if outages.last().is_some_and(|last| !last.is_over || last.from + last.length > next) {
-            return Recovery::Never;
+        let share = normal.failed_share().unwrap_or_default();
+        // Where requests fail anyway, a client that asks rarely has outages that are not the fault's.
+        let own =
+            self.outages(selection, Some(fault)).filter(|(_, it)| share == 0.0 || it.from <= origin + ONSET);
+        let (lasting, ended): (Vec<_>, Vec<_>) = own.partition(|(_, it)| !it.is_over || it.to > next);
+        if !lasting.is_empty() {
+            let is_untried = lasting.iter().all(|(stream, _)| stream.verdict == Verdict::NotTriedAgain);
+            return if is_untried { Recovery::Unknown } else { Recovery::Never };
         }
+        // After a long pause, the answer says little about when the system was back.
+        let outages = Vec::from_iter(ended.into_iter().map(|(_, it)| it).filter(|it| it.unobserved.0 == 0));
         let outcomes = self.outcomes(selection, origin, next, slow(normal));
         if outcomes.is_empty() {
             return Recovery::Unknown;
         }
-        let share = normal.failed_share().unwrap_or_default();
-        let answers_again =
-            outages.iter().max_by_key(|it| it.length).map_or(origin, |it| it.from + it.length);
+        let answers_again = outages.iter().max_by_key(|it| it.length()).map_or(origin, |it| it.to);
         let end =
             |bad: fn(&Outcomes) -> u64| end_of_trouble(&outcomes, bad, share + TOLERANCE * (1.0 - share));
         match (end(|it| it.failed), end(|it| it.failed + it.slow)) {
@@ -84,7 +94,7 @@ impl Measurements {
             (Some(time), None) => {
                 // Among slow answers, long gaps occur by chance.
                 let own = outages.iter().filter(|it| it.from <= time.max(origin) + ONSET);
-                Recovery::Slower(own.map(|it| it.from + it.length).fold(time, SimTime::max).since(origin))
+                Recovery::Slower(own.map(|it| it.to).fold(time, SimTime::max).since(origin))
             }
             (Some(one), Some(other)) => Recovery::After(one.max(other).max(answers_again).since(origin)),
         }
@@ -116,6 +126,11 @@ impl Measurements {
         }
         outcomes
     }
+}
+
+/// The latency above which a request is slow: twice the normal p99.
+fn slow(normal: &Summary) -> SimDuration {
+    normal.percentile(Quantile(990_000)).map_or(SLOW_WITHOUT_BASELINE, |p99| (p99 + p99).max(NEVER_SLOW))
 }
 
 /// The change point of a CUSUM (Page 1954): the time before which bad requests most exceed the `allowed` share.

@@ -7,6 +7,7 @@ use crate::encode::Encode;
 use crate::id::NodeId;
 use crate::latency::Delay;
 use crate::limits;
+use crate::time::SimDuration;
 
 /// A pool of workers that take messages from one FIFO queue. A message takes effect when its worker finishes.
 /// A timer takes no time, but waits in the same queue while all workers are busy.
@@ -47,6 +48,11 @@ pub struct ServiceTime {
 }
 
 impl Capacity {
+    /// The median service time of the slowest kind of message.
+    pub(crate) fn longest_median(&self) -> SimDuration {
+        self.kinds.iter().map(|own| own.time.median()).fold(self.time.median(), SimDuration::max)
+    }
+
     /// The service time for this kind of message.
     pub fn time_of(&self, kind: u8) -> &Delay {
         self.kinds.iter().rfind(|own| own.kind == kind).map_or(&self.time, |own| &own.time)

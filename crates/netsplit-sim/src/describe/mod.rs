@@ -27,6 +27,7 @@ use crate::bounded::one_of;
 use crate::history::Function;
 use crate::id::{MessageId, NodeId, OrderName, Topology};
 use crate::note::Note;
+use crate::order::{GivenOrder, OrderState};
 use crate::protocol::{Message as _, Protocol};
 use crate::run::Run;
 use crate::time::SimTime;
@@ -380,6 +381,17 @@ pub trait Describe: Protocol {
     /// The description for a run with these parameters, for protocols whose messages, roles or rules depend on them.
     fn about_of(_config: &Self::Config) -> &'static About {
         Self::about()
+    }
+    /// Whether it has this operation with these parameters. If not, "no" to a compare-and-set is a refusal.
+    #[doc(hidden)]
+    fn supports(config: &Self::Config, function: Function) -> bool {
+        Self::about_of(config).functions.contains(&function)
+    }
+    /// How an accepted order stands after a step with these notes. It is asked from the order's own step on, for as
+    /// long as the order is open.
+    #[doc(hidden)]
+    fn follow_order(_world: &World<Self>, _order: &GivenOrder, _notes: &[Note]) -> OrderState {
+        OrderState::Done
     }
     /// The papers that the sections of its rules refer to.
     fn papers() -> &'static [Paper] {

@@ -21,6 +21,7 @@ use crate::intervention::{BadIntervention, Intervention, Scheduled};
 use crate::load::Load;
 use crate::network::LinkModel;
 use crate::note::Note;
+use crate::order::GivenOrder;
 use crate::property::{CheckStatus, Properties};
 use crate::run::{Applied, FlightView, Limits, Marked, Memory, Progress, Run, Status, Stopped, Traffic};
 use crate::telemetry::{InFlight, Telemetry};
@@ -56,6 +57,10 @@ impl<P: Describe, O: Properties<P>> Run for Execution<P, O> {
 
     fn next_at(&self) -> Option<SimTime> {
         self.timeline.next_time()
+    }
+
+    fn is_idle(&self) -> bool {
+        self.next_at().is_none() && self.kernel().next_event_at().is_none()
     }
 
     fn until(&self) -> SimTime {
@@ -152,6 +157,10 @@ impl<P: Describe, O: Properties<P>> Run for Execution<P, O> {
         self.timeline.log.outcome(index)
     }
 
+    fn orders(&self) -> &[GivenOrder] {
+        &self.timeline.here.orders.all
+    }
+
     fn sent_by_kind(&self) -> &[u32] {
         self.timeline.log.sent_by_kind()
     }
@@ -185,7 +194,7 @@ impl<P: Describe, O: Properties<P>> Run for Execution<P, O> {
     }
 
     fn usage(&self) -> Vec<Usage> {
-        P::usage(self.world(), self.now())
+        self.timeline.here.past_usage.added_to(P::usage(self.world(), self.now()))
     }
 
     fn series(&self, server: NodeId) -> Vec<Sample> {
@@ -214,6 +223,10 @@ impl<P: Describe, O: Properties<P>> Run for Execution<P, O> {
 
     fn known_marks(&self) -> &[Marked] {
         self.timeline.log.marks()
+    }
+
+    fn has_evicted_marks(&self) -> bool {
+        self.timeline.log.has_evicted_marks()
     }
 
     fn violations(&self) -> &[(Moment, Violation)] {

@@ -11,6 +11,8 @@ use crate::time::SimTime;
 use crate::world::Kernel;
 
 use super::observed::AnyWorld;
+use super::orders::Orders;
+use super::past_usage::PastUsage;
 
 /// Maximum number of steps between keyframes, unless keyframes are evicted outright.
 const WIDEST: u64 = 32_768;
@@ -28,6 +30,8 @@ pub(super) struct State {
     pub(super) applied: usize,
     /// The traffic so far, by message kind.
     pub(super) traffic: Vec<Traffic>,
+    pub(super) orders: Orders,
+    pub(super) past_usage: PastUsage,
 }
 
 impl State {
@@ -60,7 +64,10 @@ impl State {
 
     /// Bytes that are not shared with `other`.
     pub(super) fn bytes(&self, other: Option<&Self>) -> usize {
-        size_of::<Self>() + self.world.bytes(other.map(|other| &*other.world)) + self.traffic.heap(None)
+        size_of::<Self>()
+            + self.orders.bytes(other.map(|other| &other.orders))
+            + self.world.bytes(other.map(|other| &*other.world))
+            + self.traffic.heap(None)
     }
 }
 

@@ -17,6 +17,8 @@ mod fault_rules;
 mod keyframes;
 mod log;
 mod observed;
+mod orders;
+mod past_usage;
 mod timeline;
 
 use std::marker::PhantomData;
@@ -25,6 +27,7 @@ use std::rc::Rc;
 
 use crate::describe::{BadSetting, Describe, Settings};
 use crate::event::StepReport;
+use crate::history::Function;
 use crate::id::Topology;
 use crate::intervention::{BadIntervention, Scheduled};
 use crate::property::Properties;
@@ -67,6 +70,8 @@ pub fn configure<P: Describe>(settings: &Settings, topology: Topology) -> Result
     }
     let unit = if P::compacts(configs.everybody()) { LoadLimit::Processes } else { LoadLimit::Attempts };
     let load_limit = P::most_requests_of(configs.everybody()).map(unit);
+    let functions = [Function::Read, Function::Write, Function::Cas, Function::Add, Function::Remove];
+    configs.unsupported = functions.into_iter().filter(|it| !P::supports(configs.everybody(), *it)).collect();
     let graph = P::graph(configs.everybody());
     Ok(configs.extended(settings.extension.clone(), load_limit, graph))
 }

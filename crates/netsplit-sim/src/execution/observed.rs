@@ -2,13 +2,16 @@
 
 use std::any::Any;
 
+use crate::describe::graph::Usage;
 use crate::describe::{About, Describe, Violation};
 use crate::event::StepReport;
 use crate::footprint::Footprint;
 use crate::id::NodeId;
 use crate::intervention::Scheduled;
 use crate::note::Note;
+use crate::order::{GivenOrder, OrderState};
 use crate::property::Properties;
+use crate::time::SimTime;
 use crate::world::{Kernel, World};
 
 /// A world of protocol `P`, checked by `O`.
@@ -34,6 +37,8 @@ pub(super) trait AnyWorld: Any {
         notes: &[Note],
         found: &mut Vec<Violation>,
     ) -> Option<u16>;
+    fn follow_order(&self, order: &GivenOrder, notes: &[Note]) -> OrderState;
+    fn usage(&self, now: SimTime) -> Vec<Usage>;
     /// Boots the same servers and clients again, under other initial conditions.
     fn reboot(&self, initial: &[Scheduled], report: &mut StepReport) -> Box<dyn AnyWorld>;
     /// Deduplicates equal data across disks.
@@ -94,6 +99,14 @@ impl<P: Describe, O: Properties<P>> AnyWorld for Observed<P, O> {
 
     fn reboot(&self, initial: &[Scheduled], report: &mut StepReport) -> Box<dyn AnyWorld> {
         Self::boxed(self.world.reboot(initial, report), self.watch.is_some())
+    }
+
+    fn follow_order(&self, order: &GivenOrder, notes: &[Note]) -> OrderState {
+        P::follow_order(&self.world, order, notes)
+    }
+
+    fn usage(&self, now: SimTime) -> Vec<Usage> {
+        P::usage(&self.world, now)
     }
 
     fn share(&mut self) {

@@ -1,10 +1,11 @@
 //! The cursor of a run: merges events with the fault schedule, checks and logs each step, and seeks.
 
 use crate::describe::{About, Violation};
-use crate::event::{Event, StepReport};
+use crate::event::{Event, EventKind, StepReport};
 use crate::history::Moment;
 use crate::id::{NodeId, Step};
-use crate::intervention::Scheduled;
+use crate::intervention::{Intervention, Scheduled};
+use crate::order::{GivenOrder, OrderState};
 use crate::run::{Limits, Memory, Progress, Stopped, Traffic};
 use crate::telemetry::Telemetry;
 use crate::time::SimTime;
@@ -13,6 +14,8 @@ use super::fault_rules::{Strike, Strikes};
 use super::keyframes::{Keyframes, State};
 use super::log::Log;
 use super::observed::AnyWorld;
+use super::orders::Orders;
+use super::past_usage::PastUsage;
 
 /// A run of any protocol. [`Run`](crate::run::Run) documents the methods that it has under the same names.
 #[derive(Clone)]
@@ -55,7 +58,8 @@ impl Timeline {
             log.record_role(id, world.role(id));
         }
         let traffic = vec![Traffic::default(); about.messages.len()];
-        let mut here = State { world, applied: 0, traffic };
+        let mut here =
+            State { world, applied: 0, traffic, orders: Orders::default(), past_usage: PastUsage::default() };
         here.count(&report);
         let keyframes = Keyframes::new(&here, &limits);
         Self {
@@ -179,6 +183,7 @@ impl Timeline {
         self.here.count(&self.report);
         let Some(Event { step, time, .. }) = self.report.event else { return Ok(()) };
         self.cursor = self.cursor.max(time);
+        self.here.orders.follow(&*self.here.world, &self.report.notes, Moment { step, time });
         self.found.clear();
         let role = self.here.world.check_step(touched, &self.report.notes, &mut self.found);
         let is_news = self.log.record(self.about, &self.script, &self.report, &self.found);
@@ -189,14 +194,34 @@ impl Timeline {
     }
 
     fn step_world(&mut self) -> Result<Option<NodeId>, Stopped> {
-        if !self.script_is_next() {
-            return self.here.world.kernel_mut().step(&mut self.report);
+        if self.script_is_next() {
+            Ok(self.apply_next_entry())
+        } else {
+            self.here.world.kernel_mut().step(&mut self.report)
         }
+    }
+
+    #[cold]
+    fn apply_next_entry(&mut self) -> Option<NodeId> {
         let line = &self.script[self.here.applied];
         let index = u32::try_from(self.here.applied).expect("a fault schedule has a limited length");
         let at = line.at.max(self.here.kernel().now());
         self.here.applied += 1;
-        Ok(self.here.world.kernel_mut().intervene(at, index, &line.what, &mut self.report))
+        let usage =
+            if let Intervention::Crash(..) = line.what { self.here.world.usage(at) } else { Vec::new() };
+        let touched = self.here.world.kernel_mut().intervene(at, index, &line.what, &mut self.report);
+        if let Intervention::Crash(id, crash) = line.what
+            && let Some(usage) = usage.get(usize::from(id.index()))
+            && let Some(Event { kind: EventKind::Intervene { refused: None, .. }, .. }) = self.report.event
+        {
+            self.here.past_usage.keep(id, crash, usage);
+        }
+        if let (&Intervention::Order(subject, name), Some(server)) = (&line.what, touched) {
+            let state = OrderState::first(self.about, &self.report);
+            let since = Moment { step: self.here.step(), time: at };
+            self.here.orders.add(GivenOrder { entry: index as usize, name, subject, server, state, since });
+        }
+        touched
     }
 
     fn at_keyframe(&mut self) -> Result<(), Stopped> {

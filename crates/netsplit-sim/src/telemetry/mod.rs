@@ -11,7 +11,9 @@ use std::sync::Arc;
 pub use counts::{Counts, Gap};
 pub use histogram::Histogram;
 
+use crate::availability::{Outcome, Tracker};
 use crate::footprint::{Footprint, RC_HEADER};
+use crate::history::Moment;
 use crate::id::NodeId;
 use crate::time::{SimDuration, SimTime};
 
@@ -35,6 +37,14 @@ pub struct Group {
     pub route: Option<u8>,
 }
 
+impl Group {
+    /// The group of a request from outside a run.
+    #[doc(hidden)]
+    pub const fn new(client: NodeId, is_read: bool, route: Option<u8>) -> Self {
+        Self { client, is_read, route }
+    }
+}
+
 /// A request that has not ended.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[non_exhaustive]
@@ -52,6 +62,7 @@ pub struct InFlight {
 pub(crate) enum Ending {
     Answered,
     Refused,
+    Unsupported,
     TimedOut,
     Shed,
 }
@@ -81,6 +92,7 @@ pub struct Telemetry {
     open: Vec<(Group, (Gap, u32))>,
     first_answer: Option<SimTime>,
     load_stopped: Option<SimTime>,
+    pub(crate) tracker: Tracker,
 }
 
 impl Telemetry {
@@ -147,10 +159,11 @@ impl Telemetry {
         Arc::make_mut(&mut self.fault_starts).push(now);
     }
 
-    pub(crate) fn arrive(&mut self, group: Group, now: SimTime) {
-        self.counts_at(now, group).arrivals += 1;
+    pub(crate) fn arrive(&mut self, group: Group, at: Moment) {
+        self.tracker.arrive(group, at);
+        self.counts_at(at.time, group).arrivals += 1;
         let (gap, in_flight) = self.open_gap(group);
-        gap.asked.get_or_insert(now);
+        gap.asked.get_or_insert(at.time);
         *in_flight += 1;
     }
 
@@ -162,10 +175,16 @@ impl Telemetry {
         let counts = self.counts_at(self.belongs_at(arrived), group);
         match ending {
             Ending::Answered => counts.latencies.record(now.since(arrived)),
-            Ending::Refused => counts.refused += 1,
+            Ending::Refused | Ending::Unsupported => counts.refused += 1,
             Ending::TimedOut => counts.timed_out += 1,
             Ending::Shed => counts.shed += 1,
         }
+        let outcome = match ending {
+            Ending::Answered => Outcome::Served,
+            Ending::Unsupported => Outcome::Unsupported,
+            Ending::Refused | Ending::TimedOut | Ending::Shed => Outcome::Failed,
+        };
+        self.tracker.end(group, arrived, now, outcome);
         self.open_gap(group).1 -= 1;
         match ending {
             Ending::Answered => self.answer(group, now),
@@ -220,7 +239,7 @@ impl Telemetry {
 }
 
 /// The value for a group in a sorted list. These lists are short and often copied, so they are not maps.
-fn entry<T>(list: &mut Vec<(Group, T)>, group: Group, new: impl FnOnce() -> T) -> &mut T {
+pub(crate) fn entry<T>(list: &mut Vec<(Group, T)>, group: Group, new: impl FnOnce() -> T) -> &mut T {
     let place = list.binary_search_by_key(&group, |(group, _)| *group).unwrap_or_else(|place| {
         list.reserve_exact(1);
         list.insert(place, (group, new()));
@@ -244,6 +263,7 @@ impl Footprint for Telemetry {
         self.intervals.capacity() * size_of::<Arc<Interval>>()
             + self.intervals.iter().enumerate().map(interval).sum::<usize>()
             + self.open.capacity() * size_of::<(Group, (Gap, u32))>()
+            + self.tracker.heap(other.map(|other| &other.tracker))
             + if has_own_cuts { self.cuts.heap(None) + self.fault_starts.heap(None) } else { 0 }
     }
 }

@@ -111,7 +111,12 @@ impl Kernel {
             Condition::Regions(_) | Condition::Model(_) => {
                 self.links.set_condition(condition, &self.fixed.setup);
             }
-            Condition::Capacity(capacity) => self.set_capacity(capacity),
+            Condition::Capacity(capacity) => {
+                self.set_capacity(capacity);
+                if self.now == SimTime::ZERO {
+                    self.telemetry_mut().tracker.expect_service_time(capacity.longest_median());
+                }
+            }
             Condition::Retries(policy) => self.client_slot_mut(policy.client).policy = *policy,
         }
     }

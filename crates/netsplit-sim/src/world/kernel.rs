@@ -11,6 +11,7 @@ use crate::describe::graph::Graph;
 use crate::encode::Digest;
 use crate::event::StepReport;
 use crate::extension::Extension;
+use crate::history::Function;
 use crate::id::{MessageId, NodeId, ProcessId, Step, TimerName, Topology};
 use crate::intervention::Scheduled;
 use crate::queue::Queue;
@@ -63,6 +64,8 @@ pub(super) struct Fixed {
     pub(super) extension: Extension,
     pub(super) load_limit: Option<LoadLimit>,
     pub(super) graph: Option<Arc<Graph>>,
+    /// The operations that the protocol does not have.
+    pub(super) unsupported: Vec<Function>,
     /// The timer whose expiry makes a client give up.
     pub(super) timeout_timer: Option<TimerName>,
 }

@@ -3,7 +3,7 @@
 use crate::encode::{Encode, Encoder};
 use crate::encode_fields;
 use crate::event::{HistoryChange, StepReport};
-use crate::history::{Deferred, Operation, Outcome};
+use crate::history::{Deferred, Moment, Operation, Outcome};
 use crate::id::{Link, NodeId, ProcessId, Step};
 use crate::queue::Class;
 use crate::random::{Draw, Purpose, Stream};
@@ -130,7 +130,7 @@ impl Kernel {
         request.via = request.via.or_else(|| self.reconnected(group.client));
         if !request.has_arrived {
             request.has_arrived = true;
-            self.telemetry_mut().arrive(group, now);
+            self.telemetry_mut().arrive(group, Moment { step: invoked, time: now });
         }
         let timeout = self.fixed.timeout_timer.zip(self.client_slot(group.client).policy.timeout);
         let slot = self.client_slot_mut(client);
@@ -179,12 +179,14 @@ impl Kernel {
             slot.process = fresh;
             self.processes += 1;
         }
+        let function = ended.request.operation.function;
         let ending = match outcome {
             Outcome::Info => Ending::TimedOut,
-            _ if outcome.is_failure(ended.request.operation.function) => Ending::Refused,
+            Outcome::Fail if self.fixed.unsupported.contains(&function) => Ending::Unsupported,
+            _ if outcome.is_failure(function) => Ending::Refused,
             _ => Ending::Answered,
         };
-        let retries = ending != Ending::Answered && self.retry(client, &ended);
+        let retries = outcome.is_failure(function) && self.retry(client, &ended);
         if !retries {
             let (group, now) = (self.group(client, &ended.request), self.now);
             let ending = if ended.request.is_overdue { Ending::TimedOut } else { ending };

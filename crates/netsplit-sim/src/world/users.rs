@@ -6,6 +6,7 @@ use std::rc::Rc;
 use crate::encode::Encode;
 use crate::event::{EventKind, StepReport};
 use crate::footprint::Footprint;
+use crate::history::Moment;
 use crate::id::{NodeId, ProcessId};
 use crate::limits;
 use crate::queue::{Class, Key};
@@ -91,8 +92,8 @@ impl Kernel {
                 self.request(user, request, report);
             }
             None => {
-                let (group, now) = (self.group(client, &request), self.now);
-                self.telemetry_mut().arrive(group, now);
+                let (group, step, now) = (self.group(client, &request), self.step, self.now);
+                self.telemetry_mut().arrive(group, Moment { step, time: now });
                 self.telemetry_mut().end(group, now, now, Ending::Shed);
             }
         }

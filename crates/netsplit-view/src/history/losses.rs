@@ -1,6 +1,6 @@
 //! Acknowledged writes that were lost. They are reported only once replicas agree, because nothing is final until then.
 
-use netsplit_checkers::history::Row;
+use netsplit_checkers::history::{Outcome, Request, Row};
 use netsplit_checkers::lost::{self, Count, Fate};
 use netsplit_scenarios::registry::judge;
 use netsplit_sim::run::Run;
@@ -8,11 +8,9 @@ use netsplit_words::say;
 
 use super::account::Account;
 use super::coverage::Coverage;
+use super::last_writes::LastWrites;
 use crate::format;
 use crate::text::verdict::{Chip, Mood};
-
-/// Longer histories are too costly to scan at every event.
-const MOST: usize = 200;
 
 /// The fates of acknowledged writes that are no longer present, excluding those replaced by a later write.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -25,17 +23,29 @@ pub struct Losses {
 
 impl Losses {
     /// Finds the losses in a run. Returns `None` if replicas disagree, the protocol does not expose their
-    /// contents, or the history is too long.
+    /// contents, or the history is too long to keep.
     pub fn of(run: &dyn Run, account: &Account) -> Option<Self> {
         let replicas = run.replicas();
         let agree = !replicas.is_empty() && judge::differing(&replicas).is_empty();
-        if !agree || account.operations().len() > MOST || Coverage::of(run).is_partial {
+        let Coverage { rows, is_partial, .. } = Coverage::of(run);
+        if !agree || is_partial {
             return None;
         }
-        let fates = lost::fates(&account.history, &judge::finals(&replicas), None);
-        let count = Count::of(&fates);
-        let gone = |(_, fate): &(Row, Fate)| matches!(fate, Fate::LostATie { .. } | Fate::Lost { .. });
-        Some(Self { count, lost: fates.into_iter().filter(gone).collect() })
+        let rows = &rows[..rows.len().min(account.operations().len())];
+        let lost = Vec::from_iter(LastWrites::of(rows, run.step(), &replicas).gone());
+        let finals = judge::finals(&replicas);
+        let (mut acknowledged, mut stand) = (0_u64, 0);
+        for operation in account.operations() {
+            if let Request::Write(value) | Request::Cas { new: value, .. } = &operation.request
+                && let (Some((_, Outcome::Ok(_))), Some(held)) =
+                    (&operation.returned, finals.0.get(&operation.key))
+            {
+                acknowledged += 1;
+                stand += u64::from(held.contains(value));
+            }
+        }
+        let superseded = acknowledged.saturating_sub(stand + lost.len() as u64);
+        Some(Self { count: Count { stand, superseded, ..Count::of(&lost) }, lost })
     }
 
     /// Describes each lost write in a sentence.

@@ -24,6 +24,7 @@ pub mod claims;
 pub mod coverage;
 mod crowd;
 pub mod lanes;
+pub(crate) mod last_writes;
 pub mod losses;
 pub mod naming;
 pub mod points;

@@ -4,17 +4,16 @@ use std::collections::BTreeSet;
 
 use netsplit_scenarios::document::Scenario;
 use netsplit_scenarios::registry::judge;
-use netsplit_sim::describe::{Mark, Weight};
-use netsplit_sim::intervention::{Intervention, NoEffect};
+use netsplit_sim::history::Outcome;
 use netsplit_sim::run::Run;
 use netsplit_words::say;
 
-use super::{Answer, Finding, Status};
+use super::{Answer, Finding, Status, orders};
 use crate::format;
-use crate::text::{intervention_text, refusal, verdict};
+use crate::text::{intervention_text, verdict};
 
 /// Further entries without effect are only counted.
-const LISTED: usize = 10;
+pub(super) const LISTED: usize = 10;
 
 /// `checks` are the findings about correctness.
 pub(super) fn answer(run: &dyn Run, scenario: &Scenario, checks: &[Finding]) -> Option<Answer> {
@@ -38,7 +37,7 @@ pub(super) fn answer(run: &dyn Run, scenario: &Scenario, checks: &[Finding]) -> 
     }
     findings.extend(unsupported(run, scenario));
     findings.extend(without_effect(run));
-    findings.extend(abandoned_orders(run));
+    findings.extend(orders::not_done(run));
     findings.extend(run.telemetry().load_stopped().map(|at| {
         caveat(
             "load-stopped",
@@ -66,11 +65,12 @@ fn caveat(name: &'static str, title: &str, detail: &str) -> Finding {
 /// The operations that clients have asked for and the protocol does not have.
 fn unsupported(run: &dyn Run, scenario: &Scenario) -> Vec<Finding> {
     let (supported, protocol) = (judge::supported(run, scenario), run.about().title);
-    let asked = run.history().iter().map(|row| row.operation.function);
+    let rows = run.early_history().into_iter().flat_map(|(_, rows)| rows).chain(run.history());
+    let asked = rows.clone().map(|row| row.operation.function);
     let missing = BTreeSet::from_iter(asked.filter(|function| !supported.contains(function)));
     let mut findings = Vec::from_iter(missing.into_iter().map(|function| {
         let names = Vec::from_iter(supported.iter().map(|it| format::function(*it).to_owned()));
-        let detail = if names.is_empty() {
+        let mut detail = if names.is_empty() {
             say!("{protocol} takes no requests", protocol)
         } else {
             say!(
@@ -79,13 +79,17 @@ fn unsupported(run: &dyn Run, scenario: &Scenario) -> Vec<Finding> {
                 operations = format::joined(&names)
             )
         };
+        let mut own = rows.clone().filter(|row| row.operation.function == function);
+        if own.any(|row| matches!(row.returned_by(run.step()), Some((_, Outcome::Ok(_))))) {
+            detail = say!("{detail}, but it answered instead of refusing", detail);
+        }
         caveat(
             "unsupported",
             &say!("Unsupported operation ({what})", what = format::function(function)),
             &detail,
         )
     }));
-    let Some(asked) = run.history().iter().filter_map(|row| row.operation.replicas).max() else {
+    let Some(asked) = rows.filter_map(|row| row.operation.replicas).max() else {
         return findings;
     };
     if !run.about().replica_choice {
@@ -105,24 +109,12 @@ fn unsupported(run: &dyn Run, scenario: &Scenario) -> Vec<Finding> {
 /// The entries of the fault schedule that changed nothing. Initial conditions may well state what is usual.
 fn without_effect(run: &dyn Run) -> Vec<Finding> {
     let entries = run.script().iter().enumerate().take(run.applied());
-    let mut idle =
-        entries.filter(|(_, entry)| entry.what.condition().is_none()).filter_map(|(index, entry)| {
-            let applied = run.outcome(index)?;
-            let step = applied.moment.step;
-            let is_unheeded = matches!(entry.what, Intervention::Order(..))
-                && run.event(step).is_some()
-                && run
-                    .notes(step)
-                    .iter()
-                    .all(|note| run.about().rules[usize::from(note.rule)].weight == Weight::Routine)
-                && run.sent(step).is_empty();
-            let what = || intervention_text::told(&entry.what, run, false).trim_end_matches('.').to_owned();
-            let detail = match applied.refused.or(is_unheeded.then_some(NoEffect::NothingToChange)) {
-                Some(why) => say!("“{what}”, but {why}", what = what(), why),
-                None => refusal::of_order(run, step).map(|why| format!("{}. {why}", what()))?,
-            };
-            Some((applied.moment, detail))
-        });
+    let others = entries.filter(|(_, entry)| entry.what.condition().is_none() && !entry.what.is_order());
+    let mut idle = others.filter_map(|(index, entry)| {
+        let applied = run.outcome(index)?;
+        let (why, what) = (applied.refused?, intervention_text::told(&entry.what, run, false));
+        Some((applied.moment, say!("“{what}”, but {why}", what = what.trim_end_matches('.'), why)))
+    });
     let mut findings = Vec::from_iter(idle.by_ref().take(LISTED).map(|(moment, detail)| Finding {
         moment: Some(moment),
         ..caveat("no-effect", &say!("No effect at {at}", at = moment.time), &detail)
@@ -130,26 +122,4 @@ fn without_effect(run: &dyn Run) -> Vec<Finding> {
     let count = idle.count();
     findings.extend((count > 0).then(|| caveat("no-effect", &say!("{count} more had no effect", count), "")));
     findings
-}
-
-/// The orders that a server accepted and could not complete, as far as their events are stored.
-fn abandoned_orders(run: &dyn Run) -> Vec<Finding> {
-    let about = run.about();
-    if !run.script().iter().any(|entry| matches!(entry.what, Intervention::Order(..))) {
-        return Vec::new();
-    }
-    let past = run.known_marks().iter().take_while(|marked| marked.moment.step <= run.step());
-    let abandoned = past.filter(|marked| marked.mark == Mark::Fault).filter_map(|marked| {
-        let moment = marked.moment;
-        let note = run
-            .notes(moment.step)
-            .iter()
-            .find(|note| about.rules[usize::from(note.rule)].abandons_order())?;
-        let title = say!("Order given up at {at}", at = moment.time);
-        Some(Finding {
-            moment: Some(moment),
-            ..caveat("no-effect", &title, about.sentence(note).trim_end_matches('.'))
-        })
-    });
-    abandoned.take(LISTED).collect()
 }

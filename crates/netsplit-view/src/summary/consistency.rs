@@ -1,10 +1,10 @@
-//! Findings about what clients saw: its consistency, lost writes, and whether the replicas agree.
+//! Findings about what clients saw: its consistency, and whether the replicas agree.
 
 use netsplit_checkers::history::{Outcome, Request, Row, Value};
-use netsplit_checkers::lost::{self, Fate};
 use netsplit_checkers::verdict::{Consistency, Reason, Verdict, Why, Witness};
 use netsplit_checkers::words::{self, Names};
 use netsplit_scenarios::registry::judge;
+use netsplit_sim::describe::Replicas;
 use netsplit_sim::history::{Function, Outcome as Ended};
 use netsplit_sim::run::Run;
 use netsplit_words::say;
@@ -14,7 +14,6 @@ use crate::format;
 use crate::history::Account;
 use crate::history::claims::{self, Standing};
 use crate::history::coverage::Coverage;
-use crate::history::losses::Losses;
 
 /// How far the check of a client history has got.
 #[derive(Clone, Copy)]
@@ -47,7 +46,7 @@ pub(super) fn verdict(run: &dyn Run, HistoryCheck { what, search, stronger }: Hi
         |status, detail: &str| Finding::new(what.name(), status, &format::capital(words::noun(what)), detail);
     let finding = match search {
         Some((account, Standing::Known(Verdict::Violation(witness)))) => violation(account, what, witness),
-        _ if !is_tested => open(Status::Untested, say!("no read has been answered")),
+        _ if !is_tested && !is_partial => open(Status::Untested, say!("no read has been answered")),
         Some((account, Standing::Nothing | Standing::Checking)) => {
             open(Status::Pending, &words::checking(account, account.until))
         }
@@ -172,32 +171,21 @@ fn culprit(account: &Account, witness: &Witness) -> String {
     }
 }
 
-/// Acknowledged writes that are gone. One that a concurrent write has replaced is an ordinary overwrite.
-pub(super) fn lost_writes(run: &dyn Run, account: &Account) -> Option<Finding> {
-    let lost =
-        Losses::of(run, account)?.lost.into_iter().filter(|(_, fate)| matches!(fate, Fate::Lost { .. }));
-    let mut sentences = lost.map(|(row, fate)| lost::sentence(account, &account.history, row, fate) + ".");
-    let (first, explanation) = (sentences.next()?, Vec::from_iter(sentences));
-    let title = say!(
-        "{count, plural, one {# acknowledged write is} other {# acknowledged writes are}} lost",
-        count = 1 + explanation.len()
-    );
-    Some(Finding {
-        explanation,
-        is_in_history: true,
-        ..Finding::new("lost-writes", Status::Failed, &title, &first)
-    })
-}
-
 /// Whether the replicas agree, if the protocol shows what they hold. One that promises consistency hides a
 /// lagging replica from its clients.
-pub(super) fn replicas(run: &dyn Run, is_promised: impl Fn() -> bool) -> Option<Finding> {
-    let replicas = Some(run.replicas()).filter(|replicas| !replicas.is_empty())?;
-    let keys = judge::differing(&replicas).len();
+pub(super) fn replicas(
+    run: &dyn Run,
+    replicas: &Replicas,
+    is_promised: impl Fn() -> bool,
+) -> Option<Finding> {
+    if replicas.is_empty() {
+        return None;
+    }
+    let keys = judge::differing(replicas).len();
     let detail = say!("on {keys, plural, one {# key} other {# keys}}", keys);
     Some(match keys {
         0 => Finding::new("replicas", Status::Ok, say!("Replicas now agree"), ""),
-        _ if run.next_at().is_none() && !is_promised() => {
+        _ if run.is_idle() && !is_promised() => {
             Finding::new("replicas", Status::Degraded, say!("Replicas stay different"), &detail)
         }
         _ => Finding::new("replicas", Status::Pending, say!("Replicas differ"), &detail),

@@ -11,15 +11,16 @@ use netsplit_sim::run::Run;
 use netsplit_words::say;
 
 use super::consistency::{self, HistoryCheck};
-use super::{Answer, Finding, Status, caveats, properties};
+use super::{Answer, Finding, Status, caveats, lost_writes, properties};
 use crate::format;
 
 pub(super) fn answer(run: &dyn Run, record: &RunRecord, check: Option<HistoryCheck<'_>>) -> Answer {
     let history = history(run, record, check);
-    let lost = check.and_then(|check| consistency::lost_writes(run, check.search?.0));
+    let held = run.replicas();
+    let lost = lost_writes::finding(run, &held);
     let properties = properties::findings(run, &record.scenario);
     let replicas =
-        consistency::replicas(run, || check.is_some_and(|check| is_promised(run, record, check.what)));
+        consistency::replicas(run, &held, || check.is_some_and(|check| is_promised(run, record, check.what)));
     let of_clients = Vec::from_iter(history.clone().into_iter().chain(lost));
     // A script's properties are in its author's words, which say more than a consistency model.
     let is_script = code::param(&record.scenario).is_some();

@@ -1,11 +1,12 @@
 //! Does a service map serve? Each route must, and its jobs must get done.
 
 use netsplit_scenarios::measure::{Measurements, Period, Selection};
+use netsplit_sim::availability::Verdict;
 use netsplit_sim::describe::graph::JobCounts;
 use netsplit_sim::run::Run;
 use netsplit_words::say;
 
-use super::{Answer, Finding, Status, load};
+use super::{Answer, Finding, Status, availability, requests};
 use crate::format;
 use crate::stage::graph::{self, names::protected};
 
@@ -16,25 +17,17 @@ pub(super) fn extend(answer: &mut Answer, run: &dyn Run, measurements: &Measurem
     for (route, name) in graph.named_routes().filter(|_| graph.routes.len() > 1) {
         let selection = Selection::default().on_route(Some(route));
         let (all, name) = (measurements.summary(&selection, Period::Whole), protected(name));
-        let recent = load::recent(run, Some(route));
-        let status = if recent.iter().all(|it| it.served == 0) && recent.iter().any(|it| it.failed > 0) {
-            down.push(name.clone());
-            Status::Failed
-        } else if all.failed() > 0 {
-            Status::Degraded
-        } else if all.answered() > 0 {
-            Status::Ok
-        } else {
-            Status::Untested
-        };
-        let detail = load::detail(all.answered(), all.failed(), || all.clone());
+        let streams = measurements.availability().streams.iter().filter(|it| it.group.route == Some(route));
+        let worst = streams.map(|stream| stream.verdict).max();
+        down.extend((worst == Some(Verdict::Unavailable)).then(|| name.clone()));
+        let status = worst.map_or(Status::Untested, |worst| availability::grade(worst).1);
+        let detail = requests::of_load(all.answered(), all.failed(), || all.clone());
         answer.findings.push(Finding::new("route", status, &say!("Route {name}", name), &detail));
     }
     let verdict = &mut answer.verdict;
     if (1..graph.routes.len()).contains(&down.len()) {
         let names = if down.len() > 2 { say!("{count} routes", count = down.len()) } else { down.join(", ") };
-        (verdict.name, verdict.status, verdict.title) =
-            ("unavailable", Status::Failed, say!("Unavailable: {names}", names));
+        verdict.title = say!("Unavailable: {names}", names);
     }
     if verdict.status <= Status::Degraded {
         verdict.explanation.extend(graph::weaknesses(run));

@@ -2,17 +2,19 @@
 //!
 //! | question | file |
 //! |---|---|
-//! | Is it right? | `correctness.rs`, from `consistency.rs` and `properties.rs` |
-//! | Does it serve? | `availability.rs`; under load, `load.rs` and `map.rs` |
-//! | What was not checked, or had no effect? | `caveats.rs` |
+//! | Is it right? | `correctness.rs`, from `consistency.rs`, `lost_writes.rs` and `properties.rs` |
+//! | Does it serve? | `availability.rs`, with `requests.rs` and `map.rs` |
+//! | What was not checked, or had no effect? | `caveats.rs` and `orders.rs` |
 
 mod availability;
 mod caveats;
 mod consistency;
 mod correctness;
-mod load;
+mod lost_writes;
 mod map;
+mod orders;
 mod properties;
+mod requests;
 
 use netsplit_checkers::search::{Budget, judge_with};
 use netsplit_scenarios::document::run_record::RunRecord;
@@ -20,9 +22,9 @@ use netsplit_scenarios::registry::judge;
 use netsplit_sim::history::Moment;
 use netsplit_sim::run::Run;
 
-pub use availability::Requests;
 #[doc(hidden)]
 pub use consistency::HistoryCheck;
+pub use requests::Requests;
 
 use crate::history::checked::CheckedHistory;
 use crate::history::claims::Standing;

@@ -9,6 +9,7 @@ pub mod intervention_text;
 mod model_conflicts;
 #[doc(hidden)]
 pub mod narrator;
+pub(crate) mod outage;
 pub mod outcome;
 pub(crate) mod refusal;
 pub mod script;

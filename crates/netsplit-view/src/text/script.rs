@@ -3,8 +3,10 @@
 use netsplit_sim::event::{Event, EventKind};
 use netsplit_sim::id::Step;
 use netsplit_sim::intervention::NoEffect;
+use netsplit_sim::order::OrderState;
 use netsplit_sim::run::Run;
 use netsplit_sim::time::SimTime;
+use netsplit_words::say;
 
 use super::intervention_text;
 use crate::format;
@@ -61,6 +63,22 @@ fn line(run: &dyn Run, index: usize) -> Option<ScriptLine> {
         past: index < run.applied(),
         step: applied.map(|applied| applied.moment.step),
     })
+}
+
+/// How the order at this index of the fault schedule stands at the cursor: `Done at 1.200 s.`.
+#[doc(hidden)]
+pub fn order_state(run: &dyn Run, index: usize) -> Option<String> {
+    let order = &run.orders()[run.orders().binary_search_by_key(&index, |order| order.entry).ok()?];
+    let at = order.since.time;
+    let state = match order.state {
+        OrderState::Accepted | OrderState::Underway { .. } => say!("Still open").to_owned(),
+        OrderState::Done => say!("Done at {at}", at),
+        OrderState::NoEffect(_) => say!("No effect at {at}", at),
+        OrderState::Refused(_) => say!("Order refused at {at}", at),
+        OrderState::GivenUp(_) => say!("Order given up at {at}", at),
+        OrderState::Overwritten => say!("Order overwritten at {at}", at),
+    };
+    Some(order.state.reason(run.about()).map(|why| format!("{state}: {why}")).unwrap_or(state) + ".")
 }
 
 /// Why an intervention had no effect, if it had none.

@@ -1,5 +1,8 @@
 //! The timeline: marks, faults as bands, and the mapping from time to position.
 
+#[doc(hidden)]
+pub mod outages;
+
 use netsplit_sim::describe::Mark;
 use netsplit_sim::fault::{self, Fault, FaultKind};
 use netsplit_sim::history::Moment;

@@ -11,8 +11,13 @@ use crate::state::stage_contract::{AppHandle, Side};
 /// Renders the verdicts as list items.
 pub fn verdicts(summary: &Summary, app: &AppHandle, side: Side) -> Html {
     let card = |question: &'static str, answer: &Answer| {
-        let proof = Proof { id: format!("{question}-{}", side as u8), app, side };
-        let is_outage = question == "availability" && answer.verdict.status == Status::Failed;
+        let proof = Proof {
+            id: format!("{question}-{}", side as u8),
+            app,
+            side,
+            is_availability: question == "availability",
+        };
+        let is_outage = proof.is_availability && answer.verdict.status == Status::Failed;
         let why = is_outage.then(|| proof.why()).flatten();
         // Safari does not focus a clicked button, and without popovers the focus opens the proof.
         html! { <li key={question} class={question} tabindex="-1">{ proof.button(&answer.verdict) }{ proof.popover(answer, why) }</li> }
@@ -30,6 +35,8 @@ struct Proof<'a> {
     id: String,
     app: &'a AppHandle,
     side: Side,
+    /// If so, the moment of a finding is the first request of an outage.
+    is_availability: bool,
 }
 
 impl Proof<'_> {
@@ -72,6 +79,9 @@ impl Proof<'_> {
 
     fn row(&self, finding: &Finding) -> Html {
         let target = match (finding.is_in_history, finding.moment) {
+            (true, Some(first)) if self.is_availability => {
+                Some((say!("Go to its first request"), Msg::History(HistoryViewChange::Request(first))))
+            }
             (true, moment) => {
                 let change = moment.map_or(HistoryViewChange::Show, HistoryViewChange::Moment);
                 Some((say!("Show in History"), Msg::History(change)))

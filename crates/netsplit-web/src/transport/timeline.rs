@@ -12,7 +12,7 @@ use super::TransportProps;
 use super::branches::branches;
 use super::flags::{Dragged, flags};
 use super::scrub::Scrub;
-use super::track::track;
+use super::track::{outages, track};
 use crate::state::decimal::percent;
 use crate::state::model::{Model, Versus};
 use crate::state::options::Lock;
@@ -55,6 +55,7 @@ fn draw(props: &TransportProps, model: &Model, dragged: Rc<RefCell<Option<Dragge
                 <line class="track-known" x1="0" x2={known} y1="22" y2="22" />
                 <line class="track-played" x1="0" y1="22" y2="22" />
                 { track(&picture) }
+                { outages(&timeline::outages::lanes(session.run(), window)) }
                 { flags(session, window, props.line, model.closed(Lock::Script)) }
                 { ran(model, window) }
                 { parting(model.sides().versus(), window) }

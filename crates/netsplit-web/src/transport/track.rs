@@ -1,7 +1,9 @@
 //! The track of the timeline: marks, bands and ticks.
 
 use netsplit_sim::describe::Mark;
+use netsplit_view::timeline::outages::{Bar, Lane};
 use netsplit_view::timeline::{Band, BandKind, MarkPicture, Tick, Timeline};
+use netsplit_words::say;
 use yew::prelude::{Html, classes, html};
 
 use crate::state::decimal::percent;
@@ -14,6 +16,29 @@ pub(super) fn track(picture: &Timeline) -> Html {
             { for picture.bands.iter().map(band) }
             { for picture.marks.iter().map(mark) }
         </g>
+    }
+}
+
+/// Renders the outages above the track, one lane a client, and names the clients beside them.
+pub(super) fn outages(lanes: &[Lane]) -> Html {
+    let bars = || (0..).zip(lanes).flat_map(|(row, lane)| lane.bars.iter().map(move |bar| (row, bar)));
+    let Some(start) = bars().map(|(_, bar)| bar.x[0]).reduce(f64::min) else { return Html::default() };
+    let end = bars().map(|(_, bar)| bar.x[1]).fold(start, f64::max);
+    let (x, dx, anchor) = if start > 1_000.0 - end { (start, "-9", "end") } else { (end, "9", "start") };
+    let who = Vec::from_iter(lanes.iter().map(|lane| lane.name.as_str())).join(", ");
+    let bar = |(row, Bar { x: [from, to], is_uncertain, label }): (usize, &Bar)| {
+        let y = (14 - 4 * (lanes.len() - row)).to_string();
+        html! {
+            <rect class={classes!(is_uncertain.then_some("uncertain"))} x={percent(*from)} width={percent((to - from).max(3.0))} {y} height="3">
+                <title>{ label }</title>
+            </rect>
+        }
+    };
+    html! {
+        <svg class="track-outages" aria-hidden="true">
+            { for bars().map(bar) }
+            <text x={percent(x)} {dx} y="12" text-anchor={anchor}>{ say!("{who} not served", who) }</text>
+        </svg>
     }
 }
 

@@ -117,6 +117,18 @@ async fn a_wall_dragged_onto_each_lab_turns_a_verdict_and_the_link_reopens_that_
 }
 
 #[wasm_bindgen_test]
+async fn the_verdict_leads_to_the_first_request_of_the_outage_that_the_timeline_marks() {
+    let page = Page::open("#scenario=register/cp-minority&t=1500000").await;
+    page.until("c1 is not served", || verdicts(&page)[1].starts_with("✗ Unavailable for c1")).await;
+    let mark = page.text_of(".track-outages");
+    assert!(mark.ends_with("c1 not served"), "{mark}");
+    page.click(".availability .outcome");
+    page.click(".availability .proof button");
+    page.until("the cursor is at the first refusal", || verdicts(&page)[1].contains("1 refused")).await;
+    assert_eq!(page.text_of(".track-outages"), mark, "going back removes no outage");
+}
+
+#[wasm_bindgen_test]
 async fn an_embedded_lab_takes_a_wall_and_leaves_the_address_alone() {
     let page = AP.open("&embed=1").await;
     assert!(page.has(".app.embedded") && !page.has(".bar"));

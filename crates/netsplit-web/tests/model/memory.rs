@@ -29,8 +29,8 @@ fn what_operations_and_keyframes_take_of_a_long_run_events_give_up() {
         (memory.row_bytes + memory.keyframe_bytes, memory.log_bytes)
     }));
     assert!(kept.iter().all(|(rest, events)| rest + events < BUDGET + SLACK), "{kept:?}");
-    // After 15 and after 45 minutes.
-    let [(few, events_then), (many, events_now)] = [kept[2], kept[8]];
+    // After 10 and after 60 minutes. In between, thinning the keyframes can outweigh the growth.
+    let [(few, events_then), (many, events_now)] = [kept[1], kept[11]];
     assert!(many > few + (1 << 20), "{kept:?}");
     assert!((many + events_now).abs_diff(few + events_then) < SLACK, "{kept:?}");
 }

@@ -57,7 +57,7 @@ pub(super) fn ask(arguments: &AskArguments, out: &mut dyn Write, err: &mut dyn W
         writeln!(err, "netsplit: {reason}")?;
         return Ok(Exit::of_run(false, false));
     }
-    let report = Report::new(&cells, &results.aggregates);
+    let report = Report::new(&cells, &results.aggregates, results.shortfalls.clauses());
     let checked =
         arguments.require.iter().map(|it| (it, it.check(&results.aggregates[cells.len()]))).collect();
     let answer = Answer { answers, question, cells, results, report, checked, until, link: link.to_string() };

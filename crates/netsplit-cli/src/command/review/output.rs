@@ -94,6 +94,7 @@ impl Output<'_> {
                 "seconds": route.seconds,
                 "throughout": route.persists,
                 "p99": route.p99.map(seconds),
+                "outage": route.outage.map_or(0.0, seconds),
             })
         });
         let recovery = match impact.recovery {

@@ -245,6 +245,10 @@ impl Log {
         &self.marks.rows
     }
 
+    pub(super) fn has_evicted_marks(&self) -> bool {
+        self.marks.forgotten > 0
+    }
+
     pub(super) fn violations_until(&self, step: Step) -> &[(Moment, Violation)] {
         until(&self.violations, |(moment, _)| moment.step <= step)
     }

@@ -21,6 +21,9 @@ pub(super) struct Disruption {
     slower: u64,
     /// How many runs did not recover.
     failing: u64,
+    /// In how many an outage is open because nothing was sent after the fault.
+    untried: u64,
+    pub(super) longest: Option<Outage>,
 }
 
 /// Where the search for a recovery ended.
@@ -40,6 +43,8 @@ impl Disruption {
             if let Recovery::After(time) | Recovery::Slower(time) = recovery {
                 all.recoveries.push(time);
             }
+            all.untried += u64::from(recovery == Recovery::Unknown && outage.is_some_and(|it| !it.is_over));
+            all.longest = all.longest.into_iter().chain(outage).max_by_key(|it| it.length);
             all.slower += u64::from(matches!(recovery, Recovery::Slower(_)));
             all.failing += u64::from(recovery == Recovery::Never);
         }
@@ -55,6 +60,12 @@ impl Disruption {
         };
         if self.is_down {
             length = say!("at least {length}", length);
+        } else if let Some(only) = self.longest.filter(|it| self.outages.len() == 1 && it.unobserved.0 > 0) {
+            length = say!(
+                "{least} to {most}",
+                least = rounded(SimDuration(only.length.0 - only.unobserved.0)),
+                most = length
+            );
         }
         Some(match self.some_seeds(self.outages.len() as u64) {
             None => say!("{what} were unavailable for {length}.", what, length),
@@ -65,8 +76,12 @@ impl Disruption {
     /// `They recovered 12 s after the pause.` Empty if no request has ended since the fault.
     pub(super) fn recovery(&self, since: &str, horizon: Horizon) -> Vec<String> {
         let recovered = self.recoveries.len() as u64;
+        let untried = (self.untried > 0).then(|| match self.some_seeds(self.untried) {
+            None => say!("They were not tried again {since}.", since),
+            Some(seeds) => say!("They were not tried again {since} {seeds}.", since, seeds),
+        });
         if recovered + self.failing == 0 {
-            return Vec::new();
+            return Vec::from_iter(untried);
         }
         let at_once = self.recoveries.iter().filter(|time| time.0 == 0).count() as u64;
         let time = self.spread(&self.recoveries).filter(|_| at_once < recovered);
@@ -87,7 +102,7 @@ impl Disruption {
             None => say!("They stayed slower {since}.", since),
             Some(seeds) => say!("They stayed slower {since} {seeds}.", since, seeds),
         });
-        main.into_iter().chain(slower).collect()
+        main.into_iter().chain(slower).chain(untried).collect()
     }
 
     /// `in 3 of 20 seeds`; `None` for all of them.
@@ -132,7 +147,7 @@ fn partly(seeds: &str, horizon: Horizon) -> String {
 }
 
 /// `407 ms`, `1.8 s`, `12 s`: more digits would only show when a request happened to arrive.
-fn rounded(time: SimDuration) -> String {
+pub(super) fn rounded(time: SimDuration) -> String {
     let tenths = (time.0 + 50_000_000) / 100_000_000;
     match time.0 {
         0 => "0 s".to_owned(),

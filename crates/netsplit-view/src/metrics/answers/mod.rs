@@ -15,7 +15,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use netsplit_checkers::measures::Quantile;
 use netsplit_scenarios::measure::query::Query;
-use netsplit_scenarios::measure::{Measurements, Period, Selection};
+use netsplit_scenarios::measure::{Measurements, Period, Selection, experiment};
 use netsplit_sim::conditions::regions::Regions;
 use netsplit_sim::id::{NodeId, Topology};
 use netsplit_sim::run::Run;
@@ -46,6 +46,7 @@ pub struct Answers {
     /// The names of the routes, and why redundancy has not helped, in a service map.
     routes: Vec<String>,
     weaknesses: Vec<String>,
+    shortfalls: Vec<String>,
     now: SimTime,
     is_at_end: bool,
 }
@@ -72,6 +73,7 @@ impl Answers {
                 .map(|(_, name)| name.to_owned())
                 .collect(),
             weaknesses: graph::weaknesses(run),
+            shortfalls: experiment::shortfalls(run),
             now: run.now(),
             is_at_end: run.now() >= run.until(),
         }

@@ -5,9 +5,10 @@ use netsplit_sim::limits;
 use netsplit_sim::time::SimTime;
 use netsplit_words::say;
 
-use super::disruption::{Disruption, Horizon};
-use super::{Answers, Figures, Operations, Phase, Question};
+use super::disruption::{Disruption, Horizon, rounded};
+use super::{Answers, Clients, Figures, Operations, Phase, Question};
 use crate::format;
+use crate::text::outage;
 
 /// The figures for each cell of a table.
 #[doc(hidden)]
@@ -17,6 +18,8 @@ pub struct Report {
     runs: u64,
     /// The earliest time at which the load of a run stopped.
     load_stopped: Option<SimTime>,
+    /// Clauses on what did not happen or was not checked.
+    shortfalls: Vec<String>,
 }
 
 #[derive(Clone, Debug, PartialEq)]
@@ -28,14 +31,14 @@ struct Cell {
 
 impl Report {
     /// Takes one aggregate for the [query](Answers::query) of each cell.
-    pub fn new(cells: &[Question], aggregates: &[Aggregate]) -> Self {
+    pub fn new(cells: &[Question], aggregates: &[Aggregate], shortfalls: Vec<String>) -> Self {
         let cell = |(question, all): (&Question, &Aggregate)| Cell {
             question: *question,
             figures: Figures::of(all.pooled.clone()),
             disruption: Disruption::of(all.runs(), all.disruptions.values().copied()),
         };
         let (runs, load_stopped) = aggregates.first().map_or((0, None), |all| (all.runs(), all.load_stopped));
-        Self { cells: cells.iter().zip(aggregates).map(cell).collect(), runs, load_stopped }
+        Self { cells: cells.iter().zip(aggregates).map(cell).collect(), runs, load_stopped, shortfalls }
     }
 
     /// The number of runs in it.
@@ -81,7 +84,7 @@ impl Answers {
             one.add(0, self.measurements.read(&query));
             one
         };
-        Report::new(cells, &Vec::from_iter(cells.iter().map(aggregate)))
+        Report::new(cells, &Vec::from_iter(cells.iter().map(aggregate)), self.shortfalls.clone())
     }
 
     /// The answer: how the requests fared and, if there is something to say, their outage and recovery.
@@ -99,6 +102,9 @@ impl Answers {
         let mut parts = Vec::from_iter(disruption.outage(&requests));
         if let Some(index) = self.recovering_from(question) {
             parts.extend(disruption.recovery(self.faults[index].since, self.horizon(index)));
+        }
+        if report.runs == 1 {
+            parts.extend(self.remarks(question, report));
         }
         if !parts.is_empty() {
             sentences.push(parts.join(" "));
@@ -123,6 +129,25 @@ impl Answers {
         sentences
     }
 
+    /// Whose outage it was, and whether the run has a longer one outside the question's fault.
+    fn remarks(&self, question: &Question, report: &Report) -> Vec<String> {
+        let longest = |question: &Question| report.disruption(question)?.longest;
+        let (own, whole) = (longest(question), longest(&Question { phase: Phase::Whole, ..*question }));
+        let has_several = self.topology.clients > 1 || question.operations == Operations::All;
+        let whose = own.and_then(|it| it.stream).filter(|_| has_several).map(|(id, is_read)| {
+            let requests = outage::requests(&self.name(Clients::One(id)), is_read);
+            say!("The longest outage: {what}.", what = requests)
+        });
+        let longer = whole.filter(|whole| Some(whole.length) > own.map(|it| it.length)).map(|whole| {
+            say!(
+                "The whole run has a longer outage: {time}, from {at}.",
+                time = rounded(whole.length),
+                at = whole.from
+            )
+        });
+        whose.into_iter().chain(longer).collect()
+    }
+
     /// The figures of each route of a service map, in this run.
     pub fn by_route(&self, question: &Question) -> impl Iterator<Item = (&str, Figures)> {
         (0..=u8::MAX).zip(&self.routes).map(|(route, name)| {
@@ -132,7 +157,7 @@ impl Answers {
         })
     }
 
-    /// The limits of the simulation that have shaped the figures.
+    /// What did not happen, and the limits of the simulation that have shaped the figures.
     pub fn warnings(&self, report: &Report) -> Vec<String> {
         let shed = report.cells.iter().map(|cell| cell.figures.summary().shed).max().filter(|shed| *shed > 0);
         let shed = shed.map(|shed| {
@@ -149,7 +174,8 @@ impl Answers {
                 at
             )
         });
-        shed.into_iter().chain(stopped).collect()
+        let shortfalls = report.shortfalls.iter().map(|clause| format::capital(clause) + ".");
+        shortfalls.chain(shed).chain(stopped).collect()
     }
 
     /// What the figures cover.

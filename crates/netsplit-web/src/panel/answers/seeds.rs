@@ -64,7 +64,8 @@ impl Seeds {
     /// The results for one side, once every run is measured.
     pub(super) fn report(&self, index: usize) -> Option<(Answers, Report)> {
         let side = self.sides.get(index).filter(|_| !self.job.is_busy() && self.error().is_none())?;
-        Some((side.answers.clone(), Report::new(&side.cells, &self.job.results().points[index].aggregates)))
+        let point = &self.job.results().points[index];
+        Some((side.answers.clone(), Report::new(&side.cells, &point.aggregates, point.shortfalls.clauses())))
     }
 }
 

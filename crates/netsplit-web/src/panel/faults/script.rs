@@ -30,6 +30,8 @@ struct Line {
     known: Option<ScriptLine>,
     /// Says so if some of the entries that belong to this one had no effect, as after a change of the seed.
     gap: Option<&'static str>,
+    /// How it stands, if it is an order.
+    order: Option<String>,
 }
 
 /// Renders the fault schedule.
@@ -95,6 +97,7 @@ fn lines(session: &Session) -> Vec<Line> {
             text: text.unwrap_or_else(|| {
                 graph::named(run, intervention_text::told_with_unsent(&entry.what, unsent, run))
             }),
+            order: first.as_ref().and_then(|line| script::order_state(run, line.index)),
             known: first,
             gap,
         }
@@ -127,7 +130,7 @@ fn state(line: &Line) -> String {
         None => say!("Muted.").to_owned(),
         Some(ScriptLine { refused: Some(reason), .. }) => say!("No effect: {reason}.", reason),
         Some(known) if !known.past && line.gap.is_none() => say!("Still to come.").to_owned(),
-        Some(_) => line.gap.unwrap_or_default().to_owned(),
+        Some(_) => line.gap.or(line.order.as_deref()).unwrap_or_default().to_owned(),
     }
 }
 

@@ -86,6 +86,10 @@ impl Model {
                 self.ui.show_history();
                 self.go(Place::After(moment.step))
             }
+            HistoryViewChange::Request(arrived) => {
+                self.ui.show_history();
+                self.go_to_request(arrived)
+            }
             HistoryViewChange::Show => {
                 self.ui.show_history();
                 Effects::default()
@@ -115,6 +119,18 @@ impl Model {
         let to = answered.map_or(invoked, |Moment { step, .. }| step);
         self.ui.selection = Some(Selection::Operation(invoked));
         self.go(Place::After(to))
+    }
+
+    /// Goes to the first attempt of the request that arrived at this moment, or to its arrival if the history has none.
+    fn go_to_request(&mut self, arrived: Moment) -> Effects {
+        let run = self.sides.active.run();
+        let at_once = netsplit_view::history::served::row(run, arrived.step).map(|_| arrived.step);
+        match at_once
+            .or_else(|| run.deferred().iter().find(|it| it.wanted == arrived.time).map(|it| it.invoked))
+        {
+            Some(invoked) => self.go_to_operation(invoked),
+            None => self.go(Place::After(arrived.step)),
+        }
     }
 
     /// Shows a history from a file. If the file is not a history, reports why and changes nothing.

@@ -22,6 +22,8 @@ pub enum HistoryViewChange {
     Operation(Step),
     /// Goes to this moment and shows the history panel.
     Moment(Moment),
+    /// Shows the history, and selects the request that arrived at this moment.
+    Request(Moment),
     /// Shows the history panel.
     Show,
     /// Shows a history from a file.

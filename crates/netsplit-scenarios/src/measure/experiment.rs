@@ -1,0 +1,54 @@
+//! Whether what a run is meant to measure has happened. Figures for a change that was refused look reassuring.
+
+use netsplit_sim::order::{GivenOrder, OrderState};
+use netsplit_sim::property::CheckStatus;
+use netsplit_sim::run::Run;
+use netsplit_words::say;
+
+/// Of each kind of clause, only the first are given.
+const LISTED: usize = 5;
+
+/// A clause for each order that has not been carried out, each fault without effect, and each property that gave up.
+pub fn shortfalls(run: &dyn Run) -> Vec<String> {
+    let mut all = Vec::from_iter(run.orders().iter().filter_map(|order| of_order(run, order)).take(LISTED));
+    let faults = run.script().iter().enumerate().take(run.applied());
+    let idle = faults.filter(|(_, entry)| entry.at.0 > 0 && entry.what.starts_fault()).filter_map(
+        |(index, entry)| {
+            let why = run.outcome(index)?.refused?;
+            Some(say!("the fault at {at} had no effect: {why}", at = entry.at, why))
+        },
+    );
+    all.extend(idle.take(LISTED));
+    for (index, property) in (0..).zip(run.about().properties) {
+        if let CheckStatus::NotChecked(_) = run.check_status(index) {
+            all.push(say!("“{title}” not checked", title = property.title));
+        }
+    }
+    all
+}
+
+/// A clause about the first fault or order after the cursor.
+pub fn cut_short(run: &dyn Run) -> Option<String> {
+    let entries =
+        run.script()[run.applied()..].iter().filter(|it| it.what.starts_fault() || it.what.is_order());
+    let strikes = run.extension().faults.iter().map(|rule| rule.at).filter(|at| *at > run.now());
+    let next = entries.map(|entry| entry.at).chain(strikes).min();
+    next.map(|at| say!("the measured time ends before the fault or order at {at}", at))
+}
+
+fn of_order(run: &dyn Run, order: &GivenOrder) -> Option<String> {
+    let (at, reason) = (run.script()[order.entry].at, order.state.reason(run.about()));
+    let name = run.graph().and_then(|graph| graph.name(order.subject).map(|name| name.to_string()));
+    let server = name.unwrap_or_else(|| order.subject.to_string());
+    let clause = match order.state {
+        OrderState::Done => return None,
+        OrderState::Accepted | OrderState::Underway { .. } => {
+            say!("the order about {server} at {at} is still open", server, at)
+        }
+        OrderState::NoEffect(_) => say!("the order about {server} at {at} had no effect", server, at),
+        OrderState::Refused(_) => say!("the order about {server} at {at} was refused", server, at),
+        OrderState::GivenUp(_) => say!("the order about {server} at {at} was given up", server, at),
+        OrderState::Overwritten => say!("the order about {server} at {at} was overwritten", server, at),
+    };
+    Some(reason.map(|why| format!("{clause}: {why}")).unwrap_or(clause))
+}

@@ -1,0 +1,136 @@
+//! Availability on generated runs: against an independent oracle, across commands, and when seeking.
+
+pub mod generated;
+mod observed;
+mod oracle;
+
+use std::collections::{BTreeMap, HashSet};
+
+use netsplit_scenarios::document::run_record::RunRecord;
+use netsplit_scenarios::link::{self, Position};
+use netsplit_scenarios::open::open;
+use netsplit_seeds::at_least;
+use netsplit_sim::availability::{Availability, StreamReport, Verdict};
+use netsplit_sim::run::Run;
+use netsplit_sim::time::SimTime;
+use netsplit_view::summary::{Status, Summary};
+use rayon::prelude::{IntoParallelIterator, ParallelIterator};
+use serde_json::Value;
+
+pub fn finished(document: &Value) -> (RunRecord, Box<dyn Run>) {
+    let record =
+        RunRecord::from_json(&document.to_string()).unwrap_or_else(|error| panic!("{error}: {document}"));
+    let mut run = open(&record).unwrap_or_else(|error| panic!("{error}: {document}"));
+    run.seek(run.until()).unwrap();
+    (record, run)
+}
+
+/// Compares each stream's verdict and outages at the cursor with the oracle's.
+pub fn check(name: &str, _: &RunRecord, run: &mut dyn Run) {
+    let streams = Availability::of(run).streams;
+    let mut expected = oracle::judge(&observed::requests(run), &observed::facts(run));
+    for (verdict, _) in expected.values_mut() {
+        if let oracle::Verdict::FailNow { failed, ended } = verdict {
+            (*failed, *ended) = (*failed * 1_000_000 / *ended, 1_000_000);
+        }
+    }
+    let found =
+        BTreeMap::from_iter(streams.iter().map(|it| (observed::stream_id(it.group), as_the_oracle(it))));
+    assert_eq!(found, expected, "{name} at {}", run.now());
+}
+
+fn as_the_oracle(stream: &StreamReport) -> (oracle::Verdict, Vec<oracle::Outage>) {
+    use oracle::Verdict as Row;
+    let verdict = match stream.verdict {
+        Verdict::Available => Row::Available,
+        Verdict::NoAnswerYet => Row::NoAnswerYet,
+        Verdict::Straggling(_) => Row::SomeHaveWaited,
+        Verdict::ServedSince(_) | Verdict::SomeFailed => Row::HadFailure,
+        Verdict::Recovered(length) => Row::AvailableAgainAfter(length.0),
+        Verdict::NotTriedAgain => Row::WasUnavailable,
+        Verdict::SomeFail(ppm) | Verdict::MostFail(ppm) => {
+            Row::FailNow { failed: ppm.into(), ended: 1_000_000 }
+        }
+        Verdict::Stalled(_) => Row::NoAnswerFor,
+        Verdict::Unavailable => Row::Unavailable,
+    };
+    let outages = stream.outages().map(|outage| oracle::Outage {
+        from: outage.from.0,
+        length: outage.length().0,
+        shortest_length: outage.length().0 - outage.unobserved.0,
+        is_open: !outage.is_over,
+    });
+    (verdict, outages.collect())
+}
+
+#[test]
+fn the_oracle_agrees_at_the_end_of_random_runs_and_within_them() {
+    let verdicts = (0..at_least(500)).into_par_iter().flat_map_iter(|seed| {
+        let (record, mut run) = finished(&generated::faulty(seed));
+        [8_000, 16 * (seed % 500)].into_iter().flat_map(move |millis| {
+            run.seek(SimTime::from_millis(millis)).unwrap();
+            check(&format!("seed {seed}"), &record, &mut *run);
+            Availability::of(&*run).streams.into_iter().map(|stream| std::mem::discriminant(&stream.verdict))
+        })
+    });
+    assert_eq!(verdicts.collect::<HashSet<_>>().len(), 11, "every verdict occurs");
+}
+
+#[test]
+fn healthy_runs_are_green() {
+    let alarms: Vec<_> = (0..at_least(400))
+        .into_par_iter()
+        .filter_map(|seed| {
+            let (record, run) = finished(&generated::healthy(seed));
+            let summary = Summary::with(&*run, &record, None);
+            let verdict = summary.availability.unwrap().verdict;
+            assert!(
+                summary.correctness.verdict.status > Status::Degraded,
+                "{seed}: {:?}",
+                summary.correctness
+            );
+            (verdict.status != Status::Ok).then(|| (seed, verdict.line(), verdict.explanation))
+        })
+        .collect();
+    assert_eq!(alarms, []);
+}
+
+#[test]
+fn seeking_gives_the_verdict_that_playing_does() {
+    (0..at_least(60)).into_par_iter().for_each(|seed| {
+        let (record, mut sought) = finished(&generated::faulty(seed));
+        let mut played = open(&record).unwrap();
+        for time in (1..12).map(|k| SimTime::from_millis(700 * k)) {
+            played.run_until(time, u32::MAX).unwrap();
+            sought.seek(sought.until()).and_then(|()| sought.seek(time)).unwrap();
+            let [played, sought] = [&played, &sought].map(|run| Summary::with(&**run, &record, None));
+            assert_eq!(played, sought, "seed {seed} at {time}");
+        }
+    });
+}
+
+fn netsplit(line: &str) -> String {
+    let (mut out, mut err) = (Vec::new(), Vec::new());
+    netsplit_cli::run(["netsplit"].into_iter().chain(line.split(' ')), &mut out, &mut err);
+    assert!(!out.is_empty(), "{}", String::from_utf8_lossy(&err));
+    String::from_utf8(out).unwrap()
+}
+
+#[test]
+fn run_ask_and_sweep_give_the_same_outage() {
+    let outages = (0..at_least(60)).filter(|seed| {
+        let link = link::share(&finished(&generated::faulty(*seed)).0, &Position::default(), &[]);
+        let [run, ask] = ["run", "ask --of all"].map(|command| {
+            serde_json::from_str::<Value>(&netsplit(&format!("{command} {link} --until 7s --json"))).unwrap()
+        });
+        let sweep =
+            netsplit(&format!("sweep {link} --until 7s --seeds {seed}..{} --measure outage", seed + 1));
+        let swept: f64 = sweep.trim_end().rsplit(',').next().unwrap().parse().expect(&sweep);
+        let expected = run["outage"]["length"].as_f64().unwrap_or_default() / 1e9;
+        for found in [ask["outage"].as_f64().unwrap(), swept] {
+            assert!((found - expected).abs() < 1e-6, "seed {seed}: {found} and {expected}");
+        }
+        expected > 0.0
+    });
+    assert!(outages.count() > 30);
+}
