@@ -4,6 +4,7 @@ use std::collections::HashSet;
 use std::mem::discriminant;
 
 use netsplit_scenarios::expect::field;
+use netsplit_scenarios::registry::judge;
 use netsplit_seeds::at_least;
 use netsplit_sim::id::NodeId;
 use netsplit_sim::order::OrderState;
@@ -49,16 +50,33 @@ fn a_transfer_is_done_only_if_its_successor_takes_over() {
 }
 
 #[test]
-fn a_join_and_a_repair_need_their_servers() {
+fn a_join_needs_its_server() {
     let state = |script: &[Value]| {
         let params = json!({ "preset": "cassandra", "members": 3 });
         let document = json!({ "protocol": "quorum-replication", "nodes": 4, "until": "30s", "params": params, "script": script });
         finished(&document).1.orders()[0].state
     };
     let crash = |id| json!({ "at": "1030ms", "do": { "crash": id } });
-    let (join, repair) = (|| order("1s", "n4", "join"), || order("1s", "n1", "repair"));
-    assert_eq!([state(&[join()]), state(&[repair()])], [OrderState::Done; 2]);
+    let join = || order("1s", "n4", "join");
+    assert_eq!(state(&[join()]), OrderState::Done);
     assert!(state(&[join(), crash("n4")]).is_open());
     assert_eq!(state(&[join(), crash("n4"), order("5s", "n4", "remove")]), OrderState::Overwritten);
-    assert_eq!(state(&[repair(), crash("n2")]), OrderState::GivenUp(None));
+}
+
+#[test]
+fn a_repair_is_done_exactly_if_the_replicas_end_up_equal() {
+    let done = (0..at_least(40)).filter(|seed| {
+        let dice = &mut Dice::new(*seed, 0);
+        let write = json!({ "at": "1s", "do": { "request": { "client": "c1", "op": { "write": { "key": 3, "value": 1 } } } } });
+        let (_, run) = finished(&json!({
+            "protocol": "quorum-replication", "nodes": 3, "seed": seed.to_string(), "until": "6s", "clients": [{}],
+            "params": { "preset": "cassandra", "hinted_handoff": false }, "script": [write, order("2s", "n1", "repair")],
+            "network": { "link": { "loss": dice.pick(&[0, 200_000]) } },
+            "faults": [{ "do": "cut", "target": "n3", "at": "500ms", "for": dice.millis(1_000, 3_500) }],
+        }));
+        let is_done = run.orders()[0].state == OrderState::Done;
+        assert_eq!(is_done, judge::differing(&run.replicas()).is_empty(), "seed {seed}");
+        is_done
+    });
+    assert!((5..at_least(40) - 5).contains(&(done.count() as u64)));
 }

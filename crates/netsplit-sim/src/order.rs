@@ -32,7 +32,7 @@ pub enum OrderState {
     Accepted,
     /// It is open, and has left a trace by which the protocol finds it again, such as a log entry.
     Underway {
-        /// Where that is: the index of an entry, or of a server.
+        /// Where that is: the index of an entry, a server or a key.
         index: u64,
         /// What tells it from a later one in that place: a term, or a number of changes.
         version: u64,

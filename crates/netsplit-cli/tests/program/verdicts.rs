@@ -34,6 +34,11 @@ fn nothing_that_is_served_hides_an_outage() {
             0,
             ",8.26",
         ),
+        (
+            "sweep all-writes-fail --vary rate=50 --seeds 1..2 --until 4s --measure outage",
+            0,
+            "outage was not over",
+        ),
         ("run writes-never-work", 0, "✗ Writes unavailable for c1"),
         ("run all-writes-fail", 0, "✗ Writes unavailable for c1"),
         ("run one-client-stalls", 0, "of c2 were not served for 4.13 s"),

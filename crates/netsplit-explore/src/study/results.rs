@@ -20,7 +20,16 @@ fn cell(point: &PointResults, measure: Measure) -> Cell {
         Some(error) => Cell::Invalid(error.to_string()),
         None if point.verdicts.is_empty() => Cell::Pending,
         None => {
-            Cell::Measured(Estimate { warnings: warnings(point), ..point.aggregates[0].estimate(measure) })
+            let (whole, mut warnings) = (&point.aggregates[0], warnings(point));
+            if measure.name() == "outage"
+                && whole.values(measure).any(|(_, value)| value.strict() != value.plain())
+            {
+                warnings.push(
+                    say!("an outage was not over at the end of its run, so it lasts at least this long")
+                        .to_owned(),
+                );
+            }
+            Cell::Measured(Estimate { warnings, ..whole.estimate(measure) })
         }
     }
 }

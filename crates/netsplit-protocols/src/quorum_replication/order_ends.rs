@@ -1,20 +1,23 @@
 //! What became of an accepted order, as an outside observer sees it.
 
-use netsplit_sim::id::NodeId;
 use netsplit_sim::order::{GivenOrder, OrderState};
-use netsplit_sim::run::Status;
 use netsplit_sim::world::World;
 
-use super::about::{order, timer};
+use super::about::order;
 use super::membership::Phase;
+use super::server::{Server, kept};
 use super::variant::Variant;
 
 pub(super) fn follow<V: Variant>(world: &World<V>, given: &GivenOrder) -> OrderState {
     match (given.name, given.state, world.server(given.server)) {
         (order::CLEAN_UP, ..) => OrderState::Done,
+        (order::REPAIR, _, None) => OrderState::GivenUp(None),
+        (order::REPAIR, OrderState::Underway { index, .. }, Some(server)) => {
+            repair(world, server, index as u32)
+        }
+        (order::REPAIR, _, Some(server)) => repair(world, server, 0),
         (_, OrderState::Underway { version, .. }, _) => ring_change(world, given, version),
         (_, _, None) => OrderState::GivenUp(None),
-        (order::REPAIR, _, Some(server)) => repair(world, given.server, server.membership().members().iter()),
         (_, _, Some(server)) if server.removing.contains(given.subject) => OrderState::Accepted,
         (_, _, Some(server)) => OrderState::Underway {
             index: given.subject.index().into(),
@@ -23,17 +26,18 @@ pub(super) fn follow<V: Variant>(world: &World<V>, given: &GivenOrder) -> OrderS
     }
 }
 
-/// Nobody acknowledges a repair. It counts as done if every member could be reached until its second pass started.
-fn repair<V: Variant>(world: &World<V>, id: NodeId, mut members: impl Iterator<Item = NodeId>) -> OrderState {
-    if members
-        .any(|other| world.status(other) == Status::Crashed || other != id && world.are_parted(id, other))
-    {
-        OrderState::GivenUp(None)
-    } else if world.timers(id).any(|it| it.timer == timer::REPAIR) || world.status(id) == Status::Paused {
-        OrderState::Accepted
-    } else {
-        OrderState::Done
-    }
+/// Nobody acknowledges a repair. It is done once the homes of each of its server's keys have agreed. Under load they
+/// never agree on all keys at once, so the keys are ticked off in order; `next` is the first that is left.
+fn repair<V: Variant>(world: &World<V>, server: &Server, next: u32) -> OrderState {
+    let config = V::config(world.config());
+    let store = |id| &world.server(id).map_or(world.disk(id), |it| kept(config, it, world.disk(id))).store;
+    let differs = |key: &u32| {
+        let (homes, own) = (server.ring.homes(*key, config.n), store(server.me).get(*key));
+        homes.contains(server.me) && homes.iter().any(|home| store(home).get(*key) != own)
+    };
+    let keys = world.topology().servers().flat_map(|id| store(id).iter().map(|(key, _)| key));
+    let left = Some(next).filter(differs).or_else(|| keys.filter(|key| *key > next).filter(differs).min());
+    left.map_or(OrderState::Done, |key| OrderState::Underway { index: key.into(), version: 0 })
 }
 
 /// The latest status on any disk decides, since gossip spreads that one. The order made change number `changes`.

@@ -33,7 +33,7 @@ impl Server {
     /// §4.8.1: in the paper the ring changes at once. As Cassandra it changes gradually, one server at a time.
     fn join_or_leave(&mut self, joins: bool, ctx: &mut impl Context) {
         let (me, membership) = (node(self.me), self.membership());
-        if self.is_member() == joins {
+        if self.is_member() == joins && !membership.changing().contains(self.me) {
             return ctx.note(Note::new(rules::ORDER_IDLE, [me]));
         }
         let Some(placement) = &self.ring.placement else {

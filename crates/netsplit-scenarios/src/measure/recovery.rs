@@ -77,7 +77,8 @@ impl Measurements {
             self.outages(selection, Some(fault)).filter(|(_, it)| share == 0.0 || it.from <= origin + ONSET);
         let (lasting, ended): (Vec<_>, Vec<_>) = own.partition(|(_, it)| !it.is_over || it.to > next);
         if !lasting.is_empty() {
-            let is_untried = lasting.iter().all(|(stream, _)| stream.verdict == Verdict::NotTriedAgain);
+            let is_untried =
+                lasting.iter().all(|(stream, it)| stream.verdict == Verdict::NotTriedAgain || it.to < origin);
             return if is_untried { Recovery::Unknown } else { Recovery::Never };
         }
         // After a long pause, the answer says little about when the system was back.

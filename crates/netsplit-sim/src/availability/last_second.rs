@@ -11,10 +11,19 @@ pub(super) struct LastSecond {
     /// The numbers of failed and of all ended requests: a ring, by tenth of a second.
     tenths: [(u32, u32); 10],
     latest: u64,
+    /// The end of the last long outage. Its requests go on timing out after it, which says nothing about now.
+    since: SimTime,
 }
 
 impl LastSecond {
-    pub(super) fn add(&mut self, now: SimTime, has_failed: bool) {
+    pub(super) fn after_outage(since: SimTime) -> Self {
+        Self { since, ..Self::default() }
+    }
+
+    pub(super) fn add(&mut self, arrived: SimTime, now: SimTime, has_failed: bool) {
+        if arrived < self.since {
+            return;
+        }
         let (tenth, slots) = (now.0 / TENTH, self.tenths.len());
         for passed in (self.latest + 1..=tenth).take(slots) {
             self.tenths[passed as usize % slots] = (0, 0);

@@ -89,7 +89,7 @@ impl Stream {
             self.judge(&wait, now, service_time);
         }
         self.usual.add_latency(now.since(arrived));
-        self.last_second.add(now, false);
+        self.last_second.add(arrived, now, false);
         self.served += 1;
         self.served_since.get_or_insert(now);
         self.latest_served = self.latest_served.max(Some(arrived));
@@ -98,7 +98,7 @@ impl Stream {
     }
 
     pub(super) fn fail(&mut self, arrived: SimTime, now: SimTime) {
-        self.last_second.add(now, true);
+        self.last_second.add(arrived, now, true);
         (self.failed, self.served_since) = (self.failed + 1, None);
         let is_of_last_outage = arrived < self.last_outage_end;
         if is_of_last_outage && let Some(last) = Arc::make_mut(&mut self.outages).last_mut() {
@@ -156,7 +156,7 @@ impl Stream {
     fn keep(&mut self, mut outage: Outage) {
         self.last_outage_end = outage.to;
         if outage.length() >= LONG {
-            self.last_second = LastSecond::default();
+            self.last_second = LastSecond::after_outage(outage.to);
         }
         let outages = Arc::make_mut(&mut self.outages);
         if outages.len() > MOST_OUTAGES

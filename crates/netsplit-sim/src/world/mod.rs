@@ -44,7 +44,7 @@ use crate::encode::Digest;
 use crate::event::StepReport;
 use crate::footprint::Footprint;
 use crate::history::Operation;
-use crate::id::{Link, MessageId, NodeId, Step, Topology};
+use crate::id::{MessageId, NodeId, Step, Topology};
 use crate::intervention::{Intervention, Scheduled};
 use crate::load::Load;
 use crate::protocol::{Client, Protocol};
@@ -235,14 +235,6 @@ impl<P: Protocol> World<P> {
     /// Whether a wall cuts any link.
     pub fn is_partitioned(&self) -> bool {
         self.kernel.links.walls().values().any(|cuts| !cuts.is_empty())
-    }
-
-    /// Whether a wall cuts either direction between two participants.
-    #[doc(hidden)]
-    pub fn are_parted(&self, one: NodeId, other: NodeId) -> bool {
-        [Link::new(one, other), Link::new(other, one)]
-            .into_iter()
-            .any(|link| self.kernel().links().is_cut(link))
     }
 
     /// The number of times a participant has restarted.

@@ -34,9 +34,10 @@ fn finding(run: &dyn Run, order: &GivenOrder) -> Finding {
     let (title, detail) = match order.state {
         OrderState::NoEffect(why) => (say!("No effect at {at}", at), say!("“{what}”, but {why}", what, why)),
         OrderState::Refused(_) => (say!("Order refused at {at}", at), because("")),
-        OrderState::GivenUp(_) => {
-            (say!("Order given up at {at}", at), because(say!("A fault or an election interrupted it")))
-        }
+        OrderState::GivenUp(_) => (
+            say!("Order given up at {at}", at),
+            because(say!("Its server crashed, or was no longer in charge")),
+        ),
         OrderState::Overwritten => {
             (say!("Order overwritten at {at}", at), because(say!("It was replaced before it was complete")))
         }

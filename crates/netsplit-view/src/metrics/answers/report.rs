@@ -92,6 +92,7 @@ impl Answers {
         let mut sentences = vec![self.sentence_over(report.runs, question, &|cell| report.figures(cell))];
         let Some(disruption) = report.disruption(question) else { return sentences };
         let kind = match question.operations {
+            Operations::All if disruption.longest.is_some() => say!("Reads or writes"),
             Operations::All => say!("Reads and writes"),
             one => one.title(),
         };
