@@ -81,8 +81,8 @@ fn judge_stream(events: &[Event], client_was_served: bool, facts: &Facts) -> (Ve
         }
     }
     let ends: Vec<Event> = events.iter().copied().filter(|e| e.kind != Kind::Arrived).collect();
-    let counted = since_restart(&ends, &outages);
-    outages.extend(open.filter(|w| history.is_outage(w, facts) || (w.has_failure() && !is_busy(counted))));
+    let counted = counted_ends(&ends, &outages);
+    outages.extend(open.filter(|w| history.is_outage(w, facts) || (w.has_failure() && !is_busy(&counted))));
     let verdict = match outages.last() {
         Some(last) if last.is_open() => verdict_during(last, facts),
         _ => verdict_after(&outages, events, &ends, client_was_served, facts),
@@ -259,11 +259,11 @@ fn last(values: &[u64], count: usize) -> &[u64] {
     &values[values.len().saturating_sub(count)..]
 }
 
-/// The ends since the count of the last second started again. `outages` includes start-up.
-/// Choice: the answer that ends the outage is the first of the new count.
-fn since_restart<'a>(ends: &'a [Event], outages: &[Wait]) -> &'a [Event] {
-    let restart = outages.iter().rfind(|o| !o.is_open() && o.length() >= SECOND);
-    &ends[restart.map_or(0, |o| ends.partition_point(|e| e.turn < o.turns.end))..]
+/// The ends that are not left out of the last second. `outages` includes start-up.
+/// Choice: "before" is strict and compares times, and a request that is left out is not the "latest" either.
+fn counted_ends(ends: &[Event], outages: &[Wait]) -> Vec<Event> {
+    let since = outages.iter().rfind(|o| !o.is_open() && o.length() >= SECOND).map_or(0, |o| o.to);
+    ends.iter().copied().filter(|e| e.arrived >= since).collect()
 }
 
 /// Choice: the "latest request" is the one that ended last.
@@ -299,13 +299,13 @@ fn verdict_after(
     client_was_served: bool,
     facts: &Facts,
 ) -> Verdict {
-    let counted = since_restart(ends, outages);
-    let failed = last_second(counted).filter(|e| e.kind == Kind::Failed).count() as u64;
+    let counted = counted_ends(ends, outages);
+    let failed = last_second(&counted).filter(|e| e.kind == Kind::Failed).count() as u64;
     let failures: Vec<&Event> = ends.iter().filter(|e| e.kind == Kind::Failed).collect();
     let explained = failures.iter().filter(|f| is_explained(f, outages)).count();
     let longest = reported(outages, facts).map(Wait::length).max();
-    if is_busy(counted) && failed > 0 {
-        Verdict::FailNow { failed, ended: last_second(counted).count() as u64 }
+    if is_busy(&counted) && failed > 0 {
+        Verdict::FailNow { failed, ended: last_second(&counted).count() as u64 }
     } else if let Some(length) = longest.filter(|&length| length >= SECOND || 2 * explained >= failures.len())
     {
         Verdict::AvailableAgainAfter(length)
