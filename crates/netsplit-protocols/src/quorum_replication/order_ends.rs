@@ -5,8 +5,9 @@ use netsplit_sim::world::World;
 
 use super::about::order;
 use super::membership::Phase;
-use super::server::{Server, kept};
+use super::server::Server;
 use super::variant::Variant;
+use super::views::server::kept;
 
 pub(super) fn follow<V: Variant>(world: &World<V>, given: &GivenOrder) -> OrderState {
     match (given.name, given.state, world.server(given.server)) {
@@ -33,7 +34,8 @@ fn repair<V: Variant>(world: &World<V>, server: &Server, next: u32) -> OrderStat
     let store = |id| &world.server(id).map_or(world.disk(id), |it| kept(config, it, world.disk(id))).store;
     let differs = |key: &u32| {
         let (homes, own) = (server.ring.homes(*key, config.n), store(server.me).get(*key));
-        homes.contains(server.me) && homes.iter().any(|home| store(home).get(*key) != own)
+        homes.contains(server.me)
+            && world.topology().servers().any(|home| homes.contains(home) && store(home).get(*key) != own)
     };
     let keys = world.topology().servers().flat_map(|id| store(id).iter().map(|(key, _)| key));
     let left = Some(next).filter(differs).or_else(|| keys.filter(|key| *key > next).filter(differs).min());
