@@ -51,6 +51,8 @@ pub trait Run {
             warm_up: None,
             access: Vec::new(),
             reconnect_after: None,
+            pacing: None,
+            lab: None,
             map: None,
         };
         &NONE
@@ -190,6 +192,11 @@ pub trait Run {
     /// The number of requests that a client's users have in flight; `None` if it has no load.
     fn busy_users(&self, _client: NodeId) -> Option<u32> {
         None
+    }
+    /// The time until which paced workloads pause. It may be in the past.
+    #[doc(hidden)]
+    fn workloads_resume_at(&self) -> SimTime {
+        SimTime::ZERO
     }
     /// A server's load; `None` if it has no service time.
     fn load(&self, _server: NodeId) -> Option<Load> {

@@ -170,8 +170,19 @@ struct RunFields {
 }
 
 fn read_record(document: &Value) -> Result<RunRecord, OpenError> {
-    let beside =
-        &["schema", "script", "expect", "load", "faults", "warm_up", "access", "reconnect_after", "map"];
+    let beside = &[
+        "schema",
+        "script",
+        "expect",
+        "load",
+        "faults",
+        "warm_up",
+        "access",
+        "reconnect_after",
+        "pacing",
+        "lab",
+        "map",
+    ];
     let mut scenario: Scenario = read_part(document, Some(beside)).map_err(of_a_scenario)?;
     scenario.read_extension(document)?;
     let RunFields { script, expect, .. } = read_part(document, None)?;

@@ -10,7 +10,7 @@ use netsplit_checkers::session::{Session, Sessions};
 use netsplit_checkers::verdict::Consistency;
 use netsplit_sim::describe::Replicas;
 use netsplit_sim::history::{self, Function, Moment, OpRow};
-use netsplit_sim::id::{NodeId, Step};
+use netsplit_sim::id::{NodeId, ProcessId, Step};
 use netsplit_sim::run::Run;
 
 use crate::document::Scenario;
@@ -48,15 +48,30 @@ pub fn early_history(run: &dyn Run) -> Option<(History, Moment)> {
 /// Maps each process to its client. A client that gives up on an operation continues as a new process, but
 /// retains its session state. The users of a load share no session, so each of their processes is its own.
 pub fn sessions(run: &dyn Run) -> Sessions {
+    let beside = processes_beside_clients(run);
     let client = |row: &OpRow| {
-        let own =
-            run.extension().users(row.client).map(|_| u32::from(run.topology().clients) + row.process.0);
+        let is_user = run.extension().users(row.client).is_some() || beside.contains(&row.process);
+        let own = is_user.then(|| u32::from(run.topology().clients) + row.process.0);
         (Process(row.process.0), Session(own.unwrap_or(u32::from(row.client.index()))))
     };
     // `collect` would first copy and sort one pair per operation.
     let mut sessions = BTreeMap::new();
     sessions.extend(run.early_history().map_or(run.history(), |(_, rows)| rows).iter().map(client));
     Sessions(sessions)
+}
+
+/// In a paced run, the processes that have sent a request while their client was busy. They share no session with it.
+#[doc(hidden)]
+pub fn processes_beside_clients(run: &dyn Run) -> Vec<ProcessId> {
+    let (mut beside, mut latest) = (Vec::new(), vec![None::<&OpRow>; usize::from(run.topology().clients)]);
+    let rows = if run.extension().pacing.is_some() { run.history() } else { &[] };
+    for row in rows.iter().filter(|row| run.extension().users(row.client).is_none()) {
+        match &mut latest[usize::from(row.client.index())] {
+            Some(own) if own.returned_by(row.invoked.step).is_none() => beside.push(row.process),
+            own => *own = Some(row),
+        }
+    }
+    beside
 }
 
 /// The model of the object that a scenario's protocol stores under each key, given the scenario's parameters.

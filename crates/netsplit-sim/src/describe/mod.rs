@@ -44,6 +44,8 @@ pub use shown::{
     Field, LogCell, LogMark, LogPanel, MessageView, NodeView, Panel, Replicas, RingKey, RingPanel, RingPoint,
     SideView, TablePanel, TimerView, Window,
 };
+#[doc(hidden)]
+pub use text::FIRST_LETTERED;
 pub use text::{shown_key, shown_number, shown_value, value_arg};
 
 /// The rows of a card: (reference, text). Cards are long and rarely read, so they are returned by functions,

@@ -29,8 +29,22 @@ pub fn shown_value(value: Value) -> String {
     match value {
         Value::Absent => say!("nothing").to_owned(),
         Value::Number(n @ 1..=26) => char::from(b'A' + (n - 1) as u8).to_string(),
+        Value::Number(n @ FIRST_LETTERED..END_OF_LETTERED) => letters((n - FIRST_LETTERED) as usize),
         Value::Number(n) => n.to_string(),
     }
+}
+
+/// Paced workloads write values from here on. They are shown as A to Z and then as AA, AB and so on.
+#[doc(hidden)]
+pub const FIRST_LETTERED: i64 = 7_000_000_000_000;
+const END_OF_LETTERED: i64 = FIRST_LETTERED + 1_000_000;
+
+fn letters(number: usize) -> String {
+    // I and O look like digits, N, R and W name a quorum, and x is the key.
+    const LETTERS: &[u8] = b"ABCDEFGHJKLMPQSTUVYZ";
+    let mut text = (number / LETTERS.len()).checked_sub(1).map(letters).unwrap_or_default();
+    text.push(LETTERS[number % LETTERS.len()].into());
+    text
 }
 
 /// Formats a value as a number, for arithmetic values where a letter would make no sense.

@@ -278,6 +278,10 @@ impl<P: Describe, O: Properties<P>> Run for Execution<P, O> {
         client.is_client().then(|| self.kernel().busy_users(client))?
     }
 
+    fn workloads_resume_at(&self) -> SimTime {
+        self.kernel().workloads_resume_at()
+    }
+
     fn load(&self, server: NodeId) -> Option<Load> {
         self.kernel().load(server, self.timeline.cursor)
     }

@@ -4,6 +4,7 @@
 mod access;
 mod embedded;
 mod fault_rule;
+mod pacing;
 mod rate;
 mod users;
 
@@ -13,6 +14,7 @@ pub use access::Access;
 #[doc(hidden)]
 pub use embedded::Embedded;
 pub use fault_rule::{Action, FaultRule, Target};
+pub use pacing::Pacing;
 pub use rate::{BadRate, Rate};
 pub use users::{Daily, Ramp, Spike, Users};
 
@@ -47,6 +49,12 @@ pub struct Extension {
     /// it can reach.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub reconnect_after: Option<SimTime>,
+    /// How its closed workloads are paced for a viewer.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub pacing: Option<Pacing>,
+    /// The lab whose control the page shows with it. This does not affect the run.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub lab: Option<String>,
     /// A service map. Only the protocol that runs it reads it, so other runs need none of its code.
     #[doc(hidden)]
     #[serde(skip)]

@@ -80,6 +80,7 @@ impl Kernel {
             }
             Pending::Timer { node, name, cause } => self.timer_due(node, name, cause, report),
             Pending::Request { client, request } => {
+                let request = self.paced(client, request);
                 let waits = self.arrive(client, request, report);
                 (EventKind::Request { client: self.place(client), operation: request.operation, waits }, None)
             }

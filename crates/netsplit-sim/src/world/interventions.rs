@@ -76,8 +76,12 @@ impl Kernel {
             Intervention::Resume(id) => self.resume(*id),
             Intervention::ClockOffset(id, nanos) => self.shift_clock(*id, *nanos),
             Intervention::ClockDrift(id, ppm) => self.set_drift(*id, *ppm),
-            Intervention::SetWall(wall, cuts) => self.set_wall(*wall, cuts, report),
-            Intervention::RemoveWall(wall) => self.remove_wall(*wall, report),
+            Intervention::SetWall(wall, cuts) => {
+                self.set_wall(*wall, cuts, report).map(|()| self.pace_after_wall())
+            }
+            Intervention::RemoveWall(wall) => {
+                self.remove_wall(*wall, report).map(|()| self.pace_after_heal())
+            }
             Intervention::SetLink(link, model) => self.set_link(*link, model),
             Intervention::ResetLink(link) => self.reset_link(*link),
             Intervention::Drop(id) => self.drop_message(*id, report),
@@ -396,7 +400,8 @@ impl Kernel {
     }
 
     fn ask(&mut self, client: NodeId, operation: Operation, via: Option<NodeId>, report: &mut StepReport) {
-        self.request(client, Request::first(operation, via, false, self.now), report);
+        let sender = self.make_way(client, report);
+        self.request(sender, Request::first(operation, via, false, self.now), report);
     }
 
     /// The server that carries out an order about `subject`.

@@ -23,6 +23,7 @@ use crate::time::SimTime;
 use super::flight::{Flight, by_identity};
 use super::host::{ClientSlot, Host, RunningTimer, ServerSlot, Waiting};
 use super::links::Links;
+use super::pacing::Holds;
 use super::participants::{Call, ClientInput, Output, Participants, ServerInput};
 use super::payload::Payload;
 use super::requests::Request;
@@ -50,6 +51,7 @@ pub(crate) struct Kernel<N: ?Sized = dyn Participants> {
     /// The digest of every step so far.
     pub(super) trace: Digest,
     pub(super) telemetry: Rc<Telemetry>,
+    pub(super) holds: Holds,
     /// The user whose handler ran in this step.
     pub(super) acting_user: Option<NodeId>,
     /// Empty between steps; stored here to reuse its allocations.
@@ -103,6 +105,7 @@ impl<N> Kernel<N> {
             processes: u32::from(fixed.topology.clients),
             trace: Digest(0),
             telemetry: Rc::default(),
+            holds: Holds::default(),
             acting_user: None,
             output: Output::default(),
             fixed,

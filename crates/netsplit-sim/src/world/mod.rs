@@ -26,6 +26,7 @@ mod host;
 mod interventions;
 mod kernel;
 mod links;
+mod pacing;
 mod participants;
 mod payload;
 mod protocol_state;

@@ -36,6 +36,10 @@ pub(super) struct Request {
 }
 
 impl Request {
+    pub(super) fn is_next_of_workload(&self) -> bool {
+        self.from_workload && !self.has_arrived
+    }
+
     pub(super) fn first(
         operation: Operation,
         via: Option<NodeId>,
@@ -93,6 +97,12 @@ impl Kernel {
             Arrival::At(at) => at.max(self.now),
             Arrival::AfterAnswer(gap) => previous + gap,
         };
+        let (operation, at) = self.pacing_of(id).map_or((operation, at), |pacing| {
+            (
+                pacing.operation(operation.key, id, self.fixed.topology.clients, index),
+                at.max(self.holds.requests),
+            )
+        });
         let via = spec.roaming.then(|| self.route(id, index));
         self.client_slot_mut(id).arrivals += 1;
         self.schedule_request(id, at, Request::first(operation, via, true, at));
@@ -116,7 +126,7 @@ impl Kernel {
         if reaches(&home) { None } else { self.fixed.topology.servers().find(reaches) }
     }
 
-    fn schedule_request(&mut self, client: NodeId, at: SimTime, request: Request) {
+    pub(super) fn schedule_request(&mut self, client: NodeId, at: SimTime, request: Request) {
         let key = self.own_key(client, at, Class::Workload, self.client_slot(client).scheduled);
         self.client_slot_mut(client).scheduled += 1;
         self.queue.push(key, Pending::Request { client, request });

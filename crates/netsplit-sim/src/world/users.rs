@@ -34,9 +34,16 @@ pub(super) struct Pool {
     retry_tokens: u64,
 }
 
+impl Pool {
+    pub(super) fn boxed() -> Box<Self> {
+        Box::new(Self { idle: Vec::new(), busy: 0, arrivals: 0, retry_tokens: MOST_TOKENS })
+    }
+}
+
 impl Kernel {
     /// The number of requests that a client's users have in flight; `None` if it has no load.
     pub(crate) fn busy_users(&self, client: NodeId) -> Option<u32> {
+        self.fixed.extension.users(client)?;
         Some(self.client_slot(client).pool.as_ref()?.busy)
     }
 
@@ -59,8 +66,7 @@ impl Kernel {
     /// Starts the load of a client, if it has one.
     pub(super) fn start_load(&mut self, client: NodeId) {
         if self.fixed.extension.users(client).is_some() {
-            let pool = Pool { idle: Vec::new(), busy: 0, arrivals: 0, retry_tokens: MOST_TOKENS };
-            self.client_slot_mut(client).pool = Some(Box::new(pool));
+            self.client_slot_mut(client).pool = Some(Pool::boxed());
             self.schedule_user(client, 0);
         }
     }
@@ -111,7 +117,7 @@ impl Kernel {
     }
 
     /// An idle user or a new one; `None` if the run has as many as it may.
-    fn take_user(&mut self, client: NodeId, report: &mut StepReport) -> Option<NodeId> {
+    pub(super) fn take_user(&mut self, client: NodeId, report: &mut StepReport) -> Option<NodeId> {
         let user = self.pool_mut(client).idle.pop().or_else(|| {
             let user = (self.user_count() < limits::USERS).then(|| NodeId::user(self.user_count()))?;
             self.processes += 1;

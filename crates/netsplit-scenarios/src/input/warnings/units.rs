@@ -14,7 +14,7 @@ const PLAUSIBLE: u64 = 100_000;
 /// The fields of scenarios and maps in which a number is always a time.
 const FIELDS: &str = "after at backoff backoff_cap by constant cooldown every failover for gap health_check hedge lag \
     max mean median min offset open_for opens over point rebuild reorder_by scale stable_from stale start startup \
-    reconnect_after time timeout ttl until visibility warm_up";
+    pause_after_request read_after_heal reconnect_after time timeout ttl until visibility warm_up";
 
 /// The fields that people take for percentages.
 const SHARES: [&str; 4] = [".loss", ".duplicate", ".reorder", ".reads"];
