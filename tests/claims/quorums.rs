@@ -287,6 +287,8 @@ fn the_gallery_tells_of_quorums_in_at_least_eight_stories_that_judge_themselves(
         gallery().iter().filter(|item| item.path.starts_with("quorum-replication/")).collect();
     assert!(stories.len() >= 10, "{} stories", stories.len());
     for story in stories {
-        assert!(story.record().expect(story.path).scenario.point.is_some(), "{}", story.path);
+        let scenario = story.record().expect(story.path).scenario;
+        // In a lab, the visitor's wall makes the point.
+        assert!(scenario.point.is_some() || scenario.extension().lab.is_some(), "{}", story.path);
     }
 }

@@ -4,6 +4,7 @@ pub mod availability;
 mod fault_rules;
 mod lost_writes;
 mod orders;
+mod raft_client;
 mod released_types;
 mod script_display;
 mod summaries;

@@ -46,7 +46,7 @@ const BUSY: u64 = 18;
 const BUDGET: Budget = Budget(50_000_000);
 
 /// These are drawn without advancing the stream, so that the seeds that once caught a bug keep their runs.
-const DRAWN_APART: [&str; 14] = [
+const DRAWN_APART: [&str; 15] = [
     "reconfiguration",
     "snapshot_threshold",
     "trailing_entries",
@@ -54,6 +54,7 @@ const DRAWN_APART: [&str; 14] = [
     "snapshot_chunk",
     "follower_reads",
     "leader_disk",
+    "client_moves_on",
     "preset",
     "read_level",
     "write_level",

@@ -113,7 +113,9 @@ fn a_message_takes_about_a_second_at_the_opening_speed() {
         }
         let median = scenario.network.link.delay.median().0;
         let shown = median * 1_000_000 / u64::from(scenario.speed.0);
-        assert!((600_000_000..=1_200_000_000).contains(&shown), "{}: {shown} ns", item.path);
+        // A lab must answer a wall within seconds.
+        let least = if scenario.extension().lab.is_some() { 300_000_000 } else { 600_000_000 };
+        assert!((least..=1_200_000_000).contains(&shown), "{}: {shown} ns", item.path);
     }
 }
 
@@ -125,7 +127,12 @@ fn the_point_of_a_story_shows_within_five_seconds_of_its_opening() {
     for item in gallery() {
         let scenario = item.record().expect(item.path).scenario;
         let Some(point) = scenario.point else {
-            assert!(item.path.starts_with("raft/"), "{} does not say when its point shows", item.path);
+            // The point of a lab comes with the visitor's wall.
+            assert!(
+                item.path.starts_with("raft/") || scenario.extension().lab.is_some(),
+                "{} does not say when its point shows",
+                item.path
+            );
             continue;
         };
         let shown = point.since(scenario.opens).0 * 1_000_000 / u64::from(scenario.speed.0);

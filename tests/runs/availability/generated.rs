@@ -69,7 +69,9 @@ fn store(protocol: &str, params: &Value, dice: &mut Dice) -> Value {
                     json!({ kind: { "start": 0, pace: time, "keys": 2, "reads": reads, "count": count } });
             }
             None => {
-                load.push(json!({ "client": format!("c{number}"), "rate": dice.pick(rates), "reads": reads }))
+                load.push(
+                    json!({ "client": format!("c{number}"), "rate": dice.pick(rates), "reads": reads }),
+                );
             }
         }
         clients.push(client);

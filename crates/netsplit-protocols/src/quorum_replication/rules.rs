@@ -10,7 +10,7 @@ rules! {
     notable COORDINATE_READ ("§4.5"):
         "{node} requests {key} from {n} servers, and answers its client once {n} of them have replied.";
     notable REFUSE ("§4.5"):
-        "{node} rejects the request: of the servers that could hold {key}, it believes {n} are up, but it needs \
+        "{node} rejects the request: of the servers that could hold {key}, it believes {n} to be up, but it needs \
          {n}. Nothing was stored.";
     notable REFUSE_TOO_MANY ("§4.3"):
         "{node} rejects the request: the client wants {n} replicas to answer for {key}, which has only {n}.";

@@ -81,7 +81,7 @@ impl Client {
     fn on_silence<V: Variant>(&mut self, ctx: &mut ClientContext<'_, V>) {
         let Some(pending) = &mut self.pending else { return };
         let silent = pending.asked;
-        pending.asked = NodeId::server((silent.index() + 1) % ctx.topology.servers);
+        pending.asked = next_server(silent, ctx);
         ctx.note(Note::new(rules::CLIENT_RETRY, [node(ctx.me), node(silent), node(pending.asked)]));
         self.ask(ctx);
     }
@@ -147,6 +147,11 @@ impl Client {
     /// A timeout says nothing about the command: it may have taken effect, or may yet.
     fn give_up<V: Variant>(&mut self, ctx: &mut ClientContext<'_, V>) {
         ctx.note(Note::new(rules::CLIENT_UNKNOWN, [node(ctx.me)]));
+        if let Some(pending) = self.pending.filter(|_| V::options(ctx.config).client_moves_on) {
+            // The server that was asked last may have had no time to answer, so it is not skipped.
+            let has_moved = pending.asked != self.leader;
+            self.leader = if has_moved { pending.asked } else { next_server(pending.asked, ctx) };
+        }
         self.finish(Outcome::Info, ctx);
     }
 
@@ -156,6 +161,10 @@ impl Client {
         ctx.cancel_timer(timer::CLIENT_TIMEOUT);
         ctx.complete(outcome);
     }
+}
+
+fn next_server<V: Variant>(after: NodeId, ctx: &ClientContext<'_, V>) -> NodeId {
+    NodeId::server((after.index() + 1) % ctx.topology.servers)
 }
 
 fn request_note(me: u64, asked: u64, operation: &Operation) -> Note {

@@ -63,6 +63,8 @@ params! {
     follower_reads = FollowerReads::PARAM,
         "What a follower or learner does with a read. Unless it redirects, clients read at their home (dissertation §6.4).";
     leader_disk = LeaderDisk::PARAM, "What waits for the leader's own disk.";
+    client_moves_on = switch(false),
+        "After a timeout, a client goes on through the servers where it left off. Otherwise it starts again at the last leader that it knew, and with a short timeout may never get past the servers that it cannot reach.";
 }
 
 /// Parameters that can be set per server, because they affect only its own timing and replies.

@@ -18,6 +18,7 @@ pub struct Options {
     pub(super) snapshot_chunk: u32,
     pub(super) follower_reads: FollowerReads,
     pub(super) leader_disk: LeaderDisk,
+    pub(super) client_moves_on: bool,
     // Flaws.
     pub(super) direct_switch: bool,
     pub(super) change_before_commit: bool,
@@ -65,6 +66,7 @@ impl Options {
         snapshot_chunk: 65_536,
         follower_reads: FollowerReads::Redirect,
         leader_disk: LeaderDisk::Parallel,
+        client_moves_on: false,
         direct_switch: false,
         change_before_commit: false,
         snapshot_without_sessions: false,
@@ -90,6 +92,7 @@ impl Options {
             snapshot_chunk: Setting::of(settings, "snapshot_chunk"),
             follower_reads: Setting::of(settings, "follower_reads"),
             leader_disk: Setting::of(settings, "leader_disk"),
+            client_moves_on: Setting::of(settings, "client_moves_on"),
             direct_switch: settings.flaw("direct-switch"),
             change_before_commit: settings.flaw("change-before-commit"),
             snapshot_without_sessions: settings.flaw("snapshot-without-sessions"),

@@ -26,7 +26,7 @@ rules! {
     commit WRITE_BACK_DONE (ABD): "{node} sees {n} replicas ({n} needed) storing the value {node} reads.";
     routine ASK_AGAIN: "{node} asks the silent replicas again about {node}'s request.";
     fault REFUSE_TOO_FEW:
-        "{node} has heard from only {n} replicas, needs {n}, and refuses {node}'s request: nothing was stored.";
+        "{node} has heard from only {n} of the replicas, needs {n}, and refuses {node}'s request: nothing was stored.";
     fault CANNOT_TELL:
         "{node} knows of only {n} replicas that store the value, needs {n}, and tells {node} that the outcome is unknown.";
     fault CALL_IT_FAILED:

@@ -14,6 +14,8 @@ pub struct Lab {
     pub name: &'static str,
     /// Its scenarios. It opens with the first.
     pub paths: &'static [&'static str],
+    /// The slower scenarios that links and lessons name. They keep their runs, and still open as this lab.
+    superseded: &'static [&'static str],
     /// What its control changes.
     pub control: LabControl,
 }
@@ -31,23 +33,69 @@ pub enum LabControl {
 
 /// The labs in the order of the page's header.
 pub const LABS: [Lab; 3] = [
-    Lab { name: word!("CAP"), paths: &["register/cp-lab", "register/ap-lab"], control: LabControl::Design },
-    Lab { name: word!("Quorums"), paths: &["quorum-replication/lab"], control: LabControl::Replicas },
-    Lab { name: word!("Raft"), paths: &[gallery::FIRST], control: LabControl::Servers },
+    Lab {
+        name: word!("CAP"),
+        paths: &["register/lab-cp", "register/lab-ap"],
+        superseded: &["register/cp-lab", "register/ap-lab"],
+        control: LabControl::Design,
+    },
+    Lab {
+        name: word!("Quorums"),
+        paths: &["quorum-replication/lab-nrw"],
+        superseded: &["quorum-replication/lab"],
+        control: LabControl::Replicas,
+    },
+    Lab {
+        name: word!("Raft"),
+        paths: &[OPENING],
+        superseded: &[gallery::FIRST],
+        control: LabControl::Servers,
+    },
 ];
 
+/// The lab that the page opens without a link.
+pub const OPENING: &str = "raft/lab";
+
+/// Whether a lab has taken this scenario's place in the page's gallery.
+pub fn is_superseded(path: &str) -> bool {
+    LABS.iter().any(|lab| lab.superseded.contains(&path))
+}
+
 impl Lab {
-    /// The lab that a scenario began as. Title and protocol survive changes and shared links.
+    /// The lab that a scenario names, if that is one for its protocol. Superseded labs name none, and go by their title.
     pub fn of(scenario: &Scenario) -> Option<Self> {
-        LABS.into_iter().find(|lab| {
-            let mut items = lab.paths.iter().filter_map(|path| gallery::find(path));
-            items.any(|item| item.protocol == scenario.protocol && item.title == scenario.title)
-        })
+        let lab = LABS.into_iter().find(|lab| lab.paths[0].split('/').next() == Some(&scenario.protocol))?;
+        let mut superseded = lab.superseded.iter().filter_map(|path| gallery::find(path));
+        let is_named = scenario.extension().lab.is_some_and(|name| name.eq_ignore_ascii_case(lab.name));
+        (is_named || superseded.any(|item| item.title == scenario.title)).then_some(lab)
     }
 
-    /// The lab's own scenario that has the same design as this one.
+    /// Gives a run ordinary clients and timeouts in place of this lab's, which suit only its own network and load.
+    /// Parameters that the user has changed stay.
+    #[doc(hidden)]
+    pub fn untune(self, record: &mut RunRecord) {
+        let scenario = |path| Some(gallery::find(path)?.record().ok()?.scenario);
+        let Some((tuned, ordinary)) = scenario(self.paths[0]).zip(scenario(self.superseded[0])) else {
+            return;
+        };
+        for (name, value) in ordinary.params {
+            if matches!(value, ParamValue::Number(_))
+                && record.scenario.params.get(&name) == tuned.params.get(&name)
+            {
+                record.scenario.set_param(&name, value);
+            }
+        }
+        for (client, ordinary) in record.scenario.clients.iter_mut().zip(ordinary.clients.iter().cycle()) {
+            client.workload.clone_from(&ordinary.workload);
+        }
+        record.change_extension(|extension| extension.pacing = None);
+    }
+
+    /// The lab's own scenario that has the same design as this one. `None` if this one has a title of its own.
     pub fn with_design_of(self, scenario: &Scenario) -> Option<RunRecord> {
-        let mut records = self.paths.iter().filter_map(|path| gallery::find(path)?.record().ok());
+        let has_title = |path: &&str| gallery::find(path).is_some_and(|item| item.title == scenario.title);
+        let paths = [self.paths, self.superseded].into_iter().find(|paths| paths.iter().any(has_title))?;
+        let mut records = paths.iter().filter_map(|path| gallery::find(path)?.record().ok());
         records.find(|record| record.scenario.params.get("design") == scenario.params.get("design"))
     }
 }

@@ -13,6 +13,7 @@ static LABELS: &[(&str, &str)] = &[
     ("behaviour", word!("Server behaviour")),
     ("check_quorum", word!("Step down without a majority")),
     ("checkpoint_interval", word!("Checkpoint interval")),
+    ("client_moves_on", word!("Client moves on")),
     ("client_retry", word!("Client retry interval")),
     ("client_timeout", word!("Client timeout")),
     ("clock_drift_bound", word!("Clock drift bound")),
