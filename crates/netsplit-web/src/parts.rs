@@ -74,6 +74,7 @@ parts! {
         timeline: fn(&TransportProps, Drag) -> Html = transport::timeline::timeline,
         header_menu: fn(&AppHandle, &Model) -> Html = crate::shell::menu::menu,
         lab: fn(&AppHandle) -> Html = stage::lab_control::lab_control,
+        lab_note: fn(&AppHandle, Side) -> Option<Html> = stage::lab_note::lab_note,
         text_view: fn(&Model) -> Html = text_view::text_view,
         log: Panel = panel::log::log,
         events: Panel = panel::events::events,

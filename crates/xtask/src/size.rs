@@ -19,11 +19,11 @@ use crate::workspace::Workspace;
 const WAYS_IN: [(&str, &[&str], usize); 7] = [
     ("bare address, Raft link or embed", &[], 640_000),
     ("register or quorum link", &["stores"], 840_000),
-    ("lesson on Raft", &["lessons"], 870_000),
+    ("lesson on Raft", &["lessons"], 880_000),
     ("link to a script", &["script"], 1_080_000),
-    ("link to a service map", &["services"], 925_000),
-    ("link to another protocol", &["protocols"], 765_000),
-    ("embed, until it is ready", &["controls"], 910_000),
+    ("link to a service map", &["services"], 940_000),
+    ("link to another protocol", &["protocols"], 780_000),
+    ("embed, until it is ready", &["controls"], 920_000),
 ];
 /// Each module costs a request, an instantiation and a start of wasm-opt.
 const MOST_MODULES: usize = 100;

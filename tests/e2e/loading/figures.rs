@@ -13,7 +13,7 @@ const WAYS_IN: [(&str, &str); 9] = [
     ("bare address", ""),
     ("Raft link", "#scenario=raft/minority-leader"),
     ("Raft embed", "?embed=1#scenario=raft/minority-leader"),
-    ("register link", "#scenario=register/cp-lab"),
+    ("register link", "#scenario=register/lab-cp"),
     ("quorum link", "#scenario=quorum-replication/lab"),
     ("lesson", "#lesson=first-cut"),
     ("PBFT link", "#scenario=pbft/four-servers"),

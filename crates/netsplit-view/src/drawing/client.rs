@@ -1,5 +1,7 @@
 //! Draws a client outside the cluster, with its latest results.
 
+use std::f64::consts::TAU;
+
 use crate::geometry::Point;
 use crate::stage::board::Board;
 use crate::stage::layout::Sizes;
@@ -9,7 +11,7 @@ use crate::stage::words_place::LINE;
 use crate::svg::path_data as svg;
 
 use super::Content;
-use super::node::baseline;
+use super::node::{arc, baseline};
 use super::words::words;
 use crate::svg::element::element;
 
@@ -50,11 +52,35 @@ pub fn stack(sizes: &Sizes) -> Content {
     Content::List(vec![outline(0.32), outline(0.16)])
 }
 
+/// Thickens as much of a waiting client's outline as it has left of its timeout. Its dashes are those of a server's arc.
+#[doc(hidden)]
+pub fn timeout(picture: &ClientPicture, sizes: &Sizes, left: f64) -> Content {
+    let half = sizes.client;
+    element!(
+        "rect",
+        "class" = "node-arc",
+        "data-arc" = picture.id.to_string(),
+        "x" = -half,
+        "y" = -half,
+        "width" = half * 2.0,
+        "height" = half * 2.0,
+        "rx" = half * 0.55,
+        "pathLength" = TAU * sizes.arc,
+        "stroke-dasharray" = arc(sizes.arc, left),
+    )
+    .into()
+}
+
 /// The client's latest results.
 #[doc(hidden)]
 pub fn results(label: &Label) -> Content {
     let lines = label.lines.iter().enumerate().map(|(row, line)| {
-        result(&line.text, line.answer, label.offset + Point::new(0.0, 12.0 + LINE * row as f64))
+        result(
+            &line.text,
+            line.answer,
+            line.stands_out,
+            label.offset + Point::new(0.0, 12.0 + LINE * row as f64),
+        )
     });
     Content::List(lines.collect())
 }
@@ -66,10 +92,10 @@ pub fn operation(picture: &ClientPicture, sizes: &Sizes, board: &Board) -> Conte
     }
     let x =
         svg::nudge(board.to_px(picture.at).x, svg::text_width(&picture.operation, 12.8), board.element.width);
-    result(&picture.operation, picture.answer, Point::new(x, sizes.client + 19.0))
+    result(&picture.operation, picture.answer, false, Point::new(x, sizes.client + 19.0))
 }
 
-fn result(text: &str, answer: Answer, at: Point) -> Content {
+fn result(text: &str, answer: Answer, stands_out: bool, at: Point) -> Content {
     let class = match answer {
         Answer::Idle => None,
         Answer::Pending => Some("is-pending"),
@@ -77,5 +103,6 @@ fn result(text: &str, answer: Answer, at: Point) -> Content {
         Answer::Refused => Some("is-refused"),
         Answer::Unknown => Some("is-unknown"),
     };
-    words([Some("client-last"), class], at, &[text]).into()
+    words([Some(if stands_out { "client-last stands-out" } else { "client-last" }), class], at, &[text])
+        .into()
 }

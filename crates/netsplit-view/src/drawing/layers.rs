@@ -9,8 +9,10 @@ use netsplit_sim::run::Run;
 
 use super::{Content, link, load};
 use crate::stage::board::Board;
+use crate::stage::held_values::HeldValues;
 use crate::stage::link_picture::LinkPicture;
 use crate::stage::node_labels::NodeLabels;
+use crate::stage::node_picture::{TimerArc, timeout_arc};
 use crate::stage::overlap::Overlap;
 use crate::stage::scene::Scene;
 use crate::stage::voters::Voters;
@@ -49,6 +51,10 @@ pub struct StageContent {
     pub labels: NodeLabels,
     /// The servers that are in reserve.
     pub standby: Vec<NodeId>,
+    /// The colours of the replicas.
+    pub values: HeldValues,
+    /// The timeout of each client that is waiting.
+    pub timeouts: Vec<(NodeId, TimerArc)>,
     /// The bars of each wall that has some, or else its line.
     pub wall_pieces: BTreeMap<WallId, Vec<WallLines>>,
     bands: Content,
@@ -88,6 +94,8 @@ impl StageContent {
             link_notes: element!("g", "aria-hidden" = "true").with(notes.collect()).into(),
             voters_key: labels.voters_key.map_or(Content::Nothing, |corner| voters.key(corner)),
             labels,
+            values: HeldValues::of(run),
+            timeouts: picture.clients.iter().filter_map(|it| Some((it.id, timeout_arc(run, it)?))).collect(),
             picture: Rc::new(picture),
             standby,
             wall_pieces,

@@ -4,8 +4,10 @@ use std::collections::BTreeSet;
 use std::sync::Arc;
 
 use netsplit_checkers::history::{History, Process, Time};
+use netsplit_scenarios::registry::judge;
 use netsplit_sim::fault;
 use netsplit_sim::history::OpRow;
+use netsplit_sim::id::ProcessId;
 use netsplit_sim::run::Run;
 use netsplit_sim::time::SimTime;
 
@@ -47,15 +49,14 @@ fn people(run: &dyn Run, rows: &[OpRow]) -> Vec<Person> {
             processes.push(Process(row.process.0));
         }
     }
-    let mut people = Vec::new();
+    let (mut people, beside) = (Vec::new(), judge::processes_beside_clients(run));
     for (id, processes) in run.topology().clients().zip(of_clients) {
         let name = graph::named(run, id.to_string());
-        if run.extension().users(id).is_some() {
-            people
-                .extend(processes.into_iter().map(|own| Person { name: name.clone(), processes: vec![own] }));
-        } else {
-            people.push(Person { name, processes });
-        }
+        let has_load = run.extension().users(id).is_some();
+        let (users, processes): (Vec<_>, _) =
+            processes.into_iter().partition(|it| has_load || beside.contains(&ProcessId(it.0)));
+        people.extend((!has_load).then(|| Person { name: name.clone(), processes }));
+        people.extend(users.into_iter().map(|own| Person { name: name.clone(), processes: vec![own] }));
     }
     people
 }

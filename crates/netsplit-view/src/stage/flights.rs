@@ -42,13 +42,14 @@ impl Dot {
         self.letter == Role::LIAR
     }
 
-    /// The word that is drawn instead of the letter, on a roomy stage with few `dots`, while it covers no node.
+    /// The word that is drawn instead of the letter, on a roomy stage with few `dots`, while it covers no node and
+    /// no other message.
     #[doc(hidden)]
-    pub fn word(&self, run: &dyn Run, scene: &Scene, dots: usize) -> Option<&'static str> {
+    pub fn word(&self, run: &dyn Run, scene: &Scene, dots: &[Self]) -> Option<&'static str> {
         let (layout, topology) = (&scene.layout, run.topology());
         if self.look != DotLook::Plain
             || self.count > 1
-            || dots > MOST_WORDS
+            || dots.len() > MOST_WORDS
             || topology.servers > 7
             || layout.regions().is_some()
             || !run.extension().load.is_empty()
@@ -63,7 +64,11 @@ impl Dot {
             let offset = scene.size.to_px(self.at - layout.at(id));
             (offset.x.abs() - pill_width(word) / 2.0).max(0.0).hypot(offset.y) > sizes.arc
         };
-        (sizes.node >= 32.0 && topology.everyone().all(is_clear)).then_some(word)
+        let touches = |other: &Self| {
+            let offset = scene.size.to_px(self.at - other.at);
+            other != self && offset.x.abs() < pill_width(word) && offset.y.abs() < 1.5 * sizes.dot
+        };
+        (sizes.node >= 32.0 && topology.everyone().all(is_clear) && !dots.iter().any(touches)).then_some(word)
     }
 }
 

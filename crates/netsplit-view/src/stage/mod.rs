@@ -9,6 +9,8 @@ pub mod flights;
 #[doc(hidden)]
 pub mod graph;
 pub mod groups;
+#[doc(hidden)]
+pub mod held_values;
 pub mod layout;
 pub mod link_picture;
 #[doc(hidden)]
@@ -24,6 +26,7 @@ pub mod retiming;
 pub mod scene;
 #[doc(hidden)]
 pub mod sides;
+mod stale_reads;
 pub(crate) mod voters;
 pub mod wall;
 #[doc(hidden)]

@@ -252,6 +252,14 @@ fn timer_arc(run: &dyn Run, id: NodeId) -> Option<TimerArc> {
     })
 }
 
+/// How long a waiting client has left: its longest timer, since any other only makes it ask again.
+pub(crate) fn timeout_arc(run: &dyn Run, client: &ClientPicture) -> Option<TimerArc> {
+    let timers = if client.answer == Answer::Pending { run.timers(client.id) } else { Vec::new() };
+    let timer = timers.into_iter().max_by_key(|timer| timer.due_at.since(timer.set_at))?;
+    let name = run.about().timers.get(usize::from(timer.timer.0))?.name;
+    Some(TimerArc { name, set_at: timer.set_at, due_at: timer.due_at })
+}
+
 /// `x=A` for a server that stores one key and whose badge repeats it, perhaps with a version. That stands inside
 /// its outline, where no wall can run through it.
 fn only_value(view: &NodeView, radius: f64) -> Option<String> {

@@ -1,10 +1,13 @@
 //! What a client has got, in words: `✗ write x=A: refused`.
 
+use netsplit_sim::event::EventKind;
 use netsplit_sim::history::{Function, OpRow, Operation, Outcome};
+use netsplit_sim::id::NodeId;
 use netsplit_sim::run::Run;
 use netsplit_words::say;
 
 use super::node_picture::{Answer, ClientPicture};
+use super::stale_reads;
 use crate::format;
 
 /// One line beside a client.
@@ -12,6 +15,8 @@ use crate::format;
 pub struct ResultLine {
     pub(crate) text: String,
     pub(crate) answer: Answer,
+    /// Whether the user has sent it, among automatic requests.
+    pub(crate) stands_out: bool,
 }
 
 /// How much a client tells.
@@ -36,7 +41,7 @@ pub(super) fn lines(run: &dyn Run, client: &ClientPicture, detail: Detail) -> Ve
     }
     // A group tells its size or its load.
     if client.asked_at.is_none() {
-        let line = |text: &str| ResultLine { text: text.to_owned(), answer: Answer::Idle };
+        let line = |text: &str| ResultLine { text: text.to_owned(), answer: Answer::Idle, stands_out: false };
         return client.operation.split(", ").map(line).collect();
     }
     let rows = run.history().iter().rev().filter(|row| row.client == client.id);
@@ -49,13 +54,41 @@ pub(super) fn lines(run: &dyn Run, client: &ClientPicture, detail: Detail) -> Ve
             Detail::Named => vec![format!("{sign} {}: {result}", client.name)],
             Detail::Sign => vec![sign.to_string()],
         };
-        texts.into_iter().map(move |text| ResultLine { text, answer })
+        let stands_out = is_by_hand(run, row);
+        texts.into_iter().map(move |text| ResultLine { text, answer, stands_out })
     };
+    let by_hand = rows.clone().next().filter(|row| is_by_hand(run, row));
+    let kept = kept_in_view(run, client.id, rows.clone());
     let shown = match detail {
-        Detail::Operations(count) => rows.take(count).collect(),
-        _ => Vec::from_iter(telling(run, rows)),
+        Detail::Operations(count) => {
+            let older = kept.filter(|kept| rows.clone().take(count).all(|row| row.invoked != kept.invoked));
+            rows.take(count - usize::from(older.is_some())).chain(older).collect()
+        }
+        _ => Vec::from_iter(by_hand.or(kept).or_else(|| telling(run, rows))),
     };
     shown.into_iter().flat_map(line).collect()
+}
+
+/// Whether the user has sent this request, among those of paced workloads.
+pub(crate) fn is_by_hand(run: &dyn Run, row: &OpRow) -> bool {
+    run.extension().pacing.is_some()
+        && run.event(row.invoked.step).is_some_and(|event| matches!(event.kind, EventKind::Intervene { .. }))
+}
+
+/// In a paced run, results follow one another faster than they can be read. So what a wall does to a client stays: its
+/// last read or write if that failed, or else its first stale read.
+fn kept_in_view<'run>(
+    run: &'run dyn Run,
+    client: NodeId,
+    rows: impl Iterator<Item = &'run OpRow> + Clone,
+) -> Option<&'run OpRow> {
+    let round = run.extension().pacing.filter(|_| !run.walls().is_empty())?.reads_per_write as usize + 1;
+    let ended = rows.filter_map(|row| Some((row, row.returned_by(run.step())?.1))).take(round);
+    let last = [true, false]
+        .into_iter()
+        .filter_map(|reads| ended.clone().find(|(row, _)| row.operation.is_read() == reads));
+    let failed = last.filter(|(row, outcome)| outcome.is_failure(row.operation.function)).map(|(row, _)| row);
+    failed.max_by_key(|row| row.invoked).or_else(|| stale_reads::first_behind_wall(run, client))
 }
 
 /// The one of a client's requests, latest first, that says most. A client is nearly always waiting, so that is the
@@ -81,6 +114,9 @@ fn words(run: &dyn Run, row: &OpRow) -> (char, String, Answer) {
         }
         Some(Outcome::Fail) => ('✗', say!("refused").to_owned(), Answer::Refused),
         Some(outcome) => match format::returned(&row.operation, outcome, format::counts(run.history())) {
+            Some(value) if stale_reads::is_stale(run, row) => {
+                ('!', say!("stale {value}", value), Answer::Unknown)
+            }
             Some(value) => ('✓', say!("got {value}", value), Answer::Done),
             None => ('✓', say!("done").to_owned(), Answer::Done),
         },

@@ -16,6 +16,8 @@ pub(crate) const LINE: f64 = 16.0;
 pub(crate) const NARROW: f64 = 560.0;
 /// The clearance between a label and a wall's line, which is thick.
 const BESIDE_WALL: f64 = 9.0;
+/// The clearance between a label and a link, along which messages travel as words.
+const BESIDE_LINK: Point = Point { x: 22.0, y: 6.0 };
 /// How far a label may move from its preferred position, in steps of [`STEP`].
 const REACH: i32 = 20;
 const STEP: f64 = 13.0;
@@ -59,8 +61,15 @@ impl Area {
 
     /// Whether a wall along this line would run through the area or graze it.
     pub(super) fn touches_wall(&self, line: &[Point]) -> bool {
-        let (width, height) = (self.width + 2.0 * BESIDE_WALL, self.height + 2.0 * BESIDE_WALL);
-        Self { corner: self.corner - Point::new(BESIDE_WALL, BESIDE_WALL), width, height }.is_crossed(line)
+        self.with_margin(Point::new(BESIDE_WALL, BESIDE_WALL)).is_crossed(line)
+    }
+
+    fn with_margin(&self, margin: Point) -> Self {
+        Self {
+            corner: self.corner - margin,
+            width: self.width + 2.0 * margin.x,
+            height: self.height + 2.0 * margin.y,
+        }
     }
 
     /// A line through a rectangle meets one of its diagonals, or turns inside it.
@@ -185,7 +194,7 @@ impl<'board> WordsPlace<'board> {
                 // Checking walls is slower, and most positions are already ruled out without it.
                 if cost < best.0 {
                     cost += walls.iter().map(|wall| across(wanted, at, &area, wall)).sum::<f64>();
-                    if self.links.iter().any(|link| area.is_crossed(link)) {
+                    if self.links.iter().any(|link| area.with_margin(BESIDE_LINK).is_crossed(link)) {
                         cost += f64::from(REACH);
                     }
                 }

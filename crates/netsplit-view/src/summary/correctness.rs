@@ -19,8 +19,8 @@ pub(super) fn answer(run: &dyn Run, record: &RunRecord, check: Option<HistoryChe
     let held = run.replicas();
     let lost = lost_writes::finding(run, &held);
     let properties = properties::findings(run, &record.scenario);
-    let replicas =
-        consistency::replicas(run, &held, || check.is_some_and(|check| is_promised(run, record, check.what)));
+    let hides_lag = || check.is_some_and(|check| is_promised(run, record, check.what));
+    let replicas = consistency::replicas(run, &held, hides_lag);
     let of_clients = Vec::from_iter(history.clone().into_iter().chain(lost));
     // A script's properties are in its author's words, which say more than a consistency model.
     let is_script = code::param(&record.scenario).is_some();
@@ -32,7 +32,7 @@ pub(super) fn answer(run: &dyn Run, record: &RunRecord, check: Option<HistoryChe
         return Answer { verdict: worst.clone(), findings };
     }
     let degraded = findings.iter().find(|it| it.status == Status::Degraded).cloned();
-    Answer { verdict: degraded.unwrap_or_else(|| unviolated(run, history, &findings)), findings }
+    Answer { verdict: degraded.unwrap_or_else(|| unviolated(run, history, &findings, hides_lag)), findings }
 }
 
 /// `None` without clients or a consistency model.
@@ -69,8 +69,13 @@ fn assumed_away(run: &dyn Run, record: &RunRecord) -> Option<String> {
     (!faults.is_empty()).then(|| say!("This run has {faults}, which the protocol assumes away.", faults))
 }
 
-/// The verdict if nothing is violated.
-fn unviolated(run: &dyn Run, history: Option<Finding>, findings: &[Finding]) -> Finding {
+/// The verdict if nothing is violated. A replica that lags is no news in a store that hides this from its clients.
+fn unviolated(
+    run: &dyn Run,
+    history: Option<Finding>,
+    findings: &[Finding],
+    hides_lag: impl Fn() -> bool,
+) -> Finding {
     let with = |status| findings.iter().filter(move |finding| finding.status == status);
     let is_headline =
         |finding: &&Finding| run.about().properties.iter().any(|it| it.headline && it.name == finding.name);
@@ -85,7 +90,7 @@ fn unviolated(run: &dyn Run, history: Option<Finding>, findings: &[Finding]) -> 
             say!("no violation in what was checked"),
         );
     }
-    if let Some(pending) = with(Status::Pending).next() {
+    if let Some(pending) = with(Status::Pending).find(|it| it.name != "replicas" || !hides_lag()) {
         let title = if is_headline(&pending) {
             say!("Not yet: “{title}”", title = pending.title)
         } else {

@@ -6,6 +6,8 @@ pub mod fault_rules;
 pub mod first_look;
 pub mod fitting;
 pub mod intervention_text;
+#[doc(hidden)]
+pub mod lab_note;
 mod model_conflicts;
 #[doc(hidden)]
 pub mod narrator;

@@ -1,7 +1,7 @@
 //! Choosing a run to compare with: the same run with one change, another scenario, or a branch.
 
 use netsplit_scenarios::edit::alternatives::failures_and_cures;
-use netsplit_scenarios::gallery::{GalleryItem, gallery};
+use netsplit_scenarios::gallery::{GalleryItem, gallery, labs};
 use netsplit_scenarios::registry::labels::label;
 use netsplit_sim::describe::{Param, ParamKind, ParamValue};
 use netsplit_words::say;
@@ -248,7 +248,9 @@ fn scenarios(app: &AppHandle, model: &Model) -> Html {
     let scenario = model.session().scenario();
     let folder = |item: &GalleryItem| item.path.split('/').next().unwrap_or_default().to_owned();
     let mut groups: Vec<(String, Vec<Entry>)> = vec![(scenario.protocol.clone(), Vec::new())];
-    for item in gallery().iter().filter(|item| item.title != scenario.title) {
+    for item in
+        gallery().iter().filter(|item| item.title != scenario.title && !labs::is_superseded(item.path))
+    {
         let entry = Entry {
             name: language::of_document(item.title).to_owned(),
             with: CompareWith::Scenario(item.path),

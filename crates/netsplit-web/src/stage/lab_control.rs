@@ -9,15 +9,16 @@ use web_sys::HtmlSelectElement;
 use yew::prelude::{Event, Html, TargetCast, html};
 
 use crate::state::lab::Setting;
-use crate::state::model::Model;
+use crate::state::model::{CompareWith, Model};
 use crate::state::msg::{Msg, Panel};
+use crate::state::options::Controls;
 use crate::state::stage_contract::AppHandle;
 use crate::widgets::button::toggle;
 
 /// The most servers whose roles and values are legible at every size.
 const MOST_SERVERS: u16 = 7;
 
-/// The control; empty unless a lab is shown. Where the page offers no settings, it only shows the values.
+/// The control; empty unless a lab is shown. Where the URL leaves out the settings or the tools, it only shows the values.
 pub(crate) fn lab_control(app: &AppHandle) -> Html {
     app.read(|model| {
         let Some(lab) = model.lab() else { return Html::default() };
@@ -26,8 +27,11 @@ pub(crate) fn lab_control(app: &AppHandle) -> Html {
             LabControl::Replicas => replicas(app, model),
             LabControl::Servers => servers(app, model),
         };
+        let options = model.options();
+        let is_offered = options.shown_panels().has(Panel::Settings)
+            || options.panels.is_none() && options.controls == Controls::Full;
         html! {
-            <fieldset class="lab" aria-label={told(lab.name)} disabled={!model.options().shown_panels().has(Panel::Settings)}>
+            <fieldset class="lab" aria-label={told(lab.name)} disabled={!is_offered}>
                 { control }<p>{ meaning }</p>
             </fieldset>
         }
@@ -42,12 +46,18 @@ fn design(app: &AppHandle, model: &Model) -> (Html, String) {
     let choice = |design: &'static str| {
         toggle(&design.to_ascii_uppercase(), design == current, app.sends(Msg::Lab(Setting::Design(design))))
     };
+    let other = ParamValue::Name(if current == "cp" { "ap" } else { "cp" }.to_owned());
+    let both = (!model.session().run().walls().is_empty())
+        .then(|| toggle(say!("Both"), false, app.sends(Msg::Compare(CompareWith::Param("design", other)))));
     let meaning = match current {
         "cp" => say!("answers only with a majority"),
         "ap" => say!("always answers, from its own copy"),
         _ => "",
     };
-    (html! { <span class="reach" translate="no">{ choice("cp") }{ choice("ap") }</span> }, meaning.to_owned())
+    (
+        html! { <span class="reach" translate="no">{ choice("cp") }{ choice("ap") }{ both }</span> },
+        meaning.to_owned(),
+    )
 }
 
 fn replicas(app: &AppHandle, model: &Model) -> (Html, String) {

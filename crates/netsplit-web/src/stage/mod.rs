@@ -16,6 +16,7 @@ pub mod icon;
 pub mod input;
 pub mod invitation;
 pub(crate) mod lab_control;
+pub(crate) mod lab_note;
 pub mod look;
 pub(crate) mod map_editor;
 pub mod menu_view;

@@ -11,7 +11,7 @@ use yew::prelude::{Callback, Html, html};
 
 use super::forms::clock_form::ClockEntry;
 use super::forms::link_form::LinkEntry;
-use super::forms::request_form::{RequestEntry, RequestOptions, fresh_value};
+use super::forms::request_form::{RequestEntry, RequestOptions};
 use super::forms::retime_form::RetimeEntry;
 use super::forms::{Entry, Form};
 use super::input::controller::StageController;
@@ -19,6 +19,7 @@ use super::input::hand::Open;
 use super::look::GesturePreview;
 use super::menu_view::MenuView;
 use super::wall_label::{self, LabelAction, LabelProps, wall_label};
+use crate::state::by_hand;
 use crate::state::msg::Selection;
 use crate::state::options::Lock;
 use netsplit_view::stage::node_labels::NodeLabels;
@@ -105,7 +106,7 @@ fn entry(open: Open, run: &dyn Run) -> Option<Entry> {
         Open::ClockForm(node) => Some(Entry::Clock(ClockEntry::new(node, run.clock(node).1))),
         Open::RetimeForm(id) => Some(Entry::Retime(RetimeEntry::new(id, retiming::arrival(run, id)?))),
         Open::RequestForm { client, via } => {
-            let fresh = fresh_value(run.history().iter().map(|row| row.operation.value));
+            let fresh = by_hand::fresh_value(run);
             Some(Entry::Request(RequestEntry::new(RequestOptions::of(run), fresh, client, via)))
         }
     }

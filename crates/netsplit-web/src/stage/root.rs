@@ -139,6 +139,7 @@ fn stage(props: &StageProps, layers: &Layers<'_>, is_measured: bool, canvas: Nod
     // A crowd of servers is drawn like the members of a card.
     let is_small =
         shown.scene.layout.diagram().is_some() || shown.scene.layout.sizes(shown.scene.size).is_tight();
+    let note = CONTROLS.get().ok().and_then(|controls| (controls.lab_note)(&props.app, props.side));
     let verdicts = shown
         .summary
         .as_ref()
@@ -146,7 +147,7 @@ fn stage(props: &StageProps, layers: &Layers<'_>, is_measured: bool, canvas: Nod
     html! {
         <div ref={controller.root.clone()} class={classes!("stage", shown.dim.blind.then_some("is-blind"))} data-tool={tool_name(props.tool)} onkeydown={on_key(controller)}
             onfocusin={on_focus(controller)} oncontextmenu={on_menu(controller)}>
-            { head(shown.headline.as_ref(), shown.papers, verdicts) }
+            { head(note, shown.headline.as_ref(), shown.papers, verdicts) }
             <svg class={classes!("stage-svg", is_small.then_some("has-graph"))} role="group" aria-label={label}>
                 <rect class="stage-ground" width="100%" height="100%" />
                 { if is_measured { layers.draw() } else { Html::default() } }
@@ -156,7 +157,7 @@ fn stage(props: &StageProps, layers: &Layers<'_>, is_measured: bool, canvas: Nod
             { overlay::labels(controller, &shown.content.labels, look) }
             <div class="stage-foot">
                 { CONTROLS.get().map(|controls| (controls.lab)(&props.app)).unwrap_or_default() }
-                { legend(&shown.legend, shown.has_cells(), !shown.timers().is_empty()) }
+                { legend(&shown.legend, shown.has_cells(), shown.has_arcs(), shown.content.values.has_siblings) }
             </div>
             { invitation(props, controller, shown) }
             { tool_bar(props, controller) }

@@ -119,7 +119,15 @@ impl StageSnapshot {
 
     /// The timers that are drawn as arcs.
     pub fn timers(&self) -> Vec<(NodeId, TimerArc)> {
-        self.content.picture.nodes.iter().filter_map(|node| Some((node.id, node.timer?))).collect()
+        let of_servers = self.content.picture.nodes.iter().filter_map(|node| Some((node.id, node.timer?)));
+        of_servers.chain(self.content.timeouts.iter().copied()).collect()
+    }
+
+    /// Whether the legend has to explain arcs. Those of clients come and go, but the legend must not.
+    pub fn has_arcs(&self) -> bool {
+        let picture = &self.content.picture;
+        picture.nodes.iter().any(|node| node.timer.is_some())
+            || picture.clients.iter().any(|it| it.asked_at.is_some())
     }
 
     /// Whether the legend has to explain cells.

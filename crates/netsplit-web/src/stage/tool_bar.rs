@@ -23,7 +23,7 @@ pub fn tool_bar(props: &ToolBarProps) -> Html {
             if let Some(raise) = &props.on_raise {
                 <button type="button" class="is-main" onclick={raise.reform(|_| ())}>{ say!("Raise the wall") }</button>
             }
-            <button type="button" onclick={leave}>{ say!("Done") }</button>
+            <button type="button" onclick={leave}>{ if props.on_raise.is_some() { say!("Cancel") } else { say!("Done") } }</button>
         </div>
     }
 }

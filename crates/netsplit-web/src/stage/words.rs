@@ -9,12 +9,19 @@ use yew::prelude::{Html, classes, html};
 use crate::widgets::citation::citation;
 use crate::widgets::tone;
 
-/// Renders the headline, and beside it the items of the verdicts.
-pub fn head(headline: Option<&Headline>, papers: &[Paper], verdicts: Option<Html>) -> Html {
+/// Renders a lab's note or else the headline, and beside it the items of the verdicts.
+pub fn head(
+    note: Option<Html>,
+    headline: Option<&Headline>,
+    papers: &[Paper],
+    verdicts: Option<Html>,
+) -> Html {
     html! {
         <div class="stage-head">
             <div class="stage-say">
-                if let Some(headline) = headline {
+                if let Some(note) = note {
+                    { note }
+                } else if let Some(headline) = headline {
                     <p>{ &headline.text }</p>
                     // A reference to a paper's section is the same in every language.
                     <small translate="no">{ aside(headline, papers) }</small>
@@ -39,10 +46,13 @@ fn aside(headline: &Headline, papers: &[Paper]) -> Html {
     }
 }
 
-/// Renders the legend: roles and message kinds, plus cells and timers if there are any to explain.
-pub fn legend(items: &[LegendItem], cells: bool, arcs: bool) -> Html {
+/// Renders the legend: roles and message kinds, plus cells, timers and siblings if there are any to explain.
+pub fn legend(items: &[LegendItem], cells: bool, arcs: bool, siblings: bool) -> Html {
     html! {
         <ul class="stage-key" aria-label={say!("Legend")}>
+            if siblings {
+                <li>{ say!("A | B: concurrent values") }</li>
+            }
             { for items.iter().map(entry) }
             if cells {
                 <li class="is-minor"><i class="cell"></i>{ say!("final") }</li>

@@ -1,5 +1,6 @@
 //! The page's state and the messages that change it. Nothing here imports a component.
 
+pub(crate) mod by_hand;
 pub mod course_progress;
 pub mod decimal;
 pub mod drafts;

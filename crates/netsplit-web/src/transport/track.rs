@@ -24,7 +24,9 @@ pub(super) fn outages(lanes: &[Lane]) -> Html {
     let bars = || (0..).zip(lanes).flat_map(|(row, lane)| lane.bars.iter().map(move |bar| (row, bar)));
     let Some(start) = bars().map(|(_, bar)| bar.x[0]).reduce(f64::min) else { return Html::default() };
     let end = bars().map(|(_, bar)| bar.x[1]).fold(start, f64::max);
-    let (x, dx, anchor) = if start > 1_000.0 - end { (start, "-9", "end") } else { (end, "9", "start") };
+    // The left is preferred, since the cursor and the flags of later faults are on the right.
+    let (x, dx, anchor) =
+        if start > (1_000.0 - end).min(260.0) { (start, "-9", "end") } else { (end, "9", "start") };
     let who = Vec::from_iter(lanes.iter().map(|lane| lane.name.as_str())).join(", ");
     let bar = |(row, Bar { x: [from, to], is_uncertain, label }): (usize, &Bar)| {
         let y = (14 - 4 * (lanes.len() - row)).to_string();
@@ -37,7 +39,7 @@ pub(super) fn outages(lanes: &[Lane]) -> Html {
     html! {
         <svg class="track-outages" aria-hidden="true">
             { for bars().map(bar) }
-            <text x={percent(x)} {dx} y="12" text-anchor={anchor}>{ say!("{who} not served", who) }</text>
+            <text x={percent(x)} {dx} y="12" text-anchor={anchor}>{ say!("outages: {who}", who) }</text>
         </svg>
     }
 }

@@ -17,6 +17,7 @@ use crate::state::stage_contract::AppHandle;
 pub fn notices(app: &AppHandle, ui: &Ui) -> Html {
     let waiting = ui.notices.len().saturating_sub(1);
     let shown = not_loaded(app).or_else(|| ui.shown_notice().map(|notice| line(app, notice, waiting)));
+    let shown = shown.or_else(|| ui.summary.as_ref().map(|summary| line(app, summary, 0)));
     html! {
         <section class="notices" aria-label={say!("Notices")}>
             { shown.unwrap_or_default() }
@@ -79,7 +80,7 @@ fn offered(app: &AppHandle, offer: Offer) -> Html {
         Offer::Gallery => (say!("Choose a scenario"), app.sends(Msg::OpenDialog(Dialog::Gallery))),
         Offer::StartEmpty => (
             say!("Start with an untouched cluster"),
-            app.sends(Msg::Open(["#scenario=", gallery::FIRST].concat(), Origin::Inside)),
+            app.sends(Msg::Open(["#scenario=", gallery::labs::OPENING].concat(), Origin::Inside)),
         ),
         Offer::Renew => (say!("Reload"), renews(app)),
         Offer::FirstLesson => {

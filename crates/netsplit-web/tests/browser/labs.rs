@@ -20,20 +20,20 @@ struct Case {
 }
 
 const CP: Case = Case {
-    lab: "register/cp-lab",
+    lab: "register/lab-cp",
     between: ["n1", "n3"],
     sides: ["n1 n4 n5 c1", "n2 n3 c2"],
     verdicts: ["✓ Consistent", "✗ Unavailable for c2"],
 };
-const AP: Case = Case { lab: "register/ap-lab", verdicts: ["✗ Not consistent", "✓ Available"], ..CP };
+const AP: Case = Case { lab: "register/lab-ap", verdicts: ["✗ Not consistent", "✓ Available"], ..CP };
 const QUORUMS: Case = Case {
-    lab: "quorum-replication/lab",
+    lab: "quorum-replication/lab-nrw",
     between: ["n3", "n1"],
-    sides: ["n3 c1 c2", "n1 n2"],
-    verdicts: ["✓ Consistent", "✗ Unavailable"],
+    sides: ["n3 c1", "n1 n2 c2"],
+    verdicts: ["✓ Consistent", "✗ Unavailable for c1"],
 };
 const RAFT: Case = Case {
-    lab: "raft/playground",
+    lab: "raft/lab",
     between: ["n4", "n1"],
     sides: ["n4 n5 c1", "n1 n2 n3 c2"],
     verdicts: ["✓ Consistent", "✗ Unavailable for c1"],
@@ -121,7 +121,7 @@ async fn the_verdict_leads_to_the_first_request_of_the_outage_that_the_timeline_
     let page = Page::open("#scenario=register/cp-minority&t=1500000").await;
     page.until("c1 is not served", || verdicts(&page)[1].starts_with("✗ Unavailable for c1")).await;
     let mark = page.text_of(".track-outages");
-    assert!(mark.ends_with("c1 not served"), "{mark}");
+    assert!(mark.ends_with("outages: c1"), "{mark}");
     page.click(".availability .outcome");
     page.click(".availability .proof button");
     page.until("the cursor is at the first refusal", || verdicts(&page)[1].contains("1 refused")).await;
@@ -130,7 +130,7 @@ async fn the_verdict_leads_to_the_first_request_of_the_outage_that_the_timeline_
 
 #[wasm_bindgen_test]
 async fn an_embedded_lab_takes_a_wall_and_leaves_the_address_alone() {
-    let page = AP.open("&embed=1").await;
+    let page = AP.open("&embed=1&play=0").await;
     assert!(page.has(".app.embedded") && !page.has(".bar"));
     let before = address::fragment();
     AP.drop_wall(&page).await;

@@ -11,6 +11,9 @@ use netsplit_web::state::options::Options;
 
 fn page(fragment: &str) -> Model {
     let mut model = cold_start(fragment, Options::default(), false);
+    if model.ui().side != Some(Panel::Code) {
+        model.update(Msg::Panel(Panel::Code));
+    }
     model.update(Msg::Pause);
     model.update(Msg::Seek(SimTime::from_millis(2_600)));
     while model.tick(16.0, &|| 0.0).frames {}

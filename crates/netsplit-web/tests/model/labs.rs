@@ -15,7 +15,6 @@ use netsplit_web::state::msg::Msg;
 use netsplit_web::state::options::Options;
 
 const CAP: Lab = LABS[0];
-const QUORUMS: Lab = LABS[1];
 const RAFT: Lab = LABS[2];
 const C1: NodeId = NodeId::client(0);
 const ACROSS: Point = Point::new(900.0, 200.0);
@@ -104,7 +103,7 @@ fn ap_serves_the_minority_behind_the_same_wall() {
     let mut model = divided(CAP);
     send(&mut model, Msg::Lab(Setting::Design("ap")));
     assert!(is_served_after(&model, 500) && !is_with_majority(&model));
-    assert_eq!((model.lab(), model.session().scenario().title.as_str()), (Some(CAP), "The AP lab"));
+    assert_eq!((model.lab(), model.session().scenario().title.as_str()), (Some(CAP), "CAP lab: available"));
 }
 
 #[test]
@@ -156,7 +155,7 @@ fn a_server_changes_sides_on_every_kind_of_stage() {
 
 #[test]
 fn every_number_of_servers_keeps_the_clients_on_their_sides_and_the_first_brings_the_run_back() {
-    let mut quorums = cold_start(&format!("#scenario={}", QUORUMS.paths[0]), Options::default(), true);
+    let mut quorums = cold_start("#scenario=quorum-replication/lab", Options::default(), true);
     seek(&mut quorums, 3_600);
     let replicas: fn(u16) -> Setting = |count| Setting::Replicas([count, 2, 2]);
     for (mut model, setting, with_c1) in

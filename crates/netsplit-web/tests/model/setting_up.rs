@@ -33,9 +33,9 @@ fn opened(fragment: &str) -> Model {
     cold_start(fragment, Options::default(), true)
 }
 
-/// The default page spread over three regions, with this region cut off.
+/// A Raft cluster spread over three regions, with this region cut off.
 fn outage(region: usize) -> Model {
-    let mut model = opened("");
+    let mut model = opened("#scenario=raft/playground");
     send(&mut model, Msg::set_up(|record| record.spread_over(PRESETS[0].regions())));
     send(&mut model, Msg::Outage(region));
     model

@@ -132,7 +132,7 @@ fn reduced_motion_never_plays_by_itself_and_play_goes_from_event_to_event() {
     steps.dedup();
     assert_eq!(
         steps,
-        [126, 127, 128, 129],
+        [153, 154, 155, 156],
         "two seconds are four events at most two of which come in a second"
     );
 }

@@ -110,6 +110,7 @@ impl DrawContext {
             Some(tone_class(picture.role.tone)),
             node::state(picture.status),
             node::liar(picture),
+            self.content.values.class(picture.id),
             self.content.standby.contains(&picture.id).then_some("is-standby"),
         ];
         element!("g", "class" = class, "transform" = translate(self.board.to_px(picture.at)))
@@ -167,5 +168,5 @@ fn dots(markup: &mut Markup, subject: &Subject<'_>, ground: &DrawContext) {
     Flights::new(run, scene).dots(run, scene, run.now(), Motion::Glide, &mut dots);
     dots.iter()
         .filter(|dot| dot.fade > 0.0)
-        .for_each(|dot| dot::draw(markup, ground, dot, dot.word(run, scene, dots.len())));
+        .for_each(|dot| dot::draw(markup, ground, dot, dot.word(run, scene, &dots)));
 }

@@ -24,7 +24,8 @@ impl PartialEq for Entry {
 /// All entries: lessons first, each kind in course order.
 pub(super) fn all() -> Vec<Entry> {
     let lessons = lesson::all().iter().map(Entry::Lesson);
-    lessons.chain(gallery::gallery().iter().map(Entry::Scenario)).collect()
+    let scenarios = gallery::gallery().iter().filter(|item| !gallery::labs::is_superseded(item.path));
+    lessons.chain(scenarios.map(Entry::Scenario)).collect()
 }
 
 impl Entry {

@@ -1,6 +1,7 @@
 //! Listeners for events from outside the page's components: URL, keyboard, size and system preferences.
 
 use gloo::events::{EventListener, EventListenerOptions};
+use netsplit_sim::intervention::Intervention;
 use wasm_bindgen::JsCast;
 use web_sys::{Element, Event, EventTarget, KeyboardEvent, MediaQueryList, MessageEvent, Window};
 use yew::html::Scope;
@@ -12,7 +13,7 @@ use crate::embed::host_session::HostSessionEvent;
 use crate::embed::keyboard_exit::leave;
 use crate::embed::keys::pass_on;
 use crate::files::drop_overlay;
-use crate::state::msg::{Choices, Dialog, Frame, Msg, Origin};
+use crate::state::msg::{Choices, Dialog, Frame, Msg, Origin, Selection};
 use crate::state::options::Motion;
 use crate::state::stage_contract::AppHandle;
 
@@ -126,6 +127,7 @@ fn key(app: &AppHandle, event: &KeyboardEvent) {
         (true, false) => with_control(event),
         (false, true) => anywhere(&event.code()),
         (false, false) if event.key() == "Escape" => restore(app, event),
+        (false, false) if matches!(event.key().as_str(), "Delete" | "Backspace") => remove_wall(app, event),
         (false, false) => in_place(event, app.read(|model| model.options().embed)),
     };
     match msg {
@@ -144,6 +146,19 @@ fn restore(app: &AppHandle, event: &KeyboardEvent) -> Option<Msg> {
     }
     let (fills, choices) = app.read(|model| (model.ui().fills_page(), model.ui().choices));
     fills.then_some(Msg::Choose(Choices { fills: false, ..choices }))
+}
+
+/// A wall that was just dropped is selected, but the focus is still where the drag began.
+fn remove_wall(app: &AppHandle, event: &KeyboardEvent) -> Option<Msg> {
+    if focus(event).is_some_and(|focus| within(&focus, "input, textarea, select, dialog, [contenteditable]"))
+    {
+        return None;
+    }
+    app.read(|model| {
+        let mut walls = model.session().run().walls().into_iter();
+        let (wall, _) = walls.find(|(id, _)| model.ui().selection == Some(Selection::Wall(*id)))?;
+        Some(Msg::Intervene { what: Intervention::RemoveWall(wall), sketch: None })
+    })
 }
 
 fn anywhere(code: &str) -> Option<Msg> {

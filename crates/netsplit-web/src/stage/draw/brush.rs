@@ -151,7 +151,7 @@ impl Brush {
             }
             let dying = dot.look == DotLook::Dying;
             context.set_global_alpha(fade * if dying { 0.45 } else { 1.0 });
-            self.discs.draw(context, dot, dot.word(run, &self.scene, self.dots.len()), at, &self.colours);
+            self.discs.draw(context, dot, dot.word(run, &self.scene, &self.dots), at, &self.colours);
             if dying {
                 context.set_global_alpha(fade);
                 cross(context, at, radius * 1.15, &self.colours.wall);

@@ -28,6 +28,8 @@ pub struct ClientProps {
     pub sizes: Sizes,
     /// Whether it stands for many users or clients.
     pub is_many: bool,
+    /// Whether it has an arc for its timeout, which is animated outside the component tree.
+    pub is_waiting: bool,
     /// Whether it is selected.
     pub selected: bool,
     /// Its group while a wall is being created.
@@ -60,6 +62,7 @@ pub fn client(props: &ClientProps) -> Html {
                 if props.is_many { { part(drawing::stack(sizes)) } }
                 { drawn(drawing::face(picture, sizes)) }
             </g>
+            if props.is_waiting { { part(drawing::timeout(picture, sizes, 0.0)) } }
             if let Some(group) = props.group {
                 <g class="node-group" transform={svg::translate(Point::new(0.0, -half - 13.0))}>
                     <circle r="9" />

@@ -198,7 +198,8 @@ impl Layers<'_> {
             <Node key={id.to_string()} picture={picture.clone()} at={controller.board.to_px(picture.at)} {door}
                 sizes={controller.scene.layout.sizes(controller.scene.size)} selected={self.is_selected(id)}
                 group={self.look.groups.get(&id).copied()} stop={self.is_tab(GripName::Node(id))}
-                dim={self.shown.dim.nodes.contains(&id)} {standby} store_at={self.shown.content.labels.of(id).map(|label| label.offset)} />
+                dim={self.shown.dim.nodes.contains(&id)} {standby} value={self.shown.content.values.class(id)}
+                store_at={self.shown.content.labels.of(id).map(|label| label.offset)} />
         }
     }
 
@@ -211,6 +212,7 @@ impl Layers<'_> {
             board: controller.board,
             label: self.shown.content.labels.of(id).cloned(),
             sizes: layout.sizes(controller.scene.size),
+            is_waiting: self.shown.content.timeouts.iter().any(|(client, _)| *client == id),
             is_many: layout.is_group(id),
             selected: layout.members(id).any(|member| self.is_selected(member)),
             group: self.look.groups.get(&id).copied(),

@@ -63,6 +63,8 @@ pub struct NodeProps {
     pub dim: bool,
     /// Whether it is in reserve.
     pub standby: bool,
+    /// The class for the value that it holds.
+    pub value: Option<&'static str>,
 }
 
 /// A server.
@@ -74,6 +76,7 @@ pub fn Node(props: &NodeProps) -> Html {
         tone::class(picture.role.tone),
         drawing::state(picture.status),
         drawing::liar(picture),
+        props.value,
         props.selected.then_some("is-selected"),
         props.dim.then_some("is-dim"),
         props.standby.then_some("is-standby"),

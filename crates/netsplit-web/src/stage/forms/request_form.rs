@@ -149,26 +149,9 @@ fn operation(function: Function, key: u32, fresh: i64) -> Operation {
     }
 }
 
-/// Returns one more than the highest value below 1,000 written in the history, or 1 if there is none.
-pub fn fresh_value(written: impl IntoIterator<Item = Value>) -> i64 {
-    let highest = written.into_iter().filter_map(|value| match value {
-        Value::Number(number @ 1..1_000) => Some(number),
-        _ => None,
-    });
-    highest.max().map_or(1, |highest| highest + 1)
-}
-
 #[cfg(test)]
 mod tests {
     use super::*;
-
-    #[test]
-    fn a_fresh_value_follows_the_letters_written() {
-        assert_eq!(fresh_value([]), 1);
-        assert_eq!(fresh_value([Value::Number(3), Value::Absent, Value::Number(1)]), 4);
-        // Other clients' generated values are much higher, and letters are easier to follow.
-        assert_eq!(fresh_value([Value::Number(2), Value::Number(1_000_001)]), 3);
-    }
 
     fn asks() -> RequestOptions {
         let functions = &[Function::Read, Function::Write];

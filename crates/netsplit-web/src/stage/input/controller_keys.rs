@@ -57,7 +57,9 @@ impl StageController {
         let Some(grab) = self.hand.grabbed else { return };
         let next = match (action, grab) {
             (KeyAction::Move(arrow), Grab::Node { node, .. }) => {
-                let to = self.board.to_px(self.scene.layout.at(node)) + Grab::step(arrow, fine);
+                // Keys can come faster than frames, so the drawn scene may lack the last move.
+                let scene = self.app.read(|model| model.sides().side(self.side).scene(self.scene.size));
+                let to = self.board.to_px(scene.layout.at(node)) + Grab::step(arrow, fine);
                 self.send(Msg::MoveNode(node, self.board.to_stage(to), self.board.size));
                 return;
             }

@@ -43,6 +43,7 @@ fn listen(latest: &Latest) -> Vec<EventListener> {
         pointer("pointermove", drag),
         pointer("pointerup", release),
         pointer("pointercancel", |controller, _| controller.interrupt()),
+        listener(&document, "pointerdown", latest, second_finger),
         listener(&document, "keydown", latest, escape),
     ]
 }
@@ -74,13 +75,28 @@ fn press(controller: &StageController, event: &PointerEvent) {
     let name = dom::grip_of_event(event);
     let from_palette = matches!(name, Some(GripName::Palette(_)));
     let on_stage = || dom::is_inside(event, ".stage-svg, .wall-label") && dom::is_of(&controller.root, event);
+    let Some(at) = dom::pixel(&controller.root, event) else { return };
     // A wall dragged from the palette may go to either of two stages.
-    if !from_palette && !on_stage() {
+    if !from_palette && !on_stage() && !is_just_outside(controller, event, at) {
         return;
     }
-    let Some(at) = dom::pixel(&controller.root, event) else { return };
     let grip = controller.grip(name, at);
     controller.gesture.borrow_mut().press(grip, controller.pen(grip), at);
+}
+
+/// People start a stroke beyond the edge, to be sure that it cuts everything.
+fn is_just_outside(controller: &StageController, event: &PointerEvent, at: Point) -> bool {
+    const REACH: f64 = 48.0;
+    dom::is_inside(event, ".stage-head, .stage-foot, .bar, .notices, .area-tools")
+        && !dom::is_inside(event, "a, button, input, label, select, .proof, .popover")
+        && controller.board.keep_inside(at, 0.0, 0.0).distance(at) < REACH
+}
+
+/// A pinch is no stroke.
+fn second_finger(controller: &StageController, event: &Event) {
+    if event.dyn_ref::<PointerEvent>().is_some_and(|event| !event.is_primary()) {
+        controller.interrupt();
+    }
 }
 
 fn drag(controller: &StageController, event: &PointerEvent) {

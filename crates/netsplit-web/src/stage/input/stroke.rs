@@ -8,8 +8,9 @@ const GRAIN: f64 = 6.0;
 const SHORTEST: f64 = 48.0;
 /// A loop smaller than this, in square pixels, is a kink rather than a lasso.
 const SMALLEST_LOOP: f64 = 2_400.0;
-/// A stroke is closed if the distance between its ends is within this fraction of its length.
-const GAP: f64 = 0.16;
+/// A stroke is closed if the distance between its ends is within this fraction of its length. For three quarters of a
+/// circle it is 0.3, and for a half 0.64.
+const GAP: f64 = 0.38;
 
 /// A stroke in progress.
 #[derive(Clone, Debug, PartialEq)]
@@ -104,7 +105,18 @@ mod tests {
 
     #[test]
     fn a_wide_gap_leaves_the_stroke_open() {
-        assert_eq!(closed_loop(&path(&[(0.0, 0.0), (200.0, 0.0), (200.0, 200.0), (0.0, 200.0)])), None);
+        assert_eq!(closed_loop(&path(&[(0.0, 0.0), (200.0, 0.0), (200.0, 400.0), (0.0, 400.0)])), None);
+    }
+
+    #[test]
+    fn three_quarters_of_a_circle_are_a_lasso_and_a_half_is_not() {
+        let on_circle = |degrees: i32| {
+            let (y, x) = f64::from(degrees).to_radians().sin_cos();
+            Point::new(x, y) * 60.0
+        };
+        let closes =
+            |degrees| closed_loop(&Vec::from_iter((0..=degrees).step_by(10).map(on_circle))).is_some();
+        assert_eq!([180, 270].map(closes), [false, true]);
     }
 
     #[test]

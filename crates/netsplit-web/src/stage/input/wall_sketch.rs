@@ -26,6 +26,7 @@ pub fn sketch_of(edit: &Edit, board: &Board, standing: Option<&Sketch>) -> Optio
 
 fn drawn_anew(drawn: &Drawn, one_way: bool, board: &Board) -> Option<Sketch> {
     let to_stage = |points: &[Point]| points.iter().map(|&px| board.to_stage(px)).collect::<Vec<_>>();
+    let is_inside = |p: &Point| [p.x, p.y].iter().all(|v| (0.0..=1_000.0).contains(v));
     match drawn {
         Drawn::Line(through) => {
             let arm = Point::new(-LEAN.sin(), LEAN.cos()) * HALF;
@@ -33,6 +34,8 @@ fn drawn_anew(drawn: &Drawn, one_way: bool, board: &Board) -> Option<Sketch> {
             let ends = to_stage(&[*through - arm, *through + arm]).into_iter().map(whole);
             Some(Sketch { path: ends.collect(), ..upright })
         }
+        // It has stayed outside the drawing, perhaps to select text there.
+        Drawn::Stroke(points) if !to_stage(points).iter().any(is_inside) => None,
         Drawn::Stroke(points) => wall::stroke(&to_stage(points), one_way),
         Drawn::Lasso(points) => wall::lasso(&to_stage(points), one_way),
     }

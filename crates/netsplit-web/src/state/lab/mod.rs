@@ -46,11 +46,14 @@ impl Setting {
         if let Some(count) = self.servers(&record.scenario) {
             resize::resize(record, count);
         }
-        if let Self::Design(_) = self
-            && let Some(lab) = Lab::of(&record.scenario).and_then(|lab| lab.with_design_of(&record.scenario))
-        {
-            (record.scenario.title, record.scenario.summary) = (lab.scenario.title, lab.scenario.summary);
-        }
+        describe_design(&mut record.scenario);
+    }
+}
+
+/// Gives a lab the title and the summary that go with its design.
+fn describe_design(scenario: &mut Scenario) {
+    if let Some(lab) = Lab::of(scenario).and_then(|lab| lab.with_design_of(scenario)) {
+        (scenario.title, scenario.summary) = (lab.scenario.title, lab.scenario.summary);
     }
 }
 

@@ -20,6 +20,19 @@ pub(super) fn resize(record: &mut RunRecord, servers: u16) {
     if let Some(clearest) = (0..counterparts.len()).rev().map(turned).max_by_key(clearance) {
         *record = clearest;
     }
+    if !record.script.iter().any(|entry| matches!(entry.what, Intervention::SetWall(..))) {
+        put_clients_at_the_ends(record);
+    }
+}
+
+/// With their homes furthest left and furthest right, every wall through the cluster parts two clients.
+fn put_clients_at_the_ends(record: &mut RunRecord) {
+    let layout = Layout::of(record);
+    let x = |id: &NodeId| layout.at(*id).x.round() as i32;
+    if let [left, right] = &mut record.scenario.clients[..] {
+        left.home = layout.topology().servers().min_by_key(x);
+        right.home = layout.topology().servers().max_by_key(x);
+    }
 }
 
 /// The least distance between a node and a wall, up to one that is enough. A loop leaves no room inside.

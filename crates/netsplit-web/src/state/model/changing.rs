@@ -14,7 +14,7 @@ use super::sides::both_runs::OtherRunOutcome;
 use super::{Address, Draft, Effects, Model, NoticeTone, Offer, Ui};
 use crate::state::parameter;
 use crate::state::playback::Drive;
-use crate::state::session::{BranchId, Place, ScriptEdit, Session, Sketch};
+use crate::state::session::{BranchId, Place, ScriptEdit, Session, Sketch, end_of_micro};
 
 /// The run has changed, so its link must be updated.
 const CHANGED: Effects = Effects { frames: false, link: true, address: Address::Replace, theme: false };
@@ -43,6 +43,10 @@ impl Model {
             self.ui.warn(say!("{error}.", error = format::capital(refused)));
             return Effects::default();
         }
+        // A phone needs the room for what happens next.
+        if self.ui.has_sheet() {
+            self.ui.summary = None;
+        }
         if here == Ok(true) {
             self.runs += 1;
             self.ui.line = None;
@@ -50,7 +54,21 @@ impl Model {
         }
         self.changed_in(here.err(), there);
         self.revision += 1;
+        if self.is_waiting_lab() {
+            self.playback.go(Drive::Play);
+            return Effects { frames: true, ..CHANGED };
+        }
         CHANGED
+    }
+
+    /// Whether this is an embedded lab that has not been started. It rests only so as not to distract a reader.
+    fn is_waiting_lab(&self) -> bool {
+        let run = self.session().run();
+        self.options.embed
+            && self.options.play.is_none()
+            && !self.playback.still
+            && run.extension().lab.is_some()
+            && end_of_micro(run.now()) == end_of_micro(self.ui.opened_at)
     }
 
     /// Called after a change to either run, since the point where they diverge may have moved.

@@ -9,6 +9,7 @@ use netsplit_words::say;
 
 use super::Model;
 use super::locking::{lock_of_action, wall_of_rule};
+use crate::state::by_hand;
 use crate::state::msg::Selection;
 use crate::state::options::Lock;
 use crate::state::stage_contract::Side;
@@ -27,7 +28,12 @@ pub enum MenuAction {
 impl Model {
     /// The menu for the selection; locked items show the reason.
     pub fn menu(&self, side: Side, scene: &Scene, of: Selection) -> Option<Menu<MenuAction>> {
-        let Menu { title, groups } = menu::menu(self.sides.side(side).run(), scene, of)?;
+        let Menu { title, mut groups } = menu::menu(self.sides.side(side).run(), scene, of)?;
+        if let (Selection::Node(id), Some(requests)) = (of, groups.first_mut())
+            && id.is_client()
+        {
+            requests.splice(..0, by_hand::items(self.sides.side(side).run(), id));
+        }
         let mut menu: Menu<MenuAction> = Menu { title, groups: groups.into_iter().map(page_items).collect() };
         if self.sides.side(side).run().membership().is_some_and(|membership| membership.spares.is_empty())
             && let Some(orders) = menu.groups.iter_mut().find(|group| group.iter().any(is_order))

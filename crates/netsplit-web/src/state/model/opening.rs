@@ -30,10 +30,6 @@ use crate::state::stage_contract::Side;
 /// The actions offered when a link cannot be opened.
 const WAYS_OUT: &[Offer] = &[Offer::Paste, Offer::Gallery, Offer::StartEmpty];
 
-/// Start time of the page without a link, in microseconds: the cluster has a leader, and a client has just
-/// sent a write request.
-const AT_WORK: u64 = 523_338;
-
 /// Builds the model that the URL asks for. A bad link gives the first scenario, paused at its start, with an
 /// error notice; it never silently opens something else.
 pub fn cold_start(fragment: &str, options: Options, still: bool) -> Model {
@@ -135,19 +131,24 @@ impl Model {
     }
 
     /// Opens the run that a fragment names.
-    pub(super) fn open_run(&mut self, fragment: Fragment, origin: Origin) -> Effects {
-        let mut opened = match link::load(&fragment) {
+    pub(super) fn open_run(&mut self, mut fragment: Fragment, origin: Origin) -> Effects {
+        // A bare link with a seed or a position is about the run that the bare address had when it was made.
+        let is_bare = fragment.source == Source::Bare && fragment.seed.is_none() && plays_at_once(&fragment);
+        if is_bare {
+            fragment.source = Source::Gallery { path: gallery::labs::OPENING.to_owned(), revision: None };
+        }
+        let opened = match link::load(&fragment) {
             Ok(opened) => opened,
             Err(error) => return self.ui.refuse(&error.to_string()),
         };
-        let is_bare = fragment.source == Source::Bare && opened.position == Position::default();
-        if is_bare {
-            opened.position.micros = Some(AT_WORK);
-        }
+        // A summary could give away the answer to a prediction, and an embed stands in its host's text.
+        let is_introduced = plays_at_once(&fragment) && opened.versus.is_none() && !self.options.embed;
         let plays = self.options.play.unwrap_or(plays_at_once(&fragment) && !self.options.embed);
         let effects = self.take(opened, fragment.unknown, plays, origin);
         if is_bare && !self.options.embed {
             self.ui.greet(&self.sides.active);
+        } else if is_introduced && !self.keeps_verdict() {
+            self.ui.introduce(&self.sides.active);
         }
         effects
     }
@@ -229,18 +230,23 @@ impl Model {
         self.begin(plays, origin)
     }
 
-    /// For a scripted protocol, shows the source code beside the stage, and the event list if it has no logs.
+    /// Shows a script of the user's own beside the stage, and for any script the event list if it has no logs.
     fn show_text(&mut self) {
         let is_text = self.shown_panels().has(Panel::Code);
+        let scenario = self.sides.active.scenario();
+        // A classic is there to be watched. Its tab leads to the code.
+        let is_classic =
+            gallery::gallery().iter().any(|item| item.title == scenario.title && item.path != code::NEW);
+        let shows_code = is_text && (!is_classic || self.options.panels.is_some());
         self.ui.side = match self.ui.side {
-            Some(panel) if is_text && panel != Panel::Lesson => Some(Panel::Code),
+            Some(panel) if shows_code && panel != Panel::Lesson => Some(Panel::Code),
             Some(Panel::Code) if !is_text => Some(Panel::Inspector),
             side => side,
         };
         // A phone shows no panel by itself, but a new protocol is nothing without its editor.
         let is_new =
             gallery::find(code::NEW).is_some_and(|new| new.title == self.sides.active.scenario().title);
-        if is_text
+        if shows_code
             && !self.options.embed
             && (self.ui.frame == Frame::Beside || (is_new && self.ui.has_sheet()))
         {

@@ -46,6 +46,9 @@ impl Model {
         let series = Series::with(self.ui.lab_series.take(), self.sides.active.record(), setting);
         let effects = self.set_up(&|record| record.clone_from(series.record()));
         self.ui.lab_series = Some(series);
+        if self.ui.summary.is_some() {
+            self.ui.introduce(&self.sides.active);
+        }
         if drive != Drive::Play {
             return effects;
         }
@@ -94,13 +97,30 @@ impl Model {
 
 pub(super) fn change(session: &mut Session, edit: &dyn Fn(&mut RunRecord)) -> Result<(), String> {
     let mut record = RunRecord { expect: Vec::new(), ..session.record().clone() };
+    let mut before = record.clone();
     edit(&mut record);
+    if let Some(lab) = Lab::of(&before.scenario).filter(|_| outgrows_tuning(&before, &record)) {
+        lab.untune(&mut before);
+        record = before;
+        edit(&mut record);
+    }
     regions::follow_with_walls(session.record(), &mut record);
     let layout = session.layout().following(&record);
     if layout != *session.layout() {
         redraw_walls(&mut record, &layout);
     }
     session.replace(record).map_err(|error| error.to_string())
+}
+
+/// Whether a paced run gets regions, a load or another workload. Its short timeouts would fail healthy requests, and
+/// its pacing would override the user's mix.
+fn outgrows_tuning(before: &RunRecord, after: &RunRecord) -> bool {
+    let mut clients = before.scenario.clients.iter().zip(&after.scenario.clients);
+    let has_same_clients = before.scenario.clients.len() == after.scenario.clients.len();
+    before.scenario.extension().pacing.is_some()
+        && (before.regions() != after.regions()
+            || after.rate() > before.rate()
+            || has_same_clients && clients.any(|(old, new)| old.workload != new.workload))
 }
 
 /// Redraws walls around nodes that have moved, so that they cut the same links as before.

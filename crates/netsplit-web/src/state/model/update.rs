@@ -225,7 +225,7 @@ impl Model {
                 Effects::default()
             }
             Msg::NewVersion => self.ui.show(Ui::offer_new_version),
-            Msg::Dismiss(id) => self.ui.show(|ui| ui.notices.retain(|notice| notice.id != id)),
+            Msg::Dismiss(id) => self.ui.show(|ui| ui.dismiss(id)),
         })
     }
 

@@ -8,6 +8,7 @@ use netsplit_scenarios::document::error::OpenError;
 use netsplit_scenarios::document::run_record::RunRecord;
 use netsplit_scenarios::edit::alternatives::Alternative;
 use netsplit_scenarios::edit::own_script;
+use netsplit_scenarios::gallery::labs::Lab;
 use netsplit_scenarios::input::needs;
 use netsplit_scenarios::link::{self, Position};
 use netsplit_sim::describe::ParamValue;
@@ -100,6 +101,12 @@ impl Session {
             CompareWith::Param(name, value) => varied(&|record| {
                 record.scenario.set_param(name, value.clone());
                 own_script::describe(&mut record.scenario, &self.opened().scenario);
+                // The title stays, so that the two runs are named by what differs.
+                if let Some(lab) =
+                    Lab::of(&record.scenario).and_then(|lab| lab.with_design_of(&record.scenario))
+                {
+                    record.scenario.summary = lab.scenario.summary;
+                }
             }),
             CompareWith::Flaw(name, on) => varied(&|record| turn_flaw(&mut record.scenario, name, on)),
             CompareWith::Protocol(other) => {
@@ -107,6 +114,13 @@ impl Session {
                 varied(&|record| *record = other.instead(record).unwrap_or_else(|_| first.clone()))
             }
             CompareWith::Scenario(path) => match netsplit_scenarios::gallery::find(path) {
+                // The other design of a lab is compared under the same walls.
+                Some(item)
+                    if Lab::of(self.scenario()).is_some_and(|lab| lab.paths.contains(&path))
+                        && let Some(design) = item.record()?.scenario.params.remove("design") =>
+                {
+                    self.second(CompareWith::Param("design", design))
+                }
                 Some(item) => Session::alone(item.record()?),
                 None => varied(&|_| {}),
             },
@@ -192,6 +206,7 @@ impl Model {
 
     fn put_beside(&mut self, versus: Option<Versus>) -> Effects {
         self.sides.versus = versus;
+        self.ui.summary = None;
         self.revision += 1;
         Effects { link: true, address: Address::Replace, ..Effects::default() }
     }

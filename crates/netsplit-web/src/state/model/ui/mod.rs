@@ -35,6 +35,8 @@ pub struct Draft {
 pub struct Ui {
     /// The current selection.
     pub selection: Option<Selection>,
+    /// What to look at in the scenario that was opened. Any notice goes first.
+    pub summary: Option<Notice>,
     /// The moment at which the run was opened.
     pub opened_at: SimTime,
     /// The selected tool.
@@ -90,6 +92,7 @@ impl Default for Ui {
     fn default() -> Self {
         Self {
             selection: None,
+            summary: None,
             opened_at: SimTime::ZERO,
             tool: Tool::default(),
             dialog: None,
@@ -150,6 +153,7 @@ impl Ui {
     pub(super) fn forget_run(&mut self, record: &RunRecord) {
         self.selection = None;
         self.dialog = None;
+        self.summary = None;
         self.zoom = None;
         self.line = None;
         self.draft = None;

@@ -1,8 +1,10 @@
 //! Notices: one sentence about an error or discarded work, with possible actions.
 
 use netsplit_view::text::first_look::first_look;
+use netsplit_view::text::source_link;
 use netsplit_words::say;
 
+use crate::browser::language;
 use crate::state::model::Ui;
 use crate::state::options::Options;
 use crate::state::session::Session;
@@ -128,6 +130,24 @@ impl Ui {
     /// Tells a user who arrived without a link what to look at.
     pub(crate) fn greet(&mut self, session: &Session) {
         self.notify(NoticeTone::Told, first_look(session.run()), FIRST_STEPS);
+    }
+
+    /// Shows the scenario's summary, if it has one.
+    pub(crate) fn introduce(&mut self, session: &Session) {
+        let (text, _) = source_link::split(language::of_document(&session.scenario().summary));
+        let notice = || Notice {
+            id: u32::MAX,
+            tone: NoticeTone::Told,
+            text: text.to_owned(),
+            offers: &[],
+            link: None,
+        };
+        self.summary = (!text.is_empty()).then(notice);
+    }
+
+    pub(crate) fn dismiss(&mut self, id: u32) {
+        self.notices.retain(|notice| notice.id != id);
+        self.summary.take_if(|summary| summary.id == id);
     }
 
     /// Keeps the greeting up to date while it is shown.

@@ -1,0 +1,148 @@
+//! What a lab says in place of the narration: why a wall shows nothing, what healing did, or that it waits for the user.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use netsplit_sim::describe::{Mark, shown_value};
+use netsplit_sim::fault::{self, FaultKind};
+use netsplit_sim::history::{Function, OpRow, Outcome, Value};
+use netsplit_sim::id::{Link, NodeId};
+use netsplit_sim::intervention::Intervention;
+use netsplit_sim::run::Run;
+use netsplit_words::say;
+
+use crate::format;
+use crate::stage::groups::{self, Partition};
+use crate::stage::layout::Layout;
+use crate::stage::results::is_by_hand;
+use crate::stage::wall_picture::side_view;
+
+/// Why the walls do not set one client's side against the other's.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Miss {
+    /// This client reaches no server.
+    NoServer(NodeId),
+    /// All clients reach the same servers.
+    SameSide,
+    /// No side can both read and write.
+    TooFewServers,
+}
+
+impl Miss {
+    /// `None` without a wall, or if there is something to see. Single cut links are taken to be deliberate.
+    pub fn of(run: &dyn Run) -> Option<Self> {
+        let (topology, open) =
+            (run.topology(), |link: Link| !run.is_cut(link) && !run.is_cut(link.reversed()));
+        let reached =
+            |client| BTreeSet::from_iter(topology.servers().filter(|id| open(Link::new(client, *id))));
+        let sides = groups::components(topology.servers(), open);
+        if let Some(client) = topology.clients().find(|client| reached(*client).is_empty()) {
+            Some(Self::NoServer(client))
+        } else if sides.len() < 2 || topology.clients < 2 {
+            None
+        } else if sides.iter().all(|side| !side_view(run, side).able) {
+            Some(Self::TooFewServers)
+        } else {
+            sides
+                .iter()
+                .any(|side| topology.clients().all(|it| reached(it) == *side))
+                .then_some(Self::SameSide)
+        }
+    }
+
+    /// It names the next move, unless a [better wall](better_wall) is offered.
+    pub fn sentence(self, has_better_wall: bool) -> String {
+        match self {
+            Self::NoServer(client) => {
+                say!("{client} reaches no server, so no design could serve it.", client)
+            }
+            Self::SameSide => say!("The clients are on the same side. Part them to see more.").to_owned(),
+            Self::TooFewServers if has_better_wall => {
+                say!("No side has enough servers to read and write.").to_owned()
+            }
+            Self::TooFewServers => {
+                say!("No side has enough servers to read and write. Try other numbers below.").to_owned()
+            }
+        }
+    }
+}
+
+/// Why a client on the larger side is not served yet: the wall has taken its leader.
+pub fn awaited_election(run: &dyn Run) -> Option<String> {
+    let mut elections = run.known_marks().iter().filter(|it| it.mark == Mark::Election);
+    let leader = elections.rfind(|it| it.moment.step <= run.step())?.node?;
+    let open = |link: Link| !run.is_cut(link) && !run.is_cut(link.reversed());
+    let sides = groups::components(run.topology().servers(), open);
+    let side = sides.iter().find(|side| !side.contains(&leader) && side_view(run, side).able)?;
+    let client =
+        run.topology().clients().find(|client| side.iter().all(|id| open(Link::new(*client, *id))))?;
+    Some(say!(
+        "The leader {leader} is cut off. {client} must wait until its side has elected another.",
+        leader,
+        client
+    ))
+}
+
+/// A wall that cuts off the last client with its home, if the rest of the cluster can go on without them.
+pub fn better_wall(run: &dyn Run, layout: &Layout) -> Option<Partition> {
+    let client = run.topology().clients().last()?;
+    let is_cut_off = |id: NodeId| id == client || id == layout.home(client);
+    let rest = run.topology().servers().filter(|id| !is_cut_off(*id)).collect();
+    let sides = BTreeMap::from_iter(run.topology().everyone().map(|id| (id, usize::from(is_cut_off(id)))));
+    side_view(run, &rest).able.then(|| groups::sketch_for_groups(&sides, layout))
+}
+
+/// Which value has won and which write is lost, from when the replicas agree after the last wall until the next write.
+pub fn healing(run: &dyn Run) -> Option<String> {
+    let walls = fault::so_far(run).into_iter().filter(|fault| matches!(fault.kind, FaultKind::Wall(_)));
+    let wall = walls.max_by_key(|wall| wall.end.map_or(usize::MAX, |end| end.entry))?;
+    let writes = || run.history().iter().rev().filter(|row| row.operation.function == Function::Write);
+    let Intervention::SetWall(_, cuts) = &run.script()[wall.start.entry].what else { return None };
+    if writes().next()?.invoked.time > wall.end?.at {
+        return None;
+    }
+    let replicas = Some(run.replicas()).filter(|keys| keys.len() == 1)?.pop_first()?.1;
+    let held = replicas.values().next().filter(|first| replicas.values().all(|other| other == *first))?;
+    let values = Vec::from_iter(held.iter().map(|number| shown_value(Value::Number(*number))));
+    if values.len() > 1 {
+        return Some(say!(
+            "The replicas agree again: they keep {values} as siblings.",
+            values = format::joined(&values)
+        ));
+    }
+    let (value, winner) =
+        (values.first()?, writes().find(|row| row.operation.value == Value::Number(held[0]))?);
+    let side_of = |client| {
+        BTreeSet::from_iter(run.topology().servers().filter(|id| !cuts.contains(&Link::new(client, *id))))
+    };
+    // A write that needed the healing to complete has seen the other side's.
+    let was_parted = |row: &&OpRow| {
+        let sides = [row.client, winner.client].map(side_of);
+        sides[0].is_disjoint(&sides[1]) && sides.iter().all(|side| side_view(run, side).able)
+    };
+    let is_acknowledged = |row: &&OpRow| matches!(row.returned_by(run.step()), Some((_, Outcome::Ok(_))));
+    let behind_wall = writes().take_while(|row| row.invoked.time >= wall.start.at);
+    Some(
+        match behind_wall.filter(is_acknowledged).filter(|row| row.client != winner.client).find(was_parted) {
+            Some(lost) => say!(
+                "The replicas agree again: {value} has won, and {client}'s write of {lost} is lost.",
+                value,
+                client = lost.client,
+                lost = shown_value(lost.operation.value)
+            ),
+            None => say!("The replicas agree again: all have caught up with {value}.", value),
+        },
+    )
+}
+
+/// If the user's latest write has overlapped an automatic one, a read of either value is not stale.
+pub fn rival_write(run: &dyn Run) -> Option<String> {
+    let mut writes = run.history().iter().rev().filter(|row| row.operation.function == Function::Write);
+    let own = writes.next().filter(|row| is_by_hand(run, row) && !run.walls().is_empty())?;
+    let overlaps = |row: &&OpRow| matches!(row.returned_by(run.step()), Some((end, Outcome::Ok(_))) if end.time >= own.invoked.time);
+    let rival = writes.take(run.topology().clients.into()).find(overlaps)?;
+    Some(say!(
+        "{client} was still writing {value}, so either value may count as the newer. Write once more.",
+        client = rival.client,
+        value = shown_value(rival.operation.value)
+    ))
+}

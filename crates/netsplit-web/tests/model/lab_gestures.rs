@@ -1,0 +1,202 @@
+//! What a visitor does in a lab besides raising a wall: asking, healing and comparing.
+
+use netsplit_scenarios::edit::region_presets::PRESETS;
+use netsplit_scenarios::gallery::labs::LABS;
+use netsplit_scenarios::link;
+use netsplit_sim::id::{NodeId, WallId};
+use netsplit_sim::intervention::Intervention;
+use netsplit_sim::time::SimDuration;
+use netsplit_view::panels::menu::Action;
+use netsplit_view::picture::{self, Subject, What};
+use netsplit_view::stage::layout::StageSize;
+use netsplit_view::summary::Summary;
+use netsplit_view::text::lab_note::{awaited_election, better_wall, healing, rival_write};
+use netsplit_web::state::model::{CompareWith, MenuAction, Model, cold_start};
+use netsplit_web::state::msg::{Msg, Panel, Selection};
+use netsplit_web::state::options::Options;
+use netsplit_web::state::stage_contract::Side;
+
+fn open(fragment: &str) -> Model {
+    cold_start(fragment, Options::default(), true)
+}
+
+fn play(model: &mut Model, millis: u64) {
+    model.update(Msg::Seek(model.session().run().now() + SimDuration::from_millis(millis)));
+    while model.tick(16.0, &|| 0.0).frames {}
+}
+
+/// A lab in which c2 and its server have been cut off for this long.
+fn divided(path: &str, millis: u64) -> Model {
+    let mut model = open(&format!("#scenario={path}"));
+    let wall = better_wall(model.session().run(), model.session().layout()).unwrap();
+    model.update(Msg::Intervene { what: Intervention::SetWall(WallId(1), wall.cuts), sketch: wall.sketch });
+    play(&mut model, millis);
+    model
+}
+
+fn choose(model: &mut Model, client: u16, label: &str) {
+    let scene = model.session().scene(StageSize::default());
+    let menu = model.menu(Side::First, &scene, Selection::Node(NodeId::client(client))).unwrap();
+    let item = menu.groups.into_iter().flatten().find(|item| item.label == label).expect(label);
+    let MenuAction::View(Action::Intervene { what, sketch }) = item.action else {
+        panic!("{label} needs a form")
+    };
+    model.update(Msg::Intervene { what, sketch });
+}
+
+fn drawn(model: &Model) -> String {
+    picture::svg(
+        &Subject::new(model.session().record(), model.session().run()),
+        What::Stage,
+        &picture::Options::default(),
+    )
+}
+
+#[test]
+fn a_write_on_one_side_and_a_read_on_the_other_prove_cap_whenever_they_are_sent() {
+    for millis in (0..400).step_by(23) {
+        for (path, result) in
+            [("register/lab-ap", "! read x: stale"), ("register/lab-cp", "✗ read x: refused")]
+        {
+            let mut model = divided(path, millis);
+            let mut before = model.session().run().history().len();
+            choose(&mut model, 0, "Write x=101");
+            assert_eq!(model.session().run().history().len(), before + 1, "it starts at once");
+            play(&mut model, 300);
+            if rival_write(model.session().run()).is_some() {
+                choose(&mut model, 0, "Write x=102");
+                before += 1;
+                play(&mut model, 300);
+            }
+            choose(&mut model, 1, "Read x");
+            play(&mut model, 300);
+            assert_eq!(model.session().run().history().len(), before + 2, "nothing else is sent");
+            let stage = drawn(&model);
+            assert!(
+                stage.contains("✓ write x=101: done") && stage.contains(result),
+                "{path} after {millis} ms"
+            );
+            let summary = Summary::of(model.session().run(), model.session().record());
+            assert_eq!(summary.requests.refused + summary.requests.timed_out == 0, path.ends_with("ap"));
+
+            play(&mut model, 1_200);
+            assert!(model.session().run().history().len() > before + 3, "the workloads resume");
+            assert_eq!(open(&model.shared()).session().run().digest(), model.session().run().digest());
+        }
+    }
+}
+
+#[test]
+fn healing_tells_what_has_won_and_only_ap_loses_a_write() {
+    for millis in (400..800).step_by(37) {
+        for (path, words) in [
+            ("register/lab-ap", "is lost."),
+            ("register/lab-cp", "all have caught up"),
+            ("quorum-replication/lab-nrw", "The replicas agree again"),
+        ] {
+            let mut model = divided(path, millis);
+            assert_eq!(healing(model.session().run()), None);
+            model.update(Msg::Intervene { what: Intervention::RemoveWall(WallId(1)), sketch: None });
+            play(&mut model, 400);
+            let told = healing(model.session().run()).unwrap_or_default();
+            assert!(
+                told.contains(words) && told.contains("lost") == path.ends_with("ap"),
+                "{path} after {millis} ms: {told}"
+            );
+        }
+    }
+}
+
+#[test]
+fn the_first_stale_read_stays_until_the_wall_goes() {
+    let mut model = divided("register/lab-ap", 600);
+    for _ in 0..20 {
+        play(&mut model, 31);
+        assert!(drawn(&model).contains("! read x: stale"));
+    }
+    model.update(Msg::Intervene { what: Intervention::RemoveWall(WallId(1)), sketch: None });
+    play(&mut model, 900);
+    assert!(!drawn(&model).contains("! read x: stale"));
+}
+
+#[test]
+fn the_other_design_is_compared_under_the_same_wall() {
+    let mut model = divided("register/lab-cp", 500);
+    model.update(Msg::Compare(CompareWith::Scenario("register/lab-ap")));
+    play(&mut model, 1);
+    let [cp, ap] = [Side::First, Side::Second].map(|side| model.sides().side(side));
+    assert_eq!(ap.run().walls(), cp.run().walls());
+    assert_eq!(ap.scenario().summary, open("#scenario=register/lab-ap").session().scenario().summary);
+}
+
+#[test]
+fn a_lab_is_known_by_a_field_that_does_not_affect_its_run() {
+    let model = open("#scenario=raft/lab");
+    let mut record = model.session().record().clone();
+    "Week 3".clone_into(&mut record.scenario.title);
+    for name in [Some("raft".to_owned()), None] {
+        record.change_extension(|extension| extension.lab.clone_from(&name));
+        let other = open(&link::share(&record, &model.session().position(), &[]).to_string());
+        assert_eq!(other.lab().is_some(), name.is_some());
+        assert_eq!(other.session().run().digest(), model.session().run().digest());
+    }
+    for released in ["register/cp-lab", "register/ap-lab@1", "quorum-replication/lab", "raft/playground"] {
+        assert!(open(&format!("#scenario={released}")).lab().is_some(), "{released}");
+    }
+}
+
+#[test]
+fn a_classic_opens_on_its_stage_with_its_summary() {
+    let model = open("#scenario=script/zab");
+    assert_eq!(model.ui().summary.as_ref().unwrap().text, model.session().scenario().summary);
+    assert!(model.ui().side != Some(Panel::Code) && model.shown_panels().has(Panel::Code));
+    let named = cold_start("#scenario=script/zab", Options::parse("?panels=code,inspector"), true);
+    assert_eq!(named.ui().side, Some(Panel::Code));
+}
+
+#[test]
+fn a_lab_that_is_spread_over_regions_fails_no_request() {
+    for path in LABS.iter().flat_map(|lab| lab.paths) {
+        let mut model = open(&format!("#scenario={path}"));
+        model.update(Msg::set_up(|record| record.spread_over(PRESETS[0].regions())));
+        play(&mut model, 10_000);
+        let requests = Summary::of(model.session().run(), model.session().record()).requests;
+        assert!(requests.served > 20 && requests.refused + requests.timed_out == 0, "{path}: {requests:?}");
+        assert_eq!(model.session().run().extension().pacing, None);
+    }
+}
+
+#[test]
+fn a_lagging_replica_is_not_the_verdict_on_a_consistent_store() {
+    let model = open("#scenario=register/cp-minority&t=1200000");
+    let verdict = Summary::of(model.session().run(), model.session().record()).correctness.verdict;
+    assert_eq!(verdict.title, "Correct so far");
+}
+
+#[test]
+fn the_majority_is_said_to_wait_only_until_it_has_a_leader() {
+    let note = |path, millis| awaited_election(divided(path, millis).session().run());
+    assert!(note("raft/lab", 50).unwrap().starts_with("The leader n2 is cut off. c1 must wait"));
+    assert_eq!([note("raft/lab", 900), note("register/lab-cp", 50)], [None, None]);
+}
+
+#[test]
+fn the_pause_after_a_request_is_not_skipped_as_quiet() {
+    let mut model = cold_start("#scenario=register/lab-cp", Options::default(), false);
+    choose(&mut model, 0, "Write x=101");
+    let sent = model.session().run().history().len();
+    for _ in 0..1_000 {
+        model.tick(16.0, &|| 0.0);
+    }
+    assert!(model.playback().playing() && model.session().run().history().len() == sent);
+}
+
+#[test]
+fn an_embedded_lab_starts_at_the_first_gesture_unless_told_not_to() {
+    for (options, starts) in [("?embed=1", true), ("?embed=1&play=0", false)] {
+        let mut model = cold_start("#scenario=register/lab-cp", Options::parse(options), false);
+        assert!(!model.playback().playing());
+        choose(&mut model, 0, "Read x");
+        assert_eq!(model.playback().playing(), starts, "{options}");
+    }
+}
