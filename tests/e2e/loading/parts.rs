@@ -103,7 +103,7 @@ async fn without_any_part_a_run_plays_takes_a_wall_and_pauses_and_its_link_follo
         let page = held_up(story, "/split_/", "").await;
         page.until("the run is on the stage", STAGE).await;
         plays_on(&page).await;
-        let (from, to) = page.stroke_round(&["n1", "n2"]).await;
+        let (from, to) = page.stroke_round(&["n2", "n3", "c2"]).await;
         page.drag(from, to).await;
         page.let_go().await;
         page.until("a wall stands", "walls().length === 1").await;
@@ -318,6 +318,7 @@ async fn no_module_is_fetched_or_compiled_synchronously() {
         let page = story.cold().await;
         page.dev_tools("Page.addScriptToEvaluateOnNewDocument", json!({ "source": refuse })).await;
         page.go("#scenario=script/bully-election").await;
+        page.open_panel("code").await;
         page.until("its text is there", "document.querySelector('script-editor')").await;
     })
     .await;

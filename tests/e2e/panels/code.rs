@@ -34,6 +34,7 @@ async fn click_before(page: &Page, words: &str) {
 async fn one_comparison_changed_by_keys_makes_two_leaders_behind_a_wall_and_the_link_carries_the_text() {
     tell("code", async |story| {
         let page = story.open("#scenario=script/bully-election@1&t=5600000").await;
+        page.open_panel("code").await;
         let leads = |id: &str| {
             format!("people().some((one) => one.id === '{id}' && /leader/.test(one.label.split(',')[1]))")
         };
@@ -96,6 +97,7 @@ async fn a_mistake_is_told_in_its_place_and_the_original_is_one_click_away() {
 async fn the_lines_that_an_event_ran_are_lit_and_a_line_leads_to_its_events() {
     tell("code-lines", async |story| {
         let page = story.open("#scenario=script/bully-election@1&t=3000000").await;
+        page.open_panel("code").await;
         let lit = format!("all('.lit', {EDITOR}.shadowRoot).map((line) => line.textContent).join()");
         page.until("lines are lit", &format!("{EDITOR}.shadowRoot && {lit}")).await;
 

@@ -70,25 +70,31 @@ impl Lab {
         (is_named || superseded.any(|item| item.title == scenario.title)).then_some(lab)
     }
 
-    /// Gives a run ordinary clients and timeouts in place of this lab's, which suit only its own network and load.
-    /// Parameters that the user has changed stay.
+    /// Replaces this lab's tuning, which suits only its own network and load, with the ordinary settings that the
+    /// command line has too. Settings that the user has changed stay.
     #[doc(hidden)]
     pub fn untune(self, record: &mut RunRecord) {
+        fn reset<T: PartialEq>(own: &mut T, tuned: &T, ordinary: T) {
+            if own == tuned {
+                *own = ordinary;
+            }
+        }
         let scenario = |path| Some(gallery::find(path)?.record().ok()?.scenario);
         let Some((tuned, ordinary)) = scenario(self.paths[0]).zip(scenario(self.superseded[0])) else {
             return;
         };
+        let own = &mut record.scenario;
         for (name, value) in ordinary.params {
-            if matches!(value, ParamValue::Number(_))
-                && record.scenario.params.get(&name) == tuned.params.get(&name)
-            {
-                record.scenario.set_param(&name, value);
+            if own.params.get(&name) == tuned.params.get(&name) {
+                own.set_param(&name, value);
             }
         }
-        for (client, ordinary) in record.scenario.clients.iter_mut().zip(ordinary.clients.iter().cycle()) {
+        reset(&mut own.seed, &tuned.seed, ordinary.seed);
+        reset(&mut own.network, &tuned.network, ordinary.network);
+        for (client, ordinary) in own.clients.iter_mut().zip(ordinary.clients.iter().cycle()) {
             client.workload.clone_from(&ordinary.workload);
         }
-        record.change_extension(|extension| extension.pacing = None);
+        record.change_extension(|extension| (extension.pacing, extension.reconnect_after) = (None, None));
     }
 
     /// The lab's own scenario that has the same design as this one. `None` if this one has a title of its own.

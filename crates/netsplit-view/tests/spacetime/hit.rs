@@ -38,7 +38,7 @@ fn a_lost_message_says_what_it_was_and_why_and_when_it_was_lost() {
     let (told, picture) = story();
     let lost = picture.arrows.iter().find(|arrow| arrow.end.is_lost()).expect("the wall stops some");
     let name = words::target(&*told.run, &picture, Target::Message(lost.id));
-    assert_eq!(name.as_deref(), Some("AppendEntries reply n3→n1, sent 0.980 s, lost at the wall, 1.001 s"));
+    assert_eq!(name.as_deref(), Some("AppendEntries reply n3→n1, sent 0.980 s, lost at the wall, 1.000 s"));
 }
 
 #[test]

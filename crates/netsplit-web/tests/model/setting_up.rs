@@ -33,9 +33,9 @@ fn opened(fragment: &str) -> Model {
     cold_start(fragment, Options::default(), true)
 }
 
-/// A Raft cluster spread over three regions, with this region cut off.
+/// The default page spread over three regions, with this region cut off.
 fn outage(region: usize) -> Model {
-    let mut model = opened("#scenario=raft/playground");
+    let mut model = opened("");
     send(&mut model, Msg::set_up(|record| record.spread_over(PRESETS[0].regions())));
     send(&mut model, Msg::Outage(region));
     model
@@ -205,4 +205,12 @@ fn a_region_that_is_cut_off_stops_quorum_and_leaves_local_quorum_stale() {
             assert!(answer.verdict.line().starts_with(start), "{level}: {}", answer.verdict.line());
         }
     }
+}
+
+#[test]
+fn the_tuning_of_the_lab_does_not_reach_an_answer_about_regions() {
+    let mut ordinary = opened("#scenario=raft/playground");
+    send(&mut ordinary, Msg::set_up(|record| record.spread_over(PRESETS[0].regions())));
+    send(&mut ordinary, Msg::Outage(0));
+    assert_eq!(outage(0).session().run().digest(), ordinary.session().run().digest());
 }
