@@ -43,6 +43,7 @@ fn another_text_runs_with_the_same_seed_and_faults_up_to_the_same_moment() {
     assert_eq!(text(&model), changed);
     let link = model.fragment(&model.sides().position());
     let reopened = cold_start(&link, Options::default(), false);
+    assert_eq!(reopened.ui().side, Some(Panel::Code), "it is the user's own code now");
     assert_eq!(
         reopened.session().run().digest(),
         model.session().run().digest(),
