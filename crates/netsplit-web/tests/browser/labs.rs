@@ -36,7 +36,7 @@ const RAFT: Case = Case {
     lab: "raft/lab",
     between: ["n4", "n1"],
     sides: ["n4 n5 c1", "n1 n2 n3 c2"],
-    verdicts: ["✓ Consistent", "✗ Unavailable for c1"],
+    verdicts: ["✓ Correct", "✗ Unavailable for c1"],
 };
 
 const WALL: &str = "[data-grip^='wall:']";

@@ -12,6 +12,7 @@ use netsplit_words::say;
 
 use super::sides::both_runs::OtherRunOutcome;
 use super::{Address, Draft, Effects, Model, NoticeTone, Offer, Ui};
+use crate::state::msg::Frame;
 use crate::state::parameter;
 use crate::state::playback::Drive;
 use crate::state::session::{BranchId, Place, ScriptEdit, Session, Sketch, end_of_micro};
@@ -44,7 +45,7 @@ impl Model {
             return Effects::default();
         }
         // A phone needs the room for what happens next.
-        if self.ui.has_sheet() {
+        if self.ui.frame == Frame::Stacked {
             self.ui.summary = None;
         }
         if here == Ok(true) {
