@@ -25,6 +25,11 @@ declare var netsplit: Netsplit;
 
 /** esbuild puts it into boot/fetch_module.js. */
 declare const MAIN_MODULE_BYTES: number;
+/** The smallest modules in base64, by file name. The build writes it. */
+declare module 'inlined-modules' {
+  const modules: Record<string, string | undefined>;
+  export default modules;
+}
 
 // boot/one.js stands behind the script that wasm-bindgen makes, which has this.
 declare function __wbg_init(given: { module_or_path: Response }): Promise<WebAssembly.Exports>;

@@ -2,6 +2,8 @@
 // generate, which fetch nothing but modules:
 // `cargo xtask build --release` bundles them with esbuild's `--inject`.
 
+import INLINED_MODULES from 'inlined-modules';
+
 /** The workers of a search load the same script. */
 const IS_PAGE = 'document' in globalThis;
 
@@ -38,12 +40,14 @@ function nextTask() {
 
 /**
  * @param {string | URL} address
- * @returns {Promise<Response>}
+ * @returns {Promise<Response | WebAssembly.Module>}
  */
 async function fetchModule(address) {
+  const inlined = INLINED_MODULES[String(address).replace(/.*\//, '')];
+  if (inlined) return new WebAssembly.Module(Uint8Array.from(atob(inlined), (byte) => byte.charCodeAt(0)));
   if (IS_PAGE && netsplit.unpack) return netsplit.unpack(String(address));
   if (IS_PAGE) netsplit.requested.push(new URL(address, location.href).href);
-  // A part has dozens of files. Requesting them in one task would block a slow phone for a quarter of a second.
+  // Requesting all files of a part in one task would block a slow phone.
   turn = turn.then(nextTask);
   await turn;
   const response = await (String(address).endsWith('_bg.wasm') ? fetchMain(address) : fetchPart(address));
@@ -140,11 +144,12 @@ async function compile(response) {
 /**
  * Instantiation writes to the memory that all modules share, so it cannot be repeated. Done synchronously, it
  * cannot get lost either.
- * @param {Response | Promise<Response>} source
+ * @param {Response | Promise<Response | WebAssembly.Module>} source
  * @param {WebAssembly.Imports} imports
  */
 async function instantiate(source, imports) {
-  const module = await compile(await source);
+  const fetched = await source;
+  const module = fetched instanceof Response ? await compile(fetched) : fetched;
   try {
     return { module, instance: new WebAssembly.Instance(module, imports) };
   } catch (error) {

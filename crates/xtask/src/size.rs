@@ -26,7 +26,7 @@ const WAYS_IN: [(&str, &[&str], usize); 7] = [
     ("embed, until it is ready", &["controls"], 920_000),
 ];
 /// Each module costs a request, an instantiation and a start of wasm-opt.
-const MOST_MODULES: usize = 100;
+const MOST_MODULES: usize = 50;
 /// The script that other pages load to embed this one, and its budget in bytes with gzip, which every host supports.
 const EMBED: &str = "embed.js";
 const EMBED_BUDGET: usize = 4_096;

@@ -14,7 +14,7 @@ const WAYS_IN: [(&str, &str); 9] = [
     ("Raft link", "#scenario=raft/minority-leader"),
     ("Raft embed", "?embed=1#scenario=raft/minority-leader"),
     ("register link", "#scenario=register/lab-cp"),
-    ("quorum link", "#scenario=quorum-replication/lab"),
+    ("quorum link", "#scenario=quorum-replication/lab-nrw"),
     ("lesson", "#lesson=first-cut"),
     ("PBFT link", "#scenario=pbft/four-servers"),
     ("service map", "#scenario=services/shop"),
