@@ -7,6 +7,8 @@ use yew::prelude::{
     Children, Classes, Html, NodeRef, Properties, component, html, use_effect_with, use_node_ref,
 };
 
+use crate::browser::size::use_size;
+
 /// How the floating element is positioned relative to the pixel.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Anchor {
@@ -33,10 +35,11 @@ pub struct PlaceProps {
 #[component]
 pub fn Place(props: &PlaceProps) -> Html {
     let element = use_node_ref();
+    let size = use_size(&element);
     {
         let element = element.clone();
-        // New children can change the element's size, so it is repositioned after every render.
-        use_effect_with((props.at, props.anchor, props.children.clone()), move |(at, anchor, _)| {
+        // Measuring forces a layout, so it is not done after every render.
+        use_effect_with((props.at, props.anchor, size), move |(at, anchor, _)| {
             put(&element, *at, *anchor);
         });
     }

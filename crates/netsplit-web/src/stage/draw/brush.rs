@@ -15,6 +15,7 @@ use netsplit_view::stage::scene::Scene;
 use wasm_bindgen::JsCast;
 use web_sys::{CanvasRenderingContext2d, Element, HtmlCanvasElement, window};
 
+use super::canvas_bounds::CanvasBounds;
 use super::colours::Colours;
 use super::dim::Dim;
 use super::discs::{Discs, set_font};
@@ -36,6 +37,8 @@ pub struct Brush {
     earlier_dots: Vec<Dot>,
     /// The device pixel ratio at which the dots were drawn; `None` once their appearance has changed.
     drawn_at_ratio: Option<f64>,
+    /// Where the canvas is, and for which device pixel ratio.
+    fitted: Option<(CanvasBounds, f64)>,
     arcs: Vec<Arc>,
     discs: Discs,
 }
@@ -64,6 +67,7 @@ impl Brush {
             dots: Vec::new(),
             earlier_dots: Vec::new(),
             drawn_at_ratio: None,
+            fitted: None,
             arcs: Vec::new(),
             discs: Discs::default(),
         }
@@ -74,6 +78,7 @@ impl Brush {
         let context = canvas.get_context("2d").ok().flatten();
         let context = context.and_then(|context| context.dyn_into().ok());
         self.canvas = context.map(|context| (canvas, context));
+        self.fitted = None;
         self.drawn_at_ratio = None;
     }
 
@@ -83,6 +88,7 @@ impl Brush {
         self.drawn_at_ratio = None;
         self.dim = shown.dim.clone();
         self.scene = (*shown.scene).clone();
+        self.fitted.take_if(|_| self.board != board);
         self.board = board;
         self.motion = motion;
         let arc = |(node, timer)| Arc { node, timer, circle: None, shown: f64::INFINITY };
@@ -137,9 +143,15 @@ impl Brush {
 
     fn draw_dots(&mut self, run: &dyn Run, ratio: f64) {
         let Some((canvas, context)) = &self.canvas else { return };
-        fit(canvas, &self.board, ratio);
+        let around = |at| CanvasBounds::around(self.board.to_px(at), self.board.element);
+        let so_far = self.fitted.map_or_else(|| around(Point::new(500.0, 500.0)), |(bounds, _)| bounds);
+        let bounds = self.dots.iter().map(|dot| around(dot.at)).fold(so_far, CanvasBounds::union);
+        if self.fitted.replace((bounds, ratio)) != Some((bounds, ratio)) {
+            bounds.fit(canvas, ratio);
+        }
+        let [left, top] = [bounds.0.x, bounds.0.y].map(|offset| (offset * ratio).round());
         // These transformations cannot fail with finite numbers.
-        let _ = context.set_transform(ratio, 0.0, 0.0, ratio, 0.0, 0.0);
+        let _ = context.set_transform(ratio, 0.0, 0.0, ratio, -left, -top);
         context.clear_rect(0.0, 0.0, self.board.element.width, self.board.element.height);
         let radius = self.scene.layout.sizes(self.scene.size).dot;
         self.discs.fit(radius, ratio);
@@ -179,16 +191,6 @@ fn number(context: &CanvasRenderingContext2d, at: Point, count: u32, radius: f64
 /// The element that shows how much time a node's timer has left.
 fn arc_of(stage: &Element, node: NodeId) -> Option<Element> {
     stage.query_selector(&format!("[data-arc=\"{node}\"]")).ok().flatten()
-}
-
-/// Gives the canvas one pixel per device pixel.
-fn fit(canvas: &HtmlCanvasElement, board: &Board, ratio: f64) {
-    let pixels = |length: f64| (length * ratio).round().clamp(1.0, 8_192.0) as u32;
-    let (width, height) = (pixels(board.element.width), pixels(board.element.height));
-    if canvas.width() != width || canvas.height() != height {
-        canvas.set_width(width);
-        canvas.set_height(height);
-    }
 }
 
 /// Draws a short trail behind a message to show where it comes from.

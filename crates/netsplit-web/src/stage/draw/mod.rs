@@ -1,6 +1,7 @@
 //! The layers of the drawing, from links at the bottom to messages on top.
 
 pub mod brush;
+mod canvas_bounds;
 pub mod client;
 pub mod colours;
 pub mod dim;
