@@ -234,3 +234,10 @@ fn next_lines(run: &mut dyn Run) -> BTreeSet<usize> {
         let _stopped = run.step_forward();
     })
 }
+
+/// Until a classic is edited, it is given by its name and constants, without any function body.
+#[doc(hidden)]
+pub fn is_unedited_classic(scenario: &Scenario) -> bool {
+    let given = param(scenario).and_then(|name| scenario.params.get(name));
+    matches!(given, Some(ParamValue::Name(text)) if !text.contains('{'))
+}

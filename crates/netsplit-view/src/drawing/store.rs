@@ -84,6 +84,10 @@ fn fitted(label: &str, width: f64) -> (String, Fit) {
     const EPOCH: f64 = 5.0;
     const CAPITAL: f64 = 10.0;
     let (room, length) = (width - FRAME, label.chars().count() as f64);
+    // Protocols label a read `?x`, which stored expectations quote.
+    if matches!(label.as_bytes(), [b'?', b'a'..=b'z', ..]) {
+        return (if room >= 18.0 { "read" } else { "rd" }.to_owned(), Fit::Condensed);
+    }
     // A truncated number would be read as a different number, unless it is marked as such.
     if label.len() > 1 && length * DIGIT > room && label.chars().all(|one| one.is_ascii_digit() || one == '…')
     {
@@ -119,6 +123,11 @@ mod tests {
     fn a_number_shows_whole_or_as_its_marked_last_digit() {
         assert_eq!(LABELS.map(|label| fitted(label, 20.0).0), ["7", "17", "175", "…74", "no"]);
         assert_eq!(LABELS.map(|label| fitted(label, 16.0).0), ["7", "17", "’5", "’4", "no"]);
+    }
+
+    #[test]
+    fn a_read_is_a_word() {
+        assert_eq!([24.0, 16.0].map(|width| fitted("?x", width).0), ["read", "rd"]);
     }
 
     #[test]

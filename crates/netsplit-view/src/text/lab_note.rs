@@ -30,11 +30,8 @@ pub enum Miss {
 impl Miss {
     /// `None` without a wall, or if there is something to see. Single cut links are taken to be deliberate.
     pub fn of(run: &dyn Run) -> Option<Self> {
-        let (topology, open) =
-            (run.topology(), |link: Link| !run.is_cut(link) && !run.is_cut(link.reversed()));
-        let reached =
-            |client| BTreeSet::from_iter(topology.servers().filter(|id| open(Link::new(client, *id))));
-        let sides = groups::components(topology.servers(), open);
+        let (topology, sides) = (run.topology(), sides(run));
+        let reached = |client| reached(run, client);
         if let Some(client) = topology.clients().find(|client| reached(*client).is_empty()) {
             Some(Self::NoServer(client))
         } else if sides.len() < 2 || topology.clients < 2 {
@@ -66,15 +63,25 @@ impl Miss {
     }
 }
 
+fn is_open(run: &dyn Run, link: Link) -> bool {
+    !run.is_cut(link) && !run.is_cut(link.reversed())
+}
+
+fn sides(run: &dyn Run) -> Vec<BTreeSet<NodeId>> {
+    groups::components(run.topology().servers(), |link| is_open(run, link))
+}
+
+fn reached(run: &dyn Run, client: NodeId) -> BTreeSet<NodeId> {
+    run.topology().servers().filter(|server| is_open(run, Link::new(client, *server))).collect()
+}
+
 /// Why a client on the larger side is not served yet: the wall has taken its leader.
 pub fn awaited_election(run: &dyn Run) -> Option<String> {
     let mut elections = run.known_marks().iter().filter(|it| it.mark == Mark::Election);
     let leader = elections.rfind(|it| it.moment.step <= run.step())?.node?;
-    let open = |link: Link| !run.is_cut(link) && !run.is_cut(link.reversed());
-    let sides = groups::components(run.topology().servers(), open);
+    let sides = sides(run);
     let side = sides.iter().find(|side| !side.contains(&leader) && side_view(run, side).able)?;
-    let client =
-        run.topology().clients().find(|client| side.iter().all(|id| open(Link::new(*client, *id))))?;
+    let client = run.topology().clients().find(|client| side.is_subset(&reached(run, *client)))?;
     Some(say!(
         "The leader {leader} is cut off. {client} must wait until its side has elected another.",
         leader,

@@ -55,7 +55,7 @@ fn draw(props: &TransportProps, model: &Model, dragged: Rc<RefCell<Option<Dragge
                 <line class="track-known" x1="0" x2={known} y1="22" y2="22" />
                 <line class="track-played" x1="0" y1="22" y2="22" />
                 { track(&picture) }
-                { outages(&timeline::outages::lanes(session.run(), window)) }
+                { outages(&timeline::outages::lanes(session.run(), window), &picture.bands) }
                 { flags(session, window, props.line, model.closed(Lock::Script)) }
                 { ran(model, window) }
                 { parting(model.sides().versus(), window) }

@@ -20,10 +20,12 @@ pub(super) fn track(picture: &Timeline) -> Html {
 }
 
 /// Renders the outages above the track, one lane a client, and names the clients beside them.
-pub(super) fn outages(lanes: &[Lane]) -> Html {
+pub(super) fn outages(lanes: &[Lane], faults: &[Band]) -> Html {
     let bars = || (0..).zip(lanes).flat_map(|(row, lane)| lane.bars.iter().map(move |bar| (row, bar)));
     let Some(start) = bars().map(|(_, bar)| bar.x[0]).reduce(f64::min) else { return Html::default() };
     let end = bars().map(|(_, bar)| bar.x[1]).fold(start, f64::max);
+    // The flag of its cause stands just before an outage.
+    let start = faults.iter().map(|band| band.from_x).filter(|x| *x > start - 150.0).fold(start, f64::min);
     // The left is preferred, since the cursor and the flags of later faults are on the right.
     let (x, dx, anchor) =
         if start > (1_000.0 - end).min(260.0) { (start, "-9", "end") } else { (end, "9", "start") };

@@ -8,9 +8,12 @@ use netsplit_sim::intervention::Intervention;
 use netsplit_sim::time::SimDuration;
 use netsplit_view::panels::menu::Action;
 use netsplit_view::picture::{self, Subject, What};
+use netsplit_view::stage::board::Board;
 use netsplit_view::stage::layout::StageSize;
 use netsplit_view::summary::Summary;
 use netsplit_view::text::lab_note::{awaited_election, better_wall, healing, rival_write};
+use netsplit_web::stage::draw::dim::Dim;
+use netsplit_web::stage::shown::{Memory, StageSnapshot};
 use netsplit_web::state::model::{CompareWith, MenuAction, Model, cold_start};
 use netsplit_web::state::msg::{Msg, Panel, Selection};
 use netsplit_web::state::options::Options;
@@ -159,6 +162,7 @@ fn a_lab_that_is_spread_over_regions_fails_no_request() {
     for path in LABS.iter().flat_map(|lab| lab.paths) {
         let mut model = open(&format!("#scenario={path}"));
         model.update(Msg::set_up(|record| record.spread_over(PRESETS[0].regions())));
+        assert!(model.ui().notices.iter().any(|notice| notice.text.contains("short timeouts")), "{path}");
         play(&mut model, 10_000);
         let requests = Summary::of(model.session().run(), model.session().record()).requests;
         assert!(requests.served > 20 && requests.refused + requests.timed_out == 0, "{path}: {requests:?}");
@@ -199,4 +203,26 @@ fn an_embedded_lab_starts_at_the_first_gesture_unless_told_not_to() {
         choose(&mut model, 0, "Read x");
         assert_eq!(model.playback().playing(), starts, "{options}");
     }
+}
+
+#[test]
+fn a_selected_request_that_has_ended_dims_nothing_while_the_run_plays() {
+    let mut model = divided("register/lab-cp", 500);
+    let invoked = model.session().run().history()[0].invoked.step;
+    model.update(Msg::Select(Some(Selection::Operation(invoked))));
+    assert!(Dim::of(&model, Side::First).lit.is_some());
+    model.update(Msg::TogglePlay);
+    assert_eq!(*Dim::of(&model, Side::First), Dim::default());
+}
+
+#[test]
+fn the_wall_is_offered_only_after_the_visitor_has_seen_an_answer() {
+    let is_offered = |model: &Model| {
+        let board = Board::new(1_306.0, 500.0);
+        StageSnapshot::read(model, Side::First, &board, None, None, &mut Memory::default()).served
+    };
+    let mut model = open("");
+    assert!(!is_offered(&model));
+    play(&mut model, 150);
+    assert!(is_offered(&model));
 }

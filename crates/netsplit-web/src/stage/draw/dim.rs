@@ -3,12 +3,14 @@
 use std::collections::BTreeSet;
 use std::rc::Rc;
 
+use netsplit_sim::history::OpRow;
 use netsplit_sim::id::{MessageId, NodeId};
 use netsplit_sim::run::Run;
 use netsplit_words::say;
 
 use crate::state::model::Model;
 use crate::state::model::ui::causal_filter::CausalFilter;
+use crate::state::msg::Selection;
 use crate::state::stage_contract::Side;
 
 /// The dimmed items.
@@ -26,7 +28,17 @@ impl Dim {
     /// The dimmed items at the cursor. The diagram's filter applies only to the active run.
     pub fn of(model: &Model, side: Side) -> Rc<Self> {
         let run = model.session().run();
-        let filter = CausalFilter::of(run, &model.ui().diagram, model.ui().selection);
+        // Once playback has passed the end of a request, everything would stay dimmed.
+        let is_over = |row: &OpRow| row.returned_by(run.step()).is_some();
+        let selection = model.ui().selection.filter(|selection| match selection {
+            Selection::Operation(invoked) if model.playback().playing() => run
+                .history()
+                .iter()
+                .rfind(|row| row.invoked.step == *invoked)
+                .is_some_and(|row| !is_over(row)),
+            _ => true,
+        });
+        let filter = CausalFilter::of(run, &model.ui().diagram, selection);
         let outside =
             filter.filter(|_| side == model.sides().in_hand()).map(|filter| Self::outside(run, &filter));
         Rc::new(outside.unwrap_or_default())

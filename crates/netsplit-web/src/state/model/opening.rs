@@ -12,7 +12,6 @@ use netsplit_scenarios::lesson::own::is_lesson;
 use netsplit_scenarios::link::fingerprint::Departure;
 use netsplit_scenarios::link::fragment::{Fragment, Source, parse_fragment};
 use netsplit_scenarios::link::{self, Opened, Position};
-use netsplit_sim::describe::ParamValue;
 use netsplit_sim::id::{NodeId, Step};
 use netsplit_sim::run::Stopped;
 use netsplit_view::format;
@@ -235,10 +234,8 @@ impl Model {
     fn show_text(&mut self) {
         let is_text = self.shown_panels().has(Panel::Code);
         let scenario = self.sides.active.scenario();
-        // A classic is there to be watched, and its tab leads to the code. Until it is edited, it is given by
-        // its name and constants, without any function body.
-        let given = code::param(scenario).and_then(|name| scenario.params.get(name));
-        let is_classic = matches!(given, Some(ParamValue::Name(name)) if !name.contains('{'))
+        // A classic is there to be watched, and its tab leads to the code.
+        let is_classic = code::is_unedited_classic(scenario)
             && gallery::gallery().iter().any(|item| item.title == scenario.title && item.path != code::NEW);
         let shows_code = is_text && (!is_classic || self.options.panels.is_some());
         self.ui.side = match self.ui.side {

@@ -69,12 +69,19 @@ impl Model {
 
     fn set_up_and_go(&mut self, edit: &dyn Fn(&mut RunRecord), to: SimTime) -> Effects {
         let beside = self.sides.shared_setup(&|_, _| true);
+        let was_tuned = is_tuned(self.sides.active.record());
         if let Err(error) = change(&mut self.sides.active, edit) {
             self.ui.warn(say!("{error}. The run is unchanged.", error = format::capital(&error)));
             return Effects::default();
         }
         let there = self.sides.change_beside(beside, |session, ()| change(session, edit));
         self.changed_in(None, there);
+        if was_tuned && !is_tuned(self.sides.active.record()) {
+            let text = say!(
+                "The lab's short timeouts do not suit this setup. Timeouts, delays, clients and the seed are now the ordinary ones."
+            );
+            self.ui.notify(NoticeTone::Told, text.to_owned(), &[]);
+        }
         self.ui.forget_steps();
         self.playback.go(Drive::Rest);
         self.changed(Some(Place::At(end_of_micro(to))))
@@ -112,12 +119,16 @@ pub(super) fn change(session: &mut Session, edit: &dyn Fn(&mut RunRecord)) -> Re
     session.replace(record).map_err(|error| error.to_string())
 }
 
+fn is_tuned(record: &RunRecord) -> bool {
+    record.scenario.extension().pacing.is_some()
+}
+
 /// Whether a paced run gets regions, a load or another workload. Its short timeouts would fail healthy requests, and
 /// its pacing would override the user's mix.
 fn outgrows_tuning(before: &RunRecord, after: &RunRecord) -> bool {
     let mut clients = before.scenario.clients.iter().zip(&after.scenario.clients);
     let has_same_clients = before.scenario.clients.len() == after.scenario.clients.len();
-    before.scenario.extension().pacing.is_some()
+    is_tuned(before)
         && (before.regions() != after.regions()
             || after.rate() > before.rate()
             || has_same_clients && clients.any(|(old, new)| old.workload != new.workload))
