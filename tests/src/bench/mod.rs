@@ -8,6 +8,7 @@ mod keyframe;
 mod ping;
 mod rates;
 mod row;
+mod scaling;
 mod seek;
 mod staleness;
 pub mod workloads;
@@ -22,7 +23,7 @@ const TEXT: &str = "Lamport's clock as a text, 5 nodes";
 pub type Clock = fn() -> f64;
 
 /// The available benchmarks. Each takes a few seconds, since a browser allows a script twenty.
-pub const PARTS: [&str; 16] = [
+pub const PARTS: [&str; 17] = [
     "steady",
     "steady run",
     "steady checked",
@@ -39,6 +40,7 @@ pub const PARTS: [&str; 16] = [
     "sampler",
     "trials",
     "linearizability",
+    "scaling",
 ];
 
 /// Measures one part; returns no rows for an unknown name.
@@ -61,6 +63,7 @@ pub fn measure(part: &str, clock: Clock) -> Vec<Row> {
         "sampler" => staleness::sampler(clock),
         "trials" => staleness::protocol(clock),
         "linearizability" => judging::linearizability(clock),
+        "scaling" if cfg!(not(target_arch = "wasm32")) => scaling::measure(clock),
         _ => Vec::new(),
     }
 }

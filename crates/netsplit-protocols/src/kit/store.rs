@@ -82,6 +82,9 @@ impl Store {
 
     /// Finds a key whose value is missing here or older than in `other`.
     pub(crate) fn behind(&self, other: &Self) -> Option<u32> {
+        if Rc::ptr_eq(&self.0, &other.0) {
+            return None;
+        }
         let is_behind = |(key, update): &(&u32, &Update)| self.get(**key) < Some(**update);
         other.0.iter().find(is_behind).map(|(key, _)| *key)
     }

@@ -1,7 +1,7 @@
 //! The invariants checked after every event. They use the ghost fact “chosen”: a phase 2 quorum has the same
 //! proposal on disk in the same ballot, even if no server knows it yet.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, VecDeque};
 
 use netsplit_sim::describe::Violation;
 use netsplit_sim::footprint::Footprint;
@@ -13,7 +13,7 @@ use netsplit_sim::world::World;
 use super::about::property;
 use super::ballot::Ballot;
 use super::config::Config;
-use super::disk::{Command, Disk, Proposal};
+use super::disk::{Command, Disk, Proposal, Write};
 use super::{MultiPaxos, rules};
 use crate::kit::cow_vec::CowVec;
 use crate::kit::findings::{Findings, Report};
@@ -36,10 +36,10 @@ pub struct PaxosProperties {
 #[derive(Clone, Debug, Default, Footprint)]
 struct ObservedServer {
     promised: Ballot,
-    /// The ballots of the server's accepted proposals.
-    accepted: BTreeMap<u64, Ballot>,
-    /// The values that the server has accepted but not yet synced, by entry and ballot.
-    unsynced: BTreeMap<(u64, Ballot), Command>,
+    /// How many of its writes have been seen.
+    written: u64,
+    /// The acceptances that are not yet durable, each with the number of its write.
+    unsynced: VecDeque<(u64, (u64, Proposal))>,
     /// Number of entries that the server considers chosen.
     learned: u64,
 }
@@ -80,9 +80,8 @@ impl Properties<MultiPaxos> for PaxosProperties {
         let Some(id) = touched.filter(|id| !id.is_client()) else { return };
         let mut findings = std::mem::take(&mut self.findings);
         let mut report = findings.report(found);
+        self.check_accepted(world, id, &mut report);
         self.check_promise(id, world.durable(id), &mut report);
-        self.check_overwritten(id, world.disk(id), world.durable(id), &mut report);
-        self.check_accepted(id, world.durable(id), &mut report);
         self.check_learned(id, world.disk(id), &mut report);
         self.findings = findings;
     }
@@ -102,48 +101,34 @@ impl PaxosProperties {
             let note = Note::new(rules::FORGOT_PROMISE, [node(id), before.promised.round.into()]);
             report.violated(property::PROMISES_KEPT, note);
         }
-        for (index, proposal) in &disk.accepted {
-            let is_new = before.accepted.get(index) != Some(&proposal.ballot);
-            if is_new && proposal.ballot < before.promised {
-                let note = Note::new(rules::BROKE_PROMISE, [node(id), *index, proposal.ballot.round.into()]);
-                report.violated(property::PROMISES_KEPT, note);
-            }
-        }
         before.promised = disk.promised;
     }
 
-    /// One sync may cover two acceptances of an entry. The disk then shows only the later one, but both count.
-    fn check_overwritten(&mut self, id: NodeId, written: &Disk, durable: &Disk, report: &mut Report<'_>) {
-        let ballot_on = |disk: &Disk, index: u64| disk.accepted.get(&index).map(|proposal| proposal.ballot);
-        let mut unsynced = std::mem::take(&mut self.seen[usize::from(id.index())].unsynced);
-        unsynced.retain(|&(index, ballot), &mut command| {
-            let is_synced = ballot_on(durable, index) >= Some(ballot);
-            if is_synced {
-                self.count(id, index, Proposal { ballot, command }, report);
-            }
-            let is_gone = ballot_on(written, index) < Some(ballot);
-            !is_synced && !is_gone
-        });
-        for (&index, proposal) in &written.accepted {
-            if ballot_on(durable, index) < Some(proposal.ballot) {
-                unsynced.insert((index, proposal.ballot), proposal.command);
-            }
-        }
-        self.seen[usize::from(id.index())].unsynced = unsynced;
-    }
-
-    fn check_accepted(&mut self, id: NodeId, disk: &Disk, report: &mut Report<'_>) {
-        let before = &mut self.seen[usize::from(id.index())].accepted;
-        if before.len() == disk.accepted.len()
-            && before.iter().zip(&disk.accepted).all(|(old, new)| (old.0, old.1) == (new.0, &new.1.ballot))
+    /// Follows the writes, not the disk: one sync may cover two acceptances of an entry, and both count.
+    fn check_accepted(&mut self, world: &World<MultiPaxos>, id: NodeId, report: &mut Report<'_>) {
+        let (at, (synced, writes)) = (usize::from(id.index()), world.unsynced(id));
+        while let Some((_, (index, proposal))) =
+            self.seen[at].unsynced.pop_front_if(|(number, _)| *number <= synced)
         {
-            return;
+            let on_disk = world.durable(id).accepted.get(&index).map(|stored| stored.ballot);
+            if world.server(id).is_none() && on_disk < Some(proposal.ballot) {
+                // The crash has lost it.
+                continue;
+            }
+            if proposal.ballot < self.seen[at].promised {
+                let note = Note::new(rules::BROKE_PROMISE, [node(id), index, proposal.ballot.round.into()]);
+                report.violated(property::PROMISES_KEPT, note);
+            }
+            self.count(id, index, proposal, report);
         }
-        let is_new = |index: &u64, proposal: &Proposal| before.get(index) != Some(&proposal.ballot);
-        let new: Vec<_> = disk.accepted.iter().filter(|(index, proposal)| is_new(index, proposal)).collect();
-        let new: Vec<_> = new.into_iter().map(|(index, proposal)| (*index, *proposal)).collect();
-        *before = disk.accepted.iter().map(|(index, proposal)| (*index, proposal.ballot)).collect();
-        new.into_iter().for_each(|(index, proposal)| self.count(id, index, proposal, report));
+        let seen = &mut self.seen[at];
+        seen.written = seen.written.max(synced);
+        for write in writes.skip((seen.written - synced) as usize) {
+            seen.written += 1;
+            if let Write::Accept(index, proposal) = write {
+                seen.unsynced.push_back((seen.written, (*index, *proposal)));
+            }
+        }
     }
 
     /// Counts a server's acceptance and checks whether the proposal is now chosen.
@@ -170,7 +155,8 @@ impl PaxosProperties {
         }
         self.chosen.add(index, command);
         // Further acceptances of the same value cannot choose a different one.
-        self.accepted.retain(|(other, _), (proposed, _)| *other != index || *proposed != command);
+        let of_entry = (index, Ballot::default())..(index + 1, Ballot::default());
+        self.accepted.extract_if(of_entry, |_, (proposed, _)| *proposed == command).for_each(drop);
     }
 
     fn check_learned(&mut self, id: NodeId, disk: &Disk, report: &mut Report<'_>) {

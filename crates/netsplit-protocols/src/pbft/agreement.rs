@@ -15,11 +15,15 @@ impl Server {
         if self.role != Role::Primary {
             return;
         }
-        for request in self.waiting.clone() {
+        for position in 0.. {
+            let Some(&request) = self.waiting.get(position) else { return };
             let disk = ctx.disk();
             let (view, number) = (disk.view, disk.last_number().next());
             let has_room = number <= ctx.config.high_watermark(disk.checkpoint.number());
-            if has_room && !disk.has_number(&request) {
+            if !has_room {
+                return;
+            }
+            if !disk.has_number(&request) {
                 let proposal = Proposal { view, number, request: Some(request) };
                 tell(rules::PRE_PREPARE, &proposal, ctx);
                 self.accept(&proposal, ctx);

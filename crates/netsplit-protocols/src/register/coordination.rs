@@ -99,7 +99,7 @@ impl Server {
             // The timer is already running for other operations, and its remaining time is not a full attempt.
             attempts += 1;
         }
-        self.coordinations.push(Coordination { id, operation, needs, attempts, phase, seen: None });
+        self.coordinations.push_back(Coordination { id, operation, needs, attempts, phase, seen: None });
         self.coordinations.len() - 1
     }
 
@@ -328,7 +328,7 @@ impl Server {
     }
 
     fn end(&mut self, position: usize, ctx: &mut Context<'_>) -> Coordination {
-        let ended = self.coordinations.remove(position);
+        let ended = self.coordinations.remove(position).expect("the operation is in progress");
         if self.coordinations.is_empty() {
             ctx.cancel_timer(timer::RETRY);
         }

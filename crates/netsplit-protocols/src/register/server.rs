@@ -1,7 +1,7 @@
 //! A server: its volatile state, and the dispatch of each event to its rule.
 
 use netsplit_sim::footprint::Footprint;
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, VecDeque};
 
 use netsplit_sim::context::ServerContext;
 use netsplit_sim::encode::{Encode, Encoder};
@@ -27,7 +27,7 @@ pub(super) type Context<'a> = ServerContext<'a, Register>;
 #[derive(Clone, Debug, Footprint)]
 pub struct Server {
     /// The operations that this server is coordinating for clients, in order of arrival.
-    pub(super) coordinations: Vec<Coordination>,
+    pub(super) coordinations: VecDeque<Coordination>,
     /// Number of store comparisons so far, used to rotate through the peers.
     pub(super) comparisons: u32,
     /// This server's role. Used only in the design with a primary.
@@ -53,8 +53,12 @@ impl Encode for Server {
 impl protocol::Server<Register> for Server {
     fn boot(ctx: &mut Context<'_>) -> Self {
         ctx.note(Note::new(rules::START, [node(ctx.me), ctx.disk().store.len() as u64]));
-        let mut server =
-            Self { coordinations: Vec::new(), comparisons: 0, replica_role: None, behind: BTreeMap::new() };
+        let mut server = Self {
+            coordinations: VecDeque::new(),
+            comparisons: 0,
+            replica_role: None,
+            behind: BTreeMap::new(),
+        };
         ctx.config.design.rules().boot(&mut server, ctx);
         server
     }

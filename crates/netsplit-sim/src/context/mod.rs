@@ -62,6 +62,8 @@ pub(crate) struct Deployment {
     pub(crate) has_had_orders: bool,
     /// The servers that have lost their disk since the first order.
     pub(crate) wiped: BTreeSet<NodeId>,
+    pub(crate) crashed: Vec<NodeId>,
+    pub(crate) lost_disks: Vec<NodeId>,
 }
 
 /// Everything that a handler may use. `D` is the participant's access to a disk; see [`ServerContext`] and
@@ -130,6 +132,19 @@ impl<P: Protocol, D> Context<'_, P, D> {
     #[doc(hidden)]
     pub fn may_have_forgotten_orders(&self) -> bool {
         self.deployment.wiped.contains(&self.me)
+    }
+
+    /// Whether a server's process has ended. Its operating system then closes and refuses connections, which the
+    /// network does not simulate. A wall or a pause gives no such sign.
+    #[doc(hidden)]
+    pub fn refuses_connections(&self, server: NodeId) -> bool {
+        self.deployment.crashed.contains(&server)
+    }
+
+    /// The owner of each disk that was lost, oldest first. This stands for an identity that is stored on a disk.
+    #[doc(hidden)]
+    pub fn lost_disks(&self) -> &[NodeId] {
+        &self.deployment.lost_disks
     }
 
     /// The other servers, in order.

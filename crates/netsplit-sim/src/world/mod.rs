@@ -217,6 +217,16 @@ impl<P: Protocol> World<P> {
         &self.server_state(id).durable
     }
 
+    /// How many of a server's writes are durable or lost, and the writes after those. With these, a property need not
+    /// scan a disk after every event.
+    #[doc(hidden)]
+    pub fn unsynced(
+        &self,
+        id: NodeId,
+    ) -> (u64, impl Iterator<Item = &<P::Disk as crate::protocol::Disk>::Write>) {
+        (self.kernel().server_slot(id).disk.synced, self.server_state(id).unsynced.iter())
+    }
+
     /// Whether a crash has ever erased this server's disk.
     #[doc(hidden)]
     pub fn has_lost_disk(&self, id: NodeId) -> bool {

@@ -38,7 +38,7 @@ pub(super) struct ServerState<S, D: Disk> {
     /// The image that a loss of power would leave.
     pub(super) durable: D,
     /// The writes between the two images, in order.
-    unsynced: VecDeque<D::Write>,
+    pub(super) unsynced: VecDeque<D::Write>,
 }
 
 impl<S, D: Disk> ServerState<S, D> {
@@ -121,6 +121,8 @@ impl<P: Protocol> Participants for ProtocolState<P> {
     fn run_server(&mut self, server: usize, input: ServerInput, mut call: Call<'_>) {
         if matches!(input, ServerInput::Order(..)) {
             Rc::make_mut(&mut self.deployment).has_had_orders = true;
+        } else if matches!(input, ServerInput::Boot) {
+            Rc::make_mut(&mut self.deployment).crashed.retain(|id| *id != call.me);
         }
         let ServerState { memory, live, durable, unsynced } = Rc::make_mut(&mut self.servers[server]);
         let ctx = &mut context(
@@ -180,8 +182,11 @@ impl<P: Protocol> Participants for ProtocolState<P> {
     }
 
     fn crash(&mut self, server: usize, kind: CrashKind) {
-        if kind == CrashKind::LoseDisk && self.deployment.has_had_orders {
-            Rc::make_mut(&mut self.deployment).wiped.insert(NodeId::server(server as u16));
+        let (id, deployment) = (NodeId::server(server as u16), Rc::make_mut(&mut self.deployment));
+        deployment.crashed.push(id);
+        if kind == CrashKind::LoseDisk {
+            deployment.lost_disks.push(id);
+            deployment.wiped.extend(deployment.has_had_orders.then_some(id));
         }
         let server = Rc::make_mut(&mut self.servers[server]);
         server.memory = None;
