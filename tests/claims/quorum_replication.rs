@@ -69,7 +69,9 @@ fn card(record: &RunRecord, run: &dyn Run) -> Result<(), Broken> {
     if run.violations().is_empty() || run.violations().iter().any(|(_, found)| is_promised(found.property)) {
         properties_hold(run)?;
     }
-    answered_when_settled(run)?;
+    if settings.levels_can_be_met() {
+        answered_when_settled(run)?;
+    }
     if settings.quorums_meet() && settings.keeps_what_it_stored() && settings.clocks_suffice() {
         reads_miss_nothing(record, run)?;
     }
@@ -111,8 +113,22 @@ impl Settings<'_> {
         match self.number("n") {
             n if self.names(level, "ALL") => n,
             _ if self.names(level, "ONE") || self.names(level, "LOCAL_ONE") => 1,
+            _ if self.names(level, "TWO") => 2,
+            _ if self.names(level, "THREE") => 3,
             n => n / 2 + 1,
         }
+    }
+
+    /// `TWO` and `THREE` may ask for more replicas than there are.
+    fn levels_can_be_met(&self) -> bool {
+        let of_regions = self.0.scenario.rollouts.iter().filter_map(|it| match it.params.get("region_n") {
+            Some(ParamValue::Number(count @ 1..)) => Some(*count),
+            _ => None,
+        });
+        let n = of_regions.max().unwrap_or(self.number("n"));
+        let exceeds =
+            |level| (self.names(level, "TWO") || self.names(level, "THREE")) && self.replies(level) > n;
+        self.names("preset", "dynamo") || !["read_level", "write_level"].into_iter().any(exceeds)
     }
 
     /// Returns whether every read quorum of R servers intersects every write quorum of W servers.

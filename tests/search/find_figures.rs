@@ -11,6 +11,7 @@ use netsplit_explore::sweep::Shard;
 use netsplit_scenarios::document::run_record::RunRecord;
 use netsplit_scenarios::faults::profile::{FaultKind, FaultProfile, Ground, expand};
 use netsplit_scenarios::faults::whole_faults::is_fault;
+use netsplit_scenarios::registry::presets;
 use netsplit_seeds::is_full;
 use netsplit_sim::intervention::Intervention;
 use netsplit_sim::random::{Draw, Purpose, Stream};
@@ -172,4 +173,24 @@ fn the_readme_claims_what_is_checked_here() {
     let (all, quick) = (flaws.len(), flaws.iter().filter(|flaw| !needs_orders(flaw)).count());
     let claim = format!("finds all {all} deliberate flaws {quick} of them within {RUNS_FOR_A_FLAW} runs");
     assert!(include_str!("../../README.md").replace(',', "").contains(&claim), "the search {claim}");
+}
+
+#[test]
+fn every_flaw_of_raft_is_found_with_the_preset_etcd() {
+    let of_raft = |bug: &Bug| bug.protocol == "raft" && (is_full() || !needs_orders(bug));
+    bugs::flaws().into_par_iter().filter(of_raft).for_each(|mut bug| {
+        let [usual, etcd] = ["paper", "etcd"].map(|preset| presets::values("raft", preset).expect(preset));
+        for ((name, usual), (_, value)) in usual.into_iter().zip(etcd) {
+            // Some flaws do harm only with a parameter of their scenario, such as leases.
+            if bug.record.scenario.params[name] == usual
+                || name.contains("timeout")
+                || name.contains("interval")
+            {
+                bug.record.scenario.set_param(name, value.clone());
+                bug.correct.scenario.set_param(name, value);
+            }
+        }
+        let found = aimed(&bug, 0, RUNS_WITH_ORDERS).expect(&bug.name);
+        println!("{}: {}", bug.name, found.sentence);
+    });
 }

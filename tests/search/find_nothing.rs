@@ -64,3 +64,17 @@ fn the_classics_keep_their_promises() {
         holds(classic, &RunRecord::from_json(&code::document(classic, 5)).expect(classic), few(300));
     });
 }
+
+#[test]
+fn the_presets_of_real_systems_keep_their_promises() {
+    let driver = json!({ "preset": "cassandra", "skip_dead_coordinator": true, "client_timestamps": true });
+    let systems = [
+        ("raft/playground", json!({ "preset": "etcd" })),
+        ("raft/spare-servers", json!({ "preset": "etcd", "members": 3, "snapshot_threshold": 5 })),
+        ("quorum-replication/playground", driver),
+    ];
+    systems.par_iter().for_each(|(path, params)| {
+        let record = bugs::scenario(path, &json!({ "params": params }).to_string());
+        holds(path, &bugs::with_busy_clients(record), few(10_000));
+    });
+}

@@ -46,7 +46,7 @@ const BUSY: u64 = 18;
 const BUDGET: Budget = Budget(50_000_000);
 
 /// These are drawn without advancing the stream, so that the seeds that once caught a bug keep their runs.
-const DRAWN_APART: [&str; 15] = [
+const DRAWN_APART: [&str; 22] = [
     "reconfiguration",
     "snapshot_threshold",
     "trailing_entries",
@@ -62,6 +62,13 @@ const DRAWN_APART: [&str; 15] = [
     "speculative_retry",
     "hint_window",
     "gc_grace",
+    "forward_writes",
+    "batch_reads",
+    "strict_reconfiguration",
+    "empty_disk_stays_out",
+    "etcd_timers",
+    "skip_dead_coordinator",
+    "client_timestamps",
 ];
 
 /// A description of the claim that a run violates.

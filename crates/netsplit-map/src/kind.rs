@@ -143,6 +143,7 @@ impl Kind {
                 "failover",
                 "read_replicas",
                 "rebuild",
+                "client_moves_on",
             ],
             Self::Queue | Self::Topic => &["size", "visibility", "deliveries"],
             Self::Log => &[],

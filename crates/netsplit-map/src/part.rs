@@ -86,6 +86,8 @@ pub struct Part {
     pub failover: Option<SimDuration>,
     /// Whether reads go to any replica.
     pub read_replicas: bool,
+    /// Whether the callers of a Raft cluster go on with its next server after a timeout.
+    pub client_moves_on: bool,
     /// How long a replica that has lost its disk needs to copy the data.
     #[serde(serialize_with = "duration")]
     pub rebuild: SimDuration,
@@ -143,6 +145,7 @@ impl Part {
             lag: SimDuration::from_millis(100),
             failover: Some(SimDuration::from_secs(3)),
             read_replicas: false,
+            client_moves_on: false,
             rebuild: SimDuration::from_secs(5),
             visibility: SimDuration::from_secs(30),
             deliveries: 5,

@@ -381,7 +381,7 @@ fn a_condition_that_cannot_be_is_refused_with_its_reason() {
         (
             0,
             capacity(r#""workers": 1, "kinds": [{"kind": 99, "time": {"constant": 1}}]"#),
-            "14 kinds of messages",
+            "15 kinds of messages",
         ),
         (0, r#"{"model": {"timing": "fast"}}"#.to_owned(), "partially-synchronous"),
     ] {

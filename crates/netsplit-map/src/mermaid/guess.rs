@@ -127,6 +127,7 @@ pub(super) fn part(name: &str, kind: Kind, all: &Words) -> Part {
     if kind == Kind::Database {
         if all.has("etcd zookeeper consul raft cockroach cockroachdb spanner tidb") {
             part.replication = Replication::Raft;
+            part.client_moves_on = true;
         } else if all.has("cassandra scylla scylladb riak quorum") {
             part.replication = Replication::Quorum;
         }

@@ -167,6 +167,14 @@ pub(super) const PART: &[Setting] = &[
         word!("Reads go to any replica, and may be stale."),
     ),
     rare(
+        "client_moves_on",
+        Control::Switch,
+        word!("Client moves on"),
+        word!(
+            "After a timeout, a caller of a Raft cluster goes on with the next server, not with the last leader that it knew."
+        ),
+    ),
+    rare(
         "rebuild",
         Control::Duration,
         word!("Rebuild time"),

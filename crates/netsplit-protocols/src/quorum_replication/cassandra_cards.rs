@@ -92,12 +92,7 @@ pub(super) const DEPARTURES: &[(&str, &str)] = &[
             "Cassandra drops them at some compaction after the grace period, and can be told to wait for a repair."
         ),
     ),
-    (
-        word!("Writes are synced"),
-        word!(
-            "Cassandra syncs its commit log periodically by default. Timestamps come from the coordinator, not from the driver."
-        ),
-    ),
+    (word!("Writes are synced"), word!("Cassandra syncs its commit log periodically by default.")),
     (
         word!("Ring changes wait for every member"),
         word!(

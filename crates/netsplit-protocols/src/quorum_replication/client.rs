@@ -1,6 +1,7 @@
 //! A client (§4.1): sends gets and puts to any server, attaches the context of its reads to its writes, and
 //! finally gives up with an unknown outcome if there is no response.
 
+use netsplit_sim::clock::LocalTime;
 use netsplit_sim::context::ClientContext;
 use netsplit_sim::describe::value_arg;
 use netsplit_sim::encode::Encode;
@@ -11,6 +12,7 @@ use netsplit_sim::note::{Note, node};
 use netsplit_sim::protocol;
 
 use super::about::timer;
+use super::driver;
 use super::message::{self, Action, Answer, Message, Request, Ticket};
 use super::object::{self, Object, Reconciliation};
 use super::rpc::{Extra, Manner, Rpc};
@@ -29,6 +31,8 @@ pub struct Client {
     pub(super) pending: Option<Pending>,
     /// The versions of each key that the client has read or written: the context of its next write (§4.4).
     pub(super) seen: Vec<(u32, Object)>,
+    #[encode(unless_default)]
+    pub(super) last_timestamp: Option<LocalTime>,
 }
 
 /// An operation that has no response yet.
@@ -48,14 +52,19 @@ impl<V: Variant> protocol::Client<V> for Client {
     }
 
     fn boot(home: NodeId, _ctx: &mut ClientContext<'_, V>) -> Self {
-        Self { home, serial: 0, pending: None, seen: Vec::new() }
+        Self { home, serial: 0, pending: None, seen: Vec::new(), last_timestamp: None }
     }
 
     fn on_request(&mut self, operation: Operation, via: Option<NodeId>, ctx: &mut ClientContext<'_, V>) {
         let (key, options) = (operation.key, V::options(ctx.config));
         let level = if operation.is_read() { options.read_level } else { options.write_level };
-        let manner =
-            Manner { level: options.is_cassandra().then_some(level), deletes: operation.is_delete() };
+        let timestamp =
+            (options.client_timestamps && !operation.is_read()).then(|| self.next_timestamp(ctx.now()));
+        let manner = Manner {
+            level: options.is_cassandra().then_some(level),
+            deletes: operation.is_delete(),
+            timestamp,
+        };
         let has_timestamps = V::config(ctx.config).reconciliation == Reconciliation::LastWriterWins;
         let action = match (operation.function, operation.value) {
             (Function::Read, _) => Action::Get,
@@ -65,7 +74,9 @@ impl<V: Variant> protocol::Client<V> for Client {
         };
         self.serial += 1;
         let ticket = Ticket { process: ctx.process, serial: self.serial };
-        let asked = via.unwrap_or(self.home);
+        let Some(asked) = driver::coordinator(via.unwrap_or(self.home), ctx) else {
+            return ctx.complete(Outcome::Fail);
+        };
         ctx.note(if manner.deletes {
             Note::new(rules::CLIENT_DELETE, [node(ctx.me), node(asked), key.into()])
         } else {
@@ -94,7 +105,9 @@ impl<V: Variant> protocol::Client<V> for Client {
     /// After a timeout the outcome of a write is unknown: it may have taken effect, or may still do so.
     fn on_timer(&mut self, _timer: TimerName, ctx: &mut ClientContext<'_, V>) {
         ctx.note(Note::new(rules::CLIENT_UNKNOWN, [node(ctx.me)]));
-        self.pending = None;
+        if let Some(pending) = self.pending.take() {
+            self.leave(pending.asked, ctx);
+        }
         ctx.complete(Outcome::Info);
     }
 }

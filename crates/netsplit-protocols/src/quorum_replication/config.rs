@@ -79,6 +79,10 @@ params! {
     hint_window = period(Options::NONE.hint_window), "For how long a coordinator stores hints for a replica, once it has found it down.";
     region_n = count(0, MOST_REPLICAS as u64, 0),
         "Under rollouts: the number of replicas in the regions of these servers; 0 stands for n.";
+    skip_dead_coordinator = switch(false),
+        "Whether a client turns to another server of its region when its coordinator has crashed or is silent, as Cassandra's drivers do.";
+    client_timestamps = switch(false),
+        "Whether a write gets its timestamp from the client's clock, as with Cassandra's drivers, instead of the coordinator's.";
 }
 
 choices! {

@@ -153,7 +153,12 @@ impl Server {
             Reconciliation::Siblings if home => self.kept(ctx).store.get(request.key),
             Reconciliation::Siblings => self.named_for_others.get(request.key),
         };
-        let object = rule.write(&own, &request.context, dot, Stored { at: ctx.now(), number });
+        let object = rule.write(
+            &own,
+            &request.context,
+            dot,
+            Stored { at: manner.timestamp.unwrap_or(ctx.now()), number },
+        );
         if rule == Reconciliation::Siblings && !home {
             self.named_for_others.put(request.key, object.clone());
         }

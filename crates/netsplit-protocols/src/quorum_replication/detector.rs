@@ -65,11 +65,11 @@ impl Server {
         }
     }
 
-    /// Checks every operation in progress: suspects replicas that have timed out, and abandons operations
+    /// Checks the operations that are due: suspects replicas that have timed out, and abandons operations
     /// that have taken too long.
     pub(super) fn lose_patience(&mut self, ctx: &mut impl Context) {
         self.is_patient = false;
-        for mut coordination in std::mem::take(&mut self.coordinations) {
+        for mut coordination in self.coordinations.take_due(ctx) {
             let waited = ctx.now().since(coordination.began);
             if waited >= ctx.options().speculative_retry && waited < ctx.config().request_timeout {
                 self.speculate(&mut coordination, ctx);
@@ -85,14 +85,14 @@ impl Server {
             if coordination.is_over(ctx.config()) {
                 self.repair(&coordination, ctx);
             } else {
-                self.coordinations.push(coordination);
+                self.coordinations.put(coordination, ctx);
             }
         }
         self.wait_for_next_deadline(ctx);
     }
 
     pub(super) fn wait_for_next_deadline(&mut self, ctx: &mut impl Context) {
-        if let Some(next) = self.coordinations.iter().map(|job| time_left(job, ctx)).min() {
+        if let Some(next) = self.coordinations.time_to_next_deadline(ctx.now()) {
             self.is_patient = true;
             ctx.set_timer(timer::PATIENCE, next.max(SimDuration(1)));
         }
@@ -135,12 +135,4 @@ fn give_up(coordination: &mut Job, ctx: &mut impl Context) {
     };
     ctx.note(Note::new(rule, [node(ctx.me()), count, needed, u64::from(coordination.key)]));
     answer(coordination, result, ctx);
-}
-
-fn time_left(job: &Job, ctx: &impl Context) -> SimDuration {
-    let mut limit = if job.widened { ctx.config().request_timeout } else { ctx.config().replica_timeout };
-    if job.demand.as_ref().is_some_and(|demand| demand.may_speculate) {
-        limit = limit.min(ctx.options().speculative_retry);
-    }
-    SimDuration(limit.0.saturating_sub(ctx.now().since(job.began).0))
 }

@@ -2,6 +2,8 @@
 //! §6.1 is trusted.
 
 use std::collections::BTreeMap;
+use std::iter::successors;
+use std::ops::Bound::{Excluded, Unbounded};
 use std::rc::Rc;
 
 use netsplit_sim::encode::Encode;
@@ -82,7 +84,13 @@ impl Kept {
 
     /// The objects that a read returns: the stored object and any hints for the key.
     pub fn known(&self, key: u32) -> impl Iterator<Item = &Object> {
-        let hints = self.hints.iter().filter(move |((_, hinted), _)| *hinted == key);
-        self.store.find(key).into_iter().chain(hints.map(|(_, object)| object))
+        // There are few home replicas, and there may be very many hints.
+        let homes = successors(self.hints.keys().next(), |(home, _)| {
+            self.hints.range((Excluded((*home, u32::MAX)), Unbounded)).next().map(|(place, _)| place)
+        });
+        self.store
+            .find(key)
+            .into_iter()
+            .chain(homes.filter_map(move |(home, _)| self.hints.get(&(*home, key))))
     }
 }

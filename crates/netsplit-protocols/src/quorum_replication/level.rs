@@ -16,6 +16,8 @@ choices! {
         LocalOne = "LOCAL_ONE", "One replica in the coordinator's region.";
         LocalQuorum = "LOCAL_QUORUM", "A majority of the replicas in the coordinator's region.";
         EachQuorum = "EACH_QUORUM", "A majority of the replicas in every region.";
+        Two = "TWO", "Any two replicas.";
+        Three = "THREE", "Any three replicas.";
     }
 }
 
@@ -23,7 +25,7 @@ choices! {
 pub type LevelAt = (Level, usize);
 
 impl Level {
-    /// From the fewest replies to the most.
+    /// From the fewest replies to the most. `TWO` and `THREE` have no fixed place among them.
     pub const ASCENDING: [Self; 6] =
         [Self::One, Self::LocalOne, Self::LocalQuorum, Self::Quorum, Self::EachQuorum, Self::All];
 
@@ -44,6 +46,8 @@ impl Level {
             (factors.iter().sum::<u8>(), |region: usize| (Some(region), factors[region] / 2 + 1));
         match self {
             Self::One => vec![(None, 1)],
+            Self::Two => vec![(None, 2)],
+            Self::Three => vec![(None, 3)],
             Self::Quorum => vec![(None, total / 2 + 1)],
             Self::All => vec![(None, total)],
             Self::LocalOne => vec![(Some(local), 1)],

@@ -45,9 +45,11 @@ mod describe;
 mod detector;
 mod disk;
 mod dispatch;
+mod driver;
 mod handoff;
 mod hints;
 mod job;
+mod jobs;
 #[doc(hidden)]
 pub mod level;
 mod membership;

@@ -16,6 +16,8 @@ pub struct Options {
     pub(super) speculative_retry: SimDuration,
     pub(super) hint_window: SimDuration,
     pub(super) gc_grace: SimDuration,
+    pub(super) skip_dead_coordinator: bool,
+    pub(super) client_timestamps: bool,
 }
 
 choices! {
@@ -37,17 +39,22 @@ impl Options {
         speculative_retry: SimDuration::from_millis(150),
         hint_window: SimDuration::from_secs(3 * 3_600),
         gc_grace: SimDuration::from_secs(10 * 86_400),
+        skip_dead_coordinator: false,
+        client_timestamps: false,
     };
 
     pub(super) fn new(settings: &Settings) -> Self {
+        let preset = Setting::of(settings, "preset");
         Self {
-            preset: Setting::of(settings, "preset"),
+            preset,
             read_level: Setting::of(settings, "read_level"),
             write_level: Setting::of(settings, "write_level"),
             region_n: Setting::of(settings, "region_n"),
             speculative_retry: Setting::of(settings, "speculative_retry"),
             hint_window: Setting::of(settings, "hint_window"),
             gc_grace: Setting::of(settings, "gc_grace"),
+            skip_dead_coordinator: preset == Preset::Cassandra && settings.switch("skip_dead_coordinator"),
+            client_timestamps: preset == Preset::Cassandra && settings.switch("client_timestamps"),
         }
     }
 

@@ -43,14 +43,13 @@ struct ObservedServer {
     incarnation: u32,
     /// How much of the server's trail has been checked.
     noted: u64,
-    hints: Rc<Hints>,
-    /// The hints that would survive a crash; usually the same as `hints`.
+    /// The hints that would survive a crash.
     durable: Rc<Hints>,
 }
 
 impl Footprint for ObservedServer {
     fn heap(&self, other: Option<&Self>) -> usize {
-        self.hints.heap(other.map(|other| &other.hints))
+        self.durable.heap(other.map(|other| &other.durable))
     }
 }
 
@@ -140,19 +139,20 @@ impl QuorumProperties {
         (seen.incarnation, seen.noted) = (incarnation, server.trail.noted);
         let (hints, durable) = (&kept(world, server, id).hints, &world.durable(id).hints);
         // Hints that were not yet durable were never acknowledged, so a crash may lose them.
-        let before = if reborn { seen.durable.clone() } else { seen.hints.clone() };
-        (seen.hints, seen.durable) = (hints.clone(), durable.clone());
+        let before_crash = Some(std::mem::replace(&mut seen.durable, durable.clone())).filter(|_| reborn);
         let mut report = self.findings.report(found);
         if reborn && !world.config().sync_writes {
             report.not_checked(property::HINTS_KEPT, UNSYNCED);
-        } else if !Rc::ptr_eq(&before, hints) {
+        } else if fresh {
             let is_owed = |((home, key), hint): &(&(NodeId, u32), &Object)| {
                 let is_expired = age(hint, clock(id).max(clock(*home))) >= options.gc_grace;
                 !is_expired
                     && !self.keys.is_purged(*key, hint)
                     && !server.membership().removed().contains(*home)
             };
-            check_hints(world, id, before.iter().filter(is_owed), hints, &mut report);
+            let deleted = server.trail.unhinted.iter().map(|(place, hint)| (place, hint));
+            let before = before_crash.iter().flat_map(|all| all.iter()).chain(deleted);
+            check_hints(world, id, before.filter(is_owed), hints, &mut report);
         }
         if reborn {
             self.keys.forget_reads(id);

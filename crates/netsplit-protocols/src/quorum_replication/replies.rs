@@ -25,7 +25,7 @@ impl Server {
             return;
         }
         let may_speculate = coordination.demand.as_ref().is_some_and(|demand| demand.may_speculate);
-        self.coordinations.push(coordination);
+        self.coordinations.put(coordination, ctx);
         if may_speculate {
             self.wait_for_next_deadline(ctx);
         } else if !self.is_patient {
@@ -36,86 +36,52 @@ impl Server {
 
     /// Leg A: a replica has stored the write.
     pub(super) fn on_ack(&mut self, from: NodeId, op: OpId, ctx: &mut impl Context) {
-        let Some(at) = self.find(op) else { return };
-        let coordination = &mut self.coordinations[at];
-        if coordination.told {
-            let args = [node(ctx.me()), node(from), u64::from(coordination.key)];
-            ctx.note(Note::new(rules::LATE_ACK, args));
+        let Some(mut job) = self.take(op, ctx) else { return };
+        if job.told {
+            ctx.note(Note::new(rules::LATE_ACK, [node(ctx.me()), node(from), u64::from(job.key)]));
         }
-        coordination.answered.insert(from);
-        self.note_count(at, rules::ACK, ctx);
-        self.go_on(at, ctx);
+        job.answered.insert(from);
+        note_count(&job, rules::ACK, ctx);
+        self.go_on(job, ctx);
     }
 
     /// Leg S: a replica returns its versions.
     pub(super) fn on_reply(&mut self, from: NodeId, op: OpId, object: Object, ctx: &mut impl Context) {
-        let Some(at) = self.find(op) else { return };
-        if self.coordinations[at].is_repairing() {
-            let mut job = self.coordinations.remove(at);
+        let Some(mut job) = self.take(op, ctx) else { return };
+        if job.is_repairing() {
             self.bring_up_to_date(&mut job, from, &object, ctx);
-            self.coordinations.insert(at, job);
         } else {
-            count_answer(&mut self.coordinations[at], from, object, ctx);
+            count_answer(&mut job, from, object, ctx);
         }
-        self.note_count(at, rules::READ_REPLY, ctx);
-        self.go_on(at, ctx);
+        note_count(&job, rules::READ_REPLY, ctx);
+        self.go_on(job, ctx);
     }
 
     /// The coordinator's own replica counts once its disk has this write or a later one. The client gets no
     /// response until the request's acceptance is recorded on disk.
     pub(super) fn count_own_disk(&mut self, ctx: &mut impl Context) {
-        let mut at = 0;
-        while at < self.coordinations.len() {
-            let before = self.coordinations.len();
-            if self.own_disk_has(at, ctx) {
-                self.coordinations[at].answered.insert(ctx.me());
-                self.note_count(at, rules::ACK, ctx);
+        let mut number = 0;
+        while let Some(mut job) = self.coordinations.take_awaiting_disk(number, ctx) {
+            number = job.op.number;
+            if own_disk_has(&job, ctx) {
+                job.answered.insert(ctx.me());
+                note_count(&job, rules::ACK, ctx);
             }
-            self.go_on(at, ctx);
-            // If the operation finished, the next one has moved into its slot.
-            at += usize::from(self.coordinations.len() == before);
+            self.go_on(job, ctx);
         }
     }
 
-    fn own_disk_has(&self, at: usize, ctx: &impl Context) -> bool {
-        let Coordination { task, asked, answered, key, .. } = &*self.coordinations[at];
-        let object = match task {
-            Task::Write(object, _) => object,
-            Task::Read { newest, .. } if self.coordinations[at].is_repairing() => newest,
-            Task::Read { .. } => return false,
-        };
-        let waits = asked.contains(ctx.me()) && !answered.contains(ctx.me());
-        let rule = ctx.config().reconciliation;
-        waits && ctx.durable().readable(*key, ctx.options()).any(|known| rule.covers(known, object))
+    fn take(&mut self, op: OpId, ctx: &impl Context) -> Option<Job> {
+        if op.epoch == self.epoch { self.coordinations.take(op.number, ctx) } else { None }
     }
 
-    fn find(&self, op: OpId) -> Option<usize> {
-        self.coordinations.iter().position(|coordination| coordination.op == op)
-    }
-
-    /// Emits a note for a counted reply.
-    fn note_count(&self, at: usize, rule: u16, ctx: &mut impl Context) {
-        let coordination = &self.coordinations[at];
-        if !coordination.told {
-            let (count, needed) = (u64::from(coordination.count()), u64::from(coordination.needed));
-            let key = u64::from(coordination.key);
-            ctx.note(Note::new(rule, [node(ctx.me()), count, needed, key]));
+    /// Responds to the client if enough replicas have replied, and puts the operation back unless it is complete.
+    fn go_on(&mut self, mut job: Job, ctx: &mut impl Context) {
+        if can_tell(&job, ctx) {
+            self.tell(&mut job, ctx);
         }
-    }
-
-    /// Responds to the client if enough replicas have replied, and ends the operation if it is complete.
-    fn go_on(&mut self, at: usize, ctx: &mut impl Context) {
-        let coordination = &self.coordinations[at];
-        let tells = can_tell(coordination, ctx);
-        if !tells && !coordination.told {
-            return;
-        }
-        let mut coordination = self.coordinations.remove(at);
-        if tells {
-            self.tell(&mut coordination, ctx);
-        }
-        if !self.ends(&coordination, ctx) {
-            self.coordinations.insert(at, coordination);
+        if !self.ends(&job, ctx) {
+            self.coordinations.put(job, ctx);
         }
     }
 
@@ -164,6 +130,24 @@ pub(super) fn can_tell(coordination: &Job, ctx: &impl Context) -> bool {
     let waits = ctx.config().sync_writes && !ctx.config().flaws.ack_before_durable;
     let needs_disk = waits && matches!(coordination.task, Task::Write(..));
     coordination.has_enough() && (!needs_disk || remembered())
+}
+
+fn own_disk_has(job: &Job, ctx: &impl Context) -> bool {
+    let object = match &job.task {
+        Task::Write(object, _) => object,
+        Task::Read { newest, .. } if job.is_repairing() => newest,
+        Task::Read { .. } => return false,
+    };
+    let waits = job.asked.contains(ctx.me()) && !job.answered.contains(ctx.me());
+    let rule = ctx.config().reconciliation;
+    waits && ctx.durable().readable(job.key, ctx.options()).any(|known| rule.covers(known, object))
+}
+
+/// Emits a note for a counted reply.
+fn note_count(job: &Job, rule: u16, ctx: &mut impl Context) {
+    if !job.told {
+        ctx.note(Note::new(rule, [node(ctx.me()), job.count().into(), job.needed.into(), job.key.into()]));
+    }
 }
 
 /// Counts a replica's reply to a read.

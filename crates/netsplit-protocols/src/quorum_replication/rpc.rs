@@ -1,5 +1,6 @@
 //! The messages of levels, deletes, blocking repair and gradual ring changes, beside those of [`Message`].
 
+use netsplit_sim::clock::LocalTime;
 use netsplit_sim::encode::{Encode, Encoder};
 use netsplit_sim::footprint::Footprint;
 use netsplit_sim::protocol;
@@ -32,6 +33,9 @@ pub struct Manner {
     pub(super) level: Option<Level>,
     /// Whether the write is a delete, whose number means nothing.
     pub(super) deletes: bool,
+    /// The client's timestamp for a write.
+    #[encode(unless_default)]
+    pub(super) timestamp: Option<LocalTime>,
 }
 
 impl From<Message> for Rpc {

@@ -114,4 +114,7 @@ rules! {
     notable REFUSE_ORDER_RUNNING: "{node} is running and can leave by itself.";
     notable REFUSE_ORDER_NOT_MEMBER: "{node} is not a member.";
     notable REFUSE_ORDER_CLEAN: "{node} holds only its own keys.";
+    // Drivers.
+    routine CLIENT_SKIP: "{node} has no connection to {node}, and turns to the next server.";
+    client CLIENT_NO_COORDINATOR: "{node} has no connection to {node} or any other server of its region, so its request fails.";
 }

@@ -11,7 +11,7 @@ use netsplit_sim::protocol;
 
 use super::context::Context;
 use super::disk::{Kept, Write};
-use super::job::Job;
+use super::jobs::Jobs;
 use super::membership::Membership;
 use super::message::OpId;
 use super::object::Object;
@@ -51,7 +51,7 @@ pub struct Server {
     /// applied again. For writes this is also on disk, so that it survives a crash.
     pub(super) taken: BTreeMap<ProcessId, u32>,
     /// The operations that this server is currently coordinating.
-    pub(super) coordinations: Vec<Job>,
+    pub(super) coordinations: Jobs,
     /// Whether the patience timer is running.
     pub(super) is_patient: bool,
     /// Servers that did not reply and have not been heard from since.
@@ -103,7 +103,7 @@ impl Server {
             ring,
             named_for_others: Store::default(),
             taken: ctx.disk().store.taken().clone(),
-            coordinations: Vec::new(),
+            coordinations: Jobs::default(),
             is_patient: false,
             suspected: ServerSet::default(),
             moving: Rc::default(),
@@ -126,6 +126,11 @@ impl Server {
 
     /// Applies a write to the stored data, on disk or in memory.
     pub(super) fn keep(&mut self, write: Write, ctx: &mut impl Context) {
+        if let Write::Unhint(home, key) = write
+            && let Some(hint) = self.kept(ctx).hints.get(&(home, key)).cloned()
+        {
+            self.trail.unhints((home, key), hint);
+        }
         if ctx.config().sync_writes {
             ctx.persist(write);
         } else {

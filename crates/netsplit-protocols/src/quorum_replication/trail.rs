@@ -1,6 +1,7 @@
 //! The changes that the last event made on a server. Used only by the properties, which have no copy of the store.
 
 use netsplit_sim::footprint::Footprint;
+use netsplit_sim::id::NodeId;
 
 use super::coordination::Task;
 use super::job::Job;
@@ -14,6 +15,8 @@ pub(super) struct Trail {
     pub(super) noted: u64,
     /// Keys whose object changed, each with its previous object.
     pub(super) changed: Vec<(u32, Object)>,
+    /// The hints that were deleted, by home replica and key.
+    pub(super) unhinted: Vec<((NodeId, u32), Object)>,
     /// Writes that were acknowledged to a client.
     pub(super) acknowledged: Vec<Acknowledged>,
     /// What happened to each key, for the properties of deletes and of reads.
@@ -50,6 +53,12 @@ impl Trail {
         self.changed.clear();
         self.acknowledged.clear();
         self.seen.clear();
+        self.unhinted.clear();
+    }
+
+    pub(super) fn unhints(&mut self, place: (NodeId, u32), hint: Object) {
+        self.noted += 1;
+        self.unhinted.push((place, hint));
     }
 
     fn sees(&mut self, key: u32, seen: Seen) {

@@ -34,6 +34,9 @@ pub(super) static ABOUT: About = About {
     ..About::NOTHING
 };
 
+/// A member that stays out after losing its disk is no worse than one that stays down.
+pub(super) static TOLERATING_LOST_DISKS: About = About { intolerable: INTOLERABLE.split_at(1).1, ..ABOUT };
+
 roles! {
     FOLLOWER: "follower", 'F', Plain, Circle;
     CANDIDATE: "candidate", 'C', Contend, Diamond;

@@ -81,7 +81,7 @@ impl Client {
     fn on_silence<V: Variant>(&mut self, ctx: &mut ClientContext<'_, V>) {
         let Some(pending) = &mut self.pending else { return };
         let silent = pending.asked;
-        pending.asked = next_server(silent, ctx);
+        pending.asked = next_server(silent, ctx.topology.servers);
         ctx.note(Note::new(rules::CLIENT_RETRY, [node(ctx.me), node(silent), node(pending.asked)]));
         self.ask(ctx);
     }
@@ -134,6 +134,14 @@ impl Client {
                 ctx.note(Note::new(rules::CLIENT_FOLLOW, [node(ctx.me), node(from), node(leader)]));
                 self.ask(ctx);
             }
+            // Only a learner answers so. A write is not given up: a duplicate might yet reach it as a voter.
+            None if V::options(ctx.config).forward_writes
+                && V::config(ctx.config).client_retry >= V::config(ctx.config).client_timeout
+                && pending.command.operation.is_read() =>
+            {
+                ctx.note(Note::new(rules::CLIENT_READ_REFUSED, [node(ctx.me), node(from)]));
+                self.finish(Outcome::Fail, ctx);
+            }
             None => ctx.note(Note::new(rules::CLIENT_WAIT, [node(ctx.me), node(from)])),
         }
     }
@@ -147,12 +155,17 @@ impl Client {
     /// A timeout says nothing about the command: it may have taken effect, or may yet.
     fn give_up<V: Variant>(&mut self, ctx: &mut ClientContext<'_, V>) {
         ctx.note(Note::new(rules::CLIENT_UNKNOWN, [node(ctx.me)]));
-        if let Some(pending) = self.pending.filter(|_| V::options(ctx.config).client_moves_on) {
-            // The server that was asked last may have had no time to answer, so it is not skipped.
-            let has_moved = pending.asked != self.leader;
-            self.leader = if has_moved { pending.asked } else { next_server(pending.asked, ctx) };
+        if V::options(ctx.config).client_moves_on {
+            self.move_on(ctx.topology.servers);
         }
         self.finish(Outcome::Info, ctx);
+    }
+
+    /// Makes the next command start where the pending one has got to.
+    pub(crate) fn move_on(&mut self, servers: u16) {
+        let Some(Pending { asked, .. }) = self.pending else { return };
+        // The server that was asked last may have had no time to answer, so it is not skipped.
+        self.leader = if asked == self.leader { next_server(asked, servers) } else { asked };
     }
 
     fn finish<V: Variant>(&mut self, outcome: Outcome, ctx: &mut ClientContext<'_, V>) {
@@ -163,8 +176,8 @@ impl Client {
     }
 }
 
-fn next_server<V: Variant>(after: NodeId, ctx: &ClientContext<'_, V>) -> NodeId {
-    NodeId::server((after.index() + 1) % ctx.topology.servers)
+fn next_server(after: NodeId, servers: u16) -> NodeId {
+    NodeId::server((after.index() + 1) % servers)
 }
 
 fn request_note(me: u64, asked: u64, operation: &Operation) -> Note {

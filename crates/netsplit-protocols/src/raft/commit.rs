@@ -5,6 +5,7 @@ use netsplit_sim::history::Function;
 use netsplit_sim::note::{Note, node};
 
 use super::context::Context;
+use super::empty_disk::lost_members;
 use super::entry::{Command, Payload};
 use super::message::Answer;
 use super::rules;
@@ -17,9 +18,11 @@ impl Server {
     /// committed along with them.
     pub(super) fn advance_commit_index(&mut self, ctx: &mut impl Context) {
         let Role::Leader(leadership) = &self.role else { return };
+        let lost = lost_members(ctx);
         // Dissertation §4.2.2: a leader that has removed itself does not count itself.
-        let on_majority = self.quorum(ctx).reached(|id| leadership.of(id).match_index);
-        if on_majority <= self.commit_index {
+        let stored = |id| if lost.contains(id) { LogIndex::NONE } else { leadership.of(id).match_index };
+        let on_majority = self.quorum(ctx).reached(stored);
+        if on_majority <= self.commit_index || leadership.syncing(ctx).is_some() {
             return;
         }
         let (own_term, me) = (ctx.disk().current_term, node(ctx.me()));
@@ -36,6 +39,10 @@ impl Server {
         self.apply_committed(ctx);
         self.answer_reads(ctx);
         self.complete_change(before, ctx);
+        if ctx.options().forward_writes {
+            // Followers have clients of their own, which must not wait for the next heartbeat.
+            self.replicate(ctx);
+        }
     }
 
     /// §5.3: whenever commit_index > last_applied, applies the entries in between, in log order.
@@ -57,10 +64,15 @@ impl Server {
         self.snapshot_if_due(ctx);
     }
 
-    /// §8: a leader responds to a client once its command is applied.
+    /// §8: a server responds to a client once its command is applied.
     fn answer_waiting(&mut self, command: &Command, ctx: &mut impl Context) {
-        let Role::Leader(leadership) = &mut self.role else { return };
-        let Some(client) = leadership.waiting.remove(&(command.process, command.serial)) else { return };
+        let key = (command.process, command.serial);
+        let as_leader = if let Role::Leader(leadership) = &mut self.role {
+            leadership.waiting.remove(&key)
+        } else {
+            None
+        };
+        let Some(client) = self.forwarding.waiting.remove(&key).or(as_leader) else { return };
         if let Recall::Answered(answer) = self.state_machine.recall(command.process, command.serial) {
             Self::answer(client, command, answer, ctx);
         }

@@ -65,6 +65,16 @@ params! {
     leader_disk = LeaderDisk::PARAM, "What waits for the leader's own disk.";
     client_moves_on = switch(false),
         "After a timeout, a client goes on through the servers where it left off. Otherwise it starts again at the last leader that it knew, and with a short timeout may never get past the servers that it cannot reach.";
+    forward_writes = switch(false),
+        "Whether a follower forwards a write to the leader, and answers once it has applied it. A server that knows no leader then holds requests, and a learner refuses them.";
+    batch_reads = switch(false),
+        "Whether the reads that arrive during a round of heartbeats share the next one (dissertation §6.4).";
+    strict_reconfiguration = switch(false),
+        "Whether the leader refuses a change of members that endangers the quorum, by etcd's rules.";
+    empty_disk_stays_out = switch(false),
+        "Whether a member that has lost its disk takes no part until it has been removed and added again.";
+    etcd_timers = switch(false),
+        "Whether the election timer counts whole heartbeat intervals and restarts with any higher term, and check_quorum looks back once every election_timeout_min, as in etcd.";
 }
 
 /// Parameters that can be set per server, because they affect only its own timing and replies.

@@ -19,6 +19,8 @@ pub(super) trait Context: Host {
     fn initial_members(&self) -> Members;
     fn server_configs(&self) -> impl Iterator<Item = &Config>;
     fn may_have_forgotten_orders(&self) -> bool;
+    fn refuses_connections(&self, server: NodeId) -> bool;
+    fn lost_disks(&self) -> &[NodeId];
     fn disk(&self) -> &Disk;
     fn durable(&self) -> &Disk;
     fn persist(&mut self, write: impl Into<StorageWrite>);
@@ -55,6 +57,14 @@ impl<V: Variant> Context for ServerContext<'_, V> {
 
     fn may_have_forgotten_orders(&self) -> bool {
         V::TAKES_ORDERS && self.may_have_forgotten_orders()
+    }
+
+    fn refuses_connections(&self, server: NodeId) -> bool {
+        self.refuses_connections(server)
+    }
+
+    fn lost_disks(&self) -> &[NodeId] {
+        self.lost_disks()
     }
 
     fn disk(&self) -> &Disk {

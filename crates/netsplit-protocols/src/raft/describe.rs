@@ -13,7 +13,7 @@ use netsplit_sim::order::{GivenOrder, OrderState};
 use netsplit_sim::run::Run;
 use netsplit_sim::world::World;
 
-use super::about::{ABOUT, property};
+use super::about::{ABOUT, TOLERATING_LOST_DISKS, property};
 use super::client::Client;
 use super::observer::Observer;
 use super::questions::Facts;
@@ -28,6 +28,10 @@ macro_rules! describe {
         impl Describe for $variant {
             fn about() -> &'static About {
                 &ABOUT
+            }
+
+            fn about_of(config: &Self::Config) -> &'static About {
+                if Self::options(config).empty_disk_stays_out { &TOLERATING_LOST_DISKS } else { &ABOUT }
             }
 
             fn papers() -> &'static [Paper] {

@@ -6,6 +6,7 @@ use netsplit_sim::protocol;
 
 use super::about::timer;
 use super::context::Context;
+use super::empty_disk::lost_members;
 use super::message::{Message, RequestVote};
 use super::orders::order;
 use super::rpc::{Extra, Rpc};
@@ -23,6 +24,7 @@ impl<V: Variant> protocol::Server<V> for Server {
             Rpc::Basic(message) => self.on_basic(from, message, ctx),
             Rpc::Extra(term, extra) => self.on_extra(from, term, extra, ctx),
         }
+        self.end_event(ctx);
     }
 
     /// The leader of the latest term takes orders. If there is none, any server says so.
@@ -44,11 +46,12 @@ impl<V: Variant> protocol::Server<V> for Server {
             timer::HEARTBEAT => self.broadcast(ctx),
             timer::LEADER_IS_NEAR => self.leader_is_near = false,
             timer::CONTACT => self.start_contact_period(ctx),
-            timer::QUORUM => self.resign(ctx),
+            timer::QUORUM => self.on_quorum_timer(ctx),
             timer::ORDER => self.on_order_timer(ctx),
             timer::SNAPSHOT => self.take_snapshot(ctx),
             _ => unreachable!("a server sets no timer {timer:?}"),
         }
+        self.end_event(ctx);
     }
 
     fn on_durable(&mut self, ctx: &mut ServerContext<'_, V>) {
@@ -57,11 +60,18 @@ impl<V: Variant> protocol::Server<V> for Server {
             Role::Leader(_) => self.on_own_log_durable(ctx),
             Role::Follower | Role::PreCandidate(_) => {}
         }
+        self.end_event(ctx);
     }
 }
 
 // Dissertation §4.1: servers process requests without consulting their configuration.
 impl Server {
+    fn end_event(&mut self, ctx: &mut impl Context) {
+        self.release_held(ctx);
+        self.start_round_for_waiting_reads(ctx);
+        self.begin_sync(ctx);
+    }
+
     fn on_basic(&mut self, from: NodeId, message: Message, ctx: &mut impl Context) {
         if self.disregards(from, &message, ctx) {
             return;
@@ -73,6 +83,7 @@ impl Server {
             self.adopt_higher_term(term, from, ctx);
         }
         match message {
+            Message::RequestVoteReply(_) | Message::PreVoteReply(_) if lost_members(ctx).contains(from) => {}
             Message::RequestVote(request) => self.on_request_vote(from, &request, ctx),
             Message::RequestVoteReply(reply) => self.on_request_vote_reply(from, &reply, ctx),
             Message::PreVote(request) => self.on_pre_vote(from, &request, ctx),
@@ -95,6 +106,7 @@ impl Server {
             Extra::RequestVote(request) => self.on_request_vote(from, &RequestVote { term, ..request }, ctx),
             Extra::ReadIndex(read) => self.on_read_index(from, read, ctx),
             Extra::ReadIndexReply(read, index) => self.on_read_index_reply(read, index, ctx),
+            Extra::Proposal(command) => self.on_command(from, command, ctx),
         }
     }
 }

@@ -6,6 +6,7 @@ use netsplit_sim::note::{Note, node};
 use super::about::timer;
 use super::context::Context;
 use super::disk::{Disk, Write};
+use super::empty_disk::lost_members;
 use super::entry::Payload;
 use super::leadership::Leadership;
 use super::members::Quorum;
@@ -69,7 +70,7 @@ impl Server {
         self.leader = None;
         self.restart_election_timer(ctx);
         let request = Self::request_vote(term, ctx.disk());
-        for peer in Self::other_voters(ctx).iter() {
+        for peer in Self::other_voters(ctx).without(lost_members(ctx)).iter() {
             // The request reports a term, a vote and a log, which must survive a crash.
             ctx.send_after_sync(peer, message(request));
         }
@@ -173,6 +174,7 @@ impl Server {
         self.leader_is_near = false;
         ctx.cancel_timer(timer::ELECTION);
         ctx.cancel_timer(timer::LEADER_IS_NEAR);
+        self.start_quorum_period(ctx);
         // An inherited change must not have to wait for a client's write.
         if ctx.config().leader_noop || self.has_uncommitted_configuration(ctx) || old.is_some() {
             Self::append_to_own_log(Payload::Noop, ctx);

@@ -15,14 +15,16 @@ use super::types::{LogIndex, Round};
 
 impl Server {
     /// A read has reached a server that is not the leader.
-    pub(super) fn on_follower_read(&self, from: NodeId, command: &Command, ctx: &mut impl Context) {
+    pub(super) fn on_follower_read(&mut self, from: NodeId, command: &Command, ctx: &mut impl Context) {
         let read = PendingRead::of(from, command);
         // After a restart, an empty store says nothing about the data.
         let has_state = self.leader.is_some() || self.commit_index > LogIndex::NONE;
         match (ctx.options().follower_reads, self.leader) {
             _ if self.seat == Seat::Spare => self.redirect(from, command, ctx),
             (FollowerReads::Stale, _) if has_state => self.answer_read(&read, rules::READ_LOCAL, ctx),
-            (FollowerReads::ReadIndex, Some(leader)) => {
+            (FollowerReads::ReadIndex, Some(leader))
+                if self.seat == Seat::Voter || !ctx.options().forward_writes =>
+            {
                 ctx.note(Note::new(rules::ASK_READ_INDEX, [node(ctx.me()), node(leader), node(from)]));
                 ctx.send(leader, Rpc::Extra(ctx.disk().current_term, Extra::ReadIndex(read)));
             }
@@ -38,8 +40,7 @@ impl Server {
         } else if let Role::Leader(leadership) = &mut self.role {
             let round = Round(leadership.round.0 + 1);
             leadership.duties_mut().read_indexes.push_back((from, PendingRead { round, ..read }));
-            self.broadcast(ctx);
-            self.confirm_leadership(ctx);
+            self.start_round_for_read(ctx);
         }
     }
 
@@ -64,7 +65,9 @@ impl Server {
         if self.follower_reads.get(&read.client).is_none_or(|(_, earlier)| earlier.serial < read.serial) {
             self.follower_reads.insert(read.client, (index, read));
         }
-        self.answer_follower_reads(ctx);
+        if index <= self.state_machine.last_applied() {
+            self.answer_follower_reads(ctx);
+        }
     }
 
     /// Steps 4 and 5: answers the reads whose index is applied.

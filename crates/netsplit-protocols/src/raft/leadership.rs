@@ -6,6 +6,8 @@ use netsplit_sim::encode::{Encode, Encoder};
 use netsplit_sim::footprint::Footprint;
 use netsplit_sim::id::{NodeId, ProcessId};
 
+use super::health::Connections;
+use super::leader_disk::Batch;
 use super::lease::Lease;
 use super::orders::Task;
 use super::quorum::ServerSet;
@@ -23,6 +25,8 @@ pub struct Leadership {
     pub(super) waiting: BTreeMap<(ProcessId, Serial), NodeId>,
     /// Reads to serve once this server is known to have been leader after they arrived, oldest first.
     pub(super) reads: VecDeque<PendingRead>,
+    /// The clients of `reads`, to recognize retries.
+    pub(super) readers: BTreeMap<(ProcessId, Serial), NodeId>,
     /// The period during which reads may be served without contacting other servers.
     pub(super) lease: Lease,
     /// With CheckQuorum: a majority must acknowledge this round, or a later one, in time.
@@ -49,6 +53,11 @@ pub(super) struct Duties {
     pub(super) read_indexes: VecDeque<(NodeId, PendingRead)>,
     /// Whether it has sent TimeoutNow in this term.
     pub(super) has_sent_timeout_now: bool,
+    #[encode(unless_default)]
+    pub(super) batch: Batch,
+    /// `None` unless changes are checked against them.
+    #[encode(unless_default)]
+    pub(super) connections: Option<Connections>,
 }
 
 /// The known replication progress of one server.
@@ -121,6 +130,7 @@ impl Leadership {
             round: Round(0),
             waiting: BTreeMap::new(),
             reads: VecDeque::new(),
+            readers: BTreeMap::new(),
             lease: Lease::default(),
             awaited: None,
             duties: None,
@@ -141,6 +151,12 @@ impl Leadership {
 
     pub(super) fn upload(&self, to: NodeId) -> Option<&Upload> {
         self.duties()?.uploads.get(&to)
+    }
+
+    /// The round for which the oldest read waits, whether a client or a follower has sent it.
+    pub(super) fn round_of_oldest_read(&self) -> Option<Round> {
+        let of_follower = self.duties().and_then(|duties| duties.read_indexes.front()).map(|(_, read)| read);
+        self.reads.front().into_iter().chain(of_follower).map(|read| read.round).min()
     }
 
     /// The progress of a server.

@@ -7,6 +7,7 @@ use netsplit_sim::footprint::Footprint;
 use netsplit_sim::id::NodeId;
 use netsplit_sim::note;
 
+use super::empty_disk::LostDisks;
 use super::quorum::{self, ServerSet};
 
 /// The servers of a configuration.
@@ -18,6 +19,8 @@ pub struct Members {
     pub(super) outgoing: ServerSet,
     /// They receive the log and count towards no majority (dissertation §4.2.1). Disjoint from `voters`.
     pub(super) learners: ServerSet,
+    #[encode(unless_default)]
+    pub(super) lost_disks: LostDisks,
 }
 
 impl Members {

@@ -7,6 +7,7 @@ use netsplit_sim::note::{Note, node};
 use super::about::timer;
 use super::context::Context;
 use super::disk::Write;
+use super::empty_disk::{LostDisks, lost_members, stays_out};
 use super::entry::{Entries, Entry, Payload};
 use super::leadership::{Leadership, Progress};
 use super::members::Members;
@@ -31,13 +32,13 @@ impl Seat {
     /// since it may be the only one whose log can win.
     pub(super) fn of(commit_index: LogIndex, ctx: &impl Context) -> Self {
         let (index, members) = (ctx.disk().log.configuration_index(), ctx.members());
-        let votes_in = |members: Members| members.voting().contains(ctx.me());
+        let votes_in = |members: Members| members.voting().contains(ctx.me()) && !stays_out(members, ctx);
         if ctx.disk().log.last_index() == LogIndex::NONE && ctx.may_have_forgotten_orders() {
             // The initial configuration may be long out of date.
             Self::Spare
         } else if votes_in(members) || index > commit_index && votes_in(ctx.members_at(index.previous())) {
             Self::Voter
-        } else if members.learners.contains(ctx.me()) {
+        } else if members.learners.contains(ctx.me()) && !stays_out(members, ctx) {
             Self::Learner
         } else {
             Self::Spare
@@ -128,10 +129,10 @@ impl Server {
             leadership.duties_mut().joined.insert(added, round);
             leadership.duties_mut().uploads.remove(&added);
         }
-        leadership.duties_mut().departing = before.all().without(members.all());
+        leadership.duties_mut().departing = before.all().without(members.all()).without(lost_members(ctx));
         let mut entry =
             Entries::new([Entry { term: ctx.disk().current_term, payload: Payload::Noop }].into_iter());
-        entry.set_configuration(0, members);
+        entry.set_configuration(0, Members { lost_disks: LostDisks::as_of(members, ctx), ..members });
         ctx.persist(Write::Append(entry));
         let rule = if members.is_joint() { rules::APPEND_JOINT } else { rules::APPEND_CONFIGURATION };
         ctx.note(Note::new(rule, [node(ctx.me()), last.next().0, members.noted()]));

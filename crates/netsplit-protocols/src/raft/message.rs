@@ -154,6 +154,7 @@ messages! { Message;
     TIMEOUT_NOW => "TimeoutNow", "take over", 'T', Lead;
     READ_INDEX => "ReadIndex", "index?", 'I', Info;
     READ_INDEX_REPLY => "ReadIndex reply", "index", 'i', Lead;
+    PROPOSAL => "forwarded request", "forward", 'f', Info;
 }
 
 /// The amount added to a forged term: more than elections could add in the meantime.

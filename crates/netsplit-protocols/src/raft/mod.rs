@@ -15,6 +15,8 @@
 //! | §8 | clients find the leader; each command takes effect at most once; reads need proof of leadership | `client.rs`, `requests.rs`, `reads.rs` |
 //! | dissertation §3.10 | a leader hands over to a voter that has its whole log | `transfer.rs` |
 //! | dissertation §6.4 | a follower serves a read once it has applied the leader's commit index | `follower_reads.rs` |
+//! | etcd | followers forward writes; no change endangers the quorum; an empty disk is no member | `forwarding.rs`, `health.rs`, `empty_disk.rs` |
+//! | dissertation §10.2.1 | the leader syncs entries while it sends them | `leader_disk.rs` |
 //! | Figure 2 | term, vote and log are durable before anything is acknowledged | `disk.rs`, [`Server`] |
 //!
 //! # Model card
@@ -58,9 +60,13 @@ mod describe;
 mod disk;
 mod dispatch;
 mod election;
+mod empty_disk;
 mod entry;
 mod follower_reads;
+mod forwarding;
+mod health;
 mod install_snapshot;
+mod leader_disk;
 mod leadership;
 mod lease;
 mod log;

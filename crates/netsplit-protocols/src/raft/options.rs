@@ -19,6 +19,11 @@ pub struct Options {
     pub(super) follower_reads: FollowerReads,
     pub(super) leader_disk: LeaderDisk,
     pub(super) client_moves_on: bool,
+    pub(super) forward_writes: bool,
+    pub(super) batch_reads: bool,
+    pub(super) strict_reconfiguration: bool,
+    pub(super) empty_disk_stays_out: bool,
+    pub(super) etcd_timers: bool,
     // Flaws.
     pub(super) direct_switch: bool,
     pub(super) change_before_commit: bool,
@@ -51,7 +56,9 @@ choices! {
         Parallel = "parallel", "Nothing: the followers can commit entries without it (dissertation §10.2.1).";
         BlocksEntries = "blocks_entries",
             "Entries, but not heartbeats: with a stalled disk there is neither a commit nor an election, as in hashicorp/raft.";
-        BlocksAll = "blocks_all", "Entries and heartbeats: a stalled disk causes an election, as in etcd.";
+        BlocksAll = "blocks_all", "Entries and heartbeats: a write takes two syncs, and a stalled disk causes an election.";
+        BlocksNext = "blocks_next",
+            "Everything but the entries that it is syncing: a write takes one sync, and a stalled disk causes an election, as in etcd.";
     }
 }
 
@@ -67,6 +74,11 @@ impl Options {
         follower_reads: FollowerReads::Redirect,
         leader_disk: LeaderDisk::Parallel,
         client_moves_on: false,
+        forward_writes: false,
+        batch_reads: false,
+        strict_reconfiguration: false,
+        empty_disk_stays_out: false,
+        etcd_timers: false,
         direct_switch: false,
         change_before_commit: false,
         snapshot_without_sessions: false,
@@ -93,6 +105,11 @@ impl Options {
             follower_reads: Setting::of(settings, "follower_reads"),
             leader_disk: Setting::of(settings, "leader_disk"),
             client_moves_on: Setting::of(settings, "client_moves_on"),
+            forward_writes: Setting::of(settings, "forward_writes"),
+            batch_reads: Setting::of(settings, "batch_reads"),
+            strict_reconfiguration: Setting::of(settings, "strict_reconfiguration"),
+            empty_disk_stays_out: Setting::of(settings, "empty_disk_stays_out"),
+            etcd_timers: Setting::of(settings, "etcd_timers"),
             direct_switch: settings.flaw("direct-switch"),
             change_before_commit: settings.flaw("change-before-commit"),
             snapshot_without_sessions: settings.flaw("snapshot-without-sessions"),

@@ -79,9 +79,9 @@ pub(super) enum Goal {
 }
 
 /// The rule by which an order is refused. Its sentence may name the order's subject.
-type Refusal = u16;
+pub(super) type Refusal = u16;
 
-fn require(holds: bool, refusal: Refusal) -> Result<(), Refusal> {
+pub(super) fn require(holds: bool, refusal: Refusal) -> Result<(), Refusal> {
     if holds { Ok(()) } else { Err(refusal) }
 }
 
@@ -102,6 +102,7 @@ impl Server {
             return Ok(());
         }
         require(order != order::HAND_OVER || self.is_leader(), rules::REFUSE_ORDER_NOT_LEADER)?;
+        self.check_connections(ctx);
         let is_settled = !self.has_uncommitted_configuration(ctx);
         let Role::Leader(leadership) = &mut self.role else { return Err(rules::REFUSE_ORDER_NO_LEADER) };
         let goal = match (order, leadership.task()) {
@@ -124,9 +125,9 @@ impl Server {
             (order::PROMOTE, _) if !ctx.members().learners.contains(subject) => {
                 return Err(rules::REFUSE_ORDER_NOT_LEARNER);
             }
-            (_, None) => change(ctx.members(), ServerSet::default(), subject, order)?,
+            (_, None) => change(leadership, ctx.members(), ServerSet::default(), subject, order, ctx)?,
             (_, Some(Task { goal: Goal::Change { wanted, promoted }, started: None })) => {
-                change(wanted, promoted, subject, order)?
+                change(leadership, wanted, promoted, subject, order, ctx)?
             }
             (_, Some(_)) => return Err(rules::REFUSE_ORDER_BUSY),
         };
@@ -179,11 +180,14 @@ fn successor(leadership: &Leadership, ctx: &impl Context) -> Result<NodeId, Refu
 
 /// Adds one order to a change.
 fn change(
-    mut wanted: Members,
+    leadership: &Leadership,
+    members: Members,
     mut promoted: ServerSet,
     subject: NodeId,
     order: OrderName,
+    ctx: &impl Context,
 ) -> Result<Goal, Refusal> {
+    let (mut wanted, is_strict) = (members, ctx.options().strict_reconfiguration);
     let (is_voter, is_learner) = (wanted.voters.contains(subject), wanted.learners.contains(subject));
     match order {
         order::ADD_LEARNER => require(!is_voter && !is_learner, rules::REFUSE_ORDER_MEMBER),
@@ -195,10 +199,13 @@ fn change(
     for (set, includes) in [
         (&mut wanted.voters, matches!(order, order::ADD_VOTER | order::PROMOTE)),
         (&mut wanted.learners, matches!(order, order::ADD_LEARNER | order::DEMOTE)),
-        (&mut promoted, order == order::PROMOTE),
+        (&mut promoted, order == order::PROMOTE && !is_strict),
     ] {
         if includes { set.insert(subject) } else { set.remove(subject) }
     }
     require(!wanted.voters.is_empty(), rules::REFUSE_ORDER_LAST_VOTER)?;
+    if is_strict {
+        leadership.check_health(members, subject, order, ctx)?;
+    }
     Ok(Goal::Change { wanted, promoted })
 }

@@ -5,6 +5,7 @@ use netsplit_sim::id::NodeId;
 use netsplit_sim::note::{Note, node};
 
 use super::context::Context;
+use super::empty_disk::lost_members;
 use super::message::{Message, PreVoteReply, RequestVote};
 use super::quorum::ServerSet;
 use super::rules;
@@ -17,7 +18,7 @@ impl Server {
         self.leader = None;
         self.restart_election_timer(ctx);
         let request = Self::request_vote(ctx.disk().current_term.next(), ctx.disk());
-        for peer in Self::other_voters(ctx).iter() {
+        for peer in Self::other_voters(ctx).without(lost_members(ctx)).iter() {
             ctx.send(peer, Message::PreVote(request));
         }
         self.count_pre_vote(ctx.me(), ctx);

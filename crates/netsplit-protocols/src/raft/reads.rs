@@ -38,16 +38,40 @@ impl Server {
     fn confirm_before(&mut self, read: PendingRead, ctx: &mut impl Context) {
         let Role::Leader(leadership) = &mut self.role else { return };
         let (me, client) = (node(ctx.me()), node(read.client));
-        let same = |other: &PendingRead| (other.process, other.serial) == (read.process, read.serial);
-        if leadership.reads.iter().any(same) {
+        if leadership.readers.insert((read.process, read.serial), read.client).is_some() {
             ctx.note(Note::new(rules::REQUEST_KNOWN, [me, client]));
             return;
         }
         ctx.note(Note::new(rules::READ_CONFIRM, [me, client]));
         let round = Round(leadership.round.0 + 1);
         leadership.reads.push_back(PendingRead { round, ..read });
-        self.broadcast(ctx);
-        self.confirm_leadership(ctx);
+        self.start_round_for_read(ctx);
+    }
+
+    /// Gives a read a round of its own, unless reads share them.
+    pub(super) fn start_round_for_read(&mut self, ctx: &mut impl Context) {
+        if !ctx.options().batch_reads {
+            self.broadcast(ctx);
+            self.confirm_leadership(ctx);
+        }
+    }
+
+    /// Dissertation §6.4: one round confirms all reads that have accumulated. It starts when no read waits for an
+    /// earlier one.
+    pub(super) fn start_round_for_waiting_reads(&mut self, ctx: &mut impl Context) {
+        if ctx.options().batch_reads
+            && let Role::Leader(leadership) = &mut self.role
+            && leadership.round_of_oldest_read() > Some(leadership.round)
+        {
+            // Only the heartbeat timer's rounds count towards resending.
+            leadership
+                .progress
+                .iter_mut()
+                .filter_map(|it| it.in_flight.as_mut())
+                .for_each(|sent| sent.0 += 1);
+            self.start_round(ctx);
+            self.confirm_leadership(ctx);
+        }
     }
 
     /// Uses the replies to confirm that a majority has recognized this server as leader since the start of a round.
@@ -76,6 +100,7 @@ impl Server {
         while let Role::Leader(leadership) = &mut self.role
             && let Some(read) = leadership.reads.pop_front_if(|read| read.round <= confirmed)
         {
+            leadership.readers.remove(&(read.process, read.serial));
             self.answer_read(&read, rules::READ_CONFIRMED, ctx);
         }
         self.send_read_indexes(confirmed, ctx);

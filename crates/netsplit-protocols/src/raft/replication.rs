@@ -7,23 +7,22 @@ use super::about::timer;
 use super::config::{Backtracking, ReadMode};
 use super::context::Context;
 use super::disk::Write;
+use super::empty_disk::lost_members;
 use super::entry::{Entries, Entry, Payload};
 use super::lease::shortest_lease;
 use super::log::Log;
 use super::message::{AppendEntries, AppendEntriesReply, AppendResult, Message};
-use super::options::LeaderDisk;
 use super::quorum::ServerSet;
-use super::rpc::Rpc;
 use super::rules;
 use super::server::{Role, Server};
 use super::types::{LogIndex, Round, Term};
 
 impl Server {
     /// The servers to which a leader replicates its log.
-    fn followers(&self, ctx: &impl Context) -> ServerSet {
+    pub(super) fn followers(&self, ctx: &impl Context) -> ServerSet {
         let Role::Leader(leadership) = &self.role else { return ServerSet::default() };
         let departing = leadership.duties().map(|duties| duties.departing).unwrap_or_default();
-        let mut followers = ctx.members().all().union(departing);
+        let mut followers = ctx.members().all().union(departing).without(lost_members(ctx));
         followers.remove(ctx.me());
         followers
     }
@@ -39,6 +38,18 @@ impl Server {
     /// §5.2: to maintain its authority, a leader sends a heartbeat to all other servers on election and after
     /// every heartbeat interval. The heartbeat is empty unless entries need to be sent or resent.
     pub(super) fn broadcast(&mut self, ctx: &mut impl Context) {
+        if !self.is_leader() {
+            return;
+        }
+        self.start_round(ctx);
+        ctx.set_timer(timer::HEARTBEAT, ctx.config().heartbeat_interval);
+        if ctx.config().check_quorum {
+            self.await_answers(ctx);
+        }
+        self.check_connections(ctx);
+    }
+
+    pub(super) fn start_round(&mut self, ctx: &mut impl Context) {
         let Role::Leader(leadership) = &mut self.role else { return };
         leadership.round = Round(leadership.round.0 + 1);
         if ctx.config().read_mode == ReadMode::Lease {
@@ -49,10 +60,6 @@ impl Server {
         }
         let term = ctx.disk().current_term;
         ctx.note(Note::new(rules::BROADCAST, [node(ctx.me()), term.0]));
-        ctx.set_timer(timer::HEARTBEAT, ctx.config().heartbeat_interval);
-        if ctx.config().check_quorum {
-            self.await_answers(ctx);
-        }
     }
 
     /// §5.3: a leader sends new entries immediately to every server that has acknowledged the previous ones.
@@ -61,7 +68,7 @@ impl Server {
         for peer in self.followers(ctx).iter() {
             let Role::Leader(leadership) = &self.role else { return };
             let progress = leadership.of(peer);
-            if progress.in_flight.is_none() && sendable(progress.next_index, ctx) > 0 {
+            if progress.in_flight.is_none() && leadership.sendable(peer, ctx) > 0 {
                 self.send_append_entries(peer, ctx);
             }
         }
@@ -72,11 +79,15 @@ impl Server {
     /// once they are durable.
     pub(super) fn send_append_entries(&mut self, to: NodeId, ctx: &mut impl Context) {
         let Role::Leader(leadership) = &mut self.role else { return };
-        let (round, progress) = (leadership.round, leadership.of_mut(to));
+        let round = leadership.round;
+        let most = if leadership.of(to).may_send(round) { leadership.sendable(to, ctx) } else { 0 };
+        if most == 0 && leadership.defers(to, ctx) {
+            return;
+        }
+        let progress = leadership.of_mut(to);
         if progress.next_index <= ctx.disk().log.base() {
             return self.send_snapshot(to, ctx);
         }
-        let most = if progress.may_send(round) { sendable(progress.next_index, ctx) } else { 0 };
         let disk = ctx.disk();
         let entries = disk.log.slice(progress.next_index, most as usize);
         if !entries.is_empty() {
@@ -92,15 +103,6 @@ impl Server {
             round,
         };
         Self::send_as_leader(to, Message::AppendEntries(append), ctx);
-    }
-
-    /// Sends a message that a follower takes as a sign of life.
-    pub(super) fn send_as_leader(to: NodeId, message: impl Into<Rpc>, ctx: &mut impl Context) {
-        if ctx.options().leader_disk == LeaderDisk::BlocksAll {
-            ctx.send_after_sync(to, message);
-        } else {
-            ctx.send(to, message);
-        }
     }
 
     /// §5.3: a command from a client becomes an entry of the leader's log.
@@ -143,6 +145,7 @@ impl Server {
         let Role::Leader(leadership) = &mut self.role else { return };
         let progress = leadership.of_mut(from);
         progress.round = progress.round.max(round);
+        leadership.hear_from(from, ctx);
         if ctx.config().check_quorum {
             self.count_answers(ctx);
         }
@@ -157,6 +160,7 @@ impl Server {
         if index <= progress.match_index && index < progress.next_index {
             return;
         }
+        let (committed, was_behind_commit) = (self.commit_index, progress.match_index < self.commit_index);
         progress.match_index = progress.match_index.max(index);
         progress.next_index = progress.next_index.max(index.next());
         progress.in_flight = None;
@@ -166,7 +170,13 @@ impl Server {
         }
         ctx.note(Note::new(rules::ACKNOWLEDGED, [node(ctx.me()), node(from), index.0]));
         self.advance_commit_index(ctx);
-        if goes_on {
+        // With forwarding, a commit is announced at once, but a follower with entries in flight has missed that.
+        let is_due = if ctx.options().forward_writes {
+            self.commit_index == committed && (goes_on || was_behind_commit)
+        } else {
+            goes_on
+        };
+        if is_due {
             self.send_append_entries(from, ctx);
         }
     }
@@ -197,15 +207,6 @@ impl Server {
         self.send_append_entries(from, ctx);
     }
 
-    /// The leader's disk has synced.
-    pub(super) fn on_own_log_durable(&mut self, ctx: &mut impl Context) {
-        self.count_own_log(ctx);
-        if ctx.options().leader_disk == LeaderDisk::BlocksEntries {
-            self.replicate(ctx);
-        }
-        self.continue_task(ctx);
-    }
-
     /// Whether the flaw `reply-before-durable` applies to the leader itself, since no follower has to reply.
     pub(super) fn skips_own_sync(ctx: &impl Context) -> bool {
         ctx.config().flaws.reply_before_durable && Self::other_voters(ctx).is_empty()
@@ -231,14 +232,5 @@ fn bypass_conflict(log: &Log, (conflict_term, conflict_index): (Option<Term>, Lo
     match conflict_term.and_then(|term| log.last_index_of(term)) {
         Some(last_of_term) => last_of_term.next(),
         None => conflict_index,
-    }
-}
-
-/// The most entries that one AppendEntries may carry from this index on.
-fn sendable(from: LogIndex, ctx: &impl Context) -> u64 {
-    let most = u64::from(ctx.config().max_entries_per_append);
-    match ctx.options().leader_disk {
-        LeaderDisk::BlocksEntries => most.min(ctx.durable().log.last_index().next().0.saturating_sub(from.0)),
-        LeaderDisk::Parallel | LeaderDisk::BlocksAll => most,
     }
 }

@@ -29,7 +29,10 @@ impl Server {
     }
 
     /// §8: a server that is not the leader redirects the client to the leader, if it knows one.
-    pub(super) fn redirect(&self, client: NodeId, command: &Command, ctx: &mut impl Context) {
+    pub(super) fn redirect(&mut self, client: NodeId, command: &Command, ctx: &mut impl Context) {
+        if ctx.options().forward_writes {
+            return self.forward(client, *command, ctx);
+        }
         let me = node(ctx.me());
         // A voter forgets a silent leader when it starts an election. The others would name it for ever.
         let leader = self.leader.filter(|_| self.seat == Seat::Voter || self.leader_is_near);
@@ -42,7 +45,7 @@ impl Server {
 
     /// §8: an already applied command gets the response stored in its session, a command in progress is
     /// awaited, and a new one is appended to the log.
-    fn on_command(&mut self, from: NodeId, command: Command, ctx: &mut impl Context) {
+    pub(super) fn on_command(&mut self, from: NodeId, command: Command, ctx: &mut impl Context) {
         let Role::Leader(leadership) = &mut self.role else { return };
         let key = (command.process, command.serial);
         let (me, client) = (node(ctx.me()), node(from));
@@ -54,6 +57,10 @@ impl Server {
             // The client has moved on and is not waiting for this response.
             Recall::Outdated => {}
             Recall::New if leadership.waiting.contains_key(&key) => {
+                if from.is_client() {
+                    // So far, only a follower may have been waiting for it.
+                    leadership.waiting.insert(key, from);
+                }
                 ctx.note(Note::new(rules::REQUEST_KNOWN, [me, client]));
             }
             // Dissertation §3.10: a log that grows would keep the successor behind. The client retries.
@@ -76,6 +83,9 @@ impl Server {
     /// committed or only a hint.
     pub(super) fn answer(client: NodeId, command: &Command, answer: Answer, ctx: &mut impl Context) {
         let Command { process, serial, .. } = *command;
-        ctx.send(client, Message::ClientReply(ClientReply { process, serial, answer }));
+        // A follower that has forwarded the command finds the outcome in its own log.
+        if client.is_client() {
+            ctx.send(client, Message::ClientReply(ClientReply { process, serial, answer }));
+        }
     }
 }

@@ -1,4 +1,4 @@
-//! The messages of snapshots, leadership transfer and reads at followers, beside those of [`Message`].
+//! The messages of snapshots, leadership transfer, forwarding and reads at followers, beside those of [`Message`].
 
 use std::sync::Arc;
 
@@ -7,6 +7,7 @@ use netsplit_sim::footprint::Footprint;
 use netsplit_sim::id::TamperName;
 use netsplit_sim::protocol;
 
+use super::entry::Command;
 use super::leadership::PendingRead;
 use super::message::{FORGED_TERMS, HEADER, Message, RequestVote, kind};
 use super::snapshot::Snapshot;
@@ -33,6 +34,8 @@ pub enum Extra {
     /// A follower asks how far it has to apply its log before it answers a read (dissertation §6.4).
     ReadIndex(PendingRead),
     ReadIndexReply(PendingRead, LogIndex),
+    /// A client's command that a follower forwards.
+    Proposal(Command),
 }
 
 /// Arguments of InstallSnapshot (Figure 13). An empty chunk is a heartbeat.
@@ -66,6 +69,7 @@ impl protocol::Message for Rpc {
         match self {
             Self::Basic(message) => message.wire_size(),
             Self::Extra(_, Extra::InstallSnapshot(chunk)) => HEADER + 40 + chunk.length,
+            Self::Extra(_, Extra::Proposal(_)) => HEADER + 56,
             Self::Extra(..) => HEADER + 32,
         }
     }
@@ -80,6 +84,7 @@ impl protocol::Message for Rpc {
             Self::Extra(_, Extra::RequestVote(_)) => kind::REQUEST_VOTE,
             Self::Extra(_, Extra::ReadIndex(_)) => kind::READ_INDEX,
             Self::Extra(_, Extra::ReadIndexReply(..)) => kind::READ_INDEX_REPLY,
+            Self::Extra(_, Extra::Proposal(_)) => kind::PROPOSAL,
         }
     }
 

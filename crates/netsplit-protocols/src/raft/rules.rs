@@ -140,4 +140,15 @@ rules! {
     routine SEND_READ_INDEX ("dissertation §6.4"): "{node} is still the leader, and tells {node} to apply up to index {n}.";
     notable READ_AT_FOLLOWER ("dissertation §6.4"):
         "{node} has applied all that was committed before {node}'s read, and answers: {key} is {value}.";
+    // As in etcd.
+    notable FORWARD: "{node} forwards {node}'s request to the leader, {node}.";
+    notable HOLD_REQUEST: "{node} knows no leader, and holds {node}'s request until it does.";
+    notable REFUSE_AS_LEARNER: "{node} is a learner, and refuses {node}'s request.";
+    notable IGNORE_AS_SPARE: "{node} is not a member, and does not answer {node}.";
+    client CLIENT_READ_REFUSED: "{node}'s read is refused by {node}.";
+    fault STAY_OUT: "{node} has lost its disk, and takes no part until it has been removed and added again.";
+    notable REFUSE_ORDER_UNHEALTHY: "The cluster is unhealthy: not every voter has been connected for the last 5 s.";
+    notable REFUSE_ORDER_QUORUM: "Too few voters have been connected for the last 5 s to do without {node}.";
+    notable REFUSE_ORDER_BEHIND: "{node} has less than nine tenths of the leader's log.";
+    notable REFUSE_ORDER_SECOND_LEARNER: "The cluster has a learner already.";
 }

@@ -11,9 +11,12 @@ use netsplit_sim::note::{Note, node};
 use netsplit_sim::time::SimDuration;
 
 use super::about::timer;
+use super::config::ReadMode;
 use super::contact::Contact;
 use super::context::Context;
 use super::disk::{Disk, Write};
+use super::empty_disk::lost_members;
+use super::forwarding::Forwarding;
 use super::install_snapshot::Download;
 use super::leadership::{Leadership, PendingRead};
 use super::members::Quorum;
@@ -25,8 +28,9 @@ use super::rules;
 use super::state_machine::StateMachine;
 use super::types::{LogIndex, Term};
 
-/// Purpose of Raft's only random draw.
+/// Purposes of random draws.
 const ELECTION_TIMEOUT_DRAW: u8 = 0;
+const TICK_DRAW: u8 = 1;
 
 /// Volatile state on all servers (Figure 2), which is lost in a crash.
 #[derive(Clone, Debug, Encode, Footprint)]
@@ -57,6 +61,11 @@ pub struct Server {
     /// For each client, a read to answer once this index is applied.
     #[encode(unless_default)]
     pub(super) follower_reads: BTreeMap<NodeId, (LogIndex, PendingRead)>,
+    #[encode(unless_default)]
+    pub(super) forwarding: Forwarding,
+    /// The offset of its ticks in nanoseconds, if it counts time in ticks.
+    #[encode(unless_default)]
+    tick_phase: Option<u64>,
 }
 
 /// A server's role in its current term.
@@ -96,6 +105,8 @@ impl Server {
             seat: Seat::Voter,
             download: Download::default(),
             follower_reads: BTreeMap::new(),
+            forwarding: Forwarding::default(),
+            tick_phase: tick_phase(ctx),
         };
         server.start(ctx);
         server
@@ -123,6 +134,9 @@ impl Server {
         if ctx.config().flaws.majority_of_live {
             ctx.set_timer(timer::CONTACT, ctx.config().election_timeout_max);
         }
+        if lost_members(ctx).contains(ctx.me()) {
+            ctx.note(Note::new(rules::STAY_OUT, [node(ctx.me())]));
+        }
         self.seat = Seat::of(self.commit_index, ctx);
         self.restart_election_timer(ctx);
     }
@@ -138,10 +152,14 @@ impl Server {
         self.become_follower(current, ctx);
         self.leader = None;
         ctx.persist(Write::Term(term));
+        if ctx.options().etcd_timers {
+            // So a candidate that cannot win delays those that can.
+            self.restart_election_timer(ctx);
+        }
     }
 
     /// Any role → follower (Figure 4), giving up the role held in `term`. A leader's pending client requests
-    /// get no response, since the next leader may still commit them.
+    /// are not refused, since the next leader may still commit them.
     pub(super) fn become_follower(&mut self, term: Term, ctx: &mut impl Context) {
         match mem::replace(&mut self.role, Role::Follower) {
             Role::Follower => {}
@@ -151,6 +169,11 @@ impl Server {
             Role::Leader(leadership) => {
                 let unanswered = leadership.unanswered();
                 ctx.note(Note::new(rules::STEP_DOWN, [node(ctx.me()), term.0, unanswered]));
+                if ctx.options().forward_writes {
+                    self.forwarding
+                        .waiting
+                        .extend(leadership.waiting.into_iter().filter(|(_, from)| from.is_client()));
+                }
                 ctx.cancel_timer(timer::HEARTBEAT);
                 ctx.cancel_timer(timer::QUORUM);
                 ctx.cancel_timer(timer::ORDER);
@@ -168,14 +191,25 @@ impl Server {
             return;
         }
         let (min, max) = (ctx.config().election_timeout_min, ctx.config().election_timeout_max);
-        self.election_timeout = SimDuration(ctx.draw(ELECTION_TIMEOUT_DRAW).between(min.0, max.0));
+        self.election_timeout =
+            self.in_ticks(SimDuration(ctx.draw(ELECTION_TIMEOUT_DRAW).between(min.0, max.0)), ctx);
         ctx.set_timer(timer::ELECTION, self.election_timeout);
+    }
+
+    /// etcd counts a timeout in whole heartbeat intervals, the first of which has already begun (`tickElection`).
+    fn in_ticks(&self, timeout: SimDuration, ctx: &impl Context) -> SimDuration {
+        // Before the first election it stays exact, so that a document can choose the winner.
+        let Some(phase) = self.tick_phase.filter(|_| ctx.disk().current_term > Term(0)) else {
+            return timeout;
+        };
+        let tick = ctx.config().heartbeat_interval.0;
+        SimDuration(timeout.0 / tick * tick - (ctx.now().0 + phase as i64).rem_euclid(tick as i64) as u64)
     }
 
     /// Records, for the minimum election timeout, that a leader exists.
     pub(super) fn note_leader_is_near(&mut self, ctx: &mut impl Context) {
         self.leader_is_near = true;
-        ctx.set_timer(timer::LEADER_IS_NEAR, ctx.config().election_timeout_min);
+        ctx.set_timer(timer::LEADER_IS_NEAR, self.in_ticks(ctx.config().election_timeout_min, ctx));
     }
 
     /// §6: a server that believes a leader exists disregards RequestVote, including its term.
@@ -222,4 +256,13 @@ impl Server {
         }
         stale
     }
+}
+
+/// etcd requires five ticks in a timeout, and a lease needs timers that never expire early.
+fn tick_phase(ctx: &mut impl Context) -> Option<u64> {
+    let (config, tick) = (ctx.config(), ctx.config().heartbeat_interval.0);
+    let ticks = ctx.options().etcd_timers
+        && config.election_timeout_min.0 >= 5 * tick
+        && config.read_mode != ReadMode::Lease;
+    ticks.then(|| ctx.draw(TICK_DRAW).below(tick))
 }

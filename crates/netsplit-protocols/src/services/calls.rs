@@ -250,6 +250,7 @@ impl Instance {
         ctx.note(Note::new(rule, [node(ctx.me), attempt.request.trace.into(), node(to), number.into()]));
         self.agenda.cancel(attempt.timeout);
         self.balancer.on_ended(to, edge, now);
+        self.move_on(number, ctx.config);
         self.abandon::<Raft>(number, ctx);
         self.abandon::<QuorumReplication>(number, ctx);
         let policy = self.policy(edge, ctx);

@@ -254,6 +254,16 @@ impl Instance {
         Some(number)
     }
 
+    /// Raft's `client_moves_on`, for a client that is still working on an attempt which has ended.
+    pub(super) fn move_on(&mut self, attempt: u32, config: &Config) {
+        let Some(number) = self.raft.attempts.get(&attempt) else { return };
+        let connection = &mut self.raft.connections[usize::from(*number)];
+        let part = config.part(config.part_of(connection.shard));
+        if part.client_moves_on {
+            connection.client.move_on(part.replicas);
+        }
+    }
+
     /// Makes the client give up that works on an attempt which has ended. The call's timeout replaces its own.
     pub(super) fn abandon<Q: Hosted>(&mut self, attempt: u32, ctx: &mut Context<'_>) {
         if let (Some(number), Some(timer)) =

@@ -1,11 +1,14 @@
 //! The labs: scenarios that are one click away, each with its decisive control on the stage.
 
 use netsplit_sim::describe::ParamValue;
+use netsplit_sim::time::SimTime;
 use netsplit_words::word;
 
-use crate::document::Scenario;
 use crate::document::run_record::RunRecord;
+use crate::document::{Scenario, Speed};
 use crate::gallery;
+use crate::registry::level::{Level, always_overlap};
+use crate::registry::presets;
 
 /// One lab.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -16,6 +19,8 @@ pub struct Lab {
     pub paths: &'static [&'static str],
     /// The slower scenarios that links and lessons name. They keep their runs, and still open as this lab.
     superseded: &'static [&'static str],
+    /// The name of a real system that it can become, and its scenario as that.
+    pub real: Option<(&'static str, &'static str)>,
     /// What its control changes.
     pub control: LabControl,
 }
@@ -37,18 +42,21 @@ pub const LABS: [Lab; 3] = [
         name: word!("CAP"),
         paths: &["register/lab-cp", "register/lab-ap"],
         superseded: &["register/cp-lab", "register/ap-lab"],
+        real: None,
         control: LabControl::Design,
     },
     Lab {
         name: word!("Quorums"),
         paths: &["quorum-replication/lab-nrw"],
         superseded: &["quorum-replication/lab"],
+        real: Some(("Cassandra", "quorum-replication/lab-cassandra")),
         control: LabControl::Replicas,
     },
     Lab {
         name: word!("Raft"),
         paths: &[OPENING],
         superseded: &[gallery::FIRST],
+        real: Some(("etcd", "raft/lab-etcd")),
         control: LabControl::Servers,
     },
 ];
@@ -70,6 +78,31 @@ impl Lab {
         (is_named || superseded.any(|item| item.title == scenario.title)).then_some(lab)
     }
 
+    fn scenario(self, is_real: bool) -> Option<Scenario> {
+        scenario(if is_real { self.real?.1 } else { self.paths[0] })
+    }
+
+    /// Makes a run this lab's real system, or its paper's again. The servers and the faults stay. Each system has its
+    /// own speed, so the faults move to the same moments of the playback.
+    pub fn switch(self, record: &mut RunRecord, is_real: bool) {
+        let Some(mut new) = self.scenario(is_real) else { return };
+        let old = &mut record.scenario;
+        if old.extension().pacing.is_none() {
+            // It is no longer tuned, so only the preset changes.
+            let preset = presets::names(&old.protocol)[usize::from(is_real)];
+            presets::set(old, presets::PARAMETER, presets::parse(preset));
+            return fit_to_regions(record);
+        }
+        record.script.iter_mut().for_each(|entry| entry.at = at_speed(entry.at, old.speed, new.speed));
+        new.params.extend(["n", "members"].into_iter().filter_map(|name| old.params.remove_entry(name)));
+        for (client, tuned) in old.clients.iter_mut().zip(new.clients.iter().cycle()) {
+            client.workload.clone_from(&tuned.workload);
+        }
+        let Scenario { title, summary, params, network, seed, speed, opens, until, .. } = new;
+        let until = record.script.last().map_or(until, |last| until.max(last.at));
+        *old = Scenario { title, summary, params, network, seed, speed, opens, until, ..old.clone() };
+    }
+
     /// Replaces this lab's tuning, which suits only its own network and load, with the ordinary settings that the
     /// command line has too. Settings that the user has changed stay.
     #[doc(hidden)]
@@ -79,10 +112,13 @@ impl Lab {
                 *own = ordinary;
             }
         }
-        let scenario = |path| Some(gallery::find(path)?.record().ok()?.scenario);
-        let Some((tuned, ordinary)) = scenario(self.paths[0]).zip(scenario(self.superseded[0])) else {
+        let is_real = is_real(&record.scenario);
+        let Some((tuned, mut ordinary)) = self.scenario(is_real).zip(scenario(self.superseded[0])) else {
             return;
         };
+        for (name, value) in real_values(&ordinary.protocol).into_iter().filter(|_| is_real) {
+            ordinary.set_param(name, value);
+        }
         let own = &mut record.scenario;
         for (name, value) in ordinary.params {
             if own.params.get(&name) == tuned.params.get(&name) {
@@ -110,4 +146,43 @@ impl Lab {
 pub fn shows_overlap(scenario: &Scenario) -> bool {
     scenario.params.get("n") == Some(&ParamValue::Number(scenario.nodes.into()))
         && Lab::of(scenario).is_some_and(|lab| lab.control == LabControl::Replicas)
+}
+
+/// Cassandra has N replicas in each region, so N must not exceed the servers of one.
+pub fn fit_to_regions(record: &mut RunRecord) {
+    let each = u64::from(record.scenario.nodes) / record.regions().map_or(1, |all| all.0.len().max(1) as u64);
+    if is_real(&record.scenario)
+        && let Some(ParamValue::Number(n)) = record.scenario.params.get_mut("n")
+    {
+        *n = each.clamp(1, *n);
+    }
+}
+
+fn scenario(path: &str) -> Option<Scenario> {
+    Some(gallery::find(path)?.record().ok()?.scenario)
+}
+
+fn real_values(protocol: &str) -> Vec<(&'static str, ParamValue)> {
+    presets::names(protocol).last().and_then(|name| presets::values(protocol, name)).unwrap_or_default()
+}
+
+/// Whether a lab is [its real system](Lab::real).
+pub fn is_real(scenario: &Scenario) -> bool {
+    real_values(&scenario.protocol)
+        .first()
+        .is_some_and(|(name, value)| scenario.params.get(*name) == Some(value))
+}
+
+/// The time that playback reaches at the speed `to`, when it would reach this one at the speed `from`.
+pub fn at_speed(time: SimTime, from: Speed, to: Speed) -> SimTime {
+    SimTime((u128::from(time.0) * u128::from(to.0) / u128::from(from.0.max(1))) as u64)
+}
+
+/// The consistency levels that differ within one region.
+pub const LEVELS: [Level; 5] = [Level::One, Level::Two, Level::Three, Level::Quorum, Level::All];
+
+/// Whether a read and a write at two of these levels always meet among `n` replicas.
+pub fn levels_overlap(names: [&str; 2], n: u8) -> Option<bool> {
+    let [read, write] = names.map(|name| LEVELS.into_iter().find(|level| level.name() == name));
+    Some(always_overlap(write?, read?, &[n]))
 }

@@ -2,6 +2,7 @@
 
 mod names;
 pub(crate) mod param_times;
+mod preset;
 mod validate;
 
 use netsplit_sim::bounded::{list, whole};
@@ -120,6 +121,7 @@ impl RunRecord {
     fn from_document(mut document: Value) -> Result<Self, OpenError> {
         versions::upgrade(&document)?;
         validate::derive_participants(&mut document)?;
+        preset::expand(&mut document)?;
         Defaults::frozen().fill(&mut document);
         let names = names::take(&mut document);
         let mut record = read_record(&document)?;

@@ -66,6 +66,13 @@ static LABELS: &[(&str, &str)] = &[
     ("speculative_retry", word!("Speculative retry")),
     ("hint_window", word!("Hint window")),
     ("region_n", word!("Replicas in this region")),
+    ("forward_writes", word!("Followers forward writes")),
+    ("batch_reads", word!("Reads share a round")),
+    ("strict_reconfiguration", word!("Refuse risky changes of members")),
+    ("empty_disk_stays_out", word!("An empty disk stays out")),
+    ("etcd_timers", word!("Timers as in etcd")),
+    ("skip_dead_coordinator", word!("Clients skip a dead coordinator")),
+    ("client_timestamps", word!("Timestamps from clients")),
     // Flaws.
     ("direct-switch", word!("Switches configuration directly")),
     ("change-before-commit", word!("Changes members before its first commit")),

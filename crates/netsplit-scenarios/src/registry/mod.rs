@@ -10,6 +10,8 @@ pub mod labels;
 mod multi_paxos;
 pub(crate) mod outline;
 mod pbft;
+#[doc(hidden)]
+pub mod presets;
 pub mod promises;
 mod quorum_replication;
 mod raft;

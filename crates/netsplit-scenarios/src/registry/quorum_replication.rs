@@ -88,7 +88,11 @@ pub(super) fn model(settings: &Settings) -> Model {
 const REQUIREMENTS: &[Requirement] = &[
     ("hinted_handoff hints-dropped", "quorum preset", "sloppy cassandra"),
     ("gc_grace", "reconciliation preset", "last_writer_wins cassandra"),
-    ("read_level write_level speculative_retry hint_window region_n", "preset", "cassandra"),
+    (
+        "read_level write_level speculative_retry hint_window region_n skip_dead_coordinator client_timestamps",
+        "preset",
+        "cassandra",
+    ),
     ("r w quorum reconciliation propagation replica_timeout blind-repair", "preset", "dynamo"),
     ("anti_entropy_interval", "anti_entropy", "true"),
     ("blind-repair", "read_repair", "true"),

@@ -46,12 +46,15 @@ fn side_by_levels(
     }
     let ever = |level: &Level| locals.iter().any(|local| fit_apart(&[(*level, *local)], factors, &most));
     let always = |level: &Level| locals.iter().all(|local| fit_apart(&[(*level, *local)], factors, &fewest));
-    let (sure, partly): (Vec<_>, Vec<_>) = Level::ASCENDING.into_iter().filter(ever).partition(always);
+    // In a single region, the other levels equal one of these.
+    let levels =
+        if factors.len() > 1 { &Level::ASCENDING[..] } else { &[Level::One, Level::Quorum, Level::All] };
+    let (sure, partly): (Vec<_>, Vec<_>) = levels.iter().copied().filter(ever).partition(always);
     let named = |levels: &[Level]| Vec::from_iter(levels.iter().map(|level| level.name())).join(", ");
     let share = say!("{count} of {servers}", count = ring.intersection(here).count(), servers = ring.count());
     let served = match sure.as_slice() {
         [] if partly.is_empty() => say!("no level").to_owned(),
-        [.., last] if sure.len() > 2 && Level::ASCENDING.starts_with(&sure) => {
+        [.., last] if sure.len() > 2 && levels.starts_with(&sure) => {
             say!("levels up to {level}", level = last.name())
         }
         _ => named(&sure),

@@ -12,6 +12,7 @@ use crate::quorum_replication::config::Config;
 use crate::quorum_replication::coordination::Task;
 use crate::quorum_replication::disk::Kept;
 use crate::quorum_replication::job::Job;
+use crate::quorum_replication::jobs::Jobs;
 use crate::quorum_replication::membership::Phase;
 use crate::quorum_replication::object::is_tombstone;
 use crate::quorum_replication::options::Options;
@@ -208,7 +209,7 @@ fn hints(kept: &Kept) -> TablePanel {
     }
 }
 
-fn coordinations(coordinations: &[Job]) -> TablePanel {
+fn coordinations(coordinations: &Jobs) -> TablePanel {
     let row = |coordination: &Job| {
         let what = match &coordination.task {
             Task::Write(object, _) => say!("write {object}", object = shown_object(object)),

@@ -22,6 +22,7 @@ use super::config::Config;
 use super::members::Members;
 use super::observer::Observer;
 use super::options::Options;
+use super::quorum::ServerSet;
 use super::variant::{DeployedRaft, Raft, Variant};
 use crate::kit::cluster::Cluster;
 use crate::kit::findings::{Findings, Report};
@@ -43,6 +44,9 @@ pub struct RaftProperties {
     /// The log that was applied up to each index.
     applied: Applied,
     initial: Members,
+    /// The voters that have lost their disk and are still down.
+    wiped: ServerSet,
+    empty_disk_stays_out: bool,
     has_snapshots: bool,
     findings: Findings,
 }
@@ -55,6 +59,8 @@ impl Properties<Raft> for RaftProperties {
             committed: Committed::new(topology),
             applied: Applied::default(),
             initial: Members::first(topology.servers),
+            wiped: ServerSet::default(),
+            empty_disk_stays_out: false,
             has_snapshots: false,
             findings: Findings::default(),
         }
@@ -78,7 +84,11 @@ pub struct DeployedProperties(RaftProperties);
 impl Properties<DeployedRaft> for DeployedProperties {
     fn new(parameters: &(Config, Options), topology: Topology) -> Self {
         let initial = DeployedRaft::initial_members(parameters);
-        Self(RaftProperties { initial, ..RaftProperties::new(&parameters.0, topology) })
+        Self(RaftProperties {
+            initial,
+            empty_disk_stays_out: parameters.1.empty_disk_stays_out,
+            ..RaftProperties::new(&parameters.0, topology)
+        })
     }
 
     fn after_step(
@@ -98,20 +108,38 @@ impl Properties<DeployedRaft> for DeployedProperties {
 }
 
 impl RaftProperties {
+    /// A voter's lost disk is reported if no quorum is running that could remove it, or else when it comes back with
+    /// its vote. Once it has none, it counts as a new server.
+    fn excuse_lost_disks(&mut self, observer: Observer<'_>, id: NodeId, now: &mut Summary) {
+        let before = self.servers[usize::from(id.index())];
+        if now.durable_term < before.durable_term {
+            self.wiped.insert(id);
+        }
+        for wiped in self.wiped.iter() {
+            let members = observer.members(observer.foremost());
+            let running = members.voting().iter().filter(|other| observer.world.server(*other).is_some());
+            if self.empty_disk_stays_out || !members.voting().contains(wiped) {
+                self.wiped.remove(wiped);
+                self.servers[usize::from(wiped.index())] = Summary::default();
+                now.vote.take_if(|_| wiped == id);
+            } else if wiped == id && (now.runs || !members.quorum().is_met_by(running.collect())) {
+                self.wiped.remove(id);
+            } else if wiped == id {
+                now.durable_term = before.durable_term;
+            }
+        }
+    }
+
     /// Checks a step of this server.
     pub(crate) fn check(&mut self, world: &impl Cluster<Raft>, id: NodeId, found: &mut Vec<Violation>) {
-        let before = &mut self.servers[usize::from(id.index())];
-        let mut now = Summary::of(world, id, before);
-        if now == *before {
+        let position = usize::from(id.index());
+        let mut now = Summary::of(world, id, &self.servers[position]);
+        if now == self.servers[position] {
             return;
         }
         let observer = Observer { world, initial: self.initial };
-        if now.durable_term < before.durable_term
-            && !observer.members(observer.foremost()).voting().contains(id)
-        {
-            // A server without a vote may lose its disk: it then counts as a new one.
-            (*before, now.vote) = (Summary::default(), None);
-        }
+        self.excuse_lost_disks(observer, id, &mut now);
+        let before = &mut self.servers[position];
         let members = observer.members(id);
         let step = Change { world, id, members, before: std::mem::replace(before, now), now };
         let mut report = self.findings.report(found);

@@ -200,7 +200,9 @@ fn what_happens_reads_as_a_story() {
 fn everything_under_way_can_be_shown() {
     let mut kinds = BTreeSet::new();
     for seed in 0..at_least(200) {
-        let mut lab = swarm::run_operated(seed, ms(700), |plan| plan.switch("pre_vote", seed % 2 == 0));
+        let mut lab = swarm::run_operated(seed, ms(700), |plan| {
+            plan.switch("pre_vote", seed % 2 == 0).switch("forward_writes", seed % 3 == 0)
+        });
         let mut flights = Vec::new();
         for _ in 0..40 {
             lab.pass(ms(7)).run.flights(&mut flights);

@@ -1,5 +1,17 @@
-//! The situations of etcd's interaction tests (etcd-io/raft, `testdata/`), each under the name of its file.
-//! `docs/operating-raft.md` lists the differences.
+//! Tests of the model's own behaviour, adapted from etcd's interaction tests (etcd-io/raft, `testdata/`) and named after
+//! their files. They are no evidence of likeness: for that, see `cargo xtask compare-etcd`.
+//!
+//! Of the 22 situations here, at least six go otherwise in etcd:
+//!
+//! | test | here |
+//! |---|---|
+//! | `prevote` | PreVote alone protects a live leader, as in the dissertation |
+//! | `lagging_commit` | a heartbeat is an AppendEntries, so it ends the lag |
+//! | `confchange_v1_add_single`, `confchange_v2_add_single_auto` | the new server is needed to commit its own addition |
+//! | `confchange_v1_remove_leader`, `confchange_v1_remove_leader_stepdown` | the leader does not count itself for its removal, and always steps down |
+//!
+//! In others, a joint entry already needs both majorities, a refused change leaves no empty entry, and snapshots go in
+//! chunks. The six remaining files are about etcd's interface to its application.
 
 use netsplit_sim::history::{Operation, Outcome};
 use netsplit_sim::id::Link;

@@ -180,7 +180,7 @@ fn a_removed_server_may_lose_its_disk_and_be_added_again() {
     lab.order(ADD_LEARNER, n(3)).settle().order(PROMOTE, n(3)).settle();
     assert_eq!(lab.voters(n(3)), "{n1, n2, n3}");
     assert_eq!(
-        lab.crash(n(3), LoseDisk).pass(ms(1)).broken(),
+        lab.crash(n(3), LoseDisk).restart(n(3)).pass(ms(1)).broken(),
         ["terms-monotone"].into(),
         "a voter must keep its disk"
     );

@@ -3,12 +3,13 @@
 use netsplit_seeds::at_least;
 use netsplit_sim::describe::Subject;
 use netsplit_sim::history::{Function, OpRow, Outcome, Value};
-use netsplit_sim::intervention::CrashKind;
+use netsplit_sim::intervention::{CrashKind, Intervention, Scheduled};
 use netsplit_sim::run::Run;
 use netsplit_sim::time::SimTime;
 
-use super::lab::{Lab, ms};
+use super::lab::{Lab, Plan, ms, n};
 use super::swarm::{self, Fault, TOLERATED};
+use crate::raft::orders::order;
 
 #[test]
 fn no_property_breaks_under_random_schedules_of_everything_raft_tolerates() {
@@ -142,4 +143,52 @@ fn returned(row: &OpRow) -> Option<(SimTime, Value)> {
         Some((moment, Outcome::Ok(value))) => Some((moment.time, *value)),
         _ => None,
     }
+}
+
+/// Each of etcd's switches is on for half of the seeds.
+fn like_etcd(seed: u64, plan: Plan) -> Plan {
+    let switches = ["forward_writes", "batch_reads", "strict_reconfiguration", "etcd_timers"];
+    let plan = (0..).zip(switches).fold(plan, |plan, (bit, name)| plan.switch(name, seed >> bit & 1 == 1));
+    if seed >> 4 & 1 == 1 { plan.choice("leader_disk", "blocks_next") } else { plan }
+}
+
+#[test]
+fn with_the_switches_of_etcd_a_mended_cluster_serves_again() {
+    for seed in 0..at_least(320) {
+        let mut lab = swarm::run_operated(seed, ms(3_000), |plan| {
+            like_etcd(seed, plan).switch("disregard_request_vote", true)
+        });
+        swarm::mend(&mut lab);
+        let before = lab.run.history().len();
+        let serves = |lab: &Lab, is_read| {
+            let mut rows =
+                lab.run.history()[before..].iter().filter(|row| row.operation.is_read() == is_read);
+            rows.any(|row| matches!(row.returned, Some((_, Outcome::Ok(_)))))
+        };
+        assert!((0..200).any(|_| serves(lab.pass(ms(300)), true) && serves(&lab, false)), "seed {seed}");
+        assert_eq!((lab.broken(), stale_reads(&lab)), ([].into(), 0), "seed {seed}");
+    }
+}
+
+#[test]
+fn lost_disks_break_nothing_if_their_servers_stay_out_until_they_are_added_again() {
+    let is_safe = |seed: u64, stays_out| {
+        let repairs = [600, 1_900].into_iter().flat_map(|start| {
+            let id = n(1 + (seed * start / 700 % 3) as u16);
+            let steps = [
+                (0, Intervention::Crash(id, CrashKind::LoseDisk)),
+                (1 + seed % 7 * 130, Intervention::Restart(id)),
+                (400, Intervention::Order(id, order::REMOVE)),
+                (700, Intervention::Order(id, order::ADD_VOTER)),
+            ];
+            steps.map(|(after, what)| Scheduled { at: SimTime::from_millis(start + after), rank: 0, what })
+        });
+        let change = |plan| like_etcd(seed, plan).switch("empty_disk_stays_out", stays_out);
+        let lab = swarm::run_operated_with(seed, ms(4_000), &Vec::from_iter(repairs), change);
+        (lab.broken(), stale_reads(&lab))
+    };
+    for seed in 0..at_least(1_000) {
+        assert_eq!(is_safe(seed, true), ([].into(), 0), "seed {seed}");
+    }
+    assert!((0..1_000).any(|seed| is_safe(seed, false).0.contains("leader-completeness")));
 }

@@ -138,6 +138,16 @@ pub(super) fn run(seed: u64, faults: &[Fault], length: SimDuration, change: impl
 /// Like [`run`], with spares, snapshots, reads at followers, and an operator who gives orders at random. Every read
 /// mode is safe.
 pub(super) fn run_operated(seed: u64, length: SimDuration, change: impl Fn(Plan) -> Plan) -> Lab {
+    run_operated_with(seed, length, &[], change)
+}
+
+/// The same, with further entries in the fault schedule.
+pub(super) fn run_operated_with(
+    seed: u64,
+    length: SimDuration,
+    more: &[Scheduled],
+    change: impl Fn(Plan) -> Plan,
+) -> Lab {
     let (plan, draw) = (cluster(seed), &mut drawn(seed, 2));
     let (servers, read_mode) = (plan.setup.servers, pick(draw, &["log", "read_index", "lease"]));
     let plan = plan
@@ -162,6 +172,7 @@ pub(super) fn run_operated(seed: u64, length: SimDuration, change: impl Fn(Plan)
         });
         at += ms(pick(draw, &[0, 0, 10, 150]));
     }
+    script.extend_from_slice(more);
     let mut lab = change(plan).script(script);
     lab.pass(length);
     lab

@@ -37,6 +37,9 @@ fn extra_title(term: Term, extra: &Extra) -> String {
         Extra::RequestVote(_) => say!("RequestVote at the leader's request, term {term}", term),
         Extra::ReadIndex(_) => say!("ReadIndex: how far is the log committed?").to_owned(),
         Extra::ReadIndexReply(_, index) => say!("ReadIndex reply: apply up to index {index}", index),
+        Extra::Proposal(command) => {
+            say!("forwarded request: {operation}", operation = shown_operation(&command.operation))
+        }
     }
 }
 

@@ -7,7 +7,7 @@ use serde_json::Value;
 
 use crate::document::Scenario;
 use crate::document::run_record::RunRecord;
-use crate::registry;
+use crate::registry::{self, presets};
 
 /// Parameters and flaws whose requirements are not met. `written` has the parameters that the file names.
 pub(super) fn settings(written: &Value, scenario: &Scenario) -> Vec<String> {
@@ -45,6 +45,15 @@ pub(super) fn settings(written: &Value, scenario: &Scenario) -> Vec<String> {
         .chain(scenario.flaws.iter().map(String::as_str))
         .filter_map(warning)
         .collect()
+}
+
+/// A preset that was added to a saved file, which names its parameters itself.
+pub(super) fn preset(written: &Value, scenario: &Scenario) -> Option<String> {
+    let values = presets::values(&scenario.protocol, written[presets::PARAMETER].as_str()?)?;
+    let count = values.iter().filter(|(name, _)| written.get(name).is_some()).count();
+    (presets::is_shorthand(&scenario.protocol) && 2 * count > values.len()).then(|| {
+        say!("The file names {count} of the preset's parameters itself, and those count; remove the ones that the preset should set.", count)
+    })
 }
 
 /// A replication factor of 0, which does not mean what it does in Cassandra.

@@ -2,6 +2,7 @@
 
 mod inert;
 mod repeated_keys;
+mod switches;
 mod units;
 
 use netsplit_words::say;
@@ -24,6 +25,8 @@ pub fn of_file(text: &str, record: &RunRecord) -> Vec<String> {
     let mut warnings = Vec::from_iter(repeated);
     warnings.extend(units::implausible(&document, &record.scenario));
     warnings.extend(inert::settings(&document["params"], &record.scenario));
+    warnings.extend(inert::preset(&document["params"], &record.scenario));
+    warnings.extend(switches::notes(&document["params"], record));
     warnings.extend(inert::no_replicas(&record.scenario));
     warnings.extend(inert::links(&record.scenario));
     warnings.extend(inert::after_the_end(record));
@@ -35,6 +38,14 @@ pub fn of_file(text: &str, record: &RunRecord) -> Vec<String> {
         warnings.push(say!("The links have the default delay of about 20 ms, so each call keeps a worker busy for 40 ms more; within a datacenter, set network.link.delay to 1 ms.").to_owned());
     }
     shortened(warnings)
+}
+
+/// The notes on switches that have come to matter through a change, such as a further fault.
+#[doc(hidden)]
+pub fn of_change(before: &RunRecord, after: &RunRecord) -> Vec<String> {
+    let [known, mut notes] = [before, after].map(|record| switches::notes(&serde_json::Value::Null, record));
+    notes.retain(|note| !known.contains(note));
+    notes
 }
 
 /// The first warnings, and the number of the others.

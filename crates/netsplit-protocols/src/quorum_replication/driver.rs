@@ -1,0 +1,47 @@
+//! What Cassandra's drivers add to a client (Java driver 4 manual: *Load balancing* and *Query timestamps*).
+
+use netsplit_sim::clock::LocalTime;
+use netsplit_sim::context::ClientContext;
+use netsplit_sim::id::NodeId;
+use netsplit_sim::note::{Note, node};
+
+use super::client::Client;
+use super::rules;
+use super::variant::Variant;
+
+/// The server to send a request to. A query plan has only servers that are not known to be down.
+pub(super) fn coordinator<V: Variant>(wanted: NodeId, ctx: &mut ClientContext<'_, V>) -> Option<NodeId> {
+    if !V::options(ctx.config).skip_dead_coordinator || !ctx.refuses_connections(wanted) {
+        return Some(wanted);
+    }
+    let next = next_in_plan(wanted, ctx);
+    let rule = if next.is_some() { rules::CLIENT_SKIP } else { rules::CLIENT_NO_COORDINATOR };
+    ctx.note(Note::new(rule, [node(ctx.me), node(wanted)]));
+    next
+}
+
+/// The next running server of the same region: by default, a driver uses no other. Those that started on the ring
+/// come first, since the others may not have joined it.
+fn next_in_plan<V: Variant>(after: NodeId, ctx: &ClientContext<'_, V>) -> Option<NodeId> {
+    let is_local = |id: NodeId| ctx.regions().of(id) == ctx.regions().of(after);
+    let others =
+        ctx.topology.servers().filter(|id| *id != after && is_local(*id) && !ctx.refuses_connections(*id));
+    others.min_by_key(|id| {
+        (id.index() >= V::config(ctx.config).members, id.index().wrapping_sub(after.index()))
+    })
+}
+
+impl Client {
+    /// Leaves a coordinator that has stayed silent although its connection is open.
+    pub(super) fn leave<V: Variant>(&mut self, silent: NodeId, ctx: &ClientContext<'_, V>) {
+        if V::options(ctx.config).skip_dead_coordinator && !ctx.refuses_connections(silent) {
+            self.home = next_in_plan(silent, ctx).unwrap_or(self.home);
+        }
+    }
+
+    /// A timestamp that is later than this client's last one, even if its clock was set back.
+    pub(super) fn next_timestamp(&mut self, now: LocalTime) -> LocalTime {
+        let next = self.last_timestamp.map_or(now, |last| now.max(LocalTime(last.0 + 1)));
+        *self.last_timestamp.insert(next)
+    }
+}
