@@ -10,6 +10,7 @@ mod pbs;
 mod picture;
 mod queues;
 mod review;
+mod set;
 mod sweep;
 mod system;
 
@@ -30,6 +31,7 @@ pub use pbs::PbsArguments;
 pub use picture::PictureArguments;
 pub use queues::QueuesArguments;
 pub use review::{Demand, ReviewArguments};
+pub use set::SetArguments;
 pub use sweep::{SweepArguments, SweepCommand};
 pub use system::SystemArguments;
 
@@ -151,6 +153,12 @@ pub struct RunArguments {
     /// Write a sequence diagram, for Mermaid
     #[arg(long, value_name = "FILE")]
     pub mermaid: Option<PathBuf>,
+    /// Changes to its parameters.
+    #[command(flatten)]
+    pub set: SetArguments,
+    /// Write to this file instead of standard output
+    #[arg(short, long, value_name = "FILE", conflicts_with = "watch")]
+    pub out: Option<PathBuf>,
 }
 
 const HELP: &str = "\
@@ -188,6 +196,7 @@ Examples:
   netsplit run raft/minority-leader --seed 3 --until 2.5s --mermaid diagram.mmd
   netsplit run my-protocol.rhai --nodes 5 --watch
   netsplit run register/cp-minority --json
+  netsplit run raft/playground --set preset=etcd --set pre_vote=true --until 10s
   netsplit run shop.mmd --until 30s
   curl -s https://example.org/scenario.json | netsplit run - --shiviz log.txt
 

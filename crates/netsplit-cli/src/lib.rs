@@ -6,7 +6,7 @@
 //! | exit statuses | [`exit`] |
 //! | turning input into a run, a history or solutions | `source`, `target`, `case`, `handed_in`, `marks` |
 //! | running, exporting, replaying, checking, exploring | `command`, `driver` |
-//! | output | `report`, `search_report`, `judged`, `expected`, `staleness`, `outliers`, `part_table`, `progress`, `row` |
+//! | output | `output`, `report`, `search_report`, `judged`, `expected`, `staleness`, `outliers`, `part_table`, `progress`, `row` |
 //!
 //! Like the page, this crate is independent of any protocol, and it uses the page's wording:
 //!
@@ -33,6 +33,7 @@ mod handed_in;
 mod judged;
 mod marks;
 mod outliers;
+mod output;
 mod part_table;
 mod progress;
 mod report;

@@ -15,6 +15,7 @@ use netsplit_scenarios::input::{text, warnings};
 use netsplit_scenarios::link::fragment::{Fragment, Source, parse_fragment};
 use netsplit_scenarios::link::{self, Opened};
 
+use crate::arguments::SetArguments;
 use crate::diagnostics;
 
 /// The resolved input.
@@ -26,12 +27,30 @@ pub(crate) enum ResolvedInput {
 }
 
 /// Opens a link, a file or a gallery name. Warnings about meaningless parts of a link go to `err`.
-pub(crate) fn open(what: &str, err: &mut dyn Write) -> Result<Opened> {
-    match text(what, limits::DOCUMENT_BYTES)? {
-        Some((name, text)) if code::is_named_so(&name) => protocol(&text).context(name),
-        Some((name, text)) => document(&text, err).context(name),
+pub(crate) fn open(what: &str, set: &SetArguments, err: &mut dyn Write) -> Result<Opened> {
+    open_read(what, text(what, limits::DOCUMENT_BYTES)?, set, err)
+}
+
+/// `file` has the name and the contents, if `what` is one.
+fn open_read(
+    what: &str,
+    file: Option<(String, String)>,
+    set: &SetArguments,
+    err: &mut dyn Write,
+) -> Result<Opened> {
+    let mut opened = match &file {
+        Some((name, text)) if code::is_named_so(name) => protocol(text).context(name.clone()),
+        Some((name, text)) => document(text, err).context(name.clone()),
         None => elsewhere(what.trim(), err),
+    }?;
+    set.apply(&mut opened)?;
+    // Only now, since `--set` may be the remedy that a warning names.
+    if let Some((_, text)) =
+        file.filter(|(_, text)| !matches!(Content::of(text), Content::Map | Content::Trace))
+    {
+        diagnostics::remarks(&warnings::of_file(&text, &opened.record), err)?;
     }
+    Ok(opened)
 }
 
 /// Opens a protocol script, to be run on five servers.
@@ -43,13 +62,12 @@ fn protocol(text: &str) -> Result<Opened> {
 }
 
 /// Like `open`, but also accepts a history file.
-pub(crate) fn find(what: &str, err: &mut dyn Write) -> Result<ResolvedInput> {
-    let Some((name, text)) = text(what, BYTES)? else {
-        return Ok(ResolvedInput::Run(Box::new(elsewhere(what.trim(), err)?)));
+pub(crate) fn find(what: &str, set: &SetArguments, err: &mut dyn Write) -> Result<ResolvedInput> {
+    let mut run = |file| Ok(ResolvedInput::Run(Box::new(open_read(what, file, set, err)?)));
+    let (name, text) = match text(what, BYTES)? {
+        Some((name, text)) if !code::is_named_so(&name) => (name, text),
+        other => return run(other),
     };
-    if code::is_named_so(&name) {
-        return Ok(ResolvedInput::Run(Box::new(protocol(&text).context(name)?)));
-    }
     let content = Content::of(&text);
     let has_run = match content {
         Content::Document | Content::Trace | Content::Flowchart | Content::Map => true,
@@ -58,8 +76,9 @@ pub(crate) fn find(what: &str, err: &mut dyn Write) -> Result<ResolvedInput> {
         _ => false,
     };
     match content.why_not() {
-        _ if has_run => Ok(ResolvedInput::Run(Box::new(document(&text, err).context(name)?))),
+        _ if has_run => run(Some((name, text))),
         Some(sentence) => bail!("{name}: {sentence}"),
+        None if !set.set.is_empty() => bail!("{name} is a history, which has no parameters; leave out --set"),
         None => Ok(ResolvedInput::History { name, text }),
     }
 }
@@ -108,9 +127,7 @@ fn document(text: &str, err: &mut dyn Write) -> Result<Opened> {
             }
         }
     }
-    let opened = link::load_text(&Fragment::default(), text)?;
-    diagnostics::remarks(&warnings::of_file(text, &opened.record), err)?;
-    Ok(opened)
+    Ok(link::load_text(&Fragment::default(), text)?)
 }
 
 /// Opens a link or a gallery name.

@@ -3,7 +3,7 @@
 use std::io::{self, Write};
 
 use anyhow::Result;
-use netsplit_explore::study::{Plan, Variable, column};
+use netsplit_explore::study::{Axis, Plan, Variable, column};
 use netsplit_explore::sweep::Form;
 use netsplit_scenarios::measure::Unit;
 use netsplit_scenarios::measure::grid::{Cell, Grid, GridAxis};
@@ -15,9 +15,10 @@ use crate::columns;
 /// One table with a column for each measure; with two variables, one table for each measure.
 pub(crate) fn tables(plan: &Plan, grids: &[Grid], out: &mut dyn Write) -> io::Result<()> {
     for (index, grid) in grids.iter().enumerate() {
+        let (grid, labels) = &labelled(plan, grid);
         let rows = match &grid.y {
-            Some(y) => map(grid, y),
-            None if index == 0 => list(&grid.x, grids),
+            Some(y) => map(grid, y, labels),
+            None if index == 0 => list(&grid.x, &labels[0], grids),
             None => break,
         };
         writeln!(out, "{}\n", heading(grid, plan.seeds(), plan.length()))?;
@@ -27,9 +28,23 @@ pub(crate) fn tables(plan: &Plan, grids: &[Grid], out: &mut dyn Write) -> io::Re
     Ok(())
 }
 
-fn list(x: &GridAxis, grids: &[Grid]) -> Vec<Vec<String>> {
+/// The text of each axis's values. An axis whose values have names needs no legend in its title.
+fn labelled(plan: &Plan, grid: &Grid) -> (Grid, Vec<Vec<String>>) {
+    let (mut grid, mut labels) = (grid.clone(), Vec::new());
+    for (axis, variable) in [&mut grid.x].into_iter().chain(&mut grid.y).zip(plan.axes().map(Axis::variable))
+    {
+        let label = |at: &f64| variable.name_of(*at).map_or_else(|| exact(*at, axis.unit), str::to_owned);
+        labels.push(axis.values.iter().map(label).collect());
+        if variable.name_of(0.0).is_some() {
+            axis.title.clone_from(&variable.name);
+        }
+    }
+    (grid, labels)
+}
+
+fn list(x: &GridAxis, labels: &[String], grids: &[Grid]) -> Vec<Vec<String>> {
     let mut rows = vec![vec![x.title.clone()]];
-    rows.extend(x.values.iter().map(|at| vec![exact(*at, x.unit)]));
+    rows.extend(labels.iter().map(|label| vec![label.clone()]));
     for grid in grids {
         // The share that failed has a column of its own.
         let text = |cell: &Cell| {
@@ -42,12 +57,12 @@ fn list(x: &GridAxis, grids: &[Grid]) -> Vec<Vec<String>> {
 }
 
 /// The highest row is on top, as on the page.
-fn map(grid: &Grid, y: &GridAxis) -> Vec<Vec<String>> {
+fn map(grid: &Grid, y: &GridAxis, labels: &[Vec<String>]) -> Vec<Vec<String>> {
     let mut head = vec![format!("{} \\ {}", y.title, grid.x.title)];
-    head.extend(grid.x.values.iter().map(|at| exact(*at, grid.x.unit)));
+    head.extend_from_slice(&labels[0]);
     let mut rows = vec![head];
-    for (at, cells) in y.values.iter().zip(grid.cells.chunks(grid.x.values.len())).rev() {
-        let mut row = vec![exact(*at, y.unit)];
+    for (label, cells) in labels[1].iter().zip(grid.cells.chunks(grid.x.values.len())).rev() {
+        let mut row = vec![label.clone()];
         row.extend(cells.iter().map(|cell| reading(grid.measure, cell)));
         rows.push(row);
     }
@@ -76,7 +91,10 @@ fn settings(plan: &Plan, grid: &Grid, point: usize) -> Vec<Field> {
     let width = grid.x.values.len();
     let values =
         [grid.x.values[point % width]].into_iter().chain(grid.y.as_ref().map(|y| y.values[point / width]));
-    plan.axes().zip(values).map(|(axis, at)| (variable_column(axis.variable()), number(Some(at)))).collect()
+    let field = |(variable, at): (&Variable, f64)| {
+        (variable_column(variable), variable.name_of(at).map_or(number(Some(at)), Value::from))
+    };
+    plan.axes().map(Axis::variable).zip(values).map(field).collect()
 }
 
 fn variable_column(variable: &Variable) -> String {

@@ -1,10 +1,13 @@
 //! Arguments of `netsplit ask`.
 
+use std::path::PathBuf;
+
 use clap::Args;
 use netsplit_explore::sweep::Seeds;
 use netsplit_scenarios::gallery;
 use netsplit_sim::time::SimTime;
 
+use super::SetArguments;
 use super::SystemArguments;
 use crate::duration;
 use crate::requirement::Requirement;
@@ -49,6 +52,15 @@ pub struct AskArguments {
     /// Also print a link that opens the run on the page; the JSON object always has it
     #[arg(long, conflicts_with = "csv")]
     pub link: bool,
+    /// Override the scenario's seed
+    #[arg(long, value_name = "NUMBER", conflicts_with = "seeds")]
+    pub seed: Option<u64>,
+    /// Changes to its parameters.
+    #[command(flatten)]
+    pub set: SetArguments,
+    /// Write to this file instead of standard output
+    #[arg(short, long, value_name = "FILE")]
+    pub out: Option<PathBuf>,
 }
 
 pub(super) const HELP: &str = "\

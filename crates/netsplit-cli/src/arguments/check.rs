@@ -1,5 +1,7 @@
 //! Arguments of `netsplit check`.
 
+use std::path::PathBuf;
+
 use clap::Args;
 use clap::builder::{PossibleValuesParser, TypedValueParser};
 use netsplit_checkers::model::Model;
@@ -7,6 +9,7 @@ use netsplit_checkers::search::Budget;
 use netsplit_checkers::verdict::Consistency;
 use netsplit_sim::time::SimTime;
 
+use super::SetArguments;
 use crate::duration;
 
 /// Selects the history and the consistency models to check.
@@ -32,6 +35,12 @@ pub struct CheckArguments {
     /// Print one JSON object for each claim
     #[arg(long)]
     pub json: bool,
+    /// Changes to its parameters.
+    #[command(flatten)]
+    pub set: SetArguments,
+    /// Write to this file instead of standard output
+    #[arg(short, long, value_name = "FILE")]
+    pub out: Option<PathBuf>,
 }
 
 impl CheckArguments {

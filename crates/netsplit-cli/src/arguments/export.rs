@@ -6,6 +6,7 @@ use clap::{Args, ValueEnum};
 use netsplit_checkers::model::Model;
 use netsplit_sim::time::SimTime;
 
+use super::SetArguments;
 use super::check;
 use crate::duration;
 
@@ -18,8 +19,8 @@ pub struct ExportArguments {
     #[arg(long, value_enum)]
     pub format: Format,
     /// Write to this file instead of standard output
-    #[arg(short, long, value_name = "FILE")]
-    pub output: Option<PathBuf>,
+    #[arg(short, long, visible_alias = "output", value_name = "FILE")]
+    pub out: Option<PathBuf>,
     /// The data type stored under a key; inferred from the operations for a file, known for a scenario
     #[arg(long, value_name = "MODEL", value_parser = check::model())]
     pub model: Option<Model>,
@@ -32,6 +33,9 @@ pub struct ExportArguments {
     /// Export only up to this virtual time, such as 1.5s
     #[arg(long, value_name = "TIME", value_parser = duration::parse)]
     pub until: Option<SimTime>,
+    /// Changes to its parameters.
+    #[command(flatten)]
+    pub set: SetArguments,
 }
 
 impl Format {

@@ -9,8 +9,9 @@ use netsplit_explore::find::FaultTypes;
 use netsplit_explore::find::exhaustive::Bounds;
 use netsplit_explore::sweep::Shard;
 use netsplit_scenarios::registry::tolerance::UnknownName;
-use netsplit_sim::describe::ParamValue;
 use netsplit_sim::time::{NotADuration, SimDuration};
+
+use super::SetArguments;
 
 /// The number of runs if neither limit is given.
 const DEFAULT_RUNS: u64 = 10_000;
@@ -32,9 +33,9 @@ pub struct FindArguments {
     /// Switch on one of the protocol's deliberate flaws; may be repeated
     #[arg(long, value_name = "NAME")]
     pub flaw: Vec<String>,
-    /// Set one of the protocol's parameters; may be repeated
-    #[arg(long, value_name = "NAME=VALUE", value_parser = setting)]
-    pub set: Vec<(String, ParamValue)>,
+    /// Changes to its parameters.
+    #[command(flatten)]
+    pub set: SetArguments,
     /// Stop after this many runs, counted over all shards; by default 10,000, or no limit with --time
     #[arg(long, value_name = "NUMBER", value_parser = value_parser!(u64).range(1..))]
     pub runs: Option<u64>,
@@ -88,15 +89,6 @@ fn fault_types(text: &str) -> Result<FaultTypes, UnknownName> {
     if text.trim() == "none" { Ok(FaultTypes::new()) } else { text.split(',').map(str::parse).collect() }
 }
 
-/// The value's type follows from its form. The protocol checks it when the scenario is opened.
-fn setting(text: &str) -> Result<(String, ParamValue), &'static str> {
-    let (name, value) = text.split_once('=').ok_or("expected NAME=VALUE, such as read_mode=local")?;
-    let nanos = value.parse::<SimDuration>().ok().map(|time| time.0);
-    let number = value.parse::<u64>().ok().or(nanos).map(ParamValue::Number);
-    let switch = value.parse::<bool>().ok().map(ParamValue::Switch);
-    Ok((name.to_owned(), number.or(switch).unwrap_or_else(|| ParamValue::Name(value.to_owned()))))
-}
-
 fn real_time(text: &str) -> Result<Duration, NotADuration> {
     text.parse::<SimDuration>().map(|time| Duration::from_nanos(time.0))
 }
@@ -121,22 +113,3 @@ Examples:
   netsplit find raft/playground --runs 1000000 --shard 3/8 --json
 
 Exit codes: 0 nothing was found, 1 a run was found, 2 bad usage, 3 an exhaustive search was inconclusive.";
-
-#[cfg(test)]
-mod tests {
-    use netsplit_sim::describe::ParamValue;
-
-    use super::setting;
-
-    #[test]
-    fn the_form_of_a_value_gives_its_type() {
-        for (text, value) in [
-            ("x=3", ParamValue::Number(3)),
-            ("x=2ms", ParamValue::Number(2_000_000)),
-            ("x=false", ParamValue::Switch(false)),
-            ("x=zab FAST=true", ParamValue::Name("zab FAST=true".to_owned())),
-        ] {
-            assert_eq!(setting(text), Ok(("x".to_owned(), value)));
-        }
-    }
-}

@@ -7,6 +7,7 @@ use netsplit_sim::time::SimTime;
 use netsplit_view::picture::{Theme, What};
 use netsplit_view::stage::layout::StageSize;
 
+use super::SetArguments;
 use crate::duration;
 
 /// Selects the picture, the moment and the appearance.
@@ -18,7 +19,7 @@ pub struct PictureArguments {
     #[arg(long = "what", value_enum, default_value_t = Kind::Stage)]
     pub kind: Kind,
     /// The virtual time to draw, such as 1.5s; defaults to the link's position, or else the scenario's key moment
-    #[arg(long, value_name = "TIME", value_parser = duration::parse, conflicts_with = "step")]
+    #[arg(long, visible_alias = "until", value_name = "TIME", value_parser = duration::parse, conflicts_with = "step")]
     pub at: Option<SimTime>,
     /// The exact moment to draw: after this many events and interventions
     #[arg(long, value_name = "NUMBER")]
@@ -42,8 +43,11 @@ pub struct PictureArguments {
     #[arg(long, value_name = "ADDRESS")]
     pub page: Option<String>,
     /// Write to this file instead of standard output
-    #[arg(short, long, value_name = "FILE")]
+    #[arg(short, long, alias = "output", value_name = "FILE")]
     pub out: Option<PathBuf>,
+    /// Changes to its parameters.
+    #[command(flatten)]
+    pub set: SetArguments,
 }
 
 /// The kinds of picture.

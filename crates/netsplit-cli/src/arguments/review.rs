@@ -1,9 +1,12 @@
 //! Arguments of `netsplit review`.
 
+use std::path::PathBuf;
+
 use clap::Args;
 use netsplit_sim::extension::Rate;
 use netsplit_sim::time::SimDuration;
 
+use super::SetArguments;
 use crate::requirement::Requirement;
 
 /// Selects the map, what it must withstand, and the output.
@@ -37,6 +40,12 @@ pub struct ReviewArguments {
     /// The address of your copy of the page, for the links
     #[arg(long, value_name = "URL", default_value = "", hide_default_value = true)]
     pub page: String,
+    /// Changes to its parameters.
+    #[command(flatten)]
+    pub set: SetArguments,
+    /// Write to this file instead of standard output
+    #[arg(short, long, value_name = "FILE")]
+    pub out: Option<PathBuf>,
 }
 
 /// What a review must show.

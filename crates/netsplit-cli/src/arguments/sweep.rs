@@ -3,11 +3,12 @@
 use std::path::PathBuf;
 
 use clap::{Args, Subcommand};
-use netsplit_explore::sweep::{Seeds, Shard};
+use netsplit_explore::sweep::{BadSeeds, Seeds, Shard};
 use netsplit_scenarios::document::expectation::Claim;
 use netsplit_scenarios::measure::Measure;
 use netsplit_sim::time::SimTime;
 
+use super::SetArguments;
 use super::SystemArguments;
 use crate::duration;
 
@@ -61,6 +62,27 @@ pub struct SweepArguments {
     /// Print the points as JSON, one object a line
     #[arg(long, requires = "vary", conflicts_with_all = ["out", "shard", "judge", "steps"])]
     pub json: bool,
+    /// Run only this seed
+    #[arg(long, value_name = "NUMBER", conflicts_with = "seeds")]
+    pub seed: Option<u64>,
+    /// The requests that the measures are about [default: all]
+    #[arg(long, value_name = "KIND", value_parser = ["writes", "reads", "all"])]
+    pub of: Option<String>,
+    /// Changes to its parameters.
+    #[command(flatten)]
+    pub set: SetArguments,
+}
+
+impl SweepArguments {
+    /// The seeds that either option names.
+    pub(crate) fn seeds(&self) -> Result<Option<Seeds>, BadSeeds> {
+        Ok(self.seed.map(|seed| Seeds::new(seed..seed.saturating_add(1))).transpose()?.or(self.seeds.clone()))
+    }
+
+    /// Whether only reads are measured, or only writes.
+    pub(crate) fn reads(&self) -> Option<bool> {
+        self.of.as_deref().filter(|kind| *kind != "all").map(|kind| kind == "reads")
+    }
 }
 
 /// The subcommands of `netsplit sweep`.
@@ -103,7 +125,7 @@ reads, messages and bytes. The same seeds give identical output on any machine a
 --measure appends a column for each measure.
 
 With --vary, it prints one row per point instead. Values are a range (100..2000), a range with a step (1s..10s:3s) or
-a list (3,5,7); without any, a range that suits the scenario. The variables are rate, request-time, workers, queue,
+a list (3,5,7 or ONE,ALL); without any, a range that suits the scenario. The variables are rate, request-time, workers, queue,
 timeout, retries, backoff, retry-budget, fault-length, nodes, delay, round-trip, loss, the protocol's parameters,
 any setting of a map's parts and calls (api.instances, api.db.timeout),
 and any number of the document by its JSON pointer. A sweep has at most 400 points and 20,000 runs. In CSV and JSON,

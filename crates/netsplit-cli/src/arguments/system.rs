@@ -6,6 +6,7 @@ use clap::builder::PossibleValuesParser;
 use netsplit_scenarios::document::limits::NODES;
 use netsplit_scenarios::document::run_record::RunRecord;
 use netsplit_scenarios::edit::region_presets::{PRESETS, add_region};
+use netsplit_scenarios::input::warnings;
 use netsplit_sim::conditions::Condition;
 use netsplit_sim::conditions::regions::Regions;
 use netsplit_sim::extension::Rate;
@@ -69,7 +70,7 @@ impl SystemArguments {
         self.fault.apply(record)?;
         let warning =
             format!("the scenario loses {lost} of its fault entries with the servers or regions they name");
-        Ok(if lost > 0 { vec![warning] } else { Vec::new() })
+        Ok((lost > 0).then_some(warning).into_iter().chain(warnings::of_change(&before, record)).collect())
     }
 
     /// Whether the options set a load, a capacity or a fault rule, whose effect takes a whole run to measure.

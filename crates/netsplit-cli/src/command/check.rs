@@ -38,7 +38,7 @@ pub(super) fn check(arguments: &CheckArguments, out: &mut dyn Write, err: &mut d
 }
 
 fn case(arguments: &CheckArguments, err: &mut dyn Write) -> Result<Case> {
-    match source::find(&arguments.what, err)? {
+    match source::find(&arguments.what, &arguments.set, err)? {
         ResolvedInput::History { name, text } => Case::of_text(&name, &text, arguments.model),
         ResolvedInput::Run(mut opened) => {
             ensure!(

@@ -1,10 +1,8 @@
 //! `netsplit export`: exports a run or a history for another tool.
 
-use std::fs::File;
-use std::io::{BufWriter, Write};
-use std::path::Path;
+use std::io::Write;
 
-use anyhow::{Context, Result, bail, ensure};
+use anyhow::{Result, bail, ensure};
 use netsplit_checkers::search::{Budget, judge};
 use netsplit_checkers::verdict::Consistency;
 use netsplit_formats::mermaid::{self, Diagram};
@@ -21,24 +19,12 @@ use crate::source::{self, ResolvedInput};
 use crate::target::Target;
 
 pub(super) fn export(arguments: &ExportArguments, out: &mut dyn Write, err: &mut dyn Write) -> Result<Exit> {
-    let Some(path) = &arguments.output else {
-        to(arguments, out, err)?;
-        return Ok(Exit::Fine);
-    };
-    let name = || path.display().to_string();
-    let mut file = BufWriter::new(create(path)?);
-    to(arguments, &mut file, err)?;
-    file.flush().with_context(name)?;
-    Ok(Exit::Fine)
-}
-
-fn create(path: &Path) -> Result<File> {
-    File::create(path).with_context(|| path.display().to_string())
+    to(arguments, out, err).map(|()| Exit::Fine)
 }
 
 fn to(arguments: &ExportArguments, out: &mut dyn Write, err: &mut dyn Write) -> Result<()> {
     let (format, key) = (arguments.format, arguments.key.as_deref());
-    match source::find(&arguments.what, err)? {
+    match source::find(&arguments.what, &arguments.set, err)? {
         ResolvedInput::History { name, text } => {
             let case = Case::of_text(&name, &text, arguments.model)?;
             case.remark(err)?;

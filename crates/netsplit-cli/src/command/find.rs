@@ -27,9 +27,8 @@ use crate::{diagnostics, report, source};
 const SLICE: u32 = 2_000;
 
 pub(super) fn find(arguments: &FindArguments, out: &mut dyn Write, err: &mut dyn Write) -> Result<Exit> {
-    let mut opened = source::open(&arguments.what, err)?;
+    let mut opened = source::open(&arguments.what, &arguments.set, err)?;
     opened.record.scenario.flaws.extend(arguments.flaw.iter().cloned());
-    opened.record.scenario.params.extend(arguments.set.iter().cloned());
     // The expectations were about other runs.
     opened.record.expect.clear();
     let search = Search::new(&opened.record, &options(arguments))?;

@@ -26,21 +26,32 @@ use anyhow::Result;
 
 use crate::arguments::Command;
 use crate::exit::Exit;
+use crate::output::redirected;
 
 /// Runs a command. Results go to `out`, and diagnostics to `err`.
 pub(crate) fn run(command: Command, out: &mut dyn Write, err: &mut dyn Write) -> Result<Exit> {
     match command {
-        Command::Run(arguments) => run::run(&arguments, out, err),
+        Command::Run(arguments) => {
+            redirected(arguments.out.as_deref(), out, |out| run::run(&arguments, out, err))
+        }
         Command::Replay { trace } => replay::replay(&trace, out),
-        Command::Check(arguments) => check::check(&arguments, out, err),
+        Command::Check(arguments) => {
+            redirected(arguments.out.as_deref(), out, |out| check::check(&arguments, out, err))
+        }
         Command::CheckLesson { file, link } => check_lesson::check_lesson(&file, link, out),
         Command::CheckSolution(arguments) => check_solution::check_solution(&arguments, out, err),
-        Command::Export(arguments) => export::export(&arguments, out, err),
+        Command::Export(arguments) => {
+            redirected(arguments.out.as_deref(), out, |out| export::export(&arguments, out, err))
+        }
         Command::Picture(arguments) => picture::picture(&arguments, out, err),
         Command::Sweep(arguments) => sweep::run(&arguments, out, err),
         Command::Find(arguments) => find::find(&arguments, out, err),
-        Command::Ask(arguments) => ask::ask(&arguments, out, err),
-        Command::Review(arguments) => review::review(&arguments, out, err),
+        Command::Ask(arguments) => {
+            redirected(arguments.out.as_deref(), out, |out| ask::ask(&arguments, out, err))
+        }
+        Command::Review(arguments) => {
+            redirected(arguments.out.as_deref(), out, |out| review::review(&arguments, out, err))
+        }
         Command::Queues(arguments) => queues::queues(&arguments, out),
         Command::Levels => levels::levels(out),
         Command::Pbs(arguments) => pbs::run(&arguments, out),

@@ -20,7 +20,7 @@ pub(super) fn picture(
     out: &mut dyn Write,
     err: &mut dyn Write,
 ) -> Result<Exit> {
-    let mut opened = source::open(&arguments.what, err)?;
+    let mut opened = source::open(&arguments.what, &arguments.set, err)?;
     let run = target(arguments, &mut opened).run(&opened)?;
     let options = options(arguments, &opened, &*run);
     let drawn = svg(&Subject::new(&opened.record, &*run), arguments.kind.what(), &options);

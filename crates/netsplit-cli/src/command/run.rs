@@ -50,7 +50,7 @@ fn watch(arguments: &RunArguments, out: &mut dyn Write, err: &mut dyn Write) -> 
 }
 
 fn once(arguments: &RunArguments, out: &mut dyn Write, err: &mut dyn Write) -> Result<Exit> {
-    let mut opened = source::open(&arguments.what, err)?;
+    let mut opened = source::open(&arguments.what, &arguments.set, err)?;
     if let Some(nodes) = arguments.nodes {
         opened.record.scenario.nodes = nodes;
         // The clients of a bare script are ours to place.

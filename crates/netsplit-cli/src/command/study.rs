@@ -68,7 +68,7 @@ fn plan(record: &RunRecord, arguments: &SweepArguments) -> Result<Plan> {
             Axis::parse(variable, values, arguments.vary.len()).with_context(|| format!("--vary {name}"))?,
         );
     }
-    let plan = Plan::new(record, axes, arguments.until, arguments.seeds.clone())?;
+    let plan = Plan::new(record, axes, arguments.until, arguments.seeds()?)?.of_reads(arguments.reads());
     Ok(match &arguments.part {
         Some(name) => plan.of_part(name)?,
         None => plan,

@@ -34,7 +34,7 @@ pub(super) fn run(arguments: &SweepArguments, out: &mut dyn Write, err: &mut dyn
 
 /// The scenario, with the changes that the options make to its system.
 fn changed(what: &str, arguments: &SweepArguments, err: &mut dyn Write) -> Result<RunRecord> {
-    let mut record = source::open(what, err)?.record;
+    let mut record = source::open(what, &arguments.set, err)?.record;
     for warning in arguments.system.apply(&mut record)? {
         writeln!(err, "netsplit: {warning}")?;
     }
@@ -48,7 +48,7 @@ fn measures(arguments: &SweepArguments) -> Result<Vec<Measure>> {
     for (index, measure) in measures.iter().enumerate() {
         ensure!(!measures[..index].contains(measure), "--measure names {} twice; remove one", measure.name());
     }
-    if measures.is_empty() && !arguments.vary.is_empty() {
+    if measures.is_empty() && !(arguments.vary.is_empty() && arguments.of.is_none()) {
         measures.push("p99".parse()?);
     }
     let failed: Measure = "failed".parse()?;
@@ -73,8 +73,8 @@ fn swept(what: &str, arguments: &SweepArguments, out: &mut dyn Write, err: &mut 
     if arguments.judge.is_empty() && !record.scenario.has_map() {
         claims.push(Claim("linearizable"));
     }
-    let plan = Plan::new(&record, &claims, Budget(arguments.steps))?;
-    let seeds = arguments.seeds.clone().unwrap_or(Seeds::new(0..1_000)?).of_shard(arguments.shard);
+    let plan = Plan::new(&record, &claims, Budget(arguments.steps))?.of_reads(arguments.reads());
+    let seeds = arguments.seeds()?.unwrap_or(Seeds::new(0..1_000)?).of_shard(arguments.shard);
     let Some(path) = &arguments.out else {
         return conclude(&rows(&plan, &seeds, &measures, Form::Csv, out)?, err);
     };
@@ -124,7 +124,9 @@ fn rows(
     drive((0..).map_while(|n| seeds.nth(n)), make, |outcomes| {
         for (done, outcome) in (1..).zip(outcomes) {
             let (row, sample) = outcome?;
-            let values = Vec::from_iter(sample.readings[0].values.iter().map(|value| value.plain()));
+            let values = Vec::from_iter(
+                sample.readings.last().into_iter().flat_map(|it| &it.values).map(|value| value.plain()),
+            );
             out.write_all(form.line_with(plan, &row, measures, &values).as_bytes())?;
             found.add(plan, &row, &sample);
             progress.counted(done, seeds.count(), "seeds");

@@ -127,7 +127,7 @@ fn what_cannot_be_searched_is_refused() {
         (&["raft/playground", "--with", "crash,rain"][..], "“rain” is not one of crash, restart"),
         (&["raft/playground", "--want", "peace"], "choose one of failure, two-leaders"),
         (&["raft/playground", "--flaw", "none"], "has no flaw “none”"),
-        (&["raft/playground", "--set", "colour=red"], "has no parameter “colour”"),
+        (&["raft/playground", "--set", "colour=red"], "has no variable “colour”"),
         (&["raft/playground", "--set", "colour"], "expected NAME=VALUE"),
         (&["raft/playground", "--nodes", "0"], "a run has 1 to"),
         (&["raft/playground", "--runs", "0"], "--runs"),

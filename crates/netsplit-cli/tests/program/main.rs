@@ -21,6 +21,7 @@ mod manual;
 mod maps;
 mod measuring;
 mod namesakes;
+mod options;
 mod own_lessons;
 mod replaying;
 mod reviewing;

@@ -124,3 +124,17 @@ fn every_script_in_the_manual_runs() {
         assert!(called.err.is_empty() || !script.contains("fn start"), "{script}\n{called:?}");
     }
 }
+
+#[test]
+fn every_recipe_for_operators_does_what_it_says() {
+    for recipe in ["operating-raft.md", "cassandra.md"].map(|page| blocks(page, &["json"])).concat() {
+        let called = netsplit(&["run", &file_with("recipe.json", &recipe)]);
+        assert!(recipe.contains("\"expect\""), "{recipe}");
+        assert_eq!((called.code, called.err.as_str()), (0, ""), "{recipe}\n{}", called.out);
+        assert!(
+            !called.out.to_lowercase().contains("order"),
+            "an order was not carried out:\n{}",
+            called.out
+        );
+    }
+}

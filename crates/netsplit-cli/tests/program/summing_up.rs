@@ -137,7 +137,8 @@ fn a_cluster_in_a_map_is_checked_for_its_own_properties() {
             { "name": "shop", "kind": "service", "calls": ["orders"] },
             { "name": "orders", "kind": "database", "replicas": 3, "replication": "raft" }] } });
     says(&run(&document), &["✓ Correct so far: Clusters are safe"]);
-    document["script"] = json!([at(2_000, json!({ "crash_losing_disk": "n2" }))]);
+    document["script"] =
+        json!([at(1_900, json!({ "crash_losing_disk": "n2" })), at(2_000, json!({ "restart": "n2" }))]);
     says(
         &run(&document),
         &["✗ “Clusters are safe” violated at 2.000 s: orders", "violates “Terms increase”"],

@@ -4,6 +4,7 @@ use netsplit_scenarios::document::limits::NODES;
 use netsplit_scenarios::document::run_record::{Entry, RunRecord};
 use netsplit_scenarios::faults::whole_faults::whole_faults;
 use netsplit_scenarios::measure::Unit;
+use netsplit_scenarios::registry::presets;
 use netsplit_sim::conditions::Condition;
 use netsplit_sim::conditions::capacity::Capacity;
 use netsplit_sim::conditions::regions::Regions;
@@ -27,7 +28,11 @@ pub(super) enum Edit {
     Pointer(String),
     /// A part of a map, and the name of one of its fields.
     Setting(String, String),
+    /// It comes before the parameters that it sets.
+    Preset,
     Param(&'static str),
+    /// A choice or a switch, with the names of its values.
+    Choice(&'static str, Vec<&'static str>),
     Nodes,
     Rate,
     RequestTime,
@@ -57,6 +62,14 @@ impl Edit {
             Self::Pointer(pointer) => set_number_at(record, pointer, value)?,
             Self::Setting(part, setting) => super::settings::set(record, part, setting, value)?,
             Self::Param(name) => record.scenario.set_param(name, ParamValue::Number(value)),
+            Self::Choice(name, values) => {
+                let chosen = values[within(0, values.len() as u64 - 1)? as usize];
+                presets::set(&mut record.scenario, name, presets::parse(chosen));
+            }
+            Self::Preset => {
+                Self::Choice(presets::PARAMETER, presets::names(&record.scenario.protocol).into())
+                    .apply(record, value)?;
+            }
             Self::Nodes => record.set_servers(within(1, NODES)? as u16),
             Self::Rate => record.set_rate(Rate::new(in_unit(value, Unit::PerSecond))?),
             Self::RequestTime => {

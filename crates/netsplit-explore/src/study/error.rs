@@ -79,4 +79,12 @@ pub enum BadStudy {
     /// An invalid record.
     #[error(transparent)]
     Record(#[from] OpenError),
+    /// A name that a choice or a switch does not have.
+    #[error("{}", say!("“{text}” is none of {known}", text, known))]
+    UnknownChoice {
+        /// The text given.
+        text: String,
+        /// The names that apply.
+        known: String,
+    },
 }

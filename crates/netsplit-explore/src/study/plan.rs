@@ -35,7 +35,7 @@ impl Axis {
         let parts = if variables > 1 { 7 } else { 12 };
         let variable = variable.written_as(text.unwrap_or_default());
         let values = match text {
-            Some(text) => values::all(&variable.numbered(text), variable.unit, parts)?,
+            Some(text) => values::all(&variable.numbered(text)?, variable.unit, parts)?,
             None => values::spread(variable.range.0, variable.range.1, parts)?,
         };
         Ok(Self { variable, values })
@@ -65,6 +65,7 @@ pub struct Plan {
     seeds: Seeds,
     /// The position of the part of a service map that is measured.
     part: Option<usize>,
+    reads: Option<bool>,
 }
 
 impl Plan {
@@ -82,7 +83,8 @@ impl Plan {
         if y.as_ref().is_some_and(|y| y.variable.edit == x.variable.edit) {
             return Err(BadStudy::Variables);
         }
-        let mut plan = Self { record: record.clone(), x, y, seeds: Seeds::new(0..1)?, part: None };
+        let mut plan =
+            Self { record: record.clone(), x, y, seeds: Seeds::new(0..1)?, part: None, reads: None };
         let length = length.unwrap_or_else(|| plan.usual_length());
         if !(1..=limits::UNTIL).contains(&length.0) {
             return Err(BadStudy::Length);
@@ -104,6 +106,12 @@ impl Plan {
             part: Some(part.ok_or_else(|| BadStudy::UnknownPart(name.chars().take(60).collect()))?),
             ..self
         })
+    }
+
+    /// Measures only reads (`Some(true)`), or only the other requests.
+    #[doc(hidden)]
+    pub fn of_reads(self, reads: Option<bool>) -> Self {
+        Self { reads, ..self }
     }
 
     /// The part's servers differ from point to point. A point that cannot open says so when it is run.
@@ -176,8 +184,9 @@ impl Plan {
     /// Its runs. Each has all measures, so choosing another one needs no new runs.
     pub fn batch(&self) -> Batch {
         let probe = |point| {
-            let query =
+            let mut query =
                 Query { selection: self.selection(point).unwrap_or_default(), ..Query::whole(Measure::ALL) };
+            query.selection.reads = self.reads;
             Probe { until: self.length(), queries: vec![query], checks: None }
         };
         let plan = self.clone();

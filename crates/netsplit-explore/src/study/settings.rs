@@ -58,18 +58,9 @@ fn variable(part: &Part, field: &Field) -> Variable {
         Input::Switch(is_on) => (Some(is_on.into()), (0, 1)),
         Input::Choice(all, chosen) => (Some(chosen as u64), (0, all.len() as u64 - 1)),
     };
-    let legend = Vec::from_iter(choices.iter().enumerate().map(|(number, name)| format!("{number} {name}")));
-    let title = if legend.is_empty() { name.clone() } else { format!("{name} ({})", legend.join(", ")) };
     let unit = if field.is_duration() { Unit::Seconds } else { Unit::Count };
-    Variable {
-        name,
-        title,
-        unit,
-        current,
-        range,
-        choices,
-        edit: Edit::Setting(part.name.clone(), field.name()),
-    }
+    let edit = Edit::Setting(part.name.clone(), field.name());
+    Variable::new(&name, &name, unit, edit, (current, range)).with_choices(choices)
 }
 
 pub(super) fn set(record: &mut RunRecord, name: &str, setting: &str, value: u64) -> Result<(), BadStudy> {

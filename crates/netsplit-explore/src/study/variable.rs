@@ -1,8 +1,9 @@
-//! The numbers of a scenario that a study can vary, each with a range that is worth trying.
+//! The numbers and choices of a scenario that a study can vary, each with a range that is worth trying.
 
 use netsplit_scenarios::document::run_record::RunRecord;
 use netsplit_scenarios::measure::Unit;
 use netsplit_scenarios::registry::labels::label;
+use netsplit_scenarios::registry::presets;
 use netsplit_sim::describe::{About, Param, ParamKind, ParamValue};
 use netsplit_sim::limits;
 use netsplit_words::say;
@@ -10,7 +11,7 @@ use netsplit_words::say;
 use super::BadStudy;
 use super::edit::{self, Edit, typical};
 use super::settings;
-use super::values::{round_up, typed};
+use super::values::{one, round_up, typed};
 
 const MILLISECOND: u64 = 1_000_000;
 const SECOND: u64 = 1_000 * MILLISECOND;
@@ -39,7 +40,7 @@ pub struct Variable {
 type Span = (Option<u64>, (u64, u64));
 
 impl Variable {
-    fn new(name: &str, title: &str, unit: Unit, edit: Edit, (current, range): Span) -> Self {
+    pub(super) fn new(name: &str, title: &str, unit: Unit, edit: Edit, (current, range): Span) -> Self {
         Self {
             name: name.to_owned(),
             title: title.to_owned(),
@@ -70,6 +71,9 @@ impl Variable {
             }
             all.push(param);
         }
+        if presets::is_shorthand(about.name) {
+            all.extend(of_choice(presets::PARAMETER, presets::names(about.name).into(), record));
+        }
         all
     }
 
@@ -98,20 +102,47 @@ impl Variable {
 
     fn with_value(&self) -> String {
         match self.current {
+            Some(value) if let Some(choice) = self.choices.get(value as usize) => {
+                format!("{} ({choice})", self.name)
+            }
             Some(value) => format!("{} ({})", self.name, typed(value, self.unit)),
             None => self.name.clone(),
         }
     }
 
     /// A list of values, with numbers for the names of choices.
-    pub(super) fn numbered(&self, values: &str) -> String {
-        let number = |value: &str| {
-            self.choices
-                .iter()
-                .position(|name| *name == value.trim())
-                .map_or(value.to_owned(), |at| at.to_string())
+    pub(super) fn numbered(&self, values: &str) -> Result<String, BadStudy> {
+        let number = |value: &str| match self.choices.iter().position(|name| *name == value.trim()) {
+            Some(at) => Ok(at.to_string()),
+            None if self.choices.is_empty() || !value.contains(char::is_alphabetic) => Ok(value.to_owned()),
+            None => Err(BadStudy::UnknownChoice {
+                text: value.chars().take(60).collect(),
+                known: self.choices.join(", "),
+            }),
         };
-        Vec::from_iter(values.split(',').map(number)).join(",")
+        Ok(values.split(',').map(number).collect::<Result<Vec<_>, _>>()?.join(","))
+    }
+
+    /// The name of a value of a protocol's choice or switch. Those of a map have been released as numbers.
+    #[doc(hidden)]
+    pub fn name_of(&self, value: f64) -> Option<&'static str> {
+        self.choices.get(value as usize).copied().filter(|_| !matches!(self.edit, Edit::Setting(..)))
+    }
+
+    /// Gives it one value, as that is typed.
+    #[doc(hidden)]
+    pub fn set(self, record: &mut RunRecord, text: &str) -> Result<(), BadStudy> {
+        let variable = self.written_as(text);
+        variable.edit.apply(record, one(&variable.numbered(text)?, variable.unit)?)
+    }
+
+    /// Its values are numbered, so its title gets a legend.
+    pub(super) fn with_choices(self, choices: Vec<&'static str>) -> Self {
+        let legend =
+            Vec::from_iter(choices.iter().enumerate().map(|(number, name)| format!("{number} {name}")));
+        let title =
+            if legend.is_empty() { self.title } else { format!("{} ({})", self.title, legend.join(", ")) };
+        Self { title, choices, ..self }
     }
 
     /// Documents have no units, so the number at a pointer is a time if its values are written as times.
@@ -239,7 +270,10 @@ fn of_param(param: &Param, record: &RunRecord) -> Option<Variable> {
     let (unit, min, max, default) = match param.kind {
         ParamKind::Duration { min, max, default } => (Unit::Seconds, min, max, default),
         ParamKind::Count { min, max, default } => (Unit::Count, min, max, default),
-        ParamKind::Switch { .. } | ParamKind::Choice { .. } => return None,
+        ParamKind::Switch { .. } => return of_choice(param.name, vec!["false", "true"], record),
+        ParamKind::Choice { options } => {
+            return of_choice(param.name, options.iter().map(|(name, _)| *name).collect(), record);
+        }
     };
     let current = match record.scenario.params.get(param.name) {
         Some(ParamValue::Number(value)) => *value,
@@ -248,4 +282,13 @@ fn of_param(param: &Param, record: &RunRecord) -> Option<Variable> {
     let (current, (from, to)) = around(Some(current), (0, if unit == Unit::Seconds { SECOND } else { 10 }));
     let (name, range) = (param.name, (from.max(min), to.min(max)));
     Some(Variable::new(name, label(name), unit, Edit::Param(name), (current, range)))
+}
+
+/// `None` for a script, which is a choice without options.
+fn of_choice(name: &'static str, choices: Vec<&'static str>, record: &RunRecord) -> Option<Variable> {
+    let current =
+        choices.iter().position(|choice| record.scenario.params.get(name) == Some(&presets::parse(choice)));
+    let span = (current.map(|at| at as u64), (0, (choices.len() as u64).checked_sub(1)?));
+    let edit = if name == presets::PARAMETER { Edit::Preset } else { Edit::Choice(name, choices.clone()) };
+    Some(Variable::new(name, label(name), Unit::Count, edit, span).with_choices(choices))
 }

@@ -7,8 +7,8 @@ use netsplit_scenarios::document::expectation::Claim;
 use netsplit_scenarios::document::run_record::RunRecord;
 use netsplit_scenarios::link::fragment::Source;
 use netsplit_scenarios::link::{self, Position};
-use netsplit_scenarios::measure::Measure;
 use netsplit_scenarios::measure::query::Query;
+use netsplit_scenarios::measure::{Measure, Selection};
 use netsplit_scenarios::open;
 use netsplit_scenarios::registry::judge;
 use netsplit_sim::encode::Digest;
@@ -22,6 +22,7 @@ pub struct Plan {
     name: String,
     judged: Vec<Consistency>,
     budget: Budget,
+    reads: Option<bool>,
 }
 
 impl Plan {
@@ -33,7 +34,13 @@ impl Plan {
         record.expect.clear();
         let model = judge::model(&record.scenario);
         let judged = claims.iter().filter_map(|claim| Some(claim.of(model?))).collect();
-        Ok(Self { name: name(&record), record, judged, budget })
+        Ok(Self { name: name(&record), record, judged, budget, reads: None })
+    }
+
+    /// Measures only reads (`Some(true)`), or only the other requests.
+    #[doc(hidden)]
+    pub fn of_reads(self, reads: Option<bool>) -> Self {
+        Self { reads, ..self }
     }
 
     /// The scenario's name in the table: its gallery name, or one derived from its content. Shards of
@@ -64,8 +71,12 @@ impl Plan {
     pub fn task(&self, seed: u64, measures: &[Measure]) -> Task {
         let claims = self.judged.iter().map(|claim| Claim(claim.name())).collect();
         let checks = Some(Checks { claims, steps: self.budget.0 });
-        let probe =
-            Probe { until: self.record.scenario.until, queries: vec![Query::whole(measures)], checks };
+        let mut queries = vec![Query::whole(measures)];
+        if self.reads.is_some() {
+            // The fixed columns of a row are always about all requests.
+            queries.push(Query { selection: Selection::new(self.reads, None), ..Query::whole(measures) });
+        }
+        let probe = Probe { until: self.record.scenario.until, queries, checks };
         Task { record: self.record(seed), probe }
     }
 

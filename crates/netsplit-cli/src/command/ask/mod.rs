@@ -38,7 +38,7 @@ struct Answer<'a> {
 }
 
 pub(super) fn ask(arguments: &AskArguments, out: &mut dyn Write, err: &mut dyn Write) -> Result<Exit> {
-    let mut opened = source::open(&arguments.what, err)?;
+    let mut opened = source::open(&arguments.what, &arguments.set, err)?;
     if opened.versus.is_some() {
         writeln!(err, "netsplit: this link compares two runs; the answer is for the first")?;
     }
@@ -105,6 +105,7 @@ fn set_up(arguments: &AskArguments, opened: &mut Opened, err: &mut dyn Write) ->
     for warning in system.apply(&mut opened.record)? {
         writeln!(err, "netsplit: {warning}")?;
     }
+    opened.record.set_seed(arguments.seed.unwrap_or(given.scenario.seed));
     if opened.record != given {
         opened.position = opened.position.by_time();
     }

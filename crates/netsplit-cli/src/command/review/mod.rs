@@ -14,7 +14,7 @@ use crate::{driver, source};
 use output::Output;
 
 pub(super) fn review(arguments: &ReviewArguments, out: &mut dyn Write, err: &mut dyn Write) -> Result<Exit> {
-    let mut record = source::open(&arguments.what, err)?.record;
+    let mut record = source::open(&arguments.what, &arguments.set, err)?.record;
     if let Some(rate) = arguments.rate {
         record.set_rate(rate);
     }

@@ -1,0 +1,74 @@
+//! `--set`, which every command has that takes a scenario.
+
+use anyhow::{Context, Result};
+use clap::Args;
+use netsplit_explore::study::Variable;
+use netsplit_scenarios::link::Opened;
+use netsplit_scenarios::open::{check, open};
+use netsplit_scenarios::registry::{self, presets};
+
+/// Changes to a scenario's parameters.
+#[derive(Args, Debug, Default)]
+pub struct SetArguments {
+    /// Set a parameter of the protocol, a preset (preset=etcd), or any variable of `sweep --vary`; may be repeated
+    #[arg(long, value_name = "NAME=VALUE", value_parser = setting)]
+    pub set: Vec<(String, String)>,
+}
+
+fn setting(text: &str) -> Result<(String, String), &'static str> {
+    let (name, value) = text.split_once('=').ok_or("expected NAME=VALUE, such as read_mode=local")?;
+    Ok((name.to_owned(), value.to_owned()))
+}
+
+impl SetArguments {
+    /// A preset comes first wherever it stands, so that the other values override it.
+    pub(crate) fn apply(&self, opened: &mut Opened) -> Result<()> {
+        if self.set.is_empty() {
+            return Ok(());
+        }
+        let (before, record) = (opened.record.clone(), &mut opened.record);
+        let about = open(record)?.about();
+        // A run's own description may lack the parameters of its protocol's other variants.
+        let params = registry::about(&before.scenario.protocol).unwrap_or(about).params;
+        let mut settings = Vec::from_iter(&self.set);
+        settings.sort_by_key(|(name, _)| name != presets::PARAMETER);
+        for (name, value) in settings {
+            if params.iter().any(|param| param.name == name) {
+                presets::set(&mut record.scenario, name, presets::parse(value));
+            } else {
+                Variable::find(name, record, about)
+                    .and_then(|it| it.set(record, value))
+                    .with_context(|| format!("--set {name}"))?;
+            }
+        }
+        if *record != before {
+            // These were about another run.
+            record.expect.clear();
+            opened.position = opened.position.by_time();
+        }
+        check(record).context("--set")
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use netsplit_sim::describe::ParamValue;
+
+    use super::{presets, setting};
+
+    #[test]
+    fn a_setting_is_a_number_a_time_a_switch_or_a_name() {
+        for (text, value) in [
+            ("x=3", ParamValue::Number(3)),
+            ("x=2ms", ParamValue::Number(2_000_000)),
+            ("x=false", ParamValue::Switch(false)),
+            ("x=zab FAST=true", ParamValue::Name("zab FAST=true".to_owned())),
+        ] {
+            assert_eq!(
+                setting(text).map(|(name, text)| (name, presets::parse(&text))),
+                Ok(("x".to_owned(), value))
+            );
+        }
+        assert!(setting("x").is_err());
+    }
+}
