@@ -17,13 +17,13 @@ use crate::workspace::Workspace;
 /// bytes as a good static host sends them, with brotli at its best quality. Each budget is up to a tenth above the
 /// size at the time it was set, so that a broken split boundary is noticed.
 const WAYS_IN: [(&str, &[&str], usize); 7] = [
-    ("bare address, Raft link or embed", &[], 640_000),
-    ("register or quorum link", &["stores"], 840_000),
-    ("lesson on Raft", &["lessons"], 880_000),
+    ("bare address, Raft link or embed", &[], 660_000),
+    ("register or quorum link", &["stores"], 860_000),
+    ("lesson on Raft", &["lessons"], 890_000),
     ("link to a script", &["script"], 1_080_000),
-    ("link to a service map", &["services"], 940_000),
-    ("link to another protocol", &["protocols"], 780_000),
-    ("embed, until it is ready", &["controls"], 920_000),
+    ("link to a service map", &["services"], 960_000),
+    ("link to another protocol", &["protocols"], 790_000),
+    ("embed, until it is ready", &["controls"], 940_000),
 ];
 /// Each module costs a request, an instantiation and a start of wasm-opt.
 const MOST_MODULES: usize = 50;

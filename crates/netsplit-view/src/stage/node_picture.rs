@@ -268,7 +268,10 @@ fn only_value(view: &NodeView, radius: f64) -> Option<String> {
     let [key, value, ..] = row.as_slice() else { return None };
     let is_repeated =
         view.badge == format!("{key} = {value}") || view.badge.starts_with(&format!("{value} ("));
-    (is_repeated && radius >= LEAST_WITH_CAPTION).then(|| format!("{key}={value}"))
+    // Two siblings are too long for a badge, but fit without their spaces.
+    let value = value.replace(" | ", "|");
+    let is_counted = value.len() <= 3 && view.badge == say!("keys: {keys}", keys = 1);
+    ((is_repeated || is_counted) && radius >= LEAST_WITH_CAPTION).then(|| format!("{key}={value}"))
 }
 
 fn store(view: &NodeView, sizes: Sizes) -> StorePicture {

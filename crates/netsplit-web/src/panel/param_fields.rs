@@ -1,6 +1,7 @@
 //! The fields for a protocol's parameters in the settings.
 
 use netsplit_scenarios::registry::labels::label;
+use netsplit_scenarios::registry::presets;
 use netsplit_sim::describe::{Param, ParamKind, ParamValue};
 use netsplit_words::say;
 use web_sys::{HtmlInputElement, HtmlSelectElement};
@@ -9,9 +10,11 @@ use yew::prelude::{Callback, Event, Html, TargetCast, html};
 use crate::state::decimal::format_decimal;
 use crate::state::model::Model;
 use crate::state::model::param_form::{FieldEntry, ParamForm, range};
+use crate::state::msg::Msg;
 use crate::state::options::locks::Allowed;
 use crate::state::parameter::{self, MILLIS};
 use crate::state::stage_contract::AppHandle;
+use crate::widgets::button::toggle;
 
 /// One parameter's field.
 struct Field<'a> {
@@ -30,7 +33,24 @@ pub(super) fn rows(app: &AppHandle, model: &Model, form: &ParamForm, keep: &Call
         let problem = here.map(|problem| problem.sentence.as_str());
         Field { model, param, problem, enter: on_entry(app, form, param, keep) }.row(form.entry(model, param))
     };
-    model.session().run().about().params.iter().map(row).collect()
+    preset(app, model).into_iter().chain(model.session().run().about().params.iter().map(row)).collect()
+}
+
+/// Buttons that fill the form, unless the preset is a parameter with a row of its own.
+fn preset(app: &AppHandle, model: &Model) -> Option<Html> {
+    let scenario = Some(model.session().scenario()).filter(|it| presets::is_shorthand(&it.protocol))?;
+    let choice = |name: &&str| {
+        let mut values = presets::values(&scenario.protocol, name)?;
+        values.retain(|(name, value)| scenario.params.get(*name) != Some(value));
+        Some(toggle(name, values.is_empty(), app.sends(Msg::Params(values))))
+    };
+    Some(html! {
+        <div class="setting" role="group" aria-label={label(presets::PARAMETER)}>
+            <span class="setting-name">{ label(presets::PARAMETER) }</span>
+            <span class="reach" translate="no">{ for presets::names(&scenario.protocol).iter().filter_map(choice) }</span>
+            <span class="setting-meaning soft">{ say!("Sets the parameters below, which you can then change.") }{ " " }<code>{ presets::PARAMETER }</code></span>
+        </div>
+    })
 }
 
 /// A row of the settings. It also shows the name that documents, links and the cards use.

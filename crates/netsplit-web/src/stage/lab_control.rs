@@ -1,12 +1,14 @@
 //! The decisive control of a lab, below its drawing, with what the setting means.
 
+use std::fmt::Display;
 use std::ops::RangeInclusive;
 
-use netsplit_scenarios::gallery::labs::{LabControl, shows_overlap};
+use netsplit_scenarios::gallery::labs::{self, LabControl, shows_overlap};
+use netsplit_scenarios::registry::level::Level;
 use netsplit_sim::describe::ParamValue;
 use netsplit_words::{say, told};
 use web_sys::HtmlSelectElement;
-use yew::prelude::{Event, Html, TargetCast, html};
+use yew::prelude::{Event, Html, TargetCast, classes, html};
 
 use crate::state::lab::Setting;
 use crate::state::model::{CompareWith, Model};
@@ -22,17 +24,26 @@ const MOST_SERVERS: u16 = 7;
 pub(crate) fn lab_control(app: &AppHandle) -> Html {
     app.read(|model| {
         let Some(lab) = model.lab() else { return Html::default() };
+        let is_real = labs::is_real(model.session().scenario());
+        // The author of an embed has chosen its system, and the very first screen has enough to take in.
+        let real = lab.real.filter(|_| !model.options().embed && !model.ui().greets()).map(|(name, _)| {
+            let switch =
+                toggle(&say!("as {name}", name), is_real, app.sends(Msg::Lab(Setting::Real(!is_real))));
+            html! { <span class="reach lab-real">{ switch }</span> }
+        });
         let (control, meaning) = match lab.control {
             LabControl::Design => design(app, model),
+            LabControl::Replicas if is_real => levels(app, model),
             LabControl::Replicas => replicas(app, model),
             LabControl::Servers => servers(app, model),
         };
+        let has_levels = is_real && lab.control == LabControl::Replicas;
         let options = model.options();
         let is_offered = options.shown_panels().has(Panel::Settings)
             || options.panels.is_none() && options.controls == Controls::Full;
         html! {
-            <fieldset class="lab" aria-label={told(lab.name)} disabled={!is_offered}>
-                { control }<p>{ meaning }</p>
+            <fieldset class={classes!("lab", has_levels.then_some("has-levels"))} aria-label={told(lab.name)} disabled={!is_offered}>
+                { real }{ control }<p>{ meaning }</p>
             </fieldset>
         }
     })
@@ -72,13 +83,39 @@ fn replicas(app: &AppHandle, model: &Model) -> (Html, String) {
             { number(app, "W", w, 1..=n, move |w| Setting::Replicas([n, r, w])) }
         </>
     };
-    let meaning = match r + w > n {
+    (control, overlap(r + w > n, model))
+}
+
+fn levels(app: &AppHandle, model: &Model) -> (Html, String) {
+    let params = &model.session().scenario().params;
+    let n = if let Some(ParamValue::Number(count)) = params.get("n") { *count as u16 } else { 1 };
+    let [read, write] = ["read_level", "write_level"].map(|param| {
+        let mut names = labs::LEVELS.into_iter().chain(Level::ASCENDING).map(Level::name);
+        names
+            .find(|name| matches!(params.get(param), Some(ParamValue::Name(set)) if set == name))
+            .unwrap_or_default()
+    });
+    let all = || labs::LEVELS.map(Level::name).into();
+    let control = html! {
+        <>
+            { number(app, "N", n, 2..=MOST_SERVERS, move |n| Setting::Levels(n, [read, write])) }
+            { list(app, "R", read, all(), move |read| Setting::Levels(n, [read, write])) }
+            { list(app, "W", write, all(), move |write| Setting::Levels(n, [read, write])) }
+        </>
+    };
+    let always =
+        labs::levels_overlap([read, write], n as u8).filter(|_| model.session().record().regions().is_none());
+    (control, always.map(|always| overlap(always, model)).unwrap_or_default())
+}
+
+fn overlap(always: bool, model: &Model) -> String {
+    let meaning = match always {
         false => say!("R + W ≤ N: a read can miss a write"),
         true if shows_overlap(model.session().scenario()) => say!("R + W > N: reads overlap writes"),
         // With more servers than N, stand-ins may take a write that no read reaches.
         true => "",
     };
-    (control, meaning.to_owned())
+    meaning.to_owned()
 }
 
 fn servers(app: &AppHandle, model: &Model) -> (Html, String) {
@@ -96,16 +133,28 @@ fn number(
     range: RangeInclusive<u16>,
     setting: impl Fn(u16) -> Setting + 'static,
 ) -> Html {
-    let app = app.clone();
+    list(app, name, value, (value.min(*range.start())..=value.max(*range.end())).collect(), setting)
+}
+
+fn list<T: Copy + Display + PartialEq + 'static>(
+    app: &AppHandle,
+    name: &'static str,
+    value: T,
+    mut all: Vec<T>,
+    setting: impl Fn(T) -> Setting + 'static,
+) -> Html {
+    if !all.contains(&value) {
+        all.push(value);
+    }
+    // An option that the user has touched ignores `selected`, so the key replaces the options with the value.
+    let option = |one: &T| html! { <option key={format!("{value}-{one}")} selected={*one == value}>{ one.to_string() }</option> };
+    let (app, options) = (app.clone(), Html::from_iter(all.iter().map(option)));
     let onchange = move |event: Event| {
         let Some(select) = event.target_dyn_into::<HtmlSelectElement>() else { return };
-        let Ok(chosen) = select.value().parse() else { return };
+        let Some(chosen) = all.iter().find(|one| one.to_string() == select.value()) else { return };
         // The list shows the run's value, also if the change is refused.
         select.set_value(&value.to_string());
-        app.send(Msg::Lab(setting(chosen)));
+        app.send(Msg::Lab(setting(*chosen)));
     };
-    // An option that the user has touched ignores `selected`, so the key replaces the options with the value.
-    let option = |count: u16| html! { <option key={format!("{value}-{count}")} selected={count == value}>{ count }</option> };
-    let counts = value.min(*range.start())..=value.max(*range.end());
-    html! { <label>{ name }<select class="field" aria-label={name} {onchange}>{ for counts.map(option) }</select></label> }
+    html! { <label>{ name }<select class="field" translate="no" aria-label={name} {onchange}>{ options }</select></label> }
 }

@@ -14,6 +14,7 @@ use netsplit_view::summary::Summary;
 use netsplit_view::text::lab_note::{awaited_election, better_wall, healing, rival_write};
 use netsplit_web::stage::draw::dim::Dim;
 use netsplit_web::stage::shown::{Memory, StageSnapshot};
+use netsplit_web::state::lab::Setting;
 use netsplit_web::state::model::{CompareWith, MenuAction, Model, cold_start};
 use netsplit_web::state::msg::{Msg, Panel, Selection};
 use netsplit_web::state::options::Options;
@@ -159,7 +160,7 @@ fn a_classic_opens_on_its_stage_with_its_summary() {
 
 #[test]
 fn a_lab_that_is_spread_over_regions_fails_no_request() {
-    for path in LABS.iter().flat_map(|lab| lab.paths) {
+    for path in LABS.iter().flat_map(|lab| lab.paths.iter().copied().chain(lab.real.map(|(_, path)| path))) {
         let mut model = open(&format!("#scenario={path}"));
         model.update(Msg::set_up(|record| record.spread_over(PRESETS[0].regions())));
         assert!(model.ui().notices.iter().any(|notice| notice.text.contains("short timeouts")), "{path}");
@@ -225,4 +226,22 @@ fn the_wall_is_offered_only_after_the_visitor_has_seen_an_answer() {
     assert!(!is_offered(&model));
     play(&mut model, 150);
     assert!(is_offered(&model));
+}
+
+#[test]
+fn a_lab_becomes_its_real_system_under_the_same_wall_and_at_that_speed() {
+    for (path, (_, real)) in LABS.iter().filter_map(|lab| Some((lab.paths[0], lab.real?))) {
+        let (mut model, real) = (divided(path, 900), open(&format!("#scenario={real}")));
+        let state = |model: &Model| (model.session().scenario().params.clone(), model.playback().speed);
+        let before = state(&model);
+        model.update(Msg::Lab(Setting::Real(true)));
+        while model.tick(16.0, &|| 0.0).frames {}
+        assert_eq!(state(&model), state(&real));
+        let summary = Summary::of(model.session().run(), model.session().record());
+        assert_eq!(summary.availability.unwrap().verdict.title, "Unavailable for c2", "{path}");
+        model.update(Msg::Lab(Setting::Real(false)));
+        assert_eq!(state(&model), before);
+        model.update(Msg::Undo);
+        assert_eq!(state(&model), state(&real));
+    }
 }

@@ -22,6 +22,8 @@ use netsplit_web::state::lab::Setting;
 const CP: &str = "register/lab-cp";
 const AP: &str = "register/lab-ap";
 const QUORUMS: &str = "quorum-replication/lab-nrw";
+const ETCD: &str = "raft/lab-etcd";
+const CASSANDRA: &str = "quorum-replication/lab-cassandra";
 const RAFT: &str = "raft/lab";
 
 fn lab(path: &str) -> RunRecord {
@@ -43,7 +45,11 @@ fn variants(servers: u16) -> Vec<Variant> {
     let quorums = (1..=servers).flat_map(|r| (1..=servers).map(move |w| [r, w]));
     let mut all =
         Vec::from_iter(quorums.map(|[r, w]| variant(QUORUMS, Setting::Replicas([servers, r, w]), [r, w])));
-    all.push(variant(RAFT, Setting::Servers(servers), [servers / 2 + 1; 2]));
+    all.extend([RAFT, ETCD].map(|path| variant(path, Setting::Servers(servers), [servers / 2 + 1; 2])));
+    let levels = [("ONE", 1), ("QUORUM", servers / 2 + 1), ("ALL", servers)];
+    for ((read, r), (write, w)) in levels.into_iter().zip(levels.into_iter().rev()) {
+        all.push(variant(CASSANDRA, Setting::Levels(servers, [read, write]), [r, w]));
+    }
     if servers == 5 {
         all.extend([variant(CP, Setting::Design("cp"), [3, 3]), variant(CP, Setting::Design("ap"), [1, 1])]);
     }
@@ -90,9 +96,8 @@ fn median_and_worst(mut waits: Vec<f64>) -> (f64, f64) {
 #[test]
 fn every_drop_between_the_outermost_servers_shows_the_lesson_soon() {
     const DROPS: u32 = 84;
-    for (path, lesson) in
-        [(CP, [false, true]), (AP, [true, false]), (QUORUMS, [false, true]), (RAFT, [false, true])]
-    {
+    for path in [CP, AP, QUORUMS, CASSANDRA, RAFT, ETCD] {
+        let lesson = [path == AP, path != AP];
         let (record, mut waits, mut elections) = (lab(path), Vec::new(), Vec::new());
         let layout = Layout::of(&record);
         let [left, right] = [0, 1].map(|client| layout.at(layout.home(NodeId::client(client))).x);
@@ -112,8 +117,10 @@ fn every_drop_between_the_outermost_servers_shows_the_lesson_soon() {
         }
         let (median, worst) = median_and_worst(waits);
         println!("{path}: red after a median of {median} s, at worst {worst} s");
-        assert!(median <= 4.0 && worst <= 6.0, "{path}");
-        if path == RAFT {
+        // etcd takes more than four seconds of playback to notice anything.
+        let limits = if path == ETCD { [6.0, 8.0] } else { [4.0, 6.0] };
+        assert!(median <= limits[0] && worst <= limits[1], "{path}");
+        if [RAFT, ETCD].contains(&path) {
             let (count, (median, worst)) = (elections.len(), median_and_worst(elections));
             println!(
                 "{count} of {DROPS} bring a new leader, which commits after {median} s, at worst {worst} s"

@@ -132,7 +132,13 @@ fn every_scenario_takes_regions_and_other_clients_and_its_walls_show_what_they_c
         // A map fixes its clients.
         for &edit in if model.session().scenario().has_map() { &edits[1..2] } else { &edits[..] } {
             model.update(Msg::set_up(edit));
-            assert_eq!(model.ui().notices, [], "{}", item.path);
+            let mut notices = model.ui().notices.iter();
+            assert_eq!(
+                notices.find(|it| !it.text.starts_with("The lab's short timeouts")),
+                None,
+                "{}",
+                item.path
+            );
         }
         let session = model.session();
         for entry in &session.record().script {

@@ -16,6 +16,10 @@ pub enum Setting {
     Replicas([u16; 3]),
     /// The number of servers.
     Servers(u16),
+    /// N, and the levels of reads and writes.
+    Levels(u16, [&'static str; 2]),
+    /// Whether the lab is its real system.
+    Real(bool),
 }
 
 impl Setting {
@@ -26,20 +30,30 @@ impl Setting {
             Self::Replicas([n, r, w]) => [("n", n), ("r", r), ("w", w)]
                 .map(|(name, count)| (name, ParamValue::Number(count.min(n).into())))
                 .into(),
-            Self::Servers(_) => Vec::new(),
+            Self::Levels(n, [read, write]) => vec![
+                ("n", ParamValue::Number(n.into())),
+                ("read_level", ParamValue::Name(read.to_owned())),
+                ("write_level", ParamValue::Name(write.to_owned())),
+            ],
+            Self::Servers(_) | Self::Real(_) => Vec::new(),
         }
     }
 
     /// The number of servers that it needs, if this scenario has another.
     pub fn servers(self, scenario: &Scenario) -> Option<u16> {
         match self {
-            Self::Design(_) => None,
-            Self::Replicas([count, ..]) | Self::Servers(count) => (count != scenario.nodes).then_some(count),
+            Self::Design(_) | Self::Real(_) => None,
+            Self::Replicas([count, ..]) | Self::Levels(count, _) | Self::Servers(count) => {
+                (count != scenario.nodes).then_some(count)
+            }
         }
     }
 
     /// Changes a record. A new number of servers redraws its walls.
     pub fn apply(self, record: &mut RunRecord) {
+        if let (Self::Real(is_real), Some(lab)) = (self, Lab::of(&record.scenario)) {
+            return lab.switch(record, is_real);
+        }
         for (name, value) in self.params() {
             record.scenario.set_param(name, value);
         }
@@ -68,10 +82,14 @@ pub struct Series {
 impl Series {
     /// Adds a change to the series if that has led to this record, and otherwise starts a new one.
     pub fn with(series: Option<Self>, record: &RunRecord, setting: Setting) -> Self {
-        let before = series.filter(|it| it.after == *record).map_or_else(|| record.clone(), |it| it.before);
+        // Every other setting replaces the one before it.
+        let stands_alone = matches!(setting, Setting::Real(_));
+        let before = series
+            .filter(|it| it.after == *record && !stands_alone)
+            .map_or_else(|| record.clone(), |it| it.before);
         let mut after = RunRecord { expect: Vec::new(), ..before.clone() };
         setting.apply(&mut after);
-        Self { before, after }
+        Self { before: if stands_alone { after.clone() } else { before }, after }
     }
 
     /// The record under the latest setting.

@@ -4,6 +4,7 @@ use netsplit_scenarios::document::Scenario;
 use netsplit_scenarios::document::error::OpenError;
 use netsplit_scenarios::document::run_record::RunRecord;
 use netsplit_scenarios::edit::{code, own_script};
+use netsplit_scenarios::registry::presets;
 use netsplit_sim::describe::{Param, ParamValue};
 use netsplit_sim::id::Step;
 use netsplit_sim::intervention::Intervention;
@@ -198,10 +199,15 @@ impl Model {
         }
         let named: Vec<String> =
             changes.iter().map(|(param, value)| parameter::named(param, value)).collect();
-        let said = say!("The run restarted with {param}.", param = format::joined(&named));
+        let said = match named.len() {
+            ..=4 => say!("The run restarted with {param}.", param = format::joined(&named)),
+            count => say!("The run restarted with new values for {count} parameters.", count),
+        };
+        // A lesson's goal allows changes to the parameters that it names, and to no others.
+        let set_one = if self.lesson().is_some() { Scenario::set_param } else { presets::set };
         let set = |scenario: &mut Scenario| {
             for &(param, value) in &changes {
-                scenario.set_param(param.name, value.clone());
+                set_one(scenario, param.name, value.clone());
             }
         };
         let alike = |one: &Scenario, other: &Scenario| {

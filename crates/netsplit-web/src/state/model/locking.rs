@@ -11,6 +11,7 @@ use netsplit_view::stage::wall::owns_wall;
 use netsplit_words::say;
 
 use super::{CompareWith, Model};
+use crate::state::lab::Setting;
 use crate::state::msg::{Dialog, Msg, Origin, Selection, Tool};
 use crate::state::options::Lock;
 use crate::state::session::Session;
@@ -34,6 +35,16 @@ impl Model {
             }
             Msg::Param(name, value) => self.param_locked(name, value),
             Msg::Params(values) => values.iter().find_map(|(name, value)| self.param_locked(name, value)),
+            // Another system replaces all parameters, so any restriction of one rules it out.
+            Msg::Lab(Setting::Real(_)) => {
+                let mut names = self.sides.active.scenario().params.keys();
+                names.find_map(|name| Some(self.options.locks.of_param(name)?.reason(name))).or_else(|| {
+                    [Lock::Scenario, Lock::Params]
+                        .into_iter()
+                        .find_map(|lock| self.closed(lock))
+                        .map(str::to_owned)
+                })
+            }
             Msg::Lab(setting) => {
                 let scenario = self.sides.active.scenario();
                 let mut changes = setting.params();

@@ -3,7 +3,7 @@
 
 use netsplit_scenarios::document::run_record::RunRecord;
 use netsplit_scenarios::edit::rules;
-use netsplit_scenarios::gallery::labs::Lab;
+use netsplit_scenarios::gallery::labs::{self, Lab};
 use netsplit_sim::extension::{Action, FaultRule, Target};
 use netsplit_sim::intervention::Intervention;
 use netsplit_sim::time::SimTime;
@@ -42,9 +42,10 @@ impl Model {
 
     /// Shows the same moment under another setting, and keeps playing.
     pub(super) fn set_lab(&mut self, setting: Setting) -> Effects {
-        let (now, drive) = (self.bound_for(), self.playback.drive);
+        let (speed, drive) = (self.sides.active.scenario().speed, self.playback.drive);
         let series = Series::with(self.ui.lab_series.take(), self.sides.active.record(), setting);
-        let effects = self.set_up(&|record| record.clone_from(series.record()));
+        let now = labs::at_speed(self.bound_for(), speed, series.record().scenario.speed);
+        let effects = self.set_up_and_go(&|record| record.clone_from(series.record()), now);
         self.ui.lab_series = Some(series);
         if self.ui.summary.is_some() {
             self.ui.introduce(&self.sides.active);
@@ -110,6 +111,7 @@ pub(super) fn change(session: &mut Session, edit: &dyn Fn(&mut RunRecord)) -> Re
         lab.untune(&mut before);
         record = before;
         edit(&mut record);
+        labs::fit_to_regions(&mut record);
     }
     regions::follow_with_walls(session.record(), &mut record);
     let layout = session.layout().following(&record);
@@ -129,6 +131,7 @@ fn outgrows_tuning(before: &RunRecord, after: &RunRecord) -> bool {
     let mut clients = before.scenario.clients.iter().zip(&after.scenario.clients);
     let has_same_clients = before.scenario.clients.len() == after.scenario.clients.len();
     is_tuned(before)
+        && before.scenario.speed == after.scenario.speed
         && (before.regions() != after.regions()
             || after.rate() > before.rate()
             || has_same_clients && clients.any(|(old, new)| old.workload != new.workload))

@@ -26,7 +26,12 @@ impl Model {
         self.sides.begin_act();
         let topology = self.sides.active.run().topology();
         let (runs, first_notice) = (self.runs, self.ui.next_notice);
+        let speed = self.sides.active.scenario().speed;
         let effects = self.apply(msg);
+        if self.playback.speed == speed && self.options.speed.is_none() {
+            // A lab that becomes another system, or does so by an undo, takes on its speed.
+            self.playback.speed = self.sides.active.scenario().speed;
+        }
         if self.runs != runs {
             // The answer cites events of the previous run.
             self.ui.why = None;

@@ -150,6 +150,11 @@ impl Ui {
         self.summary.take_if(|summary| summary.id == id);
     }
 
+    /// Whether a new user is still being greeted.
+    pub(crate) fn greets(&self) -> bool {
+        self.notices.iter().any(|notice| notice.offers == FIRST_STEPS)
+    }
+
     /// Keeps the greeting up to date while it is shown.
     pub(crate) fn renew_greeting(&mut self, session: &Session) {
         if let Some(greeting) = self.notices.iter_mut().find(|notice| notice.offers == FIRST_STEPS) {
