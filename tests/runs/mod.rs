@@ -1,6 +1,8 @@
 //! Features of a run that span several crates.
 
 pub mod availability;
+mod cassandra_clients;
+mod etcd;
 mod fault_rules;
 mod lost_writes;
 mod orders;

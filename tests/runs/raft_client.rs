@@ -25,3 +25,21 @@ fn it_finds_the_new_leader_if_it_moves_on() {
         assert!(is_served_again(timeout_ms, true), "{timeout_ms} ms");
     }
 }
+
+#[test]
+fn so_does_the_caller_of_a_cluster_in_a_map() {
+    let is_served = |moves_on: bool| {
+        let (_, run) = finished(&json!({
+            "protocol": "services", "until": "10s", "network": { "link": { "delay": { "constant": "1ms" } } },
+            "map": { "parts": [
+                { "name": "users", "kind": "users", "calls": [{ "to": "api" }] },
+                { "name": "api", "kind": "service", "calls": [{ "to": "db", "timeout": "80ms" }] },
+                { "name": "db", "kind": "database", "replicas": 3, "replication": "raft", "client_moves_on": moves_on },
+            ] },
+            "load": [{ "client": "c1", "rate": 10 }],
+            "faults": [{ "do": "crash", "target": "leader", "at": "2s" }],
+        }));
+        run.history().iter().rev().take(20).any(|row| matches!(row.returned, Some((_, Outcome::Ok(_)))))
+    };
+    assert_eq!([false, true].map(is_served), [false, true]);
+}

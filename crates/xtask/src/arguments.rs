@@ -1,5 +1,7 @@
 //! Parses the command line into one validated value before anything runs.
 
+use std::ffi::OsString;
+
 use anyhow::{Result, bail};
 use lexopt::prelude::{Long, Short, Value, ValueExt};
 
@@ -27,9 +29,10 @@ cargo xtask <command>
   bench [--only A,B]         benchmark the kernel and the page; print a table and write target/bench.json
   figures [--built]          measure page load times on a desktop and a phone; print a table and write target/figures.json
   pictures [--built]         capture the screenshots, animation and tour of the docs, into www/screenshots/
+  compare-etcd [FILE...]     run scenarios in the simulator and on real etcd, and print both outcomes; see its --help
 
 Steps of test: native wasm; with --all: format scripts clippy doc searches tools page size e2e;
-  with --long: firefox webkit tables courses trunk semver.
+  with --long: firefox webkit tables etcd courses trunk semver.
 Parts of bench: native wasm page; only if named: hour (plays for an hour of real time).
 ";
 
@@ -63,6 +66,8 @@ pub(crate) enum Command {
     Accept,
     Courses,
     Size,
+    /// With the arguments for that tool.
+    CompareEtcd(Vec<OsString>),
     Bench {
         /// The parts to measure; never empty.
         only: Vec<BenchGroup>,
@@ -116,6 +121,7 @@ fn parse(mut parser: lexopt::Parser) -> Result<Command> {
         "bench" => parse_bench(parser),
         "accept" => no_more(parser, Command::Accept),
         "courses" => no_more(parser, Command::Courses),
+        "compare-etcd" => Ok(Command::CompareEtcd(parser.raw_args()?.collect())),
         "size" => no_more(parser, Command::Size),
         // An alias: a release build needs no separate profiling step.
         "profile" => no_more(parser, Command::Build { release: true }),

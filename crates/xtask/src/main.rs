@@ -1,5 +1,5 @@
 //! The project's automation commands: `cargo xtask setup | build | serve | quick | test | accept | courses |
-//! package | size | bench | figures | pictures`.
+//! package | size | bench | figures | pictures | compare-etcd`.
 //!
 //! A clone only needs Rust: each command first installs any missing prerequisites, and reports what it
 //! installs and why.
@@ -15,6 +15,7 @@ mod conda;
 mod courses;
 mod csp;
 mod editor;
+mod etcd;
 mod files;
 mod finish;
 mod first_load;
@@ -82,6 +83,7 @@ fn run(command: Command) -> Result<()> {
         Command::Package { built } => package::make(&workspace, built),
         Command::Accept => accept::run(&workspace),
         Command::Courses => courses::build(&workspace),
+        Command::CompareEtcd(arguments) => etcd::compare(&workspace, &arguments),
         Command::Size => size::print_and_check(&workspace),
         Command::Bench { only } => bench::run(&workspace, &only),
         Command::PreBuildHook => trunk::pre_build(&workspace),

@@ -6,7 +6,7 @@ use super::counts::Counts;
 use super::{Suite, browser, lints, native, semver, trunk_commands};
 use crate::bundle::{self, Build};
 use crate::setup::Need;
-use crate::{npm_tools, size};
+use crate::{etcd, npm_tools, size};
 
 /// One step of the suite.
 #[derive(Clone, Copy, Debug, PartialEq)]
@@ -25,6 +25,7 @@ pub(crate) enum Step {
     Firefox,
     WebKit,
     Tables,
+    Etcd,
     Courses,
     Trunk,
     Semver,
@@ -42,7 +43,7 @@ pub(crate) enum Tier {
 }
 
 /// The steps in their order, each with the first tier that has it.
-const STEPS: [(Step, Tier); 17] = [
+const STEPS: [(Step, Tier); 18] = [
     (Step::Native, Tier::Default),
     (Step::Wasm, Tier::Default),
     (Step::Format, Tier::All),
@@ -57,6 +58,7 @@ const STEPS: [(Step, Tier); 17] = [
     (Step::Firefox, Tier::Long),
     (Step::WebKit, Tier::Long),
     (Step::Tables, Tier::Long),
+    (Step::Etcd, Tier::Long),
     (Step::Courses, Tier::Long),
     (Step::Trunk, Tier::Long),
     (Step::Semver, Tier::Long),
@@ -105,6 +107,7 @@ impl Step {
             Step::Firefox => "firefox",
             Step::WebKit => "webkit",
             Step::Tables => "tables",
+            Step::Etcd => "etcd",
             Step::Courses => "courses",
             Step::Trunk => "trunk",
             Step::Semver => "semver",
@@ -127,6 +130,7 @@ impl Step {
             Step::Firefox => "The same page in Firefox",
             Step::WebKit => "The same page in WebKit",
             Step::Tables => "Statistical tables from papers",
+            Step::Etcd => "The model beside real etcd",
             Step::Courses => "Sample course material",
             Step::Trunk => "The page as Trunk builds it",
             Step::Semver => "Public API against the release",
@@ -138,7 +142,13 @@ impl Step {
             Step::Format => &[Need::Rustfmt],
             Step::Scripts => &[Need::NpmPackages],
             Step::Clippy => &[Need::Clippy, Need::WasmTarget],
-            Step::Native | Step::Searches | Step::Tools | Step::Doc | Step::Size | Step::Tables => &[],
+            Step::Native
+            | Step::Searches
+            | Step::Tools
+            | Step::Doc
+            | Step::Size
+            | Step::Tables
+            | Step::Etcd => &[],
             Step::Wasm => &[Need::WasmTarget, Need::WasmBindgen, Need::WasmPack, Need::Browser],
             // Include the optimisation tools, since the page that is tested and measured is the one that gets
             // published.
@@ -182,6 +192,7 @@ impl Step {
             Step::Firefox => browser::in_firefox(suite),
             Step::WebKit => browser::in_webkit(suite),
             Step::Tables => native::tables(suite).map(Some),
+            Step::Etcd => etcd::compare(workspace, &[]).map(|()| None),
             Step::Courses => browser::courses(suite).map(Some),
             Step::Trunk => trunk_commands::check(suite).map(Some),
             Step::Semver => semver::check(workspace).map(|()| None),
