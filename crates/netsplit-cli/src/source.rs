@@ -44,6 +44,7 @@ fn open_read(
         None => elsewhere(what.trim(), err),
     }?;
     set.apply(&mut opened)?;
+    diagnostics::remarks(&warnings::of_settings(&set.names(), &opened.record.scenario), err)?;
     // Only now, since `--set` may be the remedy that a warning names.
     if let Some((_, text)) =
         file.filter(|(_, text)| !matches!(Content::of(text), Content::Map | Content::Trace))
@@ -182,4 +183,13 @@ fn named(what: &str) -> Result<Fragment> {
     };
     fragment.source = Source::Gallery { path: path.to_owned(), revision };
     Ok(fragment)
+}
+
+/// A history file is taken whole, whatever `--seed` and `--until` say.
+pub(crate) fn note_ignored(is_either_given: bool, err: &mut dyn Write) -> io::Result<()> {
+    if is_either_given {
+        writeln!(err, "netsplit: --seed and --until have no effect on a history file")
+    } else {
+        Ok(())
+    }
 }

@@ -133,6 +133,17 @@ impl FaultArguments {
             _ => Ok(()),
         }
     }
+
+    /// Long timeouts delay a load, and no request would notice a fault before it. An explicit `--at` is taken as meant.
+    pub(crate) fn check_meets_load(&self, record: &RunRecord) -> Result<()> {
+        let first = record.scenario.extension().load.iter().map(|users| users.start).min();
+        match first.filter(|first| self.given().is_some() && self.at.is_none() && *first > self.start()) {
+            Some(first) => {
+                bail!("the fault starts at {}, but the load only at {first}: set a later --at", self.start())
+            }
+            None => Ok(()),
+        }
+    }
 }
 
 /// The position of the region with this name, in any case.

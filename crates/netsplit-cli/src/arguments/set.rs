@@ -21,6 +21,10 @@ fn setting(text: &str) -> Result<(String, String), &'static str> {
 }
 
 impl SetArguments {
+    pub(crate) fn names(&self) -> Vec<&str> {
+        self.set.iter().map(|(name, _)| name.as_str()).collect()
+    }
+
     /// A preset comes first wherever it stands, so that the other values override it.
     pub(crate) fn apply(&self, opened: &mut Opened) -> Result<()> {
         if self.set.is_empty() {

@@ -32,7 +32,7 @@ pub struct SystemArguments {
     /// The round-trip time between any two of these regions; defaults to 80ms
     #[arg(long, value_name = "TIME")]
     pub apart: Option<SimDuration>,
-    /// Spread servers and clients over three regions of a cloud provider instead
+    /// Spread servers and clients over three regions of a cloud provider instead; for etcd or Cassandra, see --set
     #[arg(long, value_name = "NAME", conflicts_with = "regions", value_parser = PossibleValuesParser::new(PRESETS.iter().map(|preset| preset.name)))]
     pub preset: Option<String>,
     /// Requests a second, from all clients together; they arrive at random and never wait for each other
@@ -68,6 +68,7 @@ impl SystemArguments {
         }
         self.set_capacity(record)?;
         self.fault.apply(record)?;
+        self.fault.check_meets_load(record)?;
         let warning =
             format!("the scenario loses {lost} of its fault entries with the servers or regions they name");
         Ok((lost > 0).then_some(warning).into_iter().chain(warnings::of_change(&before, record)).collect())

@@ -39,7 +39,10 @@ pub(super) fn check(arguments: &CheckArguments, out: &mut dyn Write, err: &mut d
 
 fn case(arguments: &CheckArguments, err: &mut dyn Write) -> Result<Case> {
     match source::find(&arguments.what, &arguments.set, err)? {
-        ResolvedInput::History { name, text } => Case::of_text(&name, &text, arguments.model),
+        ResolvedInput::History { name, text } => {
+            source::note_ignored(arguments.seed.is_some() || arguments.until.is_some(), err)?;
+            Case::of_text(&name, &text, arguments.model)
+        }
         ResolvedInput::Run(mut opened) => {
             ensure!(
                 !opened.record.scenario.has_map() || !arguments.consistency.is_empty(),

@@ -26,6 +26,7 @@ fn to(arguments: &ExportArguments, out: &mut dyn Write, err: &mut dyn Write) -> 
     let (format, key) = (arguments.format, arguments.key.as_deref());
     match source::find(&arguments.what, &arguments.set, err)? {
         ResolvedInput::History { name, text } => {
+            source::note_ignored(arguments.seed.is_some() || arguments.until.is_some(), err)?;
             let case = Case::of_text(&name, &text, arguments.model)?;
             case.remark(err)?;
             history(format, &case.of_key(key)?, out)

@@ -11,6 +11,7 @@ use netsplit_scenarios::document::run_record::RunRecord;
 use netsplit_scenarios::measure::Measure;
 use netsplit_scenarios::measure::grid::{Cell, Grid};
 use netsplit_scenarios::open::open;
+use netsplit_scenarios::registry::presets;
 use netsplit_view::metrics::study::{crossing, words};
 
 use super::sweep::form_of;
@@ -64,6 +65,12 @@ fn plan(record: &RunRecord, arguments: &SweepArguments) -> Result<Plan> {
         let (name, values) =
             text.split_once('=').map_or((text.as_str(), None), |(name, values)| (name, Some(values)));
         let variable = Variable::find(name, record, about)?;
+        let varied = presets::names(about.name).iter().filter(|_| name == presets::PARAMETER);
+        let mut replaced =
+            varied.filter_map(|preset| presets::values(about.name, preset)).flatten().map(|(name, _)| name);
+        if let Some(lost) = replaced.find(|name| arguments.set.names().contains(name)) {
+            bail!("--vary preset would replace --set {lost}; give that value with a second --vary");
+        }
         axes.push(
             Axis::parse(variable, values, arguments.vary.len()).with_context(|| format!("--vary {name}"))?,
         );

@@ -110,3 +110,23 @@ fn a_file_is_told_of_the_switch_that_it_lacks_until_that_is_set() {
         assert_eq!(netsplit(&["run", &path, "--set", switch]).err, "", "{switch}");
     }
 }
+
+#[test]
+fn options_that_would_have_no_effect_are_named() {
+    for (line, code, told) in [
+        (
+            "run quorum-replication/playground --until 1s --set write_level=ALL",
+            0,
+            "no effect unless preset is cassandra",
+        ),
+        ("sweep raft/playground --set pre_vote=true --vary preset", 2, "would replace --set pre_vote"),
+        (
+            "ask --rate 20 --crash leader --set election_timeout_max=5s --require outage<1ms",
+            2,
+            "set a later --at",
+        ),
+    ] {
+        let called = typed(line);
+        assert!(called.code == code && called.err.contains(told), "{line}: {called:?}");
+    }
+}

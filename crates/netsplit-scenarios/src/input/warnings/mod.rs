@@ -7,8 +7,8 @@ mod units;
 
 use netsplit_words::say;
 
-use crate::document::json;
 use crate::document::run_record::RunRecord;
+use crate::document::{Scenario, json};
 
 /// Further warnings are only counted.
 const MOST: usize = 10;
@@ -46,6 +46,19 @@ pub fn of_change(before: &RunRecord, after: &RunRecord) -> Vec<String> {
     let [known, mut notes] = [before, after].map(|record| switches::notes(&serde_json::Value::Null, record));
     notes.retain(|note| !known.contains(note));
     notes
+}
+
+/// The warnings about parameters that were set on an open scenario.
+#[doc(hidden)]
+pub fn of_settings(names: &[&str], scenario: &Scenario) -> Vec<String> {
+    let mut warnings = inert::settings(&names.iter().map(|name| (*name, true)).collect(), scenario);
+    warnings.retain(|warning| names.iter().any(|name| warning.split(' ').next() == Some(name)));
+    let overridden =
+        names.iter().filter(|name| scenario.rollouts.iter().any(|it| it.params.contains_key(**name)));
+    warnings.extend(
+        overridden.map(|name| say!("{name} has another value for some nodes, under rollouts.", name)),
+    );
+    warnings
 }
 
 /// The first warnings, and the number of the others.
