@@ -138,6 +138,9 @@ fn record(situations: &[Situation], arguments: &Arguments) -> Result<Recording> 
     {
         recording.runs.entry(name).or_default().push(outcome);
     }
-    eprintln!("The real clients' histories are in {HISTORIES}; each opens on the page.");
+    eprintln!(
+        "The real clients' histories are in {}; each opens on the page.",
+        env::current_dir()?.join(HISTORIES).display()
+    );
     Ok(recording)
 }

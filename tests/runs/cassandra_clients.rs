@@ -31,6 +31,15 @@ fn a_crashed_coordinator_is_skipped_at_once_and_a_silent_one_after_a_timeout() {
 }
 
 #[test]
+fn a_coordinator_that_has_left_the_ring_is_left() {
+    let leave = [json!({ "order": { "node": "n1", "order": "leave" } })];
+    assert_eq!(
+        [false, true].map(|skips| served(json!({ "n": 2, "skip_dead_coordinator": skips }), &leave, 7_000)),
+        [0, 100]
+    );
+}
+
+#[test]
 fn two_and_three_need_as_many_replicas() {
     let crashes = [json!({ "crash": "n2" }), json!({ "crash": "n3" })];
     let with = |level| {

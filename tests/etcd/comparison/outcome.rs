@@ -103,7 +103,13 @@ impl Observed {
     /// What became of each client's last write and last read.
     fn service(&self, end: SimTime) -> Vec<String> {
         let mut last = BTreeMap::<_, [Option<&str>; 2]>::new();
-        for request in self.requests.iter().filter(|it| it.sent + TIME_TO_ANSWER <= end) {
+        let early = self.requests.iter().filter(|it| it.sent + TIME_TO_ANSWER <= end);
+        // A client whose answers are slow is still served.
+        let just_served = self
+            .requests
+            .iter()
+            .filter(|it| matches!(it.ended, Some((at, Ending::Served(_))) if at + TIME_TO_ANSWER > end));
+        for request in early.chain(just_served) {
             last.entry(request.client).or_default()[usize::from(request.operation.is_read())] =
                 Some(match request.ended {
                     Some((_, Ending::Served(_))) => "served",

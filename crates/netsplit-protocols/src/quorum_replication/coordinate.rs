@@ -74,7 +74,11 @@ impl Server {
             (node(ctx.me()), demand.needed(), self.contacts(request.action, &demand, ctx));
         if !self.is_member() {
             ctx.note(Note::new(rules::NOT_ON_RING, [me]));
-            return refuse(client, request, ctx);
+            // A driver could not connect to it. Silence makes the client turn to another server.
+            if !ctx.options().skip_dead_coordinator {
+                refuse(client, request, ctx);
+            }
+            return;
         }
         if demand.count(contacts) < needed {
             ctx.note(Note::new(

@@ -145,7 +145,13 @@ impl Server {
             (_, None) => {
                 let started = Some((Round(leadership.round.0 + 1), ctx.disk().log.last_index()));
                 leadership.duties_mut().task = Some(Task { goal, started });
-                ctx.set_timer(timer::ORDER, ctx.config().election_timeout_max);
+                let config = ctx.config();
+                let patience = if ctx.options().etcd_timers {
+                    config.election_timeout_min
+                } else {
+                    config.election_timeout_max
+                };
+                ctx.set_timer(timer::ORDER, patience);
                 match goal {
                     Goal::Change { wanted, .. } => self.start_change(wanted, ctx),
                     Goal::Transfer(to) | Goal::AwaitElection(to) => self.start_transfer(to, ctx),

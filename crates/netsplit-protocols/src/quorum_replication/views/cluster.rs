@@ -57,6 +57,7 @@ fn side_by_levels(
         [.., last] if sure.len() > 2 && levels.starts_with(&sure) => {
             say!("levels up to {level}", level = last.name())
         }
+        [only] if partly.is_empty() => say!("only {level}", level = only.name()),
         _ => named(&sure),
     };
     let partly = (!partly.is_empty()).then(|| say!("partly {levels}", levels = named(&partly)));
