@@ -7,7 +7,7 @@ use netsplit_words::word;
 use crate::document::run_record::RunRecord;
 use crate::document::{Scenario, Speed};
 use crate::gallery;
-use crate::registry::level::{Level, always_overlap};
+use crate::registry::level::{Level, fit_apart};
 use crate::registry::presets;
 
 /// One lab.
@@ -94,6 +94,7 @@ impl Lab {
             return fit_to_regions(record);
         }
         record.script.iter_mut().for_each(|entry| entry.at = at_speed(entry.at, old.speed, new.speed));
+        translate_quorums(old, &mut new);
         new.params.extend(["n", "members"].into_iter().filter_map(|name| old.params.remove_entry(name)));
         for (client, tuned) in old.clients.iter_mut().zip(new.clients.iter().cycle()) {
             client.workload.clone_from(&tuned.workload);
@@ -181,8 +182,27 @@ pub fn at_speed(time: SimTime, from: Speed, to: Speed) -> SimTime {
 /// The consistency levels that differ within one region.
 pub const LEVELS: [Level; 5] = [Level::One, Level::Two, Level::Three, Level::Quorum, Level::All];
 
-/// Whether a read and a write at two of these levels always meet among `n` replicas.
-pub fn levels_overlap(names: [&str; 2], n: u8) -> Option<bool> {
-    let [read, write] = names.map(|name| LEVELS.into_iter().find(|level| level.name() == name));
-    Some(always_overlap(write?, read?, &[n]))
+/// The replies that one of these levels needs; `None` if `n` replicas are too few for it.
+pub fn replies(level: &str, n: u16) -> Option<u16> {
+    let level = LEVELS.into_iter().chain(Level::ASCENDING).find(|it| it.name() == level)?;
+    (1..=n).find(|count| fit_apart(&[(level, 0)], &[n as u8], &[*count as u8]))
+}
+
+/// Turns R and W into levels, or back, so that the other system does not seem to have cured a stale read.
+fn translate_quorums(old: &Scenario, new: &mut Scenario) {
+    let Some(&ParamValue::Number(n)) = old.params.get("n") else { return };
+    for (count, level) in [("r", "read_level"), ("w", "write_level")] {
+        let needs = |name: &str| replies(name, n as u16).map_or(n, u64::from);
+        match (old.params.get(count), old.params.get(level)) {
+            (_, Some(ParamValue::Name(name))) if is_real(old) => {
+                new.set_param(count, ParamValue::Number(needs(name)));
+            }
+            (Some(ParamValue::Number(wanted)), _) => {
+                let by_preference = ["QUORUM", "ONE", "ALL", "TWO", "THREE"].into_iter();
+                let nearest = by_preference.min_by_key(|name| needs(name).abs_diff(*wanted));
+                new.set_param(level, presets::parse(nearest.unwrap_or_default()));
+            }
+            _ => {}
+        }
+    }
 }

@@ -100,6 +100,9 @@ fn fitted(label: &str, width: f64) -> (String, Fit) {
         };
         return (shown, Fit::Condensed);
     }
+    if label.len() == 2 && label.bytes().all(|one| one.is_ascii_uppercase()) && 2.0 * CAPITAL + EPOCH > room {
+        return (label.to_owned(), Fit::Condensed);
+    }
     let fit = if (length * LETTER).max(CAPITAL) + EPOCH <= room { Fit::WithEpoch } else { Fit::Alone };
     (label.chars().take((room / LETTER).max(1.0) as usize).collect(), fit)
 }
@@ -128,6 +131,11 @@ mod tests {
     #[test]
     fn a_read_is_a_word() {
         assert_eq!([24.0, 16.0].map(|width| fitted("?x", width).0), ["read", "rd"]);
+    }
+
+    #[test]
+    fn two_capitals_stay_inside_their_cell() {
+        assert_eq!(fitted("AA", 24.0), ("AA".to_owned(), Fit::Condensed));
     }
 
     #[test]

@@ -1,5 +1,6 @@
 //! The fields for a protocol's parameters in the settings.
 
+use netsplit_scenarios::gallery::labs;
 use netsplit_scenarios::registry::labels::label;
 use netsplit_scenarios::registry::presets;
 use netsplit_sim::describe::{Param, ParamKind, ParamValue};
@@ -8,6 +9,7 @@ use web_sys::{HtmlInputElement, HtmlSelectElement};
 use yew::prelude::{Callback, Event, Html, TargetCast, html};
 
 use crate::state::decimal::format_decimal;
+use crate::state::lab::Setting;
 use crate::state::model::Model;
 use crate::state::model::param_form::{FieldEntry, ParamForm, range};
 use crate::state::msg::Msg;
@@ -40,6 +42,13 @@ pub(super) fn rows(app: &AppHandle, model: &Model, form: &ParamForm, keep: &Call
 fn preset(app: &AppHandle, model: &Model) -> Option<Html> {
     let scenario = Some(model.session().scenario()).filter(|it| presets::is_shorthand(&it.protocol))?;
     let choice = |name: &&str| {
+        if let Some(setting) = model.lab_setting_for(name) {
+            return Some(toggle(
+                name,
+                setting == Setting::Real(labs::is_real(scenario)),
+                app.sends(Msg::Lab(setting)),
+            ));
+        }
         let mut values = presets::values(&scenario.protocol, name)?;
         values.retain(|(name, value)| scenario.params.get(*name) != Some(value));
         Some(toggle(name, values.is_empty(), app.sends(Msg::Params(values))))

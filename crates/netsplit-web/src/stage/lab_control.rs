@@ -103,9 +103,12 @@ fn levels(app: &AppHandle, model: &Model) -> (Html, String) {
             { list(app, "W", write, all(), move |write| Setting::Levels(n, [read, write])) }
         </>
     };
-    let always =
-        labs::levels_overlap([read, write], n as u8).filter(|_| model.session().record().regions().is_none());
-    (control, always.map(|always| overlap(always, model)).unwrap_or_default())
+    let meaning = match labs::replies(read, n).zip(labs::replies(write, n)) {
+        _ if model.session().record().regions().is_some() => String::new(),
+        Some((r, w)) => overlap(r + w > n, model),
+        None => say!("This level needs more than N replicas").to_owned(),
+    };
+    (control, meaning)
 }
 
 fn overlap(always: bool, model: &Model) -> String {

@@ -16,7 +16,7 @@ use netsplit_view::geometry::Point;
 use netsplit_view::stage::layout::Layout;
 use netsplit_view::stage::wall;
 use netsplit_view::summary::{Status, Summary};
-use netsplit_view::text::lab_note::Miss;
+use netsplit_view::text::lab_note::{Miss, better_wall};
 use netsplit_web::state::lab::Setting;
 
 const CP: &str = "register/lab-cp";
@@ -191,6 +191,38 @@ fn without_a_wall_every_setting_is_available_and_overlapping_quorums_are_consist
             let case = format!("{} with R {r} and W {w} of {servers}", record.scenario.title);
             assert_eq!(availability.unwrap().verdict.title, "Available", "{case}");
             assert!(r + w <= servers || correctness.verdict.status != Status::Failed, "{case}");
+        }
+    }
+}
+
+#[test]
+fn as_cassandra_a_single_reply_still_shows_a_stale_read() {
+    let mut record = lab(QUORUMS);
+    [Setting::Replicas([3, 1, 1]), Setting::Real(true)].into_iter().for_each(|it| it.apply(&mut record));
+    let waits = (0..20).map(|second| {
+        let mut run = watched(&record, f64::from(second));
+        let wall = better_wall(&*run, &Layout::of(&record)).unwrap();
+        run.intervene(Intervention::SetWall(WallId(1), wall.cuts)).unwrap();
+        wait(&*run, &record, |run| red(run, &record)[0]).expect("a read is stale")
+    });
+    let (median, worst) = median_and_worst(waits.collect());
+    assert!(median <= 4.0 && worst <= 7.0, "{median}, {worst}");
+}
+
+#[test]
+fn no_verdict_on_availability_stays_red_after_healing() {
+    for record in [CP, AP, QUORUMS, CASSANDRA, RAFT, ETCD].map(lab) {
+        for seconds in 5..30 {
+            let mut run = watched(&record, 3.0);
+            let wall = better_wall(&*run, &Layout::of(&record)).unwrap();
+            for (what, then) in [
+                (Intervention::SetWall(WallId(1), wall.cuts), seconds),
+                (Intervention::RemoveWall(WallId(1)), 60),
+            ] {
+                run.intervene(what).unwrap();
+                run.seek(run.now() + playing(&record, then.into())).unwrap();
+            }
+            assert!(!red(&*run, &record)[1], "{} after {seconds} s", record.scenario.title);
         }
     }
 }

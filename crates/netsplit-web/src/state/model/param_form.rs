@@ -4,6 +4,7 @@
 use netsplit_scenarios::document::error::OpenError;
 use netsplit_scenarios::open::check;
 use netsplit_scenarios::registry::labels::label;
+use netsplit_scenarios::registry::presets;
 use netsplit_sim::describe::{Param, ParamKind, ParamValue};
 use netsplit_sim::time::SimDuration;
 use netsplit_view::format;
@@ -78,6 +79,11 @@ impl ParamForm {
                 .map_err(|sentence| FormProblem { param: param.name, sentence })?;
             record.scenario.set_param(param.name, value.clone());
             values.push((param.name, value));
+        }
+        if let [(presets::PARAMETER, ParamValue::Name(preset))] = &values[..]
+            && let Some(setting) = model.lab_setting_for(preset)
+        {
+            return Ok(Some(Msg::Lab(setting)));
         }
         let params = model.session().run().about().params;
         check(&record)

@@ -40,6 +40,12 @@ impl Model {
             .filter(|_| !self.shows_lesson_run() && self.sides.versus.is_none())
     }
 
+    /// What a preset means for a tuned lab, whose speed and delays must change with its timeouts.
+    pub(crate) fn lab_setting_for(&self, preset: &str) -> Option<Setting> {
+        let (real, _) = self.lab().filter(|_| is_tuned(self.sides.active.record()))?.real?;
+        Some(Setting::Real(real.eq_ignore_ascii_case(preset)))
+    }
+
     /// Shows the same moment under another setting, and keeps playing.
     pub(super) fn set_lab(&mut self, setting: Setting) -> Effects {
         let (speed, drive) = (self.sides.active.scenario().speed, self.playback.drive);
