@@ -272,7 +272,7 @@ mod tests {
         assert_eq!(steps_of("test --all"), all);
         assert_eq!(
             steps_of("test --long"),
-            [&all[..], &["firefox", "webkit", "tables", "courses", "trunk", "semver"]].concat()
+            [&all[..], &["firefox", "webkit", "tables", "etcd", "courses", "trunk", "semver"]].concat()
         );
         assert_eq!(read("test --only doc --long"), Ok(Command::Test { only: vec![Step::Doc], long: true }));
     }
