@@ -40,11 +40,11 @@ function nextTask() {
 
 /**
  * @param {string | URL} address
- * @returns {Promise<Response | WebAssembly.Module>}
+ * @returns {Promise<Response>}
  */
 async function fetchModule(address) {
   const inlined = INLINED_MODULES[String(address).replace(/.*\//, '')];
-  if (inlined) return new WebAssembly.Module(Uint8Array.from(atob(inlined), (byte) => byte.charCodeAt(0)));
+  if (inlined) return asModule(Uint8Array.from(atob(inlined), (byte) => byte.charCodeAt(0)));
   if (IS_PAGE && netsplit.unpack) return netsplit.unpack(String(address));
   if (IS_PAGE) netsplit.requested.push(new URL(address, location.href).href);
   // Requesting all files of a part in one task would block a slow phone.
@@ -53,7 +53,12 @@ async function fetchModule(address) {
   const response = await (String(address).endsWith('_bg.wasm') ? fetchMain(address) : fetchPart(address));
   if (response.headers.get('Content-Type') === 'application/wasm') return response;
   // Browsers compile a module while it arrives only if its host says that it is one, which some do not.
-  return new Response(response.body, { headers: { 'Content-Type': 'application/wasm' } });
+  return asModule(response.body);
+}
+
+/** @param {BodyInit | null} body */
+function asModule(body) {
+  return new Response(body, { headers: { 'Content-Type': 'application/wasm' } });
 }
 
 /**
@@ -144,12 +149,11 @@ async function compile(response) {
 /**
  * Instantiation writes to the memory that all modules share, so it cannot be repeated. Done synchronously, it
  * cannot get lost either.
- * @param {Response | Promise<Response | WebAssembly.Module>} source
+ * @param {Response | Promise<Response>} source
  * @param {WebAssembly.Imports} imports
  */
 async function instantiate(source, imports) {
-  const fetched = await source;
-  const module = fetched instanceof Response ? await compile(fetched) : fetched;
+  const module = await compile(await source);
   try {
     return { module, instance: new WebAssembly.Instance(module, imports) };
   } catch (error) {

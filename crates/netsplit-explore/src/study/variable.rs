@@ -52,9 +52,11 @@ impl Variable {
         }
     }
 
-    /// The named variables that apply to a record, the most useful first.
+    /// The named variables that apply to a record, the most useful first. A protocol's choices and switches are only
+    /// [found](Self::find) by name.
     pub fn all(record: &RunRecord, about: &About) -> Vec<Self> {
-        [Self::general(record, about), settings::variables(record, |_| true)].concat()
+        let numbers = Self::general(record, about).into_iter().filter(|it| it.choices.is_empty());
+        numbers.chain(settings::variables(record, |_| true)).collect()
     }
 
     fn general(record: &RunRecord, about: &About) -> Vec<Self> {

@@ -86,7 +86,7 @@ fn fitted(label: &str, width: f64) -> (String, Fit) {
     let (room, length) = (width - FRAME, label.chars().count() as f64);
     // Protocols label a read `?x`, which stored expectations quote.
     if matches!(label.as_bytes(), [b'?', b'a'..=b'z', ..]) {
-        return (if room >= 18.0 { "read" } else { "rd" }.to_owned(), Fit::Condensed);
+        return (if room >= 18.0 { say!("read") } else { say!("rd") }.to_owned(), Fit::Condensed);
     }
     // A truncated number would be read as a different number, unless it is marked as such.
     if label.len() > 1 && length * DIGIT > room && label.chars().all(|one| one.is_ascii_digit() || one == '…')

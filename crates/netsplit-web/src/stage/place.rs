@@ -38,8 +38,9 @@ pub fn Place(props: &PlaceProps) -> Html {
     let size = use_size(&element);
     {
         let element = element.clone();
-        // Measuring forces a layout, so it is not done after every render.
-        use_effect_with((props.at, props.anchor, size), move |(at, anchor, _)| {
+        // Measuring forces a layout, so only a menu or a form, which depends on the window, does it after every render.
+        let content = (props.anchor == Anchor::Beside).then(|| props.children.clone());
+        use_effect_with((props.at, props.anchor, size, content), move |(at, anchor, ..)| {
             put(&element, *at, *anchor);
         });
     }

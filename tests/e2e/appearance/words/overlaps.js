@@ -50,7 +50,9 @@ const lines = () => {
     const holder = node.parentElement;
     if (!tidy(node.data) || holder.closest(UNREAD) || !isVisible(holder)) continue;
     range.selectNodeContents(node);
-    for (const { left, top, right, bottom, width, height } of range.getClientRects()) {
+    // A range ignores that SVG text is condensed.
+    const measured = range.startContainer.parentElement.closest('[textLength]') ?? range;
+    for (const { left, top, right, bottom, width, height } of measured.getClientRects()) {
       const spare = height * SPARE;
       const box = within({ left, right, top: top + spare, bottom: bottom - spare }, holder);
       const isLeft = box.right - box.left > 1 && box.bottom - box.top > 1;
