@@ -17,11 +17,12 @@ use netsplit_sim::event::EventKind;
 use netsplit_sim::history::{Moment, OpRow, Outcome};
 use netsplit_sim::id::NodeId;
 use netsplit_sim::property::CheckStatus;
-use netsplit_sim::run::{Run, Status};
+use netsplit_sim::run::Run;
 use netsplit_sim::time::{SimDuration, SimTime};
 use netsplit_words::say;
 
 use super::goal::{Goal, is_liveness};
+use super::observe::{here, servers_in};
 
 /// The time that a system gets to recover from its last fault.
 pub(super) const RECOVERY: SimDuration = SimDuration::from_secs(5);
@@ -194,25 +195,6 @@ impl Judge {
         self.candidacies.push((node, round));
         Some(say!("{one} and {other} split the vote, and {one} tries again.", one = node, other = rival?))
     }
-}
-
-/// The cursor's last event.
-pub(super) fn here(run: &dyn Run) -> Moment {
-    Moment { step: run.step(), time: run.event(run.step()).map_or(SimTime::ZERO, |event| event.time) }
-}
-
-/// A server's role at the cursor, which must be at the end of what is known.
-pub(super) fn role_of(run: &dyn Run, server: NodeId) -> Option<u16> {
-    run.roles(server).last().map(|(_, role)| *role)
-}
-
-/// The running servers whose role has this tone.
-pub(super) fn servers_in(run: &dyn Run, tone: Tone) -> impl Iterator<Item = NodeId> {
-    let roles = run.about().roles;
-    run.topology().servers().filter(move |id| {
-        run.status(*id) == Status::Up
-            && role_of(run, *id).is_some_and(|role| roles[usize::from(role)].tone == tone)
-    })
 }
 
 fn stale_reads<'a>(run: &'a dyn Run, history: &History) -> impl Iterator<Item = &'a OpRow> + use<'a> {

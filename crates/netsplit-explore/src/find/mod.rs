@@ -17,16 +17,18 @@
 //!
 //! | concept | file |
 //! |---|---|
-//! | what to look for, and whether a run shows it | `goal.rs`, `judge.rs` |
+//! | what to look for, and whether a run shows it | `goal.rs`, `judge.rs`, `observe.rs` |
 //! | the scenario, goal and faults of a search | `search.rs` |
-//! | one run, in slices | `trial.rs` |
-//! | the three ways to make a run | `scheduler.rs` |
+//! | one run, in slices | `start.rs`, `trial.rs` |
+//! | the ways to make a run | `scheduler.rs` |
 //! | choosing each step, without time | `steps/` |
 //! | every schedule within bounds | `exhaustive/` |
-//! | the random plan of a run; when and how it injects faults | `plan.rs`, `nemesis.rs`, `strike.rs` |
+//! | the random plan of a run; when and how it injects faults | `plan.rs`, `action.rs`, `nemesis.rs`, `aim.rs`, `strike.rs` |
 //! | collecting the runs of all workers | `results.rs`, `coverage.rs` |
 //! | shrinking | `shrink.rs`, `simpler.rs` |
 
+mod action;
+mod aim;
 mod coverage;
 #[doc(hidden)]
 pub mod exhaustive;
@@ -34,6 +36,7 @@ mod finding;
 mod goal;
 mod judge;
 mod nemesis;
+mod observe;
 mod operator;
 mod plan;
 mod random;
@@ -42,6 +45,7 @@ mod scheduler;
 mod search;
 mod shrink;
 mod simpler;
+mod start;
 mod steps;
 mod strike;
 mod trial;

@@ -14,10 +14,12 @@ use netsplit_sim::intervention::{BadIntervention, Intervention};
 use netsplit_sim::run::Run;
 use netsplit_sim::time::{SimDuration, SimTime};
 
-use super::judge::{RECOVERY, role_of};
+use super::aim::Aim;
+use super::judge::RECOVERY;
+use super::observe::role_of;
 use super::plan::Plan;
 use super::random::keyed;
-use super::strike::{Aim, Striker};
+use super::strike::Striker;
 
 pub(super) struct Nemesis {
     plan: Plan,

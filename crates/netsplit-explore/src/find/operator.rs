@@ -7,9 +7,9 @@ use netsplit_sim::id::{Link, NodeId, OrderName};
 use netsplit_sim::intervention::Intervention;
 use netsplit_sim::random::Draw;
 
-use super::judge::servers_in;
+use super::aim::{Aim, Fault};
+use super::observe::servers_in;
 use super::random::{Choose, keyed};
-use super::strike::{Aim, Fault};
 
 /// One order, or a few for the same instant. A tactic's `key` selects the kinds that it uses, since repeating one
 /// kind reaches states that a mix of all rarely does.

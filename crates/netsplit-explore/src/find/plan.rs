@@ -6,11 +6,11 @@ use netsplit_sim::intervention::CrashKind;
 use netsplit_sim::random::Draw;
 use netsplit_sim::time::{SimDuration, SimTime};
 
+use super::action::{Action, Target};
 use super::goal::Goal;
 use super::judge::{RECOVERY, time_of};
 use super::random::{Choose, keyed};
 use super::search::Search;
-use super::strike::{Action, Target};
 
 /// The shortest duration of a fault, which is less than any message takes.
 pub(super) const INSTANT: SimDuration = SimDuration::from_micros(100);

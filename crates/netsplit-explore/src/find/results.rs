@@ -7,7 +7,7 @@ use netsplit_words::{grouped, say};
 
 use super::coverage::Coverage;
 use super::finding::Finding;
-use super::search::Search;
+use super::search::{FindError, Search};
 use super::trial::Outcome;
 use crate::sweep::Shard;
 
@@ -135,5 +135,16 @@ impl Results {
         }
         sentences.extend(self.coverage.sentence());
         sentences.join(" ")
+    }
+}
+
+impl Search {
+    /// Makes up to this many runs on the calling thread, and stops at the first finding.
+    pub fn run(&self, runs: u64) -> Result<Results, FindError> {
+        let mut results = Results::new(self, runs, Shard::WHOLE);
+        while let Some(number) = results.next_run() {
+            results.add(self.trial(number)?.finish());
+        }
+        Ok(results)
     }
 }

@@ -13,7 +13,7 @@ use super::random::keyed;
 use super::search::Search;
 use super::steps::stepper::Stepper;
 use super::steps::walk::Walk;
-use super::steps::{Choice, Label, Taken, untimed};
+use super::steps::{Choice, Label, Taken};
 
 /// The first runs all have aimed faults, which show a simple bug in the scenario's own network.
 const OPENING: u64 = 8;
@@ -41,7 +41,7 @@ impl Method {
         let has_walks = || {
             allows(FaultType::Timer)
                 && search.fewest_servers <= MOST_SERVERS_OF_WALKS
-                && untimed::obstacle(search).is_none()
+                && search.why_timed().is_none()
         };
         // Only aimed runs give orders.
         match number % if search.tolerance.expects_orders { 8 } else { 3 } {

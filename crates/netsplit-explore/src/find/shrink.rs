@@ -7,6 +7,7 @@
 //! A schedule of steps first loses the steps that it does not need, and then becomes a timed run with faults.
 
 use netsplit_scenarios::document::run_record::RunRecord;
+use netsplit_scenarios::registry::tolerance::FaultType;
 use netsplit_sim::time::SimTime;
 
 use std::ops::Range;
@@ -40,8 +41,15 @@ pub struct Shrink {
     candidate: Option<Trial>,
 }
 
+impl Search {
+    /// Starts shrinking a finding.
+    pub fn shrink(&self, finding: Finding) -> Shrink {
+        Shrink::new(self.clone(), finding)
+    }
+}
+
 impl Shrink {
-    pub(super) fn new(search: Search, best: Finding) -> Self {
+    fn new(search: Search, best: Finding) -> Self {
         let edits = Simplification::all(&best, &search);
         Self { search, best, edits, next: 0, has_improved: false, varied: 0, candidate: None }
     }
@@ -132,7 +140,10 @@ impl Simplification {
                 record.scenario.opens = SimTime::ZERO;
                 (record, Scheduler::steps(steps))
             }
-            Self::Pace(pace) => (pace.record(&finding.record, &finding.schedule, search), Scheduler::Timed),
+            Self::Pace(pace) => {
+                let may_lose = search.faults.contains(&FaultType::Loss);
+                (pace.record(&finding.record, &finding.schedule, may_lose, search.timeout), Scheduler::Timed)
+            }
             Self::Edit(edit) => (edit.applied_to(&finding.record), Scheduler::Timed),
         }
     }

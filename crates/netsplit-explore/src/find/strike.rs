@@ -4,115 +4,24 @@ use std::collections::BTreeSet;
 
 use netsplit_scenarios::document::run_record::RunRecord;
 use netsplit_scenarios::edit::code;
-use netsplit_scenarios::registry::tolerance::{FaultType, FaultTypes};
+use netsplit_scenarios::registry::tolerance::FaultType;
+use netsplit_sim::describe::Tone;
 use netsplit_sim::describe::graph::Graph;
-use netsplit_sim::describe::{TimerView, Tone};
-use netsplit_sim::event::Fate;
 use netsplit_sim::history::{Function, Operation};
 use netsplit_sim::id::{Link, MessageId, NodeId, Topology, WallId};
 use netsplit_sim::intervention::{CrashKind, Intervention};
 use netsplit_sim::latency::Delay;
-use netsplit_sim::network::{LinkChange, LinkGroup};
+use netsplit_sim::network::LinkGroup;
 use netsplit_sim::random::Draw;
 use netsplit_sim::run::{Run, Status};
-use netsplit_sim::time::{SimDuration, SimTime};
+use netsplit_sim::time::SimDuration;
 
-use super::judge::servers_in;
+use super::action::{Action, Target};
+use super::aim::{Aim, Fault};
+use super::observe::servers_in;
 use super::operator;
 use super::plan::{INSTANT, Plan};
 use super::random::Choose;
-
-/// What a tactic does.
-#[derive(Clone, Copy, PartialEq, Eq)]
-pub(super) enum Action {
-    Crash(CrashKind),
-    /// Several servers crash together, as when a rack loses power.
-    CrashMany(CrashKind),
-    CrashWhileSending,
-    /// A server restarts at once, so that it loses its memory but misses nothing.
-    Bounce,
-    Pause,
-    Wall,
-    Drop,
-    Duplicate,
-    SlowLinks,
-    /// All links become slow and erratic, which widens every race.
-    SlowNetwork,
-    HoldBack,
-    FireTimer,
-    /// The timers of several servers expire together, so that they compete.
-    FireTimers,
-    SlowDisk,
-    WrongClock,
-    /// Not a fault: a client asks the target, at a moment that its workload would rarely choose.
-    Request,
-    /// Not a fault: an operator changes the cluster.
-    Order,
-    /// A wall goes up beside the leader while it carries out an order.
-    InterruptedOrder,
-    /// Not a fault: while two servers lead, a client writes at one and then reads at the other.
-    CrossCheck,
-    /// A new leader gets an order at once, and a wall lets few servers hear of it.
-    OrderToNewLeader,
-    /// A client gets no answers, so its retries meet whatever the cluster has become.
-    LoseAnswers,
-}
-
-/// Each action with the type of fault that it needs. Those that find the most are listed twice.
-const ACTIONS: [(Action, FaultType); 21] = [
-    (Action::Bounce, FaultType::Restart),
-    (Action::Bounce, FaultType::Restart),
-    (Action::CrashWhileSending, FaultType::Crash),
-    (Action::Crash(CrashKind::KeepWritten), FaultType::Crash),
-    (Action::Crash(CrashKind::KeepWritten), FaultType::Crash),
-    (Action::CrashMany(CrashKind::KeepWritten), FaultType::Crash),
-    (Action::Crash(CrashKind::LoseUnsynced), FaultType::PowerLoss),
-    (Action::CrashMany(CrashKind::LoseUnsynced), FaultType::PowerLoss),
-    (Action::Crash(CrashKind::LoseDisk), FaultType::DiskLoss),
-    (Action::Pause, FaultType::Pause),
-    (Action::Wall, FaultType::Wall),
-    (Action::Wall, FaultType::Wall),
-    (Action::Drop, FaultType::Loss),
-    (Action::Duplicate, FaultType::Duplication),
-    (Action::SlowLinks, FaultType::Delay),
-    (Action::HoldBack, FaultType::Reordering),
-    (Action::HoldBack, FaultType::Reordering),
-    (Action::FireTimer, FaultType::Timer),
-    (Action::FireTimers, FaultType::Timer),
-    (Action::SlowDisk, FaultType::PowerLoss),
-    (Action::WrongClock, FaultType::Clock),
-];
-
-impl Action {
-    /// The actions that these types of fault allow.
-    pub(super) fn all(allowed: &FaultTypes, has_clients: bool) -> Vec<Self> {
-        let faults =
-            ACTIONS.into_iter().filter(|(_, fault)| allowed.contains(fault)).map(|(action, _)| action);
-        faults.chain([Self::Request; 2].into_iter().filter(|_| has_clients)).collect()
-    }
-}
-
-/// The server that a tactic acts on.
-#[derive(Clone, Copy)]
-pub(super) enum Target {
-    /// The one that gave the cue.
-    Actor,
-    /// The one that the actor has just heard from or sent to.
-    Peer,
-    Leader,
-    Any,
-}
-
-/// The moment that a fault is aimed at.
-pub(super) struct Aim<'a> {
-    pub(super) run: &'a dyn Run,
-    pub(super) actor: NodeId,
-    pub(super) peer: Option<NodeId>,
-    pub(super) start: SimTime,
-    pub(super) end: SimTime,
-}
-
-pub(super) type Fault = Vec<(SimTime, Intervention)>;
 
 /// What the faults of one run have to know about each other.
 pub(super) struct Striker {
@@ -328,84 +237,9 @@ impl Striker {
     }
 }
 
-impl Aim<'_> {
-    fn server(&self, target: Target, draw: &mut Draw) -> NodeId {
-        let wanted = match target {
-            Target::Actor => [Some(self.actor), self.peer],
-            Target::Peer => [self.peer, Some(self.actor)],
-            Target::Leader => [draw.any(&Vec::from_iter(servers_in(self.run, Tone::Lead))), None],
-            Target::Any => [None, None],
-        };
-        let wanted = wanted.into_iter().flatten().find(|id| !id.is_client());
-        wanted.unwrap_or_else(|| any_server(self.run.topology(), draw))
-    }
-
-    fn during(&self, begin: Intervention, end: Intervention) -> Fault {
-        vec![(self.start, begin), (self.end, end)]
-    }
-
-    fn slow(&self, group: Option<LinkGroup>, delay: Delay) -> Fault {
-        let change = |delay| {
-            Intervention::ChangeLinks(Box::new(LinkChange {
-                group: group.clone(),
-                delay,
-                ..LinkChange::default()
-            }))
-        };
-        self.during(change(Some(delay)), change(None))
-    }
-
-    fn fire_timer(&self, server: NodeId, draw: &mut Draw) -> Fault {
-        let timer = draw.any(&visible_timers(self.run, server));
-        Vec::from_iter(timer.map(|timer| (self.start, Intervention::FireTimer(server, timer.timer))))
-    }
-
-    /// This server and either all others or a random part of them.
-    fn servers_with(&self, server: NodeId, draw: &mut Draw) -> Vec<NodeId> {
-        let all = draw.one_in(3);
-        self.run.topology().servers().filter(|id| *id == server || all || draw.one_in(2)).collect()
-    }
-
-    /// A delay in whole milliseconds, up to the duration of the fault.
-    fn delay(&self, draw: &mut Draw) -> Delay {
-        Delay::Constant(SimDuration::from_millis(
-            draw.between(0, self.end.since(self.start).0 / 1_000_000) + 1,
-        ))
-    }
-
-    /// Acts at once on the messages that were just sent: on all of them, or on a random part.
-    fn on_messages(&self, draw: &mut Draw, act: impl Fn(MessageId) -> Vec<Intervention>) -> Fault {
-        let all = draw.one_in(3);
-        let chosen = self.messages().into_iter().filter(|_| all || draw.one_in(2));
-        chosen.flat_map(act).map(|what| (self.run.now(), what)).collect()
-    }
-
-    /// The messages that the actor has just put on the network.
-    fn messages(&self) -> Vec<MessageId> {
-        let sent = self
-            .run
-            .sent(self.run.step())
-            .iter()
-            .filter(|sent| sent.fate == Fate::Deliver)
-            .map(|sent| sent.id);
-        sent.filter(|id| id.copy == 0 && id.link.from == self.actor && id.link.to != self.actor).collect()
-    }
-}
-
 /// A closed loop ends for good if its next operation has to queue behind an added request.
 pub(super) fn is_open_loop(record: &RunRecord, client: NodeId) -> bool {
     !record.scenario.clients[usize::from(client.index())].workload.waits_for_answers()
-}
-
-/// A server's running timers, without those that only serve the simulator or the bookkeeping.
-pub(super) fn visible_timers(run: &dyn Run, server: NodeId) -> Vec<TimerView> {
-    let mut timers = run.timers(server);
-    timers.retain(|it| run.about().timers.get(usize::from(it.timer.0)).is_some_and(|kind| kind.on_stage));
-    timers
-}
-
-fn any_server(topology: Topology, draw: &mut Draw) -> NodeId {
-    NodeId::server(draw.below(u64::from(topology.servers)) as u16)
 }
 
 /// The links between this server and one group that it calls or is called by, in one direction or both.

@@ -15,7 +15,8 @@ use serde::{Deserialize, Serialize};
 
 use super::finding::Finding;
 use super::goal::Goal;
-use super::judge::{Judge, Met, here};
+use super::judge::{Judge, Met};
+use super::observe::here;
 use super::scheduler::Scheduler;
 
 /// A run is cut short after this many steps, so that a storm of messages cannot stall the search.

@@ -213,7 +213,7 @@ pub(super) fn servers_talk(search: &Search, bounds: Bounds) -> Result<bool, Find
 fn system(search: &Search, bounds: Bounds) -> Result<(RunRecord, System), FindError> {
     let not_a_script = FindError::NotExhaustible(say!("the protocol is not a script"));
     code::param(&search.base.scenario).ok_or(not_a_script.clone())?;
-    untimed::obstacle(search).map_or(Ok(()), |reason| Err(FindError::NotExhaustible(reason)))?;
+    search.why_timed().map_or(Ok(()), |reason| Err(FindError::NotExhaustible(reason)))?;
     let mut record = untimed::record(&search.base, search.fewest_servers, bounds.requests.into());
     record.scenario.seed = (record.scenario.seed ^ search.seed) % netsplit_sim::limits::NUMBER;
     let run = open(&record)?;

@@ -6,7 +6,7 @@
 //! | concept | file |
 //! |---|---|
 //! | steps and schedules | this file |
-//! | which scenarios qualify, and their runs without time | `untimed.rs` |
+//! | a scenario without time | `untimed.rs` |
 //! | taking a step in a run | `stepper.rs` |
 //! | choosing steps at random | `walk.rs` |
 //! | giving a schedule times that people can follow | `pace.rs` |

@@ -5,14 +5,12 @@
 use std::collections::BTreeMap;
 
 use netsplit_scenarios::document::run_record::{Entry, RunRecord};
-use netsplit_scenarios::registry::tolerance::FaultType;
 use netsplit_sim::id::{MessageId, NodeId};
 use netsplit_sim::intervention::{CrashKind, Intervention};
 use netsplit_sim::latency::Delay;
 use netsplit_sim::time::{SimDuration, SimTime};
 
 use super::{Choice, Label, MessageName, Taken};
-use crate::find::search::Search;
 
 #[derive(Clone, Copy)]
 pub(in crate::find) struct Pace {
@@ -32,15 +30,21 @@ impl Pace {
     }
 
     /// `untimed` is the scenario in which the steps were taken.
-    pub(in crate::find) fn record(self, untimed: &RunRecord, steps: &[Taken], search: &Search) -> RunRecord {
+    pub(in crate::find) fn record(
+        self,
+        untimed: &RunRecord,
+        steps: &[Taken],
+        may_lose: bool,
+        timeout: SimDuration,
+    ) -> RunRecord {
         let (times, mut record) = (self.times(steps), untimed.clone());
         let end = times.values().copied().max().unwrap_or_default() + self.delay;
-        let late = (!search.faults.contains(&FaultType::Loss)).then_some(end);
+        let late = (!may_lose).then_some(end);
         record.script = steps.iter().flat_map(|step| self.entries(step.choice, times[&step.label])).collect();
         record.script.extend(self.message_faults(steps, &times, late));
         record.script.sort_by_key(|entry| entry.at);
         record.scenario.network.link.delay = Delay::Constant(self.delay);
-        record.scenario.until = end + search.timeout + search.timeout + search.timeout;
+        record.scenario.until = end + timeout + timeout + timeout;
         record
     }
 

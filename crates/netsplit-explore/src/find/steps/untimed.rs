@@ -3,8 +3,6 @@
 use std::collections::BTreeSet;
 
 use netsplit_scenarios::document::run_record::RunRecord;
-use netsplit_scenarios::registry::tolerance::FaultType;
-use netsplit_sim::conditions::system_model::Timing;
 use netsplit_sim::extension::Extension;
 use netsplit_sim::history::{Function, Operation, Value};
 use netsplit_sim::intervention::Intervention;
@@ -13,31 +11,11 @@ use netsplit_sim::limits;
 use netsplit_sim::network::LinkModel;
 use netsplit_sim::time::{SimDuration, SimTime};
 use netsplit_sim::workload::{ClientSpec, Workload};
-use netsplit_words::say;
-
-use crate::find::search::Search;
 
 /// No timer of a script is shorter.
 const END: SimTime = SimTime::from_millis(1);
 /// How many operations of each workload show what it asks for.
 const SAMPLED: u32 = 16;
-
-/// Why the order of events cannot be chosen freely in this search; `None` if it can.
-pub(in crate::find) fn obstacle(search: &Search) -> Option<&'static str> {
-    let network = &search.base.scenario.network;
-    let is_fifo = network.link.fifo || network.links.iter().any(|(_, link)| link.fifo);
-    if !search.goal.includes_safety() {
-        Some(say!("the goal is neither a safety property nor the consistency of the history"))
-    } else if !search.tolerance.is_untimed {
-        Some(say!("the code reads the clock"))
-    } else if search.base.system_model().timing.is_some_and(|timing| timing != Timing::Asynchronous) {
-        Some(say!("the system model bounds the delay of messages"))
-    } else if is_fifo || !search.faults.contains(&FaultType::Reordering) {
-        Some(say!("the links or the chosen faults do not allow messages to be reordered"))
-    } else {
-        None
-    }
-}
 
 /// The scenario with idle clients, an instant disk and a network that delivers nothing by itself.
 pub(in crate::find) fn record(base: &RunRecord, servers: u16, clients: usize) -> RunRecord {

@@ -18,9 +18,8 @@ use super::odds::Odds;
 use super::stepper::{Stepper, is_idle};
 use super::untimed::variants;
 use super::{Choice, Label, MessageName};
-use crate::find::judge::servers_in;
+use crate::find::observe::{servers_in, visible_timers};
 use crate::find::random::Choose;
-use crate::find::strike::visible_timers;
 
 /// The hops of an exchange that is not interrupted. Some never end by themselves.
 const ALL_HOPS: u64 = 10;
