@@ -1,6 +1,7 @@
 //! The documentation and the translations agree with the code.
 
 mod addresses;
+mod contributing;
 mod library;
 mod limits;
 mod links;

@@ -12,8 +12,7 @@ mod panels;
 mod sharing;
 mod stage;
 mod teaching;
+mod tour;
 
 #[cfg(feature = "bench")]
 mod bench;
-#[cfg(feature = "bench")]
-mod tour;

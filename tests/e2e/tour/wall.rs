@@ -1,4 +1,4 @@
-//! The README's moving picture: a wall is drawn around the leader, and the other side elects a new one.
+//! The README's moving picture: a wall is dropped on the CAP lab, which is then switched from CP to AP.
 
 use std::io::Cursor;
 
@@ -9,44 +9,49 @@ use super::film::POINTER;
 use super::keep;
 use crate::harness::{Page, tell};
 
-const SIZE: (u16, u16) = (880, 560);
+const SIZE: (u16, u16) = (1000, 540);
 /// How long each frame is shown, in hundredths of a second.
 const DELAY: u16 = 10;
 const STROKE: u32 = 12;
+/// How many frames a reader gets to read a verdict.
+const READING: u32 = 35;
 /// The fastest setting of the color quantizer.
 const SPEED: i32 = 30;
 
 #[tokio::test]
-async fn being_drawn() {
+async fn in_the_cap_lab() {
     tell("tour-wall", async |story| {
         let page = story.cold().await;
         page.resize(SIZE.0.into(), SIZE.1.into()).await;
         page.dev_tools("Page.addScriptToEvaluateOnNewDocument", json!({ "source": POINTER })).await;
-        page.go("?embed=1&theme=dark&speed=0.05#scenario=raft/playground&t=300000").await;
-        let old = page.leader().await;
-        let sides = page.sides_round_leader().await;
-        let (from, to) = page.stroke_round(&sides.inside_ids()).await;
+        page.go("?theme=light#scenario=register/lab-cp").await;
+        page.click("button(/^Dismiss$/)").await;
+        let (tool, n5) = (page.spot("button(/^wall$/)").await, page.spot("grip('node:n5')").await);
+        let target = n5.towards(page.spot("grip('node:n2')").await, 0.4);
 
         let mut frames = Vec::new();
-        page.play().await;
-        for _ in 0..10 {
-            frames.push(pixels(&page).await);
-        }
-        page.drag(from, from.towards(to, 0.02)).await;
+        page.drag(tool, tool.towards(target, 0.05)).await;
         for part in 1..=STROKE {
-            page.drag_on(from.towards(to, f64::from(part) / f64::from(STROKE))).await;
+            page.drag_on(tool.towards(target, f64::from(part) / f64::from(STROKE))).await;
             frames.push(pixels(&page).await);
         }
         page.let_go().await;
-        while !page.people().await.iter().any(|one| one.leads() && one.term() > old.term()) {
-            frames.push(pixels(&page).await);
-        }
-        for _ in 0..20 {
-            frames.push(pixels(&page).await);
-        }
-        keep("wall.gif", &animated(&frames));
+        record_verdict(&page, "Unavailable for c1", &mut frames).await;
+        page.click("button(/^AP/)").await;
+        record_verdict(&page, "Not consistent", &mut frames).await;
+        keep("cap-lab.gif", &animated(&frames));
     })
     .await;
+}
+
+/// Records until this verdict has appeared and could be read.
+async fn record_verdict(page: &Page, verdict: &str, frames: &mut Vec<Vec<[u8; 3]>>) {
+    while page.look(&format!("!button(/{verdict}/)")).await == true {
+        frames.push(pixels(page).await);
+    }
+    for _ in 0..READING {
+        frames.push(pixels(page).await);
+    }
 }
 
 /// A screenshot as red, green and blue values.
