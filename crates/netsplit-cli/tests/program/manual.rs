@@ -1,6 +1,7 @@
 //! The commands and scripts in `docs/`, typed into a shell as a reader would.
 //!
 //! `tests/docs/scenario_format.rs` runs the manual's JSON examples, and `tests/docs/library.rs` its Rust example.
+//! `tests/e2e/tour/walk_throughs.rs` follows the steps that the walk-throughs take on the page.
 
 use std::fs;
 use std::path::{Path, PathBuf};
@@ -23,12 +24,11 @@ const FILES: [(&str, &str); 8] = [
 ];
 
 /// Examples that would run for minutes, or for ever, get less work.
-const SHORTENED: [(&str, &str); 8] = [
+const SHORTENED: [(&str, &str); 7] = [
     ("--seeds 0..100000", "--seeds 0..2"),
     ("--seeds 0..100", "--seeds 0..2"),
     ("--runs 1000000", "--runs 16"),
     ("--time 30s", "--runs 10"),
-    ("# 10,000 runs", "--runs 10 #"),
     ("# searches for faults", "--runs 10 #"),
     ("netsplit queues", "netsplit queues --requests 100"),
     (" --watch", ""),
@@ -41,16 +41,17 @@ fn blocks(page: &str, languages: &[&str]) -> Vec<String> {
     blocks.filter(|(language, _)| languages.contains(language)).map(|(_, code)| code.to_owned()).collect()
 }
 
+/// The paths of the pages, relative to `docs/`.
 fn pages() -> Vec<String> {
     let entries = fs::read_dir(Path::new(ROOT).join("docs")).expect("it can be listed");
     let names =
         entries.map(|entry| entry.expect("it can be read").file_name().to_string_lossy().into_owned());
-    names.filter(|name| name.ends_with(".md")).collect()
+    names.filter(|name| name.ends_with(".md")).chain(["../lessons/README.md".to_owned()]).collect()
 }
 
 /// A new folder with the reader's files.
 fn folder_for(page: &str) -> PathBuf {
-    let folder = file(&format!("manual-{page}"));
+    let folder = file(&format!("manual-{}", page.replace('/', "-")));
     if folder.exists() {
         fs::remove_dir_all(&folder).expect("target/ can be written to");
     }
