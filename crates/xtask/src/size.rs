@@ -75,7 +75,7 @@ fn check(page: &Page, weights: &[Weight]) -> Result<()> {
     println!("{modules} of {MOST_MODULES} modules");
     ensure!(
         modules <= MOST_MODULES,
-        "the page has {modules} modules, and the limit is {MOST_MODULES}: merge two splits (see docs/loading.md)"
+        "the page has {modules} modules, and the limit is {MOST_MODULES}: merge two splits (see docs/design.md)"
     );
     let embed = weights.iter().find(|weight| weight.name == EMBED).context("embed.js was not measured")?.gzip;
     ensure!(embed <= EMBED_BUDGET, "{EMBED} is {embed} bytes with gzip; the limit is {EMBED_BUDGET}");
